@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import Any
 
 from app.kubeapi.patches import key_of
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 
 Path = tuple[Any, ...]
 Wanted = dict[str, dict[str, Any]]

@@ -15,7 +15,6 @@ import msgspec
 from app.kubeapi.clock import Clock
 from app.kubeapi.documents import document
 from app.kubeapi.resources import Resource, built_in, defined_by
-from app.kubeapi.status import ApiError
 from app.orchestration.api.events import ClientAnswered
 from app.orchestration.events import (
     ClusterBegan,
@@ -27,6 +26,7 @@ from app.orchestration.events import (
 from app.orchestration.manifests.annotations import REST
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN
+from app.orchestration.status import ApiError
 from app.vocabulary.base import Entry, Fields, Picture
 from app.vocabulary.events import NodeKilled
 

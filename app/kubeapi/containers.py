@@ -8,8 +8,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
-from app.kubeapi.status import ApiError
 from app.orchestration.objects.pod import COMPUTATION, DURATION
+from app.orchestration.status import ApiError
 
 Document = dict[str, Any]
 GPU = "nvidia.com/gpu"

@@ -12,7 +12,7 @@ from typing import Any
 import jsonpatch
 import jsonpointer
 
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 
 JSON, MERGE, STRATEGIC, APPLY = (
     "application/json-patch+json",

@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 
 Test = Callable[[dict[str, Any]], bool]
 """Whether an object is chosen."""

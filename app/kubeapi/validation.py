@@ -11,13 +11,13 @@ import msgspec
 from msgspec import Struct
 
 from app.kubeapi.resources import Resource
-from app.kubeapi.status import ApiError
 from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import wanted_of
 from app.orchestration.manifests.annotations import REST
 from app.orchestration.manifests.strict import known_fields
 from app.orchestration.objects.meta import KubeObject, KubeStruct
 from app.orchestration.objects.unstructured import Unstructured
+from app.orchestration.status import ApiError
 from app.vocabulary.base import Refused
 
 Document = dict[str, Any]

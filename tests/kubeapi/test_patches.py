@@ -6,8 +6,8 @@ from app.kubeapi.applying import applied, given_up
 from app.kubeapi.patches import JSON, MERGE, STRATEGIC, patched
 from app.kubeapi.protobuf import INLINE, MAGIC, decode, message_of, messages
 from app.kubeapi.selectors import chosen_by
-from app.kubeapi.status import ApiError
 from app.orchestration.manifests.strict import known_fields
+from app.orchestration.status import ApiError
 
 POD = {
     "metadata": {"name": "web", "labels": {"a": "1", "b": "2"}, "finalizers": ["x"]},

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from app.history.written import WrittenObjects
 from app.kubeapi.cache import ObjectCache
 from app.kubeapi.clock import Clock
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 from app.runs.live import LiveRun
 from app.server.errors import RefusedError
 from app.server.kubernetes.cluster import TEMPLATE, Cluster

@@ -13,10 +13,10 @@ from app.kubeapi.applying import Wanted, applied, given_up
 from app.kubeapi.cache import ObjectCache, Stored, template_mark
 from app.kubeapi.documents import revision_of, storable, versioned
 from app.kubeapi.resources import Resource
-from app.kubeapi.status import ApiError
 from app.kubeapi.validation import invalid, with_data, with_rest
 from app.orchestration.api.events import ClientAnswered
 from app.orchestration.commands import ApiRequest
+from app.orchestration.status import ApiError
 from app.runs.live import LiveRun
 from app.server.errors import RefusedError, refused_dict
 from app.vocabulary.base import Refused

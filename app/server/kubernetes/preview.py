@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from app.kubeapi.cache import Stored
 from app.kubeapi.clock import Clock
 from app.kubeapi.resources import Resource, built_in
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 from app.scenarios.pasted import read_manifest
 from app.scenarios.yaml_text import ManifestTextError
 from app.server.errors import RefusedError

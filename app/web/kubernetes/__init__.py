@@ -7,7 +7,7 @@ from typing import Any
 from flask import Blueprint, Request, Response, request
 from werkzeug.exceptions import HTTPException
 
-from app.kubeapi.status import ApiError, status
+from app.orchestration.status import ApiError, status
 from app.server.service import Synod
 from app.vocabulary.problem import Problem
 from app.web.kubernetes.access import may

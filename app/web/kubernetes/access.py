@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 import hmac
 
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 from app.server.service import Synod
 from app.web.access import role
 

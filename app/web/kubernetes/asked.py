@@ -10,7 +10,7 @@ import msgspec
 from flask import Request
 
 from app.kubeapi import protobuf
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 from app.scenarios.yaml_text import ManifestTextError, canonical_manifest
 from app.server.errors import refused_dict
 

@@ -10,7 +10,7 @@ import simple_websocket
 from flask import Request, Response
 
 from app.kubeapi.containers import Output, run
-from app.kubeapi.status import ApiError, status
+from app.orchestration.status import ApiError, status
 from app.server.kubernetes.cluster import Cluster
 
 PROTOCOLS = ["v5.channel.k8s.io", "v4.channel.k8s.io"]

@@ -8,7 +8,7 @@ from flask import Response
 
 from app.kubeapi.containers import container_of, lines
 from app.kubeapi.resources import Resource
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 from app.server.kubernetes.cluster import Cluster
 from app.web.kubernetes.answers import Flushed
 from app.web.kubernetes.asked import Asked

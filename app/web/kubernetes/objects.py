@@ -14,9 +14,9 @@ from app.kubeapi.patches import APPLY, patched
 from app.kubeapi.resources import Resource
 from app.kubeapi.selectors import chosen_by
 from app.kubeapi.shapes import new_event
-from app.kubeapi.status import ApiError, status
 from app.kubeapi.tables import partial, table
 from app.kubeapi.validation import without_unknown
+from app.orchestration.status import ApiError, status
 from app.server.kubernetes.cluster import Cluster
 from app.web.kubernetes.answers import plain, shown
 from app.web.kubernetes.asked import Asked

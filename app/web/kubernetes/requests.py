@@ -12,7 +12,7 @@ from app.kubeapi.kubeconfig import kubeconfig
 from app.kubeapi.metrics import node_metrics, pod_metrics
 from app.kubeapi.selectors import chosen_by
 from app.kubeapi.shapes import VERSION
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 from app.server.kubernetes.cluster import Cluster
 from app.server.service import Synod
 from app.web.kubernetes.answers import plain

@@ -8,7 +8,7 @@ from flask import Response
 
 from app.kubeapi.patches import patched
 from app.kubeapi.resources import Resource
-from app.kubeapi.status import ApiError, status
+from app.orchestration.status import ApiError, status
 from app.server.kubernetes.cluster import Cluster
 from app.web.kubernetes.answers import plain, shown
 from app.web.kubernetes.asked import Asked

@@ -17,7 +17,7 @@ from app.kubeapi.cache import Change, Stored
 from app.kubeapi.documents import FIRST_VERSION, versioned
 from app.kubeapi.resources import Resource
 from app.kubeapi.selectors import Test, chosen_by
-from app.kubeapi.status import ApiError
+from app.orchestration.status import ApiError
 from app.server.kubernetes.cluster import Cluster
 from app.web.kubernetes.answers import Flushed, former
 from app.web.kubernetes.asked import Asked
