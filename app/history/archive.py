@@ -15,6 +15,7 @@ from app.history.lineage import GONE, begin_at, forget, lean, parts
 from app.history.models import Chunk, Command, Keyframe, Landmark, Run, Snapshot
 from app.history.recorder import RunRecorder
 from app.history.seal import KEY_BYTES, Seal
+from app.orchestration.api.secrets import Sealed, seal_all
 
 
 class StoredRun(msgspec.Struct, frozen=True):
@@ -51,6 +52,7 @@ class StoredCommand(msgspec.Struct, frozen=True):
     at_us: int
     seq: int
     command: dict[str, Any]
+    secrets: dict[str, str] = {}
 
 
 COLUMNS = [getattr(Run, field) for field in StoredRun.__struct_fields__]
@@ -110,10 +112,14 @@ class Archive:
 
         shared: another run, and the last of its entries that are this one's, too.
         """
+        sealed = seal_all(Sealed(one.command, one.secrets) for one in commands)
         rows = [
             {"run": run, "n": one.n, "id": one.id, "at_us": one.at_us, "seq": one.seq}
-            | {"command": msgspec.json.encode(one.command).decode()}
-            for one in commands
+            | {
+                "command": msgspec.json.encode(command).decode(),
+                "secrets": msgspec.json.encode(values).decode(),
+            }
+            for one, (command, values) in zip(commands, sealed, strict=True)
         ]
         with self.database.writing() as connection:
             if rows:
@@ -154,12 +160,13 @@ class Archive:
 
     def commands(self, run: str) -> list[StoredCommand]:
         """A run's commands, in order."""
-        columns = (Command.n, Command.id, Command.at_us, Command.seq, Command.command)
+        columns = (Command.n, Command.id, Command.at_us, Command.seq, Command.command, Command.secrets)
         query = select(*columns).where(Command.run == run).order_by(Command.n)
         with self.database.reading() as connection:
             rows = connection.execute(query).all()
         return [
-            StoredCommand(n, id, at_us, seq, msgspec.json.decode(text)) for n, id, at_us, seq, text in rows
+            StoredCommand(n, id, at_us, seq, msgspec.json.decode(text), msgspec.json.decode(secrets))
+            for n, id, at_us, seq, text, secrets in rows
         ]
 
     def digests(self, run: str) -> dict[int, str]:

@@ -53,7 +53,11 @@ class Run(Base):
 
 
 class Command(Base):
-    """A command that was taken: the n-th of its run, as entry `seq` at `at_us`. `id` is the caller's."""
+    """A command that was taken: the n-th of its run, as entry `seq` at `at_us`. `id` is the caller's.
+
+    command: JSON, with placeholders for Secret values.
+    secrets: JSON, the values of those placeholders; see `app.orchestration.api.secrets`.
+    """
 
     __tablename__ = "command"
     __table_args__ = (UniqueConstraint("run", "id"),)
@@ -64,6 +68,7 @@ class Command(Base):
     at_us: Mapped[int] = mapped_column(BigInteger)
     seq: Mapped[int] = mapped_column(BigInteger)
     command: Mapped[str] = mapped_column(Text)
+    secrets: Mapped[str] = mapped_column(Text, default="{}", server_default="{}")
 
 
 class Chunk(Base):

@@ -81,10 +81,19 @@ class RunRecorder:
         """The run is `stored` or `failed` from now on."""
         self._update(self._durable, state=state, error=error)
 
-    def command(self, n: int, id: str, at_us: int, seq: int, command: dict[str, Any]) -> None:
-        """Durably record a command, before it is acknowledged."""
+    def command(
+        self,
+        n: int,
+        id: str,
+        at_us: int,
+        seq: int,
+        command: dict[str, Any],
+        secrets: dict[str, str] | None = None,
+    ) -> None:
+        """Durably record a command with its Secret values, before it is acknowledged."""
         text = msgspec.json.encode(command).decode()
         row = {"run": self.run, "n": n, "id": id, "at_us": at_us, "seq": seq, "command": text}
+        row["secrets"] = msgspec.json.encode(secrets or {}).decode()
         with self._writing("command", self._durable) as connection:
             table = models.Command
             arrived = select(table.id).where(table.run == self.run, table.n == n)

@@ -6,9 +6,8 @@ import traceback
 from collections.abc import Callable, Sequence
 from typing import Any
 
-import msgspec
-
 from app.checking.invariants import Checker
+from app.orchestration.api.secrets import Sealed, SecretValues
 from app.runs.about import about
 from app.runs.answers import Answers, Owed, Taken
 from app.runs.body import Body, WorldFailed
@@ -53,6 +52,7 @@ class LiveRun:
         self._leased_us = stored.reached_us
         commands = archive.commands(stored.run)
         self._answers = Answers(commands)
+        self.secrets = SecretValues(Sealed(one.command, one.secrets) for one in commands)
         self._owed: Owed | None = None
         self._outage = Outage(stored.run)
         self._told: dict[str, Any] = {}
@@ -154,15 +154,16 @@ class LiveRun:
             return self._answers.get(id) or Refused("run-failed", {"run": self.run})
 
     def _take_now(self, id: str, command: Command) -> Taken | Refused:
-        entries = self.body.world.take(command)
+        safe, sealed = self.secrets.seal_command(command)
+        entries = safe if isinstance(safe, Refused) else self.body.world.take(safe)
         if isinstance(entries, Refused):
             self._answers.refuse(id, entries)
             return entries
         taken = Taken(entries[0].seq, entries[0].at_us)
-        plain = msgspec.to_builtins(command)
+        self.secrets.remember(sealed)
 
         def settle() -> Taken:
-            self._journal.command(self._answers.commands + 1, id, taken.at_us, taken.seq, plain)
+            self._journal.command(self._answers.commands + 1, id, taken.at_us, taken.seq, *sealed)
             self._answers.take(id, taken)
             self._owed = None
             self.body.absorb(entries)

@@ -105,6 +105,8 @@ class StoredCommand(Protocol):
     def seq(self) -> int: ...
     @property
     def command(self) -> dict[str, Any]: ...
+    @property
+    def secrets(self) -> dict[str, str]: ...
 
 
 class StoredRun(Protocol):
@@ -156,8 +158,16 @@ class Journal(Protocol):
         """Durably say that viewers may have seen everything before `reached_us`."""
         ...
 
-    def command(self, n: int, id: str, at_us: int, seq: int, command: dict[str, Any]) -> None:
-        """Durably record a command, before it is acknowledged."""
+    def command(
+        self,
+        n: int,
+        id: str,
+        at_us: int,
+        seq: int,
+        command: dict[str, Any],
+        secrets: dict[str, str] | None = None,
+    ) -> None:
+        """Durably record a command with its Secret values, before it is acknowledged."""
         ...
 
     def add(self, entry: Entry, wire: bytes) -> None:

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from app.files.text import tidy
 from app.files.values import NotJson, json_values
+from app.orchestration.api.secrets import Sealed, seal_all
 from app.orchestration.scheduler.configuration import (
     API_VERSION,
     KIND,
@@ -132,7 +133,10 @@ def read_workload(text: str, name: str) -> Workload:
     except NotJson as error:
         raise ScenarioError(f"{name}, {error}") from None
     found.sort(key=lambda one: one[0]["at_us"])
-    return Workload(name, _about(text), tuple(one for one, _ in found), tuple(where for _, where in found))
+    # Workloads are stored with comparisons and shown to viewers, so they keep no Secret values.
+    sealed = seal_all(Sealed(one["command"], {}) for one, _ in found)
+    commands = tuple({**one, "command": safe.command} for (one, _), safe in zip(found, sealed, strict=True))
+    return Workload(name, _about(text), commands, tuple(where for _, where in found))
 
 
 def checked_command(plain: Any, where: str) -> dict[str, Any]:

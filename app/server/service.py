@@ -255,7 +255,7 @@ class Synod:
         """A new run of known commands `{at_us, seq, command}`, paused at `until_us`. Raises: TooManyRuns."""
         why = origin.recorded()
         stored = [
-            StoredCommand(n, f"script-{n}", one["at_us"], one["seq"], one["command"])
+            StoredCommand(n, f"script-{n}", one["at_us"], one["seq"], one["command"], one.get("secrets", {}))
             for n, one in enumerate(commands, 1)
         ]
         return self.ask(
@@ -295,7 +295,10 @@ class Synod:
         """
         stored, at_us, before = self._past(run, at_seq)
         alike = stored.core_version == self.engine.core_version
-        commands = [{"at_us": one.at_us, "seq": one.seq, "command": one.command} for one in before]
+        commands = [
+            {"at_us": one.at_us, "seq": one.seq, "command": one.command, "secrets": one.secrets}
+            for one in before
+        ]
         origin = Origin("branch", {"run": run, "at_us": at_us - 1})
         same = (stored.scenario, stored.scenario_text, stored.seed)
         if alike:

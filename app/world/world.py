@@ -9,6 +9,7 @@ from collections.abc import Set
 
 from app.consensus import PROTOCOLS
 from app.faults.base import Ground
+from app.orchestration.api.secrets import SecretValues
 from app.orchestration.commands import ApiRequest
 from app.simulation.disk import Disk
 from app.simulation.loop import Loop
@@ -23,7 +24,7 @@ from app.world.host import Host
 from app.world.intake import perform, refusal
 from app.world.observer import Observer, Rehearsed
 from app.world.programs import Programs, composite_state
-from app.world.registry import parts_of, plain_command
+from app.world.registry import parts_of
 from app.world.scenario import Scenario
 from app.world.view import view
 
@@ -45,6 +46,7 @@ class World:
         self.seed = seed
         self.failure: str | None = None
         self._taken = 0
+        self._secrets = SecretValues()
         specs = scenario.specs()
         network = Network(seed, scenario.climate(), {spec.node: spec.zone for spec in specs})
         machines: dict[NodeId, Machine] = {}
@@ -128,13 +130,17 @@ class World:
             return Refused("run-failed", {})
         if type(command) is Together:
             return self._take_together(parts_of(command))
-        refused = refusal(host, command)
+        safe, sealed = self._secrets.seal_command(command)
+        if isinstance(safe, Refused):
+            return safe
+        refused = refusal(host, safe)
         if refused is not None:
             return refused
+        self._secrets.remember(sealed)
         self._taken += 1
-        seq = host.emit(CommandTaken(self._taken, plain_command(command)), None)
+        seq = host.emit(CommandTaken(self._taken, sealed.command), None)
         try:
-            perform(host, command, seq)
+            perform(host, safe, seq)
             self._observer.settle(host)
         except Exception as error:
             self._fail(error)

@@ -88,7 +88,7 @@ def _kept(document: Any, aside: tuple[str, ...]) -> Any:
     if not isinstance(version, str) or not isinstance(kind, str) or not is_kept(version, kind):
         return document
     if kind == "Secret" and version == "v1":
-        return _without_values(document)
+        return document
     if kind == "CustomResourceDefinition":
         return _definition(document)
     return _short(document, aside)
@@ -101,17 +101,6 @@ def _without_note(document: dict[str, Any]) -> dict[str, Any]:
         return document
     rest = {name: value for name, value in annotations.items() if name != LAST_APPLIED}
     return {**document, "metadata": {**document["metadata"], "annotations": rest}}
-
-
-def _without_values(secret: dict[str, Any]) -> dict[str, Any]:
-    """Its names, its type, and what its data are called."""
-    found: dict[str, Any] = {
-        name: secret[name] for name in ("apiVersion", "kind", "metadata", "type") if name in secret
-    }
-    for part in ("data", "stringData"):
-        if isinstance(secret.get(part), dict):
-            found[part] = dict.fromkeys(secret[part], "")
-    return found
 
 
 def _definition(document: dict[str, Any]) -> dict[str, Any]:

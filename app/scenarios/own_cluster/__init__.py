@@ -16,10 +16,12 @@ import yaml
 from msgspec import Struct
 from msgspec.structs import replace
 
+from app.orchestration.api.secrets import without_values
 from app.orchestration.controllers.hashing import template_hash
 from app.orchestration.manifests import DOCUMENTS_MAX
 from app.orchestration.manifests.kept import kept_text
 from app.orchestration.manifests.node import machine_of
+from app.orchestration.manifests.secret import is_secret
 from app.orchestration.objects.daemon_set import DaemonSet
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import HOSTNAME_LABEL, ZONE_LABEL, Node
@@ -71,7 +73,7 @@ def read_cluster(text: str) -> OwnCluster:
     """What the text describes. Raises: ScenarioError, one sentence."""
     found: dict[tuple[str, str], Made] = {}
     told: Counter[str] = Counter()
-    for document in _objects(text):
+    for document in map(_redacted, _objects(text)):
         try:
             manifest, thing, without = as_manifest(document)
         except LeftOut as why:
@@ -107,11 +109,16 @@ def read_cluster(text: str) -> OwnCluster:
 def without_secrets(text: str) -> str:
     """The same objects as short JSON, without values of Secrets and without what managers note. Raises: ScenarioError."""
     kept = []
-    for document in _objects(text):
+    for document in map(_redacted, _objects(text)):
         part(document, "metadata").pop("managedFields", None)
         if document["kind"] not in MADE_HERE:
             kept.append(document)
     return kept_text(msgspec.json.encode(kept).decode())
+
+
+def _redacted(document: Document) -> Document:
+    """Drop Secret values: an import comes from a real cluster, and scheduling does not need them."""
+    return without_values(document) if is_secret(document) else document
 
 
 def _objects(text: str) -> Iterator[Document]:

@@ -234,6 +234,8 @@ export const WORDS: Record<string, Record<string, string>> = {
     "manifest-unsupported": "{line?第 {} 行：}此集群不支持 {where}；请去掉它",
     "manifest-not-found": "{line?第 {} 行：}{where}: Not found: {value}；现有 {allowed}",
     "manifest-schedule": "{line?第 {} 行：}{where}: {why}",
+    "manifest-base64": "{line?第 {} 行：}{where} 不是有效的 Base64；明文请使用 stringData",
+    "manifest-too-large": "{line?第 {} 行：}{where} 有 {size} 字节，上限为 {high} 字节",
     "manifest-missing": "{line?第 {} 行：}缺少 {where}",
     "manifest-value": "{line?第 {} 行：}{where} 为 {value}；允许的是 {allowed}",
     "manifest-annotation": "{line?第 {} 行：}{where} 对模拟没有意义；可识别的有 {allowed}，其中 {containers} 还可加 .<container>",

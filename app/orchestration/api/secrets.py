@@ -1,0 +1,261 @@
+"""Keep Secret values out of the log.
+
+Before a command is logged, each Secret value in it is replaced by a numbered placeholder ("sealed"). Equal values get
+the same number, so the store can tell whether a write changes anything. Numbers are assigned in order of appearance and
+reveal nothing else about a value. The log is therefore the same with or without the values.
+"""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, NamedTuple
+
+import msgspec
+
+from app.orchestration.fields import ManifestError
+from app.orchestration.manifests.last_applied import LAST_APPLIED, encode_last_applied
+from app.orchestration.manifests.secret import PLACEHOLDER, PLACEHOLDER_PREFIX, decode_base64, is_secret
+from app.vocabulary.base import Command, Refused
+
+Plain = dict[str, Any]
+Path = tuple[str, ...]
+Rewrite = Callable[[Any, Path], Any]
+"""Maps one confidential value, given its path in the Secret, to its replacement."""
+
+SECRET_BYTES_MAX = 1 << 20
+_RESERVED_MAX = 10**9
+"""Larger numbers in a command are not reserved, so that later ones still fit a placeholder."""
+_PUBLIC = ("apiVersion", "kind", "type", "immutable")
+_ANNOTATION = ("metadata", "annotations", LAST_APPLIED)
+
+
+class Sealed(NamedTuple):
+    """A command without Secret values, and the known values (Base64) of its placeholders, by number."""
+
+    command: Plain
+    values: dict[str, str]
+
+
+class SecretValues:
+    """The Secret values of one run, by placeholder number. A run opened without its values knows only the numbers."""
+
+    def __init__(self, commands: Iterable[Sealed] = ()) -> None:
+        self.values: dict[str, str] = {}
+        self._numbers: dict[str, str] = {}
+        self._highest = 0
+        for sealed in commands:
+            self.remember(sealed)
+
+    def seal(self, command: Plain) -> Sealed:
+        """Replace the Secret values in a command. Call `remember` once the command is accepted.
+
+        Sealing a sealed command changes nothing. Raises ManifestError for a malformed or oversized value.
+        """
+        texts = [text for text in _texts(command) if "Secret" in text or "\\u" in text]
+        if not texts and not _targets_secret(command):
+            return Sealed(command, {})
+        highest = max([self._highest, *_reserved(command)])
+        added: dict[str, str] = {}
+        used: dict[str, str] = {}
+
+        def seal_value(value: Any, path: Path) -> Any:
+            if isinstance(value, str) and (found := PLACEHOLDER.fullmatch(value)):
+                if found[1] in self.values:
+                    used[found[1]] = self.values[found[1]]
+                return value
+            encoded = base64.b64encode(_bytes(value, path)).decode()
+            number = self._numbers.get(encoded) or added.setdefault(encoded, str(highest + len(added) + 1))
+            used[number] = encoded
+            return PLACEHOLDER_PREFIX + number
+
+        return Sealed(_rewrite_command(command, seal_value), used)
+
+    def seal_command(self, command: Command) -> tuple[Command | Refused, Sealed]:
+        """Like `seal`, for a decoded command. Also return the sealed command decoded, or why it is rejected."""
+        plain = msgspec.to_builtins(command)
+        try:
+            sealed = self.seal(plain)
+        except ManifestError as error:
+            return error.refused, Sealed({}, {})
+        return command if sealed.command is plain else msgspec.convert(sealed.command, type(command)), sealed
+
+    def remember(self, sealed: Sealed) -> None:
+        """Record the placeholders and values of an accepted command."""
+        self._highest = max([self._highest, *_reserved(sealed.command)])
+        for number, value in sealed.values.items():
+            self.values[number] = value
+            self._numbers.setdefault(value, number)
+
+
+def seal_all(commands: Iterable[Sealed]) -> list[Sealed]:
+    """Seal the commands of a new run, in order. Each may already be sealed and bring its values."""
+    secrets, result = SecretValues(), []
+    for one in commands:
+        secrets.remember(one)
+        try:
+            sealed = secrets.seal(one.command)
+        except ManifestError:
+            # The run rejects this command anyway. It must not be stored with its values.
+            sealed = Sealed(_rewrite_command(one.command, lambda value, path: "invalid"), {})
+        secrets.remember(sealed)
+        result.append(sealed)
+    return result
+
+
+def reveal(secret: Plain, values: Mapping[str, str]) -> tuple[Plain, bool]:
+    """Put the values back into a Secret. Return it, and whether all were known; unknown values are empty."""
+    missing = []
+
+    def reveal_value(value: Any, path: Path) -> Any:
+        found = PLACEHOLDER.fullmatch(value) if isinstance(value, str) else None
+        if found is None:
+            return value
+        if found[1] not in values:
+            missing.append(path)
+        encoded = values.get(found[1], "")
+        return encoded if path[0] == "data" else base64.b64decode(encoded).decode(errors="replace")
+
+    return _rewrite(secret, (), reveal_value), not missing
+
+
+def without_values(secret: Plain) -> Plain:
+    """Return a Secret with its keys and empty values."""
+    blanked: Plain = _rewrite(secret, (), lambda value, path: "")
+    return blanked
+
+
+def secret_names(command: Plain) -> list[str]:
+    """Return `namespace/name` of each Secret for which a sealed command has placeholders."""
+    if command.get("type") == "together":
+        return list(dict.fromkeys(name for part in _parts(command) for name in secret_names(part)))
+    texts = [text for text in _texts(command) if PLACEHOLDER_PREFIX in text]
+    if texts and command.get("name") and _targets_secret(command):
+        return [f"{command.get('namespace') or 'default'}/{command['name']}"]
+    names = []
+
+    def note(document: Plain) -> Plain:
+        metadata = document.get("metadata")
+        if isinstance(metadata, dict) and PLACEHOLDER_PREFIX.encode() in msgspec.json.encode(document):
+            name = metadata.get("name") or metadata.get("generateName")
+            names.append(f"{metadata.get('namespace') or 'default'}/{name}")
+        return document
+
+    for text in texts:
+        _rewrite_json(text, lambda documents: _each_secret(documents, note))
+    return list(dict.fromkeys(names))
+
+
+def _bytes(value: Any, path: Path) -> bytes:
+    where = f"{path[0]}[{'.'.join(path[1:])}]"
+    if path[0] == "data":
+        data = decode_base64(value, where)
+    elif isinstance(value, str):
+        data = value.encode()
+    else:
+        allowed = "text (put numbers and true or false in quotes)"
+        raise ManifestError("manifest-value", where, value="not text", allowed=allowed)
+    if len(data) > SECRET_BYTES_MAX:
+        raise ManifestError("manifest-too-large", where, size=len(data), high=SECRET_BYTES_MAX)
+    return data
+
+
+# Finding the Secrets in a command
+
+
+def _parts(command: Plain) -> list[Plain]:
+    return list(command["commands"]) if command.get("type") == "together" else []
+
+
+def _texts(command: Plain) -> list[str]:
+    """Return the JSON texts in a command that can hold objects."""
+    own = [command[field] for field in ("manifest", "object") if isinstance(command.get(field), str)]
+    return [*own, *(text for part in _parts(command) for text in _texts(part))]
+
+
+def _targets_secret(command: Plain) -> bool:
+    own = command.get("type") == "api-request" and command.get("kind") == "Secret"
+    return own or any(map(_targets_secret, _parts(command)))
+
+
+def _reserved(command: Plain) -> list[int]:
+    numbers = (int(number) for text in _texts(command) for number in PLACEHOLDER.findall(text))
+    return [number for number in numbers if number < _RESERVED_MAX]
+
+
+def _rewrite_command(command: Plain, rewrite: Rewrite) -> Plain:
+    if command.get("type") == "together":
+        return {**command, "commands": [_rewrite_command(part, rewrite) for part in _parts(command)]}
+
+    def body(document: Any) -> Any:
+        if isinstance(document, list):
+            return [_rewrite_operation(operation, rewrite) for operation in document]
+        return _rewrite(document, (), rewrite)
+
+    if command.get("type") == "submit-manifest":
+        manifest = _rewrite_json(command["manifest"], lambda documents: _each_secret(documents, body))
+        return {**command, "manifest": manifest}
+    if _targets_secret(command) and command.get("object"):
+        return {**command, "object": _rewrite_json(command["object"], body)}
+    return command
+
+
+def _rewrite_json(text: str, change: Callable[[Any], Any]) -> str:
+    """Apply `change` to JSON text. Malformed text stays as it is: admission rejects it."""
+    try:
+        before = msgspec.json.decode(text)
+        after = change(before)
+    except (msgspec.DecodeError, RecursionError):
+        return text
+    return text if after == before else msgspec.json.encode(after).decode()
+
+
+def _each_secret(documents: Any, change: Callable[[Plain], Plain]) -> Any:
+    if isinstance(documents, list):
+        return [_each_secret(document, change) for document in documents]
+    if isinstance(documents, dict) and documents.get("kind") == "List" and "items" in documents:
+        return {**documents, "items": _each_secret(documents["items"], change)}
+    return change(documents) if is_secret(documents) else documents
+
+
+# Finding the values in a Secret, or in a patch of one
+
+
+def _rewrite_operation(operation: Any, rewrite: Rewrite) -> Any:
+    """Rewrite the value of one JSON patch operation according to its path."""
+    if not isinstance(operation, dict) or "value" not in operation:
+        return operation
+    steps = str(operation.get("path", "")).removeprefix("/")
+    path = tuple(step.replace("~1", "/").replace("~0", "~") for step in steps.split("/")) if steps else ()
+    return {**operation, "value": _rewrite(operation["value"], path, rewrite)}
+
+
+def _rewrite(value: Any, path: Path, rewrite: Rewrite) -> Any:
+    """Rewrite every confidential value. Unknown fields count as confidential: they may be a misspelt `data`."""
+    if value is None or value == "" or (path and _is_public(path)):
+        return value
+    if path == _ANNOTATION and isinstance(value, str):
+        return _rewrite_last_applied(value, rewrite)
+    if isinstance(value, dict):
+        return {key: _rewrite(item, (*path, key), rewrite) for key, item in value.items()}
+    if isinstance(value, list) and path:
+        return [_rewrite(item, (*path, str(index)), rewrite) for index, item in enumerate(value)]
+    return rewrite(value, path or ("object",))
+
+
+def _is_public(path: Path) -> bool:
+    if path[0] == "metadata":
+        return path != _ANNOTATION[: len(path)]
+    return path[0] in _PUBLIC or path[-1].startswith("$")
+
+
+def _rewrite_last_applied(text: str, rewrite: Rewrite) -> Any:
+    """kubectl's annotation repeats the whole Secret. Its structure stays readable, for three-way merges."""
+    try:
+        document = msgspec.json.decode(text)
+    except msgspec.DecodeError:
+        document = None
+    if not isinstance(document, dict):
+        return rewrite(text, _ANNOTATION)
+    rewritten = _rewrite(document, (), rewrite)
+    return text if rewritten == document else encode_last_applied(rewritten)
