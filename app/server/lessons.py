@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import logging
 import threading
 import time
+from copy import copy
 from typing import Any
 
 import msgspec
@@ -19,6 +21,8 @@ from app.server.scenario_text import text_of
 from app.server.service import Synod
 from app.vocabulary.problem import Problem
 from app.words.language import ENGLISH, speaking, spoken
+
+log = logging.getLogger(__name__)
 
 REBUILT_S = 0.05
 """So often a new run is asked whether its record is whole."""
@@ -56,22 +60,26 @@ class Lessons:
             raise RefusedError("lesson-unknown", 404, lesson=lesson, allowed=", ".join(found))
         return self._known(found[lesson])
 
-    def open(self, lesson: str) -> Opened:
-        """Play it unless that is done or under way. Ask again to hear how far it is. Raises: RefusedError."""
+    def open(self, lesson: str, retry: bool = False) -> Opened:
+        """Start playing a lesson if it is new, and return its current state. Safe to poll.
+
+        A failed lesson stays failed until `retry` is set or its file changes. Raises: RefusedError.
+        """
         with self._lock:
             opened = self.get(lesson)
-            if opened.state in ("new", "failed"):
+            if opened.state == "new" or (retry and opened.state == "failed"):
                 self._opened[lesson] = opened = Opened(opened.read, "running")
                 work = threading.Thread(target=self._pursue, args=(opened, spoken()), daemon=True)
                 work.start()
-        return opened
+        return copy(opened)
 
     def _known(self, read: Read) -> Opened:
         known = self._opened.get(read.lesson.id)
         if known is None or known.read.source.text != read.source.text:
             return Opened(read)
         is_gone = known.run != "" and self._synod.archive.get(known.run) is None
-        return Opened(read) if is_gone else known
+        # A copy, because the playing thread may finish while the caller reads the fields.
+        return Opened(read) if is_gone else copy(known)
 
     def _pursue(self, opened: Opened, language: str) -> None:
         state = "failed"
@@ -81,6 +89,9 @@ class Lessons:
             state = "done"
         except Problem as problem:
             opened.sentence = problem.sentence
+        except Exception:
+            log.exception("Lesson %s failed", opened.read.lesson.id)
+            opened.sentence = "Synod has a bug here; the server's log has the details."
         finally:
             opened.state = state
 

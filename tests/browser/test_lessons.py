@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from pathlib import Path
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
@@ -12,6 +13,7 @@ from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.rig import ServerProcess
 from tests.browser.test_looks import STILL, faults
+from tests.lessons.test_errors import SOUND
 
 
 def lesson(page: Page) -> Locator:
@@ -83,3 +85,23 @@ def test_it_can_be_read_at_every_size(page: Page, server: ServerProcess, shot: S
     assert onward["y"] + onward["height"] <= height, "a phone shows map, sentence and the way on together"
     found += faults(page)
     assert not found, "\n".join(found)
+
+
+def test_failed_lesson_shows_its_error_and_can_be_retried(page: Page, tmp_path: Path) -> None:
+    file = tmp_path / "one.yaml"
+    file.write_text(SOUND.replace("{decision: blue}\n", "{decision: red}\n"))
+    server = ServerProcess(tmp_path, {"SYNOD_LESSONS": str(tmp_path)})
+    server.start()
+    try:
+        page.goto(f"{server.url}/?lesson=one")
+        alert = page.get_by_role("alert").filter(has_text="decision red does not hold")
+        with page.expect_request(lambda request: request.post_data == '{"retry":true}'):
+            alert.get_by_role("button", name="Retry").click()
+        expect(alert).to_be_visible()
+        file.write_text(SOUND)
+        alert.get_by_role("button", name="Retry").click()
+        at_step(page, 1)
+        expect(alert).to_have_count(0)
+    finally:
+        page.goto("about:blank")
+        server.kill()

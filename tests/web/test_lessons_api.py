@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from flask.testing import FlaskClient
 
 from app import create_app
+from app.server.lessons import Lessons
 from app.vocabulary.base import Refused
 from tests.lessons.test_errors import SOUND
 from tests.patience import eventually
@@ -89,6 +91,26 @@ def test_one_that_says_what_is_not_so_fails_until_it_is_mended(own: tuple[Browse
     assert "decision red does not hold: seen was blue" in failed["sentence"]
     (folder / "one.yaml").write_text(SOUND)
     assert opened(client, "one")["state"] == "done"
+
+
+def test_failed_lesson_is_played_again_only_on_retry(
+    own: tuple[Browser, Path], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    client, folder = own
+    (folder / "one.yaml").write_text(f"{SOUND}\n# unplayed\n")
+    with monkeypatch.context() as patch:
+        patch.setattr(Lessons, "_play", Mock(side_effect=RuntimeError))
+        failed = opened(client, "one")
+    assert failed["state"] == "failed"
+    assert "the server's log" in failed["sentence"]
+    for body in (None, {}, {"retry": False}):
+        assert client.post(f"{API}/one/open", json=body).get_json() == failed
+    assert client.post(f"{API}/one/open", json={"retry": "yes"}).status_code == 422
+
+    assert client.post(f"{API}/one/open", json={"retry": True}).get_json()["state"] != "failed"
+    done = opened(client, "one")
+    assert done["state"] == "done"
+    assert client.post(f"{API}/one/open", json={"retry": True}).get_json() == done
 
 
 def test_after_a_restart_it_is_read_in_the_run_that_there_is(tmp_path: Path) -> None:

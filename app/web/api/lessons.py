@@ -6,7 +6,7 @@ from typing import Any, Literal
 
 import msgspec
 from flask import Response, jsonify, make_response
-from pydantic import BaseModel, Field
+from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from app.lessons.lesson import Text, in_language
 from app.server.lessons import Lessons, Opened
@@ -24,6 +24,19 @@ class LessonPath(Strict):
     """A lesson."""
 
     lesson: str = Field(max_length=64)
+
+
+class OpenLesson(Strict):
+    """retry: play the lesson again if it failed. The body is optional."""
+
+    model_config = ConfigDict(openapi_extra={"required": False})  # type: ignore[typeddict-unknown-key]
+
+    retry: bool = False
+
+    @model_validator(mode="before")
+    @classmethod
+    def _default_body(cls, body: Any) -> Any:
+        return {} if body is None else body
 
 
 class LessonLook(BaseModel):
@@ -101,9 +114,9 @@ def lessons_api(synod: Synod) -> Any:
 
     @api.post("/lessons/<lesson>/open", responses={202: LessonModel})
     @driver_only
-    def open_lesson(path: LessonPath) -> Response:
-        """Play a lesson, unless that is done: ask again until its state is `done`."""
-        return make_response(jsonify(_plain(lessons.open(path.lesson))), 202)
+    def open_lesson(path: LessonPath, body: OpenLesson) -> Response:
+        """Play a lesson once. Poll until its state is `done` or `failed`; `{"retry": true}` restarts a failed one."""
+        return make_response(jsonify(_plain(lessons.open(path.lesson, body.retry))), 202)
 
     return api
 

@@ -480,6 +480,11 @@ export interface ObjectDocuments {
   then: Readonly<Record<string, unknown>>;
 }
 
+/** retry: play the lesson again if it failed. The body is optional. */
+export interface OpenLesson {
+  retry?: boolean;
+}
+
 /**
  * identical: whether it went here as where it was saved; sentence: the same in words.
  *

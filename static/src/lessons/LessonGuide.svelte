@@ -46,10 +46,18 @@ Lets an open lesson follow the page's time, whatever the page shows; its keys; a
     <p>{ui('lesson-opening', { title: said(course.opening.title) })}</p>
     <progress max="1000000" value={course.opening.reached_ppm} aria-label={ui('lesson-opening', { title: said(course.opening.title) })}></progress>
   </div>
+{:else if course.failed !== null}
+  <div class="opening failed" role="alert">
+    <b>{ui('lesson-failed', { title: said(course.failed.lesson.title) })}</b>
+    <p>{course.failed.lesson.sentence}</p>
+    {#if app.driver}<button class="btn" onclick={() => course.retry(app).catch((error: unknown) => app.toasts.failed(error))}>{ui('lesson-retry')}</button>{/if}
+    <button class="btn" onclick={() => (course.failed = null)}>{ui('lesson-dismiss')}</button>
+  </div>
 {/if}
 
 <style>
   .opening { position: fixed; z-index: 61; left: 50%; top: 64px; translate: -50%; width: min(420px, calc(100vw - 24px)); padding: 12px 16px; background: var(--raise); border: 1px solid var(--line); border-radius: var(--r-3); box-shadow: var(--shadow); }
+  .failed p { margin: 4px 0 8px; color: var(--bad); overflow-wrap: anywhere; }
   progress { width: 100%; accent-color: var(--accent-ink); }
   /* Above what the panel draws, and in nobody's way. */
   :global(:is([data-look='log'] .r-log, [data-look='events'] .r-events, [data-look='tasks'] .r-tasks, [data-look='inspector'] .r-inspector, [data-look='properties'] .r-properties, [data-look='time'] .r-transport)) { position: relative; }

@@ -45,6 +45,8 @@ class Course {
   moving = $state(false);
   /** One that is being played on the server. */
   opening = $state.raw<LessonModel | null>(null);
+  /** The lesson that the server failed to play, and the step that was requested. */
+  failed = $state.raw<{ lesson: LessonModel; at: number } | null>(null);
   /** step -> the answer given there. */
   answers = $state.raw<Readonly<Record<number, number>>>({});
   /** Goes on by itself. */
@@ -90,34 +92,45 @@ class Course {
     return this.isOn(app) && !app.live && app.nowUs === this.step?.at_us;
   }
 
-  /** Have it played, and show a step of it. Raises: Error, with a sentence. */
-  async open(app: AppState, id: string, at = 0): Promise<void> {
+  /** Play a lesson and show one of its steps. Returns false, and sets `failed`, if the server failed to play it. Throws other errors. */
+  async open(app: AppState, id: string, at = 0, retry = false): Promise<boolean> {
     this.#wanted = id;
+    this.failed = null;
     const { asked } = app;
-    const lesson = this.now?.id === id ? this.now : await this.#played(id, () => this.#wanted === id && app.asked === asked);
-    if (lesson === undefined) return;
+    const lesson = this.now?.id === id ? this.now : await this.#played(id, retry, () => this.#wanted === id && app.asked === asked);
+    if (lesson === undefined) return true;
+    if (lesson.state === 'failed') {
+      this.failed = { lesson, at };
+      return false;
+    }
     if (lesson !== this.now) this.answers = {};
     await this.#stand(app, lesson, at);
     if (this.lessons.length === 0) void untilHeard(() => this.load()).catch(() => undefined);
+    return true;
+  }
+
+  /** Play the failed lesson again. */
+  async retry(app: AppState): Promise<void> {
+    if (this.failed !== null) await this.open(app, this.failed.lesson.id, this.failed.at, true);
   }
 
   /** undefined: nobody wants it any more. */
-  async #played(id: string, wanted: () => boolean): Promise<LessonModel | undefined> {
+  async #played(id: string, retry: boolean, wanted: () => boolean): Promise<LessonModel | undefined> {
     const path = `/lessons/${encodeURIComponent(id)}`;
-    const ask = () => postJson<LessonModel>(`${path}/open`).catch((error: unknown) => {
+    const ask = (body = {}) => postJson<LessonModel>(`${path}/open`, body).catch((error: unknown) => {
       // Who may only watch sees those that somebody else has opened.
       if (error instanceof RequestFailed && error.code === 'watch-only') return getJson<LessonModel>(path);
       throw error;
     });
     try {
-      let told: LessonModel | undefined = await ask();
+      let told: LessonModel | undefined = await ask({ retry });
       while (told?.state === 'running' && wanted()) {
         this.opening = told;
         await new Promise((resolve) => setTimeout(resolve, ASKED_EVERY_MS));
-        told = await untilHeard(ask, wanted);
+        told = await untilHeard(() => ask(), wanted);
       }
       if (told === undefined || !wanted()) return undefined;
-      if (told.state !== 'done') throw new Error(told.sentence || ui('lesson-closed'));
+      if (told.state === 'new') throw new Error(ui('lesson-closed'));
       return told;
     } finally {
       if (this.opening?.id === id) this.opening = null;

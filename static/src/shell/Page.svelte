@@ -64,7 +64,7 @@ The whole page: picks the run that the address names, lets time go on, listens t
       if (file !== undefined) return void (await begin(app, { file }));
       const lesson = lessonIn(location.search);
       // A link to a lesson that is gone still shows a cluster, and says why.
-      if (lesson !== undefined && (await course.open(app, lesson.id, lesson.at).then(() => true, (error: unknown) => app.toasts.failed(error)))) return;
+      if (lesson !== undefined && (await course.open(app, lesson.id, lesson.at).catch((error: unknown) => app.toasts.failed(error)))) return;
       course.close(app);
       if (run === undefined || run !== app.asked.run) await app.open(run, at);
     } catch (error) {
