@@ -25,6 +25,7 @@ CORE_MAY_IMPORT = {
     "yaml": ("app.orchestration",),
     "random": ("app.simulation.randomness",),
     "numpy": IN_ARRAYS,
+    "jsonpatch": ("app.orchestration.patching",),
 }
 BLIND_TO = {
     "asyncio",

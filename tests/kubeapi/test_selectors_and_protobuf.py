@@ -1,0 +1,74 @@
+"""Label and field selectors, and protobuf request bodies."""
+
+import pytest
+
+from app.kubeapi.protobuf import INLINE, MAGIC, decode, message_of, messages
+from app.kubeapi.selectors import chosen_by
+from app.orchestration.manifests.strict import known_fields
+from app.orchestration.status import ApiError
+
+POD = {"metadata": {"name": "web", "labels": {"a": "1", "b": "2"}}, "spec": {}}
+
+
+@pytest.mark.parametrize(
+    ("labels", "fields", "chosen"),
+    [
+        ("a=1", "", True), ("a==1,b!=3", "", True), ("a!=1", "", False), ("c!=1", "", True), ("a in (1, 2)", "", True),
+        ("a notin (1)", "", False), ("a,!c", "", True), ("!a", "", False), ("", "metadata.name=web", True),
+        ("", "metadata.name!=web", False), ("a=1", "status.phase=Running", False), ("", "spec.nodeName=", True),
+    ],
+)  # fmt: skip
+def test_selectors(labels, fields, chosen):
+    assert chosen_by(labels, fields, "pods")(POD) is chosen
+
+
+@pytest.mark.parametrize(
+    ("labels", "fields"),
+    [
+        ("a in 1", ""), ("=", ""), ("a=1 b=2", ""), ("a==(b", ""), ("a===1", ""), ("a>1", ""), ("a in (1,$)", ""),
+        ("", "spec.nope=1"), ("", "x"),
+    ],
+)  # fmt: skip
+def test_a_selector_that_cannot_be_read_says_so(labels, fields):
+    with pytest.raises(ApiError) as refused:
+        chosen_by(labels, fields, "pods")
+    assert refused.value.reason == "BadRequest"
+
+
+@pytest.mark.parametrize(
+    "body",
+    [b"", b"{}", MAGIC, MAGIC + b"\x0a\x05", MAGIC + b"\xff" * 40, MAGIC + b"\x0a\x0a\x0a\x02v1\x12\x04Nope",
+     MAGIC + b"\x0a\x09\x0a\x02v1\x12\x03Pod\x12\x04\x0a\xff\xff\xff"],
+)  # fmt: skip
+def test_a_body_that_is_no_protobuf_says_so(body):
+    with pytest.raises(ApiError) as refused:
+        decode(body)
+    assert refused.value.reason == "BadRequest"
+
+
+def test_a_typed_body_is_read():
+    # v1 Namespace {metadata: {name: "a"}}, as kubectl sends it.
+    body = MAGIC + b"\x0a\x0f\x0a\x02v1\x12\x09Namespace\x12\x05\x0a\x03\x0a\x01a"
+    assert decode(body) == {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a"}}
+
+
+def test_every_field_of_a_protobuf_message_has_the_name_that_the_api_knows():
+    """What stands beside the fields around it is told by `INLINE`; a name that nobody knows would refuse the object."""
+    known, told, strange = known_fields(), messages(), set()
+    left = [(message_of(*kind.split(" ")), about.type) for kind, about in known.kinds.items()]
+    seen = set(left)
+    while left:
+        message, shape = left.pop()
+        fields = known.types.get(shape)
+        if fields is None or message not in told:
+            continue
+        for field in told[message].values():
+            name, kind = field.split(" ")
+            inner = shape if name in INLINE and name not in fields else fields.get(name, "")
+            if not inner:
+                strange.add(f"{message}.{name}")
+            pair = kind.strip("[]{}"), inner.strip("[]{}")
+            if pair not in seen:
+                seen.add(pair)
+                left.append(pair)
+    assert not strange
