@@ -17,7 +17,7 @@ from sqlalchemy.engine import ExceptionContext
 from sqlalchemy.exc import DatabaseError as Unusable
 from sqlalchemy.exc import DataError, IntegrityError, InterfaceError, ProgrammingError, SQLAlchemyError
 
-from app.history.files import Files, file_of
+from app.history.files import Files, create_private, file_of, restrict_to_owner
 from app.history.upgrade import Unfit, upgrade
 from app.vocabulary.problem import Problem
 from app.words import word
@@ -219,6 +219,11 @@ def _engine(url: str, durable: bool) -> Engine:
             ) from None
         event.listen(engine, "handle_error", _on_error)
         return engine
+    return _sqlite_engine(url, durable)
+
+
+def _sqlite_engine(url: str, durable: bool) -> Engine:
+    parsed = make_url(url)
     if parsed.database and parsed.database != ":memory:":
         try:
             Path(parsed.database).parent.mkdir(parents=True, exist_ok=True)
@@ -230,9 +235,15 @@ def _engine(url: str, durable: bool) -> Engine:
     engine = create_engine(parsed, connect_args={"timeout": LOCK_S, "check_same_thread": False})
     event.listen(engine, "handle_error", _on_error)
 
+    if (path := file_of(url)) is not None:
+        event.listen(engine, "do_connect", lambda *_: create_private(path))
+
     @event.listens_for(engine, "connect")
     def _on_connect(connection: Any, _record: Any) -> None:
         cursor = connection.cursor()
+        # SQLite has resolved symbolic links and `file:` URIs in this path. It is empty for a database in memory.
+        if opened := cursor.execute("PRAGMA database_list").fetchone()[2]:
+            restrict_to_owner(Path(opened))
         cursor.execute("PRAGMA auto_vacuum=INCREMENTAL")
         cursor.execute("PRAGMA journal_mode=WAL")
         cursor.execute(f"PRAGMA synchronous={'FULL' if durable else 'NORMAL'}")

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import os
+import stat
+from contextlib import suppress
 from pathlib import Path
 
 from sqlalchemy import Connection, Engine, make_url
@@ -17,6 +20,28 @@ def file_of(url: str) -> Path | None:
     if parsed.get_backend_name() != "sqlite" or name == ":memory:" or name.startswith("file:"):
         return None
     return Path(name)
+
+
+def create_private(main: Path) -> None:
+    """Create an empty database file that only its owner can access, unless the file exists.
+
+    SQLite gives the -wal and -shm files the same mode. It also reports why a file cannot be created.
+    """
+    # O_EXCL, because closing a descriptor of an existing database would drop this process's locks on it.
+    with suppress(OSError):
+        os.close(os.open(os.path.realpath(main), os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))
+
+
+def restrict_to_owner(main: Path) -> None:
+    """Remove group and other permissions from the database files that the current user owns."""
+    if not hasattr(os, "geteuid"):  # Windows has no Unix permissions.
+        return
+    for suffix in COMPANIONS:
+        path = Path(f"{main}{suffix}")
+        with suppress(OSError):  # The file is absent, or its file system has no permissions.
+            found = path.stat()
+            if found.st_uid == os.geteuid() and found.st_mode & (stat.S_IRWXG | stat.S_IRWXO):
+                path.chmod(found.st_mode & stat.S_IRWXU)
 
 
 class Files:
