@@ -67,8 +67,7 @@ def create_app(settings: Settings | None = None, synod: Any = None) -> Flask:
 def _add_web(app: Any, synod: Any, settings: Settings) -> None:
     from flask import redirect, url_for
 
-    from app.web import errors
-    from app.web.access import check_access
+    from app.web import access, errors
     from app.web.api.registry import APIS
     from app.web.health import health
     from app.web.kubernetes import kubernetes
@@ -82,7 +81,7 @@ def _add_web(app: Any, synod: Any, settings: Settings) -> None:
 
     titles_are(lambda: titles(settings.lessons))
     app.before_request(hear)
-    app.before_request(check_access)
+    access.install(app)
     app.before_request(_less_json)
     for api in APIS:
         app.register_api(api(synod))

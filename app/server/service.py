@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hmac
 import threading
 import time
 from collections.abc import Callable
@@ -37,6 +36,7 @@ from app.server.comparisons import ComparisonService
 from app.server.errors import RefusedError
 from app.server.futures import FutureService
 from app.server.kubernetes import Kubernetes
+from app.server.permissions import token_role, writes
 from app.server.processes import Processes
 from app.server.scenario_text import scenario_text
 from app.server.searches import SearchService
@@ -200,15 +200,22 @@ class Synod:
         except NoSuchRun:
             raise RefusedError("run-unknown", 404, run=run) from None
 
+    @writes
     def create_run(self, scenario: str, text: str, seed: int, origin: Origin | None = None) -> Answer:
         """A new live run. origin: if it is not begun for its own sake. Raises: TooManyRuns, ScenarioError."""
         why = "" if origin is None else origin.recorded()
         return self.ask(lambda: self.registry.create(scenario, text, seed, why).meta())
 
+    @writes
     def open_run(self, run: str) -> Answer:
         """A recorded run goes on. Raises: NoSuchRun, ReadOnly, TooManyRuns."""
         return self.ask(lambda: self.registry.open(run).meta())
 
+    @writes
+    def rename(self, run: str, name: str) -> Answer:
+        return self.ask(lambda: self.registry.rename(run, name))
+
+    @writes
     def command(self, run: str, id: str, wish: dict[str, Any]) -> Taken | Refused:
         """Take a command; durable when this returns Taken. Raises: RefusedError.
 
@@ -230,6 +237,7 @@ class Synod:
     def _overdue(self) -> RefusedError:
         return RefusedError("answer-overdue", 504, seconds=int(self.settings.api_timeout_s))
 
+    @writes
     def replay(self, scenario: str, text: str, seed: int, wish: Command) -> tuple[Answer, Taken | Refused]:
         """A new live run whose first command is `wish`: (meta, what was answered)."""
 
@@ -242,6 +250,7 @@ class Synod:
 
         return self.ask(begin)
 
+    @writes
     def open_scripted(
         self,
         scenario: str,
@@ -277,6 +286,7 @@ class Synod:
         taken = self.processes.interactive().submit("taken", **job).result()
         return self.open_scripted(scenario, text, seed, taken, until_us, origin, shared)
 
+    @writes
     def fan_out(self, run: str, at_seq: int | None, count: int, horizon_us: int) -> Answer:
         """Futures from an instant of a run, from now if at_seq is None. Raises: RefusedError."""
         fan = {"count": count, "horizon_us": horizon_us}
@@ -326,6 +336,7 @@ class Synod:
         before = self.archive.commands(run)
         return self.futures.fan_out(live.stored, now_us, head_seq, before, live, fan)
 
+    @writes
     def set_pace(
         self, run: str, playing: bool | None, speed: float | None, step: str | None, until: str | None = None
     ) -> Answer:
@@ -375,12 +386,4 @@ class Synod:
 
     def role(self, token: str | None) -> str:
         """ "drive", "watch", or "" for a token; everybody drives where no tokens are asked for."""
-        drive, watch = self.settings.token_drive, self.settings.token_watch
-        if not drive and not watch:
-            return "drive"
-        given = (token or "").encode()
-        if drive and hmac.compare_digest(given, drive.encode()):
-            return "drive"
-        if watch and hmac.compare_digest(given, watch.encode()):
-            return "watch"
-        return ""
+        return token_role(self.settings, token)

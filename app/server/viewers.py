@@ -14,6 +14,7 @@ from app.history.reader import StoredKeyframe
 from app.runs.live import LiveRun
 from app.runs.ports import Frame
 from app.server.errors import RefusedError, refused_dict
+from app.server.permissions import token_scope
 from app.server.service import Synod
 from app.streaming.gate import ID_MAX
 from app.streaming.hub import Viewer
@@ -55,6 +56,9 @@ class ViewerService:
     def role(self, token: str | None) -> str:
         """ "drive", "watch" or "" for a token."""
         return self._synod.role(token)
+
+    def scope(self, token: str | None) -> str:
+        return token_scope(self._synod.settings, token)
 
     def refusal(self, code: str, **fields: str | int) -> Answer:
         return {"ok": False, "refused": refused_dict(Refused(code, dict(fields)))}

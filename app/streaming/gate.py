@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from http.cookies import SimpleCookie
 from typing import Any, Generic, Protocol, TypeVar
 
 import msgspec
@@ -11,6 +10,7 @@ from limits import RateLimitItemPerSecond
 from limits.storage import MemoryStorage
 from limits.strategies import FixedWindowRateLimiter
 from socketio import Server
+from werkzeug import Request
 
 from app.words.language import ENGLISH, language_of, speak
 
@@ -98,5 +98,4 @@ def token_of(environ: dict[str, Any], auth: Any) -> str | None:
     token = auth.get("token") if isinstance(auth, dict) else None
     if isinstance(token, str):
         return token
-    cookie = SimpleCookie(environ.get("HTTP_COOKIE", "")).get(COOKIE)
-    return cookie.value if cookie else None
+    return Request(environ, populate_request=False).cookies.get(COOKIE)

@@ -98,13 +98,15 @@ class Viewer:
     """One connection. `behind`: it gets a keyframe before anything else; `sent_seq`: what it has been sent, -1 nothing.
 
     join: what to do with the next frame instead of sending it, for one who came before the run was ready.
+    scope: the only run that it may read, if it has an embed token.
     """
 
-    __slots__ = ("behind", "driver", "join", "run", "sent_seq", "sid", "unacknowledged")
+    __slots__ = ("behind", "driver", "join", "run", "scope", "sent_seq", "sid", "unacknowledged")
 
     def __init__(self, sid: str, driver: bool) -> None:
         self.sid = sid
         self.driver = driver
+        self.scope = ""
         self.run = ""
         self.join: Callable[[], None] | None = None
         self.behind = False
@@ -269,8 +271,8 @@ class Hub:
         """
         data = {"run": run, "to": to, "title": title}
         self._moves[run] = (viewer.sid, {**data, "late": True})
-        for sid in list(self._rooms.get(run, ())):
-            if sid != viewer.sid:
+        for sid, other in list(self._rooms.get(run, {}).items()):
+            if sid != viewer.sid and not other.scope:
                 self.line.send("moved", {**data, "late": False}, sid)
 
     def stopped(self, run: str, error: str) -> None:
@@ -357,7 +359,7 @@ class Hub:
         self.line.enter(viewer.sid, run)
         if run in self._captions:
             self.line.send("caption", self._captions[run][1], viewer.sid)
-        if run in self._moves:
+        if run in self._moves and not viewer.scope:
             speaker, data = self._moves[run]
             there = self.viewers.get(speaker)
             if there is not None and there.run == data["to"]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any, Literal, Protocol
 
 import msgspec
@@ -74,6 +75,10 @@ class Backend(Protocol):
         """ "drive", "watch" or "" for a token."""
         ...
 
+    def scope(self, token: str | None) -> str:
+        """Return the ID of the run that an embed token can read, or "" for any other token."""
+        ...
+
     def viewer_came(self, sid: str, driver: bool) -> Viewer: ...
 
     def viewer_left(self, sid: str) -> None: ...
@@ -107,10 +112,10 @@ class LiveEvents:
         self._gate: Gate[Viewer] = Gate(server, NAMESPACE, backend, events_per_second)
         for event, shape, handler in (
             ("join", Join, self._on_join),
-            ("command", TakeCommand, self._on_command),
-            ("pace", SetPace, self._on_pace),
-            ("say", Say, self._on_say),
-            ("move", Move, self._on_move),
+            ("command", TakeCommand, self._driver_only(self._on_command)),
+            ("pace", SetPace, self._driver_only(self._on_pace)),
+            ("say", Say, self._driver_only(self._on_say)),
+            ("move", Move, self._driver_only(self._on_move)),
             ("leave", None, self._on_leave),
         ):
             self._gate.on(event, shape, handler)
@@ -118,24 +123,42 @@ class LiveEvents:
         server.on("connect", self._on_connect, namespace=NAMESPACE)
         server.on("disconnect", self._on_disconnect, namespace=NAMESPACE)
 
+    def _driver_only(self, handler: Callable[[Viewer, Any], Answer]) -> Callable[[Viewer, Any], Answer]:
+        def guarded(viewer: Viewer, params: Any) -> Answer:
+            return handler(viewer, params) if viewer.driver else self._backend.refusal("watch-only")
+
+        return guarded
+
+    def _authenticate(self, token: str | None) -> tuple[bool, str] | None:
+        """Return whether the token may drive and the run it is limited to, or None if it is invalid."""
+        if role := self._backend.role(token):
+            return role == "drive", ""
+        scope = self._backend.scope(token)
+        return (False, scope) if scope else None
+
     def _on_connect(self, sid: str, environ: dict[str, Any], auth: Any = None) -> None:
         self._gate.greet(sid, auth)
-        role = self._backend.role(token_of(environ, auth))
-        if not role:
+        granted = self._authenticate(token_of(environ, auth))
+        if granted is None:
             self._gate.part(sid)
             raise Refusal(self._backend.refusal("token-unknown")["refused"]["sentence"])
-        self._gate.there[sid] = self._backend.viewer_came(sid, role == "drive")
+        driver, scope = granted
+        viewer = self._backend.viewer_came(sid, driver)
+        viewer.scope = scope
+        self._gate.there[sid] = viewer
 
     def _on_disconnect(self, sid: str, _reason: Any = None) -> None:
         self._gate.part(sid)
         self._backend.viewer_left(sid)
 
     def _on_join(self, viewer: Viewer, wish: Join) -> Answer:
-        if wish.token is not None:
-            role = self._backend.role(wish.token)
-            if not role:
-                return self._backend.refusal("token-unknown")
-            viewer.driver = role == "drive"
+        granted = (viewer.driver, viewer.scope) if wish.token is None else self._authenticate(wish.token)
+        if granted is None:
+            return self._backend.refusal("token-unknown")
+        driver, scope = granted
+        if scope and scope != wish.run:
+            return self._backend.refusal("token-scope")
+        viewer.driver, viewer.scope = driver, scope
         answer = self._backend.join(viewer, wish.run, wish.after_seq, wish.digest)
         return {**answer, "driver": viewer.driver}
 
@@ -143,22 +166,16 @@ class LiveEvents:
         return self._backend.leave(viewer)
 
     def _on_command(self, viewer: Viewer, wish: TakeCommand) -> Answer:
-        if not viewer.driver:
-            return self._backend.refusal("watch-only")
         if not is_id(wish.id):
             return self._backend.refusal("id-length", most=ID_MAX)
         return self._backend.command_answer(wish.run, wish.id, wish.command)
 
     def _on_pace(self, viewer: Viewer, wish: SetPace) -> Answer:
-        if not viewer.driver:
-            return self._backend.refusal("watch-only")
         if wish.speed is not None and not SPEED_MIN <= wish.speed <= SPEED_MAX:
             return self._backend.refusal("speed-range", speed=str(wish.speed))
         return self._backend.pace_answer(wish.run, wish.playing, wish.speed, wish.step)
 
     def _on_say(self, viewer: Viewer, wish: Say) -> Answer:
-        if not viewer.driver:
-            return self._backend.refusal("watch-only")
         if max(len(wish.text), len(wish.title)) > CAPTION_MAX:
             return self._backend.refusal("caption-length", most=CAPTION_MAX)
         if viewer.run != wish.run:
@@ -166,8 +183,6 @@ class LiveEvents:
         return self._backend.say(viewer, wish.title, wish.text, wish.holds)
 
     def _on_move(self, viewer: Viewer, wish: Move) -> Answer:
-        if not viewer.driver:
-            return self._backend.refusal("watch-only")
         if len(wish.title) > CAPTION_MAX:
             return self._backend.refusal("caption-length", most=CAPTION_MAX)
         return self._backend.move(viewer, wish.run, wish.to, wish.title)

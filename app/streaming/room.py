@@ -184,6 +184,6 @@ class RoomEvents:
         return self._backend.of_phone(guest, wish)
 
     def _on_desk(self, guest: Guest, wish: Any) -> Answer:
-        if guest.room is None or guest.person is not None:
+        if not guest.drives or guest.room is None or guest.person is not None:
             return self._backend.refusal("no-desk")
         return self._backend.of_desk(guest, wish)

@@ -1,21 +1,45 @@
-"""Who may do what: a token in the header, in a cookie, or none where none is asked for."""
+"""Authorise HTTP requests. Every view declares the permission it requires with one of the decorators here."""
 
 from __future__ import annotations
 
-import functools
 from collections.abc import Callable
-from typing import ParamSpec, TypeVar
+from enum import Enum
+from typing import Any, TypeVar
 
-from flask import Response, current_app, request
+from flask import Flask, Response, current_app, request
 
+from app.server.permissions import read_only, token_scope
 from app.streaming.gate import COOKIE
 from app.web.errors import failure
 from app.words import word
 
-P = ParamSpec("P")
-R = TypeVar("R")
+View = TypeVar("View", bound=Callable[..., Any])
 
-OPEN_PATHS = ("/healthz", "/readyz", "/static/", "/api/docs", "/k8s/", "/join", "/favicon.ico")
+UNCHECKED_PATHS = ("/static/", "/api/docs", "/k8s/")
+"""Assets and API documentation are public. The Kubernetes endpoint authorises its own requests."""
+
+
+class Permission(Enum):
+    """The least privilege that a view requires."""
+
+    PUBLIC = "public"
+    READ_RUN = "read-run"  # The embed token of the run in the `<run>` path parameter is enough.
+    WATCH = "watch"
+    DRIVE = "drive"
+
+
+def _requires(permission: Permission) -> Callable[[View], View]:
+    def declare(view: View) -> View:
+        vars(view)["permission"] = permission
+        return view
+
+    return declare
+
+
+public = _requires(Permission.PUBLIC)
+run_readers = _requires(Permission.READ_RUN)
+watchers = _requires(Permission.WATCH)
+driver_only = _requires(Permission.DRIVE)
 
 
 def given_token() -> str | None:
@@ -27,25 +51,47 @@ def given_token() -> str | None:
 
 
 def role() -> str:
-    """ "drive", "watch", or "" for this request."""
+    """Return the caller's server-wide role: "drive", "watch", or "" (also for an embed token)."""
     found: str = current_app.extensions["synod"].role(given_token())
     return found
 
 
-def check_access() -> Response | None:
-    """Before every request: whoever has no token sees only that the server is there."""
-    if request.path.startswith(OPEN_PATHS) or role():
+def install(app: Flask) -> None:
+    """Check every request before its parameters are validated or its view runs."""
+    app.before_request(_check_access)
+    app.teardown_request(_end_request)
+
+
+def _end_request(_error: BaseException | None) -> None:
+    read_only.set(False)
+
+
+def _check_access() -> Response | None:
+    if request.path.startswith(UNCHECKED_PATHS):
         return None
-    return failure(401, "token-unknown", word("refused", "token-unknown"))
+    required, granted = _required_permission(), role()
+    read_only.set(granted != "drive")
+    if required is Permission.PUBLIC or granted == "drive":
+        return None
+    if granted == "watch":
+        return _reject(403, "watch-only") if required is Permission.DRIVE else None
+    scope = token_scope(current_app.extensions["synod"].settings, given_token())
+    if not scope:
+        return _reject(401, "token-unknown")
+    if required is Permission.READ_RUN and (request.view_args or {}).get("run") == scope:
+        return None
+    return _reject(403, "token-scope")
 
 
-def driver_only(view: Callable[P, R]) -> Callable[P, R | Response]:
-    """Refuse those who may only watch."""
+def _required_permission() -> Permission:
+    """Return the permission that the matched view declares. An undeclared view requires the drive role."""
+    view = current_app.view_functions.get(request.endpoint or "")
+    declared = getattr(view, "permission", Permission.DRIVE)
+    # No view runs for these: Flask answers 404 or 405, or lists the allowed methods.
+    if view is None or (request.method == "OPTIONS" and declared is not Permission.PUBLIC):
+        return Permission.WATCH
+    return declared
 
-    @functools.wraps(view)
-    def guarded(*args: P.args, **kwargs: P.kwargs) -> R | Response:
-        if role() != "drive":
-            return failure(403, "watch-only", word("refused", "watch-only"))
-        return view(*args, **kwargs)
 
-    return guarded
+def _reject(status: int, code: str) -> Response:
+    return failure(status, code, word("refused", code))

@@ -10,7 +10,7 @@ from prometheus_client.core import CounterMetricFamily, GaugeMetricFamily, Metri
 from prometheus_client.registry import Collector
 
 from app.server.service import Synod
-from app.web.access import role
+from app.web.access import public, role, watchers
 from app.web.errors import failure
 
 
@@ -52,6 +52,7 @@ def health(synod: Synod) -> Blueprint:
     registry.register(SynodCollector(synod))
 
     @blueprint.get("/healthz")
+    @public
     def healthz() -> Response:
         if request.user_agent.string.startswith("kubectl/"):
             # Before 1.37 it asks the server itself where it means a cluster, and expects Kubernetes' answer.
@@ -59,6 +60,7 @@ def health(synod: Synod) -> Blueprint:
         return jsonify(status="ok")
 
     @blueprint.get("/readyz")
+    @public
     def readyz() -> Response:
         if not synod.ready:
             return failure(503, "not-ready", "Synod is starting or stopping.")
@@ -71,6 +73,7 @@ def health(synod: Synod) -> Blueprint:
         return jsonify(status="ready", runs=len(live), rebuilding=sum(run.rebuilding for run in live))
 
     @blueprint.get("/metrics")
+    @watchers
     def metrics() -> Response:
         answer = make_response(generate_latest(registry))
         answer.content_type = CONTENT_TYPE_LATEST

@@ -24,7 +24,7 @@ from flask import (
 from werkzeug.wrappers import Response as BaseResponse
 
 from app.streaming.gate import COOKIE
-from app.web.access import role
+from app.web.access import public, run_readers, watchers
 from app.web.errors import failure
 
 ENTRY, PHONE = "src/main.ts", "src/phone.ts"
@@ -94,21 +94,26 @@ def pages(app: Flask) -> Blueprint:
     @blueprint.get("/runs")
     @blueprint.get("/r/<run>")
     @blueprint.get("/beside/<run>/<other>")
-    @blueprint.get(f"{EMBEDDED}<run>")
+    @watchers
     def page(run: str = "", other: str = "") -> BaseResponse:
         token = request.args.get("token")
-        # In a frame of another site no cookie of ours comes along: there the page takes the token from its address.
-        if token is not None and role() and not request.path.startswith(EMBEDDED):
-            return _remember(token)
+        return dashboard.answer() if token is None else _remember(token)
+
+    @blueprint.get(f"{EMBEDDED}<run>")
+    @run_readers
+    def embed(run: str) -> BaseResponse:
+        """Serve the embedded view. It takes the token from its URL and leaves the cookie untouched."""
         return dashboard.answer()
 
     @blueprint.get("/join")
     @blueprint.get("/join/<code>")
+    @public
     def join(code: str = "") -> BaseResponse:
         """The page of a phone, for whoever has a code."""
         return phone.answer()
 
     @blueprint.get("/favicon.ico")
+    @public
     def favicon() -> BaseResponse:
         return (
             redirect(url_for("static", filename="favicon.svg"), 308)

@@ -195,21 +195,6 @@ def test_strangers_are_not_told_where_the_database_lies(guarded: FlaskClient) ->
     assert str(path) in viewer.get_json()["error"]["sentence"]
 
 
-def test_whoever_may_only_watch_starts_nothing(guarded: FlaskClient) -> None:
-    watch = {"Authorization": "Bearer watch-token"}
-    acts = [
-        (method, rule.build(dict.fromkeys(rule.arguments, "x"))[1])  # type: ignore[index]
-        for rule in guarded.application.url_map.iter_rules()
-        for method in sorted((rule.methods or set()) - {"GET", "HEAD", "OPTIONS"})
-    ]
-    assert ("POST", "/api/v1/runs/x/verify") in acts
-    for method, path in acts:
-        # Whatever is wrong with the request besides, it is never carried out.
-        answer = guarded.open(path, method=method, headers=watch, json={})
-        assert answer.status_code in (403, 422), path
-    assert guarded.post("/api/v1/runs/x/verify", headers=watch).status_code == 403
-
-
 def test_a_token_in_the_address_moves_into_a_cookie(guarded: FlaskClient) -> None:
     answer = guarded.get("/?token=watch-token&at=5")
     assert answer.status_code == 302

@@ -9,6 +9,7 @@ from pydantic import BaseModel, Field
 
 from app.server.applied import applied
 from app.server.service import Synod
+from app.web.access import run_readers
 from app.web.api import blueprint
 from app.web.api.models import RUN_ID, Seq
 
@@ -48,6 +49,7 @@ def applied_api(synod: Synod) -> Any:
     api = blueprint("applied", "What became of the objects of a manifest.")
 
     @api.get("/runs/<run>/manifests/<seq>", responses={200: Applied})
+    @run_readers
     def get_applied(path: ManifestPath) -> Response:
         """The answers so far to a manifest; ask again while it is `going`."""
         return jsonify(applied(synod, path.run, path.seq))

@@ -13,7 +13,7 @@ from app.challenges.told import sentence
 from app.lessons.lesson import in_language
 from app.server.challenges import Scores, begin_challenge
 from app.server.service import Synod
-from app.web.access import driver_only
+from app.web.access import driver_only, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, RunPath, Strict
 from app.words.language import spoken
@@ -67,6 +67,7 @@ def challenges_api(synod: Synod) -> Any:
     scores = Scores(synod)
 
     @api.get("/challenges", responses={200: ChallengeList})
+    @watchers
     def list_challenges() -> Response:
         """All challenges, the easiest first."""
         return jsonify(challenges=[_plain(one) for one in shipped_challenges().values()])
@@ -78,6 +79,7 @@ def challenges_api(synod: Synod) -> Any:
         return make_response(jsonify(begin_challenge(synod, path.challenge)), 201)
 
     @api.get("/runs/<run>/challenge", responses={200: ChallengeAttempt})
+    @run_readers
     def get_score(path: RunPath) -> Response:
         """What a run has scored so far, if it is an attempt at a challenge: executed again, and counted from the log."""
         found = scores.of(path.run)

@@ -8,7 +8,7 @@ from flask import Response, jsonify, make_response, request
 
 from app.server.beside import beside
 from app.server.service import Synod
-from app.web.access import driver_only
+from app.web.access import driver_only, watchers
 from app.web.api import blueprint
 from app.web.api.comparison_models import (
     ComparisonList,
@@ -28,6 +28,7 @@ def comparison_api(synod: Synod) -> Any:
     api = blueprint("comparisons", "Scheduler profiles, compared on the same workload.")
 
     @api.get("/comparisons", responses={200: ComparisonList})
+    @watchers
     def list_comparisons() -> Response:
         """The latest comparisons, the newest first, without their series."""
         return jsonify(comparisons=synod.comparisons.reports())
@@ -36,15 +37,15 @@ def comparison_api(synod: Synod) -> Any:
     @driver_only
     def begin_comparison(body: NewComparison) -> Response:
         """Run the same commands under each profile, in worker processes; ask for it again to see how far it is."""
-        until_us = round(body.until_s * SECOND)
-        size = request.content_length or 0
         scenario, workload, profiles = beside(
-            lambda: (_scenario(body), _workload(body), _profiles(body)), size
+            lambda: (_scenario(body), _workload(body), _profiles(body)), request.content_length or 0
         )
+        until_us = round(body.until_s * SECOND)
         report = synod.comparisons.begin(scenario, body.seed, until_us, workload, profiles)
         return make_response(jsonify(report), 202)
 
     @api.get("/comparisons/<comparison>", responses={200: ComparisonModel})
+    @watchers
     def get_comparison(path: ComparisonPath) -> Response:
         """How far a comparison is, and all that it measured."""
         return jsonify(or_404("comparison", path.comparison, synod.comparisons.report))
@@ -70,6 +71,7 @@ def profiles_api(synod: Synod) -> Any:
     api = blueprint("profiles", "Scheduler profiles and workloads that come with Synod.")
 
     @api.get("/profiles", responses={200: ProfileList})
+    @watchers
     def list_profiles() -> Response:
         """The shipped scheduler profiles."""
         from app.scenarios.library import load_profile, shipped_profiles
@@ -80,6 +82,7 @@ def profiles_api(synod: Synod) -> Any:
         )
 
     @api.get("/workloads", responses={200: WorkloadList})
+    @watchers
     def list_workloads() -> Response:
         """The shipped workloads."""
         from app.scenarios.library import load_workload, shipped_workloads

@@ -9,6 +9,7 @@ from pydantic import BaseModel
 
 from app.server.difference import Told, difference
 from app.server.service import Synod
+from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath
 from app.web.api.structs import fields_of
@@ -49,6 +50,7 @@ def difference_api(synod: Synod) -> Any:
     api = blueprint("difference", "Two runs side by side.")
 
     @api.get("/runs/<run>/difference/<other>", responses={200: Difference})
+    @watchers
     def get_difference(path: RunsPath) -> Response:
         """The first difference of two runs, its cause, and what came of it."""
         return jsonify(difference(synod, path.run, path.other))

@@ -13,6 +13,7 @@ from app.exports import EXPORTS, why_not
 from app.server.errors import RefusedError
 from app.server.saving import saved
 from app.server.service import Synod
+from app.web.access import run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunPath, Seq
 from app.words import word
@@ -47,6 +48,7 @@ def exports_api(synod: Synod) -> Any:
     api = blueprint("exports", "Runs as files for other programs.")
 
     @api.get("/exports", responses={200: Exports})
+    @watchers
     def list_exports() -> dict[str, Any]:
         """What a run can be saved as."""
         there = {file: name for file, name in FILES.items() if EXPORTS[name].is_there}
@@ -55,6 +57,7 @@ def exports_api(synod: Synod) -> Any:
     @api.get(
         "/runs/<run>/exports/<file>", responses={200: {"content": {mime: {} for mime in MIMES.values()}}}
     )
+    @run_readers
     def export_run(path: ExportPath, query: ExportQuery) -> Response:
         """A run, or a stretch of it, as a file. It comes piece by piece, however long the run is."""
         synod.settle(path.run)

@@ -12,6 +12,7 @@ from app.history.reader import Wanted
 from app.server.errors import RefusedError
 from app.server.service import Synod
 from app.server.verdicts import verdicts
+from app.web.access import run_readers
 from app.web.api import blueprint
 from app.web.api.models import (
     EntriesQuery,
@@ -47,6 +48,7 @@ def history_api(synod: Synod) -> Any:
     api = blueprint("history", "What was recorded: entries, keyframes, landmarks, verdicts.")
 
     @api.get("/runs/<run>/entries", responses={200: ENTRIES_ANSWER})
+    @run_readers
     def list_entries(path: RunPath, query: EntriesQuery) -> Response:
         """Entries in order, filtered; as JSON by names, or (Accept: application/msgpack) an array of wire entries."""
         synod.settle(path.run)
@@ -65,6 +67,7 @@ def history_api(synod: Synod) -> Any:
         return written({"entries": [raw(by_name(entry), stint) for entry in found], "next": following})
 
     @api.get("/runs/<run>/keyframe", responses={200: {"content": {MSGPACK: PACKED}}})
+    @run_readers
     def get_keyframe(path: RunPath, query: KeyframeQuery) -> Response:
         """MessagePack {seq, at_us, digest, view}: the picture after entry seq; seq -1 is before the first."""
         synod.settle(path.run)
@@ -80,6 +83,7 @@ def marks_api(synod: Synod) -> Any:
     api = blueprint("marks", "What to look at in a run: landmarks and verdicts.")
 
     @api.get("/runs/<run>/landmarks", responses={200: Landmarks})
+    @run_readers
     def list_landmarks(path: RunPath, query: LandmarksQuery) -> Response:
         """The entries a person would look for."""
         synod.settle(path.run)
@@ -88,6 +92,7 @@ def marks_api(synod: Synod) -> Any:
         return written({"landmarks": found, "next": following})
 
     @api.get("/runs/<run>/verdicts", responses={200: Verdicts})
+    @run_readers
     def list_verdicts(path: RunPath, query: VerdictsQuery) -> Response:
         """What the checkers say about this run."""
         found, following = verdicts(synod.reader, synod.settle(path.run), query.after, query.limit)

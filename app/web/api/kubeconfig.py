@@ -9,7 +9,7 @@ from pydantic import BaseModel
 
 from app.kubeapi.kubeconfig import kubeconfig
 from app.server.service import Synod
-from app.web.access import role
+from app.web.access import role, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath
 from app.web.kubernetes.access import address_of
@@ -31,6 +31,7 @@ def kubeconfig_api(synod: Synod) -> Any:
     api = blueprint("kubeconfig", "How kubectl finds the cluster of a run.")
 
     @api.get("/runs/<run>/kubeconfig", responses={200: Kubeconfig})
+    @watchers
     def get_kubeconfig(path: RunPath) -> Response:
         """What kubectl needs to use this run's cluster. Whoever may only watch gets an address that only reads."""
         run = synod.stored(path.run).run

@@ -11,7 +11,7 @@ from pydantic import BaseModel, ConfigDict, Field, model_validator
 from app.lessons.lesson import Text, in_language
 from app.server.lessons import Lessons, Opened
 from app.server.service import Synod
-from app.web.access import driver_only
+from app.web.access import driver_only, watchers
 from app.web.api import blueprint
 from app.web.api.models import Strict
 from app.words.language import LANGUAGES
@@ -100,6 +100,7 @@ def lessons_api(synod: Synod) -> Any:
     lessons = Lessons(synod)
 
     @api.get("/lessons", responses={200: LessonList})
+    @watchers
     def list_lessons() -> Response:
         """All lessons, in the order in which to take them."""
         found, problems = lessons.all()
@@ -108,6 +109,7 @@ def lessons_api(synod: Synod) -> Any:
         )
 
     @api.get("/lessons/<lesson>", responses={200: LessonModel})
+    @watchers
     def get_lesson(path: LessonPath) -> Response:
         """One lesson; with its steps once somebody has opened it."""
         return jsonify(_plain(lessons.get(path.lesson)))

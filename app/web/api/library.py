@@ -9,6 +9,7 @@ import yaml
 from flask import Response, jsonify
 
 from app.server.service import Synod
+from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.models import Demos, Scalability, Scenarios
 from app.words.texts import all_said, said
@@ -19,6 +20,7 @@ def library_api(synod: Synod) -> Any:
     api = blueprint("library", "Scenarios, demos, measurements.")
 
     @api.get("/scenarios", responses={200: Scenarios})
+    @watchers
     def list_scenarios() -> Response:
         """The shipped scenarios."""
         from app.scenarios import load_scenario, shipped
@@ -38,11 +40,13 @@ def library_api(synod: Synod) -> Any:
         return jsonify(scenarios=rows)
 
     @api.get("/demos", responses={200: Demos})
+    @watchers
     def list_demos() -> Response:
         """The demos, as the page plays them."""
         return jsonify(demos=all_said(demos()))
 
     @api.get("/scalability", responses={200: Scalability})
+    @watchers
     def get_scalability() -> Response:
         """Decided commands per second over the number of machines; measured in the background."""
         return jsonify(synod.scalability())

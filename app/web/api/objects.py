@@ -7,9 +7,10 @@ from typing import Any, Literal
 from flask import Response, jsonify
 from pydantic import BaseModel, Field
 
+from app.server.errors import RefusedError
 from app.server.kubernetes.preview import documents, preview
 from app.server.service import Synod
-from app.web.access import driver_only
+from app.web.access import driver_only, role, run_readers
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
 
@@ -54,9 +55,12 @@ def objects_api(synod: Synod) -> Any:
     api = blueprint("objects", "Kubernetes objects as people read and write them.")
 
     @api.post("/runs/<run>/documents", responses={200: ObjectDocuments})
+    @run_readers
     def get_documents(path: RunPath, body: SeenObject) -> Response:
         """An object of the picture as the Kubernetes API has it, and as it is now."""
         then, now = documents(synod, path.run, body.kind, body.key, body.fields)
+        if then.get("kind") == "Secret" and role() != "drive":
+            raise RefusedError("secret-hidden", 403)
         return jsonify(then=then, now=now)
 
     @api.post("/runs/<run>/preview", responses={200: Preview})

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from app.server.openings import DATABASE_BYTES_MAX, Opening, Openings
 from app.server.service import Synod
-from app.web.access import driver_only
+from app.web.access import driver_only, watchers
 from app.web.api import blueprint
 from app.web.api.models import Strict
 from app.web.api.run_file import RunText
@@ -53,6 +53,7 @@ def openings_api(synod: Synod) -> Any:
         return make_response(jsonify(_told(openings.begin_database(request.stream))), 202)
 
     @api.get("/openings/<opening>", responses={200: OpeningAnswer})
+    @watchers
     def get_opening(path: OpeningPath) -> Response:
         """How far the execution of a file is."""
         return jsonify(_told(openings.get(path.opening)))

@@ -11,6 +11,7 @@ from app.web.api.challenges import challenges_api
 from app.web.api.checks import checks_api
 from app.web.api.comparison import comparison_api, profiles_api
 from app.web.api.difference import difference_api
+from app.web.api.embed import embed_api
 from app.web.api.exports import exports_api
 from app.web.api.history import history_api, marks_api
 from app.web.api.kubeconfig import kubeconfig_api
@@ -45,6 +46,7 @@ APIS: tuple[Callable[[Synod], Any], ...] = (
     texts_api,
     trace_api,
     kubeconfig_api,
+    embed_api,
     objects_api,
     placement_api,
     comparison_api,

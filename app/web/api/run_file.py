@@ -10,7 +10,7 @@ from pydantic import Field
 from app.history.run_file import ENDING, UNTIL_US_MAX
 from app.server.run_file import open_file, saved
 from app.server.service import Synod
-from app.web.access import driver_only
+from app.web.access import driver_only, run_readers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunMeta, RunPath, Strict
 from app.words.phrases import retold
@@ -44,6 +44,7 @@ def run_file_api(synod: Synod) -> Any:
     api = blueprint("files", "Runs as small files that any Synod opens.")
 
     @api.get("/runs/<run>/file", responses={200: {"content": {"application/json": {}}}})
+    @run_readers
     def save_run(path: RunPath, query: SavedQuery) -> Response:
         """All that determines a run, and digests that prove it."""
         answer = Response(saved(synod, path.run, query.cursor_us), mimetype="application/json")

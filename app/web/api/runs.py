@@ -14,7 +14,7 @@ from app.server.scenario_text import text_of
 from app.server.service import Synod
 from app.server.verification import verify
 from app.vocabulary.base import Refused
-from app.web.access import driver_only
+from app.web.access import driver_only, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.library import demos
 from app.web.api.models import (
@@ -37,6 +37,7 @@ def runs_api(synod: Synod) -> Any:
     api = blueprint("runs", "Runs of the cluster: started, opened, commanded, paced, verified.")
 
     @api.get("/runs", responses={200: RunList})
+    @watchers
     def list_runs() -> Response:
         """All recorded runs, the newest first."""
         return jsonify(runs=synod.metas(), default=synod.registry.default)
@@ -49,6 +50,7 @@ def runs_api(synod: Synod) -> Any:
         return make_response(jsonify(synod.create_run(name, text, body.seed, origin_of(body))), 201)
 
     @api.get("/runs/<run>", responses={200: RunMeta})
+    @run_readers
     def get_run(path: RunPath) -> Response:
         """One run."""
         return jsonify(synod.meta(path.run))
@@ -70,7 +72,7 @@ def branches_api(synod: Synod) -> Any:
     @driver_only
     def rename_run(path: RunPath, body: RunName) -> Response:
         """Call a run something."""
-        return jsonify(synod.ask(lambda: synod.registry.rename(path.run, body.name.strip())))
+        return jsonify(synod.rename(path.run, body.name.strip()))
 
     @api.post("/runs/<run>/afresh", responses={201: RunMeta})
     @driver_only

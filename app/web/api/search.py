@@ -9,7 +9,7 @@ from flask import Response, jsonify, make_response
 
 from app.server.errors import RefusedError
 from app.server.service import Synod
-from app.web.access import driver_only
+from app.web.access import driver_only, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, RunPath
 from app.web.api.search_models import (
@@ -38,6 +38,7 @@ def planted_api(synod: Synod) -> Any:
     api = blueprint("planted", "Bugs that can be planted, and the shortest schedule that shows each.")
 
     @api.get("/switches", responses={200: SwitchList})
+    @watchers
     def list_switches() -> Response:
         """The bugs that can be planted, with their sources."""
         from app.search.counterexamples import switch_rows
@@ -45,6 +46,7 @@ def planted_api(synod: Synod) -> Any:
         return jsonify(switches=[{**row, "sentence": said(row["sentence"])} for row in switch_rows()])
 
     @api.get("/traces", responses={200: TraceList})
+    @watchers
     def list_traces() -> Response:
         """The shortest schedule for each bug, as shipped with the project."""
         return jsonify(traces=synod.searches.traces())
@@ -64,6 +66,7 @@ def search_api(synod: Synod) -> Any:
     api = blueprint("search", "The search for schedules that break the protocol.")
 
     @api.get("/searches", responses={200: SearchList})
+    @watchers
     def list_searches() -> Response:
         """The latest searches, the newest first."""
         processes = synod.processes
@@ -79,6 +82,7 @@ def search_api(synod: Synod) -> Any:
         return make_response(jsonify(report), 202)
 
     @api.get("/searches/<search>", responses={200: SearchModel})
+    @watchers
     def get_search(path: SearchPath) -> Response:
         """How far a search is, and what it found."""
         return jsonify(or_404("search", path.search, synod.searches.report))
@@ -97,6 +101,7 @@ def findings_api(synod: Synod) -> Any:
     api = blueprint("findings", "What searches found, and futures from an instant of a run.")
 
     @api.get("/findings/<finding>", responses={200: FindingModel})
+    @watchers
     def get_finding(path: FindingPath) -> Response:
         """A finding with its steps, in its shortest form if there is one."""
         return jsonify(or_404("finding", path.finding, synod.searches.finding))
@@ -116,6 +121,7 @@ def findings_api(synod: Synod) -> Any:
         return make_response(jsonify(synod.fan_out(path.run, body.at_seq, body.count, horizon_us)), 202)
 
     @api.get("/futures/<futures>", responses={200: FuturesModel})
+    @watchers
     def get_futures(path: FuturesPath) -> Response:
         """What came of the continuations so far."""
         return jsonify(or_404("futures", path.futures, synod.futures.report))

@@ -188,6 +188,12 @@ export interface Difference {
   until_us: number;
 }
 
+/** url: the `src` of an iframe. token: can only read this run; null if the server requires no tokens. */
+export interface EmbedLink {
+  token: string | null;
+  url: string;
+}
+
 /** code: for programs. sentence: for people. fields: what the sentence names. */
 export interface ErrorBody {
   code: string;

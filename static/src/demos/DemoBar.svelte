@@ -19,7 +19,9 @@ The demos as one row of buttons, on a first visit; while one plays, see DemoBand
 
   const offered = $derived((void [app.kind('run'), app.kind('node')], stage.offered(app)));
 
-  onMount(() => void stage.load());
+  onMount(() => {
+    if (!app.embedded) void stage.load();
+  });
 
   function putAway(): void {
     away = true;

@@ -1,13 +1,14 @@
 <!--
 @component
-Three ways to hand a run on: a link to this moment on this server, a file, and a link that carries all of it.
+Ways to share a run: a link to this moment on this server, a file, a link that contains the whole run, and embed code.
 -->
 <script lang="ts">
+  import type { EmbedLink } from '../contract/rest.gen';
   import { useApp } from '../page/app.svelte';
   import { momentLink } from '../page/address';
   import Dialog from '../widgets/Dialog.svelte';
   import { linkWith } from '../wire/carried';
-  import { fetchText, savedLink } from '../wire/rest';
+  import { fetchText, getJson, runPath, savedLink } from '../wire/rest';
   import { ui } from '../words';
   import SavePicture from './SavePicture.svelte';
 
@@ -21,6 +22,7 @@ Three ways to hand a run on: a link to this moment on this server, a file, and a
   const here = momentLink(location.origin, run, app.timeline.cursorSeq);
   const file = savedLink(run, app.live ? undefined : app.nowUs);
   const whole = fetchText(file).then((text) => linkWith(location.origin, text));
+  const embed = getJson<EmbedLink>(`${runPath(run)}/embed`).then(({ url }) => `<iframe src="${url}" width="720" height="600"></iframe>`);
 
   async function copy(link: string): Promise<void> {
     try {
@@ -44,6 +46,7 @@ Three ways to hand a run on: a link to this moment on this server, a file, and a
   {#await whole then link}
     {#if link === undefined}<p>{ui('share-too-long')}</p>{:else}{@render offer(ui('share-whole'), link)}{/if}
   {:catch problem}<p>{problem.message}</p>{/await}
+  {#await embed then code}{@render offer(ui('share-embed'), code)}{:catch problem}<p>{problem.message}</p>{/await}
   <SavePicture />
 </Dialog>
 

@@ -5,7 +5,8 @@ const KEY = 'synod-token';
 
 export function token(): string | null {
   const given = new URLSearchParams(location.search).get('token');
-  if (given !== null) inTab.set(KEY, given);
+  // Frames share the tab's storage: an embed must not replace the dashboard's token, or another embed's.
+  if (given !== null && !location.pathname.startsWith('/embed/')) inTab.set(KEY, given);
   return given ?? inTab.get(KEY);
 }
 

@@ -1,0 +1,67 @@
+"""Embed tokens and cookies in a real browser."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.rig import ServerProcess
+
+VIEWS = ("map", "spacetime", "operations", "nodes", "workloads", "why")
+ADD_FRAME = """([id, src]) => document.body.append(
+    Object.assign(document.createElement('iframe'), {id, src, width: 720, height: 600}))"""
+
+
+@pytest.fixture
+def url(page: Page, tmp_path: Path) -> Iterator[str]:
+    server = ServerProcess(tmp_path, {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token"})
+    server.start()
+    yield server.url
+    page.goto("about:blank")
+    server.kill()
+
+
+def create_embed(page: Page, url: str) -> str:
+    headers = {"Authorization": "Bearer drive-token"}
+    run = page.request.post(f"{url}/api/v1/runs", data={"scenario": "classroom"}, headers=headers).json()[
+        "run"
+    ]
+    return str(page.request.get(f"{url}/api/v1/runs/{run}/embed", headers=headers).json()["url"])
+
+
+def test_dashboard_connects_despite_another_applications_cookie(page: Page, url: str) -> None:
+    page.context.add_cookies([{"name": "prefs", "value": '{"a":"b","c":1}', "url": url}])
+    page.goto(f"{url}/?token=drive-token")
+    expect(page.get_by_role("button", name="Pause", exact=True)).to_be_enabled()
+    page.get_by_role("button", name="Share this run").click()
+    code = page.get_by_role("textbox", name="Embed this run").input_value()
+    assert code.startswith(f'<iframe src="{url}/embed/')
+    assert "?token=embed." in code
+
+
+def test_two_embeds_work_and_leave_the_drive_token_in_place(page: Page, url: str) -> None:
+    page.request.get(f"{url}/?token=drive-token")
+    # A page of the same origin, which shares its cookie and session storage with the frames.
+    page.route(f"{url}/host", lambda route: route.fulfill(content_type="text/html", body="<body></body>"))
+    page.goto(f"{url}/host")
+    for name in ("one", "two"):
+        page.evaluate(ADD_FRAME, [name, create_embed(page, url)])
+    for name in ("one", "two"):
+        expect(page.frame_locator(f"#{name}").get_by_role("slider", name="Time")).to_be_visible()
+    assert [cookie["value"] for cookie in page.context.cookies()] == ["drive-token"]
+    page.goto(url)
+    expect(page.get_by_role("button", name="Pause", exact=True)).to_be_enabled()
+
+
+def test_embed_token_is_enough_for_every_view(page: Page, url: str) -> None:
+    denied: list[str] = []
+    page.on("response", lambda response: denied.append(response.url) if response.status >= 400 else None)
+    embed = create_embed(page, url)
+    for view in VIEWS:
+        page.goto(f"{embed}&view={view}&curve=commits")
+        expect(page.get_by_role("slider", name="Time")).to_be_visible()
+        page.wait_for_load_state("networkidle")
+    assert denied == []

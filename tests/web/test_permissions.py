@@ -1,0 +1,289 @@
+"""Every route, method and socket event, tried with every kind of token. `/k8s/` has its own tests."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import pytest
+from flask import Flask
+from socketio.exceptions import ConnectionRefusedError as ConnectionRefused
+from werkzeug.routing import Rule
+
+from app import create_app
+from app.config import Settings
+from app.server.permissions import embed_token, token_scope
+from app.web.access import Permission, role, watchers
+from tests.web.conftest import browser, settings
+
+API = "/api/v1"
+DRIVE, WATCH = "drive-token", "watch-token"
+ROLES = ("none", "wrong", "other-run", "this-run", "watch", "drive")
+ALLOWED = {
+    Permission.PUBLIC: ROLES,
+    Permission.READ_RUN: ("this-run", "watch", "drive"),
+    Permission.WATCH: ("watch", "drive"),
+    Permission.DRIVE: ("drive",),
+}
+LIBRARY_ROUTES = ("/static/", "/api/docs")
+"""Flask and flask-openapi3 register these. They are public."""
+PUBLIC = {"/healthz", "/readyz", "/favicon.ico", "/join", "/join/<code>"}
+RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run>/documents"} | {
+    f"GET {API}/runs/<run>/{path}"
+    for path in (
+        "balance",
+        "challenge",
+        "entries",
+        "exports/<file>",
+        "file",
+        "keyframe",
+        "landmarks",
+        "manifests/<seq>",
+        "operations",
+        "pods/<namespace>/<name>/why",
+        "verdicts",
+    )
+}
+
+
+@dataclass
+class Site:
+    app: Flask
+    run: str
+    other: str
+    tokens: dict[str, str | None]
+
+    def request(self, who: str, method: str, path: str, body: Any = None) -> Any:
+        headers = {"Authorization": f"Bearer {self.tokens[who]}"} if self.tokens[who] else {}
+        return browser(self.app).open(path, method=method, headers=headers, json=body)
+
+    def state(self) -> Any:
+        """Return everything about the runs that a read-only caller must not change."""
+        synod = self.app.extensions["synod"]
+        fields = ("run", "name", "state", "playing", "speed", "head_seq")
+        return [
+            ([meta[key] for key in fields], synod.archive.commands(meta["run"])) for meta in synod.metas()
+        ]
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Site]:
+    app = create_app(settings(tmp_path_factory.mktemp("permissions"), token_drive=DRIVE, token_watch=WATCH))
+    synod = app.extensions["synod"]
+    synod.start()
+    other = synod.registry.default
+    run = synod.create_run("classroom", synod.stored(other).scenario_text, 1)["run"]
+    for one in (run, other):
+        synod.set_pace(one, False, None, None)
+        synod.settle(one)
+    site = Site(app, run, other, {"none": None, "wrong": "wrong-token", "watch": WATCH, "drive": DRIVE})
+    for who, one in (("this-run", run), ("other-run", other)):
+        site.tokens[who] = site.request("watch", "GET", f"{API}/runs/{one}/embed").get_json()["token"]
+    yield site
+    synod.stop()
+
+
+def routes(app: Flask) -> Iterator[tuple[Rule, str]]:
+    for rule in app.url_map.iter_rules():
+        if not rule.rule.startswith("/k8s/"):
+            yield from ((rule, method) for method in sorted(rule.methods or ()))
+
+
+def expected_permission(rule: Rule, method: str) -> Permission:
+    if rule.rule in PUBLIC or rule.rule.startswith(LIBRARY_ROUTES):
+        return Permission.PUBLIC
+    method = "GET" if method == "HEAD" else method
+    if f"{method} {rule.rule}" in RUN_READS:
+        return Permission.READ_RUN
+    return Permission.WATCH if method in ("GET", "OPTIONS") else Permission.DRIVE
+
+
+def test_every_route_declares_its_permission(site: Site) -> None:
+    for rule, method in routes(site.app):
+        if method != "OPTIONS" and not rule.rule.startswith(LIBRARY_ROUTES):
+            declared = getattr(site.app.view_functions[rule.endpoint], "permission", None)
+            assert declared == expected_permission(rule, method), f"{method} {rule}: see app/web/access.py"
+
+
+@pytest.mark.parametrize("who", ROLES)
+def test_every_route_and_method(site: Site, who: str) -> None:
+    before = site.state()
+    for rule, method in routes(site.app):
+        # The driver's writes name a missing run, so that they leave the shared server unchanged.
+        run = "missing" if who == "drive" and method not in ("GET", "HEAD") else site.run
+        values = dict.fromkeys(rule.arguments, "1") | {"run": run, "other": site.other}
+        built = rule.build(values, append_unknown=False)
+        assert built is not None
+        status = site.request(who, method, built[1], None if method in ("GET", "HEAD") else []).status_code
+        if who in ALLOWED[expected_permission(rule, method)]:
+            assert status not in (401, 403, 500), f"{method} {rule}"
+        else:
+            assert status == (401 if who in ("none", "wrong") else 403), f"{method} {rule}"
+    assert site.state() == before
+
+
+WRITES = {
+    "create_run": ("classroom", "{}", 1),
+    "open_run": ("r",),
+    "rename": ("r", "name"),
+    "command": ("r", "id", {"type": "kill-node", "node": "s1"}),
+    "replay": ("classroom", "{}", 1, None),
+    "open_scripted": ("classroom", "{}", 1, [], 1, None),
+    "fan_out": ("r", None, 1, 1),
+    "set_pace": ("r", True, None, None),
+}
+
+
+def test_route_with_a_missing_or_wrong_declaration_cannot_write(site: Site) -> None:
+    synod = site.app.extensions["synod"]
+    app = create_app(synod.settings, synod)
+    app.add_url_rule("/undeclared", "undeclared", lambda: "")
+    app.add_url_rule("/write/<name>", "write", watchers(lambda name: getattr(synod, name)(*WRITES[name])))
+    for path in ("/undeclared", *(f"/write/{name}" for name in WRITES)):
+        response = browser(app).get(path, headers={"Authorization": f"Bearer {WATCH}"})
+        assert (response.status_code, response.get_json()["error"]["code"]) == (403, "watch-only"), path
+    assert synod.set_pace(site.run, False, None, None)["playing"] is False
+
+
+@pytest.mark.parametrize(("who", "status"), [("this-run", 403), ("watch", 403), ("drive", 200)])
+def test_secret_document_requires_the_drive_token(site: Site, who: str, status: int) -> None:
+    fields = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}}
+    body = {"kind": "Secret", "key": "s", "fields": fields}
+    assert site.request(who, "POST", f"{API}/runs/{site.run}/documents", body).status_code == status
+
+
+def test_embed_link_opens_the_embedded_view_and_sets_no_cookie(site: Site) -> None:
+    token = site.tokens["this-run"]
+    url = site.request("drive", "GET", f"{API}/runs/{site.run}/embed").get_json()["url"]
+    assert url == f"http://localhost/embed/{site.run}?token={token}"
+    for path, status in ((url, 200), (f"/r/{site.run}?token={token}", 403)):
+        response = browser(site.app).get(path)
+        assert (response.status_code, response.headers.get("Set-Cookie")) == (status, None)
+    with site.app.test_request_context(url):
+        assert role() == ""
+
+
+def test_embed_token_is_bound_to_its_run_and_key(tmp_path: Path) -> None:
+    def keys(drive: str = "", watch: str = "") -> Settings:
+        return settings(tmp_path, token_drive=drive, token_watch=watch)
+
+    token = embed_token(keys(DRIVE, WATCH), "abc")
+    assert token is not None
+    assert token_scope(keys(DRIVE, WATCH), token) == "abc"
+    assert token_scope(keys(DRIVE, "rotated-token"), token) == ""
+    assert token_scope(keys(DRIVE, WATCH), embed_token(keys(DRIVE), "abc")) == "abc"
+    assert embed_token(keys(), "abc") is None
+    for invalid in (
+        token.replace(".abc.", ".abd."),
+        token[:-1],
+        "embed.",
+        "embed..",
+        "embed.名.\ud800",
+        None,
+    ):
+        assert token_scope(keys(DRIVE, WATCH), invalid) == ""
+
+
+# -- sockets ------------------------------------------------------------------------------------------
+
+READERS, DRIVERS = ALLOWED[Permission.READ_RUN], ALLOWED[Permission.DRIVE]
+PHONES: tuple[str, ...] = ()
+"""No token allows these events. They require the code of an open audience session."""
+EVENTS: dict[str, dict[str, tuple[tuple[str, ...], dict[str, Any]]]] = {
+    "/live": {
+        "join": (READERS, {}),
+        "command": (DRIVERS, {"id": "1", "command": {"type": "kill-node", "node": "s1"}}),
+        "pace": (DRIVERS, {"speed": 2}),
+        "say": (DRIVERS, {"text": "Hello"}),
+        "move": (DRIVERS, {}),
+        "leave": ((*READERS, "other-run"), {}),
+    },
+    "/room": {
+        "host": (DRIVERS, {}),
+        "ask": (DRIVERS, {"question": ""}),
+        "rule": (DRIVERS, {"parts": True}),
+        "moment": (DRIVERS, {}),
+        "mute": (DRIVERS, {"person": 1}),
+        "kick": (DRIVERS, {"person": 1}),
+        "end": (DRIVERS, {}),
+        "enter": (PHONES, {"code": "WRONG", "key": "key"}),
+        "vote": (PHONES, {"option": "s1"}),
+        "hold": (PHONES, {"machine": "s1"}),
+        "act": (PHONES, {"id": "2", "act": "kill"}),
+        "leave": (PHONES, {}),
+    },
+}
+CONNECTION_EVENTS = {"connect", "disconnect", "*", "ack", "seen"}
+"""These affect only the sender's own connection."""
+DENIED = {"not-connected", "watch-only", "token-scope", "no-desk", "not-entered", "room-unknown"}
+
+
+class Socket:
+    """Calls the server's Socket.IO handlers as one connection."""
+
+    def __init__(self, site: Site, namespace: str, token: str | None, cookie: str = "") -> None:
+        server = site.app.extensions["sockets"].server
+        self.handlers = server.handlers[namespace]
+        self.sid = server.manager.connect(server.eio.generate_id(), namespace)
+        try:
+            self.handlers["connect"](self.sid, {"HTTP_COOKIE": cookie}, {"token": token})
+        except ConnectionRefused:
+            self.connected = False
+        else:
+            self.connected = True
+
+    def emit(self, event: str, **params: Any) -> str:
+        """Return the code that the event was rejected with, or ""."""
+        return str(self.handlers[event](self.sid, params).get("refused", {}).get("code", ""))
+
+
+def test_every_socket_event_is_in_the_table(site: Site) -> None:
+    handlers = site.app.extensions["sockets"].server.handlers
+    registered = {namespace: set(events) - CONNECTION_EVENTS for namespace, events in handlers.items()}
+    assert registered == {namespace: set(events) for namespace, events in EVENTS.items()}
+
+
+@pytest.mark.parametrize("who", ROLES)
+@pytest.mark.parametrize("namespace", EVENTS)
+def test_every_socket_event(site: Site, namespace: str, who: str) -> None:
+    before = site.state()
+    socket = Socket(site, namespace, site.tokens[who])
+    assert socket.connected == (namespace == "/room" or who not in ("none", "wrong"))
+    for event, (allowed, params) in EVENTS[namespace].items():
+        code = socket.emit(event, run=site.run, to=site.other, **params)
+        assert code != "event-malformed", event
+        assert (code not in DENIED) == (who in allowed), f"{event}: {code}"
+    assert who == "drive" or site.state() == before
+
+
+def test_join_applies_the_scope_of_its_token(site: Site) -> None:
+    socket = Socket(site, "/live", site.tokens["this-run"])
+    assert socket.emit("join", run=site.other, token=site.tokens["this-run"]) == "token-scope"
+    assert socket.emit("join", run=site.other, token=site.tokens["other-run"]) == ""
+    assert socket.emit("join", run=site.run) == "token-scope"
+    assert socket.emit("join", run=site.run, token=WATCH) == ""
+    assert socket.emit("join", run=site.other) == ""
+
+
+def test_embed_is_not_sent_the_presenters_next_run(site: Site, monkeypatch: pytest.MonkeyPatch) -> None:
+    sent: list[tuple[str, str]] = []
+    line = site.app.extensions["synod"].hub.line
+    monkeypatch.setattr(line, "send", lambda event, _data, to: sent.append((event, to)))
+    early, late, watcher, driver = (
+        Socket(site, "/live", site.tokens[who]) for who in ("this-run", "this-run", "watch", "drive")
+    )
+    early.emit("join", run=site.run)
+    watcher.emit("join", run=site.run)
+    driver.emit("join", run=site.other)
+    driver.emit("move", run=site.run, to=site.other)
+    late.emit("join", run=site.run)
+    assert [("moved", one.sid) in sent for one in (early, late, watcher)] == [False, False, True]
+
+
+@pytest.mark.parametrize("foreign", ['prefs={"a":"b","c":1}', "name=two words", "flag", "path=/; a[0]=é"])
+def test_socket_ignores_cookies_of_other_applications(site: Site, foreign: str) -> None:
+    for cookie in (f"{foreign}; synod_token={WATCH}", f"synod_token={WATCH}; {foreign}"):
+        assert Socket(site, "/live", None, cookie).connected
+    assert not Socket(site, "/live", None, foreign).connected
