@@ -95,13 +95,18 @@ class Answered:
         self._begins_us = begins_us
         self._open: dict[tuple[str, int], int] = {}
         self._answered = self._lost = 0
+        self._command_seqs: set[int] = set()
 
     def on_entries(self, entries: Sequence[Entry]) -> None:
         for entry in entries:
             event: Any = entry.event
             tag = event.__struct_config__.tag
-            if tag == "operation-invoked" and entry.at_us >= self._begins_us:
-                self._open[event.session, event.number] = entry.at_us
+            if tag == "command-taken":
+                self._command_seqs.add(entry.seq)
+            elif tag == "operation-invoked":
+                # The player's own reads are free, so they must not count as answered requests.
+                if entry.at_us >= self._begins_us and entry.cause not in self._command_seqs:
+                    self._open[event.session, event.number] = entry.at_us
             elif tag == "operation-ended" and self._open.pop((event.session, event.number), None) is not None:
                 if event.status == "unknown":
                     self._lost += 1

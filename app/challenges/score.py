@@ -8,11 +8,10 @@ from typing import Any
 import msgspec
 from msgspec import Struct
 
+from app.challenges.attempt import moves_in
 from app.challenges.challenge import Challenge, shipped_challenges
 from app.challenges.measures import MEASURES, Measure
-from app.scenarios import Scenario
 from app.vocabulary.base import Refused
-from app.vocabulary.commands import Together
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
 from app.world.world import World
@@ -38,19 +37,21 @@ class Score(Struct, frozen=True):
     fields: dict[str, str | int] = {}
 
 
-def challenge_of(scenario: Scenario, seed: int, commands: Sequence[Plain]) -> Challenge | None:
-    """The challenge that a run is an attempt at: the same cluster and seed, and first of all what was given."""
-    for one in shipped_challenges().values():
-        given = one.commands()
-        if seed == one.seed and scenario == one.cluster() and commands[: len(given)] == given:
-            return one
-    return None
+def score(challenge: Challenge, commands: Sequence[Plain], until_us: int, modified: bool = False) -> Score:
+    """Score an attempt up to `until_us`.
 
-
-def score(challenge: Challenge, commands: Sequence[Plain], until_us: int) -> Score:
-    """What an attempt has come to by `until_us`. commands: all of the run, `{at_us, command}`, those given among them."""
-    own = [one for one in commands[len(challenge.given) :] if one["at_us"] < challenge.ends_us]
-    used = sum(1 for one in own for _ in _parts(one["command"]))
+    commands: all commands of the run, `{at_us, command}`. Reads are replayed, but they are not moves.
+    modified: see `Attempt`.
+    """
+    if modified:
+        return Score(challenge.id, VOID, 0, 0, 0, "modified")
+    commands = list(commands)
+    moves = [index for index, one in enumerate(commands) if moves_in(one["command"])]
+    for index, setup in zip(moves, challenge.commands(), strict=False):
+        commands[index] = setup
+    own = [commands[index] for index in moves[len(challenge.given) :]]
+    own = [one for one in own if one["at_us"] < challenge.ends_us]
+    used = sum(len(moves_in(one["command"])) for one in own)
     why, fields = _against_the_rules(challenge, own, used)
     measure: Measure = MEASURES[challenge.measure](challenge.begins_us)
     now_us = min(until_us, challenge.ends_us)
@@ -68,9 +69,9 @@ def score(challenge: Challenge, commands: Sequence[Plain], until_us: int) -> Sco
     return Score(challenge.id, state, figure, used, at_us, why, fields)
 
 
-def rescored(challenge: str, commands: list[Plain], until_us: int) -> Plain:
+def rescored(challenge: str, commands: list[Plain], until_us: int, modified: bool) -> Plain:
     """The same in a worker process, as plain data."""
-    found: Plain = msgspec.to_builtins(score(shipped_challenges()[challenge], commands, until_us))
+    found: Plain = msgspec.to_builtins(score(shipped_challenges()[challenge], commands, until_us, modified))
     return found
 
 
@@ -104,14 +105,9 @@ def _against_the_rules(
     if own and own[0]["at_us"] < challenge.begins_us:
         return "too-early", {}
     for one in own:
-        for part in _parts(one["command"]):
+        for part in moves_in(one["command"]):
             if part["type"] not in challenge.may:
                 return "not-allowed", {"command": str(part["type"]), "allowed": ", ".join(challenge.may)}
     if used > challenge.most:
         return "too-many", {"used": used, "most": challenge.most}
     return "", {}
-
-
-def _parts(command: Plain) -> list[Plain]:
-    """A command, or those that it holds."""
-    return list(command["commands"]) if command["type"] == Together.__struct_config__.tag else [command]

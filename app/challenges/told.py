@@ -23,6 +23,15 @@ def sentence(score: Score) -> str:
     return word("challenge", score.state, fields)
 
 
+def with_version_note(message: str, version: str, current_version: str) -> str:
+    """Add a note to a score's message if the attempt was made with another simulation version."""
+    if version == current_version:
+        return message
+    return word(
+        "challenge", "other-version", {"score": message, "version": version, "current": current_version}
+    )
+
+
 def amount(challenge: Challenge, figure: int) -> str:
     """So much of what the challenge counts."""
     return word("challenge-measure", challenge.measure, {"figure": figure})

@@ -34,20 +34,27 @@ def challenge(what: str, files: tuple[str, ...]) -> None:
 
 def _scored(file: str) -> bool:
     """Whether it was won; the score is printed. Raises: Sentence."""
-    from app.challenges.score import WON, challenge_of, score
-    from app.challenges.told import sentence
+    from msgspec import ValidationError
+
+    from app.challenges.attempt import attempt_of
+    from app.challenges.score import WON, score
+    from app.challenges.told import sentence, with_version_note
     from app.history.run_file import RunFileError, read
+    from app.runs.engine import core_version
     from app.scenarios import ScenarioError, scenario_from
+    from app.world.registry import decode_command
 
     try:
         saved = read(read_text(file, "saved run"))
         scenario = scenario_from(saved.scenario)
-    except (RunFileError, ScenarioError) as error:
+        for one in saved.commands:
+            decode_command(one.command)
+    except (RunFileError, ScenarioError, ValidationError) as error:
         raise Sentence(f"{file}: {error}") from None
     commands = [{"at_us": one.at_us, "command": one.command} for one in saved.commands]
-    found = challenge_of(scenario, saved.seed, commands)
+    found = attempt_of(scenario, saved.seed, commands, saved.behaviour, core_version())
     if found is None:
         raise Sentence(f"{file}: this run is no attempt at a challenge; `synod challenge list` names them.")
-    reached = score(found, commands, saved.until_us)
-    tell(f"{found.id}: {sentence(reached)}")
+    reached = score(found.challenge, commands, saved.until_us, found.modified)
+    tell(f"{found.challenge.id}: {with_version_note(sentence(reached), found.version, core_version())}")
     return reached.state == WON

@@ -7,10 +7,12 @@ from typing import Any
 
 import msgspec
 
-from app.challenges.challenge import Challenge, shipped_challenges
-from app.challenges.score import Score, challenge_of
+from app.challenges.attempt import LABEL_PATTERN, Attempt, attempt_of, attempt_scenario
+from app.challenges.challenge import shipped_challenges
+from app.challenges.score import Score
+from app.history.archive import StoredRun
 from app.lessons.lesson import in_language
-from app.runs.about import Origin, code_of
+from app.runs.about import Origin, code_of, parent_of
 from app.scenarios import scenario_from
 from app.server.errors import RefusedError
 from app.server.scenario_text import text_of
@@ -30,7 +32,8 @@ def begin_challenge(synod: Synod, name: str) -> dict[str, Any]:
     challenge = known.get(name)
     if challenge is None:
         raise RefusedError("challenge-unknown", 404, challenge=name, allowed=", ".join(known))
-    cluster = (challenge.scenario, text_of(challenge.cluster()), challenge.seed)
+    scenario = attempt_scenario(challenge, synod.engine.core_version)
+    cluster = (challenge.scenario, text_of(scenario), challenge.seed)
     origin = Origin("challenge", {"title": in_language(challenge.title, ENGLISH)})
     return synod.record(*cluster, challenge.commands(), challenge.begins_us, origin)
 
@@ -42,25 +45,40 @@ class Scores:
         self._synod = synod
         self._latest: OrderedDict[str, tuple[tuple[int, int], Score]] = OrderedDict()
 
-    def of(self, run: str) -> tuple[Challenge, Score] | None:
+    def of(self, run: str) -> tuple[Attempt, Score] | None:
         """What a run has come to so far; None: it is no attempt at a challenge. Raises: RefusedError, WorkerFailed."""
         synod = self._synod
         made = synod.stored(run)
+        root = self._root(made)
+        if code_of(root.origin) not in ATTEMPTS:
+            return None
+        plain = msgspec.json.decode(made.scenario_text)
         seeds = {challenge.seed for challenge in shipped_challenges().values()}
-        if made.seed not in seeds or code_of(made.origin) not in ATTEMPTS:
+        if made.seed not in seeds and not LABEL_PATTERN.fullmatch(plain["about"]):
             return None
         stored = synod.settle(run)
         commands = [{"at_us": one.at_us, "command": one.command} for one in synod.archive.commands(run)]
-        scenario = scenario_from(msgspec.json.decode(stored.scenario_text))
-        challenge = challenge_of(scenario, stored.seed, commands)
-        if challenge is None:
+        versions = _recorded_version(root), synod.engine.core_version
+        attempt = attempt_of(scenario_from(plain), stored.seed, commands, *versions)
+        if attempt is None:
             return None
         key = len(commands), stored.head_us // SECOND
         known = self._latest.get(run)
         if known is None or known[0] != key:
-            job = {"challenge": challenge.id, "commands": commands, "until_us": stored.head_us + 1}
-            found = synod.processes.interactive().submit("score", **job).result()
+            job = {"challenge": attempt.challenge.id, "commands": commands, "until_us": stored.head_us + 1}
+            found = synod.processes.interactive().submit("score", **job, modified=attempt.modified).result()
             known = self._latest[run] = key, msgspec.convert(found, Score)
             if len(self._latest) > KEPT:
                 self._latest.popitem(last=False)
-        return challenge, known[1]
+        return attempt, known[1]
+
+    def _root(self, run: StoredRun) -> StoredRun:
+        """Return the oldest stored run that `run` was branched from, or `run` itself."""
+        while code_of(run.origin) == "branch" and (parent := self._synod.archive.get(parent_of(run.origin))):
+            run = parent
+        return run
+
+
+def _recorded_version(run: StoredRun) -> str:
+    """Return the simulation version of the file that a run was opened from, or else the run's own."""
+    return str(msgspec.json.decode(run.origin, type=Origin).fields.get("behaviour", run.core_version))

@@ -78,7 +78,7 @@ def executed(synod: Synod, one: Wanted, heard: Callable[[int], bool] | None = No
     crew = synod.processes.opening()
     found = crew.submit("replayed", heard=heard, **job, seqs=sorted(file.digests)).result()
     identical, sentence = judged(file, found["digests"], synod.engine.core_version)
-    origin = Origin("file", {"run": file.run})
+    origin = Origin("file", {"run": file.run, "behaviour": file.behaviour})
     same = (file.name, one.scenario, file.seed)
     meta = synod.open_scripted(*same, found["taken"], file.until_us, origin)
     return {**meta, "identical": identical, "sentence": sentence, "cursor_us": file.cursor_us}

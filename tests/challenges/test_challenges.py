@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 
+from app.challenges.attempt import challenge_of
 from app.challenges.challenge import Challenge, shipped_challenges
-from app.challenges.score import MISSED, PLAYING, VOID, WON, challenge_of, score
+from app.challenges.score import MISSED, PLAYING, VOID, WON, score
 from app.challenges.told import sentence
 from app.cli.challenge import challenge as command
 from app.vocabulary.base import Entry, Refused

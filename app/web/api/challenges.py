@@ -9,7 +9,7 @@ from pydantic import BaseModel, Field
 
 from app.challenges.challenge import Challenge, shipped_challenges
 from app.challenges.score import Score
-from app.challenges.told import sentence
+from app.challenges.told import sentence, with_version_note
 from app.lessons.lesson import in_language
 from app.server.challenges import Scores, begin_challenge
 from app.server.service import Synod
@@ -45,13 +45,18 @@ class ChallengeList(BaseModel):
 
 
 class ScoreModel(BaseModel):
-    """used: how many commands. at_us: since the player's turn began. state: void if the rules were broken."""
+    """used: how many commands. at_us: since the player's turn began. state: void if the rules were broken.
+
+    recorded_version, scored_version: the simulation versions that the attempt was made and scored with.
+    """
 
     state: Literal["playing", "won", "missed", "void"]
     sentence: str
     figure: int
     used: int
     at_us: int
+    recorded_version: str
+    scored_version: str
 
 
 class ChallengeAttempt(BaseModel):
@@ -85,7 +90,9 @@ def challenges_api(synod: Synod) -> Any:
         found = scores.of(path.run)
         if found is None:
             return jsonify(challenge=None, score=None)
-        return jsonify(challenge=_plain(found[0]), score=_scored(found[1]))
+        attempt, score = found
+        scored = _scored(score, attempt.version, synod.engine.core_version)
+        return jsonify(challenge=_plain(attempt.challenge), score=scored)
 
     return api
 
@@ -104,11 +111,13 @@ def _plain(one: Challenge) -> dict[str, Any]:
     }
 
 
-def _scored(score: Score) -> dict[str, Any]:
+def _scored(score: Score, version: str, current_version: str) -> dict[str, Any]:
     return {
         "state": score.state,
-        "sentence": sentence(score),
+        "sentence": with_version_note(sentence(score), version, current_version),
         "figure": score.figure,
         "used": score.used,
         "at_us": score.at_us,
+        "recorded_version": version,
+        "scored_version": current_version,
     }

@@ -733,10 +733,16 @@ export interface Scenarios {
   scenarios: readonly ScenarioModel[];
 }
 
-/** used: how many commands. at_us: since the player's turn began. state: void if the rules were broken. */
+/**
+ * used: how many commands. at_us: since the player's turn began. state: void if the rules were broken.
+ *
+ * recorded_version, scored_version: the simulation versions that the attempt was made and scored with.
+ */
 export interface ScoreModel {
   at_us: number;
   figure: number;
+  recorded_version: string;
+  scored_version: string;
   sentence: string;
   state: 'playing' | 'won' | 'missed' | 'void';
   used: number;

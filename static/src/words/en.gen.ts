@@ -1889,7 +1889,8 @@ export const WORDS: Record<string, Record<string, string>> = {
     "playing": "{reached} so far; wanted: {wanted}",
     "won": "Won after {seconds} s with {used} of {most} commands: {reached}",
     "missed": "Time is up: {reached}; wanted were {wanted}",
-    "void": "This attempt does not count: {why}"
+    "void": "This attempt does not count: {why}",
+    "other-version": "{score} (recorded with simulation version {version}, scored with {current}; the result may differ)"
   },
   "challenge-measure": {
     "silence": "{figure} s without a decision",
@@ -1899,6 +1900,7 @@ export const WORDS: Record<string, Record<string, string>> = {
   },
   "challenge-void": {
     "too-early": "a command was given before your turn",
+    "modified": "its scenario, seed or setup commands differ from those of the challenge",
     "not-allowed": "{command} is not among the means; allowed are {allowed}",
     "too-many": "{used} commands were used, and {most} are allowed"
   },

@@ -1889,7 +1889,8 @@ export const WORDS: Record<string, Record<string, string>> = {
     "playing": "目前 {reached}；目标：{wanted}",
     "won": "用时 {seconds} 秒完成，使用了 {most} 条命令中的 {used} 条：{reached}",
     "missed": "时间到：{reached}；目标是 {wanted}",
-    "void": "这次尝试不算数：{why}"
+    "void": "这次尝试不算数：{why}",
+    "other-version": "{score}（使用模拟版本 {version} 录制，使用 {current} 评分，结果可能不同）"
   },
   "challenge-measure": {
     "silence": "{figure} 秒没有作出决定",
@@ -1899,6 +1900,7 @@ export const WORDS: Record<string, Record<string, string>> = {
   },
   "challenge-void": {
     "too-early": "在轮到你之前就下了命令",
+    "modified": "其场景、随机种子或初始命令与挑战不一致",
     "not-allowed": "{command} 不在允许的手段之中；允许的有 {allowed}",
     "too-many": "用了 {used} 条命令，只允许 {most} 条"
   },
