@@ -55,7 +55,11 @@ class Settings(BaseSettings):
     database_url: str = Field("", description="sqlite:///PATH or postgresql://USER:PASSWORD@HOST/NAME")
     key_file: str = Field("", description="file of the key that signs snapshots of runs; made when missing")
     runs_max: int = Field(4, ge=1, le=64, description="runs that may be live at once")
-    retain_bytes: int = Field(2_000_000_000, ge=10_000_000, description="most that recorded runs may take")
+    retain_bytes: int = Field(
+        2_000_000_000,
+        ge=10_000_000,
+        description="bytes of events and snapshots to keep; named runs are never deleted",
+    )
     token_drive: str = Field("", max_length=200, description="token of those who may act")
     token_watch: str = Field("", max_length=200, description="token of those who may look")
     allowed_hosts: Names = Field((), description="further host names the page is reached by, with commas")

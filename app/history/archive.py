@@ -8,12 +8,13 @@ from secrets import token_bytes
 from typing import Any
 
 import msgspec
-from sqlalchemy import ColumnElement, delete, func, insert, select, update
+from sqlalchemy import func, insert, select, update
 
 from app.history.database import Database
-from app.history.lineage import GONE, begin_at, forget, lean, parts
-from app.history.models import Chunk, Command, Keyframe, Landmark, Run, Snapshot
+from app.history.lineage import GONE, forget, lean, parts
+from app.history.models import Chunk, Command, Keyframe, Run, Snapshot
 from app.history.recorder import RunRecorder
+from app.history.retention import Retention
 from app.history.seal import KEY_BYTES, Seal
 from app.orchestration.api.secrets import Sealed, seal_all
 
@@ -71,16 +72,17 @@ def utc_now() -> str:
 class Archive:
     """All recorded runs.
 
-    retain_bytes: when chunks, keyframes and snapshots together take more, the runs opened longest ago go first, then the
-                  oldest entries of the others; a run's commands stay as long as the run does.
+    retain_bytes: the limit for chunks, keyframes and snapshots; see `retention.py`.
+    core_version: the simulation version that this server can re-execute.
     seal:         of the snapshots; without one, nobody reads those that are made here.
     """
 
-    def __init__(self, database: Database, retain_bytes: int, seal: Seal | None = None) -> None:
+    def __init__(
+        self, database: Database, retain_bytes: int, seal: Seal | None = None, core_version: str = ""
+    ) -> None:
         self.database = database
         self._seal = seal or Seal(token_bytes(KEY_BYTES), "")
-        self._retain_bytes = retain_bytes
-        self._since_check = 0
+        self._retention = Retention(database, retain_bytes, core_version)
 
     def create(
         self, run: str, scenario: str, scenario_text: str, seed: int, core_version: str, origin: str = ""
@@ -206,7 +208,7 @@ class Archive:
                 for part in parts(connection, run)
             ]
         last = max((seq for seq in keyframes if seq is not None), default=-1)
-        return RunRecorder(self.database, run, opened_at, head_seq, last, self._seal, self._wrote)
+        return RunRecorder(self.database, run, opened_at, head_seq, last, self._seal, self._retention.wrote)
 
     def recover(self) -> list[str]:
         """After a start: what was live when the last server ended, by when it was opened. It is stored until it is again.
@@ -228,63 +230,6 @@ class Archive:
         with self.database.durable.begin() as connection:
             return forget(connection, run)
 
-    # -- retention ----------------------------------------------------------------------------------
-
-    def _wrote(self, count: int) -> None:
-        """Look after the bounds once in a while: every percent of them."""
-        self.database.shrink()
-        self._since_check += count
-        if self._since_check > self._retain_bytes // 100:
-            self._since_check = 0
-            self.retain()
-
     def retain(self) -> None:
-        """Delete the oldest until everything fits into `retain_bytes` again."""
-        with self.database.reading() as connection:
-            total = connection.execute(select(func.coalesce(func.sum(Run.bytes), 0))).scalar_one()
-        excess = total - self._retain_bytes
-        for run in self._by_opening(Run.state.not_in(("live", GONE))):
-            if excess > 0:
-                excess -= self.delete(run)
-        for run in self._by_opening(Run.state.in_(("live", GONE))):
-            if excess > 0:
-                excess -= self._trim(run, excess)
-
-    def _by_opening(self, which: ColumnElement[bool]) -> list[str]:
-        with self.database.reading() as connection:
-            return list(connection.execute(select(Run.run).where(which).order_by(Run.opened_at)).scalars())
-
-    def _trim(self, run: str, excess: int) -> int:
-        """Drop a run's oldest chunks and the keyframes among them; how many bytes that freed."""
-        size = func.length(Chunk.data)
-        freed, before_seq = 0, -1
-        with self.database.relaxed.begin() as connection:
-            rows = connection.execute(
-                select(Chunk.last_seq, size).where(Chunk.run == run).order_by(Chunk.first_seq)
-            ).all()
-            for last_seq, length in rows[:-1]:
-                if freed >= excess:
-                    break
-                freed, before_seq = freed + length, last_seq + 1
-            if before_seq < 0:
-                return 0
-            freed += self._drop_before(connection, run, before_seq)
-            connection.execute(update(Run).where(Run.run == run).values(bytes=Run.bytes - freed))
-            begin_at(connection, run, before_seq)
-        return freed
-
-    def _drop_before(self, connection: Any, run: str, before_seq: int) -> int:
-        """Delete chunks that end, and keyframes and snapshots that lie, before `before_seq`, but not the last snapshot.
-
-        The size of those keyframes and snapshots.
-        """
-        last = connection.execute(select(func.max(Snapshot.seq)).where(Snapshot.run == run)).scalar_one()
-        freed = 0
-        for table, end in ((Keyframe, before_seq - 1), (Snapshot, min(before_seq, last or 0))):
-            old: ColumnElement[bool] = (table.run == run) & (table.seq < end)
-            size = select(func.coalesce(func.sum(func.length(table.data)), 0)).where(old)
-            freed += connection.execute(size).scalar_one()
-            connection.execute(delete(table).where(old))
-        connection.execute(delete(Chunk).where(Chunk.run == run, Chunk.last_seq < before_seq))
-        connection.execute(delete(Landmark).where(Landmark.run == run, Landmark.seq < before_seq))
-        return freed
+        """Enforce `retain_bytes` now. Recording does this by itself at intervals."""
+        self._retention.enforce()

@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 from app.history.breaks import Breaks, Stint
 from app.history.chunks import sift, unpack_view
 from app.history.database import Database
-from app.history.lineage import LAST, part_of, parts
+from app.history.lineage import LAST, first_seq_of, part_of, parts
 from app.history.models import Chunk, Keyframe, Landmark, Verdict
 
 _WIRE = msgspec.msgpack.Decoder(list[Any])
@@ -70,6 +70,7 @@ class Reader:
 
     def wires(self, run: str, from_seq: int = 0, stint: Stint | None = None) -> Iterator[bytes]:
         """All recorded entries from `from_seq` on, chunk by chunk. stint: rests in between, without a limit of time."""
+        from_seq = self._first(run, Wanted(from_seq))
         for chunk in self._chunks(run, from_seq):
             for seq, wire in enumerate(sift(chunk.data), chunk.first_seq):
                 if seq >= from_seq:
@@ -125,21 +126,26 @@ class Reader:
         if at_us is not None:
             query = query.where(Keyframe.at_us <= at_us)
         with self._engine.connect() as connection:
+            query = query.where(Keyframe.seq >= first_seq_of(connection, run) - 1)
             for part in reversed(parts(connection, run)):
                 row = connection.execute(query.where(part.has(Keyframe, Keyframe.seq))).one_or_none()
                 if row is not None:
                     return StoredKeyframe(row[0], row[1], row[2], unpack_view(row[3]))
         return EMPTY
 
-    def oldest_keyframe(self, run: str) -> StoredKeyframe:
-        """The first one that is kept; the empty picture when there is none."""
-        query = select(func.min(Keyframe.seq))
+    def starting_keyframe(self, run: str, seq: int | None = None, at_us: int | None = None) -> StoredKeyframe:
+        """Return `keyframe`, or the oldest remaining keyframe if retention has removed that moment."""
+        found = self.keyframe(run, seq, at_us)
         with self._engine.connect() as connection:
-            for part in parts(connection, run):
-                seq = connection.execute(query.where(part.has(Keyframe, Keyframe.seq))).scalar_one()
-                if seq is not None:
-                    return self.keyframe(run, seq)
-        return EMPTY
+            first_seq = first_seq_of(connection, run)
+            if found.seq + 1 >= first_seq:
+                return found
+            query = select(func.min(Keyframe.seq)).where(Keyframe.seq >= first_seq - 1)
+            oldest = [
+                connection.execute(query.where(part.has(Keyframe, Keyframe.seq))).scalar_one()
+                for part in parts(connection, run)
+            ]
+        return next((self.keyframe(run, one) for one in oldest if one is not None), EMPTY)
 
     def landmarks(
         self,
@@ -164,6 +170,7 @@ class Reader:
         while True:
             few = min(ROWS, limit - len(found))
             with self._engine.connect() as connection:
+                after_seq = max(after_seq, first_seq_of(connection, run) - 1)
                 part = part_of(connection, run, after_seq + 1)
                 here = query.where(part.has(Landmark, Landmark.seq), Landmark.seq > after_seq)
                 rows = connection.execute(here.limit(few)).all()
@@ -235,16 +242,17 @@ class Reader:
 
     def _first(self, run: str, wanted: Wanted) -> int:
         """From where to read."""
-        if wanted.from_us is None:
-            return wanted.from_seq
-        query = select(Chunk.first_seq).where(Chunk.last_us >= wanted.from_us)
-        query = query.order_by(Chunk.last_us, Chunk.first_seq).limit(1)
         with self._engine.connect() as connection:
+            from_seq = max(wanted.from_seq, first_seq_of(connection, run))
+            if wanted.from_us is None:
+                return from_seq
+            query = select(Chunk.first_seq).where(Chunk.last_us >= wanted.from_us)
+            query = query.order_by(Chunk.last_us, Chunk.first_seq).limit(1)
             for part in parts(connection, run):
                 first = connection.execute(query.where(part.has(Chunk, Chunk.last_seq))).scalar_one_or_none()
                 if first is not None:
-                    return max(first, wanted.from_seq)
-        return wanted.from_seq
+                    return max(first, from_seq)
+        return from_seq
 
 
 def _verdict(row: Any) -> dict[str, Any]:

@@ -33,9 +33,7 @@ def saved(
     if not export.plays:
         return write(map(by_name, reader.stretch(run, from_us, to_us, stint)))
     from_us, until_us = min(from_us, stored.head_us), stored.head_us if to_us is None else to_us
-    kept = reader.keyframe(run, at_us=from_us - 1)
-    if kept.seq + 1 < stored.first_seq:  # the oldest entries were dropped
-        kept = reader.oldest_keyframe(run)
+    kept = reader.starting_keyframe(run, at_us=from_us - 1)
     entries = (entry for entry in reader.stretch(run, kept.at_us, to_us, stint) if entry[0] > kept.seq)
     told = about(stored) | {"head_seq": stored.head_seq, "now_us": min(until_us, stored.head_us)}
     told |= {"state": "stored", "playing": False, "speed": 1.0, "true_speed": 0.0}

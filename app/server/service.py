@@ -90,13 +90,13 @@ class Synod:
         """Bring the database's tables up to date, and have archive, reader and registry. Raises: DatabaseError."""
         self.database.upgrade()
         seal = Seal(own_key(self.settings.snapshot_key), sources())
-        self.archive = Archive(self.database, self.settings.retain_bytes, seal)
         self.reader = Reader(self.database)
         if self._engine is None:
             from app.runs.engine import real_engine
 
             self._engine = real_engine()
         self.engine = self._engine
+        self.archive = Archive(self.database, self.settings.retain_bytes, seal, self.engine.core_version)
         self.worker = Worker()
         self.curve = self._new_curve()
         processes, version = Processes(self.settings.search_workers), self.engine.core_version

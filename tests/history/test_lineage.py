@@ -128,7 +128,7 @@ def test_keyframes_before_the_fork_serve_the_branch(
             for later in branch.wires[kept.seq + 1 : seq + 1]:
                 fold(again, msgspec.msgpack.decode(later)[4])
             assert {k: v for k, v in again.items() if v} == {k: v for k, v in picture.items() if v}
-    assert reader.oldest_keyframe("branch") == reader.oldest_keyframe("r1")
+    assert reader.keyframe("branch", 2_000) == reader.keyframe("r1", 2_000)
 
 
 def test_what_others_lean_on_stays_when_a_run_is_deleted_and_goes_with_the_last_of_them(
@@ -171,19 +171,3 @@ def test_a_short_past_is_not_shared(archive: Archive, reader: Reader) -> None:
     branch = continued(archive, "branch", short, 900_000, 1_500_000, shared="r1")
     assert archive.get("branch").parent is None
     assert list(reader.wires("branch")) == branch.wires
-
-
-def test_dropping_the_oldest_entries_of_a_run_drops_them_for_its_branches(
-    archive: Archive, database: Database, reader: Reader, past: Recording
-) -> None:
-    branch = continued(archive, "branch", past, 20_000_000, 32_000_000, shared="r1")
-    with database.relaxed.connect() as connection:
-        sizes = connection.execute(select(Run.bytes)).scalars().all()
-    Archive(database, sum(sizes) - 60_000).retain()
-    first_seq = archive.get("branch").first_seq
-    assert 0 < first_seq == archive.get("r1").first_seq
-    assert list(reader.wires("branch", first_seq)) == branch.wires[first_seq:]
-    archive.recover()
-    Archive(database, 0).retain()
-    assert archive.runs() == []
-    assert [count(database, table, "r1") for table in (Run, Chunk)] == [0, 0]

@@ -315,33 +315,6 @@ def test_what_cannot_be_executed_any_more_is_compared_as_far_as_it_goes(
     assert "a version of Synod recorded it whose worlds behaved otherwise" in found.sentence
 
 
-def test_retention_drops_stored_runs_before_live_ones_and_old_entries_before_new(
-    database: Database, archive: Archive
-) -> None:
-    for run in ("old", "kept", "live"):
-        recording = Recording(archive, run, seed=2)
-        recording.advance(25_000_000)
-        recording.recorder.end("live" if run == "live" else "stored")
-    sizes = {stored.run: stored.bytes for stored in archive.runs()}
-    strict = Archive(database, sizes["kept"] + sizes["live"])
-    strict.retain()
-    assert {stored.run for stored in archive.runs()} == {"kept", "live"}
-    stricter = Archive(database, sizes["live"] // 2)
-    stricter.retain()
-    (live,) = archive.runs()
-    assert live.first_seq > 0
-    assert live.bytes <= sizes["live"] // 2 + 40_000
-    left = list(Reader(database).wires("live"))
-    assert plain(left[0])[0] == live.first_seq
-    assert plain(left[-1])[0] == live.head_seq
-    with database.relaxed.connect() as connection:
-        chunks = connection.execute(select(func.sum(func.length(Chunk.data)))).scalar_one()
-        keyframes = connection.execute(
-            select(func.coalesce(func.sum(func.length(Keyframe.data)), 0))
-        ).scalar_one()
-    assert live.bytes == chunks + keyframes
-
-
 def test_snapshots_lie_evenly_over_a_run_and_count_as_what_it_takes(
     database: Database, archive: Archive, recording: Recording
 ) -> None:

@@ -69,9 +69,12 @@ def history_api(synod: Synod) -> Any:
     @api.get("/runs/<run>/keyframe", responses={200: {"content": {MSGPACK: PACKED}}})
     @run_readers
     def get_keyframe(path: RunPath, query: KeyframeQuery) -> Response:
-        """MessagePack {seq, at_us, digest, view}: the picture after entry seq; seq -1 is before the first."""
+        """MessagePack {seq, at_us, digest, view}: the picture after entry seq; seq -1 is before the first.
+
+        If retention has removed the requested moment, the answer is the oldest remaining keyframe.
+        """
         synod.settle(path.run)
-        kept = synod.reader.keyframe(path.run, query.seq, query.at_us)
+        kept = synod.reader.starting_keyframe(path.run, query.seq, query.at_us)
         body = {"seq": kept.seq, "at_us": kept.at_us, "digest": kept.digest, "view": msgspec.Raw(kept.view)}
         return packed(body)
 

@@ -283,3 +283,20 @@ describe('a flood', () => {
     expect(timeline.picture.view()).toEqual(folded(run.entries, run.entries.length - 1));
   });
 });
+
+describe('a run whose oldest entries were removed', () => {
+  it('shows the oldest remaining moment instead of a removed one', async () => {
+    const run = new ToyRun();
+    run.until(20 * SECOND);
+    const oldest = keyframeAt(run, 100);
+    const timeline = new Timeline({
+      keyframe: async () => oldest,
+      entries: async (from, to) => run.entries.slice(Math.max(from, oldest.seq), to + 1),
+    });
+    for (const seek of [() => timeline.seekSeq(5), () => timeline.seekUs(1)]) {
+      timeline.reset(keyframeAt(run, run.entries.length - 1), run.meta(), 0);
+      await seek();
+      expect([timeline.live, timeline.cursorSeq, timeline.nowUs]).toEqual([false, oldest.seq, oldest.at_us]);
+    }
+  });
+});

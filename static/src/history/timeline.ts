@@ -318,7 +318,10 @@ export class Timeline {
       const keyframe = await this.source.keyframe({ seq });
       this.#checkpoints.keep(keyframe.seq, keyframe.at_us, Picture.of(keyframe.view));
       await this.#fetchRange(keyframe.seq, seq, isLatest);
-      if (isLatest()) this.#place(seq, us ?? (keyframe.seq === seq ? keyframe.at_us : undefined));
+      if (!isLatest()) return;
+      // A later keyframe means that retention has removed this entry.
+      if (keyframe.seq > seq) this.#place(keyframe.seq, keyframe.at_us);
+      else this.#place(seq, us ?? (keyframe.seq === seq ? keyframe.at_us : undefined));
     });
   }
 

@@ -1,0 +1,194 @@
+"""Keep the stored runs within `SYNOD_RETAIN_BYTES`. The policy is documented in docs/history.md.
+
+Trimming a run moves its `first_seq` forward to one of its keyframes, so every remaining entry can still be shown. Its
+scenario, seed, commands and verdicts stay, and so do the entries that another branch still uses.
+"""
+
+from __future__ import annotations
+
+import logging
+from collections import deque
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import NamedTuple
+
+from sqlalchemy import Connection, func, select, update
+
+from app.history.database import Database
+from app.history.lineage import GONE, delete_rows, forget, parts, sweep, unused_ranges
+from app.history.models import Chunk, Command, Keyframe, Run, Snapshot
+from app.history.recorder import KEYFRAME_ENTRIES
+
+log = logging.getLogger(__name__)
+
+CHECK_PERCENT = 1
+"""The limit is checked whenever this share of it has been written."""
+RESERVE_PERCENT = 5
+"""A playing run keeps this share of the limit for its newest events, so that its recent past can always be viewed."""
+
+
+class _Candidate(NamedTuple):
+    """A run that may lose data. idle_entries: how many entries follow its last command."""
+
+    run: str
+    name: str
+    state: str
+    playing: bool
+    core_version: str
+    entries: int
+    idle_entries: int
+
+    @property
+    def is_playing(self) -> bool:
+        return self.state == "live" and self.playing
+
+    @property
+    def label(self) -> str:
+        return f'{self.run} ("{self.name}")' if self.name else self.run
+
+
+class _Removal(NamedTuple):
+    what: str
+    freed_bytes: int
+
+
+_Action = Callable[[Connection, str, int], _Removal | None]
+"""Removes data from a run, given the number of bytes over the limit."""
+
+
+class Retention:
+    """Removes the least valuable data when chunks, keyframes and snapshots exceed `limit_bytes`.
+
+    core_version: the simulation version that this server can re-execute.
+    """
+
+    def __init__(self, database: Database, limit_bytes: int, core_version: str) -> None:
+        self._database = database
+        self._limit_bytes = limit_bytes
+        self._core_version = core_version
+        self._unchecked_bytes = 0
+        self._warned = False
+
+    def wrote(self, count: int) -> None:
+        """Account for `count` new bytes, and enforce the limit if a check is due."""
+        self._database.shrink()
+        self._unchecked_bytes += count
+        if self._unchecked_bytes > self._limit_bytes * CHECK_PERCENT // 100:
+            self._unchecked_bytes = 0
+            self.enforce()
+
+    def enforce(self) -> None:
+        """Remove data until the runs fit the limit, and log each removal."""
+        with self._database.reading() as connection:
+            total = connection.execute(select(func.coalesce(func.sum(Run.bytes), 0))).scalar_one()
+            excess = int(total) - self._limit_bytes
+            candidates = _candidates(connection) if excess > 0 else []
+        for candidate, action, reason in self._steps(candidates):
+            with self._database.relaxed.begin() as connection:
+                removal = action(connection, candidate.run, excess)
+            if removal is not None:
+                excess -= removal.freed_bytes
+                log.warning(
+                    f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}): removed {removal.what} of run "
+                    f"{candidate.label} and freed {removal.freed_bytes:,} bytes. {reason}"
+                )
+            if excess <= 0:
+                break
+        if excess > 0 and not self._warned:
+            log.warning(
+                f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}) by {excess:,} bytes, but only named and "
+                "live runs are left. Raise the limit or delete some runs."
+            )
+        self._warned = excess > 0
+
+    def _steps(self, candidates: list[_Candidate]) -> Iterator[tuple[_Candidate, _Action, str]]:
+        """Yield the possible removals, the least harmful first."""
+        # A run with fewer entries has no later keyframe to be trimmed to.
+        long = [one for one in candidates if one.entries > KEYFRAME_ENTRIES]
+        playing = [one for one in long if one.is_playing]
+        resting = [one for one in long if not one.is_playing]
+        stored = [one for one in candidates if one.state != "live"]
+        trim_to_reserve = partial(_trim, reserve_bytes=self._limit_bytes * RESERVE_PERCENT // 100)
+        for one in sorted(playing, key=lambda one: (bool(one.name), -one.idle_entries)):
+            yield one, trim_to_reserve, "Playing runs lose their oldest events first."
+        for one in resting:
+            if one.core_version == self._core_version:
+                yield one, _trim, "Playing runs have no more events to spare."
+        for one in stored:
+            yield one, _drop_snapshots, "No reproducible events are left to remove."
+        for one in resting:
+            if one.core_version != self._core_version:
+                yield one, _trim, "Only the events of other simulation versions are left to remove."
+        for one in stored:
+            if not one.name:
+                yield one, _delete, "No events are left to remove, and the run has no name."
+
+
+def _candidates(connection: Connection) -> list[_Candidate]:
+    """List the runs, unnamed before named, and the least recently opened first."""
+    last_command = select(Command.seq).where(Command.run == Run.run).order_by(Command.n.desc()).limit(1)
+    idle_entries = Run.head_seq - func.coalesce(last_command.scalar_subquery(), 0)
+    columns = (Run.run, Run.name, Run.state, Run.playing, Run.core_version, Run.head_seq - Run.first_seq)
+    query = select(*columns, idle_entries).where(Run.state != GONE).order_by(Run.name != "", Run.opened_at)
+    return [_Candidate(*row) for row in connection.execute(query)]
+
+
+def _trim(connection: Connection, run: str, excess: int, reserve_bytes: int = 0) -> _Removal | None:
+    """Remove a run's oldest events, up to the first keyframe that frees `excess` bytes or the last one allowed."""
+    rows = deque(_exclusive_rows(connection, run))
+    spare = sum(size for _, size in rows) - reserve_bytes
+    first_seq, freed = None, 0
+    for seq in _cut_points(connection, run):
+        while rows and rows[0][0] < seq:
+            freed += rows.popleft()[1]
+        if freed > spare:
+            break
+        if freed or not reserve_bytes:
+            first_seq = seq
+        if freed >= excess:
+            break
+    if first_seq is None:
+        return None
+    connection.execute(update(Run).where(Run.run == run).values(first_seq=first_seq))
+    return _Removal(f"the events before entry {first_seq:,}", sweep(connection, run))
+
+
+def _cut_points(connection: Connection, run: str) -> list[int]:
+    """Return the keyframes at which a run can begin, in order.
+
+    Each lies beyond the run's first chunk, so that the cut removes something, and before its last chunk. Branches share
+    only complete chunks, so a branch from the end would otherwise have to re-execute the whole run.
+    """
+    first_seq = connection.execute(select(Run.first_seq).where(Run.run == run)).scalar_one()
+    starts: list[int] = []
+    keyframes: list[int] = []
+    for part in parts(connection, run):
+        later = part.has(Chunk, Chunk.last_seq) & (Chunk.first_seq > first_seq)
+        starts += connection.execute(select(Chunk.first_seq).where(later).order_by(Chunk.first_seq)).scalars()
+        query = select(Keyframe.seq).where(part.has(Keyframe, Keyframe.seq)).order_by(Keyframe.seq)
+        keyframes += connection.execute(query).scalars()
+    return [seq for seq in keyframes if starts and starts[0] <= seq < starts[-1]]
+
+
+def _exclusive_rows(connection: Connection, run: str) -> list[tuple[int, int]]:
+    """Return `(last seq, bytes)` of the chunks and keyframes that no other run uses, in order."""
+    rows: list[tuple[int, int]] = []
+    for part in parts(connection, run):
+        for unused in unused_ranges(connection, part.run, ignoring=run):
+            chunks = select(Chunk.last_seq, func.length(Chunk.data)).where(unused.chunks())
+            keyframes = select(Keyframe.seq, func.length(Keyframe.data)).where(unused.keyframes())
+            rows += [(seq, size) for query in (chunks, keyframes) for seq, size in connection.execute(query)]
+    return sorted(rows)
+
+
+def _drop_snapshots(connection: Connection, run: str, _excess: int) -> _Removal | None:
+    freed = delete_rows(connection, run, Snapshot, Snapshot.run == run)
+    return _Removal("the snapshots", freed) if freed else None
+
+
+def _delete(connection: Connection, run: str, _excess: int) -> _Removal | None:
+    """Delete a run, unless it was named or opened since the candidates were listed."""
+    unwanted = select(Run.run).where(Run.run == run, Run.name == "", Run.state.not_in(("live", GONE)))
+    if connection.execute(unwanted.with_for_update()).first() is None:
+        return None
+    return _Removal("all", forget(connection, run))

@@ -1,0 +1,193 @@
+"""Retention removes the least valuable data first, logs it, and never deletes a named run."""
+
+from __future__ import annotations
+
+import msgspec
+import pytest
+from sqlalchemy import func, select, update
+
+from app.history.archive import Archive
+from app.history.database import Database
+from app.history.models import Chunk, Command, Keyframe, Run, Snapshot
+from app.history.reader import Reader, Wanted
+from app.world.picture import fold
+from tests.history.conftest import Recording
+from tests.history.test_lineage import continued
+
+SECOND = 1_000_000
+
+
+def record(archive: Archive, run: str, name: str = "", state: str = "stored", kill_s: int = 5) -> Recording:
+    """Record a minute, which has several keyframes, with one command."""
+    recording = Recording(archive, run)
+    recording.advance(kill_s * SECOND)
+    recording.kill("s2")
+    recording.advance(60 * SECOND)
+    recording.recorder.end(state)
+    archive.rename(run, name)
+    return recording
+
+
+def total_bytes(database: Database) -> int:
+    """Return the size of all rows, and check that the runs account for it."""
+    with database.reading() as connection:
+        sizes = [select(func.sum(func.length(table.data))) for table in (Chunk, Keyframe, Snapshot)]
+        total = sum(connection.execute(size).scalar() or 0 for size in sizes)
+        assert total == (connection.execute(select(func.sum(Run.bytes))).scalar() or 0)
+    return total
+
+
+def retain(database: Database, limit: int) -> None:
+    Archive(database, limit, core_version="core").retain()
+
+
+def removals(caplog: pytest.LogCaptureFixture) -> list[tuple[str, str]]:
+    """Return (what, run) of the logged removals."""
+    texts = [text.partition("removed ")[2].split() for text in caplog.messages if ": removed " in text]
+    return [(words[words[0] == "the"], words[words.index("run") + 1]) for words in texts]
+
+
+def assert_readable(archive: Archive, recording: Recording) -> None:
+    """Check that the run starts at a keyframe, and that its keyframe and entries give its last state."""
+    reader, run = Reader(archive.database), recording.run
+    first_seq = archive.get(run).first_seq
+    assert list(reader.wires(run)) == recording.wires[first_seq:]
+    assert reader.entries(run, Wanted(from_us=0), 1)[0][0][0] == first_seq
+    assert all(landmark[0] >= first_seq for landmark in reader.landmarks(run)[0])
+    assert reader.starting_keyframe(run, 0).seq == (first_seq or -1)
+    keyframe = reader.keyframe(run)
+    view, expected = msgspec.msgpack.decode(keyframe.view), {}
+    for seq, wire in enumerate(recording.wires):
+        fold(expected, msgspec.msgpack.decode(wire)[4])
+        if seq > keyframe.seq:
+            fold(view, msgspec.msgpack.decode(wire)[4])
+    assert {kind: ids for kind, ids in view.items() if ids} == {
+        kind: ids for kind, ids in expected.items() if ids
+    }
+
+
+def test_idle_run_does_not_push_out_other_runs(database: Database, archive: Archive, caplog) -> None:
+    others = [record(archive, "named", "lecture"), record(archive, "unnamed")]
+    limit = total_bytes(database) * 3 // 2
+    idle = Recording(Archive(database, limit, core_version="core"), "idle")
+    idle.advance(150 * SECOND)
+    assert total_bytes(database) <= limit * 1.02
+    assert set(removals(caplog)) == {("events", "idle")}
+    assert [archive.get(other.run).first_seq for other in others] == [0, 0]
+    assert_readable(archive, idle)
+
+
+def test_run_without_recent_commands_is_trimmed_first(database: Database, archive: Archive, caplog) -> None:
+    record(archive, "busy", state="live", kill_s=55)
+    record(archive, "idle", state="live")
+    before = total_bytes(database)
+    retain(database, before - 1)
+    assert caplog.messages == [
+        (
+            f"Stored runs exceed SYNOD_RETAIN_BYTES ({before - 1:,}): removed the events before entry "
+            f"{archive.get('idle').first_seq:,} of run idle and freed {before - total_bytes(database):,} bytes. "
+            "Playing runs lose their oldest events first."
+        )
+    ]
+
+
+def test_playing_run_keeps_its_reserve(database: Database, archive: Archive, caplog) -> None:
+    record(archive, "playing", state="live")
+    limit = total_bytes(database) * 20
+    record(archive, "stored")
+    with database.writing() as connection:
+        connection.execute(update(Run).where(Run.run == "stored").values(bytes=limit))
+    retain(database, limit)
+    assert archive.get("playing").first_seq == 0
+    assert removals(caplog)[0] == ("events", "stored")
+
+
+def test_order_of_removals(database: Database, archive: Archive, caplog) -> None:
+    record(archive, "older", "from last year")
+    named = record(archive, "named", "lecture")
+    named.recorder.snapshot(b"state", len(named.wires) - 1)
+    record(archive, "unnamed")
+    record(archive, "playing", state="live")
+    with database.writing() as connection:
+        connection.execute(update(Run).where(Run.run == "older").values(core_version="earlier"))
+    retain(database, 100)
+    assert removals(caplog) == [
+        ("events", "playing"),
+        ("events", "unnamed"),
+        ("events", "named"),
+        ("snapshots", "named"),
+        ("events", "older"),
+        ("all", "unnamed"),
+    ]
+    assert {stored.run for stored in archive.runs()} == {"older", "named", "playing"}
+
+
+def test_named_run_keeps_its_commands_and_last_state(database: Database, archive: Archive, caplog) -> None:
+    named = record(archive, "named", "lecture")
+    with database.reading() as connection:
+        commands = connection.execute(select(Command.__table__)).all()
+    before, strict = archive.get("named"), Archive(database, 100, core_version="core")
+    strict.retain()
+    strict.retain()
+    after = archive.get("named")
+    assert after.bytes == total_bytes(database) < before.bytes // 2
+    assert msgspec.structs.replace(after, bytes=before.bytes, first_seq=0) == before
+    with database.reading() as connection:
+        assert connection.execute(select(Command.__table__)).all() == commands
+    assert_readable(archive, named)
+    removal, warning = caplog.messages
+    assert 'run named ("lecture")' in removal
+    assert "only named and live runs are left" in warning
+
+
+def test_branch_from_the_end_of_a_trimmed_run_shares_its_entries(
+    database: Database, archive: Archive
+) -> None:
+    named = record(archive, "named", "lecture")
+    retain(database, 100)
+    branch = continued(archive, "branch", named, 60 * SECOND, 62 * SECOND, shared="named")
+    assert archive.get("branch").parent == "named"
+    assert_readable(archive, branch)
+
+
+def test_trimming_a_run_does_not_shorten_its_branches(database: Database, archive: Archive) -> None:
+    parent = record(archive, "parent", state="live")
+    branch = continued(archive, "branch", parent, 20 * SECOND, 22 * SECOND, shared="parent")
+    branch.recorder.end("stored")
+    before = total_bytes(database)
+    retain(database, before - 1)
+    assert total_bytes(database) < before
+    assert archive.get("parent").first_seq > archive.get("branch").forked_at_seq
+    assert archive.get("branch").first_seq == 0
+    assert_readable(archive, parent)
+    assert_readable(archive, branch)
+    archive.delete("branch")
+    with database.reading() as connection:
+        assert (
+            connection.execute(select(func.min(Chunk.last_seq))).scalar() >= archive.get("parent").first_seq
+        )
+
+
+def test_named_branch_outlives_its_deleted_ancestors(database: Database, archive: Archive) -> None:
+    parent = record(archive, "parent")
+    middle = continued(archive, "middle", parent, 30 * SECOND, 50 * SECOND, shared="parent")
+    leaf = continued(archive, "leaf", middle, 45 * SECOND, 46 * SECOND, shared="middle", victim="c1")
+    archive.rename("leaf", "lecture")
+    archive.recover()
+    before = total_bytes(database)
+    retain(database, 100)
+    assert [stored.run for stored in archive.runs()] == ["leaf"]
+    assert total_bytes(database) < before // 3
+    assert_readable(archive, leaf)
+    archive.delete("leaf")
+    assert total_bytes(database) == 0
+
+
+def test_trimmed_run_keeps_a_snapshot_before_its_first_entry(database: Database, archive: Archive) -> None:
+    named = record(archive, "named", "lecture", state="live")
+    for seq in (10, 20, len(named.wires) - 1):
+        named.recorder.snapshot(b"state", seq)
+    retain(database, 100)
+    with database.reading() as connection:
+        kept = connection.execute(select(Snapshot.seq).order_by(Snapshot.seq)).scalars().all()
+    assert kept == [20, len(named.wires) - 1]
