@@ -113,7 +113,7 @@ class Retention:
             yield one, trim_to_reserve, "Playing runs lose their oldest events first."
         for one in resting:
             if one.core_version == self._core_version:
-                yield one, _trim, "Playing runs have no more events to spare."
+                yield one, _trim, "Trimming playing runs did not free enough."
         for one in stored:
             yield one, _drop_snapshots, "No reproducible events are left to remove."
         for one in resting:

@@ -4,6 +4,7 @@ import { fetchLandmarks, fetchReigns, historyOf, postJson, RequestFailed } from 
 
 function server(answers: Record<string, () => Response>): string[] {
   const asked: string[] = [];
+  answers['/api/v1/runs/r/keyframe'] ??= () => new Response(encode({ seq: -1, at_us: 0, digest: '', view: {} }));
   vi.stubGlobal('fetch', async (url: string, init?: RequestInit) => {
     asked.push(`${init?.method ?? 'GET'} ${url}`);
     return answers[url.split('?')[0]!]?.() ?? new Response('', { status: 404, statusText: 'NOT FOUND' });
@@ -24,6 +25,15 @@ describe('the server by REST', () => {
     expect(asked).toEqual(['GET /api/v1/runs/r%2F1/keyframe?seq=7', 'GET /api/v1/runs/r%2F1/entries?from_seq=6&to_seq=99999&limit=5000']);
   });
 
+  it('takes the leader from the oldest keyframe when earlier entries were removed', async () => {
+    const view = { tally: { leadership: { leader: 's3', since_us: 400 } } };
+    server({
+      '/api/v1/runs/r/keyframe': () => new Response(encode({ seq: 5, at_us: 900, digest: 'd', view })),
+      '/api/v1/runs/r/entries': () => Response.json({ entries: [], next: null }),
+    });
+    expect((await fetchReigns('r')).map(({ atUs, leader }) => [atUs, leader])).toEqual([[0, '?'], [400, 's3']]);
+  });
+
   it('landmarks and reigns of the whole run', async () => {
     server({
       '/api/v1/runs/r/landmarks': () => Response.json({ landmarks: [[7, 900, 'node-killed', { node: 's1' }]] }),
@@ -37,7 +47,7 @@ describe('the server by REST', () => {
     const pages = [{ entries: [{ seq: 1, at_us: 2, leader: 's1' }], next: 40 }, { entries: [], next: 90 }, { entries: [{ seq: 95, at_us: 9, leader: '' }], next: null }];
     const asked = server({ '/api/v1/runs/r/entries': () => Response.json(pages.shift()) });
     expect((await fetchReigns('r')).map((reign) => reign.seq)).toEqual([1, 95]);
-    expect(asked.map((url) => /from_seq=(\d+)/.exec(url)?.[1])).toEqual([undefined, '40', '90']);
+    expect(asked.filter((url) => url.includes('/entries')).map((url) => /from_seq=(\d+)/.exec(url)?.[1])).toEqual([undefined, '40', '90']);
   });
 
   it('an answer that breaks off, or is not from this server, is none', async () => {

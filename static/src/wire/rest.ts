@@ -1,5 +1,6 @@
 import { decode } from '@msgpack/msgpack';
 import { fieldsOf } from '../history/entry';
+import { reignsSeen } from '../history/marks';
 import type { Fields, HistorySource, Keyframe, Landmark, Reign, RunMeta, Wire } from '../history/types';
 import type { ExportModel, Exports, OpeningAnswer, RunList, ScenarioModel, Scenarios } from '../contract/rest.gen';
 import { ui } from '../words';
@@ -198,7 +199,9 @@ interface NamedRow {
 /** Every gain and loss of a leader that could commit. */
 export async function fetchReigns(run: string): Promise<Reign[]> {
   const rows = await getPages<NamedRow>(`${runPath(run)}/entries?type=leadership-tallied&limit=5000`, 'entries', 'from_seq');
-  return rows.map((row) => ({ seq: row.seq, atUs: row.at_us, leader: row.leader }));
+  // If retention has removed the oldest entries, the oldest keyframe says who led when the remaining ones begin.
+  const removed = isEnclosed() ? [] : reignsSeen(await historyOf(run).keyframe({ seq: 0 }));
+  return [...removed, ...rows.map((row) => ({ seq: row.seq, atUs: row.at_us, leader: row.leader }))];
 }
 
 /** The recorded history of a run, as the timeline asks for it. */
