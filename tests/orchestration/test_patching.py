@@ -135,6 +135,14 @@ def test_malformed_strategic_merge_patch_is_rejected(case):
     assert error_of(apply_patch, STRATEGIC, cases.with_env("AB"), case).reason == "BadRequest"
 
 
+def test_strategic_merge_patch_limits_repeated_items():
+    repeated = [{"name": "c", "env": [{"name": f"V{number}"}]} for number in range(11)]
+    patched = apply_patch(STRATEGIC, deployment(), cases.pod_spec(containers=repeated[:10]))
+    assert len(patched["spec"]["template"]["spec"]["containers"][0]["env"]) == 10
+    error = error_of(apply_patch, STRATEGIC, deployment(), cases.pod_spec(containers=repeated))
+    assert error.message == "the patch names an item of containers more than 10 times"
+
+
 def test_strategic_merge_patch_replaces_the_lists_of_a_custom_resource():
     patched = apply_patch(STRATEGIC, cases.widget(env=cases.env("A")), {"spec": {"env": cases.env("B")}})
     assert patched == cases.widget(env=cases.env("B"))
@@ -329,10 +337,10 @@ def test_malformed_input_raises_only_api_errors_and_is_never_mutated(seed):
             (apply_patch, JSON, current, corrupt(rng, rng.sample(operations, 2))),
             (apply_patch, MERGE, current, corrupt(rng, patch)),
             (apply_patch, STRATEGIC, current, corrupt(rng, patch)),
-            (three_way_merge, current, last, desired),
+            (three_way_merge, current, corrupt(rng, last), corrupt(rng, result)),
             (server_side_apply, current, corrupt(rng, result), rng.choice("ab"), rng.random() < 0.5),
             (track_update, tracked, current, "b"),
-            (track_update, current, desired, "b"),
+            (track_update, current, corrupt(rng, result), "b"),
             (managed_fields_of, {"a": desired}),
         ):
             before = copy.deepcopy(arguments)

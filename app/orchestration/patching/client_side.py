@@ -12,6 +12,7 @@ from app.orchestration.patching.ordering import arrange
 from app.orchestration.patching.schema import UNTYPED, Schema, schema_of
 from app.orchestration.patching.strategic import item_key, required_key
 from app.orchestration.patching.values import as_dict, as_list
+from app.orchestration.status import ApiError
 
 
 def three_way_merge(
@@ -22,7 +23,9 @@ def three_way_merge(
     Fields that `last_applied` has and `desired` lacks are removed, as are fields that `desired` sets to null. Other fields
     of `current` stay.
     """
-    return _merge_object(current, last_applied, desired, schema_of(desired))
+    if not isinstance(desired, dict):
+        raise ApiError("BadRequest", "a manifest must be an object")
+    return _merge_object(current, as_dict(last_applied), desired, schema_of(desired))
 
 
 def _merge(live: Any, last: Any, desired: Any, schema: Schema) -> Any:

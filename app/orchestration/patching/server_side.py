@@ -65,6 +65,8 @@ def track_update(
     A client can replace managedFields with a valid value or clear them with `[{}]`, except through a subresource. Any
     other value leaves them as they are.
     """
+    if not isinstance(updated, dict):
+        raise ApiError("BadRequest", "the updated document must be an object")
     stored, sent = entries_of(current), None if subresource else entries_of(updated)
     if not stored or sent == [{}]:
         return with_owners(updated, {})

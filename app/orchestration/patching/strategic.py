@@ -5,12 +5,16 @@ Source: kubernetes/community, sig-api-machinery/strategic-merge-patch.md.
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import Any
 
 from app.orchestration.patching.ordering import arrange
 from app.orchestration.patching.schema import Schema, schema_of
 from app.orchestration.patching.values import as_dict, as_list, canonical, excerpt, is_scalar
 from app.orchestration.status import ApiError
+
+REPEATS_MAX = 10
+"""How often a patch may name the same list item. Each mention merges the whole item again."""
 
 _PATCH = "$patch"
 _RETAIN_KEYS = "$retainKeys"
@@ -83,6 +87,8 @@ def _merge_list(
     """Return the merged list, and the keys of the items that count as live when `$setElementOrder` follows."""
     directives = [(_directive(item), item) for item in patch if _PATCH in as_dict(item)]
     changes = [(required_key(item, schema, field), item) for item in patch if _PATCH not in as_dict(item)]
+    if schema.merge_key and max(Counter(key for key, _ in changes).values(), default=0) > REPEATS_MAX:
+        raise _malformed(f"the patch names an item of {excerpt(field)} more than {REPEATS_MAX} times")
     deleted = {required_key(item, schema, field) for directive, item in directives if directive == "delete"}
     if any(directive == "replace" for directive, _ in directives):
         return [_literal(item) for _, item in changes], [item_key(item, schema) for item in live]
