@@ -21,6 +21,7 @@ def url(page: Page, tmp_path: Path) -> Iterator[str]:
     server.start()
     yield server.url
     page.goto("about:blank")
+    page.context.clear_cookies()  # Tests share the context.
     server.kill()
 
 
@@ -51,7 +52,9 @@ def test_two_embeds_work_and_leave_the_drive_token_in_place(page: Page, url: str
         page.evaluate(ADD_FRAME, [name, create_embed(page, url)])
     for name in ("one", "two"):
         expect(page.frame_locator(f"#{name}").get_by_role("slider", name="Time")).to_be_visible()
-    assert [cookie["value"] for cookie in page.context.cookies()] == ["drive-token"]
+    assert [cookie["value"] for cookie in page.context.cookies() if cookie["name"] == "synod_token"] == [
+        "drive-token"
+    ]
     page.goto(url)
     expect(page.get_by_role("button", name="Pause", exact=True)).to_be_enabled()
 
