@@ -31,6 +31,7 @@ PROMPT = {"connect_timeout": 3, "tcp_user_timeout": 5_000, "keepalives_idle": 5,
 """A server of PostgreSQL that has gone without a word is given up after some seconds, not after a quarter of an hour."""
 
 
+INCREMENTAL_VACUUM = 2
 SHRINK_PAGES = 250
 """Pages of 4 KiB that are given back at a time: some milliseconds of work."""
 ANSWER_S = 5.0
@@ -244,7 +245,9 @@ def _sqlite_engine(url: str, durable: bool) -> Engine:
         # SQLite has resolved symbolic links and `file:` URIs in this path. It is empty for a database in memory.
         if opened := cursor.execute("PRAGMA database_list").fetchone()[2]:
             restrict_to_owner(Path(opened))
-        cursor.execute("PRAGMA auto_vacuum=INCREMENTAL")
+        # Setting this again would take the write lock, and fail a reader while another connection writes.
+        if cursor.execute("PRAGMA auto_vacuum").fetchone()[0] != INCREMENTAL_VACUUM:
+            cursor.execute("PRAGMA auto_vacuum=INCREMENTAL")
         cursor.execute("PRAGMA journal_mode=WAL")
         cursor.execute(f"PRAGMA synchronous={'FULL' if durable else 'NORMAL'}")
         cursor.execute("PRAGMA foreign_keys=ON")
