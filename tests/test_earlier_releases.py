@@ -1,9 +1,10 @@
-"""What earlier releases promised still holds: `shared/compat` has their databases, their surface and two judges."""
+"""What earlier releases promised still holds: `shared/compat` has their databases, their surface and three check scripts."""
 
 import gzip
 import os
 import subprocess
 import sys
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 
@@ -41,18 +42,32 @@ def test_nothing_that_a_release_offered_is_gone(shared_dir, tmp_path):
         assert status == 0, said
 
 
+@contextmanager
+def serving(release: Path, folder: Path):
+    """Run a server on a copy of the release's database, with its lessons."""
+    folder.mkdir()
+    (folder / "synod.sqlite").write_bytes(gzip.decompress((release / "synod.sqlite.gz").read_bytes()))
+    lessons = release / "lessons"
+    server = ServerProcess(folder, {"SYNOD_LESSONS": str(lessons)} if lessons.is_dir() else {})
+    server.start()
+    try:
+        eventually(partial(all_stand, server), "the latest run has been rebuilt")
+        yield server.url
+    finally:
+        server.stop()
+
+
 def test_all_that_a_release_stored_opens(shared_dir, tmp_path):
     for release in releases(shared_dir):
-        folder = tmp_path / release.name
-        folder.mkdir()
-        (folder / "synod.sqlite").write_bytes(gzip.decompress((release / "synod.sqlite.gz").read_bytes()))
-        server = ServerProcess(folder)
-        server.start()
-        try:
-            eventually(partial(all_stand, server), "the latest run has been rebuilt")
-            status, said = judged(
-                folder, shared_dir / "compat/check.py", server.url, release / "expected.json"
-            )
-        finally:
-            server.stop()
+        with serving(release, tmp_path / release.name) as url:
+            status, said = judged(tmp_path, shared_dir / "compat/check.py", url, release / "expected.json")
+        assert status == 0, said
+
+
+def test_files_saved_by_a_release_still_work(shared_dir, tmp_path):
+    with_files = [release for release in releases(shared_dir) if (release / "files.json").exists()]
+    assert with_files
+    for release in with_files:
+        with serving(release, tmp_path / release.name) as url:
+            status, said = judged(tmp_path, shared_dir / "compat/files.py", url, release)
         assert status == 0, said

@@ -70,13 +70,13 @@ class Declined(Sentence):
 class Server:
     """A running Synod, by REST."""
 
-    def __init__(self, url: str, token: str | None) -> None:
+    def __init__(self, url: str, token: str | None, timeout_s: float | None = TIMEOUT_S) -> None:
         if not _is_address(url):
             raise Sentence(f"--server {url!r} is no address; allowed is e.g. http://127.0.0.1:5000.")
         if token and not (token.isascii() and token.isprintable()):
             raise Sentence(f"--token {token!r} is no token; allowed are printable ASCII characters.")
         self._url = url.rstrip("/")
-        self._token = token
+        self._token, self._timeout_s = token, timeout_s
 
     def ask(self, method: str, path: str, body: Any = None, content_type: str = "application/json") -> Any:
         """The decoded answer. Raises: Declined, with the server's own sentence; Sentence if there is no server."""
@@ -90,7 +90,7 @@ class Server:
             f"{self._url}/api/v1{path}", data=data, headers=headers, method=method
         )
         try:
-            with urllib.request.urlopen(request, timeout=TIMEOUT_S) as answer:
+            with urllib.request.urlopen(request, timeout=self._timeout_s) as answer:
                 return json.load(answer)
         except urllib.error.HTTPError as error:
             with error:

@@ -215,9 +215,9 @@ def counted(count: int, one: str, many: str = "") -> str:
     return f"{count:,} {one if count == 1 and spoken() == ENGLISH else many or one + 's'}"
 
 
-def read_text(path: str, what: str) -> str:
+def read_text(path: str, what: str, most: int | None = None) -> str:
     """The text of a file, `-` for stdin. Raises: Sentence."""
     try:
-        return read_file(path, what)
+        return read_file(path, what, most)
     except FileError as error:
         raise Sentence(str(error)) from None

@@ -8,6 +8,7 @@ import click
 
 from app.cli.acts import Server, acting
 from app.cli.base import DURATION, Sentence, command
+from app.cli.open_file import print_warnings
 
 
 @command("branch")
@@ -18,7 +19,8 @@ from app.cli.base import DURATION, Sentence, command
 @acting
 def branch(at: int | None, of: str | None, server: str, token: str | None, run: str | None) -> None:
     """Begin a run with the same past as another: it is paused at that instant, and takes its own commands from there on."""
-    line = Server(server, token)
+    # A run of another simulation version is replayed before the server responds.
+    line = Server(server, token, timeout_s=None)
     name = line.run(of or run)
     meta = line.ask("GET", f"/runs/{name}")
     seq = meta["head_seq"]
@@ -31,4 +33,6 @@ def branch(at: int | None, of: str | None, server: str, token: str | None, run: 
         seq = later[0]["seq"] - 1 if later else seq
     if seq < 0:
         raise Sentence(f"Run {name} has no entry yet.")
-    click.echo(json.dumps(line.ask("POST", f"/runs/{name}/branch", {"at_seq": seq})))
+    made = line.ask("POST", f"/runs/{name}/branch", {"at_seq": seq})
+    click.echo(json.dumps(made))
+    print_warnings(made)

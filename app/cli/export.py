@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from collections.abc import Callable, Iterable
+from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 import msgspec
@@ -14,6 +16,9 @@ from flask.cli import with_appcontext
 from app.cli.base import DURATION, Sentence, command, tell
 from app.cli.help import translated
 from app.cli.records import existing, stored_run
+
+if TYPE_CHECKING:
+    from app.history.archive import Archive, StoredRun
 
 
 class _File(click.Option):
@@ -46,15 +51,19 @@ def _files(function: Callable[..., Any]) -> Callable[..., Any]:
     "--from", "from_us", type=DURATION, default="0s", show_default=True, help="Virtual time to begin at."
 )
 @click.option("--to", "to_us", type=DURATION, help="Virtual time to end at.  [default: the end of the run]")
+@click.option(
+    "--include-secrets",
+    is_flag=True,
+    help="Include Secret values in the .synod file. Only you can read the file.",
+)
 @with_appcontext
-def export(run: str, from_us: int, to_us: int | None, **files: str | None) -> None:
+def export(run: str, from_us: int, to_us: int | None, include_secrets: bool, **files: str | None) -> None:
     """Save a recorded run, or a stretch of it, as files that other programs open.
 
     The ending of a FILE says how it is written; - writes to stdout.
     """
     from app.history.archive import Archive
     from app.history.reader import Reader
-    from app.history.run_file import written
     from app.server.saving import saved
 
     wanted = {name: file for name, file in files.items() if file is not None}
@@ -65,6 +74,8 @@ def export(run: str, from_us: int, to_us: int | None, **files: str | None) -> No
     if to_us is not None and to_us < from_us:
         raise Sentence("--to is before --from; allowed is a later time, or the same.")
     whole = wanted.pop("synod", None)
+    if include_secrets and whole is None:
+        raise Sentence("--include-secrets requires --synod.")
     endings = {name: _ending(name, file) for name, file in wanted.items()}
     with existing() as opened:
         archive = Archive(opened, 1 << 62) if opened else None
@@ -75,9 +86,26 @@ def export(run: str, from_us: int, to_us: int | None, **files: str | None) -> No
             begins = f"begins at entry {stored.first_seq:,}"
             tell(f"The oldest entries of run {run} were dropped: what is saved {begins}.", err=True)
         if whole is not None and archive is not None:
-            _write(whole, [written(stored, archive.commands(run), archive.digests(run))])
+            _save_run(whole, archive, stored, include_secrets)
         for name, file in wanted.items():
             _write(file, saved(reader, stored, name, endings[name], from_us, to_us))
+
+
+def _save_run(file: str, archive: Archive, stored: StoredRun, include_secrets: bool) -> None:
+    """Write a `.synod` file and report the Secrets whose values it lacks. Raises Sentence."""
+    from app.history.run_file import RunFileError
+    from app.server.replays import format_names
+    from app.server.run_file import save
+    from app.words import word
+
+    try:
+        text, omitted = save(archive, stored, include_secrets=include_secrets)
+    except RunFileError as error:
+        raise Sentence(error.sentence) from None
+    _write(file, [text], 0o600 if include_secrets else 0o666)
+    if omitted:
+        code = "secrets" if include_secrets else "secrets-not-saved"
+        tell(f"{word('replay', code, {'names': format_names(omitted)})}.", err=True)
 
 
 def _ending(name: str, file: str) -> str:
@@ -102,7 +130,7 @@ def _check(wanted: Iterable[str], picture: dict[str, Any]) -> None:
             raise Sentence(f"{word('refused', refused.code, refused.fields)}.")
 
 
-def _write(file: str, text: Iterable[str]) -> None:
+def _write(file: str, text: Iterable[str], mode: int = 0o666) -> None:
     """Into a file that stands only when it is whole. Raises: Sentence."""
     if file == "-":
         for piece in text:
@@ -110,7 +138,8 @@ def _write(file: str, text: Iterable[str]) -> None:
         return
     half = Path(f"{file}.part")
     try:
-        with half.open("w", encoding="utf-8", newline="") as out:
+        half.unlink(missing_ok=True)
+        with open(half, "x", encoding="utf-8", newline="", opener=partial(os.open, mode=mode)) as out:
             out.writelines(text)
         half.replace(file)
     except OSError as error:

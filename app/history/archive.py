@@ -12,7 +12,7 @@ from sqlalchemy import func, insert, select, update
 
 from app.history.database import Database
 from app.history.lineage import GONE, forget, lean, parts
-from app.history.models import Chunk, Command, Keyframe, Run, Snapshot
+from app.history.models import Chunk, Command, Keyframe, Replay, Run, Snapshot
 from app.history.recorder import RunRecorder
 from app.history.retention import Retention
 from app.history.seal import KEY_BYTES, Seal
@@ -43,6 +43,7 @@ class StoredRun(msgspec.Struct, frozen=True):
     violations: int
     origin: str
     name: str
+    replay_warnings: int = 0
 
 
 class StoredCommand(msgspec.Struct, frozen=True):
@@ -109,10 +110,13 @@ class Archive:
         commands: Sequence[StoredCommand],
         reached_us: int,
         shared: tuple[str, int] | None = None,
+        name: str = "",
+        plan: str = "",
     ) -> StoredRun:
         """Give a run without entries its commands: opened, it is executed up to `reached_us`, and stands there.
 
         shared: another run, and the last of its entries that are this one's, too.
+        plan: see `models.Replay`.
         """
         sealed = seal_all(Sealed(one.command, one.secrets) for one in commands)
         rows = [
@@ -126,8 +130,10 @@ class Archive:
         with self.database.writing() as connection:
             if rows:
                 connection.execute(insert(Command), rows)
-            values = {"reached_us": reached_us, "playing": False}
+            values = {"reached_us": reached_us, "playing": False, "name": name}
             connection.execute(update(Run).where(Run.run == run).values(**values))
+            if plan:
+                connection.execute(insert(Replay), {"run": run, "plan": plan, "report": ""})
             if shared is not None:
                 lean(connection, run, *shared)
         stored = self.get(run)
@@ -138,6 +144,21 @@ class Archive:
         """Call a run something, or nothing."""
         with self.database.writing() as connection:
             connection.execute(update(Run).where(Run.run == run).values(name=name))
+
+    def set_version(self, run: str, core_version: str) -> None:
+        """Assign a run to another simulation version, which reproduces its log."""
+        with self.database.writing() as connection:
+            connection.execute(update(Run).where(Run.run == run).values(core_version=core_version))
+
+    def replay_plan(self, run: str) -> str:
+        """Return the plan of the run's unfinished replay, or ""."""
+        with self.database.reading() as connection:
+            return connection.execute(select(Replay.plan).where(Replay.run == run)).scalar() or ""
+
+    def replay_report(self, run: str) -> str:
+        """Return the report of the run's finished replay, or ""."""
+        with self.database.reading() as connection:
+            return connection.execute(select(Replay.report).where(Replay.run == run)).scalar() or ""
 
     def get(self, run: str) -> StoredRun | None:
         """One run, or None."""

@@ -23,6 +23,7 @@ class Run(Base):
            deleted, but for the entries of others.
     origin: why it was made, see `app.runs.about`.
     name: what somebody calls it, or "".
+    replay_warnings: how many commands and objects its `Replay` reports as not carried over.
     """
 
     __tablename__ = "run"
@@ -50,6 +51,21 @@ class Run(Base):
     violations: Mapped[int] = mapped_column(BigInteger, default=0)
     origin: Mapped[str] = mapped_column(Text, default="", server_default="")
     name: Mapped[str] = mapped_column(String(100), default="", server_default="")
+    replay_warnings: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
+
+
+class Replay(Base):
+    """The first execution of a run whose commands came from elsewhere; see `app.runs.report`.
+
+    plan: JSON while it lasts, then "". Until then the run's commands have no seqs.
+    report: "" while it lasts, then JSON.
+    """
+
+    __tablename__ = "replay"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+    plan: Mapped[str] = mapped_column(Text)
+    report: Mapped[str] = mapped_column(Text)
 
 
 class Command(Base):

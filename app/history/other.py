@@ -13,11 +13,13 @@ from typing import IO
 
 from app.history.archive import Archive, StoredRun
 from app.history.database import Database, DatabaseError
-from app.history.run_file import RunFileError, written
+from app.history.run_file import RunFileError
 
 SQLITE = b"SQLite format 3\0"
 GZIP = b"\x1f\x8b"
 """What such files begin with."""
+Save = Callable[[Archive, StoredRun], str]
+"""Returns the text of a run's file."""
 
 
 def is_database(file: Path) -> bool:
@@ -30,7 +32,9 @@ def is_database(file: Path) -> bool:
 
 
 @contextmanager
-def runs_in(file: Path, name: str, bytes_max: int | None = None) -> Iterator[dict[str, Callable[[], str]]]:
+def runs_in(
+    file: Path, name: str, save: Save, bytes_max: int | None = None
+) -> Iterator[dict[str, Callable[[], str]]]:
     """Its runs by their ids, the oldest first, each to be called for its text. The file stays as it is: a copy is read.
 
     name: as sentences have it. bytes_max: unpacked it is no larger.
@@ -45,7 +49,7 @@ def runs_in(file: Path, name: str, bytes_max: int | None = None) -> Iterator[dic
             database = Database(f"sqlite:///{copy}")
             database.upgrade()
             archive = Archive(database, 1 << 62)
-            runs = [one for one in reversed(archive.runs()) if one.head_seq >= 0]
+            runs = [one for one in reversed(archive.runs(1 << 62)) if one.head_seq >= 0]
         except (DatabaseError, OSError) as error:
             if database is not None:
                 database.dispose()
@@ -53,15 +57,17 @@ def runs_in(file: Path, name: str, bytes_max: int | None = None) -> Iterator[dic
         try:
             if not runs:
                 raise RunFileError(f"{name} holds no run.")
-            yield {one.run: partial(_written, archive, one, name) for one in runs}
+            yield {one.run: partial(_written, save, archive, one, name) for one in runs}
         finally:
             database.dispose()
 
 
-def _written(archive: Archive, stored: StoredRun, name: str) -> str:
+def _written(save: Save, archive: Archive, stored: StoredRun, name: str) -> str:
     """Raises: RunFileError."""
     try:
-        return written(stored, archive.commands(stored.run), archive.digests(stored.run))
+        return save(archive, stored)
+    except RunFileError:
+        raise
     except (OSError, ValueError, LookupError) as error:
         raise RunFileError(f"{name} is damaged: run {stored.run} cannot be read.") from error
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
@@ -14,6 +14,7 @@ from app.checking.verdict import INVALID, Verdict
 from app.history import models
 from app.history.chunks import pack, pack_view
 from app.history.database import Database, DatabaseSilent, promptly
+from app.history.replays import finish_replay
 from app.history.seal import Seal
 from app.history.thinning import dispensable
 from app.vocabulary.base import Entry, Event, Picture
@@ -99,6 +100,11 @@ class RunRecorder:
             arrived = select(table.id).where(table.run == self.run, table.n == n)
             if "command" not in self._in_doubt or connection.execute(arrived).scalar_one_or_none() != id:
                 connection.execute(insert(table), row)
+
+    def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
+        """Durably record the end of the run's replay; see `finish_replay`."""
+        with self._writing("replay", self._durable) as connection:
+            finish_replay(connection, self.run, seqs, report, warnings)
 
     def add(self, entry: Entry, wire: bytes) -> None:
         """Take an entry in; it is written with the next `flush`."""

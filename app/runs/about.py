@@ -56,4 +56,5 @@ def about(stored: StoredRun) -> dict[str, Any]:
         "origin": origin_text(stored.origin),
         "parent": parent_of(stored.origin),
         "name": stored.name,
+        "replay_warnings": stored.replay_warnings,
     }

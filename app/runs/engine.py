@@ -9,7 +9,7 @@ from app.world.behaviour import BEHAVIOUR
 
 
 def core_version() -> str:
-    """The behaviour of worlds, as it is kept with everything that was executed: runs of another one open read-only."""
+    """The behaviour of worlds, as it is kept with everything that was executed."""
     return f"b{BEHAVIOUR}"
 
 

@@ -49,6 +49,10 @@ class Judging:
         """Go on where another one stood."""
         self._checker, self._told = checker, told
 
+    def record_to(self, journal: Journal) -> None:
+        """Send verdicts to another journal from now on."""
+        self._journal = journal
+
     def hear(self, entry: Entry, rebuilding: bool) -> None:
         """Judge an entry. rebuilding: it happened before, and everybody knows what was said then."""
         for verdict in self._checker.on_entry(entry):

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import traceback
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from typing import Any
 
 from app.checking.invariants import Checker
@@ -15,12 +15,15 @@ from app.runs.frames import Frames
 from app.runs.judging import Judging
 from app.runs.outage import Outage
 from app.runs.pace import SPEED_MAX, SPEED_MIN, Pace
-from app.runs.ports import Archive, Engine, Sink, StoredCommand, StoredRun
+from app.runs.ports import Archive, Engine, Journal, Sink, StoredRun
 from app.runs.rebuild import Diverged, Rebuild
+from app.runs.replay import Replay
+from app.runs.restore import restore
 from app.runs.slices import Slices
 from app.runs.snapshot import Snapshots
 from app.runs.step import Step
 from app.runs.until import Until
+from app.runs.upgrade import UpgradeJournal, open_journal
 from app.vocabulary.base import Command, Entry, Refused
 
 FRAME_S = 0.05
@@ -47,8 +50,8 @@ class LiveRun:
         self.error = ""
         self.paused_unwatched = False
         self.pace = Pace(stored.playing, stored.speed)
-        self._engine, self._sink, self._clock, self._slices = engine, sink, clock, slices
-        self._journal = archive.journal(stored.run)
+        self._archive, self._sink, self._clock, self._slices = archive, sink, clock, slices
+        self._journal: Journal = open_journal(stored, archive, engine.core_version)
         self._leased_us = stored.reached_us
         commands = archive.commands(stored.run)
         self._answers = Answers(commands)
@@ -60,19 +63,10 @@ class LiveRun:
         self._watched_s = clock()
         self._rebuild: Rebuild | None = None
         self._judging = Judging(stored.run, self._journal, sink, slices.pause_on_violation, self._step.judge)
-        self._begin(archive, commands)
-
-    def _begin(self, archive: Archive, commands: Sequence[StoredCommand]) -> None:
-        stored = self.stored
-        self.body = Body(self._engine, stored.scenario_text, stored.seed, self._heard)
-        self.frames = Frames(self.run, self.body, self.pace, self._sink)
+        self.body = Body(engine, stored.scenario_text, stored.seed, self._heard)
+        self.frames = Frames(self.run, self.body, self.pace, sink)
         self._snapshots = Snapshots(self.body, self._judging)
-        if stored.head_seq < 0 and stored.reached_us == 0:
-            self.body.absorb(self.body.world.start())
-        else:
-            taken = self._snapshots.thaw(archive.snapshot(self.run))
-            digests = archive.digests(self.run)
-            self._rebuild = Rebuild(self.body, self._engine, commands[taken:], digests, stored.reached_us)
+        self._rebuild = restore(stored, commands, self.body, self._snapshots, engine, archive)
         self.pace.rebase(self.body.world.now_us, self._clock())
 
     # -- what others ask, in the loop ---------------------------------------------------------------
@@ -86,6 +80,16 @@ class LiveRun:
     def rebuilding(self) -> bool:
         """Whether it is still on its way to where it stood."""
         return self._rebuild is not None
+
+    @property
+    def replaying(self) -> bool:
+        """Whether its commands are being executed for the first time."""
+        return isinstance(self._rebuild, Replay)
+
+    @property
+    def upgrading(self) -> bool:
+        """Whether it belongs to another simulation version and has not yet proved to replay identically."""
+        return isinstance(self._journal, UpgradeJournal)
 
     @property
     def waiting(self) -> str:
@@ -105,16 +109,12 @@ class LiveRun:
 
     def meta(self) -> dict[str, Any]:
         """What a list or a page wants to know about this run."""
-        world, tail = self.body.world, self.body.tail
         return {
             **about(self.stored),
-            "head_seq": tail.head_seq,
-            "now_us": world.now_us,
+            "head_seq": self.body.tail.head_seq,
+            "now_us": self.body.world.now_us,
             "reached_us": self._leased_us,
-            "playing": self.pace.playing,
-            "speed": self.pace.speed,
-            "true_speed": self.pace.true_speed(),
-            "pace_changes": self.pace.changes,
+            **self.pace.meta(),
             "state": "failed" if self.error else "live",
             "digest": self.body.digest,
             **self.condition(),
@@ -296,10 +296,9 @@ class LiveRun:
 
     def _freeze(self) -> None:
         """Keep the run as it stands, to be brought back from here."""
-        self._flush()
-        taken = self._answers.commands - (self._rebuild.left if self._rebuild else 0)
-        self._journal.snapshot(self._snapshots.freeze(taken), self.body.tail.head_seq)
-        self.body.unkept_s = 0.0
+        if not self.upgrading:
+            self._flush()
+            self._snapshots.store(self._journal, self._answers.commands, self._rebuild)
 
     def _advance(self, now_s: float) -> bool:
         world = self.body.world
@@ -327,6 +326,12 @@ class LiveRun:
         rebuild = self._rebuild
         assert rebuild is not None
         if self._slices.measure(rebuild.slice, self.body):
+            if isinstance(self._journal, UpgradeJournal):
+                self._journal = self._journal.commit()
+                self._judging.record_to(self._journal)
+            self._flush()
+            self._answers = rebuild.finish(self._journal) or self._answers
+            self.stored = self._archive.get(self.run) or self.stored
             self._rebuild = None
             self._leased_us = max(self._leased_us, self.body.world.now_us)
             self.pace.rebase(self.body.world.now_us, self._clock())
@@ -390,4 +395,5 @@ class LiveRun:
             self._journal.end("failed", self.error)
         except Exception:
             self.error += "\nIts record could not be completed:\n" + traceback.format_exc()
-        self._sink.stopped(self.run, self.error)
+        if not self.upgrading:
+            self._sink.stopped(self.run, self.error)

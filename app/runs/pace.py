@@ -29,6 +29,15 @@ class Pace:
     anchor_s: float = 0.0
     _samples: deque[tuple[float, int]] = field(default_factory=deque)
 
+    def meta(self) -> dict[str, bool | float]:
+        """Return the pace as it appears in a run's metadata."""
+        return {
+            "playing": self.playing,
+            "speed": self.speed,
+            "true_speed": self.true_speed(),
+            "pace_changes": self.changes,
+        }
+
     def rebase(self, world_us: int, now_s: float) -> None:
         """Count from here: after a change of speed, a pause, a jump."""
         self.anchor_us, self.anchor_s = world_us, now_s

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence, Sized
+from collections.abc import Callable, Mapping, Sequence, Sized
 from typing import Any, Protocol
 
 from msgspec import Struct
@@ -146,6 +146,8 @@ class StoredRun(Protocol):
     def origin(self) -> str: ...
     @property
     def name(self) -> str: ...
+    @property
+    def replay_warnings(self) -> int: ...
 
 
 class Journal(Protocol):
@@ -168,6 +170,10 @@ class Journal(Protocol):
         secrets: dict[str, str] | None = None,
     ) -> None:
         """Durably record a command with its Secret values, before it is acknowledged."""
+        ...
+
+    def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
+        """Durably record the end of a replay. seqs: by command number; the other commands were rejected."""
         ...
 
     def add(self, entry: Entry, wire: bytes) -> None:
@@ -212,12 +218,26 @@ class Archive(Protocol):
     ) -> StoredRun: ...
 
     def script(
-        self, run: str, commands: Sequence[Any], reached_us: int, shared: Shared | None = None
+        self,
+        run: str,
+        commands: Sequence[Any],
+        reached_us: int,
+        shared: Shared | None = None,
+        name: str = "",
+        plan: str = "",
     ) -> StoredRun:
         """Give a run without entries its commands: opened, it is executed up to `reached_us`, and stands there."""
         ...
 
     def rename(self, run: str, name: str) -> None: ...
+
+    def delete(self, run: str) -> int: ...
+
+    def set_version(self, run: str, core_version: str) -> None: ...
+
+    def replay_plan(self, run: str) -> str:
+        """Return the `plan` given to `script` until the replay has finished, otherwise ""."""
+        ...
 
     def get(self, run: str) -> StoredRun | None: ...
 
@@ -278,6 +298,10 @@ class Sink(Protocol):
         ...
 
     def stopped(self, run: str, error: str) -> None: ...
+
+    def closed(self, run: str) -> None:
+        """A run that was being rebuilt will not become live; only its stored log can be shown."""
+        ...
 
     def verdict(self, run: str, verdict: Verdict) -> None:
         """A checker has said something about the entry that came last."""

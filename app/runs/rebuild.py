@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
+from app.runs.answers import Answers
 from app.runs.body import Body
-from app.runs.ports import Engine, StoredCommand
-from app.vocabulary.base import Refused
+from app.runs.ports import Engine, Journal, StoredCommand
+from app.vocabulary.base import Entry, Refused
 
 
 class Diverged(Exception):
@@ -20,7 +21,13 @@ class Rebuild:
     commands:   those that it has not taken yet.
     digests:    seq -> digest, as recorded; each is compared when its entry has come.
     reached_us: where the run must stand in the end: viewers may have seen everything before it.
+    checkpoints: further seqs for which `_check` is called.
+    accepted:   how many commands the body has accepted already.
+    complete:   a log that ends before the last digest is a divergence.
     """
+
+    progress: object = None
+    """What a snapshot must hold, besides the body, to continue from."""
 
     def __init__(
         self,
@@ -29,11 +36,17 @@ class Rebuild:
         commands: Iterable[StoredCommand],
         digests: Mapping[int, str],
         reached_us: int,
+        checkpoints: Iterable[int] = (),
+        accepted: int = 0,
+        complete: bool = False,
     ) -> None:
         self._body = body
         self._decode = engine.decode_command
         self._commands = deque(sorted(commands, key=lambda command: command.n))
-        self._digests = deque(sorted(digests.items()))
+        self._digests = digests
+        self._checkpoints = deque(sorted({*digests, *checkpoints}))
+        self._total = accepted + len(self._commands)
+        self._complete = complete
         self._agreed_seq = -1
         # A lease that was lost with the power is no reason to forget an acknowledged command.
         last_us = self._commands[-1].at_us if self._commands else 0
@@ -42,9 +55,9 @@ class Rebuild:
             body.absorb(body.world.start())
 
     @property
-    def left(self) -> int:
-        """How many commands are still to be taken."""
-        return len(self._commands)
+    def accepted(self) -> int:
+        """How many commands the run has accepted so far."""
+        return self._total - len(self._commands)
 
     def slice(self, max_entries: int) -> bool:
         """Go on by about `max_entries`; True when the run stands where it was.
@@ -52,13 +65,20 @@ class Rebuild:
         Raises: Diverged.
         """
         world = self._body.world
+        self._compare()
         until_us = self._commands[0].at_us if self._commands else self.reached_us
         if world.now_us < until_us:
-            self._body.absorb(world.advance(until_us, max_entries))
-        if world.now_us == until_us and self._commands:
+            self._absorb(world.advance(until_us, max_entries))
+        if world.now_us >= until_us and self._commands:
             self._take(self._commands.popleft())
-        self._compare()
-        return not self._commands and world.now_us >= self.reached_us
+        done = not self._commands and world.now_us >= self.reached_us
+        if done and self._complete and self._checkpoints:
+            raise Diverged(f"The run ends before entry {self._checkpoints[-1]} of its record.")
+        return done
+
+    def finish(self, journal: Journal) -> Answers | None:
+        """Store the results after the last slice. Return the run's answers if they have changed."""
+        return None
 
     def _take(self, stored: StoredCommand) -> None:
         world = self._body.world
@@ -68,16 +88,28 @@ class Rebuild:
             raise Diverged(f"{where} was taken then and is refused now ({taken.code}).")
         if taken[0].seq != stored.seq:
             raise Diverged(f"{where} was entry {stored.seq} then and is entry {taken[0].seq} now.")
-        self._body.absorb(taken)
+        self._absorb(taken)
+
+    def _absorb(self, entries: Sequence[Entry]) -> None:
+        """Pass entries to the body, stopping at each checkpoint so that its digest is exact."""
+        body, checkpoints, done = self._body, self._checkpoints, 0
+        while done < len(entries):
+            count = checkpoints[0] - body.tail.head_seq if checkpoints else len(entries)
+            body.absorb(entries[done : done + count])
+            done += count
+            self._compare()
 
     def _compare(self) -> None:
-        """Hold the digests that are due against the record; those that left the tail are covered by later ones."""
-        tail = self._body.tail
-        while self._digests and self._digests[0][0] <= tail.head_seq:
-            seq, recorded = self._digests.popleft()
-            now = self._body.digest_at(seq)
-            if now is not None and now != recorded:
-                raise Diverged(
-                    f"The run differs from its record somewhere in entries {self._agreed_seq + 1} to {seq}."
-                )
-            self._agreed_seq = seq
+        """Check the checkpoints that the log has reached."""
+        while self._checkpoints and self._checkpoints[0] <= self._body.tail.head_seq:
+            self._check(self._checkpoints.popleft())
+
+    def _check(self, seq: int) -> None:
+        """Compare a digest with the record. One from before a snapshot may be unknown; later ones cover it."""
+        if seq not in self._digests:
+            return
+        if self._body.digest_at(seq) not in (None, self._digests[seq]):
+            raise Diverged(
+                f"The run differs from its record somewhere in entries {self._agreed_seq + 1} to {seq}."
+            )
+        self._agreed_seq = seq

@@ -70,6 +70,9 @@ class RunRegistry:
         self._wake = threading.Event()
         self._inbox = Inbox(self._wake.set)
         self._stopping = False
+        self._diverged: set[str] = set()
+        self._new_default: Callable[[], LiveRun] | None = None
+        self._turns = 0
 
     def ask(self, question: Callable[[], T]) -> Ticket[T]:
         """Have `question` called in the loop. Raises: Busy."""
@@ -93,20 +96,28 @@ class RunRegistry:
         reached_us: int,
         origin: str = "",
         shared: Shared | None = None,
+        name: str = "",
+        plan: str = "",
+        run: str = "",
     ) -> LiveRun:
         """A new run whose commands are known: executed up to `reached_us`, recorded, and paused there.
 
         commands: as the archive stores them.
         shared: if it repeats the beginning of another run.
+        plan: a `ReplayPlan` as JSON, if the commands' seqs are not known yet.
+        run: its ID, if the caller has chosen one.
         Raises: TooManyRuns; whatever the scenario's text is wrong about.
         """
         self.engine.build(scenario_text, seed)
         self._make_room()
-        stored = self._stored(scenario, scenario_text, seed, origin)
-        return self._start(self.archive.script(stored.run, commands, reached_us, shared))
+        stored = self._stored(scenario, scenario_text, seed, origin, run)
+        return self._start(self.archive.script(stored.run, commands, reached_us, shared, name, plan))
 
     def open(self, run: str) -> LiveRun:
         """A recorded run, live again: at once if it is, else rebuilt from its commands.
+
+        A run of another simulation version resumes if the rebuild reproduces its log. Otherwise it is closed again,
+        unchanged, and raises ReadOnly from then on.
 
         Raises: NoSuchRun, ReadOnly, TooManyRuns.
         """
@@ -116,7 +127,8 @@ class RunRegistry:
         stored = self.archive.get(run)
         if stored is None:
             raise NoSuchRun(f"No run is called {run!r}.")
-        if stored.core_version != self.engine.core_version:
+        other_version = stored.core_version != self.engine.core_version
+        if run in self._diverged or (other_version and self.archive.replay_plan(run)):
             raise ReadOnly(
                 f"Run {run} was recorded by a version of Synod whose worlds behaved otherwise "
                 f"({stored.core_version}, now {self.engine.core_version}): it can be looked at, but not go on."
@@ -139,10 +151,12 @@ class RunRegistry:
 
     def open_default(self, scenario: str, load: Callable[[str], str], seed: int) -> LiveRun:
         """The run that `/` shows: the latest one if it can go on, else a new one, of the same kind if that can be."""
-        latest = self.archive.latest()
-        run = None if latest is None else self._like(latest)
-        if run is None:
-            run = self.create(scenario, load(scenario), seed)
+        self._new_default = lambda: self.create(scenario, load(scenario), seed)
+        return self._choose_default(self.archive.latest())
+
+    def _choose_default(self, latest: StoredRun | None) -> LiveRun:
+        assert self._new_default is not None
+        run = (None if latest is None else self._like(latest)) or self._new_default()
         self.default = run.run
         return run
 
@@ -176,6 +190,29 @@ class RunRegistry:
         """
         self.live[run].close(for_good)
         del self.live[run]
+
+    def discard(self, run: str) -> None:
+        """Delete a run whose replay the user stopped."""
+        self.archive.delete(run)
+        if self.live.pop(run, None) is not None:
+            self._sink.stopped(run, f"No run is called {run!r}.")
+        if run == self.default:
+            self._choose_default(self.archive.latest())
+
+    def _abandon_upgrade(self, run: LiveRun) -> None:
+        """Close a run of another simulation version that did not replay identically."""
+        log = logging.getLogger(__name__)
+        del self.live[run.run]
+        self._diverged.add(run.run)
+        log.warning(
+            "Run %s of simulation version %s stays read-only. %s", run.run, run.stored.core_version, run.error
+        )
+        try:
+            if run.run == self.default:
+                self._choose_default(run.stored)
+            self._sink.closed(run.run)
+        except (OSError, Problem) as error:
+            log.warning("%s", error)
 
     def rename(self, run: str, name: str) -> dict[str, Any]:
         """Call a run something, or nothing. Raises: NoSuchRun."""
@@ -231,22 +268,35 @@ class RunRegistry:
             "viewers": self._sink.watched(stored.run),
         }
 
-    def _stored(self, scenario: str, text: str, seed: int, origin: str) -> StoredRun:
-        return self.archive.create(new_run_id(), scenario, text, seed, self.engine.core_version, origin)
+    def _stored(self, scenario: str, text: str, seed: int, origin: str, run: str = "") -> StoredRun:
+        return self.archive.create(
+            run or new_run_id(), scenario, text, seed, self.engine.core_version, origin
+        )
 
     def _start(self, stored: StoredRun) -> LiveRun:
         run = LiveRun(stored, self.engine, self.archive, self._sink, self._clock, self.slices)
         self.live[stored.run] = run
         return run
 
+    def full_of_replays(self) -> bool:
+        """Return whether starting another run would interrupt a replay."""
+        unwatched = self._unwatched()
+        return (
+            len(self.live) >= self._runs_max and bool(unwatched) and all(run.replaying for run in unwatched)
+        )
+
+    def _unwatched(self) -> list[LiveRun]:
+        return [
+            run for name, run in self.live.items() if name != self.default and not self._sink.watched(name)
+        ]
+
     def _make_room(self) -> None:
         """Store a run that nobody watches, if there are too many."""
         if len(self.live) < self._runs_max:
             return
-        for run in self.live:
-            if run != self.default and not self._sink.watched(run):
-                self.close(run)
-                return
+        if unwatched := self._unwatched():
+            self.close(min(unwatched, key=lambda run: run.replaying).run)
+            return
         raise TooManyRuns(
             f"{len(self.live)} runs are live and watched, the most that SYNOD_RUNS_MAX allows; close one first."
         )
@@ -265,12 +315,18 @@ class RunRegistry:
         """One round; True when some run has more to do."""
         busy = self._inbox.drain()
         now_s = self._clock()
-        rebuilding = [run for run in self.live.values() if run.rebuilding]
+        slow = [run for run in self.live.values() if run.replaying or run.upgrading]
+        rebuilding = [run for run in self.live.values() if run.rebuilding and run not in slow]
         # One after the other, so that the first is soon back; the one that most people look at before all others.
         later = sorted(rebuilding, key=lambda run: run.run != self.default)[1:]
+        # These start from the beginning and can take hours. They take turns, so a long one delays no other.
+        self._turns += 1
+        later += [run for place, run in enumerate(slow) if place != self._turns % len(slow)]
         for run in list(self.live.values()):
             busy = (run not in later and run.turn(now_s)) or busy
-        return busy
+            if run.upgrading and run.error:
+                self._abandon_upgrade(run)
+        return busy or any(not run.waiting for run in slow)
 
     def stop(self) -> None:
         """End the loop; call `close_all` when it has ended."""

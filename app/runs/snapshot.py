@@ -7,6 +7,8 @@ import time
 
 from app.runs.body import Body
 from app.runs.judging import Judging
+from app.runs.ports import Journal
+from app.runs.rebuild import Rebuild
 
 EVERY_S = 1.0
 """Processor time after which a run is frozen again: no more than that has to be executed again after a restart."""
@@ -29,10 +31,16 @@ class Snapshots:
         """Whether it has done enough since it was frozen last."""
         return self._body.unkept_s >= (LEAST_S if closing else self._every_s)
 
-    def freeze(self, commands: int) -> bytes:
-        """The run, which has taken so many commands."""
+    def store(self, journal: Journal, commands: int, rebuild: Rebuild | None) -> None:
+        """Write a snapshot. commands: how many the run has accepted, unless a rebuild is still executing them."""
+        frozen = self.freeze(rebuild.accepted, rebuild.progress) if rebuild else self.freeze(commands)
+        journal.snapshot(frozen, self._body.tail.head_seq)
+        self._body.unkept_s = 0.0
+
+    def freeze(self, commands: int, progress: object = None) -> bytes:
+        """The run, which has taken so many commands. progress: of a replay that has not finished."""
         began_s = time.thread_time()
-        stands = self._body.stand(), self._judging.stand(), commands
+        stands = self._body.stand(), self._judging.stand(), commands, progress
         frozen = pickle.dumps(stands, protocol=pickle.HIGHEST_PROTOCOL)
         self._pay(time.thread_time() - began_s)
         return frozen
@@ -40,18 +48,18 @@ class Snapshots:
     def _pay(self, cost_s: float) -> None:
         self._every_s = max(EVERY_S, EVERY_COST * cost_s)
 
-    def thaw(self, frozen: bytes | None) -> int:
-        """Let the run stand as it did then; how many commands it had taken: 0 if there is nothing to thaw.
+    def thaw(self, frozen: bytes | None) -> tuple[int, object]:
+        """Restore the run. Return the arguments of `freeze`, or (0, None) if there is nothing to restore.
 
         frozen: known to be ours, since whatever is in it is run.
         """
         if frozen is None:
-            return 0
+            return 0, None
         try:
-            stood, judged, commands = pickle.loads(frozen)
+            stood, judged, commands, progress = pickle.loads(frozen)
         except Exception:
             # A library has other classes by now. Nothing is lost: the run is executed from its start.
-            return 0
+            return 0, None
         self._body.take_up(*stood)
         self._judging.take_up(*judged)
-        return int(commands)
+        return int(commands), progress

@@ -28,10 +28,6 @@ class WorkerFailed(Problem):
         return word("refused", self.code)
 
 
-class WorkStopped(Exception):
-    """Whoever asked for a job wants it no more."""
-
-
 class Worker:
     """One process, one job at a time; started when first needed, again when it died."""
 
@@ -40,11 +36,11 @@ class Worker:
         self._lock = threading.Lock()
         self._closed = False
 
-    def call(self, job: str, heard: Callable[[Any], bool] | None = None, **arguments: Any) -> Any:
+    def call(self, job: str, heard: Callable[[Any], object] | None = None, **arguments: Any) -> Any:
         """The job's result.
 
-        heard: is given what the job tells on its way, and says whether it shall go on.
-        Raises: WorkerFailed; WorkStopped when it shall not.
+        heard: is given what the job tells on its way.
+        Raises: WorkerFailed.
         """
         with self._lock:
             if self._closed:
@@ -56,9 +52,8 @@ class Worker:
                 write(target, {"job": job, "with": arguments})
                 answer = read(source)
                 while answer is not None and "reached" in answer:
-                    if heard is not None and not heard(answer["reached"]):
-                        self.kill()
-                        raise WorkStopped
+                    if heard is not None:
+                        heard(answer["reached"])
                     answer = read(source)
             except (OSError, ValueError):
                 answer = None

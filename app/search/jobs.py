@@ -19,9 +19,7 @@ from app.search import futures, rivalry
 from app.search.execute import SLICE_ENTRIES, CommandRefused, Summary, Timed, WorldFailed, execute
 from app.search.finding import from_plain, plain_steps, to_plain, tried
 from app.search.operations import judged
-from app.search.replay import replayed
 from app.search.shrink import shrink
-from app.vocabulary.base import Refused
 from app.vocabulary.commands import SetRate, SubmitTasks
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
@@ -163,22 +161,6 @@ def _timed(commands: list[Plain]) -> list[Timed]:
     return [Timed(one["at_us"], decode_command(one["command"]), one.get("where", "")) for one in commands]
 
 
-def taken(scenario: str, seed: int, commands: list[Plain], until_us: int) -> list[Plain]:
-    """The commands that a world takes when they are given at their times, each with the `seq` of its entry."""
-    world = World(scenario_from(msgspec.json.decode(scenario)), seed)
-    world.start()
-    found = []
-    for one in commands:
-        if one["at_us"] > until_us:
-            break
-        while world.now_us < one["at_us"] and world.failure is None:
-            world.advance(one["at_us"], SLICE_ENTRIES)
-        entries = world.take(decode_command(one["command"]))
-        if not isinstance(entries, Refused):
-            found.append({**one, "seq": entries[0].seq})
-    return found
-
-
 def world_at(scenario: str, seed: int, commands: list[Plain], at_us: int) -> bytes:
     """The world of a recorded run as it stood at `at_us`, for `continuations`."""
     return futures.at(scenario_from(msgspec.json.decode(scenario)), seed, _timed(commands), at_us)
@@ -235,12 +217,10 @@ def side(
 
 JOBS: dict[str, Callable[..., Any]] = {
     "digests": digests,
-    "replayed": replayed,
     "entries": entries,
     "measure": measure,
     "trials": trials,
     "shrunk": shrunk,
-    "taken": taken,
     "world_at": world_at,
     "continuations": continuations,
     "continuation": continuation,

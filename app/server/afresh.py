@@ -9,6 +9,7 @@ import msgspec
 from app.runs.about import Origin
 from app.scenarios import shipped
 from app.server.scenario_text import scenario_text
+from app.server.scripts import plain
 from app.server.service import Synod
 
 BROUGHT = ("cluster", "trace")
@@ -26,6 +27,6 @@ def afresh(synod: Synod, run: str) -> dict[str, Any]:
     if origin is None or not commands:
         return synod.create_run(stored.scenario, text, stored.seed)
     begun_us = commands[0].at_us
-    first = [{"at_us": one.at_us, "command": one.command} for one in commands if one.at_us == begun_us]
+    first = plain(one for one in commands if one.at_us == begun_us)
     meta = synod.record(stored.scenario, text, stored.seed, first, begun_us + 1, origin)
     return synod.set_pace(meta["run"], True, None, None)

@@ -18,6 +18,7 @@ from app.scenarios import scenario_from
 from app.search.client import WorkerFailed
 from app.search.futures import freeze, stalled_after_us, summary
 from app.server.processes import Processes
+from app.server.scripts import plain
 from app.words import word
 
 Plain = dict[str, Any]
@@ -105,7 +106,7 @@ class FutureService:
 
         fan: `{count, horizon_us}`.
         """
-        commands = [{"at_us": one.at_us, "command": one.command} for one in before]
+        commands = plain(before)
         made = Fan(run, at_us, seq, commands, fan["count"], fan["horizon_us"])
         if live is not None:
             made.frozen = freeze(live.body.world, live.checker)  # type: ignore[arg-type]

@@ -2,24 +2,26 @@
 
 from __future__ import annotations
 
-import secrets
 import shutil
 import tempfile
 import threading
-import time
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
-from typing import IO, Any
+from typing import IO
 
 import msgspec
 
 from app.history.other import is_database, runs_in
 from app.history.run_file import RunFileError
-from app.search.client import WorkStopped
+from app.runs.about import code_of
+from app.runs.registry import new_run_id
+from app.runs.report import ReplayReport
 from app.server.errors import RefusedError
-from app.server.run_file import Wanted, executed, wanted
+from app.server.permissions import read_only
+from app.server.replays import ALL_PPM, OnProgress, ReplayStoppedError
+from app.server.run_file import save_with_secrets, script_of
 from app.server.service import Synod
 from app.vocabulary.problem import Problem
 from app.words.language import speaking, spoken
@@ -28,19 +30,16 @@ DATABASE_BYTES_MAX = 200_000_000
 RUNNING_MAX = 4
 KEPT_MAX = 100
 """So many are remembered after their end, for whoever still asks."""
-REBUILT_S = 0.1
-"""So often a new run is asked whether its record is whole."""
-ALL_PPM = 1_000_000
-
-
-def _later(text: Callable[[], str]) -> Wanted:
-    return wanted(text())
+Step = Callable[[OnProgress], str]
+"""Replays one run and returns its ID."""
 
 
 class Opening(msgspec.Struct):
     """One wish. state: running, done, stopped or failed. opened: of `runs`, how many are there.
 
-    run, identical, sentence, cursor_us: of the last one that was opened.
+    opening: for a single file, also the ID of the new run, so that it can be found again after a restart.
+    run: the last one that was opened. reports: of all that were opened, by their new IDs.
+    error: why the first run that failed could not be opened.
     left_out: of a database, each run that cannot be executed here, and why.
     """
 
@@ -50,9 +49,8 @@ class Opening(msgspec.Struct):
     opened: int = 0
     reached_ppm: int = 0
     run: str = ""
-    identical: bool | None = None
-    sentence: str = ""
-    cursor_us: int | None = None
+    error: str = ""
+    reports: dict[str, ReplayReport] = msgspec.field(default_factory=dict)
     left_out: dict[str, str] = msgspec.field(default_factory=dict)
 
 
@@ -65,8 +63,9 @@ class Openings:
 
     def begin_file(self, text: str) -> Opening:
         """Execute a saved run. Raises: RunFileError, ScenarioError, RefusedError."""
-        one = wanted(text)
-        return self._begin({"": lambda: one}, ExitStack())
+        script, run = script_of(text, self._synod.engine), new_run_id()
+        execute = partial(self._synod.replays.execute, script, run)
+        return self._begin(run, {"": lambda on_progress: execute(on_progress)["run"]}, ExitStack())
 
     def begin_database(self, upload: IO[bytes]) -> Opening:
         """Execute all runs of an SQLite database, the oldest first. Raises: RunFileError, RefusedError."""
@@ -76,16 +75,32 @@ class Openings:
                 shutil.copyfileobj(upload, kept)
             if not is_database(file):
                 raise RunFileError("This file is no SQLite database.")
-            texts = open_things.enter_context(runs_in(file, "This file", DATABASE_BYTES_MAX))
-            return self._begin(
-                {run: partial(_later, text) for run, text in texts.items()}, open_things.pop_all()
+            texts = open_things.enter_context(
+                runs_in(file, "This file", save_with_secrets, DATABASE_BYTES_MAX)
             )
+            steps = {run: partial(self._replay, text) for run, text in texts.items()}
+            return self._begin(new_run_id(), steps, open_things.pop_all())
+
+    def _replay(self, text: Callable[[], str], on_progress: OnProgress) -> str:
+        script = script_of(text(), self._synod.engine)
+        return str(self._synod.replays.execute(script, on_progress=on_progress)["run"])
 
     def get(self, opening: str) -> Opening:
         """Raises: RefusedError."""
-        if opening not in self._known:
-            raise RefusedError("opening-unknown", 404, opening=opening)
-        return self._known[opening]
+        return self._known.get(opening) or self._recover(opening)
+
+    def _recover(self, run: str) -> Opening:
+        """Find the opening of a file that an earlier server process began. Raises RefusedError."""
+        archive, replays = self._synod.archive, self._synod.replays
+        stored = archive.get(run)
+        if stored is None or code_of(stored.origin) != "file":
+            raise RefusedError("opening-unknown", 404, opening=run)
+        if not archive.replay_plan(run):
+            return Opening(run, 1, "done", 1, ALL_PPM, run, reports={run: replays.report(run)})
+        if read_only.get():
+            # Following a replay can reopen its run.
+            return Opening(run, 1)
+        return self._begin(run, {"": lambda on_progress: replays.wait(run, on_progress)["run"]}, ExitStack())
 
     def stop(self, opening: str) -> Opening:
         """Execute no further; the runs that were opened stay. Raises: RefusedError."""
@@ -94,14 +109,14 @@ class Openings:
             found.state = "stopped"
         return found
 
-    def _begin(self, ways: Mapping[str, Callable[[], Wanted]], open_things: ExitStack) -> Opening:
+    def _begin(self, id: str, ways: Mapping[str, Step], open_things: ExitStack) -> Opening:
         running = [one for one in self._known.values() if one.state == "running"]
         if len(running) >= RUNNING_MAX:
             open_things.close()
             raise RefusedError("too-many-openings", 409, most=RUNNING_MAX)
         for old in [name for name, one in self._known.items() if one.state != "running"][:-KEPT_MAX]:
             del self._known[old]
-        opening = Opening(secrets.token_hex(4), len(ways))
+        opening = Opening(id, len(ways))
         self._known[opening.opening] = opening
         language = spoken()
 
@@ -113,57 +128,34 @@ class Openings:
         work.start()
         return opening
 
-    def _pursue(
-        self, opening: Opening, ways: Mapping[str, Callable[[], Wanted]], open_things: ExitStack
-    ) -> None:
+    def _pursue(self, opening: Opening, ways: Mapping[str, Step], open_things: ExitStack) -> None:
         """One run that cannot be executed keeps no other from being opened."""
-        state, sentence = "failed", ""
+        state = "failed"
         try:
             with open_things:
                 for number, (run, way) in enumerate(ways.items()):
                     try:
-                        self._open(opening, number, way())
+                        self._open(opening, number, way)
                     except Problem as problem:
-                        sentence = sentence or problem.sentence
+                        opening.error = opening.error or problem.sentence
                         opening.left_out |= {run: problem.sentence} if run else {}
                     opening.reached_ppm = (number + 1) * ALL_PPM // opening.runs
             state = "done" if opening.opened else "failed"
-        except WorkStopped:
+        except ReplayStoppedError:
             state = "stopped"
         finally:
             if opening.state == "running":
                 opening.state = state
-                opening.sentence = opening.sentence or sentence
 
-    def _open(self, opening: Opening, number: int, one: Wanted) -> None:
-        """Execute a run to judge it, and then as a live one, whose record comes with it: half of the way each.
+    def _open(self, opening: Opening, number: int, step: Step) -> None:
+        """Replay one run. number: how many precede it."""
 
-        number: of those before it.
-        """
-        until_us = max(1, one.file.until_us)
-
-        def reached(at_us: int, half: int) -> bool:
-            share = (half * ALL_PPM + min(ALL_PPM, at_us * ALL_PPM // until_us)) // 2
-            opening.reached_ppm = (number * ALL_PPM + share) // opening.runs
+        def on_progress(ppm: int) -> bool:
+            opening.reached_ppm = max(opening.reached_ppm, (number * ALL_PPM + ppm) // opening.runs)
             return opening.state == "running"
 
-        if not reached(0, 0):
-            raise WorkStopped
-        made: dict[str, Any] = executed(self._synod, one, lambda at_us: reached(at_us, 0))
-        while (rebuilding := self._rebuilding(made["run"])) is not None:
-            if not reached(rebuilding["at_us"], 1):
-                break
-            time.sleep(REBUILT_S)
-        opening.opened += 1
-        opening.run, opening.identical = made["run"], made["identical"]
-        opening.sentence, opening.cursor_us = made["sentence"], made["cursor_us"]
-
-    def _rebuilding(self, run: str) -> Any:
-        """How far the record of a new run is. A server that is too busy to say is asked again: the run is there."""
-        while True:
-            try:
-                return self._synod.meta(run)["rebuilding"]
-            except RefusedError as refused:
-                if refused.code not in ("server-busy", "answer-overdue"):
-                    raise
-            time.sleep(REBUILT_S)
+        if not on_progress(0):
+            raise ReplayStoppedError
+        run = step(on_progress)
+        opening.reports[run] = self._synod.replays.report(run)
+        opening.run, opening.opened = run, opening.opened + 1

@@ -31,7 +31,6 @@ class Processes:
         self._crew: Crew | None = None
         self._common: Crew | None = None
         self._interactive: Crew | None = None
-        self._opening: Crew | None = None
         self._lock = threading.Lock()
 
     def crew(self) -> Crew:
@@ -61,15 +60,8 @@ class Processes:
                 self._interactive = LocalCrew(1)
             return self._interactive
 
-    def opening(self) -> Crew:
-        """One for runs that were saved elsewhere: a long one takes minutes, in which others ask at the page."""
-        with self._lock:
-            if self._opening is None:
-                self._opening = LocalCrew(1)
-            return self._opening
-
     def close(self) -> None:
         """End them."""
-        for crew in (self._crew, self._interactive, self._opening):
+        for crew in (self._crew, self._interactive):
             if crew is not None:
                 crew.close()

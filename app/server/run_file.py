@@ -1,40 +1,81 @@
-"""Opening a run that another Synod saved."""
+"""Save a run as a `.synod` file, and turn such a file into a script."""
 
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
+from msgspec.structs import replace
 
-from app.history.archive import StoredRun
-from app.history.run_file import RunFile, RunFileError, TimedCommand, judged, read, written
+from app.history.archive import Archive, StoredCommand, StoredRun
+from app.history.reader import Reader
+from app.history.run_file import FORMAT, RunFile, RunFileError, TimedCommand, encode, read, sample_digests
 from app.runs.about import Origin
+from app.runs.outcomes import UNKNOWN, Outcome
+from app.runs.ports import Engine
+from app.runs.report import ReplayPlan, ReplayReport
 from app.scenarios import scenario_from
 from app.server.beside import beside
 from app.server.errors import RefusedError
+from app.server.omissions import omitted_secrets
+from app.server.replays import report_fields
 from app.server.scenario_text import text_of
+from app.server.scripts import Script, as_replay, numbered, stored_outcomes
 from app.server.service import Synod
-from app.world.registry import decode_command
 
-Plain = dict[str, Any]
 REBUILT_S = 0.05
 """So often a new run is asked whether its record is whole."""
+SCENARIO_NAME_MAX = 200
+"""The width of the database column. A longer name, such as a path, keeps its end."""
 
 
-class Wanted(msgspec.Struct, frozen=True):
-    """A saved run that can be executed here. scenario, commands: as worker processes take them."""
+class SavedRun(NamedTuple):
+    """The text of a `.synod` file, and the Secrets whose values it lacks."""
 
-    file: RunFile
-    scenario: str
-    commands: list[Plain]
+    text: str
+    omitted_secrets: tuple[str, ...]
 
 
-def saved(synod: Synod, run: str, cursor_us: int | None = None) -> str:
-    """A run as a file, up to now. Raises: RefusedError."""
-    stored = _whole(synod, run)
-    return written(stored, synod.archive.commands(run), synod.archive.digests(run), cursor_us)
+def save(
+    archive: Archive, stored: StoredRun, cursor_us: int | None = None, include_secrets: bool = False
+) -> SavedRun:
+    """Write a run as a file, up to the end of its stored log. Raises RunFileError if that file could not be opened."""
+    commands = [
+        one if include_secrets else replace(one, secrets={})
+        for one in archive.commands(stored.run)
+        if one.seq <= stored.head_seq and one.at_us <= stored.head_us
+    ]
+    outcomes = stored_outcomes(Reader(archive.database), stored, commands)
+    file = RunFile(
+        synod=FORMAT,
+        run=stored.run,
+        name=stored.scenario,
+        seed=stored.seed,
+        until_us=stored.head_us + 1,
+        behaviour=stored.core_version,
+        digests=sample_digests(stored, archive.digests(stored.run)),
+        commands=[_timed(one, outcomes.get(one.n, Outcome())) for one in commands],
+        scenario=msgspec.json.decode(stored.scenario_text),
+        cursor_us=cursor_us,
+        run_name=stored.name,
+        omitted_secrets=omitted_secrets(commands),
+    )
+    return SavedRun(encode(file), file.omitted_secrets)
+
+
+def _timed(one: StoredCommand, outcome: Outcome) -> TimedCommand:
+    return TimedCommand(one.at_us, one.command, outcome.status, outcome.failed_objects, one.secrets)
+
+
+def save_with_secrets(archive: Archive, stored: StoredRun) -> str:
+    """Return the text of a run's file with its Secret values, to move the run from one database to another."""
+    return save(archive, stored, include_secrets=True).text
+
+
+def saved(synod: Synod, run: str, cursor_us: int | None = None, include_secrets: bool = False) -> str:
+    """A run as a file, up to now. Raises: RefusedError, RunFileError."""
+    return save(synod.archive, _whole(synod, run), cursor_us, include_secrets).text
 
 
 def _whole(synod: Synod, run: str) -> StoredRun:
@@ -44,7 +85,7 @@ def _whole(synod: Synod, run: str) -> StoredRun:
         if time.monotonic() > until_s:
             raise RefusedError("run-not-ready", 409, run=run)
         time.sleep(REBUILT_S)
-    return synod.settle(run)
+    return synod.replays.require_finished(run)
 
 
 def _is_coming(synod: Synod, run: str) -> bool:
@@ -55,39 +96,37 @@ def _is_coming(synod: Synod, run: str) -> bool:
     return live.body.tail.head_seq >= stored.head_seq or stored.head_seq == stored.forked_at_seq
 
 
-def wanted(text: str) -> Wanted:
-    """What a file asks for. Raises: RunFileError, ScenarioError."""
+def script_of(text: str, engine: Engine) -> Script:
+    """Parse a file. Raises RunFileError or ScenarioError."""
     file = beside(lambda: read(text), len(text))
-    scenario = text_of(scenario_from(file.scenario))
-    return Wanted(file, scenario, [_taken(number, one) for number, one in enumerate(file.commands, 1)])
+    commands = numbered(
+        {"at_us": one.at_us, "command": one.command, "secrets": one.secrets} for one in file.commands
+    )
+    script = Script(
+        file.name[-SCENARIO_NAME_MAX:],
+        text_of(scenario_from(file.scenario)),
+        file.seed,
+        commands,
+        file.until_us,
+        Origin("file", {"run": file.run, "behaviour": file.behaviour}),
+        name=file.run_name,
+    )
+    outcomes = {
+        n: Outcome(one.outcome, one.failed_objects)
+        for n, one in enumerate(file.commands, 1)
+        if one.outcome != UNKNOWN
+    }
+    report = ReplayReport(other_version=file.behaviour != engine.core_version, cursor_us=file.cursor_us)
+    plan = ReplayPlan(file.digests, outcomes, report)
+    script = beside(lambda: as_replay(script, plan, engine.decode_command), len(text))
+    assert script.plan is not None
+    if not report.other_version and (unknown := script.plan.report.not_reapplied):
+        problem = unknown[0].fields["problem"]
+        raise RunFileError(f"Command {unknown[0].number} of this file cannot be given here: {problem}.")
+    return script
 
 
-def open_file(synod: Synod, text: str) -> Plain:
-    """A new run that is paused where the file ends, and whether it went the same. Raises: RunFileError, ScenarioError."""
-    return executed(synod, wanted(text))
-
-
-def executed(synod: Synod, one: Wanted, heard: Callable[[int], bool] | None = None) -> Plain:
-    """The new run, `identical` and `sentence`.
-
-    heard: is told the virtual time that was reached, and says whether to go on.
-    Raises: TooManyRuns, WorkerFailed; WorkStopped when it shall not go on.
-    """
-    file = one.file
-    job = {"scenario": one.scenario, "seed": file.seed, "commands": one.commands, "until_us": file.until_us}
-    crew = synod.processes.opening()
-    found = crew.submit("replayed", heard=heard, **job, seqs=sorted(file.digests)).result()
-    identical, sentence = judged(file, found["digests"], synod.engine.core_version)
-    origin = Origin("file", {"run": file.run, "behaviour": file.behaviour})
-    same = (file.name, one.scenario, file.seed)
-    meta = synod.open_scripted(*same, found["taken"], file.until_us, origin)
-    return {**meta, "identical": identical, "sentence": sentence, "cursor_us": file.cursor_us}
-
-
-def _taken(number: int, one: TimedCommand) -> Plain:
-    """As worker processes take it. Raises: RunFileError for one that this Synod does not know."""
-    try:
-        decode_command(one.command)
-    except msgspec.ValidationError as error:
-        raise RunFileError(f"Command {number} of this file cannot be given here: {error}.") from None
-    return {"at_us": one.at_us, "command": one.command}
+def open_file(synod: Synod, text: str) -> dict[str, Any]:
+    """Replay a file as a new run. Return its metadata and its report. Raises RunFileError or ScenarioError."""
+    meta = synod.replays.execute(script_of(text, synod.engine))
+    return meta | report_fields(synod.replays.report(meta["run"]))

@@ -24,6 +24,7 @@ from app.runs.answers import Owed, Taken
 from app.runs.live import LiveRun
 from app.runs.ports import Engine, Shared
 from app.runs.registry import NoSuchRun, RunRegistry
+from app.runs.report import ReplayPlan
 from app.runs.slices import Slices
 from app.runs.tickets import Busy, Overdue
 from app.runs.until import Until, until_of
@@ -38,7 +39,9 @@ from app.server.futures import FutureService
 from app.server.kubernetes import Kubernetes
 from app.server.permissions import token_role, writes
 from app.server.processes import Processes
+from app.server.replays import POLL_S, Replays
 from app.server.scenario_text import scenario_text
+from app.server.scripts import Script, numbered
 from app.server.searches import SearchService
 from app.streaming.hub import Hub, Line
 from app.vocabulary.base import Command, Refused
@@ -75,6 +78,7 @@ class Synod:
         self.settings = settings
         self.hub = Hub(line or Silent())
         self.slices = Slices(settings.unwatched_pause_s, pause_on_violation=settings.pause_on_violation)
+        self.replays = Replays(self)
         self._engine = engine
         self._lock = threading.Lock()
         self._loop: threading.Thread | None = None
@@ -207,9 +211,17 @@ class Synod:
         return self.ask(lambda: self.registry.create(scenario, text, seed, why).meta())
 
     @writes
-    def open_run(self, run: str) -> Answer:
-        """A recorded run goes on. Raises: NoSuchRun, ReadOnly, TooManyRuns."""
-        return self.ask(lambda: self.registry.open(run).meta())
+    def open_run(self, run: str, wait: bool = True) -> Answer:
+        """A recorded run goes on. Raises: NoSuchRun, ReadOnly, TooManyRuns.
+
+        wait: for the check of a run of another simulation version, but no longer than the API timeout.
+        """
+        until_s = time.monotonic() + (self.settings.api_timeout_s if wait else 0)
+        while True:
+            meta = self.ask(lambda: self.registry.open(run).meta())
+            if meta["core_version"] == self.engine.core_version or time.monotonic() >= until_s:
+                return meta
+            time.sleep(POLL_S)
 
     @writes
     def rename(self, run: str, name: str) -> Answer:
@@ -262,14 +274,7 @@ class Synod:
         shared: Shared | None = None,
     ) -> Answer:
         """A new run of known commands `{at_us, seq, command}`, paused at `until_us`. Raises: TooManyRuns."""
-        why = origin.recorded()
-        stored = [
-            StoredCommand(n, f"script-{n}", one["at_us"], one["seq"], one["command"], one.get("secrets", {}))
-            for n, one in enumerate(commands, 1)
-        ]
-        return self.ask(
-            lambda: self.registry.create_scripted(scenario, text, seed, stored, until_us, why, shared).meta()
-        )
+        return self.replays.start(Script(scenario, text, seed, numbered(commands), until_us, origin, shared))
 
     def record(
         self,
@@ -281,10 +286,14 @@ class Synod:
         origin: Origin,
         shared: Shared | None = None,
     ) -> Answer:
-        """A new run of commands `{at_us, command}`, paused at `until_us`. Raises: TooManyRuns, WorkerFailed."""
-        job = {"scenario": text, "seed": seed, "commands": commands, "until_us": until_us}
-        taken = self.processes.interactive().submit("taken", **job).result()
-        return self.open_scripted(scenario, text, seed, taken, until_us, origin, shared)
+        """Replay commands `{at_us, command}` as a new run, paused at `until_us`. Raises TooManyRuns.
+
+        A command may bring its `secrets`. Those that the run shares with another must have their `seq`.
+        """
+        due = numbered(one for one in commands if one["at_us"] <= until_us)
+        return self.replays.execute(
+            Script(scenario, text, seed, due, until_us, origin, shared, plan=ReplayPlan())
+        )
 
     @writes
     def fan_out(self, run: str, at_seq: int | None, count: int, horizon_us: int) -> Answer:
@@ -301,26 +310,15 @@ class Synod:
         """A new run that goes on from an instant of this one, paused there; if that was recorded when worlds behaved
         otherwise, with the same commands as they would go today.
 
-        Raises: RefusedError, TooManyRuns, WorkerFailed.
+        Raises: RefusedError, TooManyRuns.
         """
-        stored, at_us, before = self._past(run, at_seq)
-        alike = stored.core_version == self.engine.core_version
-        commands = [
-            {"at_us": one.at_us, "seq": one.seq, "command": one.command, "secrets": one.secrets}
-            for one in before
-        ]
-        origin = Origin("branch", {"run": run, "at_us": at_us - 1})
-        same = (stored.scenario, stored.scenario_text, stored.seed)
-        if alike:
-            made = self.open_scripted(*same, commands, at_us, origin, (run, at_seq))
-        else:
-            made = self.record(*same, commands, at_us, origin)
+        made = self.replays.branch(*self._past(run, at_seq), at_seq)
         WrittenObjects(self.database).copy(run, made["run"])
         return made
 
     def _past(self, run: str, at_seq: int) -> tuple[StoredRun, int, list[StoredCommand]]:
         """The run, the instant after an entry of it, and the commands up to there. Raises: RefusedError."""
-        stored = self.settle(run)
+        stored = self.replays.require_finished(run)
         if not stored.first_seq <= at_seq <= stored.head_seq:
             raise RefusedError("seq-unknown", 404, run=run, seq=at_seq, last=stored.head_seq)
         entry = msgspec.msgpack.decode(next(self.reader.wires(run, at_seq)))

@@ -15,7 +15,7 @@ from app.server.service import Synod
 
 def verify(synod: Synod, run: str) -> dict[str, Any]:
     """Execute a run again, and compare every entry. Raises: RefusedError, WorkerFailed."""
-    stored = synod.settle(run)
+    stored = synod.replays.require_finished(run)
     if stored.first_seq > 0:
         raise RefusedError("run-trimmed", 409, run=run)
     found = _compared(synod, stored)

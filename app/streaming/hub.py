@@ -217,7 +217,14 @@ class Hub:
             self.line.send("frame", self._frame_data(frame), frame.run)
         for viewer in back:
             self.line.enter(viewer.sid, frame.run)
-        for viewer in joining:
+        self._join_all(joining)
+
+    def closed(self, run: str) -> None:
+        """Show the stored log to the viewers who were waiting for a run that will not become live."""
+        self._join_all(list(self._rooms.get(run, {}).values()))
+
+    def _join_all(self, viewers: list[Viewer]) -> None:
+        for viewer in viewers:
             if (join := viewer.join) is not None:
                 viewer.join = None
                 join()

@@ -22,6 +22,7 @@ from app.cli import acts
 from app.cli.base import Duration
 from tests.history.conftest import Recording
 from tests.web.conftest import settings
+from tests.web.test_saved_secrets import ENCODED, SUBMIT
 
 KEYS = [
     "scenario",
@@ -351,6 +352,23 @@ def test_a_saved_run_opens_on_a_server(flask: Any, server: str, tmp_path: Path) 
     result = flask("open", file, "--server", server)
     assert json.loads(result.stdout)["identical"], result.stderr
     assert re.search(r"^Run \w+: identical, [\d,]+ entries\.$", result.stderr, re.M), result.stderr
+
+
+def test_secret_values_are_saved_only_on_request(flask: Any, app: Flask, server: str, tmp_path: Path) -> None:
+    synod, file = app.extensions["synod"], tmp_path / "saved.synod"
+    run = synod.registry.default
+    synod.command(run, "secret", SUBMIT)
+    synod.settle(run)
+    result = flask("export", run, "--synod", str(file))
+    assert result.stderr.startswith("The values of these Secrets were omitted: login. Use --include-secrets")
+    assert ENCODED not in file.read_text()
+    result = flask("open", str(file), "--server", server)
+    assert json.loads(result.stdout)["omitted_secrets"] == ["default/login"]
+    assert result.stderr.endswith("missing for 1 Secret.\nThese Secrets have no values: login.\n")
+    assert flask("export", run, "--synod", str(file), "--include-secrets").stderr == ""
+    assert (ENCODED in file.read_text(), file.stat().st_mode & 0o777) == (True, 0o600)
+    assert "omitted_secrets" not in json.loads(flask("open", str(file), "--server", server).stdout)
+    assert flask("export", run, "--pods", "-", "--include-secrets").exit_code == 2
 
 
 def test_of_a_database_it_opens_each_run_that_it_can(

@@ -28,6 +28,7 @@ class ListSink:
     def __init__(self) -> None:
         self.frames: list[Frame] = []
         self.stops: list[tuple[str, str]] = []
+        self.closes: list[str] = []
         self.conditions: list[dict[str, Any]] = []
         self.verdicts: list[tuple[int, Verdict]] = []
         self.viewers = 1
@@ -37,6 +38,9 @@ class ListSink:
 
     def stopped(self, run: str, error: str) -> None:
         self.stops.append((run, error))
+
+    def closed(self, run: str) -> None:
+        self.closes.append(run)
 
     def condition(self, run: str, condition: dict[str, Any]) -> None:
         self.conditions.append(condition)

@@ -246,20 +246,6 @@ def test_a_record_that_another_run_wrote_is_found_out(bench: Bench, url: str) ->
     other.database.dispose()
 
 
-def test_where_worlds_behave_otherwise_it_opens_read_only(bench: Bench, url: str) -> None:
-    run = bench.new()
-    bench.pass_s(0.5)
-    bench.registry.close(run.run)
-    newer = msgspec.structs.replace(bench.engine, core_version="newer")
-    other = Bench(url, engine=newer)
-    with pytest.raises(ReadOnly, match="worlds behaved otherwise"):
-        other.registry.open(run.run)
-    assert other.registry.meta(run.run)["state"] == "stored"
-    started = other.registry.open_default("classroom", lambda _: other.text, 1)
-    assert started.run != run.run
-    other.database.dispose()
-
-
 def test_no_more_runs_than_allowed(url: str) -> None:
     bench = Bench(url, runs_max=2)
     first, second = bench.new(), bench.new()

@@ -7,10 +7,12 @@ import pytest
 from app.scenarios import load_scenario
 from app.search import futures
 from app.search.execute import Timed
-from app.search.jobs import JOBS
+from app.search.jobs import JOBS, wires
 from app.search.trial import replay
 from app.server.scenario_text import text_of
 from app.vocabulary.commands import KillNode
+from app.vocabulary.events import CommandTaken
+from app.world.wire import decode_entry
 
 SCENARIO = load_scenario("datacenter")
 TEXT = text_of(SCENARIO)
@@ -35,9 +37,10 @@ def test_a_future_is_the_originals_commands_and_its_own(frozen: bytes) -> None:
     more = JOBS["continuation"](frozen=frozen, seed=1, horizon_us=2_000_000)
     assert more["until_us"] == 4_000_000
     assert all(2_000_000 <= one["at_us"] < 4_000_000 for one in more["commands"])
-    whole = JOBS["taken"](scenario=TEXT, seed=7, commands=KILL + more["commands"], until_us=4_000_000)
-    assert [{"at_us": one["at_us"], "command": one["command"]} for one in whole] == KILL + more["commands"]
-    assert [one["seq"] for one in whole] == sorted(one["seq"] for one in whole)
+    commands = KILL + more["commands"]
+    log = map(decode_entry, wires(TEXT, 7, commands, 4_000_000))
+    taken = [entry.at_us for entry in log if isinstance(entry.event, CommandTaken)]
+    assert taken == [one["at_us"] for one in commands]
 
 
 def test_futures_tell_what_this_instant_can_bear() -> None:

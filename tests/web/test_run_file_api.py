@@ -7,6 +7,7 @@ import json
 import random
 import sqlite3
 from contextlib import closing
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -14,9 +15,11 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
+from app import create_app
 from app.history.files import file_of
 from app.server.errors import RefusedError
 from tests.patience import eventually
+from tests.web.conftest import browser, settings
 
 
 def saved(client: FlaskClient, run: str) -> dict[str, Any]:
@@ -72,8 +75,8 @@ def test_one_that_goes_another_way_says_from_where_on(client: FlaskClient, run: 
         ({"synod": 2}, "This file was saved by a newer Synod (format 2; this one reads up to 1)."),
         ({"seed": -1}, "This is no run that Synod saved: Expected `int` >= 0 - at `$.seed`."),
         (
-            {"until_us": 10**16},
-            "This is no run that Synod saved: Expected `int` <= 2592000000000 - at `$.until_us`.",
+            {"until_us": 10**17},
+            "This is no run that Synod saved: Expected `int` <= 315360000000000 - at `$.until_us`.",
         ),
         (
             {"digests": {}},
@@ -110,9 +113,57 @@ def test_it_may_carry_where_its_maker_looked(client: FlaskClient, run: str) -> N
     assert client.get(f"{path}?cursor_us=-1").status_code == 422
 
 
-def followed(client: FlaskClient, answer: Any) -> dict[str, Any]:
+def test_run_keeps_its_name(client: FlaskClient, run: str) -> None:
+    client.put(f"/api/v1/runs/{run}/name", json={"name": "第 3 讲"})
+    file = saved(client, run)
+    assert (file["synod"], file["name"], file["run_name"]) == (1, "classroom", "第 3 讲")
+    assert opened(client, file).get_json()["name"] == "第 3 讲"
+
+
+@pytest.mark.parametrize("path", ["files", "openings"])
+def test_large_file_with_a_long_scenario_name_opens(client: FlaskClient, run: str, path: str) -> None:
+    text = json.dumps(saved(client, run) | {"name": "x" * 300, "padding": "x" * 10_000_000})
+    answer = client.post(f"/api/v1/{path}", json={"file": text})
+    assert (answer.get_json() if path == "files" else followed(client, answer))["identical"]
+
+
+def test_oversized_request_is_rejected_before_it_is_read(client: FlaskClient) -> None:
+    length = {"CONTENT_LENGTH": "500000000"}
+    answer = client.post("/api/v1/files", json={"file": ""}, environ_overrides=length)
+    assert answer.status_code == 413
+    assert answer.get_json()["error"]["sentence"] == "This file is too large: at most 200 MB are taken."
+
+
+def test_run_that_could_not_be_opened_is_not_saved(
+    client: FlaskClient, run: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("app.history.run_file.FILE_BYTES_MAX", 100)
+    answer = client.get(f"/api/v1/runs/{run}/file")
+    assert (answer.status_code, answer.get_json()["error"]["code"]) == (409, "run-not-saved")
+
+
+def test_opening_continues_after_a_restart(client: FlaskClient, run: str, tmp_path: Path) -> None:
+    file = saved(client, run) | {"until_us": 300_000_000}
+    for first in (True, False):
+        app = create_app(settings(tmp_path))
+        synod, own = app.extensions["synod"], browser(app)
+        synod.start()
+        try:
+            if first:
+                opening = own.post("/api/v1/openings", json={"file": json.dumps(file)}).get_json()["opening"]
+                state = partial(own.get, f"/api/v1/openings/{opening}")
+                eventually(lambda state=state: state().get_json()["reached_ppm"], "it makes progress")
+            else:
+                assert own.get(f"/api/v1/openings/{opening}").get_json()["state"] == "running"
+                over = followed(own, own.get(f"/api/v1/openings/{opening}"), 200)
+                assert (over["state"], over["run"], over["identical"]) == ("done", opening, True)
+        finally:
+            synod.stop()
+
+
+def followed(client: FlaskClient, answer: Any, status: int = 202) -> dict[str, Any]:
     """The opening at its end; it never goes backwards."""
-    assert answer.status_code == 202, answer.text
+    assert answer.status_code == status, answer.text
     told = [answer.get_json()]
 
     def is_over() -> bool:
@@ -154,9 +205,13 @@ def test_one_that_is_stopped_makes_no_run(client: FlaskClient, run: str) -> None
     before = len(client.get("/api/v1/runs").get_json()["runs"])
     long = saved(client, run) | {"until_us": 3_600_000_000}
     opening = client.post("/api/v1/openings", json={"file": json.dumps(long)}).get_json()["opening"]
+    eventually(
+        lambda: client.get(f"/api/v1/openings/{opening}").get_json()["reached_ppm"], "it makes progress"
+    )
+    other = followed(client, client.post("/api/v1/openings", json={"file": json.dumps(saved(client, run))}))
+    assert other["state"] == "done", "a short file does not wait for a long one"
     assert client.delete(f"/api/v1/openings/{opening}").get_json()["state"] == "stopped"
-    # The next one is executed when this one is given up.
-    followed(client, client.post("/api/v1/openings", json={"file": json.dumps(saved(client, run))}))
+    eventually(lambda: client.get(f"/api/v1/runs/{opening}").status_code == 404, "its run is deleted")
     assert len(client.get("/api/v1/runs").get_json()["runs"]) == before + 1
     assert client.get("/api/v1/openings/nothing").status_code == 404
 

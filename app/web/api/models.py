@@ -89,6 +89,7 @@ class RunMeta(BaseModel):
     waiting: why it stands still until the database takes what it has to record; "" if it does not.
     parent: the run that it goes on from, which may be one of another server, or "". name: what somebody calls it, or "".
     origin: why it was made, "" if somebody chose a scenario: a future, a side of a comparison, how a bug shows ...
+    replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
     """
 
     run: str
@@ -108,6 +109,7 @@ class RunMeta(BaseModel):
     origin: str
     parent: str
     name: str
+    replay_warnings: int
     rebuilding: Rebuilding | None
     waiting: str
     error: str

@@ -4,58 +4,84 @@ from __future__ import annotations
 
 from typing import Any
 
-from flask import Response, jsonify, make_response
+from flask import Response, jsonify, make_response, request
 from pydantic import Field
 
-from app.history.run_file import ENDING, UNTIL_US_MAX
+from app.history.run_file import ENDING, FILE_BYTES_MAX, TOO_LARGE, UNTIL_US_MAX
+from app.server.replays import report_fields
 from app.server.run_file import open_file, saved
 from app.server.service import Synod
-from app.web.access import driver_only, run_readers
+from app.web.access import driver_only, role, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunMeta, RunPath, Strict
-from app.words.phrases import retold
+from app.web.api.replay_models import ReplayReportModel
+from app.web.errors import failure
+from app.words import word
+
+FILE_BODY_BYTES_MAX = 2 * FILE_BYTES_MAX + 1_000
+"""Escaping can double the size of a file's text in a JSON request."""
 
 
 class RunText(Strict):
-    """file: the text of a `.synod` file."""
+    """file: the text of a `.synod` file, at most 200 MB."""
 
-    file: str = Field(max_length=8_000_000)
+    file: str
 
 
 class SavedQuery(Query):
-    """cursor_us: the moment that the file shows first."""
+    """cursor_us: the moment that the file shows first. include_secrets: add Secret values; needs the drive role."""
 
     cursor_us: int | None = Field(None, ge=0, le=UNTIL_US_MAX)
+    include_secrets: bool = False
 
 
-class OpenedRun(RunMeta):
-    """identical: whether it went here as where it was saved; sentence: the same in words.
-
-    cursor_us: where whoever saved it looked, if the file says so.
-    """
+class OpenedRun(RunMeta, ReplayReportModel):
+    """The new run and the report of its replay."""
 
     identical: bool
-    sentence: str
-    cursor_us: int | None
+
+
+def allow_large_file() -> Response | None:
+    """Raise the request size limit for users who may open files. Runs before the body is read."""
+    if not request.is_json or role() != "drive":
+        return None
+    request.max_content_length = FILE_BODY_BYTES_MAX
+    if (request.content_length or 0) > FILE_BODY_BYTES_MAX:
+        return failure(413, "request-entity-too-large", TOO_LARGE)
+    return None
 
 
 def run_file_api(synod: Synod) -> Any:
     """The blueprint."""
     api = blueprint("files", "Runs as small files that any Synod opens.")
+    api.before_request(allow_large_file)
 
     @api.get("/runs/<run>/file", responses={200: {"content": {"application/json": {}}}})
     @run_readers
     def save_run(path: RunPath, query: SavedQuery) -> Response:
-        """All that determines a run, and digests that prove it."""
-        answer = Response(saved(synod, path.run, query.cursor_us), mimetype="application/json")
+        """All that determines a run, and digests that prove it.
+
+        `omitted_secrets` in the file lists the Secrets without values.
+        """
+        if query.include_secrets and role() != "drive":
+            return failure(403, "watch-only", word("refused", "watch-only"))
+        answer = Response(
+            saved(synod, path.run, query.cursor_us, query.include_secrets), mimetype="application/json"
+        )
         answer.headers["Content-Disposition"] = f'attachment; filename="{path.run}{ENDING}"'
+        answer.headers["Cache-Control"] = "no-store"
         return answer
+
+    @api.get("/runs/<run>/replay", responses={200: ReplayReportModel})
+    @watchers
+    def get_replay_report(path: RunPath) -> Response:
+        """What did not carry over when the run was opened from a file or branched from another simulation version."""
+        return jsonify(report_fields(synod.replays.report(synod.stored(path.run).run)))
 
     @api.post("/files", responses={201: OpenedRun})
     @driver_only
     def open_saved(body: RunText) -> Response:
         """Execute a saved run here: a new run, paused where the file ends."""
-        opened = open_file(synod, body.file)
-        return make_response(jsonify({**opened, "sentence": retold(opened["sentence"])}), 201)
+        return make_response(jsonify(open_file(synod, body.file)), 201)
 
     return api

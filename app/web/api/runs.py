@@ -10,6 +10,7 @@ from app.runs.about import Origin
 from app.server.afresh import afresh
 from app.server.beside import beside
 from app.server.errors import RefusedError, refused_dict
+from app.server.replays import report_fields
 from app.server.scenario_text import text_of
 from app.server.service import Synod
 from app.server.verification import verify
@@ -22,6 +23,7 @@ from app.web.api.models import (
     NewCommand,
     NewRun,
     PaceWish,
+    Query,
     RefusedModel,
     RunList,
     RunMeta,
@@ -30,6 +32,13 @@ from app.web.api.models import (
     TakenModel,
     Verification,
 )
+from app.web.api.replay_models import BranchedRun
+
+
+class OpenQuery(Query):
+    """wait: for a run of another simulation version, wait for the check that it replays identically."""
+
+    wait: bool = True
 
 
 def runs_api(synod: Synod) -> Any:
@@ -57,9 +66,9 @@ def runs_api(synod: Synod) -> Any:
 
     @api.post("/runs/<run>/open", responses={200: RunMeta})
     @driver_only
-    def open_run(path: RunPath) -> Response:
+    def open_run(path: RunPath, query: OpenQuery) -> Response:
         """Let a recorded run go on: it is rebuilt from its commands, and its digests are compared."""
-        return jsonify(synod.open_run(path.run))
+        return jsonify(synod.open_run(path.run, query.wait))
 
     return api
 
@@ -80,11 +89,12 @@ def branches_api(synod: Synod) -> Any:
         """A new run of the same cluster and seed, from its start; the old one stays."""
         return make_response(jsonify(afresh(synod, path.run)), 201)
 
-    @api.post("/runs/<run>/branch", responses={201: RunMeta})
+    @api.post("/runs/<run>/branch", responses={201: BranchedRun})
     @driver_only
     def branch_run(path: RunPath, body: BranchWish) -> Response:
         """A new run that goes on from an instant of this one, paused there."""
-        return make_response(jsonify(synod.branch(path.run, body.at_seq)), 201)
+        meta = synod.branch(path.run, body.at_seq)
+        return make_response(jsonify(meta | report_fields(synod.replays.report(meta["run"]))), 201)
 
     return api
 

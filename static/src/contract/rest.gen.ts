@@ -73,6 +73,40 @@ export interface BranchWish {
   at_seq: number;
 }
 
+/** The new run. The report is empty unless the original was recorded by another simulation version. */
+export interface BranchedRun {
+  core_version: string;
+  created_at: string;
+  cursor_us: number | null;
+  digest: string;
+  error: string;
+  head_seq: number;
+  identical: boolean | null;
+  name: string;
+  not_reapplied: readonly NotReappliedModel[];
+  now_us: number;
+  omitted_secrets: readonly string[];
+  origin: string;
+  pace_changes: number;
+  parent: string;
+  playing: boolean;
+  reached_us: number;
+  rebuilding: Rebuilding | null;
+  replay_warnings: number;
+  run: string;
+  scenario: string;
+  seed: number;
+  sentence: string;
+  speed: number;
+  state: 'live' | 'stored' | 'failed';
+  true_speed: number;
+  truncated_objects: readonly string[];
+  viewers: number;
+  violations: number;
+  waiting: string;
+  warnings: readonly string[];
+}
+
 /** Both null for a run that is no attempt at a challenge. */
 export interface ChallengeAttempt {
   challenge: ChallengeModel | null;
@@ -480,6 +514,20 @@ export interface NodeVerdict {
   total: number;
 }
 
+/**
+ * A command that did not have its original effect. number: its position in the original run, from 1.
+ *
+ * code: `rejected` by the simulation; a write that `failed` or is `unconfirmed` although it succeeded originally; a write
+ * that failed and whose original result is unknown (`failed-unrecorded`); or one that `succeeded` only this time.
+ */
+export interface NotReappliedModel {
+  at_us: number;
+  code: 'rejected' | 'failed' | 'failed-unrecorded' | 'unconfirmed' | 'succeeded';
+  command: string;
+  number: number;
+  sentence: string;
+}
+
 /** then: the object in the form of the Kubernetes API. now: the same as it is now; null: it is gone. */
 export interface ObjectDocuments {
   now: Readonly<Record<string, unknown>> | null;
@@ -491,11 +539,7 @@ export interface OpenLesson {
   retry?: boolean;
 }
 
-/**
- * identical: whether it went here as where it was saved; sentence: the same in words.
- *
- * cursor_us: where whoever saved it looked, if the file says so.
- */
+/** The new run and the report of its replay. */
 export interface OpenedRun {
   core_version: string;
   created_at: string;
@@ -505,13 +549,16 @@ export interface OpenedRun {
   head_seq: number;
   identical: boolean;
   name: string;
+  not_reapplied: readonly NotReappliedModel[];
   now_us: number;
+  omitted_secrets: readonly string[];
   origin: string;
   pace_changes: number;
   parent: string;
   playing: boolean;
   reached_us: number;
   rebuilding: Rebuilding | null;
+  replay_warnings: number;
   run: string;
   scenario: string;
   seed: number;
@@ -519,9 +566,11 @@ export interface OpenedRun {
   speed: number;
   state: 'live' | 'stored' | 'failed';
   true_speed: number;
+  truncated_objects: readonly string[];
   viewers: number;
   violations: number;
   waiting: string;
+  warnings: readonly string[];
 }
 
 /**
@@ -529,18 +578,24 @@ export interface OpenedRun {
  *
  * sentence: whether it went the same; where the opening failed, why.
  * left_out: of a database, the runs that could not be executed here, by their ids, and why.
+ * reports: of every run that was opened, by its new ID.
  */
 export interface OpeningAnswer {
   cursor_us: number | null;
   identical: boolean | null;
   left_out: Readonly<Record<string, string>>;
+  not_reapplied: readonly NotReappliedModel[];
+  omitted_secrets: readonly string[];
   opened: number;
   opening: string;
   reached_ppm: number;
+  reports: Readonly<Record<string, ReplayReportModel>>;
   run: string;
   runs: number;
   sentence: string;
   state: 'running' | 'done' | 'stopped' | 'failed';
+  truncated_objects: readonly string[];
+  warnings: readonly string[];
 }
 
 /**
@@ -647,6 +702,24 @@ export interface RefusedModel {
   refused: RefusedBody;
 }
 
+/**
+ * identical: whether the log matches the digests of the file; null without a file. sentence: a summary.
+ *
+ * cursor_us: the time to show first, if the file names one.
+ * omitted_secrets: Secrets without values, as `namespace/name`.
+ * truncated_objects: objects of which an earlier release recorded only a part.
+ * warnings: the three lists as messages.
+ */
+export interface ReplayReportModel {
+  cursor_us: number | null;
+  identical: boolean | null;
+  not_reapplied: readonly NotReappliedModel[];
+  omitted_secrets: readonly string[];
+  sentence: string;
+  truncated_objects: readonly string[];
+  warnings: readonly string[];
+}
+
 /** default: the run that `/` shows. */
 export interface RunList {
   default: string;
@@ -660,6 +733,7 @@ export interface RunList {
  * waiting: why it stands still until the database takes what it has to record; "" if it does not.
  * parent: the run that it goes on from, which may be one of another server, or "". name: what somebody calls it, or "".
  * origin: why it was made, "" if somebody chose a scenario: a future, a side of a comparison, how a bug shows ...
+ * replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
  */
 export interface RunMeta {
   core_version: string;
@@ -675,6 +749,7 @@ export interface RunMeta {
   playing: boolean;
   reached_us: number;
   rebuilding: Rebuilding | null;
+  replay_warnings: number;
   run: string;
   scenario: string;
   seed: number;
@@ -691,7 +766,7 @@ export interface RunName {
   name: string;
 }
 
-/** file: the text of a `.synod` file. */
+/** file: the text of a `.synod` file, at most 200 MB. */
 export interface RunText {
   file: string;
 }

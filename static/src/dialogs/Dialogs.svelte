@@ -16,6 +16,7 @@ Whatever dialog is open, and the keys that open one.
   const lessons = new Late(() => import('../lessons/LessonList.svelte'));
   const objectYaml = new Late(() => import('./ObjectYaml.svelte'));
   const poolForm = new Late(() => import('./PoolForm.svelte'));
+  const replayReport = new Late(() => import('./ReplayReport.svelte'));
   const share = new Late(() => import('./Share.svelte'));
   const submit = new Late(() => import('./Submit.svelte'));
   const until = new Late(() => import('./Until.svelte'));
@@ -83,3 +84,4 @@ Whatever dialog is open, and the keys that open one.
 {:else if dialogs.opened?.name === 'runs'}
   <Part of={runs} onclose={closeRuns} />
 {/if}
+{#if dialogs.replayed.length > 0}<Part of={replayReport} runs={dialogs.replayed} onclose={() => (dialogs.replayed = [])} />{/if}

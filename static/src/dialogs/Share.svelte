@@ -7,6 +7,7 @@ Ways to share a run: a link to this moment on this server, a file, a link that c
   import { useApp } from '../page/app.svelte';
   import { momentLink } from '../page/address';
   import Dialog from '../widgets/Dialog.svelte';
+  import SaveRun from '../widgets/SaveRun.svelte';
   import { linkWith } from '../wire/carried';
   import { fetchText, getJson, runPath, savedLink } from '../wire/rest';
   import { ui } from '../words';
@@ -20,8 +21,10 @@ Ways to share a run: a link to this moment on this server, a file, a link that c
   const app = useApp();
   const run = app.meta?.run ?? '';
   const here = momentLink(location.origin, run, app.timeline.cursorSeq);
-  const file = savedLink(run, app.live ? undefined : app.nowUs);
-  const whole = fetchText(file).then((text) => linkWith(location.origin, text));
+  const cursorUs = app.live ? undefined : app.nowUs;
+  const file = fetchText(savedLink(run, cursorUs));
+  // SaveRun shows the error if there is no file.
+  const whole = file.then((text) => linkWith(location.origin, text), () => null);
   const embed = getJson<EmbedLink>(`${runPath(run)}/embed`).then(({ url }) => `<iframe src="${url}" width="720" height="600"></iframe>`);
 
   async function copy(link: string): Promise<void> {
@@ -42,9 +45,9 @@ Ways to share a run: a link to this moment on this server, a file, a link that c
 <Dialog title={ui('share')} {onclose}>
   {@render offer(ui('share-here'), here)}
   <p>{ui('share-file')}</p>
-  <a class="btn" href={file} download>{run}.synod</a>
+  <SaveRun {run} driver={app.driver} {cursorUs} {file} />
   {#await whole then link}
-    {#if link === undefined}<p>{ui('share-too-long')}</p>{:else}{@render offer(ui('share-whole'), link)}{/if}
+    {#if link === undefined}<p>{ui('share-too-long')}</p>{:else if link !== null}{@render offer(ui('share-whole'), link)}{/if}
   {:catch problem}<p>{problem.message}</p>{/await}
   {#await embed then code}{@render offer(ui('share-embed'), code)}{:catch problem}<p>{problem.message}</p>{/await}
   <SavePicture />
@@ -55,5 +58,4 @@ Ways to share a run: a link to this moment on this server, a file, a link that c
   p:first-child { margin-top: 0; }
   .link { display: flex; gap: 8px; }
   input { flex: 1; min-width: 0; height: 32px; padding: 0 8px; font: 500 var(--t-12) var(--font-data); background: var(--surface); border: 1px solid var(--line-strong); border-radius: var(--r-1); color: var(--ink); }
-  a { display: inline-flex; align-items: center; text-decoration: none; }
 </style>

@@ -171,7 +171,7 @@ export class AppState {
       if (name === undefined || (run === undefined && name === this.meta?.run)) return;
       this.failure = null;
       const meta = await untilHeard(() => fetchRun(name), wanted, awaited);
-      if (meta?.state === 'stored' && !this.embedded) await untilHeard(() => openRun(name), wanted, awaited).catch(() => undefined);
+      if (meta?.state === 'stored' && !this.embedded) await untilHeard(() => openRun(name, false), wanted, awaited).catch(() => undefined);
       if (meta === undefined || !wanted()) return;
       this.failure = null;
       this.#use(new Timeline(historyOf(meta.run)), meta);

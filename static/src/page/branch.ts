@@ -1,9 +1,9 @@
 /** Another future of the run that is shown: the same past up to the cursor, then its own commands. */
-import { branchRun, exportLink, fetchText, playRun, RequestFailed } from '../wire/rest';
+import { branchRun, playRun, RequestFailed } from '../wire/rest';
 import { ui } from '../words';
 import { besideLink, readdress } from './address';
 import type { AppState } from './app.svelte';
-import { openNew } from './new_run';
+import { dialogs } from './dialogs.svelte';
 import { staysElsewhere } from './visit';
 
 let under: Promise<void> | undefined;
@@ -19,8 +19,10 @@ async function begin(app: AppState, playing: boolean): Promise<void> {
   if (meta === null) return;
   if (!app.driver) return app.toasts.say(ui('watching-only'));
   try {
-    const { run } = await branchRun(meta.run, timeline.cursorSeq);
-    if (!staysElsewhere(app, asked, run)) await show(app, meta.run, run, playing);
+    const { run, replay_warnings } = await branchRun(meta.run, timeline.cursorSeq);
+    if (staysElsewhere(app, asked, run)) return;
+    await show(app, meta.run, run, playing);
+    if (replay_warnings) dialogs.replayed = [run];
   } catch (error) {
     app.toasts.failed(error);
   }
@@ -37,8 +39,8 @@ async function show(app: AppState, from: string, run: string, playing: boolean):
   app.toasts.add({ text: app.meta.origin || run, tone: 'done', icon: 'branch', brief: false, link: { href: besideLink(from, run), text: ui('beside-title') } });
 }
 
-/** Recorded when worlds behaved otherwise, a run cannot go on itself: another does all of it once more, and says where it differs. */
-export async function unable(app: AppState, run: string, error: unknown): Promise<void> {
-  if (error instanceof RequestFailed && error.code === 'run-read-only') await openNew(app, { file: await fetchText(exportLink(run)) });
+/** Continue a read-only run in a branch, which keeps its Secret values. Show any other error. */
+export async function unable(app: AppState, error: unknown): Promise<void> {
+  if (error instanceof RequestFailed && error.code === 'run-read-only') await branchHere(app, true);
   else app.toasts.failed(error);
 }

@@ -19,6 +19,8 @@ export interface Opened {
 
 class Dialogs {
   opened = $state.raw<Opened | null>(null);
+  /** Runs whose replay warnings are shown. Independent of `opened`, which closes when the new run is there. */
+  replayed = $state.raw<readonly string[]>([]);
 
   open(name: DialogName, subject?: string, text?: string, tables?: Tables): void {
     this.opened = { name, subject, text, tables };

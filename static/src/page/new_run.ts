@@ -4,6 +4,7 @@ import { untilHeard } from '../wire/again';
 import { bringCluster, createRun, fetchRun, postJson, runAfresh } from '../wire/rest';
 import { besideLink } from './address';
 import type { AppState } from './app.svelte';
+import { dialogs } from './dialogs.svelte';
 import { openings, type Opened } from './openings.svelte';
 import { staysElsewhere } from './visit';
 
@@ -84,6 +85,7 @@ async function beginNow(app: AppState, wish: NewRunWish): Promise<boolean> {
   if (first !== undefined) app.toasts.say(ui('cluster-left-out', { first, more: more.length || '' }));
   const missing = (made.not_opened ?? []).map(([run, why]) => ui('file-left-out', { run, why }));
   if (missing.length > 0) app.toasts.failed(new Error(missing.join(' ')));
+  dialogs.replayed = made.warned ?? [];
   return true;
 }
 
@@ -93,6 +95,7 @@ interface Made {
   sentence?: string;
   at?: { us: number };
   not_opened?: Opened['not_opened'];
+  warned?: Opened['warned'];
 }
 
 /** undefined: whoever wished it has thought better of it. */

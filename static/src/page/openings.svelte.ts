@@ -10,6 +10,8 @@ export interface Opened {
   at?: { us: number };
   /** Runs of a database that cannot be executed here, and why. */
   not_opened: readonly (readonly [run: string, why: string])[];
+  /** The new runs that have replay warnings. */
+  warned: readonly string[];
 }
 
 /** The file that is being opened: it is executed on the server, and somebody waits. */
@@ -35,7 +37,8 @@ class Openings {
     if (told.state === 'failed') throw new Error(told.sentence);
     if (told.state === 'stopped') return undefined;
     const at = told.cursor_us === null ? undefined : { us: told.cursor_us };
-    return { run: told.run, sentence: told.sentence, at, not_opened: Object.entries(told.left_out) };
+    const warned = Object.entries(told.reports).flatMap(([run, report]) => (report.warnings.length > 0 ? [run] : []));
+    return { warned, run: told.run, sentence: told.sentence, at, not_opened: Object.entries(told.left_out) };
   }
 
   async stop(): Promise<void> {

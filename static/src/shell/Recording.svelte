@@ -29,7 +29,7 @@ The run that is shown goes on no more: what can be done with it stands beside th
       await playRun(run);
       await app.open(run);
     } catch (error) {
-      await unable(app, run, error);
+      await unable(app, error);
     }
   }
 </script>

@@ -2,7 +2,7 @@ import { decode } from '@msgpack/msgpack';
 import { fieldsOf } from '../history/entry';
 import { reignsSeen } from '../history/marks';
 import type { Fields, HistorySource, Keyframe, Landmark, Reign, RunMeta, Wire } from '../history/types';
-import type { ExportModel, Exports, OpeningAnswer, RunList, ScenarioModel, Scenarios } from '../contract/rest.gen';
+import type { ExportModel, Exports, OpeningAnswer, ReplayReportModel, RunList, ScenarioModel, Scenarios } from '../contract/rest.gen';
 import { ui } from '../words';
 import { enclosedAnswer, isEnclosed } from './enclosed';
 import { token } from './session';
@@ -129,7 +129,14 @@ export const fetchExports = async (): Promise<readonly ExportModel[]> => (await 
 export const exportLink = (run: string, file?: string): string => `${BASE}${runPath(run)}/${file === undefined ? 'file' : `exports/${encodeURIComponent(file)}`}`;
 
 /** The run itself; who opens it sees this moment first. */
-export const savedLink = (run: string, cursorUs: number | undefined): string => exportLink(run) + (cursorUs === undefined ? '' : `?cursor_us=${Math.round(cursorUs)}`);
+export function savedLink(run: string, cursorUs: number | undefined, includeSecrets = false): string {
+  const query = new URLSearchParams();
+  if (cursorUs !== undefined) query.set('cursor_us', String(Math.round(cursorUs)));
+  if (includeSecrets) query.set('include_secrets', 'true');
+  return `${exportLink(run)}?${query}`.replace(/\?$/, '');
+}
+
+export const fetchReplayReport = (run: string): Promise<ReplayReportModel> => getJson(`${runPath(run)}/replay`);
 
 export const fetchRun = (run: string): Promise<RunMeta> => getJson(runPath(run));
 
@@ -153,10 +160,11 @@ export const stopOpening = (opening: string): Promise<unknown> => deleteJson(`/o
 /** The same cluster and seed, from the start. */
 export const runAfresh = (run: string): Promise<{ run: string; left_out?: undefined }> => postJson(`${runPath(run)}/afresh`);
 
-export const openRun = (run: string): Promise<unknown> => postJson(`${runPath(run)}/open`);
+/** wait: for the check that a run of another simulation version replays identically. */
+export const openRun = (run: string, wait = true): Promise<unknown> => postJson(`${runPath(run)}/open${wait ? '' : '?wait=false'}`);
 
 /** A new run that goes on from an instant of this one. */
-export const branchRun = (run: string, seq: number): Promise<{ run: string }> => postJson(`${runPath(run)}/branch`, { at_seq: seq });
+export const branchRun = (run: string, seq: number): Promise<{ run: string; replay_warnings?: number }> => postJson(`${runPath(run)}/branch`, { at_seq: seq });
 
 export const playRun = (run: string): Promise<unknown> => postJson(`${runPath(run)}/pace`, { playing: true });
 

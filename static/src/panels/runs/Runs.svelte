@@ -13,6 +13,8 @@ The list of recorded runs, at /runs: open one, prove that its log is what its se
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import Protocol from '../../widgets/Protocol.svelte';
+  import ReplayWarnings from '../../widgets/ReplayWarnings.svelte';
+  import SaveRun from '../../widgets/SaveRun.svelte';
   import { ui } from '../../words';
   import { isDatabase, textOf } from '../../wire/files';
   import { exportLink, fetchExports, fetchRuns, fetchScenarios, renameRun, verifyRun, type ScenarioRow } from '../../wire/rest';
@@ -43,6 +45,8 @@ The list of recorded runs, at /runs: open one, prove that its log is what its se
   const results = new SvelteMap<string, Result>();
   /** The run that is being saved, and as what it can be. */
   let saving = $state('');
+  /** The run whose replay warnings are shown. */
+  let warned = $state('');
   /** The run that is being given a name. */
   let naming = $state('');
   let exports = $state.raw<readonly [string, readonly string[]][]>([]);
@@ -149,14 +153,16 @@ The list of recorded runs, at /runs: open one, prove that its log is what its se
                 <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if depth > 0}<span class="sr">{ui('goes-on')}</span><i aria-hidden="true">└</i> {/if}<a href="/r/{encodeURIComponent(row.run)}" onclick={(event) => open(event, row.run)}>{row.name || row.run}</a>
                   {#if naming === row.run}<input value={row.name} maxlength="100" aria-label={ui('run-name')} {@attach (field) => field.focus()} onblur={(event) => rename(row.run, event.currentTarget.value)} onkeydown={(event) => event.key === 'Enter' && event.currentTarget.blur()} />
                   {:else if app.driver}<button class="link" aria-label={ui('run-name-of', { run: row.name || row.run })} onclick={() => (naming = row.run)}>{ui('run-name')}</button>{/if}</th>
-                <td class="what">{row.scenario}{#if row.origin !== ''}<small>{row.origin}{#if depth > 0}{' · '}<a href={besideLink(meta.parent!, row.run)}>{ui('beside-title')}</a>{/if}</small>{/if}</td><td class="r" data-of={ui('run-seed')}>{row.seed}</td><td class="r" data-of={ui('lasted')}>{row.lasted}</td><td class="r" data-of={ui('entries')}>{row.entries}</td><td>{row.state}</td><td>{row.began}</td>
+                <td class="what">{row.scenario}{#if row.origin !== ''}<small>{row.origin}{#if depth > 0}{' · '}<a href={besideLink(meta.parent!, row.run)}>{ui('beside-title')}</a>{/if}</small>{/if}
+                  {#if meta.replay_warnings}<small><button class="link" aria-expanded={warned === row.run} onclick={() => (warned = warned === row.run ? '' : row.run)}>{ui('replay-warnings', { count: meta.replay_warnings })}</button></small>{/if}</td><td class="r" data-of={ui('run-seed')}>{row.seed}</td><td class="r" data-of={ui('lasted')}>{row.lasted}</td><td class="r" data-of={ui('entries')}>{row.entries}</td><td>{row.state}</td><td>{row.began}</td>
                 <td class="v"><button class="btn" disabled={result?.good === null && result !== undefined} onclick={() => verify(row.run)}>{ui('verify')}</button>
                   <button class="btn" aria-expanded={saving === row.run} onclick={() => save(row.run)}>{ui('save-as')}</button>
                   <span role="status" class:bad={result?.good === false}>{#if result?.good === true}<Icon name="check" size={13} /> {/if}{result?.text ?? ''}</span></td>
               </tr>
+              {#if warned === row.run}<tr><td colspan="8" class="files"><div class="warnings"><ReplayWarnings run={row.run} /></div></td></tr>{/if}
               {#if saving === row.run}
                 <tr><td colspan="8" class="files"><dl>
-                  <dt>{ui('save-synod')}</dt><dd><a href={exportLink(row.run)} download>{row.run}.synod</a></dd>
+                  <dt>{ui('save-synod')}</dt><dd><SaveRun run={row.run} driver={app.driver} /></dd>
                   {#each exports as [about, files] (about)}
                     <dt>{about}</dt><dd>{#each files as file (file)}<a href={exportLink(row.run, file)} download>{file}</a>{/each}</dd>
                   {/each}
@@ -196,6 +202,7 @@ The list of recorded runs, at /runs: open one, prove that its log is what its se
   tbody th { font: 600 var(--t-13) var(--font-data); padding-left: calc(12px + var(--in)); }
   /* It stays in sight however far the table is scrolled. */
   dl { position: sticky; left: 12px; width: fit-content; max-width: calc(100vw - 76px); display: grid; grid-template-columns: minmax(0, max-content) auto; gap: 4px 16px; white-space: normal; }
+  .warnings { position: sticky; left: 12px; max-width: calc(100vw - 76px); }
   dd a { margin-right: 12px; }
   .what { white-space: normal; min-width: 180px; }
   .what small { display: block; color: var(--ink-3); font-size: var(--t-12); }
@@ -221,7 +228,7 @@ The list of recorded runs, at /runs: open one, prove that its log is what its se
     tbody th, .what, .v, .files { flex: 1 0 100%; min-width: 0; }
     tbody th { padding-left: var(--in); }
     [data-of]::before { content: attr(data-of) ' '; color: var(--ink-3); font-size: var(--t-12); }
-    dl { max-width: 100%; grid-template-columns: minmax(0, 1fr) auto; }
+    dl { max-width: 100%; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); }
   }
   .link { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; color: var(--ink); }
 </style>

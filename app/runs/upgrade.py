@@ -1,0 +1,65 @@
+"""Resume a run of another simulation version, if this version reproduces its log."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from app.checking.verdict import Verdict
+from app.runs.ports import Archive, Journal, StoredRun
+from app.vocabulary.base import Entry, Picture
+
+
+class UpgradeJournal:
+    """The journal of a run while it is checked. It writes nothing, so a run that diverges stays as it was.
+
+    Entries that follow the stored log are buffered until `commit`.
+    """
+
+    def __init__(self, stored: StoredRun, archive: Archive, core_version: str) -> None:
+        self._stored, self._archive, self._core_version = stored, archive, core_version
+        self._entries: list[tuple[Entry, bytes]] = []
+        self._verdicts: list[Verdict] = []
+
+    def commit(self) -> Journal:
+        """Assign the run to this simulation version and return its real journal. Raises OSError."""
+        self._archive.set_version(self._stored.run, self._core_version)
+        journal = self._archive.journal(self._stored.run)
+        for entry, wire in self._entries:
+            journal.add(entry, wire)
+        for verdict in self._verdicts:
+            journal.verdict(verdict)
+        return journal
+
+    def add(self, entry: Entry, wire: bytes) -> None:
+        if entry.seq > self._stored.head_seq:
+            self._entries.append((entry, wire))
+
+    def verdict(self, verdict: Verdict) -> None:
+        if verdict.seq > self._stored.head_seq:
+            self._verdicts.append(verdict)
+
+    def command(self, *arguments: Any, **options: Any) -> None:
+        raise AssertionError("a run accepts no commands while it is rebuilt")
+
+    def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
+        raise AssertionError("an unfinished replay is not upgraded")
+
+    def lease(self, reached_us: int) -> None: ...
+
+    def flush(
+        self, digest: str, view: Callable[[], Picture] | None, now_s: float, force: bool = False
+    ) -> None: ...
+
+    def snapshot(self, frozen: bytes, seq: int) -> None: ...
+
+    def pace(self, playing: bool, speed: float, reached_us: int) -> None: ...
+
+    def end(self, state: str, error: str = "") -> None: ...
+
+
+def open_journal(stored: StoredRun, archive: Archive, core_version: str) -> Journal:
+    """Return the journal with which a run starts under this simulation version."""
+    if stored.core_version == core_version:
+        return archive.journal(stored.run)
+    return UpgradeJournal(stored, archive, core_version)

@@ -1,0 +1,85 @@
+"""Find the Secrets and objects whose content the commands of a run lack."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+import msgspec
+
+from app.history.archive import StoredCommand
+from app.orchestration.api.secrets import secret_names
+from app.orchestration.manifests.secret import PLACEHOLDER, is_secret
+
+Plain = dict[str, Any]
+TRUNCATED = "sim/whole"
+"""The annotation with which simulation versions up to b5 marked an object that they recorded in part."""
+
+
+def omitted_secrets(commands: Iterable[StoredCommand]) -> tuple[str, ...]:
+    """Return `namespace/name` of each Secret that has placeholders without values, or only empty values.
+
+    Simulation versions up to b5 recorded every value as empty.
+    """
+    names: set[str] = set()
+    for one in commands:
+        numbers = {number for text in _texts(one.command) for number in PLACEHOLDER.findall(text)}
+        if not numbers <= one.secrets.keys():
+            names.update(secret_names(one.command))
+        if one.command.get("verb") != "patch":
+            names.update(
+                _name(secret, "default") for secret in _documents(one.command, "Secret") if _is_blank(secret)
+            )
+    return tuple(sorted(names))
+
+
+def truncated_objects(commands: Iterable[StoredCommand]) -> tuple[str, ...]:
+    """Return `Kind namespace/name` of each object that was recorded in part."""
+    names = {
+        f"{document.get('kind')} {_name(document)}"
+        for one in commands
+        for document in _documents(one.command, TRUNCATED)
+        if TRUNCATED in _mapping(_mapping(document, "metadata"), "annotations")
+    }
+    return tuple(sorted(names))
+
+
+def _is_blank(document: Plain) -> bool:
+    values = [*_mapping(document, "data").values(), *_mapping(document, "stringData").values()]
+    return is_secret(document) and bool(values) and all(value == "" for value in values)
+
+
+def _name(document: Plain, default_namespace: str = "") -> str:
+    metadata = _mapping(document, "metadata")
+    namespace, name = (
+        metadata.get("namespace") or default_namespace,
+        metadata.get("name") or metadata.get("generateName"),
+    )
+    return f"{namespace}/{name}" if namespace else str(name)
+
+
+def _mapping(document: Plain, field: str) -> Plain:
+    value = document.get(field)
+    return value if isinstance(value, dict) else {}
+
+
+def _texts(command: Plain) -> Iterator[str]:
+    for part in command["commands"] if command.get("type") == "together" else [command]:
+        yield from (part[field] for field in ("manifest", "object") if isinstance(part.get(field), str))
+
+
+def _documents(command: Plain, containing: str) -> Iterator[Plain]:
+    """Yield the objects in a command. Only JSON that contains the given text is parsed."""
+    for text in _texts(command):
+        try:
+            pending = [msgspec.json.decode(text)] if containing in text else []
+        except (msgspec.DecodeError, RecursionError):
+            continue
+        while pending:
+            found = pending.pop()
+            if isinstance(found, list):
+                pending += found
+            elif isinstance(found, dict) and found.get("kind") == "List":
+                pending.append(found.get("items"))
+            elif isinstance(found, dict):
+                yield found

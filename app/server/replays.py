@@ -1,0 +1,190 @@
+"""Create runs from scripts, wait for their replays, and report the results."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterable
+from typing import TYPE_CHECKING, Any, TypeVar
+
+import msgspec
+
+from app.history.archive import StoredCommand, StoredRun
+from app.runs.about import Origin
+from app.runs.registry import new_run_id
+from app.runs.report import NotReapplied, ReplayPlan, ReplayReport
+from app.server.errors import RefusedError, refused_dict
+from app.server.permissions import writes
+from app.server.scripts import Script, as_replay, numbered, plain, stored_outcomes
+from app.vocabulary.base import Refused
+from app.vocabulary.problem import Problem
+from app.words import word
+from app.words.phrases import retold
+
+if TYPE_CHECKING:
+    from app.server.service import Synod
+
+T = TypeVar("T")
+Plain = dict[str, Any]
+OnProgress = Callable[[int], bool]
+"""Receives the share of a replay that is done, in parts per million. Returns whether to continue."""
+POLL_S = 0.02
+ALL_PPM = 1_000_000
+
+
+class ReplayStoppedError(Exception):
+    """The user stopped a replay, and its run was deleted."""
+
+
+class ServerStoppingError(Problem):
+    """The server stops before a replay has finished. The replay continues after the next start."""
+
+    code, status = "server-stopping", 503
+
+
+class Replays:
+    """Replays run in the loop, in slices, like any other live run. These methods wait outside it."""
+
+    def __init__(self, synod: Synod) -> None:
+        self._synod = synod
+
+    @writes
+    def start(self, script: Script, run: str = "") -> Plain:
+        """Create the run and return its metadata without waiting for it. Raises TooManyRuns or ScenarioError."""
+        return self._synod.ask(lambda: self._create(script, run))
+
+    @writes
+    def execute(self, script: Script, run: str = "", on_progress: OnProgress = lambda ppm: True) -> Plain:
+        """Create the run and wait for its replay. Return its metadata.
+
+        Raises TooManyRuns, ScenarioError, RefusedError or ReplayStoppedError.
+        """
+        run, registry = run or new_run_id(), self._synod.registry
+
+        def create() -> bool:
+            # A request that timed out may still have created it.
+            return run in registry.live or (
+                not registry.full_of_replays() and bool(self._create(script, run))
+            )
+
+        while not self._retry(lambda: self._synod.ask(create)):
+            if not on_progress(0):
+                raise ReplayStoppedError
+            time.sleep(POLL_S)
+        return self.wait(run, on_progress)
+
+    def branch(self, stored: StoredRun, at_us: int, before: list[StoredCommand], at_seq: int) -> Plain:
+        """Create a run from the commands that another run accepted before `at_us`. at_seq: its last entry by then."""
+        synod, run = self._synod, stored.run
+        origin = Origin("branch", {"run": run, "at_us": at_us - 1})
+        script = Script(
+            stored.scenario, stored.scenario_text, stored.seed, numbered(plain(before)), at_us, origin
+        )
+        other_version = stored.core_version != synod.engine.core_version
+        if not other_version and not synod.archive.replay_plan(run):
+            return self.start(msgspec.structs.replace(script, shared=(run, at_seq)))
+        outcomes = stored_outcomes(synod.reader, stored, synod.archive.commands(run))
+        plan = ReplayPlan({}, outcomes, ReplayReport(other_version=other_version))
+        return self.execute(as_replay(script, plan, synod.engine.decode_command))
+
+    def wait(self, run: str, on_progress: OnProgress) -> Plain:
+        """Wait for the replay of an existing run, and return its metadata. Raises like `execute`."""
+        synod, registry = self._synod, self._synod.registry
+        while True:
+            meta = self._retry(lambda: synod.meta(run))
+            way = meta["rebuilding"]
+            if not on_progress(0 if way is None else ALL_PPM * way["at_us"] // max(1, way["reached_us"])):
+                self._retry(lambda: synod.ask(lambda: registry.discard(run)))
+                raise ReplayStoppedError
+            if way is None and synod.archive.replay_report(run):
+                return meta
+            if meta["state"] == "failed":
+                raise RefusedError("run-failed", 409, run=run)
+            if meta["state"] == "stored":
+                # It was closed to make room for another run.
+                self._retry(lambda: synod.ask(lambda: registry.full_of_replays() or registry.open(run)))
+            time.sleep(POLL_S)
+
+    def report(self, run: str) -> ReplayReport:
+        """Return the report of a run; an empty one if the run is not a replay or has not finished it."""
+        text = self._synod.archive.replay_report(run)
+        return msgspec.json.decode(text, type=ReplayReport) if text else ReplayReport()
+
+    def require_finished(self, run: str) -> StoredRun:
+        """Return the run with its log flushed. Raises RefusedError if its commands have no seqs yet."""
+        pending = self._synod.archive.replay_plan(run)
+        stored = self._synod.settle(run)
+        if pending and stored.state != "failed" and stored.core_version == self._synod.engine.core_version:
+            raise RefusedError("run-not-ready", 409, run=run)
+        return stored
+
+    def _create(self, script: Script, run: str) -> Plain:
+        plan = "" if script.plan is None else msgspec.json.encode(script.plan).decode()
+        source = (script.scenario, script.text, script.seed, script.commands, script.until_us)
+        return self._synod.registry.create_scripted(
+            *source, script.origin.recorded(), script.shared, name=script.name, plan=plan, run=run
+        ).meta()
+
+    def _retry(self, request: Callable[[], T]) -> T:
+        """Repeat a request while the loop is too busy to answer it."""
+        while not self._synod.processes.stopping:
+            try:
+                return request()
+            except RefusedError as error:
+                if error.code not in ("server-busy", "answer-overdue"):
+                    raise
+            time.sleep(POLL_S)
+        raise ServerStoppingError(word("replay", "server-stopping"))
+
+
+def report_fields(report: ReplayReport) -> Plain:
+    """Format a report for the REST API, in the current language."""
+    commands = [_not_reapplied(one) for one in report.not_reapplied]
+    warnings = [word("replay", "command", one) for one in commands]
+    for code, names in (("secrets", report.omitted_secrets), ("truncated", report.truncated_objects)):
+        if names:
+            warnings.append(word("replay", code, {"names": format_names(names)}))
+    return {
+        "identical": report.identical,
+        "sentence": _summary(report),
+        "cursor_us": report.cursor_us,
+        "not_reapplied": commands,
+        "omitted_secrets": list(report.omitted_secrets),
+        "truncated_objects": list(report.truncated_objects),
+        "warnings": warnings,
+    }
+
+
+def format_names(names: Iterable[str]) -> str:
+    """List object names for a message. As everywhere in messages, the default namespace is left out."""
+    return ", ".join(name.removeprefix("default/") for name in names)
+
+
+def _not_reapplied(one: NotReapplied) -> Plain:
+    fields = one.fields
+    if one.reason:
+        fields = {"message": refused_dict(Refused(one.reason, fields))["sentence"]}
+    sentence = word("replay", one.code, fields)
+    return {
+        "number": one.number,
+        "at_us": one.at_us,
+        "command": one.command,
+        "code": one.code,
+        "sentence": sentence,
+    }
+
+
+def _summary(report: ReplayReport) -> str:
+    parts = []
+    if report.identical:
+        parts.append(retold(f"identical, {report.entries:,} entries"))
+    elif report.identical is not None:
+        text = f"different: between entries {report.entries:,} and {report.differs_by:,} it goes another way here"
+        why = "; it was saved by a Synod whose worlds behaved otherwise" if report.other_version else ""
+        parts.append(retold(text + why))
+    counts = {
+        "command-count": len({one.number for one in report.not_reapplied}),
+        "secret-count": len(report.omitted_secrets),
+        "truncated-count": len(report.truncated_objects),
+    }
+    parts += [word("replay", code, {"count": count}) for code, count in counts.items() if count]
+    return word("replay", "separator").join(parts)

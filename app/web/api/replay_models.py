@@ -1,0 +1,45 @@
+"""The report of a replay, as the REST API returns it."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from pydantic import BaseModel
+
+from app.web.api.models import RunMeta
+
+
+class NotReappliedModel(BaseModel):
+    """A command that did not have its original effect. number: its position in the original run, from 1.
+
+    code: `rejected` by the simulation; a write that `failed` or is `unconfirmed` although it succeeded originally; a write
+    that failed and whose original result is unknown (`failed-unrecorded`); or one that `succeeded` only this time.
+    """
+
+    number: int
+    at_us: int
+    command: str
+    code: Literal["rejected", "failed", "failed-unrecorded", "unconfirmed", "succeeded"]
+    sentence: str
+
+
+class ReplayReportModel(BaseModel):
+    """identical: whether the log matches the digests of the file; null without a file. sentence: a summary.
+
+    cursor_us: the time to show first, if the file names one.
+    omitted_secrets: Secrets without values, as `namespace/name`.
+    truncated_objects: objects of which an earlier release recorded only a part.
+    warnings: the three lists as messages.
+    """
+
+    identical: bool | None
+    sentence: str
+    cursor_us: int | None
+    not_reapplied: list[NotReappliedModel]
+    omitted_secrets: list[str]
+    truncated_objects: list[str]
+    warnings: list[str]
+
+
+class BranchedRun(RunMeta, ReplayReportModel):
+    """The new run. The report is empty unless the original was recorded by another simulation version."""

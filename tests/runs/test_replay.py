@@ -1,0 +1,141 @@
+"""The first execution of a run whose commands come from elsewhere."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import msgspec
+import pytest
+
+from app.history.seal import Seal
+from app.runs import snapshot
+from app.runs.live import LiveRun
+from app.runs.outcomes import FAILED, OK, Outcome
+from app.runs.report import ReplayPlan, ReplayReport
+from app.server.scripts import numbered
+from app.vocabulary.commands import KillNode
+from app.vocabulary.ids import SECOND
+from tests.runs.conftest import OURS, Bench
+
+KILLS = [
+    {"at_us": at_s * SECOND, "command": {"type": "kill-node", "node": node}}
+    for at_s, node in ((1, "s1"), (2, "nowhere"), (3, "s2"), (9, "elsewhere"), (10, "c1"))
+]
+
+
+def start(bench: Bench, commands: list[dict[str, Any]], until_s: int, **plan: Any) -> LiveRun:
+    text = msgspec.json.encode(ReplayPlan(**plan)).decode()
+    return bench.registry.create_scripted(
+        "classroom", bench.text, 1, numbered(commands), until_s * SECOND, plan=text
+    )
+
+
+def turn_until(bench: Bench, done: Callable[[], object]) -> None:
+    while not done():
+        assert bench.registry.turn(), "the loop has nothing left to do"
+
+
+def finish(bench: Bench, run: LiveRun) -> ReplayReport:
+    turn_until(bench, lambda: not run.rebuilding)
+    assert run.error == ""
+    return msgspec.json.decode(bench.archive.replay_report(run.run), type=ReplayReport)
+
+
+def test_replay_executes_each_entry_once_and_lists_rejected_commands(bench: Bench) -> None:
+    run = start(bench, KILLS, 12)
+    at_start = run.body.tail.head_seq
+    report = finish(bench, run)
+    assert bench.slices.entries == run.body.tail.head_seq - at_start
+    assert [(one.number, one.command, one.code) for one in report.not_reapplied] == [
+        (2, "kill-node nowhere", "rejected"),
+        (4, "kill-node elsewhere", "rejected"),
+    ]
+    assert run.meta()["replay_warnings"] == 2
+    run.take("later", KillNode("c2"))
+    stored = bench.archive.commands(run.run)
+    assert [(one.n, one.command["node"]) for one in stored] == [(1, "s1"), (2, "s2"), (3, "c1"), (4, "c2")]
+    digest = run.body.digest
+    bench.registry.close(run.run)
+    again = bench.registry.open(run.run)
+    turn_until(bench, lambda: not again.rebuilding)
+    assert (again.error, again.body.digest) == ("", digest)
+
+
+@pytest.mark.parametrize("seal", [OURS, Seal(b"another key", "")], ids=["from a snapshot", "from the start"])
+def test_replay_continues_after_a_crash(
+    bench: Bench, url: str, seal: Seal, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    whole = start(bench, KILLS, 12)
+    finish(bench, whole)
+    digests = bench.archive.digests(whole.run)
+    with monkeypatch.context() as patch:
+        patch.setattr(snapshot.Snapshots, "due", lambda self, closing=False: True)
+        run = start(bench, KILLS, 12, digests=digests)
+        turn_until(bench, lambda: run.body.world.now_us > 5 * SECOND)
+    restarted = Bench(url, seal)
+    resumed = restarted.registry.open(run.run)
+    assert (resumed.body.world.now_us > 5 * SECOND) == (seal is OURS)
+    report = finish(restarted, resumed)
+    assert (report.identical, report.entries) == (True, whole.body.tail.head_seq + 1)
+    assert [one.number for one in report.not_reapplied] == [2, 4]
+    assert restarted.archive.commands(run.run) == bench.archive.commands(whole.run)
+    restarted.database.dispose()
+
+
+def test_long_replay_does_not_delay_other_runs(bench: Bench) -> None:
+    stored = bench.new()
+    bench.pass_s(1)
+    bench.registry.close(stored.run)
+    long, short = start(bench, [], 100_000), start(bench, KILLS, 12)
+    reopened = bench.registry.open(stored.run)
+    turn_until(bench, lambda: short.ready and reopened.ready)
+    assert long.replaying
+
+
+def test_replay_is_the_last_run_to_be_closed_for_capacity(url: str) -> None:
+    bench = Bench(url, runs_max=2)
+    bench.sink.viewers = 0
+    replay, idle = start(bench, [], 100_000), bench.new()
+    assert not bench.registry.full_of_replays()
+    start(bench, [], 100_000)
+    assert (replay.run in bench.registry.live, idle.run in bench.registry.live) == (True, False)
+    assert bench.registry.full_of_replays()
+    bench.database.dispose()
+
+
+def delete(at_s: int, name: str) -> dict[str, Any]:
+    request = {"type": "api-request", "verb": "delete", "kind": "Pod", "name": name, "namespace": "default"}
+    return {"at_us": at_s * SECOND, "command": request | {"client": "test"}}
+
+
+def test_report_lists_writes_whose_result_changed(bench: Bench) -> None:
+    maps = [
+        {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "namespace": "none"}}
+        for name in "ab"
+    ]
+    manifest = {"type": "submit-manifest", "manifest": msgspec.json.encode(maps).decode()}
+    commands = [
+        delete(10, "succeeded-then"),
+        delete(10, "failed-then"),
+        delete(10, "unrecorded"),
+        {"at_us": 10 * SECOND, "command": manifest},
+        delete(20, "in-flight"),
+    ]
+    outcomes = {1: Outcome(OK), 2: Outcome(FAILED), 4: Outcome(OK, (1,)), 5: Outcome(OK)}
+    report = finish(bench, start(bench, commands, 20, outcomes=outcomes))
+    assert [(one.command, one.code) for one in report.not_reapplied] == [
+        ("delete Pod default/succeeded-then", "failed"),
+        ("delete Pod default/unrecorded", "failed-unrecorded"),
+        ("submit-manifest configmap/b", "failed"),
+    ]
+
+
+def test_write_that_the_api_server_lost_is_unconfirmed(bench: Bench) -> None:
+    commands = [
+        delete(10, "lost"),
+        {"at_us": 10 * SECOND, "command": {"type": "kill-node", "node": "api1"}},
+        {"at_us": 11 * SECOND, "command": {"type": "restart-node", "node": "api1"}},
+    ]
+    report = finish(bench, start(bench, commands, 20, outcomes={1: Outcome(OK)}))
+    assert [(one.number, one.code) for one in report.not_reapplied] == [(1, "unconfirmed")]

@@ -1,0 +1,173 @@
+"""Secret values leave the server only when a user with the drive role asks for them."""
+
+from __future__ import annotations
+
+import base64
+import json
+import re
+import sqlite3
+from collections.abc import Iterator
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+import pytest
+from flask import Flask
+
+from app import create_app
+from app.exports import EXPORTS
+from app.history.files import file_of
+from app.runs.about import Origin
+from app.server.scenario_text import scenario_text
+from tests.patience import eventually
+from tests.web.conftest import Browser, browser, settings
+from tests.web.test_run_file_api import followed, opened, saved
+from tests.web.test_upgrades_api import new_run, pause, stored_as_older
+
+VALUE = "made-up-value-7f3a"
+ENCODED = base64.b64encode(VALUE.encode()).decode()
+SECRET = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "login"}, "stringData": {"word": VALUE}}
+SUBMIT = {"type": "submit-manifest", "manifest": json.dumps([SECRET])}
+
+
+@pytest.fixture(scope="module")
+def app(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Flask]:
+    app = create_app(
+        settings(tmp_path_factory.mktemp("secrets"), token_drive="drive-token", token_watch="watch-token")
+    )
+    app.extensions["synod"].start()
+    yield app
+    app.extensions["synod"].stop()
+
+
+def client_of(app: Flask, role: str) -> Browser:
+    client = browser(app)
+    client.environ_base["HTTP_AUTHORIZATION"] = f"Bearer {role}-token"
+    return client
+
+
+@pytest.fixture
+def client(app: Flask) -> Browser:
+    return client_of(app, "drive")
+
+
+@pytest.fixture(scope="module")
+def run(app: Flask) -> str:
+    client = client_of(app, "drive")
+    run = new_run(client)
+    assert client.post(f"/api/v1/runs/{run}/commands", json={"id": "a", "command": SUBMIT}).status_code == 201
+    other = {**SECRET, "metadata": {"name": "other"}}
+    assert client.post(f"/k8s/{run}/api/v1/namespaces/default/secrets", json=other).status_code == 201
+    pause(client, run)
+    return run
+
+
+@pytest.fixture(scope="module")
+def comparison(app: Flask) -> str:
+    client = client_of(app, "drive")
+    profiles = [one["name"] for one in client.get("/api/v1/profiles").get_json()["profiles"][:2]]
+    body = {"profiles": profiles, "commands": [{"at_us": 0, "command": SUBMIT}], "until_s": 1}
+    answer = client.post("/api/v1/comparisons", json=body)
+    assert answer.status_code < 300, answer.text
+    path = f"/api/v1/comparisons/{answer.get_json()['comparison']}"
+    eventually(lambda: client.get(path).get_json()["state"] == "done", "the comparison is done")
+    return str(answer.get_json()["comparison"])
+
+
+def with_secrets(client: Browser, run: str) -> dict[str, Any]:
+    return dict(json.loads(client.get(f"/api/v1/runs/{run}/file?include_secrets=true").text))
+
+
+def has_values(client: Browser, run: str) -> bool:
+    file = with_secrets(client, run)
+    return ENCODED in json.dumps(file) and "omitted_secrets" not in file
+
+
+def test_no_export_and_no_response_to_a_watcher_contains_a_value(
+    app: Flask, run: str, comparison: str
+) -> None:
+    ids = {"run": run, "other": run, "comparison": comparison, "opening": run, "seq": "1"}
+    rules = [rule.rule for rule in app.url_map.iter_rules() if "GET" in (rule.methods or ())]
+    paths = [re.sub(r"<(?:\w+:)?(\w+)>", lambda name: ids.get(name[1], "x"), rule) for rule in rules]
+    exports = [f"exports/{name}{ending}" for name, one in EXPORTS.items() for ending in one.endings]
+    last = app.extensions["synod"].settle(run).head_seq
+    own = [
+        *exports,
+        "file",
+        f"entries?from_seq={last - 900}",
+        f"keyframe?seq={last}",
+        "objects/Secret/default/login",
+    ]
+    paths += [f"/api/v1/runs/{run}/{path}" for path in own]
+    answered = set()
+    for role in ("watch", "drive"):
+        for path in paths:
+            answer = client_of(app, role).get(path)
+            assert VALUE.encode() not in answer.data, path
+            assert ENCODED.encode() not in answer.data, path
+            answered |= {path} if answer.status_code == 200 else set()
+    assert {f"/api/v1/runs/{run}/{path}" for path in ("file", "exports/entries.csv", "entries")} <= answered
+
+
+def test_watcher_cannot_ask_for_values(app: Flask, run: str) -> None:
+    assert client_of(app, "watch").get(f"/api/v1/runs/{run}/file?include_secrets=true").status_code == 403
+
+
+def test_saving_and_opening_name_the_omitted_secrets(client: Browser, run: str) -> None:
+    file = saved(client, run)
+    made = opened(client, file).get_json()
+    assert file["omitted_secrets"] == made["omitted_secrets"] == ["default/login", "default/other"]
+    assert re.fullmatch(r"identical, [\d,]+ entries; values are missing for 2 Secrets", made["sentence"])
+    assert with_secrets(client, made["run"])["omitted_secrets"] == file["omitted_secrets"]
+
+
+def test_file_with_values_opens_with_them(client: Browser, run: str) -> None:
+    made = opened(client, with_secrets(client, run)).get_json()
+    assert (made["identical"], made["warnings"]) == (True, [])
+    assert has_values(client, made["run"])
+
+
+@pytest.mark.parametrize("value", ["not base64!", "abc", 5])
+def test_malformed_value_in_a_file_is_rejected(client: Browser, run: str, value: Any) -> None:
+    file = saved(client, run)
+    file["commands"][0]["secrets"] = {"1": value}
+    assert opened(client, file).status_code == 422
+
+
+def test_branches_keep_values(client: Browser, run: str) -> None:
+    for source in (run, stored_as_older(client, with_secrets(client, run))):
+        head_seq = client.get(f"/api/v1/runs/{source}").get_json()["head_seq"]
+        assert has_values(
+            client, client.post(f"/api/v1/runs/{source}/branch", json={"at_seq": head_seq}).get_json()["run"]
+        )
+
+
+def test_what_if_run_keeps_values(app: Flask, client: Browser, run: str) -> None:
+    synod = app.extensions["synod"]
+    fan = synod.fan_out(run, None, 1, 1_000_000)["futures"]
+    eventually(lambda: synod.futures.report(fan)["state"] == "done", "the what-if run is done")
+    assert has_values(client, synod.futures.open(fan, 0)["run"])
+
+
+def test_side_of_a_comparison_keeps_values(app: Flask, client: Browser, comparison: str) -> None:
+    assert has_values(client, app.extensions["synod"].comparisons.open(comparison, 0)["run"])
+
+
+def test_restart_keeps_the_values_of_the_first_commands(app: Flask, client: Browser) -> None:
+    source = ("classroom", scenario_text("classroom"), 1, [{"at_us": 0, "command": SUBMIT}], 1)
+    run = app.extensions["synod"].record(*source, Origin("cluster", {"nodes": 1}))["run"]
+    assert has_values(client, client.post(f"/api/v1/runs/{run}/afresh").get_json()["run"])
+
+
+def test_database_keeps_values_and_names(app: Flask, client: Browser, run: str, tmp_path: Path) -> None:
+    client.put(f"/api/v1/runs/{run}/name", json={"name": "with a login"})
+    own, copy = file_of(app.extensions["synod"].database.url), tmp_path / "copy.sqlite"
+    saved(client, run)
+    with closing(sqlite3.connect(str(own))) as here, closing(sqlite3.connect(copy)) as there:
+        here.backup(there)
+        there.execute("PRAGMA journal_mode = DELETE")
+        there.execute("DELETE FROM run WHERE run != ?", (run,))
+        there.commit()
+    over = followed(client, client.post("/api/v1/openings/database", data=copy.read_bytes()))
+    assert has_values(client, over["run"])
+    assert client.get(f"/api/v1/runs/{over['run']}").get_json()["name"] == "with a login"

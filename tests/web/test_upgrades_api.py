@@ -1,0 +1,148 @@
+"""Continuing a run that another simulation version recorded, through REST."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+from flask import Flask
+from flask.testing import FlaskClient
+from sqlalchemy import update
+
+from app.history.models import Run
+from tests.patience import eventually
+from tests.web.conftest import browser
+from tests.web.test_run_file_api import opened, saved
+
+MAPS = "api/v1/namespaces/default/configmaps"
+
+
+def play(client: FlaskClient, run: str) -> str:
+    eventually(lambda: client.get(f"/api/v1/runs/{run}").get_json()["rebuilding"] is None, "the run is ready")
+    client.post(f"/api/v1/runs/{run}/pace", json={"playing": True, "speed": 20})
+    return f"/k8s/{run}"
+
+
+def new_run(client: FlaskClient) -> str:
+    run: str = client.post("/api/v1/runs", json={"scenario": "classroom", "seed": 7}).get_json()["run"]
+    play(client, run)
+    eventually(
+        lambda: client.get(f"/api/v1/runs/{run}").get_json()["now_us"] > 15_000_000, "a leader is elected"
+    )
+    return run
+
+
+def pause(client: FlaskClient, run: str) -> dict[str, Any]:
+    return dict(client.post(f"/api/v1/runs/{run}/pace", json={"playing": False}).get_json())
+
+
+@pytest.fixture(scope="module")
+def original(app: Flask) -> str:
+    """A run whose ConfigMap was updated twice, after which a stale update failed."""
+    client = browser(app)
+    run = new_run(client)
+    path = f"/k8s/{run}/{MAPS}"
+    stale = current = client.post(
+        path, json={"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}}
+    ).get_json()
+    for value in ("one", "two"):
+        current = client.put(f"{path}/c", json=current | {"data": {"v": value}}).get_json()
+    assert client.put(f"{path}/c", json=stale | {"data": {"v": "stale"}}).status_code == 409
+    answered_us = client.get(f"/api/v1/runs/{run}").get_json()["now_us"]
+    eventually(
+        lambda: client.get(f"/api/v1/runs/{run}").get_json()["now_us"] > answered_us + 5_000_000,
+        "time passes",
+    )
+    pause(client, run)
+    return run
+
+
+def shifted(file: dict[str, Any]) -> dict[str, Any]:
+    """Make a file look like one of another version, in which an extra write shifts all resource versions and UIDs."""
+    extra = {"at_us": 10_000_000, "command": {"type": "submit-tasks", "count": 1, "name": "extra"}}
+    return file | {"behaviour": "b0", "commands": [extra, *file["commands"]]}
+
+
+def value_in(client: FlaskClient, run: str) -> str:
+    found = client.get(f"{play(client, run)}/{MAPS}/c").get_json()
+    pause(client, run)
+    return str(found["data"]["v"])
+
+
+def stored_as_older(client: FlaskClient, file: dict[str, Any], **changes: Any) -> str:
+    """Return a closed copy of a run, marked with another simulation version."""
+    synod, run = client.application.extensions["synod"], opened(client, file).get_json()["run"]
+    synod.ask(lambda: synod.registry.close(run))
+    with synod.database.writing() as connection:
+        connection.execute(update(Run).where(Run.run == run).values(core_version="b0", **changes))
+    return str(run)
+
+
+@pytest.mark.parametrize("with_outcomes", [True, False])
+def test_file_keeps_successful_writes_and_failed_ones_stay_failed(
+    client: FlaskClient, original: str, with_outcomes: bool
+) -> None:
+    file = saved(client, original)
+    assert [one["outcome"] for one in file["commands"] if "outcome" in one] == ["ok", "ok", "ok", "failed"]
+    if not with_outcomes:
+        file["commands"] = [{"at_us": one["at_us"], "command": one["command"]} for one in file["commands"]]
+    made = opened(client, shifted(file)).get_json()
+    assert (made["identical"], made["not_reapplied"]) == (False, [])
+    assert len(saved(client, made["run"])["commands"]) == len(file["commands"]) + 1
+    assert value_in(client, made["run"]) == "two"
+
+
+def test_commands_that_cannot_be_reapplied_are_listed_with_the_run(
+    client: FlaskClient, original: str
+) -> None:
+    file = shifted(saved(client, original))
+    commands = [one for one in file["commands"] if one["command"].get("verb") not in ("create", "read")]
+    commands[:0] = [
+        {"at_us": 0, "command": {"type": "removed"}},
+        {"at_us": 0, "command": {"type": "kill-node", "node": "x9"}},
+    ]
+    made = opened(client, file | {"commands": commands}).get_json()
+    assert [(one["number"], one["command"], one["code"]) for one in made["not_reapplied"]] == [
+        (1, "removed", "rejected"),
+        (2, "kill-node x9", "rejected"),
+        (4, "update ConfigMap default/c", "failed"),
+        (5, "update ConfigMap default/c", "failed"),
+    ]
+    assert made["sentence"].endswith("; 4 commands could not be reapplied")
+    assert client.get(f"/api/v1/runs/{made['run']}").get_json()["replay_warnings"] == 4
+    report = client.get(f"/api/v1/runs/{made['run']}/replay").get_json()
+    assert report == {name: made[name] for name in report}
+    chinese = client.get(f"/api/v1/runs/{made['run']}/replay", headers={"Accept-Language": "zh"}).get_json()
+    assert chinese["sentence"].endswith("；4 条命令未能重新应用")
+
+
+def test_identical_stored_run_resumes_with_its_commands_unchanged(client: FlaskClient, original: str) -> None:
+    file = saved(client, original)
+    run = stored_as_older(client, file)
+    meta = client.post(f"/api/v1/runs/{run}/open").get_json()
+    assert (meta["run"], meta["state"], meta["core_version"]) == (run, "live", file["behaviour"])
+    assert saved(client, run)["commands"] == file["commands"]
+
+
+def test_diverging_stored_run_continues_in_a_branch(client: FlaskClient, original: str) -> None:
+    run = stored_as_older(client, saved(client, original), seed=8)
+    before = client.get(f"/api/v1/runs/{run}").get_json()
+    assert client.post(f"/api/v1/runs/{run}/open").get_json()["error"]["code"] == "run-read-only"
+    made = client.post(f"/api/v1/runs/{run}/branch", json={"at_seq": before["head_seq"]}).get_json()
+    assert (made["not_reapplied"], value_in(client, made["run"])) == ([], "two")
+    assert client.get(f"/api/v1/runs/{run}").get_json() == before
+
+
+def test_old_file_reports_empty_secrets_and_truncated_objects(client: FlaskClient, run: str) -> None:
+    documents = [
+        {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "data": {"word": ""}},
+        {
+            "apiVersion": "v1",
+            "kind": "ConfigMap",
+            "metadata": {"name": "c", "annotations": {"sim/whole": "1"}},
+        },
+    ]
+    command = {"at_us": 0, "command": {"type": "submit-manifest", "manifest": json.dumps(documents)}}
+    made = opened(client, saved(client, run) | {"behaviour": "b0", "commands": [command]}).get_json()
+    assert (made["omitted_secrets"], made["truncated_objects"]) == (["default/s"], ["ConfigMap c"])
