@@ -67,10 +67,10 @@ def create_app(settings: Settings | None = None, synod: Any = None) -> Flask:
 def _add_web(app: Any, synod: Any, settings: Settings) -> None:
     from flask import redirect, url_for
 
+    from app.kubeapi.http import kubernetes
     from app.web import access, errors
     from app.web.api.registry import APIS
     from app.web.health import health
-    from app.web.kubernetes import kubernetes
     from app.web.language import hear
     from app.web.pages import pages, secure
     from app.web.titles import titles
@@ -90,7 +90,7 @@ def _add_web(app: Any, synod: Any, settings: Settings) -> None:
     site = pages(app)
     app.register_blueprint(site)
     app.register_blueprint(health(synod))
-    app.register_blueprint(kubernetes(synod))
+    app.register_blueprint(kubernetes(lambda: synod.kubernetes, access.role))
     errors.install(app)
     app.after_request(secure)
     _add_limits(app, settings)

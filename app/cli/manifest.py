@@ -25,8 +25,7 @@ def submit_manifest(file: str, server: str, token: str | None, run: str | None) 
 
     Exit status 1: at least one was refused. The answers go to stderr; stdout has where the command was taken.
     """
-    # What no scheduler reads need not travel.
-    from app.orchestration.manifests.kept import without_schemas
+    from app.orchestration.manifests.schemas import without_schemas
 
     text = without_schemas(read_text(file, "manifest"))
     taken = send(server, token, run, {"type": "submit-manifest", "manifest": text})

@@ -15,17 +15,7 @@ from msgspec import Struct
 from sqlalchemy import Connection, delete, func, select, update
 
 from app.checking.verdict import INVALID
-from app.history.models import (
-    Chunk,
-    Command,
-    Keyframe,
-    Landmark,
-    Replay,
-    Run,
-    Snapshot,
-    Verdict,
-    WrittenObject,
-)
+from app.history.models import Chunk, ClockAnchor, Command, Keyframe, Landmark, Replay, Run, Snapshot, Verdict
 
 GONE = "gone"
 """The state of a run that is deleted, but for what others lean on."""
@@ -107,7 +97,7 @@ def forget(connection: Connection, run: str) -> int:
 
 def _keep(connection: Connection, run: str, last_seq: int) -> int:
     """Leave of a run only what others lean on; how many bytes that takes."""
-    for whole in (Command, Replay, Snapshot, WrittenObject):
+    for whole in (Command, Replay, Snapshot, ClockAnchor):
         connection.execute(delete(whole).where(whole.run == run))
     connection.execute(delete(Chunk).where(Chunk.run == run, Chunk.first_seq > last_seq))
     for marked in (Keyframe, Landmark, Verdict):

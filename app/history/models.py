@@ -175,19 +175,15 @@ class Measurement(Base):
     data: Mapped[str] = mapped_column(Text)
 
 
-class WrittenObject(Base):
-    """What a Kubernetes client wrote last of an object, whole: the log has what takes effect, and no values of Secrets.
+class ClockAnchor(Base):
+    """The run passed virtual time `at_us` at `wall_us` (since 1970) and continued at `speed`; see `kubeapi/clock.py`."""
 
-    data: JSON, `{object, managers}`; see `app.kubeapi.applying`.
-    """
-
-    __tablename__ = "written_object"
+    __tablename__ = "clock_anchor"
 
     run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
-    kind: Mapped[str] = mapped_column(String(160), primary_key=True)
-    key: Mapped[str] = mapped_column(String(320), primary_key=True)
-    uid: Mapped[str] = mapped_column(String(64))
-    data: Mapped[str] = mapped_column(Text)
+    at_us: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    wall_us: Mapped[int] = mapped_column(BigInteger)
+    speed: Mapped[float] = mapped_column(Float)
 
 
 class Search(Base):

@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import threading
 from collections import deque
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
+from itertools import chain, takewhile
+from operator import attrgetter
 from typing import Any, NamedTuple
 
 import msgspec
 
 from app.kubeapi.clock import Clock
-from app.kubeapi.documents import document
 from app.kubeapi.resources import Resource, built_in, defined_by
 from app.orchestration.api.events import ClientAnswered
 from app.orchestration.events import (
@@ -23,9 +24,12 @@ from app.orchestration.events import (
     ObjectStored,
     UsageMeasured,
 )
-from app.orchestration.manifests.annotations import REST
+from app.orchestration.manifests.render import to_document
+from app.orchestration.manifests.shapes import NODE_LEASES, new_event
 from app.orchestration.objects import KINDS
-from app.orchestration.objects.unstructured import DEFINITION, KNOWN
+from app.orchestration.objects.meta import KubeObject
+from app.orchestration.objects.node import Lease
+from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.status import ApiError
 from app.vocabulary.base import Entry, Fields, Picture
 from app.vocabulary.events import NodeKilled
@@ -38,35 +42,33 @@ _HEEDED = frozenset(
 )
 
 
+def object_of(table: str, fields: Fields) -> KubeObject:
+    """Convert an object's fields in the cluster state back to its struct."""
+    return msgspec.convert(fields, KINDS.get(table, Unstructured), strict=False)
+
+
 class Stored:
-    """One version of an object.
+    """One immutable version of an object. path: `namespace/name`, by which lists are sorted."""
 
-    written: what a client wrote last, whole, or None.
-    inherited: of the template that a controller made it from, what a client wrote there.
-    """
+    __slots__ = ("_lines", "_shown", "fields", "key", "namespace", "path", "table", "version")
 
-    __slots__ = ("_lines", "_shown", "fields", "inherited", "key", "table", "version", "written")
-
-    def __init__(
-        self, table: str, key: str, fields: Fields, written: Fields | None, inherited: Fields | None = None
-    ) -> None:
-        self.table, self.key, self.fields, self.written = table, key, fields, written
-        self.inherited = inherited
-        self.version = int(fields["metadata"].get("resourceVersion", 0))
+    def __init__(self, table: str, key: str, fields: Fields) -> None:
+        self.table, self.key, self.fields = table, key, fields
+        metadata = fields["metadata"]
+        self.version = int(metadata.get("resourceVersion", 0))
+        self.namespace: str = NODE_LEASES if table == Lease.KIND else metadata.get("namespace", "")
+        self.path = f"{self.namespace}/{metadata['name']}"
         self._shown: dict[str, Fields] = {}
         self._lines: dict[str, bytes] = {}
 
-    @property
-    def uid(self) -> str:
-        return str(self.fields["metadata"].get("uid", ""))
-
-    def document(self, resource: Resource, clock: Clock) -> Fields:
-        """As the API has it; made once. Not to be changed."""
-        found = self._shown.get(resource.api_version)
+    def document(self, resource: Resource | None, clock: Clock) -> Fields:
+        """Return the document in a resource's API version, with Secret placeholders. It is shared: do not change it."""
+        version = "" if resource is None else resource.api_version
+        found = self._shown.get(version)
         if found is None:
-            found = self._shown[resource.api_version] = document(
-                resource, self.table, self.fields, self.written or self.inherited, clock
-            )
+            found = to_document(object_of(self.table, self.fields), clock)
+            found["apiVersion"] = version or found["apiVersion"]
+            found = self._shown[version] = new_event(found) if version == "events.k8s.io/v1" else found
         return found
 
     def line(self, kind: str, resource: Resource, clock: Clock) -> bytes:
@@ -94,38 +96,26 @@ class ObjectCache:
     usage: node -> (pod, milli-cpu, bytes) of each that runs there.
     api_lost: the entry with which the API server was killed last.
     ended: why it is followed no more, or "".
-    templates: the pod templates that clients wrote, by the checksum of what has no effect here.
     moved, answered: who waits for objects is not woken by the answers to others, which are as many.
     """
 
-    def __init__(
-        self,
-        picture: Picture,
-        clock: Clock,
-        written: dict[tuple[str, str], Fields],
-        templates: dict[str, Fields] | None = None,
-    ) -> None:
+    def __init__(self, picture: Picture, clock: Clock) -> None:
         self.clock = clock
-        self.templates = dict(templates or {})
         self.version = 0
         self.api_lost = -1
         self.ended = ""
-        self._api = next((node for node, it in picture["node"].items() if it["role"] == "api"), "")
+        self._api = next((node for node, it in picture.get("node", {}).items() if it["role"] == "api"), "")
         self.moved, self.answered = threading.Condition(), threading.Condition()
         self.tables: dict[str, dict[str, Stored]] = {}
         self.usage: dict[str, Any] = {
             node: memory["usage"] for node, memory in picture.get("memory", {}).items() if "usage" in memory
         }
         self._changes: dict[str, deque[Change]] = {}
-        self._staged: dict[tuple[str, str], Fields] = {}
         self._answers: dict[int, ClientAnswered] = {}
         self._custom: tuple[Resource, ...] = ()
         for table, things in picture.items():
             if _is_table(table):
-                self.tables[table] = {
-                    key: self._stored(table, key, fields, written.get((table, key)))
-                    for key, fields in things.items()
-                }
+                self.tables[table] = {key: Stored(table, key, fields) for key, fields in things.items()}
                 self.version = max([self.version, *(one.version for one in self.tables[table].values())])
         self._begun = self.version
         self._define()
@@ -154,8 +144,9 @@ class ObjectCache:
             if not changes:
                 return
             gone = int(getattr(event, "resource_version", 0) or 0)
-            for table, key, fields in changes:
-                self._change(table, key, fields, gone)
+            with self.moved:
+                for table, key, fields in changes:
+                    self._change(table, key, fields, gone)
             awaited = self.moved
         with awaited:
             awaited.notify_all()
@@ -168,12 +159,7 @@ class ObjectCache:
             things.pop(key, None)
             self.version = max(self.version, gone)
         else:
-            known = (
-                before.written
-                if before is not None and before.uid == fields["metadata"].get("uid", "")
-                else None
-            )
-            after = things[key] = self._stored(table, key, fields, self._staged.pop((table, key), known))
+            after = things[key] = Stored(table, key, fields)
             self.version = max(self.version, after.version)
         self._changes.setdefault(table, deque(maxlen=WINDOW)).append(Change(self.version, before, after))
         if table == DEFINITION:
@@ -185,33 +171,6 @@ class ObjectCache:
         for awaited in (self.moved, self.answered):
             with awaited:
                 awaited.notify_all()
-
-    # -- what clients wrote ---------------------------------------------------------------------------
-
-    def stage(self, table: str, key: str, written: Fields) -> None:
-        """What a client is about to write: it belongs to the next version of the object."""
-        self._staged[table, key] = written
-
-    def unstage(self, table: str, key: str) -> None:
-        self._staged.pop((table, key), None)
-
-    def attach(self, table: str, key: str, written: Fields) -> None:
-        """What a client wrote belongs to the present version: its name was not known before."""
-        one = self.tables.get(table, {}).get(key)
-        if one is not None and one.written is None:
-            self.tables[table][key] = self._stored(table, key, one.fields, written)
-
-    def _stored(self, table: str, key: str, fields: Fields, written: Fields | None) -> Stored:
-        mark = template_mark(table, fields)
-        if written is not None:
-            if mark and table != "Pod":
-                self.templates[mark] = written["spec"]["template"]
-            return Stored(table, key, fields, written)
-        template = self.templates.get(mark)
-        if template is None:
-            return Stored(table, key, fields, None)
-        spec = template.get("spec") if table == "Pod" else {"template": template}
-        return Stored(table, key, fields, None, {"spec": spec})
 
     # -- what clients ask -----------------------------------------------------------------------------
 
@@ -234,12 +193,29 @@ class ObjectCache:
                 return found
         return None
 
-    def all(self, resource: Resource) -> Iterator[Stored]:
-        """Every object of a resource, by name."""
-        for table in resource.tables:
-            things = self.tables.get(table, {})
-            for key in sorted(things):
-                yield things[key]
+    def snapshot(self, resource: Resource, version: int | None = None) -> tuple[int, list[Stored]]:
+        """Return a revision (by default the latest) and a resource's objects at it, sorted. Raises ApiError."""
+        with self.moved:
+            objects = {
+                (table, key): one
+                for table in resource.tables
+                for key, one in self.tables.get(table, {}).items()
+            }
+            for change in [] if version is None else reversed(self.changes(resource, version)):
+                if change.after is not None:
+                    del objects[change.after.table, change.after.key]
+                if change.before is not None:
+                    objects[change.before.table, change.before.key] = change.before
+            return self.version if version is None else version, sorted(
+                objects.values(), key=attrgetter("path")
+            )
+
+    def version_of(self, table: str, key: str, version: int) -> Stored | None:
+        """Return one version of an object, if it is current or among the recent changes."""
+        with self.moved:
+            earlier = (change.before for change in reversed(self._changes.get(table, ())))
+            candidates = chain([self.tables.get(table, {}).get(key)], earlier)
+            return next((one for one in candidates if one and (one.key, one.version) == (key, version)), None)
 
     def answer(self, command: int) -> ClientAnswered | None:
         """What api1 said to the request that is this entry, if it did."""
@@ -254,10 +230,8 @@ class ObjectCache:
             if since < oldest:
                 raise ApiError("Expired", f"too old resource version: {since + 1_000} ({oldest + 1_000})")
             new: list[Change] = []
-            for change in reversed(known):
-                if change.version <= since:
-                    break
-                new.append(change)
+            with self.moved:
+                new += takewhile(lambda change: change.version > since, reversed(known))
             found += reversed(new)
         return sorted(found, key=lambda change: change.version) if len(resource.tables) > 1 else found
 
@@ -287,16 +261,7 @@ class ObjectCache:
 
     def _define(self) -> None:
         definitions: Iterable[Any] = self.tables.get(DEFINITION, {}).values()
-        self._custom = tuple(defined_by([one.written or one.fields["content"] for one in definitions]))
-
-
-def template_mark(table: str, fields: Fields) -> str:
-    """The checksum by which the template of an object is known, or for a pod: that it was made from; or ""."""
-    spec = fields.get("spec")
-    holder = fields if table == "Pod" else spec.get("template") if isinstance(spec, dict) else None
-    about = holder.get("metadata") if isinstance(holder, dict) else None
-    annotations = about.get("annotations") if isinstance(about, dict) else None
-    return str(annotations.get(REST, "")) if isinstance(annotations, dict) else ""
+        self._custom = tuple(defined_by([one.fields["content"] for one in definitions]))
 
 
 def _is_table(kind: str) -> bool:
@@ -304,4 +269,4 @@ def _is_table(kind: str) -> bool:
     return kind in KINDS or kind in KNOWN or "." in kind
 
 
-__all__ = ["Change", "ObjectCache", "Stored", "template_mark"]
+__all__ = ["Change", "ObjectCache", "Stored", "object_of"]

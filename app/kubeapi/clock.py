@@ -6,6 +6,7 @@ An instant is shown as the moment at which the run passed it: never in the futur
 from __future__ import annotations
 
 from bisect import bisect_right
+from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 
 SLACK_US = 500_000
@@ -14,27 +15,43 @@ _BEGAN = datetime(1970, 1, 1, tzinfo=UTC)
 
 
 class Clock:
-    """Pieces of constant speed: (virtual, wall, virtual microseconds in a wall second), each from where it begins."""
+    """Maps virtual time to wall time, piecewise: each anchor is (virtual µs, wall µs, speed from there on).
 
-    def __init__(self, now_us: int, wall_us: int, speed: float = 1.0) -> None:
-        # What happened before is taken to have gone at this speed.
-        begun_us = wall_us - round(now_us / speed)
-        self.pieces: list[tuple[int, int, float]] = [(0, begun_us, speed)]
+    Anchors are only ever appended. They are stored with the run, and copied to its branches and saved files.
+    """
+
+    def __init__(self, anchors: Sequence[tuple[int, int, float]]) -> None:
+        self.anchors = list(anchors)
+        self._passed_us: int | None = None
+
+    @classmethod
+    def ending_at(cls, now_us: int, wall_us: int, speed: float = 1.0) -> Clock:
+        """Create a clock for a run that is assumed to have played at this speed until now."""
+        return cls([(0, wall_us - round(now_us / speed), speed)])
+
+    @classmethod
+    def since(cls, created_at: str, head_us: int, wall_us: int) -> Clock:
+        """Create a clock that starts when the run was created, or earlier if its end would be in the future."""
+        created_us = (datetime.fromisoformat(created_at) - _BEGAN) // timedelta(microseconds=1)
+        return cls([(0, min(created_us, wall_us - head_us), 1.0)])
 
     def passed(self, now_us: int, wall_us: int, speed: float) -> None:
-        """The run is here, now, and goes on at this speed."""
-        late_us = abs(self.wall_us(now_us) - wall_us)
-        latest_us, _, before = self.pieces[-1]
-        if now_us > latest_us and (late_us > SLACK_US or speed != before):
-            self.pieces.append((now_us, wall_us, speed))
+        """Note that the run is at `now_us` now. Add an anchor if its speed changed or the clock has drifted."""
+        latest_us, _, before = self.anchors[-1]
+        if now_us > latest_us and (abs(self.wall_us(now_us) - wall_us) > SLACK_US or speed != before):
+            # A client may have seen the time of the previous event, so that must not change.
+            shown_us = wall_us if self._passed_us is None else self.wall_us(self._passed_us)
+            if self._passed_us is None or now_us > self._passed_us:
+                self.anchors.append((now_us, max(wall_us, shown_us), speed))
+        self._passed_us = now_us
 
     def wall_us(self, at_us: int) -> int:
-        """Microseconds since 1970 at which the run passed an instant."""
-        at = max(0, bisect_right(self.pieces, at_us, key=lambda piece: piece[0]) - 1)
-        virtual_us, wall_us, speed = self.pieces[at]
+        """Return the microseconds since 1970 at which the run passed an instant."""
+        at = max(0, bisect_right(self.anchors, at_us, key=lambda anchor: anchor[0]) - 1)
+        virtual_us, wall_us, speed = self.anchors[at]
         found = wall_us + round((at_us - virtual_us) / speed)
-        # A run that stood still for a while must not show what came before as later than what came after.
-        return min(found, self.pieces[at + 1][1]) if at + 1 < len(self.pieces) else found
+        # Earlier instants must never read as later than the next anchor.
+        return min(found, self.anchors[at + 1][1]) if at + 1 < len(self.anchors) else found
 
     def text(self, at_us: int) -> str:
         """As `Time` of the API has it, in whole seconds."""

@@ -10,9 +10,9 @@ from collections.abc import Iterable
 from functools import cache
 from typing import Any
 
-from app.kubeapi.patches import APPLY, JSON, KEYS, MERGE, STRATEGIC
 from app.kubeapi.resources import Resource
 from app.orchestration.manifests.strict import known_fields
+from app.orchestration.patching import APPLY, JSON, MERGE, STRATEGIC, Schema, field_schema
 
 V2 = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf"
 """Content type of the old description, which may be empty where there is the new one."""
@@ -100,13 +100,18 @@ def _add(kind: str, schemas: dict[str, Any]) -> None:
     schemas[_name(kind)] = {}
     properties = {}
     for field, value in known_fields().types[kind].items():
-        properties[field] = _schema(value, schemas)
-        if value.startswith("[]") and field in KEYS:
-            properties[field] |= {
-                "x-kubernetes-patch-strategy": "merge",
-                "x-kubernetes-patch-merge-key": KEYS[field][0 if kind != "V1ServiceSpec" else -1],
-            }
+        properties[field] = _schema(value, schemas) | _patch_strategy(field_schema(kind, field))
     schemas[_name(kind)] = {"type": "object", "properties": properties}
+
+
+def _patch_strategy(rules: Schema) -> dict[str, str]:
+    """Describe how a field is merged: kubectl computes its patches from this."""
+    strategies = {"merge": rules.patch_merge, "replace": rules.patch_replace, "retainKeys": rules.retain_keys}
+    found = {
+        "x-kubernetes-patch-strategy": ",".join(name for name, used in strategies.items() if used),
+        "x-kubernetes-patch-merge-key": rules.merge_key,
+    }
+    return {name: value for name, value in found.items() if value}
 
 
 def _schema(value: str, schemas: dict[str, Any]) -> dict[str, Any]:

@@ -52,8 +52,6 @@ ALL = frozenset(
     ).split()
 )
 """Of `kubectl get all`."""
-NODE_LEASES = "kube-node-lease"
-"""The namespace in which clients look for the Leases of nodes."""
 
 
 class Subresource(Struct, frozen=True):

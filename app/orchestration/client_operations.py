@@ -2,18 +2,33 @@
 
 from __future__ import annotations
 
-from app.orchestration.objects.event import Note
+from app.orchestration.commands import ApiRequest
+from app.orchestration.objects.meta import KubeObject
 from app.vocabulary.base import Label, Operation
 
 
-class RecordEvent(Operation, frozen=True, tag="record-event"):
-    """A client, such as an operator, says what happened to an object."""
+class ApiWrite(Operation, frozen=True, tag="api-write"):
+    """A write through the API, from any entry point. The store executes it in `store/api_write.py`.
 
-    note: Note
+    key: the store's key for the object.
+    id: identifies the write, so that a retry after a timeout is not applied twice; "" is never deduplicated.
+    uid: for the object, if it is created.
+    toleration_us: the cluster's default toleration of unreachable nodes.
+    title: the label in the log panel.
+    object: for the verb `put`, an object of one of Synod's own kinds, which have no document form.
+    """
+
+    request: ApiRequest
+    key: str
     at_us: int
+    id: str
+    uid: str
+    toleration_us: int
+    title: Label
+    object: KubeObject | None = None
 
     def label(self) -> Label:
-        return ("event", self.note.reason, self.note.key)
+        return self.title
 
 
 class ReadObjects(Operation, frozen=True, tag="read-objects"):

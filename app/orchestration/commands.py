@@ -195,17 +195,36 @@ class SetClusterAutoscaler(Command, frozen=True, tag="set-cluster-autoscaler"):
     scale_down_disabled: bool = False
 
 
-class ApiRequest(Command, frozen=True, tag="api-request"):
-    """What a Kubernetes client, such as kubectl, asks of the API server. Synod makes it of a request over HTTP.
+READ, CREATE, UPDATE, PATCH, DELETE, EVICT, BIND = (
+    "read",
+    "create",
+    "update",
+    "patch",
+    "delete",
+    "evict",
+    "bind",
+)
+APPLY, EDIT, PUT = "apply", "edit", "put"
+"""Verbs that only the API server uses: for an object of a manifest, for `store/edits.py`, and for Synod's own kinds."""
+MANAGER = "synod"
+"""The field manager of manifests and dedicated commands."""
 
-    verb: read, create, update, delete, evict or bind.
+
+class ApiRequest(Command, frozen=True, tag="api-request"):
+    """Send a request to the API server, as a Kubernetes client such as kubectl does over HTTP.
+
+    verb: read, create, update, patch, delete, evict or bind.
     kind: as the store names it: `Pod`, `Ingress.networking.k8s.io`.
-    client: who asks.
-    object: what is to be stored, whole, as JSON.
-    resource_version, uid: what the stored object must still have; "": any.
-    grace_seconds: for a deletion, how long a pod may take to stop; None: what its spec says.
-    force: a pod goes even if its kubelet does not let go of it.
-    node: where a pod is to be bound.
+    client: the client's name.
+    object: the complete object or the patch, as JSON.
+    resource_version, uid: preconditions on the stored object; "" matches any.
+    grace_seconds: for a deletion, how long a pod may take to stop; None uses the pod's own setting.
+    force: delete a pod without waiting for its kubelet, or take over conflicting fields in a server-side apply.
+    node: the node to bind a pod to.
+    patch_type: the content type of a patch.
+    subresource: "", scale or status.
+    manager: the field manager.
+    field_validation: what unknown fields cause: Strict (an error), Warn or Ignore.
     """
 
     verb: str
@@ -220,6 +239,10 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     grace_seconds: int | None = None
     force: bool = False
     node: NodeId = ""
+    patch_type: str = ""
+    subresource: str = ""
+    manager: str = ""
+    field_validation: str = "Warn"
 
 
 class AddNode(Command, frozen=True, tag="add-node"):

@@ -43,19 +43,15 @@ class UpdateObject(Operation, frozen=True, tag="update"):
     """Replace an object, all but its status. Fails unless its resource version is the stored one, or "".
 
     A change of anything but the metadata counts up the generation.
-    create: make it if there is none (`kubectl apply`). keep: fields of the spec, as the structs name them, that the writer
-    leaves to others: the stored ones stay.
     """
 
     object: KubeObject
     at_us: int
     notes: tuple[Note, ...] = ()
     ballot: Ballot | None = None
-    create: bool = False
-    keep: tuple[str, ...] = ()
 
     def label(self) -> Label:
-        return ("apply" if self.create else "update", self.object.KIND, _short(self.object.key))
+        return ("update", self.object.KIND, _short(self.object.key))
 
 
 class UpdateStatus(Operation, frozen=True, tag="status"):
@@ -74,12 +70,10 @@ class UpdateStatus(Operation, frozen=True, tag="status"):
 
 
 class PatchObject(Operation, frozen=True, tag="patch"):
-    """Change a few things of an object and leave all else: what `kubectl scale`, `label`, `taint` and `rollout` do.
+    """A controller changes a few fields of an object and leaves the others.
 
-    labels, annotations: value by key, None removes.
-    template_annotations: of the pod template.
+    annotations: value by key, None removes.
     fields: fields of the spec by the structs' names, e.g. {"replicas": 5} or {"paused": True}.
-    images: of the template's containers by name, "*" all of them.
     taints: (key, value, effect) to put on a Node; an effect of "-" takes off those of the key, "NoSchedule-" one of
         them.
     """
@@ -88,30 +82,13 @@ class PatchObject(Operation, frozen=True, tag="patch"):
     key: str
     at_us: int
     fields: dict[str, Any] = {}
-    labels: dict[str, str | None] = {}
     annotations: dict[str, str | None] = {}
-    template_annotations: dict[str, str | None] = {}
     taints: tuple[tuple[str, str, str], ...] = ()
-    images: dict[str, str] = {}
     notes: tuple[Note, ...] = ()
     ballot: Ballot | None = None
 
     def label(self) -> Label:
         return ("patch", self.kind, _short(self.key))
-
-
-class RollBack(Operation, frozen=True, tag="rollback"):
-    """Take up the template of an earlier revision of a Deployment, StatefulSet or DaemonSet. revision 0: the one before."""
-
-    kind: str
-    key: str
-    revision: int
-    at_us: int
-    notes: tuple[Note, ...] = ()
-    ballot: Ballot | None = None
-
-    def label(self) -> Label:
-        return ("rollback", self.kind, _short(self.key))
 
 
 class DeleteObject(Operation, frozen=True, tag="delete"):
@@ -303,18 +280,6 @@ class UpdateNode(Operation, frozen=True, tag="node-status"):
 
     def label(self) -> Label:
         return ("node", self.node, self.reason)
-
-
-class CordonNode(Operation, frozen=True, tag="cordon"):
-    """Let a node take no new pods, or take them again (`kubectl cordon`, `uncordon`)."""
-
-    node: NodeId
-    unschedulable: bool
-    at_us: int
-    ballot: Ballot | None = None
-
-    def label(self) -> Label:
-        return ("cordon" if self.unschedulable else "uncordon", self.node)
 
 
 class ForgetNode(Operation, frozen=True, tag="forget-node"):

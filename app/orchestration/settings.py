@@ -136,15 +136,20 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     ties_by_chance: bool = False
 
     def tolerating(self, spec: PodSpec) -> PodSpec:
-        """The pod tolerates an unreachable node for `toleration_us`, unless it says otherwise itself.
+        """Add the default toleration of this cluster to a pod spec."""
+        return tolerating(spec, self.toleration_us)
 
-        Source: the admission plug-in DefaultTolerationSeconds.
-        """
-        if any(t.key in ("", UNREACHABLE) and t.effect in ("", NO_EXECUTE) for t in spec.tolerations):
-            return spec
-        seconds = -(-self.toleration_us // SECOND)
-        default = Toleration(UNREACHABLE, "Exists", effect=NO_EXECUTE, toleration_seconds=seconds)
-        return replace(spec, tolerations=(*spec.tolerations, default))
+
+def tolerating(spec: PodSpec, toleration_us: int) -> PodSpec:
+    """Let a pod tolerate an unreachable node for `toleration_us`, unless it has a toleration for that already.
+
+    Source: the admission plugin DefaultTolerationSeconds.
+    """
+    if any(t.key in ("", UNREACHABLE) and t.effect in ("", NO_EXECUTE) for t in spec.tolerations):
+        return spec
+    seconds = -(-toleration_us // SECOND)
+    default = Toleration(UNREACHABLE, "Exists", effect=NO_EXECUTE, toleration_seconds=seconds)
+    return replace(spec, tolerations=(*spec.tolerations, default))
 
 
 DATACENTER = KubeSettings()

@@ -8,9 +8,7 @@ from typing import Any, Protocol
 from msgspec import Struct
 
 from app.checking.verdict import Verdict
-from app.orchestration.commands import ApiRequest
 from app.vocabulary.base import Command, Entry, Picture, Refused
-from app.vocabulary.commands import SubmitManifest
 from app.world.observer import Rehearsed
 
 
@@ -45,7 +43,7 @@ class World(Protocol):
 
     def take(self, command: Command) -> list[Entry] | Refused: ...
 
-    def rehearse(self, asked: ApiRequest | SubmitManifest) -> list[Rehearsed] | Refused: ...
+    def rehearse(self, asked: Command) -> list[Rehearsed] | Refused: ...
 
     def view(self) -> Picture: ...
 

@@ -7,7 +7,7 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.manifests.kept import kept_text, without_schemas
+from app.orchestration.manifests.schemas import without_schemas
 from app.scenarios.yaml_text import manifest_command
 from app.vocabulary.commands import SubmitManifest, Together
 
@@ -15,8 +15,8 @@ Wish = dict[str, Any]
 
 
 def read_manifest(text: str) -> str:
-    """The JSON of what is kept of a pasted manifest. Raises: ManifestTextError."""
-    return kept_text(manifest_command(without_schemas(text)).manifest)
+    """Convert a pasted manifest to JSON. Raises: ManifestTextError."""
+    return manifest_command(without_schemas(text)).manifest
 
 
 def with_manifests(wish: Wish, read: Callable[[str], str] = read_manifest) -> Wish:

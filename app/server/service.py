@@ -12,13 +12,13 @@ import msgspec
 from app.config import Settings
 from app.history.alone import claim
 from app.history.archive import Archive, StoredCommand, StoredRun, utc_now
+from app.history.clock_anchors import ClockAnchors
 from app.history.comparisons import Comparisons
 from app.history.database import Database, patiently
 from app.history.measurements import Measurements
 from app.history.reader import Reader
 from app.history.seal import Seal, own_key, sources
 from app.history.searches import Searches
-from app.history.written import WrittenObjects
 from app.runs.about import Origin
 from app.runs.answers import Owed, Taken
 from app.runs.live import LiveRun
@@ -312,8 +312,9 @@ class Synod:
 
         Raises: RefusedError, TooManyRuns.
         """
-        made = self.replays.branch(*self._past(run, at_seq), at_seq)
-        WrittenObjects(self.database).copy(run, made["run"])
+        stored, at_us, before = self._past(run, at_seq)
+        made = self.replays.branch(stored, at_us, before, at_seq)
+        ClockAnchors(self.database).add(made["run"], self.kubernetes.clock_anchors(run, at_us))
         return made
 
     def _past(self, run: str, at_seq: int) -> tuple[StoredRun, int, list[StoredCommand]]:

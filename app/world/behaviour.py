@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-BEHAVIOUR = 5
+BEHAVIOUR = 6
 """The same scenario, seed and commands give the same entries under the same number, byte for byte.
 
 Raise it with the first change after a release that makes any run go another way than before: other entries, another

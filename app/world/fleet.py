@@ -5,15 +5,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
-from msgspec import ValidationError, convert
+from msgspec import ValidationError, convert, json
 from msgspec.structs import replace
 
 from app.faults import ACTS, HEALER
 from app.faults.base import not_compute, out_of_range, unknown_node
 from app.faults.heal import EndFault
-from app.orchestration.commands import AddNode, RemoveNode
+from app.orchestration.commands import CREATE, AddNode, ApiRequest, RemoveNode
 from app.orchestration.manifests import objects_of_text
 from app.orchestration.objects.node import Node
+from app.orchestration.patching import APPLY
 from app.simulation.flight import Flight
 from app.simulation.machine import DOWN, LETTER, Machine
 from app.simulation.randomness import stream
@@ -85,6 +86,11 @@ def _strand(host: Host, flights: Sequence[Flight], cause: int) -> None:
 
 def added(host: Host, machine: Machine, effect: AddMachine, cause: int) -> None:
     """Perform a leader's wish for a machine; one that is there already is the answer to an earlier wish."""
+    provide(host, effect, cause)
+
+
+def provide(host: Host, effect: AddMachine, cause: int) -> None:
+    """Add a machine, unless one of that name exists."""
     if effect.node not in host.machines:
         # A Node's manifest may name any zone: its label says so, and the machine itself is in none.
         known = unknown_zone(host, effect.zone) is None
@@ -108,15 +114,20 @@ def check(host: Host, command: Change) -> Refused | None:
     return _check_add(host, command)
 
 
-def check_described(host: Host, command: SubmitManifest) -> Refused | None:
-    """Whether the machines can be added that a manifest describes as Nodes; a compute machine may be there already."""
-    if f'"{Node.KIND}"' not in command.manifest:
+def check_described(host: Host, command: SubmitManifest | ApiRequest) -> Refused | None:
+    """Check that each Node which a manifest or request may create is a compute machine, or can get one."""
+    if isinstance(command, SubmitManifest):
+        names = [thing.key for thing in objects_of_text(command.manifest) if type(thing) is Node]
+    elif command.kind != Node.KIND:
         return None
-    things = [thing for thing in objects_of_text(command.manifest) if type(thing) is Node]
-    new = [thing.key for thing in things if thing.key not in host.machines]
-    refused = out_of_range("number of machines", len(host.machines) + len(new), 1, MACHINES_MAX)
-    for thing in things:
-        refused = refused or (_check_name(thing.key) if thing.key in new else not_compute(host, thing.key))
+    elif command.verb == CREATE:
+        names = [str(json.decode(command.object)["metadata"].get("name") or "")]
+    else:
+        names = [command.name] if command.patch_type == APPLY else []
+    new = sum(name not in host.machines for name in names)
+    refused = out_of_range("number of machines", len(host.machines) + new, 1, MACHINES_MAX) if new else None
+    for name in names:
+        refused = refused or (not_compute(host, name) if name in host.machines else _check_name(name))
     return refused
 
 

@@ -8,7 +8,7 @@ from app.consensus import PROTOCOLS
 from app.faults import ACTS
 from app.faults.base import Act, not_storage, out_of_range, unknown_node
 from app.orchestration.api.admission import admit
-from app.orchestration.commands import RemoveNode, SetNodePool
+from app.orchestration.commands import ApiRequest, RemoveNode, SetNodePool
 from app.simulation.machine import UP
 from app.vocabulary import commands as words
 from app.vocabulary.base import Command, Refused
@@ -43,7 +43,7 @@ def refusal(host: Host, command: Command) -> Refused | None:
     refused = _machine_up(host, api_server(host)) or admit(command) or host.witness.refusal(command)
     if refused is None and type(command) is SetNodePool:
         return fleet.unknown_zone(host, command.zone)
-    if refused is None and type(command) is words.SubmitManifest:
+    if refused is None and isinstance(command, words.SubmitManifest | ApiRequest):
         return fleet.check_described(host, command)
     return refused
 

@@ -10,17 +10,19 @@ from app.consensus.client import OperationEnded, OperationInvoked
 from app.consensus.configuration import Configurations, Reconfigure
 from app.consensus.keys import KeyValueStore
 from app.consensus.state import SessionTable
-from app.orchestration.api.application import Step, step_of
-from app.orchestration.api.client_requests import operation
-from app.orchestration.api.requests import key
+from app.orchestration.api.application import steps_of
+from app.orchestration.api.events import ClientAnswered
+from app.orchestration.api.writes import response_event, write_operation
+from app.orchestration.client_operations import ApiWrite
 from app.orchestration.commands import ApiRequest, UndoRollout
-from app.orchestration.manifests import wanted_of_text
+from app.orchestration.manifests.node import machine_of
 from app.orchestration.objects.meta import key_of, picture_of
+from app.orchestration.objects.node import Node
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.rollback import problem_of
 from app.simulation.machine import UP
-from app.vocabulary.base import Command, Event, Fields, Operation, Picture, Refused
+from app.vocabulary.base import Command, Event, Fields, Picture, Refused
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.effects import Announce
 from app.vocabulary.events import (
@@ -34,7 +36,8 @@ from app.vocabulary.events import (
     PartitionHealed,
 )
 from app.vocabulary.ids import NodeId
-from app.vocabulary.replicated import Outcome, Request
+from app.vocabulary.replicated import Completion, Outcome, Request
+from app.world import fleet
 from app.world.events import LeadershipTallied, OperationsTallied
 from app.world.host import Host
 from app.world.picture import fold
@@ -57,38 +60,24 @@ _TELLING: frozenset[type[Event]] = frozenset(
 
 
 class Rehearsed(Struct, frozen=True):
-    """What a write would give. before, after: the object as the picture has it; None: there is none.
-
-    did: "created", "configured", "unchanged", or "" where it is refused.
-    status, why, message: as in `ClientAnswered`.
-    """
+    """The response that a write would get, and the object before and after it (None if there is none)."""
 
     kind: str
     key: str
-    did: str
-    status: str
-    why: str
-    message: str
+    response: ClientAnswered
     before: Fields | None
     after: Fields | None
 
 
-def tried(store: ObjectStore, kind: str, key: str, op: Operation) -> Rehearsed:
-    """An operation applied to a copy of the store."""
-    before = store.get(kind, key)
+def tried(store: ObjectStore, op: ApiWrite) -> Rehearsed:
+    """Apply a write to a copy of the store."""
+    kind = op.request.kind
+    before = store.get(kind, op.key) or store.get(kind, op.key.rpartition("/")[2])
     outcome = store.apply(0, Request("", 0, op))
-    result = outcome.result if isinstance(outcome.result, dict) else {}
-    after = store.get(kind, str(result.get("key", key)))
-    return Rehearsed(
-        kind,
-        str(result.get("key", key)),
-        str(result.get("did", "")),
-        outcome.status,
-        str(result.get("why", "")),
-        str(result.get("message", "")),
-        None if before is None else picture_of(before),
-        None if after is None else picture_of(after),
-    )
+    response = response_event("", 0, Completion(0, op, outcome.status, outcome.result))
+    after = store.get(kind, response.key or op.key)
+    pictures = (None if thing is None else picture_of(thing) for thing in (before, after))
+    return Rehearsed(kind, response.key or op.key, response, *pictures)
 
 
 class Observer:
@@ -126,25 +115,19 @@ class Observer:
         problem = None if thing is None else problem_of(objects, thing, command.revision)
         return None if problem is None else Refused(problem.code, problem.details)
 
-    def rehearse(
-        self, asked: ApiRequest | SubmitManifest, at_us: int, settings: KubeSettings
-    ) -> list[Rehearsed]:
+    def rehearse(self, asked: Command, at_us: int, settings: KubeSettings) -> list[Rehearsed]:
         """What the writes would give, tried one after the other on a copy of the store."""
         copy = ObjectStore(settings.finished_pods, settings.finished_jobs, listened=False)
         copy.restore(self.state.stores[1].snapshot())
         if type(asked) is SubmitManifest:
-            steps = [step_of(one, settings, lambda: "dry-run") for one in wanted_of_text(asked.manifest)]
-            return [self._applied(copy, step, at_us) for step in steps]
-        assert type(asked) is ApiRequest, "no other command can be tried"
-        which = key(asked.kind, asked.namespace, asked.name)
-        return [tried(copy, asked.kind, which, operation(asked, at_us, settings, lambda: "dry-run"))]
-
-    def _applied(self, copy: ObjectStore, step: Step, at_us: int) -> Rehearsed:
-        found = tried(copy, step.thing.KIND, step.thing.key, replace(step.op, at_us=at_us))
-        if step.machine is None or found.why != "NotFound":
-            return found
-        # There is no such Node yet: a machine is added.
-        return replace(found, did="created", status="ok", why="", message="", after=picture_of(step.thing))
+            ops = [
+                replace(step.op, at_us=at_us)
+                for step in steps_of(asked.manifest, settings, lambda: "dry-run")
+            ]
+        else:
+            assert type(asked) is ApiRequest, "no other command can be tried"
+            ops = [write_operation(asked, at_us, settings, uid="dry-run")]
+        return [tried(copy, op) for op in ops]
 
     def announce(self, host: Host, effect: Announce, cause: int) -> None:
         """The first announcement of a slot: what it did goes into the log."""
@@ -152,10 +135,20 @@ class Observer:
             return
         self.applied = effect.slot
         for request in effect.value:
-            for event in self._apply(effect.slot, request).events:
+            outcome = self._apply(effect.slot, request)
+            for event in outcome.events:
                 host.emit(event, cause)
+            if type(request.op) is ApiWrite and request.op.request.kind == Node.KIND and outcome.events:
+                self._start_machine(host, outcome, cause)
         if len(self.configurations.held) > 1 and self.configurations.settle(effect.slot):
             host.emit(self.configurations.current.in_force(), cause)
+
+    def _start_machine(self, host: Host, outcome: Outcome, cause: int) -> None:
+        """Give a Node that a client created its machine, in the same step, even if the response is lost."""
+        objects = self.state.stores[1]
+        assert isinstance(objects, ObjectStore), "see composite_state"
+        if outcome.status == "ok" and outcome.result["did"] == "created":
+            fleet.provide(host, machine_of(objects.nodes[outcome.result["key"]]), cause)
 
     def _apply(self, slot: int, request: Request) -> Outcome:
         if type(request.op) is Reconfigure:

@@ -10,14 +10,10 @@ from typing import Any, TypeVar
 
 import msgspec
 from msgspec import Struct
-from msgspec.structs import replace
 
 import app.consensus as consensus
 import app.faults as faults
 import app.orchestration as orchestration
-from app.orchestration.commands import ApiRequest
-from app.orchestration.manifests.kept import kept_text
-from app.orchestration.manifests.unstructured import ASIDE
 from app.vocabulary import commands, events
 from app.vocabulary.base import Command, Event, Message, Operation
 from app.world import events as world_events
@@ -91,7 +87,6 @@ def _command_union() -> Any:
 def decode_command(plain: Any) -> Command:
     """The command that an object with its `type` describes. Raises msgspec.ValidationError, which names the field.
 
-    Of a manifest it has what is kept: whoever records it, or puts it into the log, has it from here.
     JSON can carry half of a surrogate pair, and numbers of any size: neither can be sent or stored, so neither gets in.
     """
     if isinstance(plain, dict) and isinstance(plain.get("type"), str) and plain["type"] not in COMMANDS:
@@ -104,22 +99,9 @@ def decode_command(plain: Any) -> Command:
         raise msgspec.ValidationError(f"A text holds {half}; allowed is text that UTF-8 can hold") from None
     except OverflowError:
         raise msgspec.ValidationError("A number is too large; allowed are numbers of 64 bits") from None
-    if type(command) is commands.SubmitManifest:
-        return commands.SubmitManifest(kept_text(command.manifest))
     if type(command) is commands.Together:
-        return _as_kept(command)
-    if type(command) is ApiRequest and command.object:
-        return replace(command, object=kept_text(command.object, ASIDE[:3]))
+        parts_of(command)
     return command
-
-
-def _as_kept(several: commands.Together) -> commands.Together:
-    """The same, with what is kept of its manifests. Raises: msgspec.ValidationError."""
-    parts = [
-        {**plain, "manifest": part.manifest} if type(part) is commands.SubmitManifest else plain
-        for plain, part in zip(several.commands, parts_of(several), strict=True)
-    ]
-    return commands.Together(tuple(parts))
 
 
 def _no_command(tag: str) -> str:

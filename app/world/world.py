@@ -10,14 +10,13 @@ from collections.abc import Set
 from app.consensus import PROTOCOLS
 from app.faults.base import Ground
 from app.orchestration.api.secrets import SecretValues
-from app.orchestration.commands import ApiRequest
 from app.simulation.disk import Disk
 from app.simulation.loop import Loop
 from app.simulation.machine import Machine
 from app.simulation.network import Network
 from app.simulation.randomness import stream
 from app.vocabulary.base import Command, Entry, Event, Picture, Refused
-from app.vocabulary.commands import SubmitManifest, Together
+from app.vocabulary.commands import Together
 from app.vocabulary.events import CommandTaken, HandlerFailed, RunStarted
 from app.vocabulary.ids import NodeId
 from app.world.host import Host
@@ -169,7 +168,7 @@ class World:
         self.failure = "".join(traceback.format_exception(error))
         self._host.emit(HandlerFailed(self._host.acting, f"{type(error).__name__}: {error}"), None)
 
-    def rehearse(self, asked: ApiRequest | SubmitManifest) -> list[Rehearsed] | Refused:
+    def rehearse(self, asked: Command) -> list[Rehearsed] | Refused:
         """What the store would make of a request now. Nothing happens."""
         refused = refusal(self._host, asked)
         return refused or self._observer.rehearse(asked, self.now_us, self.scenario.kube)

@@ -5,12 +5,13 @@ import json
 import pytest
 
 import synod
-from app.kubeapi.cache import ObjectCache
+from app.kubeapi.cache import ObjectCache, object_of
 from app.kubeapi.clock import Clock, age
-from app.kubeapi.documents import storable
-from app.kubeapi.validation import with_rest
 from app.orchestration.commands import ApiRequest
+from app.orchestration.manifests import read_object
+from app.orchestration.manifests.render import to_document
 from app.orchestration.objects import KINDS
+from app.orchestration.store.objects import updated
 
 MANIFEST = """
 {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {"replicas": 2,
@@ -62,18 +63,14 @@ def run():
 
 @pytest.fixture(scope="module")
 def cache(run):
-    return ObjectCache(run.picture, Clock(run._world.now_us, 1_800_000_000_000_000), {})
+    return ObjectCache(run.picture, Clock.ending_at(run._world.now_us, 1_800_000_000_000_000))
 
 
 def written(cache):
     """Every resource that clients may write, with each object that there is of it."""
     for resource in cache.resources:
-        # That a Secret was written anew is noted, since its values are not.
-        if "update" in resource.verbs and resource.kind not in ("Event", "Secret"):
-            for one in cache.all(resource):
-                # The classes of the system may not be written, there as here.
-                if one.table != "Lease" and not one.key.startswith("system-"):
-                    yield resource, one
+        if "update" in resource.verbs and resource.kind != "Event":
+            yield from ((resource, one) for one in cache.snapshot(resource)[1] if one.table != "Lease")
 
 
 def test_what_the_api_shows_can_be_written_back_and_changes_nothing(run, cache):
@@ -81,15 +78,14 @@ def test_what_the_api_shows_can_be_written_back_and_changes_nothing(run, cache):
     for resource, one in written(cache):
         document = one.document(resource, cache.clock)
         about = document["metadata"]
-        kept = with_rest(resource, storable(resource, document))
         request = ApiRequest(
-            "update", resource.table, about["name"], about.get("namespace", ""), "test", json.dumps(kept)
+            "update", resource.table, about["name"], about.get("namespace", ""), "test", json.dumps(document)
         )
         answers = run._world.rehearse(request)
-        assert isinstance(answers, list), (answers, kept)
+        assert isinstance(answers, list), (answers, document)
         (answer,) = answers
-        assert (answer.status, answer.message) == ("ok", ""), (one.key, kept)
-        assert answer.did == "unchanged", (resource.kind, one.key, answer.before, answer.after)
+        assert (answer.response.status, answer.response.message) == ("ok", ""), (one.key, document)
+        assert answer.response.did == "unchanged", (resource.kind, one.key, answer.before, answer.after)
         tried.add(resource.kind)
     assert tried >= {
         "Pod",
@@ -102,6 +98,16 @@ def test_what_the_api_shows_can_be_written_back_and_changes_nothing(run, cache):
         "ConfigMap",
         "Service",
     }
+
+
+def test_reading_a_rendered_object_gives_the_same_object(cache):
+    """Otherwise a patch of one field would change others, and could start a rollout."""
+    for _, one in written(cache):
+        if one.key.startswith("system-"):
+            continue
+        thing = object_of(one.table, one.fields)
+        again = updated(thing, read_object(to_document(thing)))
+        assert again == thing, (one.table, one.key)
 
 
 @pytest.mark.parametrize(
@@ -117,7 +123,7 @@ def test_what_the_api_shows_can_be_written_back_and_changes_nothing(run, cache):
 def test_clients_find_what_they_do_not_ask_about(cache, kind, path, expected):
     """kubectl crashes where one of these is missing, or shows nothing."""
     resource = next(one for one in cache.resources if one.kind == kind)
-    for thing in cache.all(resource):
+    for thing in cache.snapshot(resource)[1]:
         found = thing.document(resource, cache.clock)
         for step in path.split("."):
             found = found[int(step) if step.isdigit() else step]
@@ -126,10 +132,10 @@ def test_clients_find_what_they_do_not_ask_about(cache, kind, path, expected):
 
 def test_everything_has_an_age_and_every_node_a_heartbeat(cache):
     for resource in cache.resources:
-        for thing in cache.all(resource):
+        for thing in cache.snapshot(resource)[1]:
             assert thing.document(resource, cache.clock)["metadata"]["creationTimestamp"], thing.key
     nodes = cache.resource("", "v1", "nodes")
-    for node in cache.all(nodes):
+    for node in cache.snapshot(nodes)[1]:
         for condition in node.document(nodes, cache.clock)["status"]["conditions"]:
             assert condition["lastHeartbeatTime"] == condition["lastTransitionTime"]
 
@@ -157,7 +163,7 @@ def test_ages_are_written_as_kubectl_writes_them(seconds, shown):
 
 
 def test_an_instant_keeps_its_time_of_day_whatever_the_pace_does_later():
-    clock = Clock(10_000_000, 1_000_000_000, 1.0)
+    clock = Clock.ending_at(10_000_000, 1_000_000_000, 1.0)
     before = clock.wall_us(4_000_000)
     assert before == 994_000_000
     # An hour's pause, then ten times as fast.

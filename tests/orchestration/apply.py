@@ -9,8 +9,11 @@ from typing import Any
 
 import yaml
 
+from app.orchestration.api.writes import write_operation
+from app.orchestration.commands import ApiRequest
 from app.orchestration.objects.pod import Pod
 from app.orchestration.operations import PatchObject
+from app.orchestration.patching import MERGE
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.replicated import Request
 from tests.orchestration.harness import Cluster
@@ -36,7 +39,14 @@ def own(shared: Path, name: str) -> list[dict[str, Any]]:
 
 def patch(cluster: Cluster, kind: str, name: str, **changes: Any) -> None:
     """A change by somebody else."""
-    cluster.decide(Request("", 0, PatchObject(kind, f"default/{name}", cluster.now_us, **changes)))
+    fields = changes.pop("fields", {})
+    if fields:
+        cluster.decide(Request("", 0, PatchObject(kind, f"default/{name}", cluster.now_us, fields=fields)))
+    if changes:
+        request = ApiRequest(
+            "patch", kind, name, "default", object=json.dumps({"metadata": changes}), patch_type=MERGE
+        )
+        cluster.decide(Request("", 0, write_operation(request, cluster.now_us, cluster.settings)))
 
 
 def pods(cluster: Cluster, *, active: bool = False) -> list[Pod]:

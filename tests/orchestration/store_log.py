@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from msgspec.structs import replace
+
+from app.orchestration.api.requests import translate
 from app.orchestration.objects.deployment import Deployment, DeploymentSpec
 from app.orchestration.objects.disruption_budget import BudgetSpec, BudgetStatus, PodDisruptionBudget
 from app.orchestration.objects.meta import Condition, KubeObject, ObjectMeta, owner_of
@@ -11,6 +14,7 @@ from app.orchestration.objects.pod import Container, Pod, PodSpec, PodStatus, Po
 from app.orchestration.objects.replica_set import ReplicaSet, ReplicaSetSpec
 from app.orchestration.objects.selector import LabelSelector
 from app.orchestration.operations import Attempt, BindPod, CreateObject, RegisterNode, ReportPod
+from app.orchestration.settings import DATACENTER
 from app.orchestration.store import ObjectStore
 from app.vocabulary.ids import Ballot
 from app.vocabulary.replicated import Outcome, Request
@@ -20,6 +24,11 @@ LEADER = Ballot(1, "s1")
 WEB = LabelSelector({"app": "web"})
 SPEC = PodSpec((Container("main", "web:1"),))
 TEMPLATE = PodTemplate(SPEC, ObjectMeta("", labels={"app": "web"}))
+
+
+def write_of(command: Any, at_us: int = 0) -> Any:
+    """Return the operation for a dedicated command, such as `Cordon`."""
+    return replace(translate(command, at_us, 0, 0, DATACENTER)[1], id="")
 
 
 class StoreLog:

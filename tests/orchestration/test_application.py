@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from app.orchestration.api.events import ManifestSubmitted, ObjectApplied, SubmissionFailed
+from app.orchestration.commands import Cordon
 from app.vocabulary.base import Refused
 from app.vocabulary.commands import KillNode, RestartNode, SubmitManifest
 from app.vocabulary.events import CommandTaken
@@ -137,7 +138,7 @@ def test_a_node_is_a_machine_as_described() -> None:
     assert [f"{it.object} {it.did}" for it in run.told(ObjectApplied)] == [
         "node/big-1 created",
         "node/big-1 configured",
-        "node/c1 unchanged",
+        "node/c1 configured",
     ]
     assert run.world.view()["Node"]["big-1"]["metadata"]["labels"]["disk"] == "hdd"
     assert run.told(SubmissionFailed) == []
@@ -146,14 +147,16 @@ def test_a_node_is_a_machine_as_described() -> None:
 @pytest.mark.parametrize(
     ("then", "cordoned"),
     [
-        pytest.param({}, True, id="silent"),
+        pytest.param({"spec": {}}, True, id="silent"),
         pytest.param({"spec": {"unschedulable": False}}, False, id="uncordoned"),
         pytest.param({"spec": {"unschedulable": True}}, True, id="cordoned still"),
     ],
 )
 def test_a_node_stays_cordoned_until_a_manifest_says_otherwise(then, cordoned) -> None:
     run = Run().until(12)
-    run.take(SubmitManifest(json.dumps([NODE | {"spec": {"unschedulable": True}}])))
+    run.take(SubmitManifest(json.dumps([NODE | {"spec": {}}])))
+    run.until(18)
+    run.take(Cordon("big-1"))
     run.until(25)
     assert run.world.view()["Node"]["big-1"]["spec"]["unschedulable"]
     plain = {"apiVersion": "v1", "kind": "Node", "metadata": {"name": "big-1"}}

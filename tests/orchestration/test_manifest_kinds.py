@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from app.orchestration.fields import ManifestError
-from app.orchestration.manifests import objects_of, wanted_of
+from app.orchestration.manifests import objects_of
 from app.orchestration.objects.autoscaler import SCALE_DOWN, SCALE_UP
 from app.scenarios.yaml_text import ManifestTextError, manifest_command
 from app.words import word
@@ -56,13 +56,6 @@ def test_defaults_of_the_others():
     assert read(autoscaler()).spec.metrics[0].resource.target.average_utilization == 80
     assert read(thing("v1", "Namespace")).key == "it"
     assert read(thing("policy/v1", "PodDisruptionBudget", spec={})).spec.selector is None
-
-
-def test_what_a_manifest_leaves_to_others():
-    """`kubectl apply` of a manifest without replicas does not undo what an autoscaler did."""
-    (left,) = wanted_of([workload("Deployment")])
-    (given,) = wanted_of([workload("Deployment", replicas=2)])
-    assert (left.keep, given.keep) == (("replicas",), ())
 
 
 def test_behaviour_keeps_the_defaults_of_what_is_left_out():
@@ -353,7 +346,7 @@ def test_refusals(document, expected):
 )
 def test_manifests_of_our_own_are_read(name, kinds):
     command = manifest_command((OWN / f"{name}.yaml").read_text())
-    assert [it.object.KIND for it in wanted_of(json.loads(command.manifest))] == kinds
+    assert [it.KIND for it in objects_of(json.loads(command.manifest))] == kinds
 
 
 @pytest.mark.skipif(not OWN.is_dir(), reason="the shared folder is not there")

@@ -11,9 +11,7 @@ from app.orchestration.fields import ManifestError
 from app.orchestration.kubelet import Capacity
 from app.orchestration.manifests import objects_of_text
 from app.orchestration.objects.meta import condition_of
-from app.orchestration.operations import PatchObject
-from app.vocabulary.replicated import Request
-from tests.orchestration.apply import apply, cluster_of, own
+from tests.orchestration.apply import apply, cluster_of, own, patch
 from tests.orchestration.harness import Cluster
 
 ZONE = "topology.kubernetes.io/zone"
@@ -23,7 +21,7 @@ def labelled(**nodes: dict[str, str]) -> Cluster:
     """A cluster of these nodes, with these labels."""
     cluster = cluster_of(nodes={name: Capacity(4000, 8192) for name in nodes})
     for name, labels in nodes.items():
-        cluster.decide(Request("", 0, PatchObject("Node", name, cluster.now_us, labels=dict(labels))))
+        patch(cluster, "Node", name, labels=dict(labels))
     return cluster
 
 

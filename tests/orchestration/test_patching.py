@@ -244,7 +244,7 @@ def test_update_of_an_untracked_object_is_not_tracked():
     updated = config_map(k="2")
     assert track_update(config_map(k="1"), updated, "a") is updated
     sent = config_map({"managedFields": managed_fields_of({"a": updated})}, k="2")
-    assert track_update(config_map(k="1"), sent, "a") == updated
+    assert track_update(config_map(k="1"), sent, "a") == sent, "unless the client sends owners"
 
 
 KEY, LABEL = {"f:data": {"f:k": {}}}, {"f:metadata": {"f:labels": {".": {}, "f:x": {}}}}

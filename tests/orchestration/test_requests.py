@@ -10,9 +10,7 @@ import pytest
 from app.orchestration import commands as asked
 from app.orchestration.api.admission import admit
 from app.orchestration.api.events import ChangeRequested, DeletionRequested, SubmissionFailed
-from app.orchestration.api.requests import request
 from app.orchestration.objects.pod import LOAD
-from app.orchestration.operations import PatchObject
 from app.vocabulary.base import Command
 from app.vocabulary.commands import DeleteJob, SubmitManifest
 from app.words import word
@@ -42,7 +40,7 @@ def failures(cluster: Cluster) -> list[str]:
 
 
 def test_applying_again_changes_what_is_there():
-    cluster = cluster_with(workload("Deployment", replicas=2))
+    cluster = cluster_with(workload("Deployment"))
     ask(cluster, asked.ScaleObject("Deployment", "web", 4))
     ask(cluster, apply(workload("Deployment", minReadySeconds=7)))
     spec = cluster.store.deployments["default/web"].spec
@@ -149,7 +147,6 @@ def test_what_is_refused_before_anything_happens(command, expected):
 
 def test_no_load_is_a_load_of_nothing():
     """Without the annotation a pod uses what it uses by itself: an autoscaler would never shrink."""
-    told = request(asked.SetLoad("Deployment", "web", 0), 1, 0)
-    assert told is not None
-    assert isinstance(told[1], PatchObject)
-    assert told[1].annotations == {LOAD: "0"}
+    cluster = cluster_with(workload("Deployment", replicas=0))
+    ask(cluster, asked.SetLoad("Deployment", "web", 0))
+    assert cluster.store.deployments["default/web"].metadata.annotations[LOAD] == "0"

@@ -8,6 +8,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
+from app.orchestration.commands import Cordon
 from app.orchestration.events import ObjectDeleted, ObjectStored, PodBound, ReportIgnored, WriteSuperseded
 from app.orchestration.objects.job import COMPLETE, Job, JobSpec, JobStatus
 from app.orchestration.objects.meta import JOB_TRACKING, Condition, ObjectMeta, OwnerReference
@@ -15,7 +16,6 @@ from app.orchestration.objects.pod import Container, Pod, PodSpec, PodStatus, Po
 from app.orchestration.operations import (
     Attempt,
     BindPod,
-    CordonNode,
     CreateObject,
     DeleteObject,
     ForgetNode,
@@ -31,6 +31,7 @@ from app.orchestration.store import OPERATIONS, ObjectStore
 from app.orchestration.store.steps import Steps
 from app.vocabulary.ids import Ballot
 from app.vocabulary.replicated import Request
+from tests.orchestration.store_log import write_of
 
 SPEC = PodSpec((Container("main"),), restart_policy="Never")
 OLD, NEW = Ballot(1, "s1"), Ballot(2, "s2")
@@ -286,16 +287,16 @@ def test_lease_needs_a_registered_node():
 def test_cordon_twice_is_once():
     log = Log()
     log.do(RegisterNode("c1", {"cpu": "4"}, {}, 1))
-    assert log.do(CordonNode("c1", True, 2)).events
-    assert not log.do(CordonNode("c1", True, 3)).events
-    assert log.do(CordonNode("c9", True, 3)).status == "failed"
+    assert log.do(write_of(Cordon("c1"))).events
+    assert not log.do(write_of(Cordon("c1"))).events
+    assert log.do(write_of(Cordon("c9"))).status == "failed"
 
 
 def test_snapshot_and_restore_continue_alike():
     log = Log()
     job = log.job("j")
     key = log.owned(job, "j-0")
-    log.do(CordonNode("c1", True, 2))
+    log.do(write_of(Cordon("c1")))
     twin = ObjectStore()
     twin.restore(log.store.snapshot())
     assert twin.view() == log.store.view()

@@ -7,6 +7,7 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
+from app.orchestration.commands import LabelNode, RestartRollout, SetImage, UndoRollout
 from app.orchestration.events import ClusterBegan, EventsRecorded, ObjectDeleted, ObjectStored
 from app.orchestration.objects.deployment import REVISION, DeploymentStatus
 from app.orchestration.objects.event import NORMAL, Note
@@ -21,12 +22,11 @@ from app.orchestration.operations import (
     EvictPod,
     PatchObject,
     ReleasePod,
-    RollBack,
     UpdateObject,
     UpdateStatus,
 )
 from app.orchestration.store.notes import EVENTS_MAX
-from tests.orchestration.store_log import SPEC, TEMPLATE, StoreLog, budget, deployment, replica_set
+from tests.orchestration.store_log import SPEC, TEMPLATE, StoreLog, budget, deployment, replica_set, write_of
 
 
 def image(name: str) -> PodTemplate:
@@ -77,21 +77,6 @@ def test_a_status_is_written_by_itself():
     log.do(UpdateObject(replace(made, metadata=ObjectMeta("web", "default"), status=DeploymentStatus()), 2))
     assert log.store.deployments[made.key].status == status, "an update leaves the status alone"
     assert log.do(UpdateStatus("Deployment", made.key, "", status, 1)).events == ()
-
-
-def test_apply_creates_then_changes_and_keeps_what_is_left_to_others():
-    log = StoreLog()
-    first = replace(deployment(), metadata=ObjectMeta("web", "default", uid="u1", labels={"a": "1"}))
-    assert log.do(UpdateObject(first, 0, create=True, keep=("replicas",))).status == "ok"
-    log.do(PatchObject("Deployment", "default/web", 1, fields={"replicas": 5}))
-    again = replace(
-        deployment(template=image("web:2")),
-        metadata=ObjectMeta("web", "default", uid="u2", labels={"b": "2"}),
-    )
-    log.do(UpdateObject(again, 2, create=True, keep=("replicas",)))
-    now = log.store.deployments["default/web"]
-    assert (now.metadata.uid, now.metadata.labels, now.spec.replicas) == ("u1", {"a": "1", "b": "2"}, 5)
-    assert now.spec.template.spec.containers[0].image == "web:2"
 
 
 @pytest.mark.parametrize(
@@ -263,7 +248,7 @@ def test_nothing_is_made_for_an_owner_that_is_gone():
     log = StoreLog()
     owner = log.make(replica_set("web-1"))
     log.do(DeleteObject("ReplicaSet", owner.key, 1))
-    assert message(log.do(CreateObject(replica_set("late", owner), 2))) == "OwnerGone"
+    assert log.do(CreateObject(replica_set("late", owner), 2)).result["why"] == "OwnerGone"
 
 
 def test_a_finalizer_holds_an_object_until_it_is_taken_off():
@@ -386,32 +371,34 @@ def test_going_back_to_an_earlier_revision():
     def present() -> str:
         return log.store.deployments["default/web"].spec.template.spec.containers[0].image
 
-    assert message(log.do(RollBack("Deployment", "default/web", 9, 1))) == (
+    assert message(log.do(write_of(UndoRollout("Deployment", "web", 9)))) == (
         "unable to find specified revision 9 in history"
     )
-    log.do(RollBack("Deployment", "default/web", 0, 1))
+    log.do(write_of(UndoRollout("Deployment", "web", 0)))
     assert present() == "web:2"
-    log.do(RollBack("Deployment", "default/web", 1, 1))
+    log.do(write_of(UndoRollout("Deployment", "web", 1)))
     assert present() == "web:1"
     assert log.store.deployments["default/web"].spec.template.metadata.labels == {"app": "web"}
     log.do(PatchObject("Deployment", "default/web", 2, fields={"paused": True}))
-    assert message(log.do(RollBack("Deployment", "default/web", 2, 3))).startswith(
+    assert message(log.do(write_of(UndoRollout("Deployment", "web", 2)))).startswith(
         "you cannot rollback a paused"
     )
-    assert message(
-        log.do(PatchObject("Deployment", "default/web", 2, template_annotations={"a": "b"}))
-    ).startswith("can't restart paused deployment")
+    assert message(log.do(write_of(RestartRollout("Deployment", "web")))).startswith(
+        "can't restart paused deployment"
+    )
 
 
 def test_taints_and_labels_of_a_node():
     log = StoreLog()
     log.running("a")
     log.do(PatchObject("Node", "c1", 4, taints=(("zone", "b", "NoSchedule"), ("zone", "b", "NoExecute"))))
-    log.do(PatchObject("Node", "c1", 5, taints=(("zone", "c", "NoSchedule"),), labels={"disk": "ssd"}))
+    log.do(PatchObject("Node", "c1", 5, taints=(("zone", "c", "NoSchedule"),)))
+    log.do(write_of(LabelNode("c1", "disk", "ssd")))
     taints = [(it.effect, it.value, it.time_added) for it in log.store.nodes["c1"].spec.taints]
     assert taints == [("NoExecute", "b", 4), ("NoSchedule", "c", None)]
     assert log.store.nodes["c1"].metadata.labels == {"disk": "ssd"}
-    log.do(PatchObject("Node", "c1", 6, taints=(("zone", "", "-"),), labels={"disk": None}))
+    log.do(PatchObject("Node", "c1", 6, taints=(("zone", "", "-"),)))
+    log.do(write_of(LabelNode("c1", "disk")))
     assert (log.store.nodes["c1"].spec.taints, log.store.nodes["c1"].metadata.labels) == ((), {})
     assert message(log.do(PatchObject("Node", "c1", 7, taints=(("zone", "", "NoSchedule-"),)))) == (
         'taint "zone:NoSchedule" not found'
@@ -421,9 +408,9 @@ def test_taints_and_labels_of_a_node():
 def test_images():
     log = StoreLog()
     log.make(deployment())
-    log.do(PatchObject("Deployment", "default/web", 1, images={"main": "web:2"}))
+    log.do(write_of(SetImage("Deployment", "web", "web:2", "main")))
     assert log.store.deployments["default/web"].spec.template == image("web:2")
-    assert message(log.do(PatchObject("Deployment", "default/web", 1, images={"side": "x"}))) == (
+    assert message(log.do(write_of(SetImage("Deployment", "web", "x", "side")))) == (
         'unable to find container named "side"'
     )
 

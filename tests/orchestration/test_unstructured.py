@@ -1,4 +1,4 @@
-"""Kinds that change nothing here: kept, shown and deleted like all others; what is long in them is not recorded."""
+"""Kinds that change nothing here: stored whole, shown and deleted like all others."""
 
 from __future__ import annotations
 
@@ -7,12 +7,10 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.api.events import SubmissionFailed
+from app.orchestration.api.events import ObjectApplied, SubmissionFailed
 from app.orchestration.commands import RemoveObject
-from app.orchestration.manifests.kept import kept_text, without_schemas
-from app.orchestration.objects.unstructured import IDLE, INERT, KNOWN, is_idle
-from app.vocabulary.commands import SubmitManifest, Together
-from app.world.registry import decode_command
+from app.orchestration.manifests.schemas import SCHEMA_OMITTED, SCHEMAS_KEPT_MAX, without_schemas
+from app.orchestration.objects.unstructured import IDLE, INERT, KNOWN, is_idle, table_of
 from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.harness import Cluster
 
@@ -44,13 +42,6 @@ def of(table: str, **content: Any) -> dict[str, Any]:
         "metadata": {"name": "a"},
         **content,
     }
-
-
-def kept(document: dict[str, Any]) -> dict[str, Any]:
-    text = kept_text(json.dumps([document]))
-    assert kept_text(text) == text, "what was cut once stays as it is"
-    (found,) = json.loads(text)
-    return dict(found)
 
 
 def keys(cluster: Cluster, table: str) -> list[str]:
@@ -110,49 +101,39 @@ def test_a_cluster_wide_custom_resource_is_in_no_namespace() -> None:
     assert keys(cluster, "Rocket.example.com") == []
 
 
-def test_values_of_secrets_are_never_recorded() -> None:
-    """Nor by the note that `kubectl apply` leaves on an object, which holds all of it."""
-    note = {"kubectl.kubernetes.io/last-applied-configuration": '{"data":{"password":"aHVudGVyMg=="}}'}
-    secret = {
-        **of("Secret", type="Opaque", data={"password": "aHVudGVyMg=="}, stringData={"pin": "hunter2"}),
-        "metadata": {"name": "a", "annotations": note},
-    }
-    wish = {
-        "type": "submit-manifest",
-        "manifest": json.dumps([{"apiVersion": "v1", "kind": "List", "items": [secret]}]),
-    }
-    alone, several = decode_command(wish), decode_command({"type": "together", "commands": [wish]})
-    bare = decode_command({"type": "submit-manifest", "manifest": json.dumps(secret)})
-    assert type(bare) is SubmitManifest
-    assert type(alone) is SubmitManifest
-    assert type(several) is Together
-    for text in (alone.manifest, str(several.commands), bare.manifest):
-        assert "password" in text
-        assert "hunter2" not in text
-        assert "aHVudGVyMg" not in text
-
-
-def test_of_a_definition_only_what_it_defines_is_kept() -> None:
-    found = kept(DEFINITION)["spec"]
-    assert found == {**DEFINITION["spec"], "versions": [{"name": "v1", "served": True}]}  # type: ignore[dict-item]
-
-
 @pytest.mark.parametrize(
-    "content",
+    "document",
     [
-        pytest.param({"data": {"dashboard.json": "x" * 50_000}}, id="a long text"),
+        pytest.param(DEFINITION, id="schema"),
+        pytest.param(of("ConfigMap", data={"dashboard.json": "x" * 50_000}), id="long text"),
+        pytest.param(of("ConfigMap", data={f"key{n}": "x" for n in range(3_000)}), id="many keys"),
         pytest.param(
-            {"rules": [{"verbs": ["get"], "resources": [f"r{n}"]} for n in range(500)]}, id="a long list"
+            of("Role.rbac.authorization.k8s.io", rules=[{"verbs": [f"v{n}"]} for n in range(500)]),
+            id="long list",
         ),
-        pytest.param({"data": {f"key{n}": "x" for n in range(3_000)}}, id="many fields"),
-        pytest.param({"spec": {"a": [{"b": [{"c": [{"d": ["x" * 99] * 20}] * 20}] * 20}] * 20}}, id="deep"),
     ],
 )
-def test_what_is_long_is_cut_and_a_change_of_it_is_seen(content: dict[str, Any]) -> None:
-    changed = json.loads(json.dumps(content)[::-1].replace("x", "y", 1)[::-1].replace('"r499"', '"r"'))
-    one, other = kept(of("ConfigMap", **content)), kept(of("ConfigMap", **changed))
-    assert len(json.dumps(one)) < 5_000
-    assert one != other
+def test_content_is_stored_whole(document: dict[str, Any]) -> None:
+    cluster = cluster_of()
+    apply(cluster, document)
+    cluster.run(1)
+    (stored,) = cluster.store.objects[table_of(document["apiVersion"], document["kind"])].values()
+    assert stored.content == {
+        name: document[name] for name in document.keys() - {"apiVersion", "kind", "metadata"}
+    }
+
+
+PADDING = " " * SCHEMAS_KEPT_MAX
+STUB = json.dumps({"description": SCHEMA_OMITTED})
+
+
+def test_schemas_are_omitted_only_from_a_large_manifest_and_the_response_says_so() -> None:
+    text = json.dumps(DEFINITION)
+    assert without_schemas(text) == text
+    cluster = cluster_of()
+    apply(cluster, json.loads(without_schemas(text + PADDING)))
+    cluster.run(1)
+    assert [(one.did, one.message) for one in cluster.told(ObjectApplied)] == [("created", SCHEMA_OMITTED)]
 
 
 def test_schemas_become_empty_lines() -> None:
@@ -174,30 +155,21 @@ spec:
 ---
 kind: Pod
 """
-    assert without_schemas(text).split("\n") == [
-        *text.split("\n")[:4], "      openAPIV3Schema: {}", "", "", "", "", *text.split("\n")[9:11],
-        "      openAPIV3Schema: {}", "", *text.split("\n")[13:],
+    assert without_schemas(text + PADDING).removesuffix(PADDING).split("\n") == [
+        *text.split("\n")[:4], f"      openAPIV3Schema: {STUB}", "", "", "", "", *text.split("\n")[9:11],
+        f"      openAPIV3Schema: {STUB}", "", *text.split("\n")[13:],
     ]  # fmt: skip
 
 
 @pytest.mark.parametrize(
     ("text", "left"),
     [
-        pytest.param('{"openAPIV3Schema":{"a":{"b":"}"}},"x":1}', '{"openAPIV3Schema":{},"x":1}', id="a line"),
-        pytest.param('{\n "openAPIV3Schema": {\n  "a": 1\n }\n}', '{\n "openAPIV3Schema": {\n\n}\n}', id="as many lines"),
+        pytest.param('{"openAPIV3Schema":{"a":{"b":"}"}},"x":1}', '{"openAPIV3Schema":' + STUB + ',"x":1}', id="a line"),
+        pytest.param('{\n "openAPIV3Schema": {\n  "a": 1\n }\n}', '{\n "openAPIV3Schema": ' + STUB[:-1] + '\n\n}\n}',
+                     id="as many lines"),
         pytest.param('{"openAPIV3Schema": {a: 1}}', '{"openAPIV3Schema": {a: 1}}', id="YAML that looks like JSON"),
         pytest.param('{"a": {"openAPIV3Schema": {', '{"a": {"openAPIV3Schema": {', id="it ends too early"),
     ],
 )  # fmt: skip
 def test_schemas_in_json_are_left_out_too(text: str, left: str) -> None:
-    assert without_schemas(text) == left
-
-
-def test_what_was_cut_is_still_an_object_of_its_kind() -> None:
-    """Fields are checked again when the command is taken."""
-    rules = [{"apiGroups": [""], "resources": [f"r{n}"], "verbs": ["get"]} for n in range(500)]
-    cluster = cluster_of()
-    apply(cluster, json.loads(kept_text(json.dumps([of("Role.rbac.authorization.k8s.io", rules=rules)])))[0])
-    cluster.run(1)
-    (role,) = cluster.store.objects["Role.rbac.authorization.k8s.io"].values()
-    assert role.metadata.annotations["sim/whole"].startswith("27,901 bytes, ")
+    assert without_schemas(text + PADDING) == left + PADDING

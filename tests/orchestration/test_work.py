@@ -86,15 +86,15 @@ class Leader:
         self.take(self.plane.on_timer(self.at(), "cp:work"))
 
 
-def label(look: Look, thing: ReplicaSet, value: str) -> PatchObject:
-    return PatchObject("ReplicaSet", thing.key, look.now_us, labels={"seen": value})
+def annotate(look: Look, thing: ReplicaSet, value: str) -> PatchObject:
+    return PatchObject("ReplicaSet", thing.key, look.now_us, annotations={"seen": value})
 
 
 def once(look: Look, thing: ReplicaSet) -> Plan:
-    """Label it, if it is not."""
-    if "seen" in thing.metadata.labels:
+    """Annotate it, if it is not."""
+    if "seen" in thing.metadata.annotations:
         return NOTHING
-    return Plan((label(look, thing, "yes"),))
+    return Plan((annotate(look, thing, "yes"),))
 
 
 def test_a_change_is_looked_at_and_written_with_the_ballot():
@@ -103,7 +103,7 @@ def test_a_change_is_looked_at_and_written_with_the_ballot():
     (op,) = leader.sent
     assert op.ballot == LEADER  # type: ignore[attr-defined]
     leader.next()
-    assert leader.store.replica_sets["default/a"].metadata.labels == {"seen": "yes"}
+    assert leader.store.replica_sets["default/a"].metadata.annotations == {"seen": "yes"}
     assert leader.sent == []
     assert leader.asked.looks == ["default/a"] * 2, "after its own write it looks again, and is content"
 
@@ -136,7 +136,7 @@ def test_a_deletion_is_looked_at_too():
 
 def test_a_write_that_fails_is_made_again_later_and_later():
     def wrong(look: Look, thing: ReplicaSet) -> Plan:
-        return Plan((PatchObject("ReplicaSet", "default/none", look.now_us, labels={"a": "b"}),))
+        return Plan((PatchObject("ReplicaSet", "default/none", look.now_us, annotations={"a": "b"}),))
 
     leader = Leader(wrong)
     leader.log(CreateObject(replica_set("a"), 0))
@@ -152,7 +152,7 @@ def test_a_write_that_fails_is_made_again_later_and_later():
 
 def test_a_write_that_changes_nothing_is_not_made_for_ever():
     def again(look: Look, thing: ReplicaSet) -> Plan:
-        return Plan((label(look, thing, "yes"),))
+        return Plan((annotate(look, thing, "yes"),))
 
     leader = Leader(again)
     leader.log(CreateObject(replica_set("a"), 0))

@@ -79,7 +79,8 @@ def cluster(app: Any) -> Iterator[Cluster]:
         ("PATCH", "/api/v1/nodes/c1", {"json": {}, "content_type": "a/b"}, "UnsupportedMediaType", "accepted media types"),
         ("PATCH", "/api/v1/nodes/c1/status", {"json": {}}, "Forbidden", "the status of nodes"),
         ("PUT", "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices/x", {}, "MethodNotAllowed", "itself"),
-        ("PATCH", "/apis/apps/v1/namespaces/default/deployments/x/scale", {"json": {}}, "NotFound", "not found"),
+        ("PATCH", "/apis/apps/v1/namespaces/default/deployments/x/scale",
+         {"json": {}, "content_type": "application/merge-patch+json"}, "NotFound", "not found"),
     ],
 )  # fmt: skip
 def test_what_cannot_be_served_is_told_as_a_status(

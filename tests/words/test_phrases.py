@@ -18,7 +18,6 @@ ROOT = Path(__file__).parents[2]
 OTHERS = [language for language in LANGUAGES if language != ENGLISH]
 AS_KUBERNETES = (
     "app/orchestration",
-    "app/web/kubernetes",
     "app/kubeapi",
     "app/conformance",
     "app/server/kubernetes",

@@ -7,7 +7,7 @@ from typing import Any
 
 from app.orchestration import commands as asked
 from app.orchestration import objects
-from app.orchestration.api import client_requests
+from app.orchestration.api import writes
 from app.orchestration.commands import Cordon, DeletePod, Uncordon
 from app.orchestration.computation import KINDS, PIECES_MAX, SIZE_MAX, TEXT_MAX, WORD_COUNT
 from app.orchestration.controllers.descheduler import RESOURCES, STRATEGIES
@@ -25,6 +25,7 @@ from app.orchestration.fields import (
     text,
 )
 from app.orchestration.manifests import PRIORITY_MAX, READERS, objects_of_text
+from app.orchestration.manifests.scale import SCALABLE
 from app.orchestration.manifests.workload import REPLICAS_MAX
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.node_pool import EXPANDERS
@@ -131,7 +132,6 @@ def _cordon(command: Cordon | Uncordon) -> Refused | None:
     return None
 
 
-_SCALED = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
 _ROLLED = ("Deployment", "StatefulSet", "DaemonSet")
 _KINDS = tuple(kind for _, kind in READERS if kind != Node.KIND)
 _MADE = frozenset(objects.KINDS) - {*_KINDS}
@@ -155,7 +155,7 @@ def _delete_object(command: asked.RemoveObject) -> Refused | None:
 
 
 def _scale(command: asked.ScaleObject) -> Refused | None:
-    _named(command, *_SCALED)
+    _named(command, *SCALABLE)
     return _range("replicas", command.replicas, 0, REPLICAS_MAX)
 
 
@@ -201,7 +201,7 @@ def _label(command: asked.LabelNode) -> Refused | None:
     return None
 
 
-_LOADED = (*_SCALED, "DaemonSet", "Job", "Pod")
+_LOADED = (*SCALABLE, "DaemonSet", "Job", "Pod")
 
 
 def _load(command: asked.SetLoad) -> Refused | None:
@@ -279,7 +279,7 @@ def _add_node(command: asked.AddNode) -> Refused | None:
 
 
 def _client(command: asked.ApiRequest) -> Refused | None:
-    client_requests.check(command)
+    writes.check(command)
     return None
 
 

@@ -1,29 +1,31 @@
-"""A manifest that is being applied, as `kubectl apply` does it: in order, and each object has its answer.
+"""Apply a manifest as `kubectl apply` does: one request per object, in order, each with its own response.
 
-An object is sent when those before it that it may need have theirs. So a namespace is there for what the file puts into it,
-and what is refused costs the others nothing. Objects that need nothing of each other travel together.
+An object is sent once the earlier objects that it may need have their responses. A namespace therefore exists before the
+objects in it, and a rejected object does not affect the others. Independent objects are sent concurrently.
 """
 
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
+import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
 from app.orchestration.api.events import ObjectApplied
-from app.orchestration.manifests import Wanted
-from app.orchestration.manifests.node import change_of, machine_of
+from app.orchestration.api.writes import write_operation
+from app.orchestration.client_operations import ApiWrite
+from app.orchestration.commands import APPLY, CREATE, MANAGER, ApiRequest
+from app.orchestration.manifests import read_manifest_text
+from app.orchestration.manifests.schemas import SCHEMA_OMITTED
+from app.orchestration.manifests.strict import STRICT
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.namespace import Namespace
-from app.orchestration.objects.node import Node
-from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
-from app.orchestration.operations import CreateObject, UpdateObject
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store.answers import grouped
 from app.vocabulary.base import Operation
-from app.vocabulary.effects import AddMachine, Effect, Emit
+from app.vocabulary.effects import Effect, Emit
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import Completion
 
@@ -44,24 +46,28 @@ def needs(thing: KubeObject, earlier: KubeObject) -> bool:
 
 
 class Step(Struct, frozen=True):
-    """One object. machine: what to ask for when there is no such Node."""
+    """One object of a manifest, and the write that applies it."""
 
     thing: KubeObject
-    op: Operation
-    machine: AddMachine | None = None
+    op: ApiWrite
 
 
-def step_of(wanted: Wanted, settings: KubeSettings, new_uid: Callable[[], str]) -> Step:
-    """How an object of a manifest is applied: what is there is changed, what is not is made."""
-    thing = wanted.object
-    if type(thing) is Node:
-        return Step(thing, change_of(thing, wanted.keep), machine_of(thing))
-    if type(thing) is Pod:
-        thing = replace(thing, spec=settings.tolerating(thing.spec))
-    thing = replace(thing, metadata=replace(thing.metadata, uid=new_uid()))
-    if not thing.metadata.name:
-        return Step(thing, CreateObject(thing, 0))
-    return Step(thing, UpdateObject(thing, 0, create=True, keep=wanted.keep))
+def steps_of(
+    manifest: str, settings: KubeSettings, new_uid: Callable[[], str], request_number: int = 0
+) -> list[Step]:
+    """Translate a manifest into writes. An object that has only a `generateName` is always created."""
+    steps = []
+    for number, (thing, document) in enumerate(read_manifest_text(manifest), 1):
+        metadata = thing.metadata
+        request = ApiRequest(
+            APPLY if metadata.name else CREATE, thing.KIND, metadata.name, metadata.namespace,
+            object=msgspec.json.encode(document).decode(), manager=MANAGER, field_validation=STRICT,
+        )  # fmt: skip
+        title = () if metadata.name else (CREATE, thing.KIND, metadata.generate_name)
+        steps.append(
+            Step(thing, write_operation(request, 0, settings, f"{request_number}.{number}", new_uid(), title))
+        )
+    return steps
 
 
 class Application:
@@ -107,11 +113,9 @@ class Application:
         del self.open[number]
         if completion.status == "ok":
             name = str(result.get("key", "")).rpartition("/")[2]
-            return [Emit(self._told(node, number, str(result.get("did", CREATED)), name=name))]
+            warning = SCHEMA_OMITTED if SCHEMA_OMITTED in self.steps[number - 1].op.request.object else ""
+            return [Emit(self._told(node, number, str(result.get("did", CREATED)), "", warning, name))]
         why, message = str(result.get("why", completion.status)), str(result.get("message", ""))
-        machine = self.steps[number - 1].machine
-        if machine is not None and why == "NotFound":
-            return [machine, Emit(self._told(node, number, CREATED))]
         return [Emit(self._told(node, number, REFUSED, why, message))]
 
     def _told(

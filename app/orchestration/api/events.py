@@ -121,7 +121,7 @@ class ObjectsRead(ApiRequestTaken, frozen=True, tag="objects-read"):
 
 
 class WriteRequested(ApiRequestTaken, frozen=True, tag="write-requested"):
-    """A client, such as kubectl, wants an object written. verb: create, update, delete, evict or bind."""
+    """A client, such as kubectl, wants an object written. verb: create, update, patch, delete, evict or bind."""
 
     LANDMARK = True
     client: str
@@ -136,7 +136,10 @@ class ClientAnswered(Event, frozen=True, tag="client-answered"):
     command: the entry of its request.
     status: "ok", "failed" or "unknown": no majority of the storage nodes answered in time.
     why, message: of what failed, the API's reason and sentence.
-    key, uid: of the object that was written.
+    key, uid, version: of the object that was written; the version is a store revision.
+    did: "created", "configured", "unchanged" or "deleted".
+    warnings: for the client, about a write that succeeded.
+    details: of a failure: the causes, or the code and fields of a validation error.
     """
 
     node: NodeId
@@ -146,12 +149,17 @@ class ClientAnswered(Event, frozen=True, tag="client-answered"):
     message: str = ""
     key: str = ""
     uid: str = ""
+    did: str = ""
+    version: str = ""
+    warnings: tuple[str, ...] = ()
+    details: dict[str, Any] = {}
 
 
 class SubmissionFailed(Event, frozen=True, tag="submission-failed"):
     """The store refused a request of api1. why: "AlreadyExists", "NotFound", "TooMany" ...
 
     message: the sentence that Kubernetes says, or "".
+    command: the entry of the command that asked for the write.
     """
 
     LANDMARK = True
@@ -159,6 +167,7 @@ class SubmissionFailed(Event, frozen=True, tag="submission-failed"):
     operation: Label
     why: str
     message: str = ""
+    command: int = 0
 
 
 class ResultReturned(Event, frozen=True, tag="result-returned"):

@@ -1,11 +1,11 @@
-"""What people ask of objects that are there, as writes of the store: `kubectl delete`, `scale`, `rollout`, `taint` ..."""
+"""Translate dedicated commands (`scale-object`, `taint-node` ...) into the API requests that kubectl would send."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any
+from typing import Any, NamedTuple
 
-from msgspec.structs import replace
+import msgspec
 
 from app.orchestration import commands as asked
 from app.orchestration.api.events import (
@@ -15,167 +15,195 @@ from app.orchestration.api.events import (
     DeletionRequested,
     UncordonRequested,
 )
+from app.orchestration.api.writes import write_operation
+from app.orchestration.commands import DELETE, EDIT, EVICT, MANAGER, PATCH, PUT, ApiRequest
 from app.orchestration.controllers import descheduler
 from app.orchestration.controllers.cluster_autoscaler import pools
 from app.orchestration.fields import taint
-from app.orchestration.objects import KINDS
-from app.orchestration.objects.deployment import RESTARTED_AT, Deployment
+from app.orchestration.manifests.render import VIRTUAL_TIME
+from app.orchestration.objects import KINDS, object_key
+from app.orchestration.objects.deployment import Deployment
 from app.orchestration.objects.descheduler_policy import DeschedulerPolicy, PolicySpec
 from app.orchestration.objects.job import Job
-from app.orchestration.objects.meta import ObjectMeta, key_of
+from app.orchestration.objects.meta import KubeObject, ObjectMeta
 from app.orchestration.objects.node import DRAIN, Node
 from app.orchestration.objects.node_pool import AutoscalerOptions, ClusterAutoscaler, NodePool
 from app.orchestration.objects.pod import LOAD, Pod
 from app.orchestration.objects.quantity import format_milli
-from app.orchestration.objects.unstructured import KNOWN, table_named
-from app.orchestration.operations import (
-    CordonNode,
-    DeleteObject,
-    EvictPod,
-    ForgetNode,
-    PatchObject,
-    RollBack,
-    UpdateObject,
-)
+from app.orchestration.objects.unstructured import table_named
+from app.orchestration.operations import BACKGROUND, ForgetNode
+from app.orchestration.patching import MERGE
+from app.orchestration.settings import KubeSettings
 from app.orchestration.settings import NodePool as PoolSetting
-from app.vocabulary.base import Command, Operation
+from app.vocabulary.base import Command, Label, Operation
 from app.vocabulary.commands import DeleteJob
 from app.vocabulary.ids import MS, NodeId
 
-Telling = Callable[[NodeId, int], ApiRequestTaken]
-"""Makes the event that says what was asked, of the API server and the number of its requests."""
+MakeEvent = Callable[[NodeId, int], ApiRequestTaken]
+"""Makes the event that logs a command, from the API server's name and its number of requests."""
+Target = tuple[str, str, str]
+"""(kind, namespace, name)."""
 
-Request = tuple[Telling, Operation]
+
+class Translation(NamedTuple):
+    """A command as a request. `title` and `thing` are described in `ApiWrite`."""
+
+    event: MakeEvent
+    request: ApiRequest
+    title: Label = ()
+    thing: KubeObject | None = None
 
 
-def request(command: Command, at_us: int, cause: int) -> Request | None:
-    """What a command asks of an object that is there; None: it is none of these. cause: the entry of the command."""
-    make = _REQUESTS.get(type(command))
+def translate(
+    command: Command, at_us: int, cause: int, number: int, settings: KubeSettings
+) -> tuple[MakeEvent, Operation] | None:
+    """Return the event and the operation for a dedicated command, or None for any other.
+
+    `cause` is its log entry, and `number` counts the API server's requests.
+    """
+    if type(command) is asked.RemoveNode:
+        # Not an API request: the machine itself is gone, and the store must ignore its late messages.
+        return _delete((Node.KIND, "", command.node)).event, ForgetNode(command.node, at_us, cause)
+    make = _TRANSLATIONS.get(type(command))
     if make is None:
         return None
-    told, op = make(command, at_us)
-    return told, replace(op, before=cause) if type(op) is ForgetNode else op
+    event, request, title, thing = make(command, at_us)
+    return event, write_operation(request, at_us, settings, str(number), "", title, thing)
 
 
-def key(kind: str, namespace: str, name: str) -> str:
-    """The key of an object that a command names."""
-    inside = KINDS[kind].NAMESPACED if kind in KINDS else KNOWN.get(kind, True)
-    return key_of(namespace if inside else "", name)
+def _request(verb: str, target: Target, body: Any = None, **fields: Any) -> ApiRequest:
+    kind, namespace, name = target
+    text = "" if body is None else msgspec.json.encode(body).decode()
+    return ApiRequest(verb, kind, name, namespace, object=text, manager=MANAGER, **fields)
 
 
-def _change(verb: str, kind: str, key: str, detail: str, op: Operation) -> Request:
-    return lambda node, requests: ChangeRequested(node, requests, verb, kind, key, detail), op
-
-
-def _delete(kind: str, key: str, op: Operation) -> Request:
-    return lambda node, requests: DeletionRequested(node, requests, kind, key), op
-
-
-def _delete_job(command: DeleteJob, at_us: int) -> Request:
-    which = key_of(command.namespace, command.name)
-    return _delete(Job.KIND, which, DeleteObject(Job.KIND, which, at_us))
-
-
-def _delete_pod(command: asked.DeletePod, at_us: int) -> Request:
-    which = key_of(command.namespace, command.name)
-    return _delete(Pod.KIND, which, DeleteObject(Pod.KIND, which, at_us))
-
-
-def _delete_object(command: asked.RemoveObject, at_us: int) -> Request:
-    kind = command.kind if command.kind in KINDS else table_named(command.kind)
-    which = key(kind, command.namespace, command.name)
-    return _delete(kind, which, DeleteObject(kind, which, at_us, propagation=command.propagation))
-
-
-def _evict(command: asked.EvictPod, at_us: int) -> Request:
-    which = key_of(command.namespace, command.name)
-    return _change("evict", Pod.KIND, which, "", EvictPod(which, at_us))
-
-
-def _cordon(command: asked.Cordon, at_us: int) -> Request:
-    op = CordonNode(command.node, True, at_us)
-    return lambda node, requests: CordonRequested(node, requests, command.node), op
-
-
-def _uncordon(command: asked.Uncordon, at_us: int) -> Request:
-    op = CordonNode(command.node, False, at_us)
-    return lambda node, requests: UncordonRequested(node, requests, command.node), op
-
-
-def _scale(command: asked.ScaleObject, at_us: int) -> Request:
-    which = key(command.kind, command.namespace, command.name)
-    op = PatchObject(command.kind, which, at_us, fields={"replicas": command.replicas})
-    return _change("scale", command.kind, which, str(command.replicas), op)
-
-
-def _undo(command: asked.UndoRollout, at_us: int) -> Request:
-    which = key(command.kind, command.namespace, command.name)
-    detail = str(command.revision) if command.revision else ""
-    return _change(
-        "undo", command.kind, which, detail, RollBack(command.kind, which, command.revision, at_us)
+def _changed(verb: str, target: Target, detail: str) -> MakeEvent:
+    return lambda node, requests: ChangeRequested(
+        node, requests, verb, target[0], object_key(*target), detail
     )
 
 
-def _pause(command: asked.PauseRollout | asked.ResumeRollout, at_us: int) -> Request:
-    which, paused = key_of(command.namespace, command.name), type(command) is asked.PauseRollout
-    op = PatchObject(Deployment.KIND, which, at_us, fields={"paused": paused})
-    return _change("pause" if paused else "resume", Deployment.KIND, which, "", op)
+def _patch(verb: str, target: Target, detail: str, patch: dict[str, Any]) -> Translation:
+    return Translation(_changed(verb, target, detail), _request(PATCH, target, patch, patch_type=MERGE))
 
 
-def _restart(command: asked.RestartRollout, at_us: int) -> Request:
-    which = key(command.kind, command.namespace, command.name)
-    op = PatchObject(command.kind, which, at_us, template_annotations={RESTARTED_AT: str(at_us)})
-    return _change("restart", command.kind, which, "", op)
+def _edit(verb: str, target: Target, detail: str, **arguments: Any) -> Translation:
+    title = ("rollback" if verb == "undo" else PATCH, target[0], object_key(*target).removeprefix("default/"))
+    return Translation(
+        _changed(verb, target, detail), _request(EDIT, target, arguments, subresource=verb), title
+    )
 
 
-def _image(command: asked.SetImage, at_us: int) -> Request:
-    which = key(command.kind, command.namespace, command.name)
-    op = PatchObject(command.kind, which, at_us, images={command.container: command.image})
-    return _change("image", command.kind, which, command.image, op)
+def _put(verb: str, thing: KubeObject, detail: str) -> Translation:
+    target = (thing.KIND, "", thing.key)
+    return Translation(
+        _changed(verb, target, detail), _request(PUT, target), ("apply", thing.KIND, thing.key), thing
+    )
 
 
-def _taint(command: asked.TaintNode, at_us: int) -> Request:
+def _delete(target: Target, propagation: str = BACKGROUND) -> Translation:
+    return Translation(
+        lambda node, requests: DeletionRequested(node, requests, target[0], object_key(*target)),
+        _request(DELETE, target, propagation=propagation),
+    )
+
+
+def _object(command: Any) -> Target:
+    return (command.kind, command.namespace, command.name)
+
+
+def _node(command: Any) -> Target:
+    return (Node.KIND, "", command.node)
+
+
+def _delete_object(command: asked.RemoveObject, at_us: int) -> Translation:
+    kind = command.kind if command.kind in KINDS else table_named(command.kind)
+    return _delete((kind, command.namespace, command.name), command.propagation)
+
+
+def _evict(command: asked.EvictPod, at_us: int) -> Translation:
+    target = (Pod.KIND, command.namespace, command.name)
+    return Translation(_changed("evict", target, ""), _request(EVICT, target))
+
+
+def _cordon(command: asked.Cordon, at_us: int) -> Translation:
+    request = _request(PATCH, _node(command), {"spec": {"unschedulable": True}}, patch_type=MERGE)
+    return Translation(
+        lambda node, requests: CordonRequested(node, requests, command.node),
+        request,
+        ("cordon", command.node),
+    )
+
+
+def _uncordon(command: asked.Uncordon, at_us: int) -> Translation:
+    patch = {"metadata": {"annotations": {DRAIN: None}}, "spec": {"unschedulable": None}}
+    request = _request(PATCH, _node(command), patch, patch_type=MERGE)
+    return Translation(
+        lambda node, requests: UncordonRequested(node, requests, command.node),
+        request,
+        ("uncordon", command.node),
+    )
+
+
+def _drain(command: asked.Drain, at_us: int) -> Translation:
+    patch = {"metadata": {"annotations": {DRAIN: "begins"}}, "spec": {"unschedulable": True}}
+    return _patch("drain", _node(command), "", patch)
+
+
+def _scale(command: asked.ScaleObject, at_us: int) -> Translation:
+    return _patch("scale", _object(command), str(command.replicas), {"spec": {"replicas": command.replicas}})
+
+
+def _undo(command: asked.UndoRollout, at_us: int) -> Translation:
+    return _edit("undo", _object(command), str(command.revision or ""), revision=command.revision)
+
+
+def _pause(command: asked.PauseRollout | asked.ResumeRollout, at_us: int) -> Translation:
+    paused, target = type(command) is asked.PauseRollout, (Deployment.KIND, command.namespace, command.name)
+    return _patch("pause" if paused else "resume", target, "", {"spec": {"paused": paused}})
+
+
+def _restart(command: asked.RestartRollout, at_us: int) -> Translation:
+    return _edit("restart", _object(command), "", time=VIRTUAL_TIME.micro_text(at_us))
+
+
+def _image(command: asked.SetImage, at_us: int) -> Translation:
+    return _edit("image", _object(command), command.image, container=command.container, image=command.image)
+
+
+def _taint(command: asked.TaintNode, at_us: int) -> Translation:
     detail = f"{command.key}{'=' if command.value else ''}{command.value}:{command.effect}"
-    op = PatchObject(Node.KIND, command.node, at_us, taints=((command.key, command.value, command.effect),))
-    return _change("taint", Node.KIND, command.node, detail, op)
+    return _edit("taint", _node(command), detail, key=command.key, value=command.value, effect=command.effect)
 
 
-def _untaint(command: asked.UntaintNode, at_us: int) -> Request:
+def _untaint(command: asked.UntaintNode, at_us: int) -> Translation:
     detail = f"{command.key}{':' if command.effect else ''}{command.effect}"
-    op = PatchObject(Node.KIND, command.node, at_us, taints=((command.key, "", f"{command.effect}-"),))
-    return _change("untaint", Node.KIND, command.node, detail, op)
+    return _edit("untaint", _node(command), detail, key=command.key, effect=command.effect)
 
 
-def _label(command: asked.LabelNode, at_us: int) -> Request:
+def _label(command: asked.LabelNode, at_us: int) -> Translation:
     detail = f"{command.key}-" if command.value is None else f"{command.key}={command.value}"
-    op = PatchObject(Node.KIND, command.node, at_us, labels={command.key: command.value})
-    return _change("label", Node.KIND, command.node, detail, op)
+    return _patch("label", _node(command), detail, {"metadata": {"labels": {command.key: command.value}}})
 
 
-def _load(command: asked.SetLoad, at_us: int) -> Request:
-    which = key(command.kind, command.namespace, command.name)
+def _load(command: asked.SetLoad, at_us: int) -> Translation:
     load = format_milli(command.cpu_milli)
-    op = PatchObject(command.kind, which, at_us, annotations={LOAD: load})
-    return _change("load", command.kind, which, load, op)
+    return _patch("load", _object(command), load, {"metadata": {"annotations": {LOAD: load}}})
 
 
-def _drain(command: asked.Drain, at_us: int) -> Request:
-    fields = {"unschedulable": True}
-    op = PatchObject(Node.KIND, command.node, at_us, fields=fields, annotations={DRAIN: "begins"})
-    return _change("drain", Node.KIND, command.node, "", op)
-
-
-def _descheduler(command: asked.SetDescheduler, at_us: int) -> Request:
+def _descheduler(command: asked.SetDescheduler, at_us: int) -> Translation:
     spec = PolicySpec(
         command.strategies, command.thresholds, command.target_thresholds, command.interval_ms * MS,
         command.evictions_max, command.once, at_us,
     )  # fmt: skip
-    policy = DeschedulerPolicy(ObjectMeta(descheduler.NAME), spec)
-    detail = ", ".join(command.strategies) or "off"
-    return _change("strategies", policy.KIND, policy.key, detail, UpdateObject(policy, at_us, create=True))
+    return _put(
+        "strategies",
+        DeschedulerPolicy(ObjectMeta(descheduler.NAME), spec),
+        ", ".join(command.strategies) or "off",
+    )
 
 
-def _pool(command: asked.SetNodePool, at_us: int) -> Request:
+def _pool(command: asked.SetNodePool, at_us: int) -> Translation:
     pool = pools.pool_from(
         PoolSetting(
             command.pool, command.cpu_milli, command.memory_mib, command.max, command.min, command.zone, command.gpu,
@@ -183,30 +211,21 @@ def _pool(command: asked.SetNodePool, at_us: int) -> Request:
             command.extended,
         )
     )  # fmt: skip
-    detail = f"{command.min} to {command.max}"
-    return _change("size", pool.KIND, pool.key, detail, UpdateObject(pool, at_us, create=True))
+    return _put("size", pool, f"{command.min} to {command.max}")
 
 
-def _no_pool(command: asked.RemoveNodePool, at_us: int) -> Request:
-    return _delete(NodePool.KIND, command.pool, DeleteObject(NodePool.KIND, command.pool, at_us))
-
-
-def _flags(command: asked.SetClusterAutoscaler, at_us: int) -> Request:
+def _flags(command: asked.SetClusterAutoscaler, at_us: int) -> Translation:
     spec = AutoscalerOptions(
         command.expander, command.utilization_percent, command.unneeded_ms * MS, command.delay_ms * MS,
         command.scan_ms * MS, command.scale_down_disabled,
     )  # fmt: skip
-    flags = ClusterAutoscaler(ObjectMeta(pools.NAME), spec)
-    return _change("flags", flags.KIND, flags.key, command.expander, UpdateObject(flags, at_us, create=True))
+    return _put("flags", ClusterAutoscaler(ObjectMeta(pools.NAME), spec), command.expander)
 
 
-def _forget(command: asked.RemoveNode, at_us: int) -> Request:
-    return _delete(Node.KIND, command.node, ForgetNode(command.node, at_us))
-
-
-_REQUESTS: dict[type[Command], Callable[[Any, int], Request]] = {
-    DeleteJob: _delete_job,
-    asked.DeletePod: _delete_pod,
+_TRANSLATIONS: dict[type[Command], Callable[[Any, int], Translation]] = {
+    DeleteJob: lambda command, at_us: _delete((Job.KIND, command.namespace, command.name)),
+    asked.DeletePod: lambda command, at_us: _delete((Pod.KIND, command.namespace, command.name)),
+    asked.RemoveNodePool: lambda command, at_us: _delete((NodePool.KIND, "", command.pool)),
     asked.RemoveObject: _delete_object,
     asked.EvictPod: _evict,
     asked.Cordon: _cordon,
@@ -224,7 +243,5 @@ _REQUESTS: dict[type[Command], Callable[[Any, int], Request]] = {
     asked.Drain: _drain,
     asked.SetDescheduler: _descheduler,
     asked.SetNodePool: _pool,
-    asked.RemoveNodePool: _no_pool,
     asked.SetClusterAutoscaler: _flags,
-    asked.RemoveNode: _forget,
 }

@@ -14,8 +14,14 @@ from typing import Any, NamedTuple
 import msgspec
 
 from app.orchestration.fields import ManifestError
+from app.orchestration.manifests.config_data import (
+    PLACEHOLDER,
+    PLACEHOLDER_PREFIX,
+    check_data_size,
+    decode_base64,
+    is_secret,
+)
 from app.orchestration.manifests.last_applied import LAST_APPLIED, encode_last_applied
-from app.orchestration.manifests.secret import PLACEHOLDER, PLACEHOLDER_PREFIX, decode_base64, is_secret
 from app.vocabulary.base import Command, Refused
 
 Plain = dict[str, Any]
@@ -23,7 +29,6 @@ Path = tuple[str, ...]
 Rewrite = Callable[[Any, Path], Any]
 """Maps one confidential value, given its path in the Secret, to its replacement."""
 
-SECRET_BYTES_MAX = 1 << 20
 _RESERVED_MAX = 10**9
 """Larger numbers in a command are not reserved, so that later ones still fit a placeholder."""
 _PUBLIC = ("apiVersion", "kind", "type", "immutable")
@@ -58,18 +63,27 @@ class SecretValues:
         highest = max([self._highest, *_reserved(command)])
         added: dict[str, str] = {}
         used: dict[str, str] = {}
+        sizes: dict[str, int] = {}
 
         def seal_value(value: Any, path: Path) -> Any:
             if isinstance(value, str) and (found := PLACEHOLDER.fullmatch(value)):
                 if found[1] in self.values:
                     used[found[1]] = self.values[found[1]]
                 return value
-            encoded = base64.b64encode(_bytes(value, path)).decode()
+            data = _bytes(value, path)
+            sizes[path[-1]] = len(data)
+            encoded = base64.b64encode(data).decode()
             number = self._numbers.get(encoded) or added.setdefault(encoded, str(highest + len(added) + 1))
             used[number] = encoded
             return PLACEHOLDER_PREFIX + number
 
-        return Sealed(_rewrite_command(command, seal_value), used)
+        def seal_secret(body: Any) -> Any:
+            sizes.clear()
+            sealed = _rewrite_body(body, seal_value)
+            check_data_size(sum(sizes.values()))
+            return sealed
+
+        return Sealed(_rewrite_command(command, seal_secret), used)
 
     def seal_command(self, command: Command) -> tuple[Command | Refused, Sealed]:
         """Like `seal`, for a decoded command. Also return the sealed command decoded, or why it is rejected."""
@@ -97,7 +111,9 @@ def seal_all(commands: Iterable[Sealed]) -> list[Sealed]:
             sealed = secrets.seal(one.command)
         except ManifestError:
             # The run rejects this command anyway. It must not be stored with its values.
-            sealed = Sealed(_rewrite_command(one.command, lambda value, path: "invalid"), {})
+            sealed = Sealed(
+                _rewrite_command(one.command, lambda body: _rewrite_body(body, lambda *_: "invalid")), {}
+            )
         secrets.remember(sealed)
         result.append(sealed)
     return result
@@ -155,8 +171,6 @@ def _bytes(value: Any, path: Path) -> bytes:
     else:
         allowed = "text (put numbers and true or false in quotes)"
         raise ManifestError("manifest-value", where, value="not text", allowed=allowed)
-    if len(data) > SECRET_BYTES_MAX:
-        raise ManifestError("manifest-too-large", where, size=len(data), high=SECRET_BYTES_MAX)
     return data
 
 
@@ -183,15 +197,10 @@ def _reserved(command: Plain) -> list[int]:
     return [number for number in numbers if number < _RESERVED_MAX]
 
 
-def _rewrite_command(command: Plain, rewrite: Rewrite) -> Plain:
+def _rewrite_command(command: Plain, body: Callable[[Any], Any]) -> Plain:
+    """Apply `body` to each Secret, or patch of a Secret, in a command."""
     if command.get("type") == "together":
-        return {**command, "commands": [_rewrite_command(part, rewrite) for part in _parts(command)]}
-
-    def body(document: Any) -> Any:
-        if isinstance(document, list):
-            return [_rewrite_operation(operation, rewrite) for operation in document]
-        return _rewrite(document, (), rewrite)
-
+        return {**command, "commands": [_rewrite_command(part, body) for part in _parts(command)]}
     if command.get("type") == "submit-manifest":
         manifest = _rewrite_json(command["manifest"], lambda documents: _each_secret(documents, body))
         return {**command, "manifest": manifest}
@@ -219,6 +228,12 @@ def _each_secret(documents: Any, change: Callable[[Plain], Plain]) -> Any:
 
 
 # Finding the values in a Secret, or in a patch of one
+
+
+def _rewrite_body(body: Any, rewrite: Rewrite) -> Any:
+    if isinstance(body, list):
+        return [_rewrite_operation(operation, rewrite) for operation in body]
+    return _rewrite(body, (), rewrite)
 
 
 def _rewrite_operation(operation: Any, rewrite: Rewrite) -> Any:

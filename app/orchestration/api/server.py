@@ -12,8 +12,7 @@ from typing import Any, ClassVar
 
 from msgspec.structs import replace
 
-from app.orchestration.api.application import Application, step_of
-from app.orchestration.api.client_requests import answered, operation, taken
+from app.orchestration.api.application import Application, steps_of
 from app.orchestration.api.events import (
     ApiStarted,
     ComputationSubmitted,
@@ -24,12 +23,13 @@ from app.orchestration.api.events import (
     TasksSubmitted,
     TraceReplayStarted,
 )
-from app.orchestration.api.requests import request
+from app.orchestration.api.requests import translate
 from app.orchestration.api.traced import Arrival, traced_pod
-from app.orchestration.commands import ApiRequest
+from app.orchestration.api.writes import request_event, response_event, write_operation
+from app.orchestration.client_operations import ReadObjects
+from app.orchestration.commands import CREATE, READ, ApiRequest
 from app.orchestration.computation import WORD_COUNT, Computation, split_text
 from app.orchestration.leader_hint import LeaderHint
-from app.orchestration.manifests import wanted_of_text
 from app.orchestration.messages import JobsEnded, JobsWatched
 from app.orchestration.objects.job import IGNORE_DISRUPTIONS, INDEXED, Job, JobSpec
 from app.orchestration.objects.meta import ObjectMeta
@@ -37,10 +37,11 @@ from app.orchestration.objects.pod import DURATION, Container, PodSpec, PodTempl
 from app.orchestration.objects.quantity import CPU, MEMORY, format_mib, format_milli
 from app.orchestration.objects.unstructured import is_idle
 from app.orchestration.operations import CreateObject
+from app.orchestration.patching import APPLY
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Command, Fields, Message, Moment, Operation
 from app.vocabulary.commands import ReplayTrace, SubmitComputation, SubmitManifest, SubmitTasks
-from app.vocabulary.effects import AddMachine, Effect, Emit, Persist, Send, SetTimer
+from app.vocabulary.effects import Effect, Emit, Persist, Send, SetTimer
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import Chance, ClientReply, Completion, Session
 
@@ -127,7 +128,7 @@ class ApiServer:
     def on_command(self, at: Moment, command: Command) -> list[Effect]:
         """A request that `admission.admit` did not refuse."""
         self.requests += 1
-        asked = request(command, at.wall_us, at.cause)
+        asked = translate(command, at.wall_us, at.cause, self.requests, self.settings)
         if asked is None:
             return self._COMMANDS[type(command)](self, at, command)
         told, op = asked
@@ -149,15 +150,15 @@ class ApiServer:
 
     def _manifest(self, at: Moment, command: SubmitManifest) -> list[Effect]:
         """Apply it: what is there is changed, what is not is made. What has no name yet is always made."""
-        wanted = wanted_of_text(command.manifest)
-        things = [it.object for it in wanted]
+        steps = steps_of(command.manifest, self.settings, self._new_uid, self.requests)
+        things = [step.thing for step in steps]
         kinds = [t.KIND.partition(".")[0] for t in things]
         names = tuple(
             f"{kind}/{t.metadata.name or t.metadata.generate_name}"
             for kind, t in zip(kinds, things, strict=True)
         )
         idle = tuple(dict.fromkeys(kind for kind, t in zip(kinds, things, strict=True) if is_idle(t)))
-        application = Application(at.cause, [step_of(it, self.settings, self._new_uid) for it in wanted])
+        application = Application(at.cause, steps)
         self.applying.append(application)
         return [Emit(ManifestSubmitted(self.node, self.requests, names, idle)), *self._apply(at, application)]
 
@@ -170,9 +171,12 @@ class ApiServer:
         return effects
 
     def _client(self, at: Moment, command: ApiRequest) -> list[Effect]:
-        op = operation(command, at.wall_us, self.settings, self._new_uid)
+        op: Operation = ReadObjects()
+        if command.verb != READ:
+            uid = self._new_uid() if command.verb == CREATE or command.patch_type == APPLY else ""
+            op = write_operation(command, at.wall_us, self.settings, uid=uid)
         self.asked[at.cause] = None
-        return [Emit(taken(self.node, self.requests, command)), *self._submit(at, op)]
+        return [Emit(request_event(self.node, self.requests, command)), *self._submit(at, op)]
 
     def _computation(self, at: Moment, command: SubmitComputation) -> list[Effect]:
         words = command.what == WORD_COUNT
@@ -244,20 +248,19 @@ class ApiServer:
         effects: list[Effect] = []
         if cause in self.asked:
             del self.asked[cause]
-            return [Emit(answered(self.node, cause, completion)), *self._next(at, session)]
+            return [Emit(response_event(self.node, cause, completion)), *self._next(at, session)]
         application = next((it for it in self.applying if it.number(completion.op)), None)
         if application is not None:
             effects += application.answered(self.node, completion)
         if completion.status == "unknown":
-            # Every one of these may be done twice: a creation is known by its uid, the others change nothing more.
+            # The same session retries at once. The store recognises a repeat by its id, or a Job or pod by its uid.
             self.waiting.insert(0, (completion.op, cause))
         elif type(completion.op) is CreateObject:
             effects += self._created(completion)
-        # That there is no such Node yet is no failure where one is to be added.
-        if completion.status == "failed" and not any(type(effect) is AddMachine for effect in effects):
+        if completion.status == "failed":
             result = completion.result or {}
             why, message = str(result.get("why", "")), str(result.get("message", ""))
-            effects.append(Emit(SubmissionFailed(self.node, completion.op.label(), why, message)))
+            effects.append(Emit(SubmissionFailed(self.node, completion.op.label(), why, message, cause)))
         effects += self._next(at, session)
         if application is not None and completion.status != "unknown":
             effects += self._apply(at, application)

@@ -9,12 +9,14 @@ Source: kubernetes.io, API reference; validation and defaults of each kind (pkg/
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import Any
+from functools import lru_cache
+from typing import Any, NamedTuple
 
 import msgspec
-from msgspec import Struct
+from msgspec.structs import replace
 
 from app.orchestration.fields import ManifestError, bad_value, text
+from app.orchestration.manifests.annotations import pod_annotations
 from app.orchestration.manifests.autoscaler import read_autoscaler
 from app.orchestration.manifests.cluster import read_namespace, read_priority_class
 from app.orchestration.manifests.convert import convert
@@ -28,6 +30,8 @@ from app.orchestration.manifests.device import (
     read_resource_slice,
 )
 from app.orchestration.manifests.disruption_budget import read_disruption_budget
+from app.orchestration.manifests.extra import with_bookkeeping, with_extra
+from app.orchestration.manifests.incoming import client_fields
 from app.orchestration.manifests.job import read_job
 from app.orchestration.manifests.node import read_node
 from app.orchestration.manifests.persistent_volume import read_volume
@@ -41,9 +45,11 @@ from app.orchestration.manifests.service import read_service
 from app.orchestration.manifests.stateful_set import read_stateful_set
 from app.orchestration.manifests.storage_class import read_csi_node, read_storage_class
 from app.orchestration.manifests.strict import check_fields, known_fields
-from app.orchestration.manifests.unstructured import read_unstructured
+from app.orchestration.manifests.unstructured import read_metadata, read_unstructured
 from app.orchestration.objects.meta import KubeObject
-from app.orchestration.objects.unstructured import is_kept
+from app.orchestration.objects.unstructured import Unstructured, is_kept
+
+Document = dict[str, Any]
 
 READERS: dict[tuple[str, str], Callable[[Any], KubeObject]] = {
     ("apps/v1", "DaemonSet"): read_daemon_set,
@@ -75,38 +81,34 @@ READERS: dict[tuple[str, str], Callable[[Any], KubeObject]] = {
 }
 """What can be pasted; what else is taken and kept: `unstructured.py`."""
 
-_LEFT_TO_OTHERS = {
-    "replicas": "replicas",
-    "volumeName": "volume_name",
-    "storageClassName": "storage_class_name",
-    "claimRef": "claim_ref",
-    "unschedulable": "unschedulable",
-}
-"""Fields of a spec that stay as they are where a manifest does not say them -> their names in the structs."""
 MANIFEST_MAX = 4_000_000
 """Characters of a manifest. The largest that projects publish have two millions."""
 DOCUMENTS_MAX = 5_000
 
 
-class Wanted(Struct, frozen=True):
-    """One object of a manifest. keep: fields of its spec that the manifest leaves to others (see `UpdateObject.keep`)."""
+class Parsed(NamedTuple):
+    """One object of a manifest, and the document that it was read from."""
 
     object: KubeObject
-    keep: tuple[str, ...] = ()
+    document: Document
 
 
-def wanted_of_text(manifest: str) -> tuple[Wanted, ...]:
-    """What the command `SubmitManifest` carries. Raises ManifestError."""
+@lru_cache(maxsize=1)
+def read_manifest_text(manifest: str) -> tuple[Parsed, ...]:
+    """Read the JSON text of a `SubmitManifest`. Raises ManifestError.
+
+    The edge, admission and the API server read the same text in turn, so the last result is cached.
+    """
     if len(manifest) > MANIFEST_MAX:
         raise ManifestError("manifest-too-long", "manifest", length=len(manifest), high=MANIFEST_MAX)
     try:
         documents = msgspec.json.decode(manifest)
     except (msgspec.DecodeError, RecursionError):
         raise ManifestError("manifest-not-json", "manifest") from None
-    return wanted_of(documents)
+    return _read_all(documents)
 
 
-def wanted_of(documents: Any) -> tuple[Wanted, ...]:
+def _read_all(documents: Any) -> tuple[Parsed, ...]:
     """The objects that parsed documents (a list of objects) describe. Raises ManifestError."""
     if isinstance(documents, dict):
         documents = [documents]
@@ -120,17 +122,17 @@ def wanted_of(documents: Any) -> tuple[Wanted, ...]:
         raise ManifestError("manifest-empty", "manifest")
     if len(found) > DOCUMENTS_MAX:
         raise bad_value("manifest", f"{len(found)} documents", f"at most {DOCUMENTS_MAX} documents")
-    return tuple(_wanted(document, prefix) for document, prefix in found)
+    return tuple(_parsed(document, prefix) for document, prefix in found)
 
 
 def objects_of_text(manifest: str) -> tuple[KubeObject, ...]:
-    """The objects alone, without what is left to others."""
-    return tuple(wanted.object for wanted in wanted_of_text(manifest))
+    """Return the objects of a manifest's JSON text. Raises ManifestError."""
+    return tuple(parsed.object for parsed in read_manifest_text(manifest))
 
 
 def objects_of(documents: Any) -> tuple[KubeObject, ...]:
     """As `objects_of_text`, of parsed documents."""
-    return tuple(wanted.object for wanted in wanted_of(documents))
+    return tuple(parsed.object for parsed in _read_all(documents))
 
 
 def _each(documents: list[Any]) -> Iterator[tuple[Any, str]]:
@@ -150,31 +152,46 @@ def _each(documents: list[Any]) -> Iterator[tuple[Any, str]]:
             yield document, prefix
 
 
-def _wanted(document: Any, prefix: str) -> Wanted:
+def _parsed(document: Any, prefix: str) -> Parsed:
     try:
-        thing = _read(document)
+        return Parsed(read_object(document), document)
     except ManifestError as error:
         fields = dict(error.refused.fields)
         where = str(fields.pop("where"))
         raise ManifestError(error.refused.code, prefix + where, **fields) from None
-    said, spec = document.get("spec") or {}, getattr(thing, "spec", None)
-    return Wanted(
-        thing,
-        tuple(
-            name
-            for field, name in _LEFT_TO_OTHERS.items()
-            if isinstance(said, dict) and said.get(field) is None and hasattr(spec, name)
-        ),
+
+
+def read_changed(old: KubeObject, current: Document, document: Document) -> KubeObject:
+    """Read a new version of a stored object, whose document is `current`. Raises ManifestError.
+
+    If only the metadata changed, the rest is not validated again: the cluster may have written fields that clients may not.
+    """
+    ignored = ("metadata",) if type(old) is Unstructured else ("metadata", "status")
+    if _without(document, ignored) != _without(current, ignored):
+        return read_object(document)
+    metadata = read_metadata(old, client_fields(document)["metadata"])
+    if type(old) is not Unstructured and pod_annotations(old.metadata.annotations) != pod_annotations(
+        metadata.annotations
+    ):
+        return read_object(document)
+    return with_bookkeeping(
+        replace(old, metadata=replace(metadata, extra=old.metadata.extra)), document["metadata"]
     )
 
 
-def _read(document: Any) -> KubeObject:
-    if not isinstance(document, dict):
-        raise bad_value("manifest", document, "an object with apiVersion, kind, metadata and spec")
+def _without(document: Document, names: tuple[str, ...]) -> Document:
+    return {name: value for name, value in document.items() if name not in names}
+
+
+def read_object(written: Any) -> KubeObject:
+    """Validate one document, apply defaults and return its object, with every field retained. Raises ManifestError."""
+    if not isinstance(written, dict):
+        raise bad_value("manifest", written, "an object with apiVersion, kind, metadata and spec")
     for field in ("apiVersion", "kind"):
-        if not isinstance(document.get(field), str):
+        if not isinstance(written.get(field), str):
             raise ManifestError("manifest-missing", field)
-    document = convert(document)
+    written = convert(written)
+    document = client_fields(written)
     version, kind = document["apiVersion"], document["kind"]
     reader = READERS.get((version, kind))
     if reader is None and (is_kept(version, kind) or f"{version} {kind}" in known_fields().kinds):
@@ -186,7 +203,7 @@ def _read(document: Any) -> KubeObject:
         raise ManifestError("manifest-kind", "kind", kind=kind, version=version, allowed=allowed)
     thing = reader(document)
     check_fields(document)
-    return thing
+    return with_extra(thing, {**document, "metadata": written["metadata"]})
 
 
 __all__ = [
@@ -194,9 +211,9 @@ __all__ = [
     "MANIFEST_MAX",
     "PRIORITY_MAX",
     "READERS",
-    "Wanted",
     "objects_of",
     "objects_of_text",
-    "wanted_of",
-    "wanted_of_text",
+    "read_changed",
+    "read_manifest_text",
+    "read_object",
 ]

@@ -5,7 +5,7 @@ Everything else that begins with `sim/` is refused, so that a slip of the pen is
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 
 from msgspec.structs import replace
 
@@ -79,8 +79,8 @@ HEEDED: dict[str, Reader] = {**OF_PODS, LOAD: _amount('an amount of cpu such as 
 """All but `sim/metric.<name>`, which any object may have."""
 
 
-REST = "sim/rest"
-"""A checksum of what a client of the API wrote and this cluster does not heed: to change that is a change of the object."""
+LEGACY_CHECKSUM = "sim/rest"
+"""Simulation version 5 and earlier put a checksum of unmodelled fields here. It is ignored and never shown."""
 
 
 def check_annotations(annotations: Mapping[str, str], where: str) -> None:
@@ -90,7 +90,7 @@ def check_annotations(annotations: Mapping[str, str], where: str) -> None:
         qualified_name(key, path)
         if key == COMPUTATION:
             raise ManifestError("manifest-computation", path)
-        if key.startswith(PREFIX) and key != REST:
+        if key.startswith(PREFIX) and key != LEGACY_CHECKSUM:
             _reader(key, path)(value, path)
 
 
@@ -121,12 +121,13 @@ def check_containers(annotations: Mapping[str, str], spec: PodSpec, where: str) 
 def meant_for_pods(template: PodTemplate, owner: ObjectMeta, where: str = "metadata") -> PodTemplate:
     """What a workload's annotations say of containers is meant for each of its pods."""
     check_containers(owner.annotations, template.spec, f"{where}.annotations")
-    meant = dict(_of_pods(owner.annotations))
+    meant = pod_annotations(owner.annotations)
     if not meant:
         return template
     annotations = {**meant, **template.metadata.annotations}
     return replace(template, metadata=replace(template.metadata, annotations=annotations))
 
 
-def _of_pods(annotations: Mapping[str, str]) -> Iterable[tuple[str, str]]:
-    return ((key, value) for key, value in annotations.items() if key.partition(".")[0] in OF_PODS)
+def pod_annotations(annotations: Mapping[str, str]) -> dict[str, str]:
+    """Return the annotations that a workload passes on to its pods."""
+    return {key: value for key, value in annotations.items() if key.partition(".")[0] in OF_PODS}

@@ -6,8 +6,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.controllers.cron_job.expression import CronError, parse_cron
-from app.orchestration.controllers.cron_job.zones import zone_named
+from app.orchestration.cron.expression import CronError, parse_cron
+from app.orchestration.cron.zones import zone_named
 from app.orchestration.fields import (
     Level,
     ManifestError,

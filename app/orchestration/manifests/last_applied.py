@@ -7,6 +7,8 @@ from typing import Any
 import msgspec
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+UNRECORDED = ""
+"""As the annotation's value in a manifest: do not record this one. A later apply then removes none of its fields."""
 _GO_ESCAPES = "<>&\u2028\u2029"
 
 

@@ -18,9 +18,8 @@ from app.orchestration.fields import (
     text,
 )
 from app.orchestration.manifests.metadata import METADATA, named
-from app.orchestration.objects.node import DRAIN, ZONE_LABEL, Node, NodeSpec, NodeStatus, Taint
+from app.orchestration.objects.node import ZONE_LABEL, Node, NodeSpec, NodeStatus, Taint
 from app.orchestration.objects.quantity import CPU, GPU, MEMORY, extended, extended_problem, parse_quantity
-from app.orchestration.operations import PatchObject
 from app.vocabulary.effects import AddMachine
 
 CPU_MILLI, MEMORY_MIB = 4_000, 8_192
@@ -75,22 +74,6 @@ def machine_of(node: Node) -> AddMachine:
         tuple((taint.key, taint.value, taint.effect) for taint in node.spec.taints),
         extended=tuple(sorted(_extended(offer).items())),
         cordoned=node.spec.unschedulable,
-    )
-
-
-def change_of(node: Node, keep: tuple[str, ...]) -> PatchObject:
-    """What the manifest says of a machine that there is: its capacity stays, and what `keep` names."""
-    fields = {} if "unschedulable" in keep else {"unschedulable": node.spec.unschedulable}
-    # As with `kubectl uncordon` here: who is to take pods again is not drained any more.
-    undrained = {DRAIN: None} if fields.get("unschedulable") is False else {}
-    return PatchObject(
-        Node.KIND,
-        node.key,
-        0,
-        fields=fields,
-        labels=dict(node.metadata.labels),
-        annotations=dict(node.metadata.annotations) | undrained,
-        taints=tuple((taint.key, taint.value, taint.effect) for taint in node.spec.taints),
     )
 
 

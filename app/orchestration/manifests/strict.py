@@ -15,6 +15,8 @@ from msgspec import Struct
 
 from app.orchestration.fields import ManifestError, bad_value
 
+STRICT, WARN, IGNORE = FIELD_VALIDATIONS = ("Strict", "Warn", "Ignore")
+WARNINGS_MAX = 20
 _TYPES: dict[str, tuple[type | tuple[type, ...], str]] = {
     "text": (str, "text (put numbers and true or false in quotes)"),
     "integer": (int, "a whole number"),
@@ -51,6 +53,51 @@ def check_fields(document: dict[str, Any]) -> None:
     kind = known_fields().kinds.get(f"{document['apiVersion']} {document['kind']}")
     if kind is not None:
         _check(document, kind.type, "")
+
+
+def drop_unknown_fields(
+    document: dict[str, Any], validation: str, current: dict[str, Any] | None = None
+) -> tuple[dict[str, Any], list[str]]:
+    """Return the document without the fields that Kubernetes does not know, and warnings about them.
+
+    With Strict, the first unknown field raises ManifestError instead. Unknown fields of `current` are left alone:
+    an object written in an older API version may have some.
+    """
+    kind = known_fields().kinds.get(f"{document.get('apiVersion')} {document.get('kind')}")
+    if kind is None:
+        return document, []
+    unknown: list[tuple[str, str]] = []
+    known = _known(document, kind.type, "", unknown)
+    if not unknown:
+        return document, []
+    stored: list[tuple[str, str]] = []
+    _known(current, kind.type, "", stored)
+    if stored == unknown:
+        return document, []
+    warnings = [f'unknown field "{path[:200]}"' for path, _ in unknown[:WARNINGS_MAX]]
+    if validation == STRICT:
+        path, parent = unknown[0]
+        allowed = ", ".join(sorted(known_fields().types[parent]))
+        raise ManifestError("manifest-unknown-field", path, allowed=allowed, unknown=", ".join(warnings))
+    return known, warnings if validation == WARN else []
+
+
+def _known(value: Any, kind: str, where: str, unknown: list[tuple[str, str]]) -> Any:
+    if kind.startswith("[]") and isinstance(value, list):
+        return [_known(item, kind[2:], f"{where}[{at}]", unknown) for at, item in enumerate(value)]
+    if kind.startswith("{}") and isinstance(value, dict):
+        return {key: _known(item, kind[2:], f"{where}.{key}", unknown) for key, item in value.items()}
+    fields = known_fields().types.get(kind)
+    if fields is None or not isinstance(value, dict):
+        return value
+    found = {}
+    for name, item in value.items():
+        path = f"{where}.{name}" if where else name
+        if name not in fields:
+            unknown.append((path, kind))
+        else:
+            found[name] = _known(item, fields[name], path, unknown) if type(item) in (dict, list) else item
+    return found
 
 
 def _check(value: Any, kind: str, where: str) -> None:

@@ -9,16 +9,18 @@ from typing import Any
 
 from app.orchestration.fields import (
     Level,
-    ManifestError,
-    Reader,
     bad_value,
-    label,
-    labels,
-    name_prefix,
-    subdomain,
-    texts,
 )
-from app.orchestration.objects.meta import ObjectMeta
+from app.orchestration.manifests.config_data import CONTENT_READERS
+from app.orchestration.manifests.incoming import check_bounds
+from app.orchestration.manifests.metadata import (
+    METADATA,
+    check_written_annotations,
+    metadata_level,
+    object_meta,
+)
+from app.orchestration.manifests.strict import check_fields
+from app.orchestration.objects.meta import KubeObject, ObjectMeta
 from app.orchestration.objects.unstructured import GROUPS, KNOWN, Unstructured, table_of
 
 ASIDE = ("apiVersion", "kind", "metadata", "status")
@@ -38,35 +40,37 @@ def _segment(value: Any, where: str) -> str:
     return value
 
 
-def _metadata(name: Reader) -> Level:
-    read: dict[str, Reader] = {
-        "name": name, "generateName": name_prefix, "namespace": label, "labels": labels, "annotations": texts,
-    }  # fmt: skip
-    return Level(
-        read,
-        harmless="uid resourceVersion creationTimestamp generation managedFields selfLink finalizers ownerReferences"
-        " deletionTimestamp",
-    )
+_OF_ROLES = metadata_level(_segment)
 
 
-_PLAIN, _OF_ROLES = _metadata(subdomain), _metadata(_segment)
+def _level(version: str) -> Level:
+    return _OF_ROLES if version.rpartition("/")[0] == _ROLES else METADATA
+
+
+def read_metadata(old: KubeObject, value: Any) -> ObjectMeta:
+    """Read new metadata for a stored object of any kind. Annotations that it has already are not checked again."""
+    metadata = object_meta(_level(old.API_VERSION)(value, "metadata"), old.NAMESPACED)
+    if type(old) is not Unstructured:
+        added = {
+            key: text
+            for key, text in metadata.annotations.items()
+            if old.metadata.annotations.get(key) != text
+        }
+        check_written_annotations(old.KIND, added)
+    return metadata
 
 
 def read_unstructured(document: dict[str, Any]) -> Unstructured:
     """An object of any kind that `is_kept`."""
     version, kind = document["apiVersion"], document["kind"]
-    group = version.rpartition("/")[0]
-    found = (_OF_ROLES if group == _ROLES else _PLAIN)(document.get("metadata"), "metadata")
-    name, prefix = found.get("name", ""), found.get("generateName", "")
-    if not name and not prefix:
-        raise ManifestError("manifest-missing", "metadata.name")
-    metadata = ObjectMeta(
-        name,
-        found.get("namespace", "default") if KNOWN.get(table_of(version, kind), True) else "",
-        generate_name="" if name else prefix,
-        labels=found.get("labels", {}),
-        annotations=found.get("annotations", {}),
-    )
-    content = {field: value for field, value in document.items() if field not in ASIDE}
+    group, table = version.rpartition("/")[0], table_of(version, kind)
+    metadata = object_meta(_level(version)(document.get("metadata"), "metadata"), KNOWN.get(table, True))
+    check_bounds(document)
+    # The status of a custom resource belongs to its operator, which is a client.
+    aside = ASIDE if table in KNOWN else ASIDE[:-1]
+    content = {field: value for field, value in document.items() if field not in aside and value is not None}
+    if table in CONTENT_READERS:
+        check_fields(document)
+        content = CONTENT_READERS[table](content)
     served = f"{group}/v1" if group and group in GROUPS else version
     return Unstructured(metadata, kind, served, content)

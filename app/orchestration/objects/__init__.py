@@ -50,6 +50,7 @@ from app.orchestration.objects.selector import LabelSelector, NodeSelector
 from app.orchestration.objects.service import EndpointSlice, Service
 from app.orchestration.objects.stateful_set import ControllerRevision, StatefulSet
 from app.orchestration.objects.storage_class import StorageClass
+from app.orchestration.objects.unstructured import KNOWN
 
 KINDS: dict[str, type[KubeObject]] = {
     kind.KIND: kind
@@ -62,6 +63,13 @@ KINDS: dict[str, type[KubeObject]] = {
     )
 }  # fmt: skip
 """Every kind that the store holds. Store, picture, manifests, controllers and garbage collection go by this list."""
+
+
+def object_key(kind: str, namespace: str, name: str) -> str:
+    """Return the store's key for an object that a request names. Custom resources are assumed to be namespaced."""
+    namespaced = KINDS[kind].NAMESPACED if kind in KINDS else KNOWN.get(kind, True)
+    return key_of(namespace if namespaced else "", name)
+
 
 __all__ = [
     "KINDS",
@@ -111,5 +119,6 @@ __all__ = [
     "Taint",
     "Toleration",
     "key_of",
+    "object_key",
     "plain",
 ]

@@ -8,7 +8,7 @@ from operator import is_not
 from typing import Any, ClassVar
 
 import msgspec
-from msgspec import NODEFAULT, Struct
+from msgspec import NODEFAULT, UNSET, Struct, UnsetType
 from msgspec.structs import astuple
 
 JOB_TRACKING = "batch.kubernetes.io/job-tracking"
@@ -53,6 +53,7 @@ class ObjectMeta(KubeStruct, frozen=True):
     resource_version: changes with every write; writes compare and set it.
     generation: counts the changes of what is wanted (the spec), from 1. 0: an object that nobody wants (Lease, Event).
     deletion_grace_period_seconds: how long a terminating pod may take.
+    extra: the object's fields that the simulation does not model, as JSON; see `manifests/extra.py`.
     """
 
     name: str
@@ -68,6 +69,7 @@ class ObjectMeta(KubeStruct, frozen=True):
     deletion_timestamp: int | None = None
     generation: int = 0
     deletion_grace_period_seconds: int | None = None
+    extra: str | UnsetType = UNSET
 
 
 class Condition(KubeStruct, frozen=True):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any, ClassVar
 
-from msgspec import field
+from msgspec import UNSET, UnsetType, field
 
 from app.orchestration.objects.affinity import Affinity, TopologySpreadConstraint
 from app.orchestration.objects.meta import (
@@ -154,6 +154,8 @@ class PodSpec(KubeStruct, frozen=True):
     active_deadline_seconds: from its start; then the pod fails (DeadlineExceeded).
 
     resources: what all containers have together, of cpu and memory; in place of the sum of what they name.
+
+    extra: the fields that the simulation does not model, as JSON; see `manifests/extra.py`.
     """
 
     containers: tuple[Container, ...]
@@ -179,6 +181,7 @@ class PodSpec(KubeStruct, frozen=True):
     resources: Resources | None = None
     scheduling_group: SchedulingGroup | None = None
     resource_claims: tuple[PodClaim, ...] = ()
+    extra: str | UnsetType = UNSET
 
 
 class PodTemplate(KubeStruct, frozen=True):

@@ -54,7 +54,7 @@ _OLDER = re.compile(r"v1(alpha|beta)[0-9]")
 
 
 class Unstructured(KubeObject, frozen=True):
-    """kind, api_version: as its manifest has them. content: its other fields, long ones cut (see `manifests/kept.py`)."""
+    """kind, api_version: as its manifest has them. content: all its other fields."""
 
     # Whoever handles objects asks for these three; elsewhere the class knows them.
     KIND: ClassVar[str] = property(lambda self: table_of(self.api_version, self.kind))  # type: ignore[assignment]

@@ -69,7 +69,7 @@ def track_update(
         raise ApiError("BadRequest", "the updated document must be an object")
     stored, sent = entries_of(current), None if subresource else entries_of(updated)
     if not stored or sent == [{}]:
-        return with_owners(updated, {})
+        return with_owners(updated, decode(sent) or {})
     changed, removed = compare(current, updated, schema_of(current, CUSTOM_RESOURCE))
     owners = decode(sent) or decode(stored) or {}
     owners = {owner: without(paths, changed, removed) for owner, paths in owners.items()}

@@ -11,7 +11,7 @@ from typing import Any, ClassVar
 
 from msgspec.structs import replace
 
-from app.orchestration.client_operations import ReadObjects, RecordEvent
+from app.orchestration.client_operations import ApiWrite, ReadObjects
 from app.orchestration.events import (
     ClusterBegan,
     EventsRecorded,
@@ -26,7 +26,6 @@ from app.orchestration.objects.storage_class import STANDARD
 from app.orchestration.operations import (
     BindPod,
     BindVolume,
-    CordonNode,
     CreateObject,
     DeleteObject,
     EvictPod,
@@ -38,13 +37,12 @@ from app.orchestration.operations import (
     RenewLease,
     ReportNode,
     ReportPod,
-    RollBack,
     UpdateJob,
     UpdateNode,
     UpdateObject,
     UpdateStatus,
 )
-from app.orchestration.store import collection, jobs, nodes, notes, objects, patch, pods, rollback, storage
+from app.orchestration.store import api_write, collection, jobs, nodes, objects, patch, pods, storage
 from app.orchestration.store.notes import record
 from app.orchestration.store.tables import AnyObject, Tables
 from app.vocabulary.base import Event, Operation
@@ -68,7 +66,9 @@ class ObjectStore(Tables):
             return self._APPLY[type(op)](self, slot, op)
         outcome = self._follow(slot, request)
         if outcome is None:
-            outcome = self._work_out(slot, op)
+            outcome = (
+                self._once(slot, request.client, op) if type(op) is ApiWrite else self._work_out(slot, op)
+            )
             self._lead(slot, request, outcome)
         return outcome
 
@@ -93,6 +93,15 @@ class ObjectStore(Tables):
         self.state = state
         if self.listened and self.steps is not None:
             self.steps.hear(state)
+
+    def _once(self, slot: int, session: str, op: ApiWrite) -> Outcome:
+        """Apply a write, or repeat its result. After a timeout, the API server retries in the same session."""
+        id, status, result = self.last_writes.get(session, ("", "", None))
+        if op.id and op.id == id:
+            return Outcome(status, result)
+        outcome = self._work_out(slot, op)
+        self.do(Tables.keep_last_write, session, (op.id, outcome.status, outcome.result))
+        return outcome
 
     def _work_out(self, slot: int, op: Any) -> Outcome:
         ballot: Ballot | None = getattr(op, "ballot", None)
@@ -129,7 +138,7 @@ class ObjectStore(Tables):
         UpdateObject: objects.update,
         UpdateStatus: objects.update_status,
         PatchObject: patch.patch,
-        RollBack: rollback.roll_back,
+        ApiWrite: api_write.execute,
         DeleteObject: collection.delete,
         EvictPod: pods.evict,
         BindPod: pods.bind,
@@ -142,9 +151,7 @@ class ObjectStore(Tables):
         ReportNode: nodes.report,
         UpdateNode: nodes.update_node,
         ForgetNode: nodes.forget,
-        CordonNode: nodes.cordon,
         UpdateJob: jobs.update_job,
-        RecordEvent: notes.post,
         ReadObjects: lambda store, slot, op: Outcome("ok", store.revision),
     }
 

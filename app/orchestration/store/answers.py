@@ -8,6 +8,7 @@ from __future__ import annotations
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.meta import KubeObject, key_of
 from app.orchestration.objects.unstructured import table_of
+from app.vocabulary.base import Refused
 from app.vocabulary.replicated import Outcome
 
 
@@ -50,6 +51,25 @@ def forbidden(thing: KubeObject, why: str) -> Outcome:
 
 def invalid(thing: KubeObject, why: str) -> Outcome:
     return failed("Invalid", f'{thing.KIND} "{thing.metadata.name}" is invalid: {why}')
+
+
+_PROBLEMS = {
+    "manifest-value": "Invalid value: {value}: must be {allowed}",
+    "manifest-missing": "Required value",
+    "manifest-not-found": "Not found: {value}",
+    "manifest-unknown-field": "Forbidden: unknown field",
+    "manifest-unsupported": "Forbidden: not supported by this cluster",
+    "manifest-too-large": "Too long: may not be more than {high} bytes",
+    "manifest-schedule": "Invalid value: {why}",
+}
+
+
+def rejected(kind: str, name: str, refused: Refused) -> Outcome:
+    """Report a validation error. The details let the edge phrase it like errors that it finds itself."""
+    problem = _PROBLEMS.get(refused.code, "Invalid value").format_map(refused.fields)
+    message = f'{kind.partition(".")[0]} "{name}" is invalid: {refused.fields["where"]}: {problem}'
+    details = {"code": refused.code, "fields": refused.fields}
+    return Outcome("failed", {"why": "Invalid", "message": message, "details": details})
 
 
 def conflict(kind: str, key: str) -> Outcome:

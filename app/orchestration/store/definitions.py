@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
+from app.orchestration.objects import KINDS
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured, table_of
 from app.orchestration.store.answers import failed
@@ -30,6 +31,14 @@ def defined(store: ObjectStore, thing: KubeObject) -> KubeObject | Outcome:
             inside = spec.get("scope") != "Cluster"
             return thing if inside else replace(thing, metadata=replace(thing.metadata, namespace=""))
     return failed("NotFound", f'no matches for kind "{thing.kind}" in version "{thing.api_version}"')
+
+
+def is_namespaced(store: ObjectStore, table: str) -> bool:
+    """Return whether the objects of a kind live in namespaces."""
+    if table in KINDS or table in KNOWN:
+        return KINDS[table].NAMESPACED if table in KINDS else KNOWN[table]
+    specs = (definition.content.get("spec", {}) for definition in store.objects.get(DEFINITION, {}).values())
+    return all(spec.get("scope") != "Cluster" for spec in specs if _table(spec) == table)
 
 
 def instances(store: ObjectStore, thing: KubeObject) -> list[KubeObject]:

@@ -23,6 +23,7 @@ from app.orchestration.objects.priority_class import PriorityClass
 from app.orchestration.objects.replica_set import ReplicaSet
 from app.orchestration.objects.stateful_set import ControllerRevision, StatefulSet
 from app.orchestration.objects.storage_class import StorageClass
+from app.orchestration.objects.unstructured import Unstructured
 from app.orchestration.resize import resources_of, with_resources
 from app.orchestration.store.resize import asks_otherwise, resize_refused
 
@@ -196,6 +197,20 @@ def _revision(old: ControllerRevision, new: ControllerRevision) -> str:
     return _same("data", old.data, new.data)
 
 
+def _unstructured(old: Unstructured, new: Unstructured) -> str:
+    if old.KIND not in ("ConfigMap", "Secret"):
+        return ""
+    if old.KIND == "Secret":
+        why = _same("type", old.content.get("type") or "Opaque", new.content.get("type") or "Opaque")
+        if why:
+            return why
+    if old.content.get("immutable") is True:
+        for field in ("immutable", "data", "binaryData"):
+            if (old.content.get(field) or None) != (new.content.get(field) or None):
+                return f"{field}: Forbidden: field is immutable when `immutable` is set"
+    return ""
+
+
 _CHECKS: dict[type[KubeObject], Callable[[Any, Any], str]] = {
     Deployment: _selector,
     ReplicaSet: _selector,
@@ -210,4 +225,5 @@ _CHECKS: dict[type[KubeObject], Callable[[Any, Any], str]] = {
     ControllerRevision: _revision,
     PodGroup: _pod_group,
     Workload: _workload,
+    Unstructured: _unstructured,
 }

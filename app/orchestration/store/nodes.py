@@ -25,7 +25,6 @@ from app.orchestration.objects.node import (
 from app.orchestration.objects.node_claim import NodeClaim
 from app.orchestration.objects.pod import POD_READY, Pod
 from app.orchestration.operations import (
-    CordonNode,
     ForgetNode,
     RegisterNode,
     RenewLease,
@@ -49,12 +48,15 @@ def register(store: ObjectStore, slot: int, op: RegisterNode) -> Outcome:
         return not_found(Node.KIND, op.node)
     node = store.nodes.get(op.node)
     events: list[Event] = []
-    if node is None:
+    if node is None or not node.status.addresses:
         ready = Condition(READY, "True", "KubeletReady", "kubelet is posting ready status", op.at_us)
         metadata = ObjectMeta(op.node, uid=f"node-{op.node}", labels=op.labels, creation_timestamp=op.at_us)
         addresses = (NodeAddress("Hostname", op.node),)
         status = NodeStatus(op.allocatable, (*op.conditions, ready), op.allocatable, addresses=addresses)
         spec = NodeSpec(op.unschedulable, op.taints, provider_id=op.provider_id)
+        if node is not None:
+            # A client created the Node before its machine started.
+            metadata, spec = replace(node.metadata, labels={**op.labels, **node.metadata.labels}), node.spec
         events = [store.put(Node(metadata, spec, status)), NodeRegistered(op.node)]
         record(store, Note(Node.KIND, op.node, NORMAL, "Starting", "Starting kubelet.", "kubelet"), op.at_us)
         said = f"Node {op.node} event: Registered Node {op.node} in Controller"
@@ -139,21 +141,6 @@ def _pods_not_ready(store: ObjectStore, op: UpdateNode) -> list[Event]:
     return events
 
 
-def cordon(store: ObjectStore, slot: int, op: CordonNode) -> Outcome:
-    """A node takes no new pods, or takes them again."""
-    node = store.nodes.get(op.node)
-    if node is None:
-        return not_found(Node.KIND, op.node)
-    metadata = node.metadata
-    if not op.unschedulable and DRAIN in metadata.annotations:
-        left = {name: text for name, text in metadata.annotations.items() if name != DRAIN}
-        metadata = replace(metadata, annotations=left)
-    if node.spec.unschedulable == op.unschedulable and metadata is node.metadata:
-        return Outcome("ok")
-    spec = replace(node.spec, unschedulable=op.unschedulable)
-    return Outcome("ok", None, (store.put(replace(node, metadata=metadata, spec=spec)),))
-
-
 def rewritten(old: Node, new: Node, at_us: int) -> Node:
     """A Node that somebody wrote whole, with what only the cluster knows: since when it has its taints.
 
@@ -168,7 +155,9 @@ def rewritten(old: Node, new: Node, at_us: int) -> Node:
     if old.spec.unschedulable and not new.spec.unschedulable:
         left = {name: text for name, text in metadata.annotations.items() if name != DRAIN}
         metadata = replace(metadata, annotations=left)
-    return replace(new, metadata=metadata, spec=replace(new.spec, taints=taints))
+    return replace(
+        new, metadata=metadata, spec=replace(new.spec, taints=taints, provider_id=old.spec.provider_id)
+    )
 
 
 def forget(store: ObjectStore, slot: int, op: ForgetNode) -> Outcome:

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.client_operations import RecordEvent
 from app.orchestration.objects.event import INSTEAD_OF, Event, Note, Replacement
 from app.orchestration.objects.meta import ObjectMeta, reference_to
 from app.orchestration.objects.namespace import ACTIVE
@@ -44,11 +43,11 @@ def record(store: Tables, note: Note, at_us: int) -> None:
         forget(store, next(iter(store.events)))
 
 
-def post(store: Tables, slot: int, op: RecordEvent) -> Outcome:
+def post(store: Tables, note: Note, at_us: int) -> Outcome:
     """An Event of somebody else's."""
-    record(store, op.note, op.at_us)
+    record(store, note, at_us)
     if not store.noted:
-        return Outcome("failed", {"why": "NotFound", "message": f"there is no {op.note.kind} {op.note.key}"})
+        return Outcome("failed", {"why": "NotFound", "message": f"there is no {note.kind} {note.key}"})
     return Outcome("ok", {"key": store.noted[-1][0], "uid": ""})
 
 

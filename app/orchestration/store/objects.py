@@ -27,12 +27,12 @@ from app.orchestration.store.answers import (
     failed,
     invalid,
     not_found,
+    resource,
 )
 from app.orchestration.store.collection import settled
 from app.orchestration.store.definitions import defined
 from app.orchestration.store.immutable import forbidden_change
 from app.orchestration.store.limits import within_limits
-from app.orchestration.store.nodes import rewritten
 from app.orchestration.store.notes import record
 from app.orchestration.store.quota import charge
 from app.orchestration.store.resize import completed, resized
@@ -74,7 +74,7 @@ def create(store: ObjectStore, slot: int, op: CreateObject) -> Outcome:
     return _create_new(store, slot, thing, op)
 
 
-def _create_new(store: ObjectStore, slot: int, thing: KubeObject, op: CreateObject | UpdateObject) -> Outcome:
+def _create_new(store: ObjectStore, slot: int, thing: KubeObject, op: CreateObject) -> Outcome:
     refused = homeless(store, thing) or _orphaned(store, thing) or _beyond(store, thing)
     if refused is None and type(thing) is PriorityClass:
         refused = class_refused(store, thing)
@@ -109,7 +109,7 @@ def _create_new(store: ObjectStore, slot: int, thing: KubeObject, op: CreateObje
         return _failed_create(store, thing, full, op.at_us)
     events.append(store.put(thing))
     if type(thing) is Job:
-        if type(op) is CreateObject and op.inputs:
+        if op.inputs:
             store.do(Tables.keep_inputs, thing.key, op.inputs)
         events.append(JobStarted(thing.key, thing.spec.completions or 0, thing.spec.parallelism))
     return Outcome("ok", answer(thing, "created"), tuple(events))
@@ -142,19 +142,21 @@ def _orphaned(store: ObjectStore, thing: KubeObject) -> Outcome | None:
         owner = store.owner(thing, reference)
         if owner is not None and not (type(owner) is Job and type(thing) is Pod and owner.finished):
             return None
-    return failed("OwnerGone")
+    return failed("OwnerGone", f'the owners of {thing.KIND} "{thing.metadata.name}" do not exist')
 
 
 def _beyond(store: ObjectStore, thing: KubeObject) -> Outcome | None:
     limit = PODS_MAX if type(thing) in (Pod, Node) else OBJECTS_MAX
-    return failed("TooMany") if len(store.objects.get(thing.KIND, ())) >= limit else None
+    if len(store.objects.get(thing.KIND, ())) < limit:
+        return None
+    return failed("TooMany", f"a simulated cluster holds at most {limit:,} {resource(thing.KIND)}")
 
 
 def _failed_create(store: ObjectStore, thing: KubeObject, refused: Outcome, at_us: int) -> Outcome:
     """What a controller could not create is said of its owner."""
     reference = thing.metadata.owner_references[0] if thing.metadata.owner_references else None
     message = (refused.result or {}).get("message", "")
-    if reference is not None and message:
+    if reference is not None and message and refused.result["why"] not in ("OwnerGone", "TooMany"):
         key = key_of(thing.metadata.namespace, reference.name)
         source = f"{reference.kind.lower()}-controller"
         record(
@@ -167,43 +169,27 @@ def _failed_create(store: ObjectStore, thing: KubeObject, refused: Outcome, at_u
 
 def update(store: ObjectStore, slot: int, op: UpdateObject) -> Outcome:
     """Replace an object, but for its status and what the API server alone writes."""
-    new = defined(store, op.object)
-    if type(new) is Outcome:
-        return new
-    assert isinstance(new, KubeObject)
+    new = op.object
     old = store.get(new.KIND, new.key)
     if old is None:
-        return _create_new(store, slot, new, op) if op.create else not_found(new.KIND, new.key)
-    if new.metadata.uid and new.metadata.uid != old.metadata.uid and not op.create:
+        return not_found(new.KIND, new.key)
+    if new.metadata.uid not in ("", old.metadata.uid):
         return conflict(new.KIND, new.key)
     if new.metadata.resource_version not in ("", old.metadata.resource_version):
         return conflict(new.KIND, new.key)
-    metadata = _merged(old.metadata, new.metadata, op.create)
-    parts: dict[str, Any] = {"metadata": metadata}
-    if hasattr(old, "status"):
-        parts["status"] = old.status
-    if op.keep:
-        spec: Any = new.spec  # type: ignore[attr-defined]
-        parts["spec"] = replace(spec, **{name: getattr(old.spec, name) for name in op.keep})
-    whole = replace(new, **parts)
-    if type(whole) is Node and type(old) is Node:
-        whole = rewritten(old, whole, op.at_us)
-    return changed(store, old, whole, op.at_us)
+    return changed(store, old, updated(old, new), op.at_us)
 
 
-def _merged(old: ObjectMeta, new: ObjectMeta, apply: bool) -> ObjectMeta:
-    """Apply adds to labels and annotations, and leaves the rest to others; an update replaces."""
-    if apply:
-        return replace(
-            old, labels={**old.labels, **new.labels}, annotations={**old.annotations, **new.annotations}
-        )
-    return replace(
-        old,
-        labels=new.labels,
-        annotations=new.annotations,
-        owner_references=new.owner_references,
-        finalizers=new.finalizers,
+def updated(old: Any, new: KubeObject) -> KubeObject:
+    """Return `new` with the status and the server-owned metadata of `old`."""
+    metadata = replace(
+        old.metadata,
+        labels=new.metadata.labels,
+        annotations=new.metadata.annotations,
+        owner_references=new.metadata.owner_references,
+        finalizers=new.metadata.finalizers,
     )
+    return replace(new, metadata=metadata, **({"status": old.status} if hasattr(old, "status") else {}))
 
 
 def changed(store: ObjectStore, old: KubeObject, new: KubeObject, at_us: int) -> Outcome:
@@ -272,4 +258,4 @@ def update_status(store: ObjectStore, slot: int, op: UpdateStatus) -> Outcome:
     return Outcome("ok", answer(old, "configured"), (store.put(replace(old, status=op.status)),))
 
 
-__all__ = ["changed", "create", "update", "update_status"]
+__all__ = ["changed", "create", "update", "updated", "update_status"]

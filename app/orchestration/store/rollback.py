@@ -15,10 +15,7 @@ from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.pod import PodTemplate
 from app.orchestration.objects.replica_set import POD_TEMPLATE_HASH, ReplicaSet
 from app.orchestration.objects.stateful_set import ControllerRevision
-from app.orchestration.operations import RollBack
-from app.orchestration.store import objects
-from app.orchestration.store.answers import answer, failed, not_found
-from app.vocabulary.replicated import Outcome
+from app.orchestration.status import ApiError
 
 if TYPE_CHECKING:
     from app.orchestration.store import ObjectStore
@@ -58,20 +55,14 @@ def problem_of(store: ObjectStore, thing: Any, revision: int) -> Problem | None:
     return Problem("no-rollout-history", why, {**details, "message": why})
 
 
-def roll_back(store: ObjectStore, slot: int, op: RollBack) -> Outcome:
-    """The template of an earlier revision becomes the present one."""
-    thing = store.get(op.kind, op.key)
-    if thing is None:
-        return not_found(op.kind, op.key)
-    problem = problem_of(store, thing, op.revision)
+def earlier_template(store: ObjectStore, thing: Any, revision: int) -> PodTemplate:
+    """Return the template of a revision, or of the previous one for 0. Raises ApiError."""
+    problem = problem_of(store, thing, revision)
     if problem is not None:
-        return failed("Invalid" if problem.code == PAUSED else "NotFound", problem.sentence)
-    template = _wanted(revisions(store, thing), op.revision)
+        raise ApiError("Invalid" if problem.code == PAUSED else "NotFound", problem.sentence)
+    template = _wanted(revisions(store, thing), revision)
     assert template is not None, "else there is a problem"
-    if template == thing.spec.template:
-        return Outcome("ok", answer(thing))
-    changed = replace(thing, spec=replace(thing.spec, template=template))
-    return objects.changed(store, thing, changed, op.at_us)
+    return template
 
 
 def revisions(store: ObjectStore, thing: Any) -> dict[int, PodTemplate]:

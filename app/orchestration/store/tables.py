@@ -33,6 +33,7 @@ from app.vocabulary.ids import ZERO, Ballot
 FINISHED_PODS = 500
 FINISHED_JOBS = 100
 FORGOTTEN = 256
+LAST_WRITES = 1_024
 
 T = TypeVar("T")
 AnyObject = KubeObject
@@ -47,6 +48,7 @@ class Tables:
     objects: one table for each of KINDS, of which `pods`, `nodes` ... are handles, and for each kind that is only kept.
     finished, finished_jobs: keys in the order of finishing; the oldest are removed beyond the limits.
     forgotten: machines that were taken away, with `ForgetNode.before`: the latest ones.
+    last_writes: (id, status, result) of the latest API write of each recent session.
     owned: owner's uid -> "kind/key" of what refers to it.
     on_node: pods that are bound to a node.
     loose: pods without a managing controller, which one may adopt; `loosened` changes whenever it is worth a look.
@@ -75,6 +77,7 @@ class Tables:
         self.finished: dict[str, None] = {}
         self.finished_jobs: dict[str, None] = {}
         self.forgotten: dict[str, int] = {}
+        self.last_writes: dict[str, tuple[str, str, Any]] = {}
         self.noted: list[tuple[str, Fields | None]] = []
         self.deeds: list[Deed] = []
         self.steps = steps
@@ -105,18 +108,20 @@ class Tables:
         return (
             self.revision, self.epoch, self.generated, {kind: dict(table) for kind, table in self.objects.items()},
             dict(self.attempts), dict(self.inputs), tuple(self.finished), tuple(self.finished_jobs),
-            dict(self.forgotten),
+            dict(self.forgotten), dict(self.last_writes),
         )  # fmt: skip
 
     def restore(self, snapshot: Any) -> None:
         """Become, in place, the state that `snapshot` was taken of."""
         if self.steps is not None:
             self.state = self.steps.number()
-        self.revision, self.epoch, self.generated, objects, attempts, inputs, finished, jobs, gone = snapshot
+        self.revision, self.epoch, self.generated, objects, attempts, inputs, finished, jobs, gone, writes = (
+            snapshot
+        )
         self._hold({kind: dict(table) for kind, table in objects.items()})
         self.attempts, self.inputs = dict(attempts), dict(inputs)
         self.finished, self.finished_jobs = dict.fromkeys(finished), dict.fromkeys(jobs)
-        self.forgotten = dict(gone)
+        self.forgotten, self.last_writes = dict(gone), dict(writes)
         for kind, table in self.objects.items():
             for key, thing in table.items():
                 self._index(kind, key, thing)
@@ -267,6 +272,12 @@ class Tables:
         self.forgotten[node] = before
         if len(self.forgotten) > FORGOTTEN:
             del self.forgotten[next(iter(self.forgotten))]
+
+    def keep_last_write(self, session: str, write: tuple[str, str, Any]) -> None:
+        self.last_writes.pop(session, None)
+        self.last_writes[session] = write
+        if len(self.last_writes) > LAST_WRITES:
+            del self.last_writes[next(iter(self.last_writes))]
 
     def _index(self, kind: str, key: str, thing: KubeObject) -> None:
         for owner in thing.metadata.owner_references:

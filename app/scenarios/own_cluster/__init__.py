@@ -19,9 +19,9 @@ from msgspec.structs import replace
 from app.orchestration.api.secrets import without_values
 from app.orchestration.controllers.hashing import template_hash
 from app.orchestration.manifests import DOCUMENTS_MAX
-from app.orchestration.manifests.kept import kept_text
+from app.orchestration.manifests.config_data import is_secret
+from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED
 from app.orchestration.manifests.node import machine_of
-from app.orchestration.manifests.secret import is_secret
 from app.orchestration.objects.daemon_set import DaemonSet
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import HOSTNAME_LABEL, ZONE_LABEL, Node
@@ -93,14 +93,14 @@ def read_cluster(text: str) -> OwnCluster:
         )
     _claim_on_their_nodes(made)
     documents = _in_order(_with_hashes(made))
-    documents = [*_lacking(documents), *documents]
+    documents = [_unrecorded(one) for one in (*_lacking(documents), *documents)]
     if len(documents) > DOCUMENTS_MAX:
         raise ScenarioError(
             f"{len(documents):,} objects would have to be made; at most {DOCUMENTS_MAX:,} are taken."
         )
     return OwnCluster(
         tuple(machines),
-        SubmitManifest(kept_text(msgspec.json.encode(documents).decode())),
+        SubmitManifest(msgspec.json.encode(documents).decode()),
         dict(Counter(thing.KIND for _, _, thing in made)),
         tuple(f"{what} ({count:,})" if count > 1 else what for what, count in told.items() if count),
     )
@@ -113,11 +113,24 @@ def without_secrets(text: str) -> str:
         part(document, "metadata").pop("managedFields", None)
         if document["kind"] not in MADE_HERE:
             kept.append(document)
-    return kept_text(msgspec.json.encode(kept).decode())
+    return msgspec.json.encode(kept).decode()
+
+
+def _unrecorded(manifest: Document) -> Document:
+    """A dump is not what its owners applied: their next `kubectl apply` must not remove the fields that it leaves out."""
+    annotations = {**part(manifest, "metadata", "annotations"), LAST_APPLIED: UNRECORDED}
+    return {**manifest, "metadata": {**manifest["metadata"], "annotations": annotations}}
 
 
 def _redacted(document: Document) -> Document:
-    """Drop Secret values: an import comes from a real cluster, and scheduling does not need them."""
+    """Drop what scheduling does not need from a real cluster: Secret values, kubectl's annotation and schemas."""
+    part(document, "metadata", "annotations").pop(LAST_APPLIED, None)
+    versions = (
+        part(document, "spec").get("versions") if document["kind"] == "CustomResourceDefinition" else None
+    )
+    for version in versions if isinstance(versions, list) else ():
+        if isinstance(version, dict):
+            version.pop("schema", None)
     return without_values(document) if is_secret(document) else document
 
 

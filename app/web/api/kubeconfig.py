@@ -7,12 +7,12 @@ from typing import Any
 from flask import Response, jsonify, request
 from pydantic import BaseModel
 
+from app.kubeapi.http.access import address_of
 from app.kubeapi.kubeconfig import kubeconfig
 from app.server.service import Synod
 from app.web.access import role, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath
-from app.web.kubernetes.access import address_of
 
 
 class Kubeconfig(BaseModel):
@@ -35,7 +35,7 @@ def kubeconfig_api(synod: Synod) -> Any:
     def get_kubeconfig(path: RunPath) -> Response:
         """What kubectl needs to use this run's cluster. Whoever may only watch gets an address that only reads."""
         run = synod.stored(path.run).run
-        server = f"{request.url_root}k8s/{address_of(synod, run, role())}"
+        server = f"{request.url_root}k8s/{address_of(synod.kubernetes, run, role())}"
         file = f"synod-{run}.yaml"
         commands = [f"curl -so {file} '{server}/kubeconfig'", f"export KUBECONFIG=$PWD/{file}"]
         return jsonify(server=server, kubeconfig=kubeconfig(server, run), commands=commands)

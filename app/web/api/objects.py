@@ -8,7 +8,7 @@ from flask import Response, jsonify
 from pydantic import BaseModel, Field
 
 from app.server.errors import RefusedError
-from app.server.kubernetes.preview import documents, preview
+from app.server.previews import documents, preview
 from app.server.service import Synod
 from app.web.access import driver_only, role, run_readers
 from app.web.api import blueprint
@@ -58,7 +58,7 @@ def objects_api(synod: Synod) -> Any:
     @run_readers
     def get_documents(path: RunPath, body: SeenObject) -> Response:
         """An object of the picture as the Kubernetes API has it, and as it is now."""
-        then, now = documents(synod, path.run, body.kind, body.key, body.fields)
+        then, now = documents(synod, path.run, body.kind, body.key, body.fields, role() == "drive")
         if then.get("kind") == "Secret" and role() != "drive":
             raise RefusedError("secret-hidden", 403)
         return jsonify(then=then, now=now)

@@ -9,7 +9,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'campaign-failed': ['node', 'ballot', 'reason'],
   'campaign-started': ['node', 'ballot', 'because'],
   'change-requested': ['node', 'requests', 'verb', 'kind', 'key', 'detail'],
-  'client-answered': ['node', 'command', 'status', 'why', 'message', 'key', 'uid'],
+  'client-answered': ['node', 'command', 'status', 'why', 'message', 'key', 'uid', 'did', 'version', 'warnings', 'details'],
   'client-started': ['client', 'per_1000_s'],
   'clock-changed': ['node', 'drift_ppm', 'offset_us'],
   'cluster-began': ['objects'],
@@ -107,7 +107,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'session-forgotten': ['session', 'slot'],
   'session-opened': ['session', 'beside', 'slot'],
   'state-received': ['node', 'slot', 'sender', 'digest'],
-  'submission-failed': ['node', 'operation', 'why', 'message'],
+  'submission-failed': ['node', 'operation', 'why', 'message', 'command'],
   'tasks-submitted': ['node', 'requests', 'job', 'count'],
   'term-followed': ['node', 'ballot'],
   'timer-fired': ['node', 'name'],
@@ -257,6 +257,10 @@ export interface ClientAnsweredEvent {
   message: string;
   key: string;
   uid: string;
+  did: string;
+  version: string;
+  warnings: readonly string[];
+  details: Readonly<Record<string, unknown>>;
 }
 
 /** A client machine begins, with all counters at zero. */
@@ -1029,6 +1033,7 @@ export interface SubmissionFailedEvent {
   operation: readonly (string | number)[];
   why: string;
   message: string;
+  command: number;
 }
 
 /** A Job of equal tasks was asked for. job: its name, or "" to be picked. */
@@ -1131,7 +1136,7 @@ export interface VotesTrimmedEvent {
   highest: number;
 }
 
-/** A client, such as kubectl, wants an object written. verb: create, update, delete, evict or bind. */
+/** A client, such as kubectl, wants an object written. verb: create, update, patch, delete, evict or bind. */
 export interface WriteRequestedEvent {
   node: string;
   requests: number;
@@ -1299,7 +1304,7 @@ export interface AddReplicaCommand {
   quorum2?: number;
 }
 
-/** What a Kubernetes client, such as kubectl, asks of the API server. Synod makes it of a request over HTTP. */
+/** Send a request to the API server, as a Kubernetes client such as kubectl does over HTTP. */
 export interface ApiRequestCommand {
   type: 'api-request';
   verb: string;
@@ -1314,6 +1319,10 @@ export interface ApiRequestCommand {
   grace_seconds?: number | null;
   force?: boolean;
   node?: string;
+  patch_type?: string;
+  subresource?: string;
+  manager?: string;
+  field_validation?: string;
 }
 
 /** Write `value` after what a key holds, as a client would; the answer is all that it holds then. */
@@ -2039,7 +2048,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'add-learner': ['node'],
   'add-node': ['node', 'zone', 'cpu_milli', 'memory_mib', 'gpu', 'labels', 'extended'],
   'add-replica': ['node', 'quorum1', 'quorum2'],
-  'api-request': ['verb', 'kind', 'name', 'namespace', 'client', 'object', 'resource_version', 'uid', 'propagation', 'grace_seconds', 'force', 'node'],
+  'api-request': ['verb', 'kind', 'name', 'namespace', 'client', 'object', 'resource_version', 'uid', 'propagation', 'grace_seconds', 'force', 'node', 'patch_type', 'subresource', 'manager', 'field_validation'],
   'append-key': ['client', 'key', 'value'],
   'compare-and-set': ['client', 'key', 'expected', 'value'],
   'cordon-node': ['node'],

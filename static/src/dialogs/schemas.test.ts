@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withoutSchemas } from './schemas';
+import { SCHEMAS_KEPT_MAX, STUB, withoutSchemas } from './schemas';
 
 it('schemas become empty lines, and all others stay where they are', () => {
   const text = [
@@ -15,7 +15,9 @@ it('schemas become empty lines, and all others stay where they are', () => {
     '---',
     'kind: Pod',
   ];
-  expect(withoutSchemas(text.join('\n')).split('\n')).toEqual([...text.slice(0, 3), '    openAPIV3Schema: {}', '', '', '', '', ...text.slice(8)]);
+  const padding = `${'#'.repeat(SCHEMAS_KEPT_MAX)}\n`;
+  expect(withoutSchemas(text.join('\n'))).toBe(text.join('\n'));
+  expect(withoutSchemas(padding + text.join('\n')).slice(padding.length).split('\n')).toEqual([...text.slice(0, 3), `    openAPIV3Schema: ${STUB}`, '', '', '', '', ...text.slice(8)]);
 });
 
 it('a manifest without any stays the same', () => expect(withoutSchemas('kind: Pod\n')).toBe('kind: Pod\n'));

@@ -1,11 +1,13 @@
 /**
- * A manifest without the schemas of its custom resources, nine tenths of a published file, which no scheduler reads. Their
- * lines stay, empty, so that all others keep their numbers. The same as `without_schemas` in app/orchestration/manifests/kept.py.
+ * Replace each CustomResourceDefinition schema in a large manifest by a note that says so. Other lines keep their numbers.
+ * The same as `without_schemas` in app/orchestration/manifests/schemas.py.
  */
 const SCHEMA = /^([ -]*)(?:openAPIV3Schema|"openAPIV3Schema"):\s*$/;
+export const SCHEMAS_KEPT_MAX = 1_000_000;
+export const STUB = '{"description": "Schema omitted because the manifest is larger than 1 MB. Use kubectl to keep it."}';
 
 export function withoutSchemas(text: string): string {
-  if (!text.includes('openAPIV3Schema')) return text;
+  if (text.length <= SCHEMAS_KEPT_MAX || !text.includes('openAPIV3Schema')) return text;
   let inside = -1;
   const lines = text.split('\n').map((line) => {
     const depth = line.search(/[^ ]|$/);
@@ -13,7 +15,7 @@ export function withoutSchemas(text: string): string {
     const found = SCHEMA.exec(line);
     if (found !== null) {
       inside = (found[1] ?? '').length;
-      return `${line.trimEnd()} {}`;
+      return `${line.trimEnd()} ${STUB}`;
     }
     if (!line.trimStart().startsWith('#')) inside = -1;
     return line;

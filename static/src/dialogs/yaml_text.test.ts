@@ -10,7 +10,7 @@ const pod = (image: string, resourceVersion = '1001') => ({
 });
 
 it('leaves to the server what it says', () => {
-  expect(editable(pod('nginx'))).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n    - name: c\n      image: nginx\n');
+  expect(editable(pod('nginx'))).toBe('apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n  uid: api1.1.1\nspec:\n  containers:\n    - name: c\n      image: nginx\n');
 });
 
 it('marks the lines that differ, and not the version that every write changes', () => {

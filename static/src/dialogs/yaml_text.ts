@@ -10,13 +10,21 @@ export interface Line {
   mark: '' | '-' | '+';
 }
 
-const SERVER = ['uid', 'resourceVersion', 'creationTimestamp', 'generation', 'managedFields', 'ownerReferences', 'selfLink', 'deletionTimestamp'];
+const SERVER = ['resourceVersion', 'creationTimestamp', 'generation', 'ownerReferences', 'selfLink', 'deletionTimestamp'];
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 export const yamlText = (document: Document): string => stringify(document, { lineWidth: 0 });
 
-/** What a person may write of an object: to be changed and applied again. */
+/** Drop what tools record about earlier writes: it repeats the whole object. */
+function withoutBookkeeping(document: Document): Document {
+  const { managedFields: _, annotations, ...metadata } = (document.metadata ?? {}) as Document;
+  const { [LAST_APPLIED]: __, ...kept } = (annotations ?? {}) as Document;
+  return { ...document, metadata: Object.keys(kept).length === 0 ? metadata : { ...metadata, annotations: kept } };
+}
+
+/** An object as a manifest to edit. Its `uid` tells the server to remove the fields that the user deletes. */
 export function editable(document: Document): string {
-  const { status: _, metadata, ...rest } = document;
+  const { status: _, metadata, ...rest } = withoutBookkeeping(document);
   const kept = Object.fromEntries(Object.entries((metadata ?? {}) as Document).filter(([name]) => !SERVER.includes(name)));
   const { apiVersion, kind, ...others } = rest;
   return yamlText({ apiVersion, kind, metadata: kept, ...others });
@@ -29,7 +37,7 @@ function quiet(document: Document): Document {
 }
 
 export function differences(before: Document | null, after: Document | null): Line[] {
-  const [one, other] = [before, after].map((document) => (document === null ? '' : yamlText(quiet(document))));
+  const [one, other] = [before, after].map((document) => (document === null ? '' : yamlText(quiet(withoutBookkeeping(document)))));
   return diffLines(one!, other!).flatMap((part) =>
     part.value.replace(/\n$/, '').split('\n').map((text): Line => ({ text, mark: part.added ? '+' : part.removed ? '-' : '' })),
   );

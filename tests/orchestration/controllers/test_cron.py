@@ -18,8 +18,8 @@ from app.orchestration.controllers.cron_job import (
     rfc1123z,
     rfc3339,
 )
-from app.orchestration.controllers.cron_job.expression import MINUTE, CronError, civil, parse_cron
-from app.orchestration.controllers.cron_job.zones import day_number, in_zone, zone_named
+from app.orchestration.cron.expression import MINUTE, CronError, civil, parse_cron
+from app.orchestration.cron.zones import day_number, in_zone, zone_named
 from app.orchestration.objects.cron_job import CronJob, CronJobSpec, CronJobStatus, JobTemplate
 from app.orchestration.objects.job import Job, JobSpec, JobStatus
 from app.orchestration.objects.meta import Condition, ObjectMeta, ObjectReference, owner_of

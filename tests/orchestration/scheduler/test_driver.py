@@ -6,13 +6,13 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from app.orchestration.commands import Cordon, Uncordon
 from app.orchestration.events import ObjectDeleted, ObjectStored, picture_id
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.pod import Pod, SchedulingGate
 from app.orchestration.operations import (
     Attempt,
     BindPod,
-    CordonNode,
     CreateObject,
     MarkUnschedulable,
     RegisterNode,
@@ -29,6 +29,7 @@ from app.vocabulary.base import Moment, Operation
 from app.vocabulary.ids import SECOND, Ballot
 from app.vocabulary.replicated import Outcome, Request
 from tests.orchestration.scheduler.shapes import pod_object
+from tests.orchestration.store_log import write_of
 
 BALLOT = Ballot(1, "s1")
 
@@ -148,12 +149,12 @@ def test_every_try_is_told_and_equal_verdicts_are_not_written_twice():
 def test_cordoned_node_wakes_the_pod_when_it_is_opened():
     line = Line()
     line.node()
-    line.apply(CordonNode("c1", True, 0))
+    line.apply(write_of(Cordon("c1")))
     line.pod()
     assert isinstance(line.turn()[0], MarkUnschedulable)
     line.now_us = 5 * SECOND
     assert line.turn() == []
-    line.apply(CordonNode("c1", False, 0))
+    line.apply(write_of(Uncordon("c1")))
     assert isinstance(line.turn()[0], BindPod)
     assert line.attempts()[-1].woke == ("NodeTaintChange: NodeUnschedulable",)
 

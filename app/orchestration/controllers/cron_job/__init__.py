@@ -14,8 +14,8 @@ from msgspec.structs import replace
 
 from app.orchestration.controllers import workload
 from app.orchestration.controllers.base import NORMAL, NOTHING, WARNING, Look, Note, Plan
-from app.orchestration.controllers.cron_job.expression import MINUTE, CronError, Times, civil, parse_cron
-from app.orchestration.controllers.cron_job.zones import in_zone, zone_named
+from app.orchestration.cron.expression import MINUTE, CronError, Times, civil, parse_cron, rfc3339
+from app.orchestration.cron.zones import in_zone, zone_named
 from app.orchestration.objects.cron_job import FORBID, REPLACE, CronJob, CronJobStatus
 from app.orchestration.objects.job import COMPLETE, FAILED_CONDITION, Job
 from app.orchestration.objects.meta import (
@@ -295,14 +295,6 @@ def _clean_up(look: Look, turn: Turn, jobs: list[Job]) -> None:
         ended.sort(key=lambda job: (job.status.start_time or 0, job.metadata.name))
         for job in ended[: max(0, len(ended) - limit)]:
             _delete(look, turn, job)
-
-
-def rfc3339(at_us: int, offset: int = 0) -> str:
-    """ "2026-01-31T12:05:00Z". offset: minutes east of UTC."""
-    days, rest = divmod(at_us // SECOND + offset * 60, 86_400)
-    year, month, day = civil(days)
-    east = f"{'-' if offset < 0 else '+'}{abs(offset) // 60:02}:{abs(offset) % 60:02}" if offset else "Z"
-    return f"{year:04}-{month:02}-{day:02}T{rest // 3600:02}:{rest // 60 % 60:02}:{rest % 60:02}{east}"
 
 
 def rfc1123z(at_us: int) -> str:

@@ -11,8 +11,8 @@ from functools import cache
 
 from msgspec import Struct
 
-from app.orchestration.controllers.cron_job.expression import MINUTE, MINUTES_A_DAY, Schedule, Times, civil
-from app.orchestration.controllers.cron_job.zone_rules import RULES
+from app.orchestration.cron.expression import MINUTE, MINUTES_A_DAY, Schedule, Times, civil
+from app.orchestration.cron.zone_rules import RULES
 
 _SHAPE = re.compile(r"x([^x,]+)(?:x([^,]*),([^,]+),([^,]+))?")
 _CHANGE = re.compile(r"M([0-9]+)\.([1-5])\.([0-6])(?:/(.+))?")

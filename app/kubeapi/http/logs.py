@@ -6,26 +6,26 @@ from collections.abc import Iterator
 
 from flask import Response
 
+from app.kubeapi.client import Client
 from app.kubeapi.containers import container_of, lines
+from app.kubeapi.http.kube_request import KubeRequest
+from app.kubeapi.http.responses import Flushed
 from app.kubeapi.resources import Resource
 from app.orchestration.status import ApiError
-from app.server.kubernetes.cluster import Cluster
-from app.web.kubernetes.answers import Flushed
-from app.web.kubernetes.asked import Asked
 
 LOOK_S = 1.0
 
 
-def log(cluster: Cluster, asked: Asked, resource: Resource) -> Response:
+def log(client: Client, asked: KubeRequest, resource: Resource) -> Response:
     """What a container has written; with `follow` also what it still writes. Raises: ApiError."""
     container, previous = asked.query.get("container", ""), asked.says("previous")
     stamped, tail = asked.says("timestamps"), asked.query.get("tailLines")
 
     def written() -> list[str]:
-        pod = cluster.get(resource, asked.namespace, asked.name)
+        pod = client.get(resource, asked.namespace, asked.name)
         return [f"{when} {text}" if stamped else text for when, text in lines(pod, container, previous)]
 
-    container_of(cluster.get(resource, asked.namespace, asked.name), container)
+    container_of(client.get(resource, asked.namespace, asked.name), container)
     found = written()
     shown = found if tail is None else found[len(found) - min(len(found), asked.number("tailLines")) :]
     if not asked.says("follow"):
@@ -34,7 +34,7 @@ def log(cluster: Cluster, asked: Asked, resource: Resource) -> Response:
     def followed() -> Iterator[str]:
         seen = len(found)
         yield "".join(f"{line}\n" for line in shown)
-        while not cluster.cache.ended:
+        while not client.cache.ended:
             try:
                 now = written()
             except ApiError:
@@ -44,6 +44,6 @@ def log(cluster: Cluster, asked: Asked, resource: Resource) -> Response:
                 seen = len(now)
             if now and "exited with code" in now[-1]:
                 return
-            cluster.cache.wait_beyond(cluster.cache.version, LOOK_S)
+            client.cache.wait_beyond(client.cache.version, LOOK_S)
 
     return Flushed(followed(), "text/plain")

@@ -10,22 +10,24 @@ import msgspec
 from flask import Request
 
 from app.kubeapi import protobuf
+from app.kubeapi.ports import Server
 from app.orchestration.status import ApiError
 from app.scenarios.yaml_text import ManifestTextError, canonical_manifest
-from app.server.errors import refused_dict
+from app.words import word
 
 Document = dict[str, Any]
 _TABLE = re.compile(r"as=Table(?:List)?\b")
 _PARTIAL = re.compile(r"as=PartialObjectMetadata")
 
 
-class Asked:
+class KubeRequest:
     """group, version, parts: of the path; parts are what follows the version.
 
     namespace, resource, name, sub: of the parts, "" where there is none.
     """
 
-    def __init__(self, run: str, role: str, path: str, request: Request) -> None:
+    def __init__(self, server: Server, run: str, role: str, path: str, request: Request) -> None:
+        self._server = server
         self.run, self.role, self.request = run, role, request
         self.path = path.strip("/")
         self.method = request.method
@@ -105,9 +107,9 @@ class Asked:
             return {}
         kind = (self.request.mimetype or "application/json").lower()
         if kind == protobuf.MEDIA_TYPE or data.startswith(protobuf.MAGIC):
-            return protobuf.decode(data)
+            return self._server.offload(lambda: protobuf.decode(data), len(data))
         if "yaml" in kind:
-            return _yaml(data)
+            return self._server.offload(lambda: _yaml(data), len(data))
         if "json" not in kind:
             raise ApiError(
                 "UnsupportedMediaType",
@@ -131,7 +133,7 @@ def _yaml(data: bytes) -> Any:
     try:
         documents = json.loads(canonical_manifest(data.decode()))
     except ManifestTextError as error:
-        raise ApiError("BadRequest", refused_dict(error.refused)["sentence"]) from None
+        raise ApiError("BadRequest", word("refused", error.refused.code, error.refused.fields)) from None
     except UnicodeDecodeError as error:
         raise ApiError("BadRequest", f"the body is not UTF-8: {error}") from None
     if len(documents) != 1:

@@ -215,3 +215,11 @@ def civil(day_number: int) -> tuple[int, int, int]:
     shifted = (5 * of_year + 2) // 153
     month = shifted + 3 if shifted < 10 else shifted - 9
     return year + era * 400 + (month <= 2), month, of_year - (153 * shifted + 2) // 5 + 1
+
+
+def rfc3339(at_us: int, offset: int = 0) -> str:
+    """ "2026-01-31T12:05:00Z". offset: minutes east of UTC."""
+    days, rest = divmod(at_us // SECOND + offset * 60, 86_400)
+    year, month, day = civil(days)
+    east = f"{'-' if offset < 0 else '+'}{abs(offset) // 60:02}:{abs(offset) % 60:02}" if offset else "Z"
+    return f"{year:04}-{month:02}-{day:02}T{rest // 3600:02}:{rest // 60 % 60:02}:{rest % 60:02}{east}"

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from flask import Blueprint, Request, Response, request
 from werkzeug.exceptions import HTTPException
 
+from app.kubeapi.client import Client
+from app.kubeapi.http.access import authenticate
+from app.kubeapi.http.exec import execute
+from app.kubeapi.http.kube_request import KubeRequest
+from app.kubeapi.http.responses import plain
+from app.kubeapi.http.routing import route
+from app.kubeapi.ports import Server
 from app.orchestration.status import ApiError, status
-from app.server.service import Synod
 from app.vocabulary.problem import Problem
-from app.web.kubernetes.access import may
-from app.web.kubernetes.answers import plain
-from app.web.kubernetes.asked import Asked
-from app.web.kubernetes.exec import execute
-from app.web.kubernetes.requests import answer
 
 METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")
 
@@ -25,20 +27,22 @@ def _itself(proxy: Any) -> Request:
     return found
 
 
-def kubernetes(synod: Synod) -> Blueprint:
-    """The blueprint."""
+def kubernetes(server: Callable[[], Server], role: Callable[[], str]) -> Blueprint:
+    """Create the blueprint. `role` returns the role of the current request's token, or ""."""
     api = Blueprint("kubernetes", __name__, url_prefix="/k8s")
 
     @api.route("/<run>/", defaults={"path": ""}, methods=METHODS)
     @api.route("/<run>/<path:path>", methods=METHODS)
     def ask(run: str, path: str) -> Response:
-        name, role = may(synod, run)
-        return answer(synod, Asked(name, role, path, _itself(request)))
+        name, granted = authenticate(server(), run, role())
+        return route(server(), KubeRequest(server(), name, granted, path, _itself(request)))
 
     @api.route("/<run>/api/v1/namespaces/<namespace>/pods/<pod>/exec", websocket=True)
     def enter(run: str, namespace: str, pod: str) -> Response:
-        name, _ = may(synod, run, driving=True)
-        return execute(synod.kubernetes.cluster(name), namespace, pod, request)
+        name, granted = authenticate(server(), run, role())
+        client = Client(server().cluster(name), "", granted == "drive")
+        client.authorize_write()
+        return execute(client, namespace, pod, request)
 
     @api.errorhandler(ApiError)
     def refused(error: ApiError) -> Response:

@@ -8,9 +8,9 @@ from typing import Any
 import msgspec
 from flask import Response, request
 
+from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.resources import Resource
 from app.kubeapi.tables import partial, table
-from app.web.kubernetes.asked import Asked
 
 Document = dict[str, Any]
 
@@ -34,7 +34,16 @@ def plain(document: Any, code: int = 200, kind: str = "application/json") -> Res
     return Response(msgspec.json.encode(document), code, content_type=kind)
 
 
-def shown(asked: Asked, resource: Resource, thing: Document, code: int = 200) -> Response:
+def with_warnings(response: Response, warnings: Iterable[str]) -> Response:
+    """Add `Warning` headers. They can quote user text: control characters are escaped, and the rest is sent as UTF-8."""
+    for warning in warnings:
+        printable = "".join(one if one.isprintable() else ascii(one)[1:-1] for one in warning)
+        quoted = printable.replace("\\", "\\\\").replace('"', '\\"')
+        response.headers.add("Warning", f'299 - "{quoted}"'.encode().decode("latin-1"))
+    return response
+
+
+def shown(asked: KubeRequest, resource: Resource, thing: Document, code: int = 200) -> Response:
     """One object, in the form that was asked for."""
     if asked.as_table:
         version = thing["metadata"].get("resourceVersion", "")
@@ -45,7 +54,7 @@ def shown(asked: Asked, resource: Resource, thing: Document, code: int = 200) ->
     return plain(partial(thing) if asked.as_partial else thing, code)
 
 
-def former(asked: Asked, resource: Resource) -> Callable[[Document, bool], Document]:
+def former(asked: KubeRequest, resource: Resource) -> Callable[[Document, bool], Document]:
     """What makes the object of a watch's event; the columns go with the first of them."""
     include = asked.query.get("includeObject", "Metadata")
 

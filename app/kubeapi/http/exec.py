@@ -9,9 +9,9 @@ import msgspec
 import simple_websocket
 from flask import Request, Response
 
+from app.kubeapi.client import Client
 from app.kubeapi.containers import Output, run
 from app.orchestration.status import ApiError, status
-from app.server.kubernetes.cluster import Cluster
 
 PROTOCOLS = ["v5.channel.k8s.io", "v4.channel.k8s.io"]
 OUT, ERROR, STATUS = b"\x01", b"\x02", b"\x03"
@@ -24,16 +24,16 @@ class _Upgraded(Response):
         return []
 
 
-def execute(cluster: Cluster, namespace: str, name: str, request: Request) -> Response:
+def execute(client: Client, namespace: str, name: str, request: Request) -> Response:
     """Run a command in a container, and say how it ended. Raises: ApiError."""
-    pods, nodes = (cluster.cache.resource("", "v1", kind) for kind in ("pods", "nodes"))
-    pod = cluster.get(pods, namespace, name)
-    node = cluster.get(nodes, "", pod["spec"].get("nodeName", ""))
+    pods, nodes = (client.cache.resource("", "v1", kind) for kind in ("pods", "nodes"))
+    pod = client.get(pods, namespace, name)
+    node = client.get(nodes, "", pod["spec"].get("nodeName", ""))
     if (pod.get("status") or {}).get("phase") != "Running":
         raise ApiError(
             "BadRequest", f"pod {name} does not run: {(pod.get('status') or {}).get('phase', 'Pending')}"
         )
-    now = cluster.cache.clock.text(cluster.live.body.world.now_us)
+    now = client.cache.clock.text(client.cluster.now_us)
     found = run(pod, node, request.args.get("container", ""), request.args.getlist("command"), now)
     line = simple_websocket.Server(request.environ, subprotocols=PROTOCOLS)
     try:

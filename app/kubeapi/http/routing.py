@@ -8,44 +8,44 @@ from typing import Any
 from flask import Response
 
 from app.kubeapi import discovery, openapi
+from app.kubeapi.client import Client
+from app.kubeapi.http.kube_request import KubeRequest
+from app.kubeapi.http.objects import serve_collection, serve_object, serve_subresource
+from app.kubeapi.http.responses import plain, with_warnings
 from app.kubeapi.kubeconfig import kubeconfig
 from app.kubeapi.metrics import node_metrics, pod_metrics
+from app.kubeapi.ports import Server
 from app.kubeapi.selectors import chosen_by
-from app.kubeapi.shapes import VERSION
+from app.orchestration.manifests.shapes import VERSION
 from app.orchestration.status import ApiError
-from app.server.kubernetes.cluster import Cluster
-from app.server.service import Synod
-from app.web.kubernetes.answers import plain
-from app.web.kubernetes.asked import Asked
-from app.web.kubernetes.objects import READING, collection, single
-from app.web.kubernetes.subresources import subresource
 
 Document = dict[str, Any]
 
 
-def answer(synod: Synod, asked: Asked) -> Response:
-    """The answer to any request but `exec`. Raises: ApiError."""
+def route(server: Server, asked: KubeRequest) -> Response:
+    """Serve any request except `exec`. Raises ApiError."""
     if asked.path in ("healthz", "livez", "readyz"):
         return Response("ok", content_type="text/plain")
     if asked.path == "version":
         return plain(_version())
     if asked.path == "kubeconfig":
-        server = asked.request.base_url.rpartition("/")[0]
-        return Response(kubeconfig(server, asked.run), content_type="application/yaml")
-    reviewed = (asked.group, asked.resource) in _REVIEWS
-    if asked.method not in READING and asked.role != "drive" and not reviewed:
-        raise ApiError("Forbidden", "you may only watch this cluster")
-    cluster = synod.kubernetes.cluster(asked.run)
-    if not asked.parts:
-        return _discovery(cluster, asked)
-    if reviewed:
-        return plain(_REVIEWS[asked.group, asked.resource](asked), 201)
-    if asked.group == "metrics.k8s.io":
-        return _metrics(cluster, asked)
-    resource = cluster.cache.resource(asked.group, asked.version, asked.resource)
-    if asked.sub:
-        return subresource(cluster, asked, resource)
-    return single(cluster, asked, resource) if asked.name else collection(cluster, asked, resource)
+        address = asked.request.base_url.rpartition("/")[0]
+        return Response(kubeconfig(address, asked.run), content_type="application/yaml")
+    client = Client(server.cluster(asked.run), asked.client, asked.role == "drive")
+    return with_warnings(_serve(client, asked), client.warnings)
+
+
+def _serve(client: Client, asked: KubeRequest) -> Response:
+    review = _REVIEWS.get((asked.group, asked.resource))
+    if review is not None or not asked.parts or asked.group == "metrics.k8s.io":
+        if asked.method not in (("POST",) if review else ("GET", "HEAD")):
+            raise ApiError("MethodNotAllowed", f"{asked.method} is not supported on /{asked.path}")
+        if review is not None:
+            return plain(review(asked), 201)
+        return _metrics(client, asked) if asked.parts else _discovery(client, asked)
+    resource = client.cache.resource(asked.group, asked.version, asked.resource)
+    serve = serve_subresource if asked.sub else serve_object if asked.name else serve_collection
+    return serve(client, asked, resource)
 
 
 def _version() -> Document:
@@ -59,8 +59,8 @@ def _version() -> Document:
 # -- what there is ----------------------------------------------------------------------------------
 
 
-def _discovery(cluster: Cluster, asked: Asked) -> Response:
-    resources, path = cluster.cache.resources, asked.path
+def _discovery(client: Client, asked: KubeRequest) -> Response:
+    resources, path = client.cache.resources, asked.path
     if path in ("api", "apis"):
         if "as=APIGroupDiscoveryList" in asked.accept and "v=v2;" in f"{asked.accept};".replace(",", ";"):
             return plain(discovery.aggregated(resources, path == "api"), kind=discovery.AGGREGATED)
@@ -85,7 +85,7 @@ def _discovery(cluster: Cluster, asked: Asked) -> Response:
     return plain(found)
 
 
-def _access(asked: Asked) -> Document:
+def _access(asked: KubeRequest) -> Document:
     """`kubectl auth can-i`: who may drive may do all, the others may look."""
     review = asked.object()
     wanted = ((review.get("spec") or {}).get("resourceAttributes") or {}).get("verb", "get")
@@ -93,7 +93,7 @@ def _access(asked: Asked) -> Document:
     return {**review, "status": {"allowed": allowed}}
 
 
-def _rules(asked: Asked) -> Document:
+def _rules(asked: KubeRequest) -> Document:
     verbs = ["*"] if asked.role == "drive" else ["get", "list", "watch"]
     rules = {
         "resourceRules": [{"verbs": verbs, "apiGroups": ["*"], "resources": ["*"]}],
@@ -103,29 +103,29 @@ def _rules(asked: Asked) -> Document:
     return {**asked.object(), "status": rules}
 
 
-def _self(asked: Asked) -> Document:
+def _self(asked: KubeRequest) -> Document:
     return {
         **asked.object(),
         "status": {"userInfo": {"username": asked.role, "groups": ["system:authenticated"]}},
     }
 
 
-_REVIEWS: dict[tuple[str, str], Callable[[Asked], Document]] = {
+_REVIEWS: dict[tuple[str, str], Callable[[KubeRequest], Document]] = {
     ("authorization.k8s.io", "selfsubjectaccessreviews"): _access,
     ("authorization.k8s.io", "selfsubjectrulesreviews"): _rules,
     ("authentication.k8s.io", "selfsubjectreviews"): _self,
 }
 
 
-def _metrics(cluster: Cluster, asked: Asked) -> Response:
+def _metrics(client: Client, asked: KubeRequest) -> Response:
     chosen = chosen_by(
         asked.query.get("labelSelector", ""), asked.query.get("fieldSelector", ""), asked.resource
     )
-    now = cluster.cache.clock.text(cluster.live.body.world.now_us)
+    now = client.cache.clock.text(client.cluster.now_us)
     if asked.resource == "nodes":
-        items, kind = node_metrics(cluster.cache, now, chosen), "NodeMetricsList"
+        items, kind = node_metrics(client.cache, now, chosen), "NodeMetricsList"
     elif asked.resource == "pods":
-        items, kind = pod_metrics(cluster.cache, asked.namespace, now, chosen), "PodMetricsList"
+        items, kind = pod_metrics(client.cache, asked.namespace, now, chosen), "PodMetricsList"
     else:
         raise ApiError("NotFound", "the server could not find the requested resource")
     if not asked.name:

@@ -14,13 +14,13 @@ from typing import Any
 import msgspec
 
 from app.kubeapi.cache import Change, Stored
-from app.kubeapi.documents import FIRST_VERSION, versioned
+from app.kubeapi.client import Client
+from app.kubeapi.http.kube_request import KubeRequest
+from app.kubeapi.http.responses import Flushed, former
 from app.kubeapi.resources import Resource
 from app.kubeapi.selectors import Test, chosen_by
+from app.orchestration.manifests.render import FIRST_VERSION, resource_version
 from app.orchestration.status import ApiError
-from app.server.kubernetes.cluster import Cluster
-from app.web.kubernetes.answers import Flushed, former
-from app.web.kubernetes.asked import Asked
 
 Document = dict[str, Any]
 LOOK_S = 1.0
@@ -28,7 +28,7 @@ LOOK_S = 1.0
 BOOKMARK_S = 30.0
 
 
-def watch(cluster: Cluster, asked: Asked, resource: Resource) -> Flushed:
+def watch(client: Client, asked: KubeRequest, resource: Resource) -> Flushed:
     """The changes from a version on; all that there is first, where none is named."""
     said = asked.query.get("resourceVersion", "")
     streaming = asked.says("sendInitialEvents")
@@ -38,11 +38,11 @@ def watch(cluster: Cluster, asked: Asked, resource: Resource) -> Flushed:
         )
     since = None if said in ("", "0") or streaming else asked.number("resourceVersion") - FIRST_VERSION
     if since is not None:
-        cluster.cache.changes(resource, since)
+        client.cache.changes(resource, since)
     chosen = chosen_by(
         asked.query.get("labelSelector", ""), asked.query.get("fieldSelector", ""), asked.resource
     )
-    watcher = _Watcher(cluster, asked, resource, chosen, streaming)
+    watcher = _Watcher(client, asked, resource, chosen, streaming)
     return Flushed(watcher.lines(since), "application/json")
 
 
@@ -50,11 +50,11 @@ class _Watcher:
     """One open watch."""
 
     def __init__(
-        self, cluster: Cluster, asked: Asked, resource: Resource, chosen: Test, streaming: bool
+        self, client: Client, asked: KubeRequest, resource: Resource, chosen: Test, streaming: bool
     ) -> None:
-        self.cache, self.live, self.resource = cluster.cache, cluster.live, resource
+        self.client, self.cache, self.resource = client, client.cache, resource
         self.form = former(asked, resource)
-        self.plain = not (asked.as_table or asked.as_partial)
+        self.plain = not (asked.as_table or asked.as_partial or resource.table == "Secret")
         self.bookmarks = asked.says("allowWatchBookmarks")
         self.streaming = streaming
         self.namespace, self.chosen = asked.namespace, chosen
@@ -66,14 +66,15 @@ class _Watcher:
         """One JSON document a line, until time is up, the watcher leaves, or the run ends."""
         cache = self.cache
         if since is None:
-            since = cache.version
-            for one in list(cache.all(self.resource)):
+            since, objects = cache.snapshot(self.resource)
+            for one in objects:
                 if self._wanted(one):
                     yield self._line("ADDED", one)
             if self.streaming:
                 yield self._bookmark(since, {"k8s.io/initial-events-end": "true"})
         marked_s = time.monotonic()
         while not cache.ended and time.monotonic() < self.until_s and not self.gone():
+            latest = cache.version
             try:
                 changes = cache.changes(self.resource, since)
             except ApiError as error:
@@ -85,11 +86,11 @@ class _Watcher:
                 if line:
                     marked_s = time.monotonic()
                     yield line
-            since = max(since, cache.version) if not changes else since
+            since = max(since, latest) if not changes else since
             if self.bookmarks and time.monotonic() - marked_s > BOOKMARK_S:
                 marked_s = time.monotonic()
                 yield self._bookmark(since)
-            self.live.touch()
+            self.client.cluster.touch()
             left_s = max(0.0, self.until_s - time.monotonic())
             cache.wait_beyond(since, min(LOOK_S, left_s), self.resource)
         if cache.ended:
@@ -112,16 +113,16 @@ class _Watcher:
         return (not self.namespace or home == self.namespace) and self.chosen(thing)
 
     def _line(self, kind: str, one: Stored, version: int = 0) -> bytes:
-        thing = one.document(self.resource, self.cache.clock)
+        thing = self.client.document(one, self.resource)
         if version:
-            thing = {**thing, "metadata": {**thing["metadata"], "resourceVersion": versioned(version)}}
+            thing = {**thing, "metadata": {**thing["metadata"], "resourceVersion": resource_version(version)}}
         elif self.plain:
             return one.line(kind, self.resource, self.cache.clock)
         first, self.first = self.first, False
         return _encoded(kind, self.form(thing, first))
 
     def _bookmark(self, version: int, annotations: dict[str, str] | None = None) -> bytes:
-        metadata: Document = {"resourceVersion": versioned(version)}
+        metadata: Document = {"resourceVersion": resource_version(version)}
         if annotations:
             metadata["annotations"] = annotations
         head = {"kind": self.resource.kind, "apiVersion": self.resource.api_version}

@@ -12,6 +12,8 @@ Document = dict[str, Any]
 JOB_NAME, OLD_JOB_NAME = "batch.kubernetes.io/job-name", "job-name"
 VERSION = "v1.36.0+sim"
 """Of the API that is spoken here, and of the kubelets."""
+NODE_LEASES = "kube-node-lease"
+"""The namespace in which clients look for the Leases of nodes."""
 _SYSTEM = {
     "architecture": "amd64",
     "bootID": "",
@@ -68,7 +70,7 @@ def _job(job: Document) -> Document:
         for name, value in (job.get("status") or {}).items()
         if name not in ("failureTime", "result", "failureStreak")
     }
-    selector = {"matchLabels": {JOB_NAME: job["metadata"]["name"]}}
+    selector = {"matchLabels": {JOB_NAME: job["metadata"].get("name", "")}}
     return {**job, "spec": {**job["spec"], "selector": selector}, "status": status}
 
 
@@ -81,10 +83,6 @@ def _event(event: Document) -> Document:
         "reportingInstance": "",
         "eventTime": event.get("lastTimestamp", "1970-01-01T00:00:00Z").replace("Z", ".000000Z"),
     }
-
-
-def _lease(lease: Document) -> Document:
-    return {**lease, "spec": {**lease["spec"], "leaseDurationSeconds": 40}}
 
 
 def _service(service: Document) -> Document:
@@ -105,6 +103,11 @@ def _replication(controller: Document) -> Document:
     return {**controller, "spec": {**spec, "selector": (spec.get("selector") or {}).get("matchLabels", {})}}
 
 
+def _node_lease(lease: Document) -> Document:
+    metadata = {**lease["metadata"], "namespace": NODE_LEASES}
+    return {**lease, "metadata": metadata, "spec": {**lease["spec"], "leaseDurationSeconds": 40}}
+
+
 def _secret(secret: Document) -> Document:
     return {**secret, "type": secret.get("type") or "Opaque"}
 
@@ -113,7 +116,7 @@ SHAPES: dict[str, Callable[[Document], Document]] = {
     "EndpointSlice": _endpoints,
     "Event": _event,
     "Job": _job,
-    "Lease": _lease,
+    "Lease": _node_lease,
     "Node": _node,
     "Pod": _pod,
     "ReplicationController": _replication,

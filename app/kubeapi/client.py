@@ -1,0 +1,141 @@
+"""One client's access to a cluster. Every read and write of the endpoint passes here, and is authorised here."""
+
+from __future__ import annotations
+
+import time
+from typing import Any
+
+import msgspec
+from msgspec.structs import replace
+
+from app.kubeapi.cache import Stored
+from app.kubeapi.errors import failure, not_found, rejection
+from app.kubeapi.ports import Cluster, SecretValues
+from app.kubeapi.resources import Resource
+from app.orchestration.api.events import ClientAnswered
+from app.orchestration.api.secrets import reveal
+from app.orchestration.commands import READ, ApiRequest
+from app.orchestration.status import ApiError
+from app.vocabulary.base import Refused
+
+Document = dict[str, Any]
+POLL_S = 0.25
+"""How soon a waiting request notices that the run was paused."""
+READ_ONLY = "you may only watch this cluster"
+_HIDDEN = "Secret values are hidden from read-only clients"
+_OMITTED = "this Secret has empty values because the run was saved without them"
+_MAY_APPLY = "The request may still take effect"
+_TIMEOUT = f"the storage nodes did not answer in time: they may have no majority. {_MAY_APPLY}"
+
+
+class Written(msgspec.Struct, frozen=True):
+    """The result of a write: the object as the write left it (or last was), and whether the write created or removed it."""
+
+    document: Document
+    created: bool
+    removed: bool
+
+
+class Client:
+    """A client of a cluster, for the duration of one HTTP request.
+
+    name: what the program calls itself. may_write: it has the drive role. warnings: for the response's headers.
+    """
+
+    def __init__(self, cluster: Cluster, name: str, may_write: bool) -> None:
+        self.cluster, self.cache = cluster, cluster.cache
+        self.name, self.may_write = name, may_write
+        self.warnings: dict[str, None] = {}
+
+    def document(
+        self, stored: Stored, resource: Resource | None, secrets: SecretValues | None = None
+    ) -> Document:
+        """Render an object. Only a client that may write gets the values of Secrets."""
+        self.cluster.save_clock()
+        document = stored.document(resource, self.cache.clock)
+        if stored.table != "Secret":
+            return document
+        values = self.cluster.secrets if secrets is None else secrets
+        document, complete = reveal(document, values if self.may_write else {})
+        if not complete:
+            self.warnings[_OMITTED if self.may_write else _HIDDEN] = None
+        return document
+
+    def refresh(self, resource: Resource, namespace: str, name: str) -> None:
+        """Confirm with a quorum that the cache is current, as a linearizable read in etcd does.
+
+        The cache has every acknowledged write in any case. The round trip makes reads depend on the simulated cluster, and
+        is recorded as a command. A read-only client must not change the run, so it reads the cache directly.
+        """
+        if self.may_write and not self.cluster.paused:
+            try:
+                self._exchange(ApiRequest(READ, resource.table, name, namespace, self.name), resource)
+            except ApiError:
+                if not self.cluster.paused:
+                    raise
+
+    def get(self, resource: Resource, namespace: str, name: str) -> Document:
+        """Return an object from the cache. Raises ApiError."""
+        found = self.cache.get(resource, namespace, name)
+        if found is None:
+            raise not_found(resource, name)
+        return self.document(found, resource)
+
+    def authorize_write(self) -> None:
+        """Raise ApiError unless this client may change the cluster."""
+        if not self.may_write:
+            raise ApiError("Forbidden", READ_ONLY)
+
+    def write(self, resource: Resource, request: ApiRequest, dry_run: bool = False) -> Written:
+        """Send a write and wait for its result. Raises ApiError."""
+        self.authorize_write()
+        request = replace(request, client=self.name)
+        if dry_run:
+            return self._rehearse(resource, request)
+        response = self._exchange(request, resource)
+        self.warnings |= dict.fromkeys(response.warnings)
+        stored = self.cache.version_of(request.kind, response.key, int(response.version))
+        if stored is None:
+            raise ApiError(
+                "Timeout", "the write succeeded, but its result is no longer cached: read the object"
+            )
+        return Written(self.document(stored, resource), response.did == "created", response.did == "deleted")
+
+    def _rehearse(self, resource: Resource, request: ApiRequest) -> Written:
+        found = self.cluster.rehearse(request)
+        if isinstance(found, Refused):
+            raise rejection(found, resource, request.name)
+        (result,), secrets = found
+        fields, response = result.after or result.before, result.response
+        if response.status != "ok" or fields is None:
+            raise failure(response, resource, request.name)
+        self.warnings |= dict.fromkeys(response.warnings)
+        document = self.document(Stored(request.kind, result.key, fields), resource, secrets)
+        return Written(document, response.did == "created", response.did == "deleted")
+
+    def _exchange(self, request: ApiRequest, resource: Resource) -> ClientAnswered:
+        """Hand a request to the API server and return its successful response. Raises ApiError."""
+        command = self.cluster.submit(request)
+        if isinstance(command, Refused):
+            raise rejection(command, resource, request.name)
+        response = self._wait(command)
+        if response.status == "unknown":
+            raise ApiError("Timeout", _TIMEOUT)
+        if response.status != "ok":
+            raise failure(response, resource, request.name)
+        return response
+
+    def _wait(self, command: int) -> ClientAnswered:
+        cache, until_s = self.cache, time.monotonic() + self.cluster.timeout_s
+        while (response := cache.answer(command)) is None:
+            if cache.ended or cache.api_lost > command:
+                why = cache.ended or "the API server was killed before it could answer"
+                raise ApiError("ServiceUnavailable", f"{why}. {_MAY_APPLY}")
+            if self.cluster.paused:
+                raise ApiError(
+                    "ServiceUnavailable", f"the run was paused before the request was answered. {_MAY_APPLY}"
+                )
+            if time.monotonic() > until_s:
+                raise ApiError("Timeout", _TIMEOUT)
+            cache.wait_for_answer(command, POLL_S)
+        return response

@@ -1,0 +1,34 @@
+"""Authenticate clients. kubectl sends no token over plain HTTP, so the URL itself can carry a secret."""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+
+from app.kubeapi.ports import Server
+from app.orchestration.status import ApiError
+
+MARK = "~"
+"""Separates the run from the secret in the URL."""
+
+
+def secret_of(token: str, run: str) -> str:
+    """Derive the secret for a run's URL from a token. It opens only this run's API."""
+    return hmac.new(token.encode(), f"kubernetes {run}".encode(), hashlib.sha256).hexdigest()[:32]
+
+
+def address_of(server: Server, run: str, role: str) -> str:
+    """Return the run's part of the URL, with the secret for a role if the server requires tokens."""
+    token = server.tokens["drive" if role == "drive" else "watch"]
+    return f"{run}{MARK}{secret_of(token, run)}" if token else run
+
+
+def authenticate(server: Server, address: str, role: str) -> tuple[str, str]:
+    """Return (run, "drive" or "watch"). `role` is that of the request's token, if it has one. Raises ApiError."""
+    run, _, secret = address.partition(MARK)
+    for name, token in server.tokens.items():
+        if not role and token and hmac.compare_digest(secret.encode(), secret_of(token, run).encode()):
+            role = name
+    if not role:
+        raise ApiError("Unauthorized", "Unauthorized: take the address that Synod's kubeconfig has")
+    return run, role

@@ -1,0 +1,209 @@
+"""Turn HTTP writes into API requests: create, update, patch, delete, evict and bind."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+from flask import Response
+
+from app.kubeapi.client import Client, Written
+from app.kubeapi.http.kube_request import KubeRequest
+from app.kubeapi.http.listing import matching
+from app.kubeapi.http.responses import plain, shown
+from app.kubeapi.resources import Resource
+from app.orchestration import patching
+from app.orchestration.api.writes import PATCH_TYPES
+from app.orchestration.commands import BIND, CREATE, DELETE, EVICT, PATCH, UPDATE, ApiRequest
+from app.orchestration.manifests.incoming import SERVER_METADATA
+from app.orchestration.manifests.render import FIRST_VERSION
+from app.orchestration.manifests.strict import FIELD_VALIDATIONS, WARN
+from app.orchestration.operations import BACKGROUND, ORPHAN
+from app.orchestration.status import ApiError, status
+
+Document = dict[str, Any]
+_RETURN_DELETED = ("pods", "services", "serviceaccounts", "resourcequotas")
+
+
+class Preconditions(msgspec.Struct, rename="camel"):
+    uid: str | None = None
+    resource_version: str | None = None
+
+
+class DeleteOptions(msgspec.Struct, rename="camel"):
+    grace_period_seconds: int | None = None
+    preconditions: Preconditions | None = None
+    orphan_dependents: bool | None = None
+    propagation_policy: str | None = None
+    dry_run: list[str] | None = None
+
+
+def create(client: Client, asked: KubeRequest, resource: Resource) -> Response:
+    """Serve a POST to a collection."""
+    document = _addressed(asked, resource, asked.object())
+    metadata = document["metadata"]
+    request = _request(
+        asked, resource.table, CREATE, _without_server_metadata(document),
+        name=str(metadata.get("name") or ""), namespace=str(metadata.get("namespace") or ""),
+    )  # fmt: skip
+    return shown(asked, resource, client.write(resource, request, asked.dry).document, 201)
+
+
+def change(client: Client, asked: KubeRequest, resource: Resource) -> Written:
+    """Send a PUT or PATCH of an object or of its subresource."""
+    request = _update(asked, resource) if asked.method == "PUT" else _patch(asked, resource)
+    return client.write(resource, request, asked.dry)
+
+
+def _update(asked: KubeRequest, resource: Resource) -> ApiRequest:
+    document = _addressed(asked, resource, asked.object())
+    uid, version = (document["metadata"].get(name) for name in ("uid", "resourceVersion"))
+    return _request(
+        asked, resource.table, UPDATE, _without_server_metadata(document),
+        uid=str(uid or ""), resource_version=_revision(version),
+    )  # fmt: skip
+
+
+def _patch(asked: KubeRequest, resource: Resource) -> ApiRequest:
+    patch_type = asked.request.mimetype
+    if patch_type not in PATCH_TYPES:
+        problem = "the body of the request was in an unknown format - accepted media types include"
+        raise ApiError("UnsupportedMediaType", f"{problem}: {', '.join(PATCH_TYPES)}")
+    if patch_type != patching.APPLY:
+        return _request(asked, resource.table, PATCH, asked.body(), patch_type=patch_type)
+    if not asked.query.get("fieldManager"):
+        raise ApiError("BadRequest", "fieldManager is required for apply patch")
+    document = _addressed(asked, resource, asked.object())
+    return _request(asked, resource.table, PATCH, document, patch_type=patch_type, force=asked.says("force"))
+
+
+def delete(client: Client, asked: KubeRequest, resource: Resource) -> Response:
+    """Serve a DELETE of one object."""
+    options = _delete_options(asked, asked.body(needed=False))
+    written = _delete(client, resource, asked.namespace, asked.name, options)
+    if not written.removed or resource.name in _RETURN_DELETED:
+        return shown(asked, resource, written.document)
+    uid = written.document["metadata"].get("uid", "")
+    details = {"name": asked.name, "group": resource.group, "kind": resource.name, "uid": uid}
+    return plain(status("Success", details=details))
+
+
+def delete_collection(client: Client, asked: KubeRequest, resource: Resource) -> Response:
+    """Serve a DELETE of the objects that match the selectors. One that another client deletes first is no error."""
+    client.authorize_write()
+    options = _delete_options(asked, asked.body(needed=False))
+    items = matching(client, asked, resource, client.cache.snapshot(resource)[1])
+    for item in [] if options.dry_run else items:
+        try:
+            _delete(
+                client, resource, item["metadata"].get("namespace", ""), item["metadata"]["name"], options
+            )
+        except ApiError as error:
+            if error.reason != "NotFound":
+                raise
+    return plain(
+        {"kind": f"{resource.kind}List", "apiVersion": resource.api_version, "metadata": {}, "items": items}
+    )
+
+
+def _delete(client: Client, resource: Resource, namespace: str, name: str, options: DeleteOptions) -> Written:
+    stored, grace = client.cache.get(resource, namespace, name), options.grace_period_seconds
+    request = ApiRequest(
+        DELETE, resource.table if stored is None else stored.table, name, namespace,
+        propagation=options.propagation_policy or (ORPHAN if options.orphan_dependents else BACKGROUND),
+        grace_seconds=grace, force=grace == 0 and resource.kind == "Pod", **_preconditions(options.preconditions),
+    )  # fmt: skip
+    return client.write(resource, request, bool(options.dry_run))
+
+
+def evict(client: Client, asked: KubeRequest, resource: Resource) -> None:
+    """Send an eviction. It fails with TooManyRequests if a PodDisruptionBudget forbids it."""
+    options = _delete_options(asked, asked.object().get("deleteOptions") or {})
+    request = ApiRequest(
+        EVICT, resource.table, asked.name, asked.namespace, **_preconditions(options.preconditions)
+    )
+    client.write(resource, request, bool(options.dry_run))
+
+
+def bind(client: Client, asked: KubeRequest, resource: Resource) -> None:
+    """Send the decision of an external scheduler."""
+    binding = asked.object()
+    target = binding.get("target")
+    node = str(target.get("name", "")) if isinstance(target, dict) else ""
+    preconditions = _preconditions(_convert(binding.get("metadata", {}), Preconditions))
+    request = ApiRequest(BIND, resource.table, asked.name, asked.namespace, node=node, **preconditions)
+    client.write(resource, request, asked.dry)
+
+
+def _delete_options(asked: KubeRequest, body: Any) -> DeleteOptions:
+    """Read DeleteOptions from the body and the query."""
+    options: DeleteOptions = _convert(body, DeleteOptions)
+    if options.grace_period_seconds is None and "gracePeriodSeconds" in asked.query:
+        options.grace_period_seconds = asked.number("gracePeriodSeconds")
+    options.propagation_policy = options.propagation_policy or asked.query.get("propagationPolicy")
+    options.orphan_dependents = options.orphan_dependents or asked.says("orphanDependents")
+    if any(value != "All" for value in options.dry_run or ()):
+        raise ApiError("BadRequest", 'dryRun: Unsupported value: supported values: "All"')
+    options.dry_run = ["All"] if asked.dry else options.dry_run
+    return options
+
+
+def _convert(value: Any, kind: type[msgspec.Struct]) -> Any:
+    try:
+        return msgspec.convert(value, kind)
+    except msgspec.ValidationError as error:
+        raise ApiError("BadRequest", f"the body cannot be read as {kind.__name__}: {error}") from None
+
+
+def _preconditions(given: Preconditions | None) -> dict[str, Any]:
+    return (
+        {}
+        if given is None
+        else {"uid": given.uid or "", "resource_version": _revision(given.resource_version)}
+    )
+
+
+def _revision(version: Any) -> str:
+    """Convert a client's resourceVersion to a store revision. Empty and "0" mean unconditional."""
+    if version in (None, "", "0"):
+        return ""
+    if not (isinstance(version, str) and version.isascii() and version.isdigit() and len(version) < 20):
+        raise ApiError("BadRequest", f"resourceVersion: {str(version)[:40]!r} is not a resource version")
+    return str(int(version) - FIRST_VERSION)
+
+
+def _request(asked: KubeRequest, kind: str, verb: str, body: Any, **fields: Any) -> ApiRequest:
+    validation = asked.query.get("fieldValidation") or WARN
+    if validation not in FIELD_VALIDATIONS:
+        raise ApiError("BadRequest", f"fieldValidation must be one of {', '.join(FIELD_VALIDATIONS)}")
+    manager = asked.query.get("fieldManager") or asked.client.partition(" ")[0]
+    fields = {"name": asked.name, "namespace": asked.namespace, **fields}
+    text = msgspec.json.encode(body).decode()
+    return ApiRequest(
+        verb, kind, object=text, subresource=asked.sub, manager=manager, field_validation=validation, **fields
+    )
+
+
+def _without_server_metadata(document: Document) -> Document:
+    metadata = {name: value for name, value in document["metadata"].items() if name not in SERVER_METADATA}
+    return {**document, "metadata": metadata}
+
+
+def _addressed(asked: KubeRequest, resource: Resource, body: Document) -> Document:
+    """Complete an object with the kind, name and namespace of its URL. Raises ApiError if they disagree."""
+    document = (
+        body if asked.sub == "scale" else {"apiVersion": resource.api_version, "kind": resource.kind, **body}
+    )
+    if asked.sub != "scale" and document["kind"] != resource.kind:
+        problem = (
+            f'{document["kind"]} in version "{document["apiVersion"]}" cannot be handled as a {resource.kind}'
+        )
+        raise ApiError("BadRequest", problem)
+    metadata = dict(document.get("metadata") or {})
+    for field, value in (("name", asked.name), ("namespace", asked.namespace)):
+        if value and metadata.get(field) not in (None, "", value):
+            problem = f"the {field} of the object ({metadata[field]}) does not match the {field} on the URL ({value})"
+            raise ApiError("BadRequest", problem)
+        if value:
+            metadata[field] = value
+    return {**document, "metadata": metadata}

@@ -1,0 +1,100 @@
+"""Read runs of simulation version 5 and earlier, whose events lack the fields that the simulation did not model.
+
+Their commands have those fields: pod templates always, and each object's last document since migration 0012.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import Any
+
+import msgspec
+from msgspec.structs import replace
+
+from app.kubeapi.cache import object_of
+from app.orchestration.fields import ManifestError
+from app.orchestration.manifests import objects_of_text, read_object
+from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
+from app.orchestration.manifests.extra import with_extra
+from app.orchestration.objects.meta import picture_of
+from app.orchestration.objects.unstructured import Unstructured
+from app.vocabulary.base import Picture
+
+Document = dict[str, Any]
+MIGRATED = "synod-migration"
+"""The field manager of the commands to which migration 0012 gave their complete document."""
+
+
+def restore_documents(picture: Picture, commands: Iterable[Document]) -> None:
+    """Add to the objects of an old run what its commands know about them. A newer run is left as it is."""
+    latest: dict[tuple[str, str], Document] = {}
+    pod_specs: dict[str, str] = {}
+    for command in _flattened(commands):
+        with suppress(ManifestError):
+            if command["type"] == "submit-manifest" and latest:
+                for thing in objects_of_text(command["manifest"]):
+                    latest.pop((thing.KIND, thing.metadata.name + "@" + thing.metadata.namespace), None)
+            elif command["type"] == "api-request":
+                _note(command, latest, pod_specs)
+    for table, objects in picture.items() if latest or pod_specs else ():
+        for key, fields in objects.items():
+            metadata = fields.get("metadata")
+            if isinstance(metadata, dict):
+                command = latest.get((table, f"{metadata.get('name')}@{metadata.get('namespace', '')}"), {})
+                if command and command["uid"] == metadata.get("uid"):
+                    fields = objects[key] = _with_document(
+                        table, fields, msgspec.json.decode(command["object"])
+                    )
+                _add_pod_spec(table, fields, pod_specs)
+
+
+def _flattened(commands: Iterable[Document]) -> Iterator[Document]:
+    for command in commands:
+        yield from command["commands"] if command["type"] == "together" else [command]
+
+
+def _note(command: Document, latest: dict[tuple[str, str], Document], pod_specs: dict[str, str]) -> None:
+    migrated = command.get("manager") == MIGRATED
+    if migrated:
+        latest[command["kind"], f"{command['name']}@{command['namespace']}"] = command
+    if (migrated or "manager" not in command) and LEGACY_CHECKSUM in command.get("object", ""):
+        document = msgspec.json.decode(command["object"])
+        checksum = _checksum(_template("", document))
+        if checksum:
+            extra = read_object(document).spec.template.spec.extra  # type: ignore[attr-defined]
+            pod_specs |= {checksum: extra} if extra else {}
+
+
+def _with_document(table: str, fields: Document, document: Document) -> Document:
+    thing = object_of(table, fields)
+    try:
+        if type(thing) is Unstructured:
+            # The log has a shortened copy, with shortened annotations.
+            whole = read_object(document)
+            metadata = replace(
+                thing.metadata, annotations=whole.metadata.annotations, extra=whole.metadata.extra
+            )
+            return picture_of(replace(whole, metadata=metadata))
+        return picture_of(with_extra(thing, document))
+    except (ManifestError, LookupError):
+        # Later rules reject the document, or a command changed the object's containers since.
+        return fields
+
+
+def _add_pod_spec(table: str, fields: Document, pod_specs: dict[str, str]) -> None:
+    """Templates, and the pods made from them, carry a checksum of their unmodelled fields."""
+    template = _template(table, fields)
+    extra = pod_specs.get(_checksum(template))
+    if extra is not None and (table != "Pod" or "extra" not in template["spec"]):
+        template["spec"] = {**template["spec"], "extra": extra}
+
+
+def _template(table: str, fields: Document) -> Any:
+    spec = fields.get("spec")
+    return fields if table == "Pod" else spec.get("template") if isinstance(spec, dict) else None
+
+
+def _checksum(template: Any) -> str:
+    annotations = (template.get("metadata") or {}).get("annotations") if isinstance(template, dict) else None
+    return str((annotations or {}).get(LEGACY_CHECKSUM, ""))

@@ -1,0 +1,166 @@
+"""Retain the fields of a document that the simulation does not model, such as a container's `env`.
+
+They are stored in the object itself, as JSON text, so they are versioned, replicated and logged with it. The extra fields
+of a pod spec are in `PodSpec.extra`: controllers copy them from templates to pods, and a change starts a rollout. All
+others are in `ObjectMeta.extra`. `render.to_document` merges them back.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache
+from typing import Any
+
+import msgspec
+from msgspec import UNSET, Struct, UnsetType
+from msgspec.structs import replace
+
+from app.orchestration.manifests.last_applied import LAST_APPLIED
+from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
+from app.orchestration.objects.pod import PodSpec
+from app.orchestration.objects.selector import LabelSelector
+from app.orchestration.objects.unstructured import Unstructured
+
+Document = dict[str, Any]
+IMPLIED = "$implied"
+"""Key in `ObjectMeta.extra`: paths in the pod template that Synod filled in, but that Kubernetes sets only on pods."""
+POSITION = "$position"
+_OUTSIDE_BODY = ("apiVersion", "kind", "metadata", "status")
+
+
+def encode_extra(extra: Document) -> str | UnsetType:
+    """Encode extra fields canonically, so that equal fields compare and hash equal."""
+    return msgspec.json.encode(extra, order="sorted").decode() if extra else UNSET
+
+
+def decode_extra(text: str | UnsetType) -> Document:
+    """Decode the value of an `extra` field."""
+    return {} if text is UNSET else msgspec.json.decode(text, type=Document)
+
+
+def with_extra(thing: KubeObject, document: Document) -> KubeObject:
+    """Return the object with everything that `document` has and its struct lacks."""
+    extra: Document = {}
+    if type(thing) is not Unstructured:
+        body = {name: value for name, value in document.items() if name not in _OUTSIDE_BODY}
+        thing, extra = _split(thing, body)
+        if implied := list(_implied(thing, document)):
+            extra[IMPLIED] = implied
+    return _with_bookkeeping(thing, extra, document["metadata"])
+
+
+def with_bookkeeping(thing: KubeObject, metadata: Document) -> KubeObject:
+    """Return the object with the last-applied annotation and managedFields of `metadata`."""
+    return _with_bookkeeping(thing, decode_extra(thing.metadata.extra), metadata)
+
+
+def _with_bookkeeping(thing: KubeObject, extra: Document, metadata: Document) -> KubeObject:
+    """Both are large and mean nothing to controllers, so they stay out of the struct's own fields."""
+    bookkeeping: Document = {}
+    last_applied = (metadata.get("annotations") or {}).get(LAST_APPLIED)
+    if last_applied is not None:
+        bookkeeping["annotations"] = {LAST_APPLIED: last_applied}
+    if metadata.get("managedFields"):
+        bookkeeping["managedFields"] = metadata["managedFields"]
+    extra.pop("metadata", None)
+    text = encode_extra({**extra, "metadata": bookkeeping} if bookkeeping else extra)
+    return (
+        thing
+        if text == thing.metadata.extra
+        else replace(thing, metadata=replace(thing.metadata, extra=text))
+    )
+
+
+@cache
+def _attributes(kind: type[Struct]) -> dict[str, str]:
+    return {field.encode_name: field.name for field in msgspec.structs.fields(kind)}
+
+
+def _split(thing: Any, written: Document) -> tuple[Any, Document]:
+    """Return the struct, with `extra` set on the pod specs in it, and its remaining extra fields."""
+    kind: Any = type(thing)
+    attributes = _attributes(kind)
+    extra: Document = {}
+    changed: Document = {}
+    for name, value in written.items():
+        if name not in attributes:
+            # The API server defaults a pod's securityContext to an empty object.
+            if value not in (None, "", []) and (name, value) != ("securityContext", {}):
+                extra[name] = _without_nulls(value)
+            continue
+        held = getattr(thing, attributes[name])
+        if type(held) is ObjectMeta:
+            # A template's name has no effect, but clients expect it back.
+            part, inner = held, {key: value[key] for key in ("name", "namespace") if value and value.get(key)}
+            inner = {key: text for key, text in inner.items() if not getattr(held, key)}
+        elif isinstance(value, dict) and isinstance(held, KubeStruct) and type(held) is not LabelSelector:
+            # Selectors have no extra fields, and a ReplicationController writes its own as a plain map.
+            part, inner = _split(held, value)
+        elif isinstance(value, list) and isinstance(held, tuple):
+            part, inner = _split_list(held, value, name)
+        else:
+            continue
+        if inner:
+            extra[name] = inner
+        if part is not held:
+            changed[attributes[name]] = part
+    if type(thing) is PodSpec and extra:
+        changed["extra"], extra = encode_extra(extra), {}
+    return (replace(thing, **changed) if changed else thing), extra
+
+
+def _split_list(held: tuple[Any, ...], written: list[Any], name: str) -> tuple[Any, Any]:
+    """Items correspond by position, except for volumes: the struct has only those that affect scheduling."""
+    if name == "volumes":
+        return held, _split_volumes(held, written)
+    if len(held) != len(written) or not held or not isinstance(held[0], KubeStruct):
+        return held, None
+    extras = [_split(one, item)[1] for one, item in zip(held, written, strict=True)]
+    return held, extras if any(extras) else None
+
+
+def _split_volumes(held: tuple[Any, ...], written: list[Document]) -> list[Document]:
+    """Return each unmodelled volume with its position, and the extra fields of the others."""
+    modelled = {volume.name: volume for volume in held}
+    extras = []
+    for position, volume in enumerate(written):
+        if volume["name"] not in modelled:
+            extras.append({**_without_nulls(volume), POSITION: position})
+        elif extra := _split(modelled[volume["name"]], volume)[1]:
+            extras.append({**extra, "name": volume["name"]})
+    return sorted(extras, key=lambda extra: (extra.get(POSITION, -1), extra["name"]))
+
+
+def _without_nulls(value: Any) -> Any:
+    if isinstance(value, dict):
+        return {name: _without_nulls(item) for name, item in value.items() if item is not None}
+    return [_without_nulls(item) for item in value] if isinstance(value, list) else value
+
+
+def _implied(thing: Any, document: Document) -> Iterator[list[str | int]]:
+    """Find requests that default to limits, and `sim/` annotations inherited from the workload.
+
+    If a client read these back, a later change of the limit or of the workload's annotation would have no effect.
+    """
+    path: list[str | int] = ["spec"]
+    spec, written = getattr(thing, "spec", None), document.get("spec")
+    if hasattr(spec, "job_template") and written:
+        spec, written = thing.spec.job_template.spec, written["jobTemplate"]["spec"]
+        path += ["jobTemplate", "spec"]
+    template = getattr(spec, "template", None)
+    if template is None or not written:
+        return
+    path, written = [*path, "template"], written["template"]
+    annotations = (written.get("metadata") or {}).get("annotations") or {}
+    for key in sorted(template.metadata.annotations):
+        if key not in annotations:
+            yield [*path, "metadata", "annotations", key]
+    for field, containers in (
+        ("initContainers", template.spec.init_containers),
+        ("containers", template.spec.containers),
+    ):
+        for index, container in enumerate(containers):
+            requests = (written["spec"][field][index].get("resources") or {}).get("requests") or {}
+            for resource in sorted(container.resources.requests):
+                if resource not in requests:
+                    yield [*path, "spec", field, index, "resources", "requests", resource]

@@ -1,0 +1,78 @@
+"""Prepare a document from a client for reading: drop what only the server writes, and bound its size."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from app.orchestration.fields import ManifestError
+from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
+from app.orchestration.manifests.last_applied import LAST_APPLIED
+from app.orchestration.manifests.shapes import JOB_NAME, OLD_JOB_NAME
+
+Document = dict[str, Any]
+DOCUMENT_BYTES_MAX = 3 << 20
+"""kube-apiserver's limit for a request. Here it also limits what patches can add up to."""
+DEPTH_MAX = 100
+SERVER_METADATA = frozenset(
+    "resourceVersion uid creationTimestamp generation selfLink deletionTimestamp deletionGracePeriodSeconds".split()
+)
+_JOB_LABELS = (JOB_NAME, OLD_JOB_NAME, "batch.kubernetes.io/controller-uid", "controller-uid")
+
+
+def check_bounds(document: Any, where: str = "object") -> None:
+    """Raise ManifestError if a JSON value is too deep, too large, or has a number that the log cannot hold."""
+    level = [document]
+    for _ in range(DEPTH_MAX):
+        inner = (item for one in level for item in (one.values() if type(one) is dict else one))
+        level = (
+            [item for item in inner if type(item) in (dict, list)] if type(document) in (dict, list) else []
+        )
+        if not level:
+            break
+    else:
+        raise ManifestError("manifest-value", where, value="nested too deeply", allowed=f"{DEPTH_MAX} levels")
+    try:
+        size = len(msgspec.msgpack.encode(document))
+    except OverflowError:
+        raise ManifestError("manifest-value", where, value="a huge number", allowed="64 bits") from None
+    if size > DOCUMENT_BYTES_MAX:
+        raise ManifestError("manifest-too-large", where, size=size, high=DOCUMENT_BYTES_MAX)
+
+
+def client_fields(document: Document) -> Document:
+    """Return the document without the fields that the server adds when it renders an object."""
+    metadata = document.get("metadata")
+    if not isinstance(metadata, dict):
+        return document
+    metadata = {name: value for name, value in metadata.items() if name not in SERVER_METADATA}
+    metadata = _without_annotations(metadata, LAST_APPLIED, LEGACY_CHECKSUM)
+    labels = metadata.get("labels")
+    if document.get("kind") == "Pod" and isinstance(labels, dict) and JOB_NAME in labels:
+        alias = (OLD_JOB_NAME, labels[JOB_NAME])
+        metadata["labels"] = {name: value for name, value in labels.items() if (name, value) != alias}
+    found = {**document, "metadata": metadata}
+    spec = document.get("spec")
+    if (document.get("apiVersion"), document.get("kind")) == ("batch/v1", "Job") and _has_generated_selector(
+        spec
+    ):
+        found["spec"] = {name: value for name, value in document["spec"].items() if name != "selector"}
+    return found
+
+
+def _without_annotations(metadata: Document, *names: str) -> Document:
+    annotations = metadata.get("annotations")
+    if not isinstance(annotations, dict):
+        return metadata
+    # A value that is not text stays, so that validation reports it.
+    kept = {
+        name: text for name, text in annotations.items() if name not in names or not isinstance(text, str)
+    }
+    return {**metadata, "annotations": kept}
+
+
+def _has_generated_selector(spec: Any) -> bool:
+    selector = spec.get("selector") if isinstance(spec, dict) else None
+    labels = selector.get("matchLabels") if isinstance(selector, dict) else None
+    return isinstance(labels, dict) and bool(labels) and all(name in _JOB_LABELS for name in labels)

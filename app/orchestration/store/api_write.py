@@ -1,0 +1,136 @@
+"""Execute an API write. This is the only way in which clients, manifests and commands change an object.
+
+Patches are applied here, inside the replicated state machine, so they always see the current version of the object and
+cannot overwrite a concurrent write. kube-apiserver gets the same result by retrying a compare-and-swap (GuaranteedUpdate).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+from msgspec.structs import replace
+
+from app.orchestration.attempt import Attempt
+from app.orchestration.client_operations import ApiWrite
+from app.orchestration.commands import APPLY, BIND, CREATE, DELETE, EDIT, EVICT, PATCH, PUT, UPDATE
+from app.orchestration.fields import ManifestError, bad_value
+from app.orchestration.manifests import read_changed, read_object
+from app.orchestration.manifests.event import read_note
+from app.orchestration.manifests.render import to_document
+from app.orchestration.manifests.strict import drop_unknown_fields
+from app.orchestration.objects.event import Event
+from app.orchestration.objects.meta import KubeObject
+from app.orchestration.objects.node import Node
+from app.orchestration.objects.pod import Pod
+from app.orchestration.operations import BindPod, CreateObject, DeleteObject, EvictPod
+from app.orchestration.settings import tolerating
+from app.orchestration.status import ApiError
+from app.orchestration.store import collection, notes, objects, pods
+from app.orchestration.store.answers import answer, failed, not_found, rejected
+from app.orchestration.store.definitions import defined
+from app.orchestration.store.desired import check_preconditions, creates_missing, desired_document
+from app.orchestration.store.nodes import rewritten
+from app.vocabulary.replicated import Outcome
+
+if TYPE_CHECKING:
+    from app.orchestration.store import ObjectStore
+
+
+def execute(store: ObjectStore, slot: int, op: ApiWrite) -> Outcome:
+    """Apply a write completely or not at all. The result names the version of the object that it left."""
+    request = op.request
+    # Only the store knows whether a custom resource is namespaced.
+    old = store.get(request.kind, op.key) or store.get(request.kind, op.key.rpartition("/")[2])
+    try:
+        outcome = _VERBS[request.verb](store, slot, op, old)
+    except ManifestError as error:
+        return rejected(request.kind, request.name, error.refused)
+    except ApiError as error:
+        return Outcome("failed", {"why": error.reason, "message": error.message, "details": error.details})
+    if outcome.status != "ok":
+        return outcome
+    result = outcome.result or answer(old, "configured")
+    latest = store.get(request.kind, result["key"])
+    if latest is None:
+        # An object that the write removed is reported with its last version.
+        version = "0" if old is None else old.metadata.resource_version
+        return replace(outcome, result={**result, "did": "deleted", "version": version})
+    return replace(outcome, result={**result, "version": latest.metadata.resource_version})
+
+
+def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) -> Outcome:
+    request = op.request
+    if request.verb == CREATE:
+        if request.kind == Event.KIND:
+            return notes.post(store, read_note(request.object, request.client), op.at_us)
+        old = None
+    elif old is None and not creates_missing(request):
+        return not_found(request.kind, op.key)
+    current = None if old is None else to_document(old)
+    document = desired_document(store, op, old, current)
+    document, warnings = drop_unknown_fields(document, request.field_validation, current)
+    new = read_object(document) if old is None or current is None else read_changed(old, current, document)
+    if request.kind != new.KIND:
+        raise bad_value("kind", new.KIND, request.kind)
+    if type(new) is Pod and (old is None or new.spec is not old.spec):  # type: ignore[attr-defined]
+        new = replace(new, spec=tolerating(new.spec, op.toleration_us))
+    outcome = _store(store, slot, op, old, new)
+    if warnings and outcome.status == "ok":
+        return replace(outcome, result={**outcome.result, "warnings": warnings})
+    return outcome
+
+
+def _put(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) -> Outcome:
+    assert op.object is not None, "a put carries its object"
+    return _store(
+        store, slot, op, old, op.object if old is None else replace(op.object, metadata=old.metadata)
+    )
+
+
+def _store(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None, new: KubeObject) -> Outcome:
+    """Hand the object to admission and storage, which controllers' writes also pass."""
+    if old is None:
+        thing = replace(new, metadata=replace(new.metadata, uid=op.uid))
+        return objects.create(store, slot, CreateObject(thing, op.at_us))
+    scoped = defined(store, new)
+    if isinstance(scoped, Outcome):
+        return scoped
+    if scoped.key != old.key:
+        raise ApiError(
+            "BadRequest", f"the name of the object ({scoped.key}) does not match the request ({old.key})"
+        )
+    added = [name for name in scoped.metadata.finalizers if name not in old.metadata.finalizers]
+    if added and old.terminating:
+        return failed("Invalid", "metadata.finalizers: Forbidden: no finalizers can be added during deletion")
+    whole = objects.updated(old, scoped)
+    whole = replace(whole, metadata=replace(whole.metadata, extra=scoped.metadata.extra))
+    if type(whole) is Node and type(old) is Node:
+        whole = rewritten(old, whole, op.at_us)
+    return objects.changed(store, old, whole, op.at_us)
+
+
+def _act(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) -> Outcome:
+    """Delete, evict or bind."""
+    request = op.request
+    if old is None:
+        return not_found(request.kind, op.key)
+    check_preconditions(old, request.uid, request.resource_version, explain=True)
+    if request.verb == EVICT:
+        return pods.evict(store, slot, EvictPod(old.key, op.at_us))
+    if request.verb == BIND:
+        attempt = Attempt(1, op.at_us, (0, request.client), request.client, request.node, "", 1, 1)
+        version = old.metadata.resource_version
+        return pods.bind(store, slot, BindPod(old.key, version, request.node, op.at_us, None, attempt))
+    deletion = DeleteObject(
+        request.kind, old.key, op.at_us, force=request.force, propagation=request.propagation,
+        grace_seconds=request.grace_seconds,
+    )  # fmt: skip
+    return collection.delete(store, slot, deletion)
+
+
+_VERBS: dict[str, Callable[[ObjectStore, int, ApiWrite, Any], Outcome]] = {
+    **dict.fromkeys((CREATE, UPDATE, PATCH, APPLY, EDIT), _write_document),
+    **dict.fromkeys((DELETE, EVICT, BIND), _act),
+    PUT: _put,
+}

@@ -1,0 +1,162 @@
+"""Compute the document that an API write asks for, from its body and the current object."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+
+from app.orchestration import patching
+from app.orchestration.client_operations import ApiWrite
+from app.orchestration.commands import APPLY, CREATE, EDIT, UPDATE, ApiRequest
+from app.orchestration.manifests.convert import convert
+from app.orchestration.manifests.incoming import SERVER_METADATA, check_bounds
+from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED, encode_last_applied
+from app.orchestration.manifests.render import resource_version
+from app.orchestration.manifests.scale import scale_of, with_scale
+from app.orchestration.objects.meta import KubeObject
+from app.orchestration.status import ApiError
+from app.orchestration.store.answers import conflict, resource
+from app.orchestration.store.definitions import is_namespaced
+from app.orchestration.store.edits import EDITS
+
+if TYPE_CHECKING:
+    from app.orchestration.store import ObjectStore
+
+Document = dict[str, Any]
+
+
+def creates_missing(request: ApiRequest) -> bool:
+    """Return whether a request creates its object if there is none: both kinds of apply do."""
+    return request.verb == APPLY or (request.patch_type == patching.APPLY and not request.subresource)
+
+
+def desired_document(
+    store: ObjectStore, op: ApiWrite, old: KubeObject | None, current: Document | None
+) -> Document:
+    """Return the document to validate and store. Raises ApiError or ManifestError."""
+    request = op.request
+    body = msgspec.json.decode(request.object)
+    if request.verb == APPLY:
+        desired = _client_side_apply(body, current, is_namespaced(store, request.kind))
+    elif old is None or current is None:
+        if request.verb == CREATE:
+            return patching.track_update({}, body, request.manager)
+        return patching.server_side_apply(None, body, request.manager, request.force)
+    elif request.verb == EDIT:
+        desired = EDITS[request.subresource](store, old, current, body)
+    else:
+        desired = _SUBRESOURCES[request.subresource](
+            current, lambda target: _changed(request, old, target, body)
+        )
+        if request.patch_type == patching.APPLY and not request.subresource:
+            return desired
+    if current is None:
+        return desired
+    return patching.track_update(current, desired, request.manager, _tracked_subresource(request))
+
+
+def _tracked_subresource(request: ApiRequest) -> str:
+    return "" if request.verb == EDIT else request.subresource
+
+
+def check_preconditions(old: KubeObject, uid: str, revision: str, explain: bool = False) -> None:
+    """Raise a Conflict unless the object has this uid and store revision. An empty value matches any.
+
+    With `explain`, a wrong revision is reported in the words that Kubernetes uses for deletions.
+    """
+    metadata = old.metadata
+    start = f'Operation cannot be fulfilled on {resource(old.KIND)} "{metadata.name}"'
+    if uid and uid != metadata.uid:
+        problem = f"Precondition failed: UID in precondition: {uid}, UID in object meta: {metadata.uid}"
+        raise ApiError("Conflict", f"{start}: {problem}")
+    if revision in ("", metadata.resource_version):
+        return
+    if explain:
+        problem = "the ResourceVersion in the precondition does not match the ResourceVersion in record"
+        raise ApiError("Conflict", f"{start}: {problem} ({resource_version(metadata.resource_version)})")
+    raise ApiError("Conflict", conflict(old.KIND, old.key).result["message"])
+
+
+def _changed(request: ApiRequest, old: KubeObject, target: Document, body: Any) -> Document:
+    """Apply an update or a patch to an object or its Scale."""
+    check_preconditions(old, request.uid, request.resource_version)
+    if request.verb == UPDATE:
+        # Its preconditions are fields of the request.
+        return _object(body)
+    if request.patch_type != patching.APPLY:
+        changed = written = _object(patching.apply_patch(request.patch_type, target, body))
+    elif request.subresource:
+        changed = written = _object(patching.apply_patch(patching.MERGE, target, body))
+    else:
+        changed, written = patching.server_side_apply(target, body, request.manager, request.force), body
+    check_bounds(changed)
+    # A patch that names a uid or resourceVersion is conditional on it.
+    metadata = written.get("metadata") or {}
+    check_preconditions(old, str(metadata.get("uid") or ""), "")
+    if metadata.get("resourceVersion") not in (None, "", target["metadata"]["resourceVersion"]):
+        raise ApiError("Conflict", conflict(old.KIND, old.key).result["message"])
+    return changed
+
+
+def _object(document: Any) -> Document:
+    if not isinstance(document, dict) or not isinstance(document.get("metadata"), dict):
+        raise ApiError("Invalid", "the result of the request is not an object with metadata")
+    return document
+
+
+def _status(current: Document, change: Callable[[Document], Document]) -> Document:
+    status = change(current).get("status")
+    rest = {name: value for name, value in current.items() if name != "status"}
+    return rest if status is None else {**rest, "status": status}
+
+
+_SUBRESOURCES: dict[str, Callable[[Document, Callable[[Document], Document]], Document]] = {
+    "": lambda current, change: change(current),
+    "status": _status,
+    "scale": lambda current, change: with_scale(current, change(scale_of(current))),
+}
+
+
+def _client_side_apply(manifest: Document, current: Document | None, namespaced: bool) -> Document:
+    """Do what `kubectl apply` does, including its annotation, so that kubectl and manifests can take turns."""
+    metadata = {
+        name: value
+        for name, value in manifest["metadata"].items()
+        if name not in ("managedFields", *SERVER_METADATA)
+    }
+    annotations = {
+        name: text for name, text in (metadata.get("annotations") or {}).items() if name != LAST_APPLIED
+    }
+    namespace = metadata.pop("namespace", None) or "default"
+    metadata |= {"namespace": namespace} if namespaced else {}
+    # Generated manifests have `creationTimestamp: null`, and kubectl records that too.
+    empty = {
+        name: None
+        for name, value in manifest["metadata"].items()
+        if value is None and name in SERVER_METADATA
+    }
+    recorded = {**manifest, "metadata": {**metadata, **empty, "annotations": annotations}}
+    if (manifest["metadata"].get("annotations") or {}).get(LAST_APPLIED) != UNRECORDED:
+        annotations = {**annotations, LAST_APPLIED: encode_last_applied(recorded)}
+    desired = convert({**manifest, "metadata": {**metadata, "annotations": annotations}})
+    if current is None:
+        return desired
+    merged = patching.three_way_merge(current, _previous(manifest, current), desired)
+    return {**merged, "apiVersion": desired["apiVersion"]}
+
+
+def _previous(manifest: Document, current: Document) -> Document:
+    """Return the document whose fields are removed unless the manifest has them."""
+    metadata = current["metadata"]
+    if manifest["metadata"].get("uid") == metadata.get("uid", ""):
+        # The manifest is an edited copy of this very object.
+        kept = {name: metadata[name] for name in ("labels", "annotations") if name in metadata}
+        return {**{name: value for name, value in current.items() if name != "status"}, "metadata": kept}
+    try:
+        previous = msgspec.json.decode(metadata.get("annotations", {}).get(LAST_APPLIED, "{}"), type=Document)
+    except (msgspec.DecodeError, RecursionError):
+        raise ApiError("Invalid", f"the annotation {LAST_APPLIED} is not a JSON object") from None
+    check_bounds(previous)
+    return convert(previous)

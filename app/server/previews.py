@@ -1,0 +1,79 @@
+"""Documents for the dashboard's YAML views: an object as it was, as it is, and as a manifest would make it."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+import msgspec
+
+from app.kubeapi.cache import Stored
+from app.kubeapi.client import Client
+from app.kubeapi.ports import SecretValues
+from app.orchestration.status import ApiError
+from app.scenarios.pasted import read_manifest
+from app.scenarios.yaml_text import ManifestTextError
+from app.server.beside import beside
+from app.server.errors import RefusedError
+from app.server.kubernetes import LiveCluster
+from app.vocabulary.base import Fields, Refused
+from app.vocabulary.commands import SubmitManifest
+
+if TYPE_CHECKING:
+    from app.server.service import Synod
+
+
+def documents(
+    synod: Synod, run: str, kind: str, key: str, then: Fields, may_write: bool
+) -> tuple[Fields, Fields | None]:
+    """Return an object's document for the state `then`, and its latest one (None if it is gone). Raises RefusedError."""
+    client = _client(synod, run, may_write)
+    now = client.cache.tables.get(kind, {}).get(key)
+    return _document(client, kind, key, then), None if now is None else _document(
+        client, kind, key, now.fields
+    )
+
+
+def preview(synod: Synod, run: str, manifest: str) -> list[dict[str, Any]]:
+    """Return what applying a manifest would do now, object by object. Raises RefusedError."""
+    client = _client(synod, run, may_write=True)
+    if not isinstance(client.cluster, LiveCluster):
+        raise RefusedError("run-not-live", 409, run=run)
+    try:
+        command = SubmitManifest(beside(lambda: read_manifest(manifest), len(manifest)))
+    except ManifestTextError as error:
+        raise RefusedError(error.refused.code, 422, **error.refused.fields) from None
+    found = client.cluster.rehearse(command)
+    if isinstance(found, Refused):
+        raise RefusedError(found.code, 422, **found.fields)
+    results, secrets = found
+    return [
+        {
+            "object": f"{one.kind}/{one.key}",
+            "did": one.response.did or "refused",
+            "sentence": one.response.message or one.response.why,
+            "before": one.before and _document(client, one.kind, one.key, one.before, secrets),
+            "after": _document(client, one.kind, one.key, one.after, secrets)
+            if one.after and one.response.did
+            else None,
+        }
+        for one in results
+    ]
+
+
+def _client(synod: Synod, run: str, may_write: bool) -> Client:
+    synod.stored(run)
+    try:
+        return Client(synod.kubernetes.cluster(run), "", may_write)
+    except ApiError:
+        raise RefusedError("run-not-ready", 409, run=run) from None
+
+
+def _document(
+    client: Client, kind: str, key: str, fields: Fields, secrets: SecretValues | None = None
+) -> Fields:
+    """Render an object in the API version that it was written in: its definition may not exist yet, or any more."""
+    try:
+        return client.document(Stored(kind, key, fields), None, secrets)
+    except (msgspec.MsgspecError, LookupError, TypeError, ValueError, AttributeError, OverflowError):
+        # `fields` comes from the request.
+        raise RefusedError("kind-unknown", 404, kind=kind) from None
