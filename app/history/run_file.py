@@ -5,6 +5,7 @@ JSON; documented in docs/history.md.
 
 from __future__ import annotations
 
+from itertools import pairwise
 from typing import Annotated, Any
 
 import msgspec
@@ -23,6 +24,7 @@ FILE_BYTES_MAX = 200_000_000
 TOO_LARGE = f"This file is too large: at most {FILE_BYTES_MAX // 1_000_000} MB are taken."
 _Count = Annotated[int, Meta(ge=0, le=(1 << 53) - 1)]
 _Base64 = Annotated[str, Meta(pattern=r"^[A-Za-z0-9+/]*={0,2}\Z")]
+_Anchor = tuple[Annotated[int, Meta(ge=0, le=UNTIL_US_MAX)], _Count, Annotated[float, Meta(ge=0.01, le=1e6)]]
 
 
 class RunFileError(Problem):
@@ -64,6 +66,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     cursor_us: the moment at which whoever saved it looked; None, and not in the file, where that was the end.
     run_name: what the user called the run.
     omitted_secrets: the Secrets whose values are not in the file.
+    clock: the wall-clock times behind the timestamps that Kubernetes clients have read; see `clock_anchors.py`.
     """
 
     synod: int
@@ -78,6 +81,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     cursor_us: Annotated[int, Meta(ge=0, le=UNTIL_US_MAX)] | None = None
     run_name: Annotated[str, Meta(max_length=100, pattern=r"^[^\x00-\x1f\x7f]*\Z")] = ""
     omitted_secrets: tuple[str, ...] = ()
+    clock: tuple[_Anchor, ...] = ()
 
 
 def sample_digests(stored: StoredRun, digests: dict[int, str]) -> dict[int, str]:
@@ -122,6 +126,8 @@ def read(text: str) -> RunFile:
         raise RunFileError(
             "This is no run that Synod saved: its commands are not in the order of their times."
         )
+    if any(one[0] >= other[0] for one, other in pairwise(file.clock)):
+        raise RunFileError("This is no run that Synod saved: its clock runs backwards.")
     if any(len(value) % 4 for one in file.commands for value in one.secrets.values()):
         raise RunFileError("This is no run that Synod saved: a Secret value is not Base64.")
     return file

@@ -133,10 +133,14 @@ def read_workload(text: str, name: str) -> Workload:
     except NotJson as error:
         raise ScenarioError(f"{name}, {error}") from None
     found.sort(key=lambda one: one[0]["at_us"])
-    # Workloads are stored with comparisons and shown to viewers, so they keep no Secret values.
-    sealed = seal_all(Sealed(one["command"], {}) for one, _ in found)
-    commands = tuple({**one, "command": safe.command} for (one, _), safe in zip(found, sealed, strict=True))
+    commands = without_secret_values([one for one, _ in found])
     return Workload(name, _about(text), commands, tuple(where for _, where in found))
+
+
+def without_secret_values(commands: list[dict[str, Any]]) -> tuple[dict[str, Any], ...]:
+    """Replace the Secret values in timed commands by placeholders: workloads are stored and shown to viewers."""
+    sealed = seal_all(Sealed(one["command"], {}) for one in commands)
+    return tuple({**one, "command": safe.command} for one, safe in zip(commands, sealed, strict=True))
 
 
 def checked_command(plain: Any, where: str) -> dict[str, Any]:

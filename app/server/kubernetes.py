@@ -162,7 +162,7 @@ class Kubernetes:
             raise ApiError("NotFound" if error.status == 404 else "ServiceUnavailable", str(error)) from None
 
     def clock_anchors(self, run: str, until_us: int) -> list[Anchor]:
-        """Return the anchors that a branch or a saved file needs to show the same timestamps as this run."""
+        """Return the anchors that a branch needs to show the same timestamps as this run."""
         known = self._live.get(run)
         if known is not None:
             known.save_clock()

@@ -9,7 +9,7 @@ import msgspec
 
 from app.history.archive import StoredCommand
 from app.orchestration.api.secrets import secret_names
-from app.orchestration.manifests.secret import PLACEHOLDER, is_secret
+from app.orchestration.manifests.config_data import PLACEHOLDER, is_secret
 
 Plain = dict[str, Any]
 TRUNCATED = "sim/whole"

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 import msgspec
 
 from app.history.archive import StoredCommand, StoredRun
+from app.history.clock_anchors import ClockAnchors
 from app.runs.about import Origin
 from app.runs.registry import new_run_id
 from app.runs.report import NotReapplied, ReplayPlan, ReplayReport
@@ -77,7 +78,13 @@ class Replays:
         synod, run = self._synod, stored.run
         origin = Origin("branch", {"run": run, "at_us": at_us - 1})
         script = Script(
-            stored.scenario, stored.scenario_text, stored.seed, numbered(plain(before)), at_us, origin
+            stored.scenario,
+            stored.scenario_text,
+            stored.seed,
+            numbered(plain(before)),
+            at_us,
+            origin,
+            clock=synod.kubernetes.clock_anchors(run, at_us),
         )
         other_version = stored.core_version != synod.engine.core_version
         if not other_version and not synod.archive.replay_plan(run):
@@ -120,9 +127,12 @@ class Replays:
     def _create(self, script: Script, run: str) -> Plain:
         plan = "" if script.plan is None else msgspec.json.encode(script.plan).decode()
         source = (script.scenario, script.text, script.seed, script.commands, script.until_us)
-        return self._synod.registry.create_scripted(
+        live = self._synod.registry.create_scripted(
             *source, script.origin.recorded(), script.shared, name=script.name, plan=plan, run=run
-        ).meta()
+        )
+        if script.clock:
+            ClockAnchors(self._synod.database).add(live.run, script.clock)
+        return live.meta()
 
     def _retry(self, request: Callable[[], T]) -> T:
         """Repeat a request while the loop is too busy to answer it."""

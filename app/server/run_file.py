@@ -9,6 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from app.history.archive import Archive, StoredCommand, StoredRun
+from app.history.clock_anchors import ClockAnchors
 from app.history.reader import Reader
 from app.history.run_file import FORMAT, RunFile, RunFileError, TimedCommand, encode, read, sample_digests
 from app.runs.about import Origin
@@ -60,6 +61,7 @@ def save(
         cursor_us=cursor_us,
         run_name=stored.name,
         omitted_secrets=omitted_secrets(commands),
+        clock=tuple(one for one in ClockAnchors(archive.database).of(stored.run) if one[0] <= stored.head_us),
     )
     return SavedRun(encode(file), file.omitted_secrets)
 
@@ -110,6 +112,7 @@ def script_of(text: str, engine: Engine) -> Script:
         file.until_us,
         Origin("file", {"run": file.run, "behaviour": file.behaviour}),
         name=file.run_name,
+        clock=file.clock,
     )
     outcomes = {
         n: Outcome(one.outcome, one.failed_objects)

@@ -9,6 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from app.history.archive import StoredCommand, StoredRun
+from app.history.clock_anchors import Anchor
 from app.history.reader import Reader, Wanted
 from app.runs.about import Origin
 from app.runs.outcomes import OUTCOME_TAGS, Outcome, WriteLog, is_write
@@ -33,6 +34,7 @@ class Script(msgspec.Struct, frozen=True):
     shared: another run whose log begins like this one's.
     name: what the user calls the run.
     plan: None if every command is known to be accepted as entry `seq`; otherwise the run is a replay.
+    clock: the anchors of the original run, so that objects keep their timestamps.
     """
 
     scenario: str
@@ -44,6 +46,7 @@ class Script(msgspec.Struct, frozen=True):
     shared: Shared | None = None
     name: str = ""
     plan: ReplayPlan | None = None
+    clock: Sequence[Anchor] = ()
 
 
 def numbered(commands: Iterable[Plain]) -> list[StoredCommand]:

@@ -12,7 +12,6 @@ import msgspec
 from app.config import Settings
 from app.history.alone import claim
 from app.history.archive import Archive, StoredCommand, StoredRun, utc_now
-from app.history.clock_anchors import ClockAnchors
 from app.history.comparisons import Comparisons
 from app.history.database import Database, patiently
 from app.history.measurements import Measurements
@@ -312,10 +311,7 @@ class Synod:
 
         Raises: RefusedError, TooManyRuns.
         """
-        stored, at_us, before = self._past(run, at_seq)
-        made = self.replays.branch(stored, at_us, before, at_seq)
-        ClockAnchors(self.database).add(made["run"], self.kubernetes.clock_anchors(run, at_us))
-        return made
+        return self.replays.branch(*self._past(run, at_seq), at_seq)
 
     def _past(self, run: str, at_seq: int) -> tuple[StoredRun, int, list[StoredCommand]]:
         """The run, the instant after an entry of it, and the commands up to there. Raises: RefusedError."""

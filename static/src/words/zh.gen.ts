@@ -3007,6 +3007,7 @@ export const OWN_WORDS: Record<string, Record<string, Record<string, string>>> =
       "The run ends before entry {seq} of its record": "运行在记录的条目 {seq} 之前就结束了",
       "Opening the run was stopped": "已停止打开该运行",
       "This is no run that Synod saved: {problem}": "这不是 Synod 保存的运行：{problem+}",
+      "its clock runs backwards": "其中的时钟记录顺序有误",
       "its commands are not in the order of their times": "其中的命令没有按时间排列",
       "This file was saved by a newer Synod (format {number}; this one reads up to {most})": "这个文件由更新的 Synod 保存（格式 {number}；这里最多能读到 {most}）",
       "This file is no SQLite database": "这个文件不是 SQLite 数据库",
