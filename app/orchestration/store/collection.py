@@ -15,9 +15,9 @@ from msgspec.structs import replace
 from app.orchestration.events import PodEvicted
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.event import Event as KubeEvent
-from app.orchestration.objects.meta import Condition, KubeObject, OwnerReference, with_condition
+from app.orchestration.objects.meta import JOB_TRACKING, Condition, KubeObject, OwnerReference, with_condition
 from app.orchestration.objects.namespace import TERMINATING, Namespace
-from app.orchestration.objects.pod import DISRUPTION_TARGET, EVICTED, PREEMPTED, Pod
+from app.orchestration.objects.pod import DISRUPTION_TARGET, EVICTED, FAILED, PREEMPTED, Pod
 from app.orchestration.operations import BACKGROUND, FOREGROUND, ORPHAN, DeleteObject
 from app.orchestration.store.answers import failed, not_found
 from app.orchestration.store.definitions import instances
@@ -96,9 +96,26 @@ def gone(store: ObjectStore, thing: KubeObject, reason: str, at_us: int) -> list
 
 def settled(store: ObjectStore, thing: KubeObject, at_us: int) -> list[Event]:
     """An object that terminates and whose last finalizer was taken off is gone."""
-    if thing.terminating and not thing.metadata.finalizers and type(thing) not in (Pod, Namespace):
-        return gone(store, thing, "", at_us)
-    return []
+    if not thing.terminating or thing.metadata.finalizers or type(thing) is Namespace:
+        return []
+    if type(thing) is Pod and not thing.finished and thing.spec.node_name in store.nodes:
+        return []
+    return gone(store, thing, "", at_us)
+
+
+def client_finalizers(pod: Pod) -> tuple[str, ...]:
+    """Return the finalizers of a pod that only a client can remove."""
+    return tuple(name for name in pod.metadata.finalizers if name != JOB_TRACKING)
+
+
+def remove_pod(store: ObjectStore, pod: Pod, reason: str, at_us: int) -> list[Event]:
+    """Remove a pod that no kubelet runs. While it has a client's finalizer, it stays, terminating and stopped."""
+    if not client_finalizers(pod):
+        return gone(store, pod, reason, at_us)
+    held = replace(pod, metadata=_marked(pod, at_us).metadata)
+    if pod.spec.node_name and not pod.finished:
+        held = replace(held, status=replace(pod.status, phase=FAILED, finish_time=at_us))
+    return [] if held == pod else [store.put(held)]
 
 
 def _dismiss_pod(store: ObjectStore, pod: Pod, op: DeleteObject) -> list[Event]:
@@ -106,7 +123,7 @@ def _dismiss_pod(store: ObjectStore, pod: Pod, op: DeleteObject) -> list[Event]:
         return []
     if op.force or pod.finished or pod.spec.node_name not in store.nodes:
         # No kubelet holds it: it has no node, or one that never was (a manifest may name any).
-        return gone(store, pod, op.reason, op.at_us)
+        return remove_pod(store, pod, op.reason, op.at_us)
     grace = pod.spec.termination_grace_period_seconds if op.grace_seconds is None else op.grace_seconds
     metadata = replace(pod.metadata, deletion_timestamp=op.at_us, deletion_grace_period_seconds=grace)
     status = pod.status

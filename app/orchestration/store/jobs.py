@@ -12,7 +12,7 @@ from app.orchestration.objects.meta import JOB_TRACKING
 from app.orchestration.objects.pod import Pod
 from app.orchestration.operations import DeleteObject, UpdateJob
 from app.orchestration.store.answers import conflict
-from app.orchestration.store.collection import dismiss
+from app.orchestration.store.collection import client_finalizers, dismiss
 from app.orchestration.store.pods import trim
 from app.orchestration.store.tables import Tables
 from app.vocabulary.base import Event
@@ -47,8 +47,10 @@ def _finish(store: ObjectStore, job: Job, at_us: int) -> list[Event]:
     for pod in store.pods_of(job):
         if not pod.finished:
             events += dismiss(store, pod, DeleteObject(Pod.KIND, pod.key, at_us))
-        elif pod.metadata.finalizers:
-            events.append(store.put(replace(pod, metadata=replace(pod.metadata, finalizers=()))))
+        elif JOB_TRACKING in pod.metadata.finalizers:
+            events.append(
+                store.put(replace(pod, metadata=replace(pod.metadata, finalizers=client_finalizers(pod))))
+            )
     while len(store.finished_jobs) > store.finished_jobs_max:
         oldest = store.jobs[next(iter(store.finished_jobs))]
         events += dismiss(store, oldest, DeleteObject(Job.KIND, oldest.key, at_us, "Limit"))

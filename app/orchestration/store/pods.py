@@ -13,7 +13,7 @@ from app.orchestration.events import ATTEMPTS_KEPT, PodBound, PodUnschedulable, 
 from app.orchestration.objects.disruption_budget import ALWAYS_ALLOW, PodDisruptionBudget
 from app.orchestration.objects.event import NORMAL, WARNING, Note
 from app.orchestration.objects.job import Job
-from app.orchestration.objects.meta import Condition, with_condition, with_conditions
+from app.orchestration.objects.meta import JOB_TRACKING, Condition, with_condition, with_conditions
 from app.orchestration.objects.pod import PENDING, POD_SCHEDULED, RESIZE_IN_PROGRESS, RESIZE_PENDING, Pod
 from app.orchestration.objects.selector import selects
 from app.orchestration.operations import (
@@ -26,7 +26,7 @@ from app.orchestration.operations import (
     ReportPod,
 )
 from app.orchestration.store.answers import conflict, failed, not_found
-from app.orchestration.store.collection import API_EVICTION, dismiss, gone
+from app.orchestration.store.collection import API_EVICTION, client_finalizers, dismiss, gone, remove_pod
 from app.orchestration.store.notes import record
 from app.orchestration.store.tables import Tables
 from app.vocabulary.base import Event, Fields
@@ -101,8 +101,8 @@ def report(store: ObjectStore, slot: int, op: ReportPod) -> Outcome:
         return Outcome("failed", {"why": why}, (ignored,))
     assert pod is not None
     metadata = pod.metadata
-    if metadata.finalizers and not _counted(store, pod):
-        metadata = replace(metadata, finalizers=())  # nobody is left who would count it
+    if JOB_TRACKING in metadata.finalizers and not _counted(store, pod):
+        metadata = replace(metadata, finalizers=client_finalizers(pod))  # nobody is left who would count it
     conditions = pod.status.conditions
     if any(it.type in RESIZES for it in conditions):
         told = {it.type for it in op.status.conditions}
@@ -141,7 +141,7 @@ def release(store: ObjectStore, slot: int, op: ReleasePod) -> Outcome:
         return Outcome("ok")
     for note in op.notes:
         record(store, note, op.at_us)  # while there is a pod to record them of
-    return Outcome("ok", None, tuple(gone(store, pod, "Released", op.at_us)))
+    return Outcome("ok", None, tuple(remove_pod(store, pod, "Released", op.at_us)))
 
 
 def evict(store: ObjectStore, slot: int, op: EvictPod) -> Outcome:
