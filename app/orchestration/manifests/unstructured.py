@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import msgspec
+
 from app.orchestration.fields import (
     Level,
     bad_value,
@@ -21,7 +23,7 @@ from app.orchestration.manifests.metadata import (
 )
 from app.orchestration.manifests.strict import check_fields
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
-from app.orchestration.objects.unstructured import GROUPS, KNOWN, Unstructured, table_of
+from app.orchestration.objects.unstructured import DEFINITION, GROUPS, KNOWN, Unstructured, table_of
 
 ASIDE = ("apiVersion", "kind", "metadata", "status")
 """Fields that are no content."""
@@ -60,6 +62,28 @@ def read_metadata(old: KubeObject, value: Any) -> ObjectMeta:
     return metadata
 
 
+class _Names(msgspec.Struct, rename="camel"):
+    short_names: list[str] | None = None
+    categories: list[str] | None = None
+
+
+class _Version(msgspec.Struct, rename="camel"):
+    additional_printer_columns: list[dict[str, Any]] | None = None
+
+
+class _DefinitionSpec(msgspec.Struct):
+    names: _Names | None = None
+    versions: list[_Version] | None = None
+
+
+def _check_definition(content: dict[str, Any]) -> None:
+    """Check the parts of a CustomResourceDefinition that the store and discovery read, in any API version."""
+    try:
+        msgspec.convert(content.get("spec", {}), _DefinitionSpec)
+    except msgspec.ValidationError:
+        raise bad_value("spec", ..., "an object with group, names and a list of versions") from None
+
+
 def read_unstructured(document: dict[str, Any]) -> Unstructured:
     """An object of any kind that `is_kept`."""
     version, kind = document["apiVersion"], document["kind"]
@@ -72,5 +96,7 @@ def read_unstructured(document: dict[str, Any]) -> Unstructured:
     if table in CONTENT_READERS:
         check_fields(document)
         content = CONTENT_READERS[table](content)
+    if table == DEFINITION:
+        _check_definition(content)
     served = f"{group}/v1" if group and group in GROUPS else version
     return Unstructured(metadata, kind, served, content)
