@@ -13,7 +13,6 @@ from msgspec.structs import replace
 
 from app.files.text import tidy
 from app.files.values import NotJson, json_values
-from app.orchestration.api.secrets import Sealed, seal_all
 from app.orchestration.scheduler.configuration import (
     API_VERSION,
     KIND,
@@ -133,14 +132,7 @@ def read_workload(text: str, name: str) -> Workload:
     except NotJson as error:
         raise ScenarioError(f"{name}, {error}") from None
     found.sort(key=lambda one: one[0]["at_us"])
-    commands = without_secret_values([one for one, _ in found])
-    return Workload(name, _about(text), commands, tuple(where for _, where in found))
-
-
-def without_secret_values(commands: list[dict[str, Any]]) -> tuple[dict[str, Any], ...]:
-    """Replace the Secret values in timed commands by placeholders: workloads are stored and shown to viewers."""
-    sealed = seal_all(Sealed(one["command"], {}) for one in commands)
-    return tuple({**one, "command": safe.command} for one, safe in zip(commands, sealed, strict=True))
+    return Workload(name, _about(text), tuple(one for one, _ in found), tuple(where for _, where in found))
 
 
 def checked_command(plain: Any, where: str) -> dict[str, Any]:

@@ -107,14 +107,14 @@ def _scenario(body: NewComparison) -> Any:
 
 
 def _workload(body: NewComparison) -> Any:
-    from app.scenarios.library import Workload, checked_command, load_workload, without_secret_values
+    from app.scenarios.library import Workload, checked_command, load_workload
 
     if body.commands is None:
         return load_workload(body.workload or "mixed")
     given = [
         checked_command(one.model_dump(), f"commands.{number}") for number, one in enumerate(body.commands)
     ]
-    return Workload("own", "", without_secret_values(sorted(given, key=lambda one: int(one["at_us"]))))
+    return Workload("own", "", tuple(sorted(given, key=lambda one: int(one["at_us"]))))
 
 
 def _profiles(body: NewComparison) -> list[Any]:
