@@ -44,6 +44,7 @@ class StoredRun(msgspec.Struct, frozen=True):
     origin: str
     name: str
     replay_warnings: int = 0
+    upgraded_from: str = ""
 
 
 class StoredCommand(msgspec.Struct, frozen=True):
@@ -145,10 +146,14 @@ class Archive:
         with self.database.writing() as connection:
             connection.execute(update(Run).where(Run.run == run).values(name=name))
 
-    def set_version(self, run: str, core_version: str) -> None:
+    def set_version(self, run: str, core_version: str, upgraded_from: str) -> None:
         """Assign a run to another simulation version, which reproduces its log."""
         with self.database.writing() as connection:
-            connection.execute(update(Run).where(Run.run == run).values(core_version=core_version))
+            connection.execute(
+                update(Run)
+                .where(Run.run == run)
+                .values(core_version=core_version, upgraded_from=upgraded_from)
+            )
 
     def replay_plan(self, run: str) -> str:
         """Return the plan of the run's unfinished replay, or ""."""

@@ -24,6 +24,7 @@ class Run(Base):
     origin: why it was made, see `app.runs.about`.
     name: what somebody calls it, or "".
     replay_warnings: how many commands and objects its `Replay` reports as not carried over.
+    upgraded_from: the simulation version that began the run, if `core_version` has since resumed it; else "".
     """
 
     __tablename__ = "run"
@@ -52,6 +53,7 @@ class Run(Base):
     origin: Mapped[str] = mapped_column(Text, default="", server_default="")
     name: Mapped[str] = mapped_column(String(100), default="", server_default="")
     replay_warnings: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
+    upgraded_from: Mapped[str] = mapped_column(String(32), default="", server_default="")
 
 
 class Replay(Base):

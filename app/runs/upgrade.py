@@ -23,8 +23,9 @@ class UpgradeJournal:
 
     def commit(self) -> Journal:
         """Assign the run to this simulation version and return its real journal. Raises OSError."""
-        self._archive.set_version(self._stored.run, self._core_version)
-        journal = self._archive.journal(self._stored.run)
+        stored = self._stored
+        self._archive.set_version(stored.run, self._core_version, stored.upgraded_from or stored.core_version)
+        journal = self._archive.journal(stored.run)
         for entry, wire in self._entries:
             journal.add(entry, wire)
         for verdict in self._verdicts:

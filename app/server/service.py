@@ -218,7 +218,7 @@ class Synod:
         until_s = time.monotonic() + (self.settings.api_timeout_s if wait else 0)
         while True:
             meta = self.ask(lambda: self.registry.open(run).meta())
-            if meta["core_version"] == self.engine.core_version or time.monotonic() >= until_s:
+            if meta["current_version"] == self.engine.core_version or time.monotonic() >= until_s:
                 return meta
             time.sleep(POLL_S)
 

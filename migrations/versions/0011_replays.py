@@ -1,4 +1,4 @@
-"""Store the plan and the report of a replay with its run."""
+"""Store the plan and the report of a replay with its run, and the version that an upgraded run was recorded with."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ depends_on = None
 
 def upgrade() -> None:
     op.add_column("run", sa.Column("replay_warnings", sa.BigInteger(), nullable=False, server_default="0"))
+    op.add_column("run", sa.Column("upgraded_from", sa.String(length=32), nullable=False, server_default=""))
     op.create_table(
         "replay",
         sa.Column("run", sa.String(length=16), nullable=False),
@@ -25,4 +26,5 @@ def upgrade() -> None:
 
 def downgrade() -> None:
     op.drop_table("replay")
+    op.drop_column("run", "upgraded_from")
     op.drop_column("run", "replay_warnings")

@@ -51,7 +51,8 @@ def test_identical_run_resumes_under_its_id_after_a_crash(old: LiveRun, same: Be
     same.registry.open_again(same.archive.recover())
     run = same.registry.open_default("classroom", lambda _: same.text, 1)
     same.pass_s(1)
-    assert (run.run, run.ready, run.meta()["core_version"]) == (old.run, True, "newer")
+    assert (run.run, run.ready, run.meta()["current_version"]) == (old.run, True, "newer")
+    assert run.meta()["core_version"] == old.stored.core_version
     run.take("more", KillNode("s2"))
     run.flush()
     assert [one.id for one in same.archive.commands(old.run)] == ["kill", "more"]

@@ -99,9 +99,10 @@ def test_no_export_and_no_response_to_a_watcher_contains_a_value(
         "objects/Secret/default/login",
     ]
     paths += [f"/api/v1/runs/{run}/{path}" for path in own]
+    secrets = [f"/k8s/{run}/api/v1/{path}" for path in ("secrets", "namespaces/default/secrets/login")]
     answered = set()
-    for role in ("watch", "drive"):
-        for path in paths:
+    for role, checked in (("watch", [*paths, *secrets]), ("drive", paths)):
+        for path in checked:
             answer = client_of(app, role).get(path)
             assert VALUE.encode() not in answer.data, path
             assert ENCODED.encode() not in answer.data, path

@@ -121,7 +121,7 @@ def test_identical_stored_run_resumes_with_its_commands_unchanged(client: FlaskC
     file = saved(client, original)
     run = stored_as_older(client, file)
     meta = client.post(f"/api/v1/runs/{run}/open").get_json()
-    assert (meta["run"], meta["state"], meta["core_version"]) == (run, "live", file["behaviour"])
+    assert (meta["run"], meta["state"], meta["current_version"]) == (run, "live", file["behaviour"])
     assert saved(client, run)["commands"] == file["commands"]
 
 
@@ -146,3 +146,20 @@ def test_old_file_reports_empty_secrets_and_truncated_objects(client: FlaskClien
     command = {"at_us": 0, "command": {"type": "submit-manifest", "manifest": json.dumps(documents)}}
     made = opened(client, saved(client, run) | {"behaviour": "b0", "commands": [command]}).get_json()
     assert (made["omitted_secrets"], made["truncated_objects"]) == (["default/s"], ["ConfigMap c"])
+
+
+def test_conditional_patches_and_deletions_keep_their_outcome(client: FlaskClient) -> None:
+    run = new_run(client)
+    path = f"/k8s/{run}/{MAPS}"
+    created = client.post(path, json={"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "c"}})
+    seen = {name: created.get_json()["metadata"][name] for name in ("resourceVersion", "uid")}
+    for value, status in (("patched", 200), ("stale", 409)):
+        body = json.dumps({"metadata": seen, "data": {"v": value}})
+        assert (
+            client.patch(f"{path}/c", data=body, content_type="application/merge-patch+json").status_code
+            == status
+        )
+    assert client.delete(f"{path}/c", json={"preconditions": seen}).status_code == 409
+    pause(client, run)
+    made = opened(client, shifted(saved(client, run))).get_json()
+    assert (made["not_reapplied"], value_in(client, made["run"])) == ([], "patched")

@@ -89,6 +89,7 @@ class RunMeta(BaseModel):
     waiting: why it stands still until the database takes what it has to record; "" if it does not.
     parent: the run that it goes on from, which may be one of another server, or "". name: what somebody calls it, or "".
     origin: why it was made, "" if somebody chose a scenario: a future, a side of a comparison, how a bug shows ...
+    core_version: the simulation version that began the run. current_version: the one that executed it last.
     replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
     """
 
@@ -105,6 +106,7 @@ class RunMeta(BaseModel):
     state: Literal["live", "stored", "failed"]
     digest: str
     core_version: str
+    current_version: str
     created_at: str
     origin: str
     parent: str

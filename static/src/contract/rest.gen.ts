@@ -77,6 +77,7 @@ export interface BranchWish {
 export interface BranchedRun {
   core_version: string;
   created_at: string;
+  current_version: string;
   cursor_us: number | null;
   digest: string;
   error: string;
@@ -543,6 +544,7 @@ export interface OpenLesson {
 export interface OpenedRun {
   core_version: string;
   created_at: string;
+  current_version: string;
   cursor_us: number | null;
   digest: string;
   error: string;
@@ -733,11 +735,13 @@ export interface RunList {
  * waiting: why it stands still until the database takes what it has to record; "" if it does not.
  * parent: the run that it goes on from, which may be one of another server, or "". name: what somebody calls it, or "".
  * origin: why it was made, "" if somebody chose a scenario: a future, a side of a comparison, how a bug shows ...
+ * core_version: the simulation version that began the run. current_version: the one that executed it last.
  * replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
  */
 export interface RunMeta {
   core_version: string;
   created_at: string;
+  current_version: string;
   digest: string;
   error: string;
   head_seq: number;

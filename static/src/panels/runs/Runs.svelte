@@ -203,7 +203,7 @@ The list of recorded runs, at /runs: open one, prove that its log is what its se
   /* It stays in sight however far the table is scrolled. */
   dl { position: sticky; left: 12px; width: fit-content; max-width: calc(100vw - 76px); display: grid; grid-template-columns: minmax(0, max-content) auto; gap: 4px 16px; white-space: normal; }
   .warnings { position: sticky; left: 12px; max-width: calc(100vw - 76px); }
-  dd a { margin-right: 12px; }
+  dd a { display: inline-block; margin-right: 12px; }
   .what { white-space: normal; min-width: 180px; }
   .what small { display: block; color: var(--ink-3); font-size: var(--t-12); }
   .here { background: var(--surface-2); }
