@@ -7,8 +7,10 @@ from typing import Any
 
 import pytest
 
+from app.orchestration.api import application
 from app.orchestration.api.events import ManifestSubmitted, ObjectApplied, SubmissionFailed
 from app.orchestration.commands import Cordon
+from app.orchestration.settings import DATACENTER
 from app.vocabulary.base import Refused
 from app.vocabulary.commands import KillNode, RestartNode, SubmitManifest
 from app.vocabulary.events import CommandTaken
@@ -170,3 +172,20 @@ def test_a_node_that_cannot_be_a_machine_is_refused() -> None:
     refused = run.world.take(SubmitManifest(json.dumps([{**NODE, "metadata": {"name": "s1"}}])))
     assert isinstance(refused, Refused)
     assert refused.code == "not-compute"
+
+
+def test_ordering_a_manifest_takes_linear_work(monkeypatch) -> None:
+    pods = [
+        {
+            "apiVersion": "v1",
+            "kind": "Pod",
+            "metadata": {"name": f"p{n}"},
+            "spec": {"containers": [{"name": "c"}]},
+        }
+        for n in range(300)
+    ]
+    checked = []
+    needs = application._needs
+    monkeypatch.setattr(application, "_needs", lambda thing: checked.append(thing) or needs(thing))
+    steps = application.steps_of(json.dumps(pods), DATACENTER, lambda: "")
+    assert len(application.Application(0, steps).next(0)) == len(checked) == 300

@@ -6,6 +6,7 @@ objects in it, and a rejected object does not affect the others. Independent obj
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Sequence
 
 import msgspec
@@ -34,15 +35,27 @@ DECIDING = ("PriorityClass", "LimitRange", "ResourceQuota", "StorageClass")
 """Kinds that decide about the pods and claims which are created after them."""
 
 
-def needs(thing: KubeObject, earlier: KubeObject) -> bool:
-    """Whether the answer to `thing` may be another one while `earlier` is not there."""
-    if earlier.KIND == Namespace.KIND:
-        return thing.metadata.namespace == earlier.metadata.name
-    if earlier.KIND == DEFINITION:
-        return type(thing) is Unstructured and thing.KIND not in KNOWN
-    if earlier.KIND in DECIDING and type(thing) is not Unstructured:
-        return thing.metadata.namespace != ""
-    return thing.KIND == earlier.KIND and thing.key == earlier.key and thing.metadata.name != ""
+Dependency = tuple[str, ...]
+
+
+def _provides(thing: KubeObject) -> list[Dependency]:
+    """Return what later objects may have to wait for while this one has no response."""
+    found: list[Dependency] = [(thing.KIND, thing.key)] if thing.metadata.name else []
+    if thing.KIND == DEFINITION:
+        found.append(("definitions",))
+    elif thing.KIND in DECIDING:
+        found.append(("admission",))
+    return found
+
+
+def _needs(thing: KubeObject) -> list[Dependency]:
+    """Return what can change the response for this object."""
+    found: list[Dependency] = [(thing.KIND, thing.key), (Namespace.KIND, thing.metadata.namespace)]
+    if type(thing) is Unstructured:
+        found += [] if thing.KIND in KNOWN else [("definitions",)]
+    elif thing.metadata.namespace:
+        found.append(("admission",))
+    return found
 
 
 class Step(Struct, frozen=True):
@@ -73,7 +86,8 @@ def steps_of(
 class Application:
     """command: the entry of the command that asked for it. sent: how many objects were sent.
 
-    open: number -> what has no answer yet.
+    open: the number of each object without a response, by the id of its write.
+    pending: what those objects provide, and how many of them do.
     told: numbers of those of which it was said that they wait.
     """
 
@@ -81,7 +95,8 @@ class Application:
         self.command = command
         self.steps = tuple(steps)
         self.sent = 0
-        self.open: dict[int, Operation] = {}
+        self.open: dict[str, int] = {}
+        self.pending: Counter[Dependency] = Counter()
         self.told: dict[int, None] = {}
 
     @property
@@ -91,17 +106,19 @@ class Application:
     def next(self, at_us: int) -> list[Operation]:
         """What is to be sent now: all up to the first that may need one of those without an answer."""
         sent: list[Operation] = []
-        for step in self.steps[self.sent :]:
-            if any(needs(step.thing, self.steps[number - 1].thing) for number in self.open):
+        while self.sent < len(self.steps):
+            step = self.steps[self.sent]
+            if any(self.pending[needed] for needed in _needs(step.thing)):
                 break
             self.sent += 1
-            self.open[self.sent] = replace(step.op, at_us=at_us)
-            sent.append(self.open[self.sent])
+            self.open[step.op.id] = self.sent
+            self.pending.update(_provides(step.thing))
+            sent.append(replace(step.op, at_us=at_us))
         return sent
 
     def number(self, op: Operation) -> int:
         """Which object this is about, from 1; 0: none of these."""
-        return next((number for number, sent in self.open.items() if sent == op), 0)
+        return self.open.get(op.id, 0) if type(op) is ApiWrite else 0
 
     def answered(self, node: NodeId, completion: Completion) -> list[Effect]:
         """The answer to one that is `open`. It is told, unless the object has to be sent again: that is told once."""
@@ -110,10 +127,12 @@ class Application:
             told = number in self.told
             self.told[number] = None
             return [] if told else [Emit(self._told(node, number, WAITING))]
-        del self.open[number]
+        step = self.steps[number - 1]
+        del self.open[step.op.id]
+        self.pending.subtract(_provides(step.thing))
         if completion.status == "ok":
             name = str(result.get("key", "")).rpartition("/")[2]
-            warning = SCHEMA_OMITTED if SCHEMA_OMITTED in self.steps[number - 1].op.request.object else ""
+            warning = SCHEMA_OMITTED if SCHEMA_OMITTED in step.op.request.object else ""
             return [Emit(self._told(node, number, str(result.get("did", CREATED)), "", warning, name))]
         why, message = str(result.get("why", completion.status)), str(result.get("message", ""))
         return [Emit(self._told(node, number, REFUSED, why, message))]

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from msgspec.structs import fields, replace
+from msgspec.structs import replace
 
 from app.orchestration.events import JobStarted
 from app.orchestration.objects.event import WARNING, Note
@@ -239,11 +239,7 @@ def _changed_pod(store: ObjectStore, old: Pod, new: Pod) -> Pod | Outcome:
 
 def _wanted(thing: KubeObject) -> list[Any]:
     """All of an object but its metadata and status."""
-    return [
-        getattr(thing, field.name)
-        for field in fields(type(thing))
-        if field.name not in ("metadata", "status")
-    ]
+    return [getattr(thing, name) for name in thing.__struct_fields__ if name not in ("metadata", "status")]
 
 
 def update_status(store: ObjectStore, slot: int, op: UpdateStatus) -> Outcome:

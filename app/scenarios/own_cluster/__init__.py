@@ -9,6 +9,7 @@ from __future__ import annotations
 import copy
 from collections import Counter
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any
 
 import msgspec
@@ -18,7 +19,8 @@ from msgspec.structs import replace
 
 from app.orchestration.api.secrets import without_values
 from app.orchestration.controllers.hashing import template_hash
-from app.orchestration.manifests import DOCUMENTS_MAX
+from app.orchestration.fields import ManifestError
+from app.orchestration.manifests import DOCUMENTS_MAX, read_manifest_text
 from app.orchestration.manifests.config_data import is_secret
 from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED
 from app.orchestration.manifests.node import machine_of
@@ -98,9 +100,13 @@ def read_cluster(text: str) -> OwnCluster:
         raise ScenarioError(
             f"{len(documents):,} objects would have to be made; at most {DOCUMENTS_MAX:,} are taken."
         )
+    text = msgspec.json.encode(documents).decode()
+    # The result is cached, so the run's loop need not read the manifest while it keeps other users waiting.
+    with suppress(ManifestError):
+        read_manifest_text(text)
     return OwnCluster(
         tuple(machines),
-        SubmitManifest(msgspec.json.encode(documents).decode()),
+        SubmitManifest(text),
         dict(Counter(thing.KIND for _, _, thing in made)),
         tuple(f"{what} ({count:,})" if count > 1 else what for what, count in told.items() if count),
     )
