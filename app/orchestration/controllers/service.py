@@ -60,11 +60,12 @@ class EndpointSliceController:
             return NOTHING
         if service.spec.type == EXTERNAL:
             return NOTHING
+        selector = service.spec.selector.items()
         pods = [
             pod
             for pod in look.store.pods.values()
-            if pod.metadata.namespace == service.metadata.namespace
-            and selected(service, pod.metadata.labels)
+            if selector <= pod.metadata.labels.items()
+            and pod.metadata.namespace == service.metadata.namespace
             and _counts(pod)
         ]
         wanted: dict[Ports, list[Endpoint]] = {}
@@ -82,7 +83,7 @@ class EndpointSliceController:
 def selected(service: Service, labels: dict[str, str]) -> bool:
     """The Service's selector means these labels; an empty one means nobody."""
     wanted = service.spec.selector
-    return bool(wanted) and all(labels.get(name) == value for name, value in wanted.items())
+    return bool(wanted) and wanted.items() <= labels.items()
 
 
 def _counts(pod: Pod) -> bool:
