@@ -37,6 +37,7 @@ class ServerProcess:
     folder:  holds its database and `server.log`; nothing is written elsewhere.
     extra:   further settings, e.g. `{"SYNOD_RUNS_MAX": "2"}`.
     command: what starts it; `{port}` in its words is the port.
+    checkout: the source tree that it runs.
     """
 
     def __init__(
@@ -44,7 +45,9 @@ class ServerProcess:
         folder: Path,
         extra: dict[str, str] | None = None,
         command: tuple[str, ...] = (sys.executable, "-m", "app.serve"),
+        checkout: Path = ROOT,
     ) -> None:
+        self.checkout = checkout
         self.folder = folder
         self.log = folder / "server.log"
         self.port = free_port()
@@ -80,7 +83,7 @@ class ServerProcess:
         with self.log.open("ab") as sink:
             self.process = subprocess.Popen(
                 self.command,
-                cwd=ROOT,
+                cwd=self.checkout,
                 env=self.environment(),
                 stdin=subprocess.DEVNULL,
                 stdout=sink,
