@@ -26,7 +26,7 @@ test:  ## set up what is missing, run every check, print a table of stage times 
 	@since=$$(date +%s); $(MAKE) .venv/.installed-dev; exec $(PY) .ci/stages.py --since $$since $(STAGES)
 
 .PHONY: soak
-soak: .venv/.installed-dev static/dist/manifest.json  ## an hour of kills, locks and full disks while a client keeps book of every answer
+soak: .venv/.installed-dev static/dist/manifest.json  ## an hour of kills, locks and full disks; checks that no write is lost and Kubernetes clients see a linearizable history
 	@$(PY) -m tests.soak
 
 .PHONY: pictures

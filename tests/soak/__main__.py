@@ -24,6 +24,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="make soak", description=__doc__)
     parser.add_argument("--minutes", type=float, default=60.0)
     parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--speed", type=float, default=1.0)
     parser.add_argument("--database", choices=("sqlite", "postgres"), default="sqlite")
     chosen = parser.parse_args()
     chance = Random(chosen.seed)
@@ -41,7 +42,7 @@ def main() -> int:
     try:
         if chosen.database == "sqlite":
             with on_sqlite(folder) as stage:
-                outcome = soak(stage, chance, mishaps, tell=tell)
+                outcome = soak(stage, chance, mishaps, tell=tell, speed=chosen.speed)
         else:
             programs = rig.binaries()
             if programs is None:
@@ -52,7 +53,7 @@ def main() -> int:
                 with psycopg.connect(postgres.url(), autocommit=True) as admin:
                     admin.execute("CREATE DATABASE soak")
                 with on_postgres(folder, postgres, postgres.url("soak")) as stage:
-                    outcome = soak(stage, chance, mishaps, tell=tell)
+                    outcome = soak(stage, chance, mishaps, tell=tell, speed=chosen.speed)
             finally:
                 rig.stop(programs, postgres)
     except AssertionError as lost:
@@ -71,7 +72,8 @@ def summary(outcome: Outcome) -> str:
         f"{outcome.asked_again:,} times asked again\n"
         f"{sum(outcome.mishaps.values())} mishaps ({kinds})\n"
         f"the run went on after {median(outcome.back_s):.1f} s (median), {max(outcome.back_s):.1f} s (longest); "
-        f"{outcome.entries:,} entries, executed again with the same result"
+        f"{outcome.entries:,} entries, executed again with the same result\n"
+        f"{outcome.kubernetes}"
     )
 
 

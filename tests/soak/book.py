@@ -15,6 +15,8 @@ LATER = frozenset(
 )
 """Refusals that ask to try again; all others are answers."""
 PAUSE_S = 0.05
+COMMANDS = ("put-key", "kill-node", "restart-node")
+"""The types that this client sends. The Kubernetes clients in the same run send others."""
 
 
 class Book:
@@ -44,6 +46,7 @@ class Book:
 
         entries: all of the run that say that a command was taken.
         """
+        entries = [entry for entry in entries if entry["command"]["type"] in COMMANDS]
         places = {(entry["seq"], entry["at_us"]) for entry in entries}
         for id, (_, answer) in self.taken.items():
             assert (answer["seq"], answer["at_us"]) in places, f"{id} was acknowledged, and is lost"

@@ -16,11 +16,16 @@ from tests.browser.rig import ServerProcess
 from tests.patience import eventually
 from tests.postgres.rig import Server
 from tests.soak.book import Book
+from tests.soak.kube.history import Totals
+from tests.soak.kube.transport import Endpoint
+from tests.soak.kube.workload import Round
 from tests.soak.mishaps import Mishap, Stage
 from tests.soak.wire import Wire
 
 LONGEST_S = 15.0
 PAGE = 5_000
+OPERATIONS = 16
+"""At least this many Kubernetes operations start before each mishap, and after it."""
 
 
 @dataclass
@@ -33,6 +38,7 @@ class Outcome:
     refused: int = 0
     asked_again: int = 0
     entries: int = 0
+    kubernetes: Totals = field(default_factory=Totals)
 
 
 @contextmanager
@@ -65,20 +71,27 @@ def soak(
     mishaps: Callable[[], Iterator[Mishap]],
     longest_s: float = LONGEST_S,
     tell: Callable[[str], None] = lambda line: None,
+    speed: float = 1.0,
 ) -> Outcome:
     """Let one mishap follow the other, each lasting up to `longest_s`. Raises: AssertionError for what was lost."""
     server, outcome = stage.server, Outcome()
     run = server.request("GET", "/api/v1/runs")["default"]
     path = f"/api/v1/runs/{run}"
     book = Book(server, run, Random(chance.random()))
-    for mishap in mishaps():
-        time.sleep(chance.uniform(0.2, 2.0))
-        before_us = server.request("GET", path)["now_us"]
-        mishap(stage, chance.uniform(0.5, longest_s))
-        over_s = time.monotonic()
-        eventually(partial(goes_on, server, path, before_us), f"the run goes on after {mishap.__name__}")
+    server.pace(run, speed=speed)
+    for number, mishap in enumerate(mishaps()):
+        clients = Round(Endpoint(server.url, run), str(chance.random()), number)
+        with clients.running():
+            clients.wait_for(chance.randrange(OPERATIONS, 3 * OPERATIONS))
+            before_us = server.request("GET", path)["now_us"]
+            mishap(stage, chance.uniform(0.5, longest_s))
+            over_s = time.monotonic()
+            eventually(partial(goes_on, server, path, before_us), f"the run goes on after {mishap.__name__}")
+            outcome.back_s.append(time.monotonic() - over_s)
+            clients.wait_for(OPERATIONS)
+        clients.check(outcome.kubernetes)
+        clients.clean_up()
         outcome.mishaps[mishap.__name__] += 1
-        outcome.back_s.append(time.monotonic() - over_s)
         tell(
             f"{mishap.__name__:<20} goes on after {outcome.back_s[-1]:5.2f} s, {len(book.taken):,} acknowledged"
         )
