@@ -16,7 +16,7 @@ from tests.bench.measure import Row
 
 BENCHES = (
     "loop", "decisions", "instructions", "worlds", "recording", "frames",
-    "search", "checking", "scheduling", "trace", "page", "watchers", "protocols", "room",
+    "search", "checking", "scheduling", "trace", "page", "watchers", "protocols", "room", "applying",
 )  # fmt: skip
 
 
