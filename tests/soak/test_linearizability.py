@@ -148,6 +148,8 @@ def test_clients_see_a_linearizable_history(server: ServerProcess, scenario: str
     print(f"TEST_SEEDS={seed}; the server's log is {server.log}")
     cluster, totals = Cluster(server, scenario, seed), Totals()
     faults = cluster.random.sample(FAULTS, len(FAULTS))
+    if faults[-1] is Cluster.pause:
+        faults.reverse()  # Check one history before saving: older servers cannot save Secrets.
     for number in range(ROUNDS_MAX):
         if not faults and not missing_coverage(totals):
             break
