@@ -16,7 +16,7 @@ from msgspec import Struct
 
 from app.conformance.cases import Case
 from app.conformance.forms import ARGUMENTS, INPUTS
-from app.conformance.reading import Unreadable
+from app.conformance.reading import Unreadable, type_hints
 from app.orchestration.fields import shown
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
 from app.orchestration.objects.namespace import Namespace
@@ -118,7 +118,9 @@ def _unknown(kind: Any, raw: Any, where: str) -> Iterator[str]:
 
 
 def _unknown_of(kind: type[Struct], raw: dict[str, Any], where: str) -> Iterator[str]:
-    fields = {one.encode_name: one.type for one in msgspec.structs.fields(kind)}
+    fields = dict(
+        zip(kind.__struct_encode_fields__, map(type_hints(kind).get, kind.__struct_fields__), strict=True)
+    )
     for name, item in raw.items():
         if name in fields:
             yield from _unknown(fields[name], item, f"{where}.{name}")

@@ -10,6 +10,7 @@ import re
 import types
 import typing
 from datetime import UTC, datetime
+from functools import cache
 from typing import Any, TypeVar, Union
 
 import msgspec
@@ -21,6 +22,9 @@ from app.words import kind_of
 
 DEFAULT_NAMESPACE = "default"
 T = TypeVar("T")
+type_hints = cache(typing.get_type_hints)
+"""The types of a struct's fields, without their rules."""
+_fields = cache(msgspec.structs.fields)
 
 _STAMP = re.compile(r"([0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2})(?:\.([0-9]{1,9}))?Z")
 
@@ -65,11 +69,14 @@ def _convert(kind: Any, raw: Any, where: str) -> Any:
 
 def _struct(kind: type[Struct], raw: dict[str, Any], where: str) -> Struct:
     values: dict[str, Any] = {}
-    for field in msgspec.structs.fields(kind):
+    hints = type_hints(kind)
+    for field in _fields(kind):
         if field.encode_name in raw:
-            values[field.name] = _convert(field.type, raw[field.encode_name], f"{where}.{field.encode_name}")
+            values[field.name] = _convert(
+                hints[field.name], raw[field.encode_name], f"{where}.{field.encode_name}"
+            )
         elif field.default is NODEFAULT and field.default_factory is NODEFAULT:
-            values[field.name] = _blank(field.type)
+            values[field.name] = _blank(hints[field.name])
     return kind(**values)
 
 

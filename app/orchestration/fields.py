@@ -1,22 +1,13 @@
-"""Readers for pasted objects: each takes a value and where it stands, and gives a clean value or one clear refusal.
-
-Every level of a manifest has a table: fields that are read, fields that are harmless here and left out, and fields that mean
-something this cluster does not do. Those are refused by name, and so is everything that Kubernetes does not know either.
-"""
+"""Validators for field values. Each takes a value and its path, and returns the clean value or raises ManifestError."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import msgspec
-from msgspec.structs import fields as fields_of
 
-from app.orchestration.containers import parse_duration_us
-from app.orchestration.objects.meta import KubeStruct
-from app.orchestration.objects.node import NO_EXECUTE, NO_SCHEDULE, PREFER_NO_SCHEDULE
-from app.orchestration.objects.quantity import QuantityError, parse_quantity
 from app.vocabulary.base import Refused
 
 Reader = Callable[[Any, str], Any]
@@ -26,10 +17,10 @@ _SUBDOMAIN = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-
 _PART = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 _PORT_NAME = re.compile(r"(?=.{1,15}$)(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*")
 _PERCENT = re.compile(r"[0-9]{1,9}%")
+INT32_MAX = (1 << 31) - 1
 SHOWN_MAX = 60
 ANNOTATIONS_MAX = 256 * 1024
 """Bytes of all annotations of an object, as in Kubernetes."""
-EFFECTS = (NO_SCHEDULE, PREFER_NO_SCHEDULE, NO_EXECUTE)
 
 
 class ManifestError(Exception):
@@ -160,15 +151,6 @@ def labels(value: Any, where: str) -> dict[str, str]:
     return dict(value)
 
 
-def taint(value: Any, where: str) -> tuple[str, str, str]:
-    """(key, value, effect) of `key=value:effect` or `key:effect`, as `kubectl taint` writes it."""
-    named, colon, effect = value.rpartition(":") if isinstance(value, str) else ("", "", "")
-    key, _, worth = named.partition("=")
-    if not colon or effect not in EFFECTS:
-        raise bad_value(where, value, f"key=value:effect with an effect of {' or '.join(EFFECTS)}")
-    return qualified_name(key, where), label_value(worth, where), effect
-
-
 def port_name(value: Any, where: str) -> str:
     """The name of a port."""
     if not isinstance(value, str) or not _PORT_NAME.fullmatch(value):
@@ -194,43 +176,6 @@ def count_or_percent(value: Any, where: str) -> int | str:
     return value
 
 
-def quantity(resource: str = "") -> Reader:
-    """One quantity, also a bare number."""
-
-    def read(value: Any, where: str) -> str:
-        return quantities({resource: value}, where, (where,))[resource]
-
-    return read
-
-
-def quantities(value: Any, where: str, names: tuple[str, ...] = ()) -> dict[str, str]:
-    """A map from resource to quantity. names: how to call them in a refusal, if not by their path."""
-    if not isinstance(value, dict) or len(value) > 16:
-        raise bad_value(where, value, "a map of at most 16 resources to quantities")
-    read: dict[str, str] = {}
-    for at, (resource, amount) in enumerate(value.items()):
-        path = names[at] if names else f"{where}[{resource}]"
-        if isinstance(amount, bool) or not isinstance(amount, str | int | float):
-            raise bad_value(path, amount, 'a quantity such as "500m", "2" or "1Gi"')
-        try:
-            parse_quantity(str(amount), resource)
-        except QuantityError:
-            allowed = 'a quantity of 0 or more, such as "500m", "2" or "1Gi"'
-            raise bad_value(path, amount, allowed) from None
-        read[resource] = str(amount)
-    return read
-
-
-def duration(value: Any, where: str) -> str:
-    """A duration as the annotation `sim/duration` has it, at most an hour."""
-    try:
-        if isinstance(value, str) and parse_duration_us(value) <= 3_600_000_000:
-            return value
-    except ValueError:
-        pass
-    raise bad_value(where, value, 'a time above 0 and up to 3600s, such as "8s" or "500ms"')
-
-
 def list_of(reader: Reader, low: int = 0, high: int = 64) -> Reader:
     """A list, each item read by `reader`."""
 
@@ -242,68 +187,19 @@ def list_of(reader: Reader, low: int = 0, high: int = 64) -> Reader:
     return read
 
 
-class Level:
-    """The fields of one level of a manifest.
+def map_of(reader: Reader, high: int) -> Reader:
+    """Return a reader of a map whose values are read by `reader`."""
 
-    read: field -> reader.
-    required: those that must be there.
-    harmless: known to Kubernetes, without effect here.
-    refused: known to Kubernetes, with an effect that this cluster does not have.
-    """
+    def read(value: Any, where: str) -> dict[str, Any]:
+        if not isinstance(value, dict) or len(value) > high:
+            raise bad_value(where, value, f"a map of at most {high} names")
+        return {str(name): reader(item, f"{where}[{name}]") for name, item in value.items()}
 
-    def __init__(
-        self, read: dict[str, Reader], required: tuple[str, ...] = (), harmless: str = "", refused: str = ""
-    ) -> None:
-        self.read = read
-        self.required = required
-        self.harmless = frozenset(harmless.split())
-        self.refused = frozenset(refused.split())
-
-    def __call__(self, value: Any, where: str) -> dict[str, Any]:
-        """Field -> clean value, of the fields that are there and read."""
-        if not isinstance(value, dict):
-            allowed = f"an object with {', '.join(self.required) or 'fields'}"
-            raise bad_value(where, [...] if isinstance(value, list) else value, allowed)
-        found: dict[str, Any] = {}
-        for field, item in value.items():
-            path = f"{where}.{field}" if where else str(field)
-            reader = self.read.get(field)
-            if reader is not None:
-                # An empty value counts as left out, as in the Kubernetes API.
-                if item is not None:
-                    found[field] = reader(item, path)
-            elif field in self.refused and item not in (None, "", False, [], {}):
-                raise ManifestError("manifest-unsupported", path)
-            elif field not in self.harmless and field not in self.refused:
-                known = ", ".join(sorted(self.read))
-                raise ManifestError("manifest-unknown-field", path, allowed=known)
-        for field in self.required:
-            if field not in found:
-                raise ManifestError("manifest-missing", f"{where}.{field}" if where else field)
-        return found
+    return read
 
 
-class Shape(Level):
-    """A level that becomes a struct; fields are named as the Kubernetes API names them.
-
-    check: looks at the whole of it, and may refuse or change it.
-    """
-
-    def __init__(
-        self,
-        struct: type[KubeStruct],
-        read: dict[str, Reader],
-        required: tuple[str, ...] = (),
-        harmless: str = "",
-        refused: str = "",
-        check: Callable[[Any, str], Any] | None = None,
-    ) -> None:
-        super().__init__(read, required, harmless, refused)
-        self.struct = struct
-        self.names = {field.encode_name: field.name for field in fields_of(struct)}
-        self.check = check
-
-    def __call__(self, value: Any, where: str) -> Any:
-        found = super().__call__(value, where)
-        thing = self.struct(**{self.names[field]: item for field, item in found.items()})
-        return thing if self.check is None else self.check(thing, where)
+def check_unique(names: Sequence[str], where: str) -> None:
+    """Raise ManifestError if two items of the list at `where` have the same name. Empty names may repeat."""
+    for at, name in enumerate(names):
+        if name and name in names[:at]:
+            raise bad_value(f"{where}[{at}].name", name, "names that differ from each other")

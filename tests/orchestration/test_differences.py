@@ -3,46 +3,45 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from types import FunctionType
 from typing import Any
 
-from app.orchestration.fields import Level
 from app.orchestration.manifests import READERS
+from app.orchestration.manifests.kinds import reader_of
+from app.orchestration.manifests.reader import ObjectReader
+from app.orchestration.objects import KINDS
 
 
-def inside(reader: Any, path: str, seen: list[Level]) -> Iterator[tuple[str, Level]]:
-    """Every level that a reader leads to, once, by the first path there is to it."""
-    if isinstance(reader, Level):
-        if not any(level is reader for level in seen):
-            seen.append(reader)
-            if "emptyDir" in reader.harmless:
-                path = f"{path}.volumes"  # they are read beside the spec, not as a part of it
-            yield path, reader
-            for field, inner in reader.read.items():
-                yield from inside(inner, f"{path}.{field}", seen)
-    elif isinstance(reader, FunctionType) and reader.__module__.startswith("app.orchestration"):
-        within = [cell.cell_contents for cell in reader.__closure__ or ()]
-        named = [reader.__globals__.get(name) for name in reader.__code__.co_names]
-        for part in (*within, *named):
-            if isinstance(part, Level | FunctionType) and part is not reader:
-                yield from inside(part, path, seen)
+def inside(reader: Any, path: str) -> Iterator[tuple[str, ObjectReader]]:
+    """Yield every object reader that a reader leads to, with its path."""
+    if isinstance(reader, ObjectReader):
+        yield path, reader
+        for field, (_, inner) in reader.readers.items():
+            yield from inside(inner, f"{path}.{field}")
+    # The reader of a list or map holds that of its items.
+    for cell in getattr(reader, "__closure__", None) or ():
+        yield from inside(cell.cell_contents, path)
 
 
-def levels() -> list[tuple[str, Level]]:
-    """Pod and Job first, so that what is of them is called so."""
-    seen: list[Level] = []
-    kinds = sorted(READERS, key=lambda pair: (pair[1] != "Pod", pair[1] != "Job", pair[1]))
-    return [found for pair in kinds for found in inside(READERS[pair], pair[1], seen)]
+def levels() -> list[tuple[str, ObjectReader]]:
+    """Return each distinct reader once, by its first path. Pod and Job come first, so that shared parts get their names."""
+    found: dict[Any, tuple[str, ObjectReader]] = {}
+    for kind in sorted((kind for _, kind in READERS), key=lambda kind: (kind != "Pod", kind != "Job", kind)):
+        for path, reader in inside(reader_of(KINDS[kind]), kind):
+            found.setdefault(
+                (reader.struct, *sorted(reader.known), *sorted(reader.unsupported)), (path, reader)
+            )
+    return list(found.values())
 
 
 def fields() -> str:
     rows = ["| where | refused, with a sentence | taken, without effect |", "|---|---|---|"]
-    for path, level in levels():
-        refused = sorted(level.refused)
-        harmless = sorted(level.harmless - {"status"})
-        if refused or harmless:
+    for path, reader in levels():
+        modelled = {name for name, (attribute, _) in reader.readers.items() if attribute}
+        refused = sorted(reader.unsupported)
+        retained = sorted(reader.known - modelled - reader.unsupported - {"apiVersion", "kind", "status"})
+        if reader.struct and (refused or retained):
             shown = path.replace("Pod.metadata", "metadata")
-            rows.append(f"| `{shown}` | {words(refused)} | {words(harmless)} |")
+            rows.append(f"| `{shown}` | {words(refused)} | {words(retained)} |")
     return "\n".join(rows)
 
 

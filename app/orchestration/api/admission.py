@@ -12,7 +12,6 @@ from app.orchestration.commands import Cordon, DeletePod, Uncordon
 from app.orchestration.computation import KINDS, PIECES_MAX, SIZE_MAX, TEXT_MAX, WORD_COUNT
 from app.orchestration.controllers.descheduler import RESOURCES, STRATEGIES
 from app.orchestration.fields import (
-    EFFECTS,
     ManifestError,
     bad_value,
     label,
@@ -21,15 +20,15 @@ from app.orchestration.fields import (
     one_of,
     qualified_name,
     subdomain,
-    taint,
     text,
 )
-from app.orchestration.manifests import PRIORITY_MAX, READERS, objects_of_text
-from app.orchestration.manifests.scale import SCALABLE
-from app.orchestration.manifests.workload import REPLICAS_MAX
-from app.orchestration.objects.node import Node
+from app.orchestration.manifests import READERS, objects_of_text
+from app.orchestration.objects.autoscaler import SCALABLE
+from app.orchestration.objects.node import EFFECTS, Node, taint
 from app.orchestration.objects.node_pool import EXPANDERS
+from app.orchestration.objects.pod import PRIORITY_MAX
 from app.orchestration.objects.quantity import extended_problem
+from app.orchestration.objects.replica_set import REPLICAS_MAX
 from app.orchestration.objects.unstructured import table_named
 from app.orchestration.operations import BACKGROUND, FOREGROUND, ORPHAN
 from app.vocabulary.base import Command, Refused

@@ -19,14 +19,13 @@ from app.orchestration.api.writes import write_operation
 from app.orchestration.commands import DELETE, EDIT, EVICT, MANAGER, PATCH, PUT, ApiRequest
 from app.orchestration.controllers import descheduler
 from app.orchestration.controllers.cluster_autoscaler import pools
-from app.orchestration.fields import taint
 from app.orchestration.manifests.render import VIRTUAL_TIME
 from app.orchestration.objects import KINDS, object_key
 from app.orchestration.objects.deployment import Deployment
 from app.orchestration.objects.descheduler_policy import DeschedulerPolicy, PolicySpec
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
-from app.orchestration.objects.node import DRAIN, Node
+from app.orchestration.objects.node import DRAIN, Node, taint
 from app.orchestration.objects.node_pool import AutoscalerOptions, ClusterAutoscaler, NodePool
 from app.orchestration.objects.pod import LOAD, Pod
 from app.orchestration.objects.quantity import format_milli

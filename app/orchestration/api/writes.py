@@ -18,9 +18,9 @@ from app.orchestration.fields import ManifestError, bad_value, one_of, subdomain
 from app.orchestration.manifests import READERS, read_object
 from app.orchestration.manifests.event import read_note
 from app.orchestration.manifests.incoming import check_bounds
-from app.orchestration.manifests.scale import SCALABLE
 from app.orchestration.manifests.strict import FIELD_VALIDATIONS, drop_unknown_fields
 from app.orchestration.objects import KINDS, object_key
+from app.orchestration.objects.autoscaler import SCALABLE
 from app.orchestration.objects.event import Event
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.pod import Pod

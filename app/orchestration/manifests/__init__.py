@@ -8,7 +8,7 @@ Source: kubernetes.io, API reference; validation and defaults of each kind (pkg/
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any, NamedTuple
 
@@ -17,69 +17,16 @@ from msgspec.structs import replace
 
 from app.orchestration.fields import ManifestError, bad_value, text
 from app.orchestration.manifests.annotations import pod_annotations
-from app.orchestration.manifests.autoscaler import read_autoscaler
-from app.orchestration.manifests.cluster import read_namespace, read_priority_class
 from app.orchestration.manifests.convert import convert
-from app.orchestration.manifests.cron_job import read_cron_job
-from app.orchestration.manifests.daemon_set import read_daemon_set
-from app.orchestration.manifests.deployment import read_deployment
-from app.orchestration.manifests.device import (
-    read_claim_template,
-    read_device_class,
-    read_resource_claim,
-    read_resource_slice,
-)
-from app.orchestration.manifests.disruption_budget import read_disruption_budget
 from app.orchestration.manifests.extra import with_bookkeeping, with_extra
 from app.orchestration.manifests.incoming import client_fields
-from app.orchestration.manifests.job import read_job
-from app.orchestration.manifests.node import read_node
-from app.orchestration.manifests.persistent_volume import read_volume
-from app.orchestration.manifests.persistent_volume_claim import read_claim
-from app.orchestration.manifests.pod import PRIORITY_MAX, read_pod
-from app.orchestration.manifests.pod_group import read_pod_group, read_workload
-from app.orchestration.manifests.quota import read_limit_range, read_resource_quota
-from app.orchestration.manifests.replica_set import read_replica_set
-from app.orchestration.manifests.replication_controller import read_replication_controller
-from app.orchestration.manifests.service import read_service
-from app.orchestration.manifests.stateful_set import read_stateful_set
-from app.orchestration.manifests.storage_class import read_csi_node, read_storage_class
+from app.orchestration.manifests.kinds import READERS
 from app.orchestration.manifests.strict import check_fields, known_fields
 from app.orchestration.manifests.unstructured import read_metadata, read_unstructured
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.unstructured import Unstructured, is_kept
 
 Document = dict[str, Any]
-
-READERS: dict[tuple[str, str], Callable[[Any], KubeObject]] = {
-    ("apps/v1", "DaemonSet"): read_daemon_set,
-    ("apps/v1", "Deployment"): read_deployment,
-    ("apps/v1", "ReplicaSet"): read_replica_set,
-    ("apps/v1", "StatefulSet"): read_stateful_set,
-    ("autoscaling/v2", "HorizontalPodAutoscaler"): read_autoscaler,
-    ("batch/v1", "CronJob"): read_cron_job,
-    ("batch/v1", "Job"): read_job,
-    ("policy/v1", "PodDisruptionBudget"): read_disruption_budget,
-    ("resource.k8s.io/v1", "DeviceClass"): read_device_class,
-    ("resource.k8s.io/v1", "ResourceClaim"): read_resource_claim,
-    ("resource.k8s.io/v1", "ResourceClaimTemplate"): read_claim_template,
-    ("resource.k8s.io/v1", "ResourceSlice"): read_resource_slice,
-    ("scheduling.k8s.io/v1", "PriorityClass"): read_priority_class,
-    ("scheduling.k8s.io/v1alpha2", "PodGroup"): read_pod_group,
-    ("scheduling.k8s.io/v1alpha2", "Workload"): read_workload,
-    ("storage.k8s.io/v1", "CSINode"): read_csi_node,
-    ("storage.k8s.io/v1", "StorageClass"): read_storage_class,
-    ("v1", "Namespace"): read_namespace,
-    ("v1", "Node"): read_node,
-    ("v1", "PersistentVolume"): read_volume,
-    ("v1", "PersistentVolumeClaim"): read_claim,
-    ("v1", "Pod"): read_pod,
-    ("v1", "LimitRange"): read_limit_range,
-    ("v1", "ResourceQuota"): read_resource_quota,
-    ("v1", "ReplicationController"): read_replication_controller,
-    ("v1", "Service"): read_service,
-}
-"""What can be pasted; what else is taken and kept: `unstructured.py`."""
 
 MANIFEST_MAX = 4_000_000
 """Characters of a manifest. The largest that projects publish have two millions."""
@@ -209,7 +156,6 @@ def read_object(written: Any) -> KubeObject:
 __all__ = [
     "DOCUMENTS_MAX",
     "MANIFEST_MAX",
-    "PRIORITY_MAX",
     "READERS",
     "objects_of",
     "objects_of_text",

@@ -5,29 +5,16 @@ Source: kubernetes/kubernetes, pkg/apis/core/validation/validation.go (validateA
 
 from __future__ import annotations
 
-from app.orchestration.fields import Shape, bad_value, integer, label, list_of, one_of, qualified_name
-from app.orchestration.manifests.selectors import LABEL_SELECTOR, NODE_SELECTOR, NODE_TERM
+from app.orchestration.fields import bad_value
+from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.objects.affinity import (
     DO_NOT_SCHEDULE,
-    HONOR,
-    IGNORE,
-    SCHEDULE_ANYWAY,
-    Affinity,
-    NodeAffinity,
-    PodAffinity,
     PodAffinityTerm,
-    PodAntiAffinity,
-    PreferredSchedulingTerm,
     TopologySpreadConstraint,
-    WeightedPodAffinityTerm,
 )
 
-REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
-PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
-_WEIGHT = integer(1, 100)
 
-
-def _term(read: PodAffinityTerm, where: str) -> PodAffinityTerm:
+def _term(read: PodAffinityTerm, where: str, written: Document) -> PodAffinityTerm:
     for name, keys in (
         ("matchLabelKeys", read.match_label_keys),
         ("mismatchLabelKeys", read.mismatch_label_keys),
@@ -40,7 +27,7 @@ def _term(read: PodAffinityTerm, where: str) -> PodAffinityTerm:
     return read
 
 
-def _spread(read: TopologySpreadConstraint, where: str) -> TopologySpreadConstraint:
+def _spread(read: TopologySpreadConstraint, where: str, written: Document) -> TopologySpreadConstraint:
     if read.min_domains is not None and read.when_unsatisfiable != DO_NOT_SCHEDULE:
         allowed = "nothing, as whenUnsatisfiable is not DoNotSchedule"
         raise bad_value(f"{where}.minDomains", read.min_domains, allowed)
@@ -51,48 +38,4 @@ def _spread(read: TopologySpreadConstraint, where: str) -> TopologySpreadConstra
     return read
 
 
-_POD_TERM = Shape(
-    PodAffinityTerm,
-    {
-        "labelSelector": LABEL_SELECTOR,
-        "topologyKey": qualified_name,
-        "namespaces": list_of(label),
-        "namespaceSelector": LABEL_SELECTOR,
-        "matchLabelKeys": list_of(qualified_name),
-        "mismatchLabelKeys": list_of(qualified_name),
-    },
-    required=("topologyKey",),
-    check=_term,
-)
-_WEIGHTED = Shape(
-    WeightedPodAffinityTerm,
-    {"weight": _WEIGHT, "podAffinityTerm": _POD_TERM},
-    required=("weight", "podAffinityTerm"),
-)
-_PREFERENCE = Shape(
-    PreferredSchedulingTerm, {"weight": _WEIGHT, "preference": NODE_TERM}, required=("weight", "preference")
-)
-_NEAR = {REQUIRED: list_of(_POD_TERM), PREFERRED: list_of(_WEIGHTED)}
-AFFINITY = Shape(
-    Affinity,
-    {
-        "nodeAffinity": Shape(NodeAffinity, {REQUIRED: NODE_SELECTOR, PREFERRED: list_of(_PREFERENCE)}),
-        "podAffinity": Shape(PodAffinity, _NEAR),
-        "podAntiAffinity": Shape(PodAntiAffinity, _NEAR),
-    },
-)
-SPREAD = Shape(
-    TopologySpreadConstraint,
-    {
-        "maxSkew": integer(1, (1 << 31) - 1),
-        "topologyKey": qualified_name,
-        "whenUnsatisfiable": one_of(DO_NOT_SCHEDULE, SCHEDULE_ANYWAY),
-        "labelSelector": LABEL_SELECTOR,
-        "minDomains": integer(1, (1 << 31) - 1),
-        "nodeAffinityPolicy": one_of(HONOR, IGNORE),
-        "nodeTaintsPolicy": one_of(HONOR, IGNORE),
-        "matchLabelKeys": list_of(qualified_name),
-    },
-    required=("maxSkew", "topologyKey", "whenUnsatisfiable"),
-    check=_spread,
-)
+CHECKS: Checks = {PodAffinityTerm: _term, TopologySpreadConstraint: _spread}

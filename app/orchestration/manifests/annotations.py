@@ -6,10 +6,12 @@ Everything else that begins with `sim/` is refused, so that a slip of the pen is
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import ManifestError, Reader, bad_value, duration, qualified_name
+from app.orchestration.containers import parse_duration_us
+from app.orchestration.fields import ManifestError, Reader, bad_value, qualified_name
 from app.orchestration.objects.meta import ObjectMeta
 from app.orchestration.objects.pod import (
     COMPUTATION,
@@ -36,6 +38,16 @@ def _number(high: int) -> Reader:
         return value
 
     return read
+
+
+def duration(value: Any, where: str) -> str:
+    """A duration as the annotation `sim/duration` has it, at most an hour."""
+    try:
+        if isinstance(value, str) and parse_duration_us(value) <= 3_600_000_000:
+            return value
+    except ValueError:
+        pass
+    raise bad_value(where, value, 'a time above 0 and up to 3600s, such as "8s" or "500ms"')
 
 
 def _usage(value: str, where: str) -> str:

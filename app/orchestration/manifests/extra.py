@@ -18,8 +18,10 @@ from msgspec.structs import replace
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.pod import PodSpec
+from app.orchestration.objects.rules import without_defaults
 from app.orchestration.objects.selector import LabelSelector
 from app.orchestration.objects.unstructured import Unstructured
+from app.orchestration.objects.volume import Volume
 
 Document = dict[str, Any]
 IMPLIED = "$implied"
@@ -104,6 +106,8 @@ def _split(thing: Any, written: Document) -> tuple[Any, Document]:
             extra[name] = inner
         if part is not held:
             changed[attributes[name]] = part
+    if extra and thing.UNMODELLED:
+        extra = without_defaults(thing.UNMODELLED, extra, thing)
     if type(thing) is PodSpec and extra:
         changed["extra"], extra = encode_extra(extra), {}
     return (replace(thing, **changed) if changed else thing), extra
@@ -125,7 +129,7 @@ def _split_volumes(held: tuple[Any, ...], written: list[Document]) -> list[Docum
     extras = []
     for position, volume in enumerate(written):
         if volume["name"] not in modelled:
-            extras.append({**_without_nulls(volume), POSITION: position})
+            extras.append({**without_defaults(Volume.UNMODELLED, _without_nulls(volume)), POSITION: position})
         elif extra := _split(modelled[volume["name"]], volume)[1]:
             extras.append({**extra, "name": volume["name"]})
     return sorted(extras, key=lambda extra: (extra.get(POSITION, -1), extra["name"]))

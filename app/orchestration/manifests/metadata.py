@@ -2,75 +2,35 @@
 
 from __future__ import annotations
 
-from typing import Any
+from functools import cache
+
+from msgspec.structs import replace
 
 from app.orchestration.fields import (
-    Level,
     ManifestError,
     Reader,
-    Shape,
-    boolean,
     label,
-    labels,
-    list_of,
-    name_prefix,
-    qualified_name,
-    subdomain,
-    text,
-    texts,
 )
 from app.orchestration.manifests.annotations import LEGACY_CHECKSUM, check_annotations
-from app.orchestration.objects.meta import KubeObject, ObjectMeta, OwnerReference
+from app.orchestration.manifests.reader import Checks, Document, ObjectReader
+from app.orchestration.objects.meta import TEMPLATE_METADATA, ObjectMeta
+from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import DRAIN, Node
-
-OWNER = Shape(
-    OwnerReference,
-    {
-        "apiVersion": text,
-        "kind": text,
-        "name": text,
-        "uid": text,
-        "controller": boolean,
-        "blockOwnerDeletion": boolean,
-    },
-    required=("kind", "name", "uid"),
-)
-_NAMING: dict[str, Reader] = {
-    "name": subdomain,
-    "generateName": name_prefix,
-    "namespace": label,
-    "labels": labels,
-    "annotations": texts,
-}
-_FROM_SERVER = "uid resourceVersion creationTimestamp generation managedFields selfLink"
+from app.orchestration.objects.rules import Rule
 
 
-def metadata_level(name: Reader) -> Level:
-    """Return the reader of an object's metadata, given the rule for its name."""
-    read = {**_NAMING, "name": name, "finalizers": list_of(qualified_name), "ownerReferences": list_of(OWNER)}
-    return Level(read, harmless=_FROM_SERVER)
+@cache
+def metadata_reader(name: Reader) -> Reader:
+    """Return the reader of an object's metadata, given the validator of its name."""
+    return ObjectReader(ObjectMeta, "V1ObjectMeta", Rule(fields={"name": Rule(name, default="")}), {})
 
 
-METADATA = metadata_level(subdomain)
-TEMPLATE_METADATA = Level(
-    _NAMING, harmless=_FROM_SERVER, refused="finalizers ownerReferences deletionTimestamp"
-)
-
-
-def object_meta(fields: dict[str, Any], namespaced: bool, where: str = "metadata") -> ObjectMeta:
-    """Build the metadata of an object from the fields that `METADATA` read."""
-    name, prefix = fields.get("name", ""), fields.get("generateName", "")
-    if not name and not prefix:
+def object_meta(read: ObjectMeta, namespaced: bool, where: str = "metadata") -> ObjectMeta:
+    """Check that the metadata names an object, and default its namespace."""
+    if not read.name and not read.generate_name:
         raise ManifestError("manifest-missing", f"{where}.name")
-    return ObjectMeta(
-        name,
-        fields.get("namespace", "default") if namespaced else "",
-        generate_name="" if name else prefix,
-        labels=fields.get("labels", {}),
-        annotations=fields.get("annotations", {}),
-        owner_references=fields.get("ownerReferences", ()),
-        finalizers=fields.get("finalizers", ()),
-    )
+    namespace = (read.namespace or "default") if namespaced else ""
+    return replace(read, namespace=namespace, generate_name="" if read.name else read.generate_name)
 
 
 def check_written_annotations(kind: str, annotations: dict[str, str], where: str = "metadata") -> None:
@@ -79,17 +39,21 @@ def check_written_annotations(kind: str, annotations: dict[str, str], where: str
     check_annotations(checked, f"{where}.annotations")
 
 
-def named(kind: type[KubeObject], fields: dict[str, Any], where: str = "metadata") -> ObjectMeta:
-    """The metadata of an object of its own, which has a name."""
-    metadata = object_meta(fields, kind.NAMESPACED, where)
-    check_written_annotations(kind.KIND, metadata.annotations, where)
-    return metadata
+def check_label_name(metadata: ObjectMeta) -> None:
+    """Raise ManifestError unless the object's name is an RFC 1123 label."""
+    label(metadata.name or metadata.generate_name.rstrip("-"), "metadata.name")
 
 
-def of_template(value: Any, where: str) -> ObjectMeta:
-    """The metadata of a template: labels and annotations of what is made from it."""
-    fields = TEMPLATE_METADATA(value, where)
-    annotations = fields.get("annotations", {})
-    check_annotations(annotations, f"{where}.annotations")
-    kept = {key: value for key, value in annotations.items() if key != LEGACY_CHECKSUM}
-    return ObjectMeta("", labels=fields.get("labels", {}), annotations=kept)
+def _namespace(read: Namespace, where: str, written: Document) -> Namespace:
+    check_label_name(read.metadata)
+    return read
+
+
+def _template(read: ObjectMeta, where: str, written: Document) -> ObjectMeta:
+    """Keep only the labels and annotations of a template."""
+    check_annotations(read.annotations, f"{where}.annotations")
+    kept = {key: value for key, value in read.annotations.items() if key != LEGACY_CHECKSUM}
+    return ObjectMeta("", labels=read.labels, annotations=kept)
+
+
+CHECKS: Checks = {Namespace: _namespace, TEMPLATE_METADATA: _template}

@@ -2,59 +2,18 @@
 
 from __future__ import annotations
 
-from typing import Any
-
-from app.orchestration.fields import (
-    EFFECTS,
-    Level,
-    Shape,
-    bad_value,
-    boolean,
-    label_value,
-    list_of,
-    one_of,
-    qualified_name,
-    quantities,
-    text,
-)
-from app.orchestration.manifests.metadata import METADATA, named
-from app.orchestration.objects.node import ZONE_LABEL, Node, NodeSpec, NodeStatus, Taint
+from app.orchestration.fields import bad_value
+from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.node import ZONE_LABEL, Node
 from app.orchestration.objects.quantity import CPU, GPU, MEMORY, extended, extended_problem, parse_quantity
 from app.vocabulary.effects import AddMachine
 
 CPU_MILLI, MEMORY_MIB = 4_000, 8_192
 """Of a machine whose manifest does not say, as with the command `add-node`."""
-_TAINT = Shape(
-    Taint,
-    {"key": qualified_name, "value": label_value, "effect": one_of(*EFFECTS)},
-    required=("key", "effect"),
-    harmless="timeAdded",
-)
-_SPEC = Shape(
-    NodeSpec,
-    {"taints": list_of(_TAINT, high=16), "unschedulable": boolean},
-    harmless="podCIDR podCIDRs providerID externalID configSource",
-)
-_STATUS = Shape(
-    NodeStatus,
-    {"allocatable": quantities, "capacity": quantities},
-    harmless="addresses conditions config daemonEndpoints declaredFeatures features images nodeInfo phase runtimeHandlers"
-    " volumesAttached volumesInUse",
-)
-_LEVEL = Level(
-    {"apiVersion": text, "kind": text, "metadata": METADATA, "spec": _SPEC, "status": _STATUS},
-    required=("metadata",),
-)
 
 
-def read_node(document: Any) -> Node:
-    """A Node (v1)."""
-    found = _LEVEL(document, "")
-    node = Node(
-        named(Node, found["metadata"]), found.get("spec", NodeSpec()), found.get("status", NodeStatus())
-    )
-    offer = node.status.allocatable or node.status.capacity
-    problem = extended_problem(_extended(offer))
+def _node(node: Node, where: str, written: Document) -> Node:
+    problem = extended_problem(_extended(node.status.allocatable or node.status.capacity))
     if problem is not None:
         _, value, allowed = problem
         raise bad_value("status.allocatable", value, allowed)
@@ -81,3 +40,6 @@ def _extended(offer: dict[str, str]) -> dict[str, int]:
     return {
         name: parse_quantity(amount, name) for name, amount in offer.items() if extended(name) and name != GPU
     }
+
+
+CHECKS: Checks = {Node: _node}

@@ -5,55 +5,29 @@ Source: kubernetes/kubernetes, pkg/apis/core/validation/validation.go (ValidateP
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
-
 from msgspec.structs import replace
 
 from app.orchestration.fields import (
-    Level,
-    Reader,
-    Shape,
     bad_value,
-    boolean,
-    integer,
-    label,
-    labels,
-    list_of,
-    one_of,
-    qualified_name,
-    quantities,
-    subdomain,
-    text,
+    check_unique,
 )
-from app.orchestration.manifests.affinity import AFFINITY, SPREAD
 from app.orchestration.manifests.annotations import check_containers
-from app.orchestration.manifests.container import CONTAINER, INIT_CONTAINER
-from app.orchestration.manifests.metadata import METADATA, named, of_template
-from app.orchestration.manifests.pod_resources import pod_resources, with_pod_requests
-from app.orchestration.manifests.volumes import check_mounts, volumes
-from app.orchestration.objects.meta import ObjectMeta
-from app.orchestration.objects.node import NO_EXECUTE, NO_SCHEDULE, PREFER_NO_SCHEDULE
+from app.orchestration.manifests.pod_resources import with_pod_requests
+from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.manifests.volumes import check_mounts, modelled_volumes
+from app.orchestration.objects.node import NO_EXECUTE
 from app.orchestration.objects.pod import (
-    PREEMPT_LOWER,
-    PREEMPT_NEVER,
     Container,
     Pod,
     PodClaim,
     PodSpec,
     PodTemplate,
-    SchedulingGate,
-    SchedulingGroup,
     Toleration,
 )
-from app.orchestration.objects.volume import Volume
 from app.orchestration.scheduler.requests import is_sidecar
 
-PRIORITY_MAX = 1_000_000_000
-SECONDS_MAX = (1 << 31) - 1
 
-
-def _toleration(read: Toleration, where: str) -> Toleration:
+def _toleration(read: Toleration, where: str, written: Document) -> Toleration:
     if not read.key and read.operator != "Exists":
         raise bad_value(f"{where}.operator", read.operator or "Equal", "Exists, as the key is empty")
     if read.operator == "Exists" and read.value:
@@ -63,7 +37,7 @@ def _toleration(read: Toleration, where: str) -> Toleration:
     return read
 
 
-def _pod_spec(read: PodSpec, where: str) -> PodSpec:
+def _pod_spec(read: PodSpec, where: str, written: Document) -> PodSpec:
     containers = [container.name for container in (*read.init_containers, *read.containers)]
     for name in containers:
         if containers.count(name) > 1:
@@ -74,10 +48,7 @@ def _pod_spec(read: PodSpec, where: str) -> PodSpec:
     _claimed(read, where)
     if read.scheduling_gates and read.node_name:
         raise bad_value(f"{where}.nodeName", read.node_name, "nothing until all schedulingGates are removed")
-    gates = [gate.name for gate in read.scheduling_gates]
-    for at, name in enumerate(gates):
-        if name in gates[:at]:
-            raise bad_value(f"{where}.schedulingGates[{at}].name", name, "names that differ from each other")
+    check_unique([gate.name for gate in read.scheduling_gates], f"{where}.schedulingGates")
     seen: list[tuple[str, str]] = []
     for at, spread in enumerate(read.topology_spread_constraints):
         pair = (spread.topology_key, spread.when_unsatisfiable)
@@ -85,11 +56,13 @@ def _pod_spec(read: PodSpec, where: str) -> PodSpec:
             allowed = "each pair of topologyKey and whenUnsatisfiable once"
             raise bad_value(f"{where}.topologySpreadConstraints[{at}]", ", ".join(pair), allowed)
         seen.append(pair)
-    read = with_pod_requests(read, where)
+    read = with_pod_requests(read, where, written)
+    if read.volumes:
+        read = replace(read, volumes=modelled_volumes(read.volumes, f"{where}.volumes", written["volumes"]))
     return _on_host(read, where) if read.host_network else read
 
 
-def _pod_claim(read: PodClaim, where: str) -> PodClaim:
+def _pod_claim(read: PodClaim, where: str, written: Document) -> PodClaim:
     if bool(read.resource_claim_name) == bool(read.resource_claim_template_name):
         raise bad_value(where, read.name, "one with either resourceClaimName or resourceClaimTemplateName")
     return read
@@ -98,9 +71,7 @@ def _pod_claim(read: PodClaim, where: str) -> PodClaim:
 def _claimed(read: PodSpec, where: str) -> None:
     """Containers use claims that the pod has, each of another name."""
     names = [one.name for one in read.resource_claims]
-    for at, name in enumerate(names):
-        if name in names[:at]:
-            raise bad_value(f"{where}.resourceClaims[{at}].name", name, "names that differ from each other")
+    check_unique(names, f"{where}.resourceClaims")
     for field, group in (("initContainers", read.init_containers), ("containers", read.containers)):
         for number, container in enumerate(group):
             for at, one in enumerate(container.resources.claims):
@@ -132,99 +103,22 @@ def _on_host(read: PodSpec, where: str) -> PodSpec:
     return replace(read, containers=tuple(containers))
 
 
-TOLERATION = Shape(
-    Toleration,
-    {
-        "key": text,
-        "operator": one_of("Equal", "Exists"),
-        "value": text,
-        "effect": one_of(NO_SCHEDULE, PREFER_NO_SCHEDULE, NO_EXECUTE),
-        "tolerationSeconds": integer(-(1 << 31), 1 << 31),
-    },
-    check=_toleration,
-)
-_POD_CLAIM = Shape(
-    PodClaim,
-    {"name": label, "resourceClaimName": subdomain, "resourceClaimTemplateName": subdomain},
-    required=("name",),
-    check=_pod_claim,
-)
-POD_SPEC = Shape(
-    PodSpec,
-    {
-        "containers": list_of(CONTAINER, 1, 16),
-        "initContainers": list_of(INIT_CONTAINER, 0, 16),
-        "restartPolicy": one_of("Always", "OnFailure", "Never"),
-        "nodeName": subdomain,
-        "priority": integer(-(1 << 31), PRIORITY_MAX),
-        "tolerations": list_of(TOLERATION),
-        "overhead": quantities,
-        "nodeSelector": labels,
-        "affinity": AFFINITY,
-        "topologySpreadConstraints": list_of(SPREAD),
-        "schedulingGates": list_of(Shape(SchedulingGate, {"name": qualified_name}, required=("name",))),
-        "priorityClassName": subdomain,
-        "preemptionPolicy": one_of(PREEMPT_LOWER, PREEMPT_NEVER),
-        "schedulerName": subdomain,
-        "terminationGracePeriodSeconds": integer(0, SECONDS_MAX),
-        "activeDeadlineSeconds": integer(1, SECONDS_MAX),
-        "hostname": label,
-        "subdomain": label,
-        "hostNetwork": boolean,
-        "resources": pod_resources,
-        "resourceClaims": list_of(_POD_CLAIM),
-        "schedulingGroup": Shape(SchedulingGroup, {"podGroupName": subdomain}, required=("podGroupName",)),
-    },
-    required=("containers",),
-    harmless="dnsPolicy dnsConfig serviceAccountName serviceAccount imagePullSecrets automountServiceAccountToken"
-    " securityContext enableServiceLinks setHostnameAsFQDN shareProcessNamespace hostAliases hostPID hostIPC hostUsers"
-    " os volumes",
-    refused="runtimeClassName ephemeralContainers readinessGates",
-    check=_pod_spec,
-)
-
-
-def pod_spec_alone(value: Any, where: str) -> PodSpec:
-    """A pod's spec, whatever its containers mount: a StatefulSet adds volumes."""
-    spec: PodSpec = POD_SPEC(value, where)
-    found = volumes(value.get("volumes") or [], f"{where}.volumes")
-    return replace(spec, volumes=tuple(it for it in found if it != Volume(it.name)))
-
-
-def pod_spec(value: Any, where: str) -> PodSpec:
-    """A pod's spec. What its containers mount has to be there."""
-    spec = pod_spec_alone(value, where)
-    check_mounts(value, where)
-    return spec
-
-
-def template(
-    check: Callable[[PodTemplate, str], None] | None = None, spec: Reader = pod_spec
-) -> Callable[[Any, str], PodTemplate]:
-    """The reader of a pod template."""
-    level = Level({"metadata": of_template, "spec": spec}, required=("spec",))
-
-    def read(value: Any, where: str) -> PodTemplate:
-        found = level(value, where)
-        made = PodTemplate(found["spec"], found.get("metadata", ObjectMeta("")))
-        check_containers(made.metadata.annotations, made.spec, f"{where}.metadata.annotations")
-        if check is not None:
-            check(made, where)
-        return made
-
+def _template(read: PodTemplate, where: str, written: Document) -> PodTemplate:
+    """The workload checks the mounts, because a StatefulSet adds volumes."""
+    check_containers(read.metadata.annotations, read.spec, f"{where}.metadata.annotations")
     return read
 
 
-_POD = Level(
-    {"apiVersion": text, "kind": text, "metadata": METADATA, "spec": pod_spec},
-    required=("metadata", "spec"),
-    harmless="status",
-)
+def _pod(read: Pod, where: str, written: Document) -> Pod:
+    check_mounts(written["spec"], "spec")
+    check_containers(read.metadata.annotations, read.spec, "metadata.annotations")
+    return read
 
 
-def read_pod(document: Any) -> Pod:
-    """A Pod (v1)."""
-    found = _POD(document, "")
-    pod = Pod(named(Pod, found["metadata"]), found["spec"])
-    check_containers(pod.metadata.annotations, pod.spec, "metadata.annotations")
-    return pod
+CHECKS: Checks = {
+    Toleration: _toleration,
+    PodClaim: _pod_claim,
+    PodSpec: _pod_spec,
+    PodTemplate: _template,
+    Pod: _pod,
+}

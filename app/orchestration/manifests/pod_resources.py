@@ -6,35 +6,33 @@ Source: kubernetes/kubernetes, pkg/apis/core/validation/validation.go (validateP
 
 from __future__ import annotations
 
-from typing import Any
-
 from msgspec.structs import replace
 
 from app.orchestration.fields import bad_value
-from app.orchestration.manifests.container import RESOURCES
+from app.orchestration.manifests.reader import Document
 from app.orchestration.objects.pod import PodSpec, Resources
 from app.orchestration.objects.quantity import format_quantity
 from app.orchestration.scheduler.requests import OF_PODS, REQUESTS, beyond_pod, of_containers
 
 
-def pod_resources(value: Any, where: str) -> Resources:
+def _as_written(read: Resources, where: str, written: Document) -> Resources:
     """`spec.resources` as it is written: what is limited alone is not requested yet."""
-    read: Resources = RESOURCES(value, where)
     if read.claims:
         raise bad_value(f"{where}.claims", read.claims[0].name, "claims in the resources of containers")
     for part in ("requests", "limits"):
         for resource in getattr(read, part):
             if resource not in OF_PODS:
                 raise bad_value(f"{where}.{part}", resource, " and ".join(OF_PODS))
-    written = value.get("requests") or {}
-    return replace(read, requests={name: text for name, text in read.requests.items() if name in written})
+    requested = written.get("requests") or {}
+    return replace(read, requests={name: text for name, text in read.requests.items() if name in requested})
 
 
-def with_pod_requests(read: PodSpec, where: str) -> PodSpec:
+def with_pod_requests(read: PodSpec, where: str, written: Document) -> PodSpec:
     """The spec with what the pod asks for where only limits are given; refused where its containers go beyond."""
-    own = read.resources
-    if own is None:
+    if read.resources is None:
         return read
+    own = _as_written(read.resources, f"{where}.resources", written["resources"])
+    read = replace(read, resources=own)
     if own.limits:
         asked = of_containers(read, REQUESTS)
         given = {name: format_quantity(asked[name], name) for name in OF_PODS if name in asked}

@@ -14,7 +14,9 @@ from app.orchestration.manifests.extra import IMPLIED, POSITION, decode_extra
 from app.orchestration.manifests.shapes import SHAPES
 from app.orchestration.objects.meta import KubeObject, KubeStruct
 from app.orchestration.objects.pod import PodSpec
+from app.orchestration.objects.rules import with_defaults
 from app.orchestration.objects.unstructured import Unstructured
+from app.orchestration.objects.volume import Volume
 from app.vocabulary.ids import SECOND
 
 Document = dict[str, Any]
@@ -99,9 +101,11 @@ def _fields(kind: type[Struct]) -> tuple[tuple[str, str, Any], ...]:
     )
 
 
-def _struct(thing: Struct, extra: Document, times: TimeFormat) -> Document:
+def _struct(thing: KubeStruct, extra: Document, times: TimeFormat) -> Document:
     if type(thing) is PodSpec:
         extra = decode_extra(thing.extra)
+    if thing.UNMODELLED:
+        extra = with_defaults(thing.UNMODELLED, extra, thing)
     found: Document = {}
     for attribute, name, default in _fields(type(thing)):
         value = getattr(thing, attribute)
@@ -144,7 +148,8 @@ def _volumes(modelled: tuple[Any, ...], extras: list[Document], times: TimeForma
     found = [_struct(volume, by_name.get(volume.name, {}), times) for volume in modelled]
     for extra in extras:
         if POSITION in extra and all(volume.name != extra["name"] for volume in modelled):
-            found.insert(extra[POSITION], {name: value for name, value in extra.items() if name != POSITION})
+            written = {name: value for name, value in extra.items() if name != POSITION}
+            found.insert(extra[POSITION], with_defaults(Volume.UNMODELLED, written))
     return found
 
 

@@ -7,7 +7,6 @@ from typing import Any
 from app.orchestration.status import ApiError
 
 Document = dict[str, Any]
-SCALABLE = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
 
 
 def scale_of(workload: Document) -> Document:

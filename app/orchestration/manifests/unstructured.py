@@ -9,18 +9,10 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.fields import (
-    Level,
-    bad_value,
-)
+from app.orchestration.fields import Reader, bad_value, subdomain
 from app.orchestration.manifests.config_data import CONTENT_READERS
 from app.orchestration.manifests.incoming import check_bounds
-from app.orchestration.manifests.metadata import (
-    METADATA,
-    check_written_annotations,
-    metadata_level,
-    object_meta,
-)
+from app.orchestration.manifests.metadata import check_written_annotations, metadata_reader, object_meta
 from app.orchestration.manifests.strict import check_fields
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
 from app.orchestration.objects.unstructured import DEFINITION, GROUPS, KNOWN, Unstructured, table_of
@@ -42,16 +34,13 @@ def _segment(value: Any, where: str) -> str:
     return value
 
 
-_OF_ROLES = metadata_level(_segment)
-
-
-def _level(version: str) -> Level:
-    return _OF_ROLES if version.rpartition("/")[0] == _ROLES else METADATA
+def _metadata_reader(version: str) -> Reader:
+    return metadata_reader(_segment if version.rpartition("/")[0] == _ROLES else subdomain)
 
 
 def read_metadata(old: KubeObject, value: Any) -> ObjectMeta:
     """Read new metadata for a stored object of any kind. Annotations that it has already are not checked again."""
-    metadata = object_meta(_level(old.API_VERSION)(value, "metadata"), old.NAMESPACED)
+    metadata = object_meta(_metadata_reader(old.API_VERSION)(value, "metadata"), old.NAMESPACED)
     if type(old) is not Unstructured:
         added = {
             key: text
@@ -88,7 +77,9 @@ def read_unstructured(document: dict[str, Any]) -> Unstructured:
     """An object of any kind that `is_kept`."""
     version, kind = document["apiVersion"], document["kind"]
     group, table = version.rpartition("/")[0], table_of(version, kind)
-    metadata = object_meta(_level(version)(document.get("metadata"), "metadata"), KNOWN.get(table, True))
+    metadata = object_meta(
+        _metadata_reader(version)(document.get("metadata"), "metadata"), KNOWN.get(table, True)
+    )
     check_bounds(document)
     # The status of a custom resource belongs to its operator, which is a client.
     aside = ASIDE if table in KNOWN else ASIDE[:-1]

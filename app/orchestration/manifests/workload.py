@@ -1,31 +1,42 @@
-"""What the manifests of all workloads have in common: a template, its selector, and how many.
+"""Deployment, ReplicaSet, ReplicationController, DaemonSet and StatefulSet.
 
-Source: kubernetes/kubernetes, pkg/apis/apps/validation/validation.go (ValidatePodTemplateSpecForReplicaSet).
+Source: kubernetes/kubernetes, pkg/apis/apps, validation/validation.go and v1/defaults.go.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import Level, Reader, Shape, bad_value, integer, one_of, text
+from app.orchestration.fields import bad_value
 from app.orchestration.manifests.annotations import meant_for_pods
-from app.orchestration.manifests.metadata import METADATA, named
-from app.orchestration.manifests.pod import template
-from app.orchestration.manifests.selectors import LABEL_SELECTOR
-from app.orchestration.objects.deployment import ROLLING_UPDATE
-from app.orchestration.objects.meta import KubeObject
+from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.manifests.volumes import check_mounts
+from app.orchestration.objects.daemon_set import DaemonSet, DaemonSetUpdateStrategy, RollingUpdateDaemonSet
+from app.orchestration.objects.deployment import (
+    ROLLING_UPDATE,
+    Deployment,
+    DeploymentSpec,
+    DeploymentStrategy,
+    RollingUpdateDeployment,
+)
 from app.orchestration.objects.pod import PodTemplate
+from app.orchestration.objects.replica_set import (
+    CONTROLLER_SPEC,
+    ReplicaSet,
+    ReplicaSetSpec,
+    ReplicationController,
+)
+from app.orchestration.objects.selector import LabelSelector
+from app.orchestration.objects.stateful_set import (
+    RollingUpdateStatefulSet,
+    StatefulSet,
+    StatefulSetUpdateStrategy,
+)
 
-REPLICAS_MAX = 10_000
-REPLICAS = integer(0, REPLICAS_MAX)
-SECONDS = integer(0, (1 << 31) - 1)
-HISTORY = integer(0, (1 << 31) - 1)
 
-
-def runs_on(made: PodTemplate, where: str) -> None:
+def _runs_on(made: PodTemplate, where: str) -> None:
     """Pods of such a workload are always restarted, and have no end."""
     if made.spec.restart_policy != "Always":
         raise bad_value(f"{where}.spec.restartPolicy", made.spec.restart_policy, "Always in such a workload")
@@ -34,58 +45,89 @@ def runs_on(made: PodTemplate, where: str) -> None:
         raise bad_value(path, made.spec.active_deadline_seconds, "nothing in such a workload")
 
 
-TEMPLATE = template(runs_on)
-SPEC: dict[str, Reader] = {"template": TEMPLATE, "selector": LABEL_SELECTOR, "minReadySeconds": SECONDS}
-NEEDED = ("selector", "template")
+def _strategy(read: Any, where: str, written: Document) -> Any:
+    """Drop the rolling update parameters of another strategy. Only a DaemonSet may still set them."""
+    if read.type == ROLLING_UPDATE:
+        return read
+    given = written.get("rollingUpdate")
+    if given is not None and type(read) is not DaemonSetUpdateStrategy:
+        raise bad_value(f"{where}.rollingUpdate", given, f"nothing, as the type is {read.type}")
+    return replace(read, rolling_update=None)
 
 
-def head(spec: Reader) -> Level:
-    """The outermost level of an object with a spec."""
-    return Level(
-        {"apiVersion": text, "kind": text, "metadata": METADATA, "spec": spec},
-        required=("metadata", "spec"),
-        harmless="status",
-    )
+def _controller_spec(read: ReplicaSetSpec, where: str, written: Document) -> ReplicaSetSpec:
+    """Source: pkg/apis/core/v1/defaults.go, SetDefaults_ReplicationController."""
+    own = read.template.metadata.labels
+    return replace(read, selector=LabelSelector(own)) if read.selector.empty else read
 
 
-def reader_of(kind: type[KubeObject], spec: Reader) -> Callable[[Any], KubeObject]:
-    """Reads an object that is its metadata and its spec."""
-    level = head(spec)
-
-    def read(document: Any) -> KubeObject:
-        found = level(document, "")
-        return kind(named(kind, found["metadata"]), found["spec"])  # type: ignore[call-arg]
-
-    return read
-
-
-def strategy(struct: type[Any], rolling: Reader, other: str, strict: bool = True) -> Reader:
-    """How pods are replaced: by a rolling update, which may be told how, or in the other way.
-
-    strict: with the other way, nothing may be said of rolling updates.
-    """
-    shape = Shape(struct, {"type": one_of(ROLLING_UPDATE, other), "rollingUpdate": rolling})
-
-    def read(value: Any, where: str) -> Any:
-        found = shape(value, where)
-        if found.type == ROLLING_UPDATE:
-            return found
-        told = value.get("rollingUpdate")
-        if strict and told is not None:
-            raise bad_value(f"{where}.rollingUpdate", told, f"nothing, as the type is {other}")
-        return replace(found, rolling_update=None)
-
-    return read
-
-
-def workload(kind: type[Any], level: Level, document: Any) -> KubeObject:
-    """A workload whose selector chooses the pods of its template."""
-    found = level(document, "")
-    metadata, spec = named(kind, found["metadata"]), found["spec"]
-    selector, labels = spec.selector, spec.template.metadata.labels
-    if selector.empty:
+def _workload(read: Any, where: str, written: Document) -> Any:
+    """Check a workload's template, and that its selector matches the template's labels."""
+    spec, labels = read.spec, read.spec.template.metadata.labels
+    claims = [one.metadata.name for one in getattr(spec, "volume_claim_templates", ())]
+    check_mounts(written["spec"]["template"]["spec"], "spec.template.spec", claims)
+    _runs_on(spec.template, "spec.template")
+    if spec.selector.empty:
         raise bad_value("spec.selector", {}, "a selector that is not empty")
-    if not selector.matches(labels):
+    if not spec.selector.matches(labels):
         raise bad_value("spec.template.metadata.labels", labels, "labels that spec.selector matches")
-    made: KubeObject = kind(metadata, replace(spec, template=meant_for_pods(spec.template, metadata)))
-    return made
+    return replace(read, spec=replace(spec, template=meant_for_pods(spec.template, read.metadata)))
+
+
+def _rolling_deployment(
+    read: RollingUpdateDeployment, where: str, written: Document
+) -> RollingUpdateDeployment:
+    unavailable = read.max_unavailable
+    if isinstance(unavailable, str) and int(unavailable[:-1]) > 100:
+        raise bad_value(f"{where}.maxUnavailable", unavailable, "at most 100%")
+    if _zero(read.max_unavailable) and _zero(read.max_surge):
+        raise bad_value(f"{where}.maxUnavailable", unavailable, "more than 0, as maxSurge is 0")
+    return read
+
+
+def _zero(value: int | str) -> bool:
+    return int(value.removesuffix("%") if isinstance(value, str) else value) == 0
+
+
+def _deployment_spec(read: DeploymentSpec, where: str, written: Document) -> DeploymentSpec:
+    if read.progress_deadline_seconds <= read.min_ready_seconds:
+        allowed = f"more than minReadySeconds, {read.min_ready_seconds}"
+        raise bad_value(f"{where}.progressDeadlineSeconds", read.progress_deadline_seconds, allowed)
+    return read
+
+
+def _rolling_daemon_set(
+    read: RollingUpdateDaemonSet, where: str, written: Document
+) -> RollingUpdateDaemonSet:
+    unavailable, surge = read.max_unavailable not in (0, "0%"), read.max_surge not in (0, "0%")
+    if unavailable and surge:
+        allowed = "0 while maxUnavailable is more than 0; leave one of them 0"
+        raise bad_value(f"{where}.maxSurge", read.max_surge, allowed)
+    if not unavailable and not surge:
+        raise bad_value(f"{where}.maxUnavailable", read.max_unavailable, "more than 0, as maxSurge is 0")
+    return read
+
+
+def _rolling_stateful_set(
+    read: RollingUpdateStatefulSet, where: str, written: Document
+) -> RollingUpdateStatefulSet:
+    if read.max_unavailable in (0, "0%"):
+        raise bad_value(f"{where}.maxUnavailable", read.max_unavailable, "more than 0")
+    return read
+
+
+CHECKS: Checks = {
+    Deployment: _workload,
+    DeploymentSpec: _deployment_spec,
+    DeploymentStrategy: _strategy,
+    RollingUpdateDeployment: _rolling_deployment,
+    ReplicaSet: _workload,
+    ReplicationController: _workload,
+    CONTROLLER_SPEC: _controller_spec,
+    DaemonSet: _workload,
+    DaemonSetUpdateStrategy: _strategy,
+    RollingUpdateDaemonSet: _rolling_daemon_set,
+    StatefulSet: _workload,
+    StatefulSetUpdateStrategy: _strategy,
+    RollingUpdateStatefulSet: _rolling_stateful_set,
+}

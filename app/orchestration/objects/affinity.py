@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+from typing import Annotated
+
+from app.orchestration.fields import INT32_MAX, integer, label, list_of, one_of, qualified_name
 from app.orchestration.objects.meta import KubeStruct
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector, NodeSelector, NodeSelectorTerm
 
 DO_NOT_SCHEDULE, SCHEDULE_ANYWAY = "DoNotSchedule", "ScheduleAnyway"
@@ -12,8 +16,8 @@ HONOR, IGNORE = "Honor", "Ignore"
 class PreferredSchedulingTerm(KubeStruct, frozen=True):
     """weight: 1..100. An empty preference matches every node, as the API says of preferred terms."""
 
-    weight: int
-    preference: NodeSelectorTerm = NodeSelectorTerm()
+    weight: Annotated[int, Rule(integer(1, 100))]
+    preference: Annotated[NodeSelectorTerm, Rule(required=True)] = NodeSelectorTerm()
 
 
 class NodeAffinity(KubeStruct, frozen=True):
@@ -37,18 +41,18 @@ class PodAffinityTerm(KubeStruct, frozen=True):
     mismatch_label_keys: (NotIn).
     """
 
-    topology_key: str
+    topology_key: Annotated[str, Rule(qualified_name)]
     label_selector: LabelSelector | None = None
-    namespaces: tuple[str, ...] = ()
+    namespaces: Annotated[tuple[str, ...], Rule(list_of(label))] = ()
     namespace_selector: LabelSelector | None = None
-    match_label_keys: tuple[str, ...] = ()
-    mismatch_label_keys: tuple[str, ...] = ()
+    match_label_keys: Annotated[tuple[str, ...], Rule(list_of(qualified_name))] = ()
+    mismatch_label_keys: Annotated[tuple[str, ...], Rule(list_of(qualified_name))] = ()
 
 
 class WeightedPodAffinityTerm(KubeStruct, frozen=True):
     """weight: 1..100."""
 
-    weight: int
+    weight: Annotated[int, Rule(integer(1, 100))]
     pod_affinity_term: PodAffinityTerm
 
 
@@ -82,11 +86,13 @@ class TopologySpreadConstraint(KubeStruct, frozen=True):
     node_affinity_policy, node_taints_policy: Honor or Ignore.
     """
 
-    max_skew: int
-    topology_key: str
-    when_unsatisfiable: str = DO_NOT_SCHEDULE
+    max_skew: Annotated[int, Rule(integer(1, INT32_MAX))]
+    topology_key: Annotated[str, Rule(qualified_name)]
+    when_unsatisfiable: Annotated[str, Rule(one_of(DO_NOT_SCHEDULE, SCHEDULE_ANYWAY), required=True)] = (
+        DO_NOT_SCHEDULE
+    )
     label_selector: LabelSelector | None = None
-    min_domains: int | None = None
-    node_affinity_policy: str = HONOR
-    node_taints_policy: str = IGNORE
-    match_label_keys: tuple[str, ...] = ()
+    min_domains: Annotated[int | None, Rule(integer(1, INT32_MAX))] = None
+    node_affinity_policy: Annotated[str, Rule(one_of(HONOR, IGNORE))] = HONOR
+    node_taints_policy: Annotated[str, Rule(one_of(HONOR, IGNORE))] = IGNORE
+    match_label_keys: Annotated[tuple[str, ...], Rule(list_of(qualified_name))] = ()

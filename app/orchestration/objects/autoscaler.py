@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import INT32_MAX, integer, label, one_of
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct, ObjectReference
+from app.orchestration.objects.quantity import quantity
+from app.orchestration.objects.replica_set import REPLICAS_MAX
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector
 
 UTILIZATION, VALUE, AVERAGE_VALUE = "Utilization", "Value", "AverageValue"
@@ -12,15 +16,16 @@ RESOURCE, PODS, OBJECT, EXTERNAL = "Resource", "Pods", "Object", "External"
 CONTAINER_RESOURCE = "ContainerResource"
 SELECT_MAX, SELECT_MIN, SELECT_DISABLED = "Max", "Min", "Disabled"
 ABLE_TO_SCALE, SCALING_ACTIVE, SCALING_LIMITED = "AbleToScale", "ScalingActive", "ScalingLimited"
+SCALABLE = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
 
 
 class MetricTarget(KubeStruct, frozen=True):
     """type: Utilization (percent of the request), Value or AverageValue (quantities)."""
 
-    type: str
-    value: str = ""
-    average_value: str = ""
-    average_utilization: int | None = None
+    type: Annotated[str, Rule(one_of(UTILIZATION, VALUE, AVERAGE_VALUE))]
+    value: Annotated[str, Rule(quantity())] = ""
+    average_value: Annotated[str, Rule(quantity())] = ""
+    average_utilization: Annotated[int | None, Rule(integer(1, INT32_MAX))] = None
 
 
 class MetricIdentifier(KubeStruct, frozen=True):
@@ -31,9 +36,9 @@ class MetricIdentifier(KubeStruct, frozen=True):
 class ResourceMetric(KubeStruct, frozen=True):
     """container: only with ContainerResource."""
 
-    name: str
+    name: Annotated[str, Rule(one_of("cpu", "memory"))]
     target: MetricTarget
-    container: str = ""
+    container: Annotated[str, Rule(label, required=True)] = ""
 
 
 class PodsMetric(KubeStruct, frozen=True):
@@ -50,7 +55,7 @@ class ObjectMetric(KubeStruct, frozen=True):
 class MetricSpec(KubeStruct, frozen=True):
     """type says which of the sources is given. pods, object, external: custom metrics, from annotations here."""
 
-    type: str
+    type: Annotated[str, Rule(one_of(RESOURCE, PODS, OBJECT, EXTERNAL, CONTAINER_RESOURCE))]
     resource: ResourceMetric | None = None
     pods: PodsMetric | None = None
     object: ObjectMetric | None = None
@@ -61,18 +66,18 @@ class MetricSpec(KubeStruct, frozen=True):
 class ScalingPolicy(KubeStruct, frozen=True):
     """type: "Pods" (a number) or "Percent"."""
 
-    type: str
-    value: int
-    period_seconds: int
+    type: Annotated[str, Rule(one_of("Pods", "Percent"))]
+    value: Annotated[int, Rule(integer(1, INT32_MAX))]
+    period_seconds: Annotated[int, Rule(integer(1, 1_800))]
 
 
 class ScalingRules(KubeStruct, frozen=True):
     """tolerance: a quantity such as "0.05"; "" the controller's own (10 %). No policies: Kubernetes' defaults."""
 
-    stabilization_window_seconds: int | None = None
-    select_policy: str = SELECT_MAX
+    stabilization_window_seconds: Annotated[int | None, Rule(integer(0, 3_600))] = None
+    select_policy: Annotated[str, Rule(one_of(SELECT_MAX, SELECT_MIN, SELECT_DISABLED))] = SELECT_MAX
     policies: tuple[ScalingPolicy, ...] = ()
-    tolerance: str = ""
+    tolerance: Annotated[str, Rule(quantity())] = ""
 
 
 SCALE_UP = ScalingRules(0, SELECT_MAX, (ScalingPolicy("Pods", 4, 15), ScalingPolicy("Percent", 100, 15)))
@@ -91,9 +96,9 @@ class AutoscalerSpec(KubeStruct, frozen=True):
     behavior: None behaves as the defaults, without being written down.
     """
 
-    scale_target_ref: ObjectReference
-    max_replicas: int
-    min_replicas: int = 1
+    scale_target_ref: Annotated[ObjectReference, Rule(fields={"kind": Rule(one_of(*SCALABLE))})]
+    max_replicas: Annotated[int, Rule(integer(1, REPLICAS_MAX))]
+    min_replicas: Annotated[int, Rule(integer(1, REPLICAS_MAX))] = 1
     metrics: tuple[MetricSpec, ...] = ()
     behavior: AutoscalerBehavior | None = None
 

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import INT32_MAX, integer
 from app.orchestration.objects.meta import KubeObject, KubeStruct
+from app.orchestration.objects.rules import Rule
 
 
 class DriverResources(KubeStruct, frozen=True):
-    count: int | None = None
+    count: Annotated[int | None, Rule(integer(0, INT32_MAX))] = None
 
 
 class CsiDriver(KubeStruct, frozen=True):
@@ -19,7 +21,7 @@ class CsiDriver(KubeStruct, frozen=True):
 
 
 class CsiNodeSpec(KubeStruct, frozen=True):
-    drivers: tuple[CsiDriver, ...] = ()
+    drivers: Annotated[tuple[CsiDriver, ...], Rule(required=True)] = ()
 
 
 class CSINode(KubeObject, frozen=True):

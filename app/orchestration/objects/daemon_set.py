@@ -2,30 +2,32 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
-from app.orchestration.objects.deployment import ROLLING_UPDATE, IntOrPercent
+from app.orchestration.fields import INT32_MAX, count_or_percent, integer, one_of
+from app.orchestration.objects.deployment import ON_DELETE, ROLLING_UPDATE, IntOrPercent
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
 from app.orchestration.objects.pod import PodTemplate
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector
 
 
 class RollingUpdateDaemonSet(KubeStruct, frozen=True):
-    max_unavailable: IntOrPercent = 1
-    max_surge: IntOrPercent = 0
+    max_unavailable: Annotated[IntOrPercent, Rule(count_or_percent)] = 1
+    max_surge: Annotated[IntOrPercent, Rule(count_or_percent)] = 0
 
 
 class DaemonSetUpdateStrategy(KubeStruct, frozen=True):
-    type: str = ROLLING_UPDATE
+    type: Annotated[str, Rule(one_of(ROLLING_UPDATE, ON_DELETE))] = ROLLING_UPDATE
     rolling_update: RollingUpdateDaemonSet | None = RollingUpdateDaemonSet()
 
 
 class DaemonSetSpec(KubeStruct, frozen=True):
     template: PodTemplate
-    selector: LabelSelector
+    selector: Annotated[LabelSelector, Rule(immutable=True)]
     update_strategy: DaemonSetUpdateStrategy = DaemonSetUpdateStrategy()
-    min_ready_seconds: int = 0
-    revision_history_limit: int = 10
+    min_ready_seconds: Annotated[int, Rule(integer(0, INT32_MAX))] = 0
+    revision_history_limit: Annotated[int, Rule(integer(0, INT32_MAX))] = 10
 
 
 class DaemonSetStatus(KubeStruct, frozen=True):

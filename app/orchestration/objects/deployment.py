@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import INT32_MAX, count_or_percent, integer, one_of
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
 from app.orchestration.objects.pod import PodTemplate
+from app.orchestration.objects.replica_set import REPLICAS_MAX
+from app.orchestration.objects.rules import Rule, unsupported
 from app.orchestration.objects.selector import LabelSelector
 
 ROLLING_UPDATE, RECREATE, ON_DELETE = "RollingUpdate", "Recreate", "OnDelete"
@@ -21,26 +24,28 @@ IntOrPercent = int | str
 
 
 class RollingUpdateDeployment(KubeStruct, frozen=True):
-    max_unavailable: IntOrPercent = "25%"
-    max_surge: IntOrPercent = "25%"
+    max_unavailable: Annotated[IntOrPercent, Rule(count_or_percent)] = "25%"
+    max_surge: Annotated[IntOrPercent, Rule(count_or_percent)] = "25%"
 
 
 class DeploymentStrategy(KubeStruct, frozen=True):
     """rolling_update: None exactly when the type is Recreate."""
 
-    type: str = ROLLING_UPDATE
+    type: Annotated[str, Rule(one_of(ROLLING_UPDATE, RECREATE))] = ROLLING_UPDATE
     rolling_update: RollingUpdateDeployment | None = RollingUpdateDeployment()
 
 
 class DeploymentSpec(KubeStruct, frozen=True):
     template: PodTemplate
-    selector: LabelSelector
-    replicas: int = 1
+    selector: Annotated[LabelSelector, Rule(immutable=True)]
+    replicas: Annotated[int, Rule(integer(0, REPLICAS_MAX))] = 1
     strategy: DeploymentStrategy = DeploymentStrategy()
-    min_ready_seconds: int = 0
-    revision_history_limit: int = 10
+    min_ready_seconds: Annotated[int, Rule(integer(0, INT32_MAX))] = 0
+    revision_history_limit: Annotated[int, Rule(integer(0, INT32_MAX))] = 10
     paused: bool = False
-    progress_deadline_seconds: int = 600
+    progress_deadline_seconds: Annotated[int, Rule(integer(0, INT32_MAX))] = 600
+
+    UNMODELLED = unsupported("rollbackTo")
 
 
 class DeploymentStatus(KubeStruct, frozen=True):

@@ -2,15 +2,21 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
 from msgspec import field
 
-from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
+from app.orchestration.fields import integer, label, one_of, subdomain
+from app.orchestration.objects.meta import TEMPLATE_METADATA, KubeObject, KubeStruct, ObjectMeta
+from app.orchestration.objects.quantity import quantity
+from app.orchestration.objects.rules import Rule, unsupported
 from app.orchestration.objects.selector import NodeSelector
 
 API = "resource.k8s.io/v1"
 EXACT_COUNT, ALL = "ExactCount", "All"
+DEVICES_MAX = 128
+COUNT_MAX = 32
+"""Devices that a claim can have."""
 
 
 class CelSelector(KubeStruct, frozen=True):
@@ -22,7 +28,9 @@ class DeviceSelector(KubeStruct, frozen=True):
 
 
 class DeviceClassSpec(KubeStruct, frozen=True):
-    selectors: tuple[DeviceSelector, ...] = ()
+    selectors: Annotated[tuple[DeviceSelector, ...], Rule(items=(0, 32))] = ()
+
+    UNMODELLED = unsupported("extendedResourceName")
 
 
 class DeviceClass(KubeObject, frozen=True):
@@ -37,38 +45,49 @@ class DeviceAttribute(KubeStruct, frozen=True):
     """One of these."""
 
     string: str | None = None
-    number: int | None = field(default=None, name="int")
+    number: Annotated[int | None, Rule(integer(-(1 << 63), (1 << 63) - 1))] = field(default=None, name="int")
     truth: bool | None = field(default=None, name="bool")
     version: str | None = None
 
+    UNMODELLED = unsupported("strings ints bools versions")
+
 
 class DeviceCapacity(KubeStruct, frozen=True):
-    value: str
+    value: Annotated[str, Rule(quantity())]
+
+    UNMODELLED = unsupported("requestPolicy")
 
 
 class Device(KubeStruct, frozen=True):
     """Attributes and capacities without a domain have that of the driver."""
 
-    name: str
-    attributes: dict[str, DeviceAttribute] = {}
-    capacity: dict[str, DeviceCapacity] = {}
+    name: Annotated[str, Rule(label)]
+    attributes: Annotated[dict[str, DeviceAttribute], Rule(items=(0, COUNT_MAX))] = {}
+    capacity: Annotated[dict[str, DeviceCapacity], Rule(items=(0, COUNT_MAX))] = {}
+
+    UNMODELLED = unsupported(
+        "allNodes allowMultipleAllocations bindingConditions bindingFailureConditions bindsToNode"
+        " consumesCounters nodeName nodeSelector taints"
+    )
 
 
 class ResourcePool(KubeStruct, frozen=True):
     name: str
-    generation: int = 0
-    resource_slice_count: int = 1
+    generation: Annotated[int, Rule(integer(0, 1 << 62))] = 0
+    resource_slice_count: Annotated[int, Rule(integer(1, 1 << 30))] = 1
 
 
 class ResourceSliceSpec(KubeStruct, frozen=True):
     """Which nodes reach the devices: one, some or all."""
 
-    driver: str
+    driver: Annotated[str, Rule(subdomain)]
     pool: ResourcePool
-    devices: tuple[Device, ...] = ()
-    node_name: str = ""
+    devices: Annotated[tuple[Device, ...], Rule(items=(0, DEVICES_MAX))] = ()
+    node_name: Annotated[str, Rule(subdomain)] = ""
     node_selector: NodeSelector | None = None
     all_nodes: bool = False
+
+    UNMODELLED = unsupported("perDeviceNodeSelection sharedCounters")
 
 
 class ResourceSlice(KubeObject, frozen=True):
@@ -82,19 +101,25 @@ class ResourceSlice(KubeObject, frozen=True):
 class ExactRequest(KubeStruct, frozen=True):
     """count: so many devices (ExactCount), or all that fit on the node."""
 
-    device_class_name: str
-    selectors: tuple[DeviceSelector, ...] = ()
-    allocation_mode: str = EXACT_COUNT
-    count: int = 1
+    device_class_name: Annotated[str, Rule(subdomain)]
+    selectors: Annotated[tuple[DeviceSelector, ...], Rule(items=(0, 32))] = ()
+    allocation_mode: Annotated[str, Rule(one_of(EXACT_COUNT, ALL))] = EXACT_COUNT
+    count: Annotated[int, Rule(integer(1, COUNT_MAX))] = 1
+
+    UNMODELLED = unsupported("adminAccess capacity")
 
 
 class DeviceRequest(KubeStruct, frozen=True):
-    name: str
+    name: Annotated[str, Rule(label)]
     exactly: ExactRequest
+
+    UNMODELLED = unsupported("firstAvailable")
 
 
 class DeviceClaim(KubeStruct, frozen=True):
-    requests: tuple[DeviceRequest, ...] = ()
+    requests: Annotated[tuple[DeviceRequest, ...], Rule(items=(0, 32))] = ()
+
+    UNMODELLED = unsupported("constraints")
 
 
 class ResourceClaimSpec(KubeStruct, frozen=True):
@@ -148,7 +173,7 @@ class ResourceClaim(KubeObject, frozen=True):
 
 class ClaimTemplateSpec(KubeStruct, frozen=True):
     spec: ResourceClaimSpec
-    metadata: ObjectMeta = ObjectMeta(name="")
+    metadata: Annotated[ObjectMeta, TEMPLATE_METADATA] = ObjectMeta(name="")
 
 
 class ResourceClaimTemplate(KubeObject, frozen=True):

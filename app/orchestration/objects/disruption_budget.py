@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import count_or_percent, one_of
 from app.orchestration.objects.deployment import IntOrPercent
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector
 
 IF_HEALTHY_BUDGET, ALWAYS_ALLOW = "IfHealthyBudget", "AlwaysAllow"
@@ -15,9 +17,11 @@ class BudgetSpec(KubeStruct, frozen=True):
     """At most one of the two numbers is given; none: min_available 1."""
 
     selector: LabelSelector | None = None
-    min_available: IntOrPercent | None = None
-    max_unavailable: IntOrPercent | None = None
-    unhealthy_pod_eviction_policy: str = IF_HEALTHY_BUDGET
+    min_available: Annotated[IntOrPercent | None, Rule(count_or_percent)] = None
+    max_unavailable: Annotated[IntOrPercent | None, Rule(count_or_percent)] = None
+    unhealthy_pod_eviction_policy: Annotated[str, Rule(one_of(IF_HEALTHY_BUDGET, ALWAYS_ALLOW))] = (
+        IF_HEALTHY_BUDGET
+    )
 
 
 class BudgetStatus(KubeStruct, frozen=True):
@@ -36,5 +40,5 @@ class PodDisruptionBudget(KubeObject, frozen=True):
     KIND: ClassVar[str] = "PodDisruptionBudget"
     API_VERSION: ClassVar[str] = "policy/v1"
 
-    spec: BudgetSpec = BudgetSpec()
+    spec: Annotated[BudgetSpec, Rule(required=True)] = BudgetSpec()
     status: BudgetStatus = BudgetStatus()

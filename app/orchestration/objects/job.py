@@ -2,10 +2,21 @@
 
 from __future__ import annotations
 
-from typing import Any, ClassVar
+from typing import Annotated, Any, ClassVar
 
+from app.orchestration.fields import (
+    INT32_MAX,
+    bad_value,
+    integer,
+    label,
+    list_of,
+    one_of,
+    qualified_name,
+    text,
+)
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct, condition_of
 from app.orchestration.objects.pod import DISRUPTION_TARGET, PodTemplate
+from app.orchestration.objects.rules import Rule, unsupported
 
 COMPLETE, FAILED_CONDITION, SUSPENDED = "Complete", "Failed", "Suspended"
 FAILURE_TARGET, SUCCESS_CRITERIA_MET = "FailureTarget", "SuccessCriteriaMet"
@@ -14,42 +25,59 @@ INDEXED, NON_INDEXED = "Indexed", "NonIndexed"
 
 FAIL_JOB, FAIL_INDEX, IGNORE, COUNT = "FailJob", "FailIndex", "Ignore", "Count"
 TERMINATING_OR_FAILED, ONLY_FAILED = "TerminatingOrFailed", "Failed"
+PODS_MAX = 1_000
+
+
+def _indexes(value: Any, where: str) -> str:
+    """A set of indexes as "1,3-5"."""
+    allowed = 'ascending indexes such as "1,3-5"'
+    written = text(value, where)
+    try:
+        # Bound the numbers before a range is expanded.
+        numbers = written.replace("-", ",").split(",")
+        bounded = all(one.isdigit() and int(one) <= PODS_MAX for one in numbers if one)
+        read = parse_indexes(written) if len(written) <= 500 and bounded else []
+    except ValueError:
+        read = []
+    if not read or read != sorted(set(read)):
+        raise bad_value(where, value, allowed)
+    return written
 
 
 class ExitCodes(KubeStruct, frozen=True):
     """operator: "In" or "NotIn". container_name: "" all containers."""
 
-    operator: str
-    values: tuple[int, ...]
-    container_name: str = ""
+    operator: Annotated[str, Rule(one_of("In", "NotIn"))]
+    values: Annotated[tuple[int, ...], Rule(list_of(integer(0, INT32_MAX), 1, 255))]
+    container_name: Annotated[str, Rule(label)] = ""
 
 
 class PodConditionPattern(KubeStruct, frozen=True):
-    type: str
-    status: str = "True"
+    type: Annotated[str, Rule(qualified_name)]
+    status: Annotated[str, Rule(one_of("True", "False", "Unknown"))] = "True"
 
 
 class PodFailureRule(KubeStruct, frozen=True):
     """action: FailJob, FailIndex, Ignore or Count. Exactly one of the two requirements is given."""
 
-    action: str
+    action: Annotated[str, Rule(one_of(FAIL_JOB, FAIL_INDEX, IGNORE, COUNT))]
     on_exit_codes: ExitCodes | None = None
-    on_pod_conditions: tuple[PodConditionPattern, ...] = ()
+    on_pod_conditions: Annotated[tuple[PodConditionPattern, ...], Rule(items=(0, 20))] = ()
 
 
 class PodFailurePolicy(KubeStruct, frozen=True):
-    rules: tuple[PodFailureRule, ...]
+    rules: Annotated[tuple[PodFailureRule, ...], Rule(items=(0, 20))]
 
 
 class SuccessRule(KubeStruct, frozen=True):
     """succeeded_indexes: as "1,3-5"; "" all. succeeded_count: how many of them; None all of them."""
 
-    succeeded_indexes: str = ""
-    succeeded_count: int | None = None
+    succeeded_indexes: Annotated[str, Rule(_indexes)] = ""
+    succeeded_count: Annotated[int | None, Rule(integer(1, INT32_MAX))] = None
 
 
 class SuccessPolicy(KubeStruct, frozen=True):
-    rules: tuple[SuccessRule, ...]
+    rules: Annotated[tuple[SuccessRule, ...], Rule(items=(1, 20))]
 
 
 IGNORE_DISRUPTIONS = PodFailurePolicy(
@@ -65,18 +93,22 @@ class JobSpec(KubeStruct, frozen=True):
     """
 
     template: PodTemplate
-    parallelism: int = 1
-    completions: int | None = None
-    completion_mode: str = NON_INDEXED
-    backoff_limit: int = 6
-    backoff_limit_per_index: int | None = None
-    max_failed_indexes: int | None = None
-    active_deadline_seconds: int | None = None
-    pod_failure_policy: PodFailurePolicy | None = None
-    success_policy: SuccessPolicy | None = None
+    parallelism: Annotated[int, Rule(integer(0, PODS_MAX))] = 1
+    completions: Annotated[int | None, Rule(integer(0, PODS_MAX))] = None
+    completion_mode: Annotated[str, Rule(one_of(INDEXED, NON_INDEXED), immutable=True)] = NON_INDEXED
+    backoff_limit: Annotated[int, Rule(integer(0, INT32_MAX))] = 6
+    backoff_limit_per_index: Annotated[int | None, Rule(integer(0, INT32_MAX), immutable=True)] = None
+    max_failed_indexes: Annotated[int | None, Rule(integer(0, INT32_MAX))] = None
+    active_deadline_seconds: Annotated[int | None, Rule(integer(1, INT32_MAX))] = None
+    pod_failure_policy: Annotated[PodFailurePolicy | None, Rule(immutable=True)] = None
+    success_policy: Annotated[SuccessPolicy | None, Rule(immutable=True)] = None
     suspend: bool = False
-    ttl_seconds_after_finished: int | None = None
-    pod_replacement_policy: str = TERMINATING_OR_FAILED
+    ttl_seconds_after_finished: Annotated[int | None, Rule(integer(0, INT32_MAX))] = None
+    pod_replacement_policy: Annotated[str, Rule(one_of(TERMINATING_OR_FAILED, ONLY_FAILED))] = (
+        TERMINATING_OR_FAILED
+    )
+
+    UNMODELLED = unsupported("managedBy manualSelector selector")
 
 
 class JobStatus(KubeStruct, frozen=True):

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
 from msgspec import field
 
+from app.orchestration.fields import one_of
 from app.orchestration.objects.meta import KubeObject, KubeStruct
+from app.orchestration.objects.quantity import quantities
+from app.orchestration.objects.rules import Rule
 
 CONTAINER, POD, CLAIM = "Container", "Pod", "PersistentVolumeClaim"
 
@@ -14,20 +17,22 @@ CONTAINER, POD, CLAIM = "Container", "Pod", "PersistentVolumeClaim"
 class LimitRangeItem(KubeStruct, frozen=True):
     """type: Container, Pod or PersistentVolumeClaim. default: limits; default_request: requests, of who names none."""
 
-    type: str
-    max: dict[str, str] = {}
-    min: dict[str, str] = {}
-    default: dict[str, str] = {}
-    default_request: dict[str, str] = {}
-    max_limit_request_ratio: dict[str, str] = field(default={}, name="maxLimitRequestRatio")
+    type: Annotated[str, Rule(one_of(CONTAINER, POD, CLAIM))]
+    max: Annotated[dict[str, str], Rule(quantities)] = {}
+    min: Annotated[dict[str, str], Rule(quantities)] = {}
+    default: Annotated[dict[str, str], Rule(quantities)] = {}
+    default_request: Annotated[dict[str, str], Rule(quantities)] = {}
+    max_limit_request_ratio: Annotated[dict[str, str], Rule(quantities)] = field(
+        default={}, name="maxLimitRequestRatio"
+    )
 
 
 class LimitRangeSpec(KubeStruct, frozen=True):
-    limits: tuple[LimitRangeItem, ...] = ()
+    limits: Annotated[tuple[LimitRangeItem, ...], Rule(required=True)] = ()
 
 
 class LimitRange(KubeObject, frozen=True):
     KIND: ClassVar[str] = "LimitRange"
     API_VERSION: ClassVar[str] = "v1"
 
-    spec: LimitRangeSpec = LimitRangeSpec()
+    spec: Annotated[LimitRangeSpec, Rule(required=True)] = LimitRangeSpec()

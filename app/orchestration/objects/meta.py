@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import cache
 from itertools import compress
 from operator import is_not
-from typing import Any, ClassVar
+from typing import Annotated, Any, ClassVar
 
 import msgspec
 from msgspec import NODEFAULT, UNSET, Struct, UnsetType
 from msgspec.structs import astuple
+
+from app.orchestration.fields import label, list_of, name_prefix, qualified_name, subdomain, texts
+from app.orchestration.fields import labels as label_map
+from app.orchestration.objects.rules import IGNORED, UNKNOWN, Rule, unsupported
 
 JOB_TRACKING = "batch.kubernetes.io/job-tracking"
 """Finalizer of a Job's pods until the Job has counted them: a pod is removed only after it is counted, and counted once."""
@@ -20,6 +25,9 @@ class KubeStruct(Struct, frozen=True, rename="camel", gc=False):
 
     Not by `omit_defaults`: msgspec asks whether a field *is* its default, and in a copied world an equal one is another.
     """
+
+    UNMODELLED: ClassVar[Mapping[str, Rule]] = {}
+    """Rules for fields that Kubernetes has and the struct lacks, by API name; see `rules.py`."""
 
 
 class OwnerReference(KubeStruct, frozen=True):
@@ -40,8 +48,8 @@ class ObjectReference(KubeStruct, frozen=True):
     """Which object is meant."""
 
     kind: str
-    name: str
-    namespace: str = ""
+    name: Annotated[str, Rule(subdomain)]
+    namespace: Annotated[str, Rule(label)] = ""
     uid: str = ""
     api_version: str = ""
 
@@ -56,20 +64,23 @@ class ObjectMeta(KubeStruct, frozen=True):
     extra: the object's fields that the simulation does not model, as JSON; see `manifests/extra.py`.
     """
 
-    name: str
-    namespace: str = ""
-    uid: str = ""
-    resource_version: str = ""
-    generate_name: str = ""
-    labels: dict[str, str] = {}
-    annotations: dict[str, str] = {}
+    name: Annotated[str, Rule(subdomain, default="")]
+    namespace: Annotated[str, Rule(label)] = ""
+    uid: Annotated[str, IGNORED] = ""
+    resource_version: Annotated[str, IGNORED] = ""
+    generate_name: Annotated[str, Rule(name_prefix)] = ""
+    labels: Annotated[dict[str, str], Rule(label_map)] = {}
+    annotations: Annotated[dict[str, str], Rule(texts)] = {}
     owner_references: tuple[OwnerReference, ...] = ()
-    finalizers: tuple[str, ...] = ()
-    creation_timestamp: int | None = None
-    deletion_timestamp: int | None = None
-    generation: int = 0
-    deletion_grace_period_seconds: int | None = None
+    finalizers: Annotated[tuple[str, ...], Rule(list_of(qualified_name))] = ()
+    creation_timestamp: Annotated[int | None, IGNORED] = None
+    deletion_timestamp: Annotated[int | None, UNKNOWN] = None
+    generation: Annotated[int, IGNORED] = 0
+    deletion_grace_period_seconds: Annotated[int | None, UNKNOWN] = None
     extra: str | UnsetType = UNSET
+
+
+TEMPLATE_METADATA = Rule(fields=unsupported("finalizers ownerReferences deletionTimestamp"))
 
 
 class Condition(KubeStruct, frozen=True):

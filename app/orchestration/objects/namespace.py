@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
+from app.orchestration.objects.rules import IGNORED
 
 ACTIVE, TERMINATING = "Active", "Terminating"
 NAME_LABEL = "kubernetes.io/metadata.name"
@@ -28,7 +29,7 @@ class Namespace(KubeObject, frozen=True):
     API_VERSION: ClassVar[str] = "v1"
     NAMESPACED: ClassVar[bool] = False
 
-    spec: NamespaceSpec = NamespaceSpec()
+    spec: Annotated[NamespaceSpec, IGNORED] = NamespaceSpec()
     status: NamespaceStatus = NamespaceStatus()
 
 

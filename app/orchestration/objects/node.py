@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import ClassVar
+from typing import Annotated, Any, ClassVar
 
 from msgspec import field
 
+from app.orchestration.fields import bad_value, label_value, one_of, qualified_name
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct, condition_of
 from app.orchestration.objects.quantity import (
     CPU,
@@ -16,7 +17,9 @@ from app.orchestration.objects.quantity import (
     PODS,
     format_mib,
     format_milli,
+    quantities,
 )
+from app.orchestration.objects.rules import IGNORED, Rule
 
 READY = "Ready"
 MEMORY_PRESSURE, DISK_PRESSURE, PID_PRESSURE = "MemoryPressure", "DiskPressure", "PIDPressure"
@@ -80,21 +83,24 @@ def offered(
     return amounts | {name: str(count) for name, count in more.items() if count}
 
 
+EFFECTS = (NO_SCHEDULE, PREFER_NO_SCHEDULE, NO_EXECUTE)
+
+
 class Taint(KubeStruct, frozen=True):
     """effect: NoSchedule, PreferNoSchedule or NoExecute. time_added: virtual microseconds."""
 
-    key: str
-    effect: str
-    value: str = ""
-    time_added: int | None = None
+    key: Annotated[str, Rule(qualified_name)]
+    effect: Annotated[str, Rule(one_of(*EFFECTS))]
+    value: Annotated[str, Rule(label_value)] = ""
+    time_added: Annotated[int | None, IGNORED] = None
 
 
 class NodeSpec(KubeStruct, frozen=True):
     """provider_id: "pool/<name>" for a node that the cluster autoscaler added."""
 
     unschedulable: bool = False
-    taints: tuple[Taint, ...] = ()
-    provider_id: str = field(default="", name="providerID")
+    taints: Annotated[tuple[Taint, ...], Rule(items=(0, 16))] = ()
+    provider_id: Annotated[str, IGNORED] = field(default="", name="providerID")
 
 
 class ContainerImage(KubeStruct, frozen=True):
@@ -112,11 +118,11 @@ class NodeAddress(KubeStruct, frozen=True):
 
 
 class NodeStatus(KubeStruct, frozen=True):
-    allocatable: dict[str, str] = {}
-    conditions: tuple[Condition, ...] = ()
-    capacity: dict[str, str] = {}
-    images: tuple[ContainerImage, ...] = ()
-    addresses: tuple[NodeAddress, ...] = ()
+    allocatable: Annotated[dict[str, str], Rule(quantities)] = {}
+    conditions: Annotated[tuple[Condition, ...], IGNORED] = ()
+    capacity: Annotated[dict[str, str], Rule(quantities)] = {}
+    images: Annotated[tuple[ContainerImage, ...], IGNORED] = ()
+    addresses: Annotated[tuple[NodeAddress, ...], IGNORED] = ()
 
 
 class Node(KubeObject, frozen=True):
@@ -125,7 +131,7 @@ class Node(KubeObject, frozen=True):
     NAMESPACED: ClassVar[bool] = False
 
     spec: NodeSpec = NodeSpec()
-    status: NodeStatus = NodeStatus()
+    status: Annotated[NodeStatus, Rule()] = NodeStatus()
 
     @property
     def ready(self) -> bool:
@@ -148,3 +154,12 @@ class Lease(KubeObject, frozen=True):
     NAMESPACED: ClassVar[bool] = False
 
     spec: LeaseSpec
+
+
+def taint(value: Any, where: str) -> tuple[str, str, str]:
+    """(key, value, effect) of `key=value:effect` or `key:effect`, as `kubectl taint` writes it."""
+    named, colon, effect = value.rpartition(":") if isinstance(value, str) else ("", "", "")
+    key, _, worth = named.partition("=")
+    if not colon or effect not in EFFECTS:
+        raise bad_value(where, value, f"key=value:effect with an effect of {' or '.join(EFFECTS)}")
+    return qualified_name(key, where), label_value(worth, where), effect

@@ -2,12 +2,20 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import label, one_of
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectReference
 from app.orchestration.objects.node import Node
-from app.orchestration.objects.persistent_volume_claim import FILESYSTEM, PersistentVolumeClaim
-from app.orchestration.objects.quantity import STORAGE, parse_quantity
+from app.orchestration.objects.persistent_volume_claim import (
+    BLOCK,
+    FILESYSTEM,
+    PersistentVolumeClaim,
+    class_name,
+    read_access_modes,
+)
+from app.orchestration.objects.quantity import STORAGE, parse_quantity, quantities
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import NodeSelector
 
 RETAIN, DELETE, RECYCLE = "Retain", "Delete", "Recycle"
@@ -16,6 +24,9 @@ PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
 """Annotation: what made the volume."""
 VOLUME_PROTECTION = "kubernetes.io/pv-protection"
 """Finalizer: the volume stays while a claim is bound to it."""
+_CLAIM_REF = Rule(
+    fields={"kind": Rule(default=PersistentVolumeClaim.KIND), "namespace": Rule(label, default="default")}
+)
 
 
 class CsiSource(KubeStruct, frozen=True):
@@ -26,18 +37,18 @@ class CsiSource(KubeStruct, frozen=True):
 
 
 class VolumeNodeAffinity(KubeStruct, frozen=True):
-    required: NodeSelector | None = None
+    required: Annotated[NodeSelector | None, Rule(required=True)] = None
 
 
 class VolumeSpec(KubeStruct, frozen=True):
     """claim_ref: who has it or, without a uid, whom it is kept for."""
 
-    capacity: dict[str, str] = {}
-    access_modes: tuple[str, ...] = ()
-    claim_ref: ObjectReference | None = None
-    persistent_volume_reclaim_policy: str = RETAIN
-    storage_class_name: str = ""
-    volume_mode: str = FILESYSTEM
+    capacity: Annotated[dict[str, str], Rule(quantities, required=True)] = {}
+    access_modes: Annotated[tuple[str, ...], Rule(read_access_modes, required=True)] = ()
+    claim_ref: Annotated[ObjectReference | None, _CLAIM_REF] = None
+    persistent_volume_reclaim_policy: Annotated[str, Rule(one_of(RETAIN, DELETE, RECYCLE))] = RETAIN
+    storage_class_name: Annotated[str, Rule(class_name)] = ""
+    volume_mode: Annotated[str, Rule(one_of(FILESYSTEM, BLOCK))] = FILESYSTEM
     node_affinity: VolumeNodeAffinity | None = None
     csi: CsiSource | None = None
 

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, Any, ClassVar
 
-from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
-from app.orchestration.objects.quantity import STORAGE, parse_quantity
+from app.orchestration.fields import bad_value, list_of, one_of, subdomain, text
+from app.orchestration.objects.meta import TEMPLATE_METADATA, KubeObject, KubeStruct, ObjectMeta
+from app.orchestration.objects.quantity import STORAGE, parse_quantity, quantities
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector
 
 READ_WRITE_ONCE, READ_ONLY_MANY, READ_WRITE_MANY, READ_WRITE_ONCE_POD = (
@@ -22,19 +24,34 @@ CLAIM_PROTECTION = "kubernetes.io/pvc-protection"
 """Finalizer: the claim stays while a pod uses it."""
 
 
+def read_access_modes(value: Any, where: str) -> tuple[str, ...]:
+    """How storage may be mounted: one mode or more."""
+    modes: tuple[str, ...] = list_of(
+        one_of(READ_WRITE_ONCE, READ_ONLY_MANY, READ_WRITE_MANY, READ_WRITE_ONCE_POD), 1
+    )(value, where)
+    if READ_WRITE_ONCE_POD in modes and len(modes) > 1:
+        raise bad_value(where, list(modes), f"{READ_WRITE_ONCE_POD} alone, or the others")
+    return modes
+
+
+def class_name(value: Any, where: str) -> str:
+    """The name of a StorageClass, or "" for none."""
+    return "" if value == "" else subdomain(value, where)
+
+
 class VolumeResources(KubeStruct, frozen=True):
-    requests: dict[str, str] = {}
-    limits: dict[str, str] = {}
+    requests: Annotated[dict[str, str], Rule(quantities)] = {}
+    limits: Annotated[dict[str, str], Rule(quantities)] = {}
 
 
 class VolumeClaimSpec(KubeStruct, frozen=True):
     """storage_class_name: None asks for the default class, "" for a volume without one. volume_name: the bound volume."""
 
-    access_modes: tuple[str, ...] = ()
-    resources: VolumeResources = VolumeResources()
-    storage_class_name: str | None = None
-    volume_name: str = ""
-    volume_mode: str = FILESYSTEM
+    access_modes: Annotated[tuple[str, ...], Rule(read_access_modes, required=True)] = ()
+    resources: Annotated[VolumeResources, Rule(required=True)] = VolumeResources()
+    storage_class_name: Annotated[str | None, Rule(class_name)] = None
+    volume_name: Annotated[str, Rule(subdomain)] = ""
+    volume_mode: Annotated[str, Rule(one_of(FILESYSTEM, BLOCK))] = FILESYSTEM
     selector: LabelSelector | None = None
 
     @property
@@ -47,7 +64,13 @@ class VolumeClaimTemplate(KubeStruct, frozen=True):
     """What claims are made from: of a StatefulSet, or of a generic ephemeral volume."""
 
     spec: VolumeClaimSpec
-    metadata: ObjectMeta = ObjectMeta("")
+    metadata: Annotated[ObjectMeta, TEMPLATE_METADATA] = ObjectMeta("")
+
+
+NAMED_CLAIMS = Rule(
+    items=(0, 16), fields={"apiVersion": Rule(text), "kind": Rule(text), "metadata": Rule(required=True)}
+)
+"""A StatefulSet's claim templates are written like whole claims."""
 
 
 class VolumeClaimStatus(KubeStruct, frozen=True):

@@ -2,12 +2,24 @@
 
 from __future__ import annotations
 
-from typing import Any, ClassVar
+from typing import Annotated, Any, ClassVar
 
 from msgspec import UNSET, UnsetType, field
 
+from app.orchestration.fields import (
+    INT32_MAX,
+    integer,
+    label,
+    labels,
+    one_of,
+    port_name,
+    qualified_name,
+    subdomain,
+    text,
+)
 from app.orchestration.objects.affinity import Affinity, TopologySpreadConstraint
 from app.orchestration.objects.meta import (
+    TEMPLATE_METADATA,
     Condition,
     KubeObject,
     KubeStruct,
@@ -16,6 +28,9 @@ from app.orchestration.objects.meta import (
     condition_of,
     key_of,
 )
+from app.orchestration.objects.node import NO_EXECUTE, NO_SCHEDULE, PREFER_NO_SCHEDULE
+from app.orchestration.objects.quantity import CPU, MEMORY, quantities
+from app.orchestration.objects.rules import UNKNOWN, Rule, unsupported
 from app.orchestration.objects.volume import Volume
 
 PENDING, RUNNING, SUCCEEDED, FAILED = "Pending", "Running", "Succeeded", "Failed"
@@ -58,29 +73,31 @@ EVICTED, PREEMPTED = "Evicted", "Preempted"
 LOST = "ContainerStatusUnknown"
 OUT_OF = "OutOf"
 """Prefix of the reasons of a kubelet's refusal: OutOfcpu, OutOfmemory, OutOfpods."""
+PRIORITY_MAX = 1_000_000_000
+_REQUIRED_TEXT = Rule(text, required=True)
 
 
 class ContainerClaim(KubeStruct, frozen=True):
     """Of a claim that the pod names. request: one part of it, or "" for all."""
 
-    name: str
+    name: Annotated[str, Rule(label)]
     request: str = ""
 
 
 class Resources(KubeStruct, frozen=True):
     """claims: devices that the container uses; the scheduler looks at those of the pod."""
 
-    requests: dict[str, str] = {}
-    limits: dict[str, str] = {}
+    requests: Annotated[dict[str, str], Rule(quantities)] = {}
+    limits: Annotated[dict[str, str], Rule(quantities)] = {}
     claims: tuple[ContainerClaim, ...] = ()
 
 
 class PodClaim(KubeStruct, frozen=True):
     """Devices by a ResourceClaim that is there, or by one that is made for the pod from a template."""
 
-    name: str
-    resource_claim_name: str = ""
-    resource_claim_template_name: str = ""
+    name: Annotated[str, Rule(label)]
+    resource_claim_name: Annotated[str, Rule(subdomain)] = ""
+    resource_claim_template_name: Annotated[str, Rule(subdomain)] = ""
 
     def claim_for(self, pod: str) -> str:
         """The name of the claim that a pod of this name has."""
@@ -90,60 +107,66 @@ class PodClaim(KubeStruct, frozen=True):
 class ContainerPort(KubeStruct, frozen=True):
     """host_port: 0 none. host_ip: "" all addresses of the node. protocol: TCP, UDP or SCTP."""
 
-    container_port: int
-    host_port: int = 0
+    container_port: Annotated[int, Rule(integer(1, 65_535))]
+    host_port: Annotated[int, Rule(integer(0, 65_535))] = 0
     host_ip: str = field(default="", name="hostIP")
-    protocol: str = "TCP"
-    name: str = ""
+    protocol: Annotated[str, Rule(one_of("TCP", "UDP", "SCTP"))] = "TCP"
+    name: Annotated[str, Rule(port_name)] = ""
 
 
 class Probe(KubeStruct, frozen=True):
     """When a container is asked whether it is ready; how it is asked makes no difference here."""
 
-    initial_delay_seconds: int = 0
-    timeout_seconds: int = 1
-    period_seconds: int = 10
-    success_threshold: int = 1
-    failure_threshold: int = 3
+    initial_delay_seconds: Annotated[int, Rule(integer(0, 1 << 30))] = 0
+    timeout_seconds: Annotated[int, Rule(integer(1, 1 << 30))] = 1
+    period_seconds: Annotated[int, Rule(integer(1, 1 << 30))] = 10
+    success_threshold: Annotated[int, Rule(integer(1, 1 << 30))] = 1
+    failure_threshold: Annotated[int, Rule(integer(1, 1 << 30))] = 3
 
 
 class ResizePolicy(KubeStruct, frozen=True):
     """restart_policy: "RestartContainer" or "NotRequired", when this resource of the container changes."""
 
-    resource_name: str
-    restart_policy: str
+    resource_name: Annotated[str, Rule(one_of(CPU, MEMORY))]
+    restart_policy: Annotated[str, Rule(one_of("NotRequired", "RestartContainer"))]
 
 
 class Container(KubeStruct, frozen=True):
     """image: a name with tag, as written. restart_policy: "Always" makes a sidecar of an init container."""
 
-    name: str
+    name: Annotated[str, Rule(label)]
     image: str = ""
     resources: Resources = Resources()
     ports: tuple[ContainerPort, ...] = ()
     readiness_probe: Probe | None = None
-    restart_policy: str = ""
+    restart_policy: Annotated[str, Rule(one_of("Always"))] = ""
     resize_policy: tuple[ResizePolicy, ...] = ()
+
+    UNMODELLED = {
+        **unsupported("restartPolicyRules"),
+        "volumeMounts": Rule(fields={"name": _REQUIRED_TEXT, "mountPath": _REQUIRED_TEXT}),
+        "volumeDevices": Rule(fields={"name": _REQUIRED_TEXT, "devicePath": _REQUIRED_TEXT}),
+    }
 
 
 class Toleration(KubeStruct, frozen=True):
     """operator: "Equal" (the default) or "Exists". An empty key with Exists fits all taints, an empty effect all effects."""
 
     key: str = ""
-    operator: str = ""
+    operator: Annotated[str, Rule(one_of("Equal", "Exists"))] = ""
     value: str = ""
-    effect: str = ""
-    toleration_seconds: int | None = None
+    effect: Annotated[str, Rule(one_of(NO_SCHEDULE, PREFER_NO_SCHEDULE, NO_EXECUTE))] = ""
+    toleration_seconds: Annotated[int | None, Rule(integer(-(1 << 31), 1 << 31))] = None
 
 
 class SchedulingGate(KubeStruct, frozen=True):
-    name: str
+    name: Annotated[str, Rule(qualified_name)]
 
 
 class SchedulingGroup(KubeStruct, frozen=True):
     """The PodGroup that a pod belongs to, in its namespace."""
 
-    pod_group_name: str
+    pod_group_name: Annotated[str, Rule(subdomain)]
 
 
 class PodSpec(KubeStruct, frozen=True):
@@ -158,24 +181,24 @@ class PodSpec(KubeStruct, frozen=True):
     extra: the fields that the simulation does not model, as JSON; see `manifests/extra.py`.
     """
 
-    containers: tuple[Container, ...]
-    init_containers: tuple[Container, ...] = ()
-    restart_policy: str = "Always"
-    node_name: str = ""
-    priority: int = 0
+    containers: Annotated[tuple[Container, ...], Rule(items=(1, 16), fields=unsupported("restartPolicy"))]
+    init_containers: Annotated[tuple[Container, ...], Rule(items=(0, 16))] = ()
+    restart_policy: Annotated[str, Rule(one_of("Always", "OnFailure", "Never"))] = "Always"
+    node_name: Annotated[str, Rule(subdomain)] = ""
+    priority: Annotated[int, Rule(integer(-(1 << 31), PRIORITY_MAX))] = 0
     tolerations: tuple[Toleration, ...] = ()
-    overhead: dict[str, str] = {}
-    node_selector: dict[str, str] = {}
+    overhead: Annotated[dict[str, str], Rule(quantities)] = {}
+    node_selector: Annotated[dict[str, str], Rule(labels)] = {}
     affinity: Affinity | None = None
     topology_spread_constraints: tuple[TopologySpreadConstraint, ...] = ()
     scheduling_gates: tuple[SchedulingGate, ...] = ()
-    priority_class_name: str = ""
-    preemption_policy: str = PREEMPT_LOWER
-    scheduler_name: str = DEFAULT_SCHEDULER
-    termination_grace_period_seconds: int = 30
-    active_deadline_seconds: int | None = None
-    hostname: str = ""
-    subdomain: str = ""
+    priority_class_name: Annotated[str, Rule(subdomain)] = ""
+    preemption_policy: Annotated[str, Rule(one_of(PREEMPT_LOWER, PREEMPT_NEVER))] = PREEMPT_LOWER
+    scheduler_name: Annotated[str, Rule(subdomain)] = DEFAULT_SCHEDULER
+    termination_grace_period_seconds: Annotated[int, Rule(integer(0, INT32_MAX))] = 30
+    active_deadline_seconds: Annotated[int | None, Rule(integer(1, INT32_MAX))] = None
+    hostname: Annotated[str, Rule(label)] = ""
+    subdomain: Annotated[str, Rule(label)] = ""
     host_network: bool = False
     volumes: tuple[Volume, ...] = ()
     resources: Resources | None = None
@@ -183,10 +206,15 @@ class PodSpec(KubeStruct, frozen=True):
     resource_claims: tuple[PodClaim, ...] = ()
     extra: str | UnsetType = UNSET
 
+    UNMODELLED = {
+        **unsupported("runtimeClassName ephemeralContainers readinessGates"),
+        "hostnameOverride": UNKNOWN,
+    }
+
 
 class PodTemplate(KubeStruct, frozen=True):
     spec: PodSpec
-    metadata: ObjectMeta = ObjectMeta(name="")
+    metadata: Annotated[ObjectMeta, TEMPLATE_METADATA] = ObjectMeta(name="")
 
 
 class Waiting(KubeStruct, frozen=True):

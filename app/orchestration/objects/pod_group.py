@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import INT32_MAX, integer, label, subdomain
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
+from app.orchestration.objects.rules import Rule, unsupported
 
 SCHEDULED = "PodGroupScheduled"
+TEMPLATES_MAX = 8
 
 
 class BasicPolicy(KubeStruct, frozen=True):
@@ -16,7 +19,7 @@ class BasicPolicy(KubeStruct, frozen=True):
 class GangPolicy(KubeStruct, frozen=True):
     """min_count: so many pods are placed at once, or none."""
 
-    min_count: int
+    min_count: Annotated[int, Rule(integer(1, INT32_MAX))]
 
 
 class GroupPolicy(KubeStruct, frozen=True):
@@ -27,19 +30,21 @@ class GroupPolicy(KubeStruct, frozen=True):
 
 
 class WorkloadTemplate(KubeStruct, frozen=True):
-    workload_name: str
-    pod_group_template_name: str
+    workload_name: Annotated[str, Rule(subdomain)]
+    pod_group_template_name: Annotated[str, Rule(label)]
 
 
 class TemplateReference(KubeStruct, frozen=True):
-    workload: WorkloadTemplate | None = None
+    workload: Annotated[WorkloadTemplate | None, Rule(required=True)] = None
 
 
 class PodGroupSpec(KubeStruct, frozen=True):
     """pod_group_template_ref: of which template its maker made it."""
 
-    scheduling_policy: GroupPolicy
-    pod_group_template_ref: TemplateReference | None = None
+    scheduling_policy: Annotated[GroupPolicy, Rule(immutable=True)]
+    pod_group_template_ref: Annotated[TemplateReference | None, Rule(immutable=True)] = None
+
+    UNMODELLED = unsupported("disruptionMode resourceClaims schedulingConstraints")
 
 
 class PodGroupStatus(KubeStruct, frozen=True):
@@ -61,8 +66,10 @@ class PodGroup(KubeObject, frozen=True):
 
 
 class PodGroupTemplate(KubeStruct, frozen=True):
-    name: str
+    name: Annotated[str, Rule(label)]
     scheduling_policy: GroupPolicy
+
+    UNMODELLED = unsupported("disruptionMode resourceClaims schedulingConstraints")
 
 
 class ControllerReference(KubeStruct, frozen=True):
@@ -72,8 +79,10 @@ class ControllerReference(KubeStruct, frozen=True):
 
 
 class WorkloadSpec(KubeStruct, frozen=True):
-    pod_group_templates: tuple[PodGroupTemplate, ...]
-    controller_ref: ControllerReference | None = None
+    pod_group_templates: Annotated[
+        tuple[PodGroupTemplate, ...], Rule(items=(1, TEMPLATES_MAX), immutable=True)
+    ]
+    controller_ref: Annotated[ControllerReference | None, Rule(immutable=True)] = None
 
 
 class Workload(KubeObject, frozen=True):

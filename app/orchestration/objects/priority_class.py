@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import integer, one_of
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
-from app.orchestration.objects.pod import PREEMPT_LOWER
+from app.orchestration.objects.pod import PREEMPT_LOWER, PREEMPT_NEVER, PRIORITY_MAX
+from app.orchestration.objects.rules import Rule
 
 HIGHEST_USER_PRIORITY = 1_000_000_000
 SYSTEM_PREFIX = "system-"
@@ -18,10 +20,12 @@ class PriorityClass(KubeObject, frozen=True):
     API_VERSION: ClassVar[str] = "scheduling.k8s.io/v1"
     NAMESPACED: ClassVar[bool] = False
 
-    value: int
+    value: Annotated[int, Rule(integer(-(1 << 31), PRIORITY_MAX))]
     global_default: bool = False
     description: str = ""
-    preemption_policy: str = PREEMPT_LOWER
+    preemption_policy: Annotated[str, Rule(one_of(PREEMPT_LOWER, PREEMPT_NEVER), immutable=True)] = (
+        PREEMPT_LOWER
+    )
 
 
 SYSTEM_CLASSES = (

@@ -11,6 +11,9 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from functools import lru_cache
+from typing import Any
+
+from app.orchestration.fields import Reader, bad_value
 
 CPU = "cpu"
 MEMORY = "memory"
@@ -120,3 +123,30 @@ def format_quantity(amount: int, resource: str) -> str:
 def format_mib(mib: int) -> str:
     """MiB as Kubernetes writes them: 2048 -> "2Gi", 300 -> "300Mi"."""
     return f"{mib // 1024}Gi" if mib and mib % 1024 == 0 else f"{mib}Mi"
+
+
+def quantity(resource: str = "") -> Reader:
+    """One quantity, also a bare number."""
+
+    def read(value: Any, where: str) -> str:
+        return quantities({resource: value}, where, (where,))[resource]
+
+    return read
+
+
+def quantities(value: Any, where: str, names: tuple[str, ...] = ()) -> dict[str, str]:
+    """A map from resource to quantity. names: how to call them in a refusal, if not by their path."""
+    if not isinstance(value, dict) or len(value) > 16:
+        raise bad_value(where, value, "a map of at most 16 resources to quantities")
+    read: dict[str, str] = {}
+    for at, (resource, amount) in enumerate(value.items()):
+        path = names[at] if names else f"{where}[{resource}]"
+        if isinstance(amount, bool) or not isinstance(amount, str | int | float):
+            raise bad_value(path, amount, 'a quantity such as "500m", "2" or "1Gi"')
+        try:
+            parse_quantity(str(amount), resource)
+        except QuantityError:
+            allowed = 'a quantity of 0 or more, such as "500m", "2" or "1Gi"'
+            raise bad_value(path, amount, allowed) from None
+        read[resource] = str(amount)
+    return read

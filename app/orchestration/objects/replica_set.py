@@ -2,21 +2,32 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, Any, ClassVar
 
+from app.orchestration.fields import INT32_MAX, integer, labels
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
 from app.orchestration.objects.pod import PodTemplate
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector
 
 POD_TEMPLATE_HASH = "pod-template-hash"
 """Label by which a Deployment tells the pods of its ReplicaSets apart."""
+REPLICAS_MAX = 10_000
+
+
+def _plain_selector(value: Any, where: str) -> LabelSelector:
+    return LabelSelector(labels(value, where))
+
+
+CONTROLLER_SPEC = Rule(fields={"selector": Rule(_plain_selector)})
+"""A ReplicationController's selector is a plain map, optional and mutable."""
 
 
 class ReplicaSetSpec(KubeStruct, frozen=True):
     template: PodTemplate
-    selector: LabelSelector = LabelSelector()
-    replicas: int = 1
-    min_ready_seconds: int = 0
+    selector: Annotated[LabelSelector, Rule(required=True, immutable=True)] = LabelSelector()
+    replicas: Annotated[int, Rule(integer(0, REPLICAS_MAX))] = 1
+    min_ready_seconds: Annotated[int, Rule(integer(0, INT32_MAX))] = 0
 
 
 class ReplicaSetStatus(KubeStruct, frozen=True):
@@ -42,3 +53,5 @@ class ReplicationController(ReplicaSet, frozen=True):
 
     KIND: ClassVar[str] = "ReplicationController"
     API_VERSION: ClassVar[str] = "v1"
+
+    spec: Annotated[ReplicaSetSpec, CONTROLLER_SPEC]

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import list_of, one_of, subdomain
 from app.orchestration.objects.meta import KubeObject, KubeStruct
+from app.orchestration.objects.quantity import quantities
+from app.orchestration.objects.rules import Rule
+from app.orchestration.objects.selector import DOES_NOT_EXIST, EXISTS, IN, NOT_IN
 
 TERMINATING, NOT_TERMINATING, BEST_EFFORT, NOT_BEST_EFFORT, PRIORITY_CLASS = SCOPES = (
     "Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "PriorityClass",
@@ -14,9 +18,9 @@ TERMINATING, NOT_TERMINATING, BEST_EFFORT, NOT_BEST_EFFORT, PRIORITY_CLASS = SCO
 class ScopeRequirement(KubeStruct, frozen=True):
     """operator: In, NotIn, Exists or DoesNotExist. values: names of PriorityClasses."""
 
-    scope_name: str
-    operator: str
-    values: tuple[str, ...] = ()
+    scope_name: Annotated[str, Rule(one_of(*SCOPES))]
+    operator: Annotated[str, Rule(one_of(IN, NOT_IN, EXISTS, DOES_NOT_EXIST))]
+    values: Annotated[tuple[str, ...], Rule(list_of(subdomain))] = ()
 
 
 class ScopeSelector(KubeStruct, frozen=True):
@@ -26,8 +30,8 @@ class ScopeSelector(KubeStruct, frozen=True):
 class ResourceQuotaSpec(KubeStruct, frozen=True):
     """hard: the most, by resource: `requests.cpu`, `pods`, `count/deployments.apps` ... scopes: which pods count."""
 
-    hard: dict[str, str] = {}
-    scopes: tuple[str, ...] = ()
+    hard: Annotated[dict[str, str], Rule(quantities)] = {}
+    scopes: Annotated[tuple[str, ...], Rule(list_of(one_of(*SCOPES)))] = ()
     scope_selector: ScopeSelector | None = None
 
 
@@ -40,5 +44,5 @@ class ResourceQuota(KubeObject, frozen=True):
     KIND: ClassVar[str] = "ResourceQuota"
     API_VERSION: ClassVar[str] = "v1"
 
-    spec: ResourceQuotaSpec = ResourceQuotaSpec()
+    spec: Annotated[ResourceQuotaSpec, Rule(required=True)] = ResourceQuotaSpec()
     status: ResourceQuotaStatus = ResourceQuotaStatus()

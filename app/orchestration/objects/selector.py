@@ -9,9 +9,11 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from functools import lru_cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Annotated
 
+from app.orchestration.fields import label_value, labels, list_of, one_of, qualified_name, text
 from app.orchestration.objects.meta import KubeStruct
+from app.orchestration.objects.rules import Rule
 
 if TYPE_CHECKING:
     from app.orchestration.objects.node import Node
@@ -25,14 +27,21 @@ LABEL_VALUE = re.compile(r"|[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 
 _NUMBER = re.compile(r"[+-]?[0-9]+", re.ASCII)
 _NUMBER_MAX = (1 << 63) - 1
+MATCH_FIELDS = Rule(
+    fields={
+        "key": Rule(one_of(NAME_FIELD)),
+        "operator": Rule(one_of(IN, NOT_IN)),
+        "values": Rule(list_of(text, 0, 256)),
+    }
+)
 
 
 class Requirement(KubeStruct, frozen=True):
     """operator: In, NotIn, Exists, DoesNotExist; for nodes also Gt and Lt."""
 
-    key: str
-    operator: str
-    values: tuple[str, ...] = ()
+    key: Annotated[str, Rule(qualified_name)]
+    operator: Annotated[str, Rule(one_of(IN, NOT_IN, EXISTS, DOES_NOT_EXIST))]
+    values: Annotated[tuple[str, ...], Rule(list_of(label_value, 0, 256))] = ()
 
     def matches(self, labels: Mapping[str, str]) -> bool:
         """NotIn and DoesNotExist also match where the label is absent; an unknown operator matches nothing."""
@@ -56,7 +65,7 @@ class Requirement(KubeStruct, frozen=True):
 class LabelSelector(KubeStruct, frozen=True):
     """All of it must match; an empty selector matches everything. Where there is none (nil), nothing is meant: `selects`."""
 
-    match_labels: dict[str, str] = {}
+    match_labels: Annotated[dict[str, str], Rule(labels)] = {}
     match_expressions: tuple[Requirement, ...] = ()
 
     def matches(self, labels: Mapping[str, str]) -> bool:
@@ -73,8 +82,11 @@ class LabelSelector(KubeStruct, frozen=True):
 class NodeSelectorTerm(KubeStruct, frozen=True):
     """All requirements must hold; a term without any matches no node, nor does one that Kubernetes cannot read."""
 
-    match_expressions: tuple[Requirement, ...] = ()
-    match_fields: tuple[Requirement, ...] = ()
+    match_expressions: Annotated[
+        tuple[Requirement, ...],
+        Rule(fields={"operator": Rule(one_of(IN, NOT_IN, EXISTS, DOES_NOT_EXIST, GREATER, LESS))}),
+    ] = ()
+    match_fields: Annotated[tuple[Requirement, ...], MATCH_FIELDS] = ()
 
     def matches(self, name: str, labels: Mapping[str, str]) -> bool:
         """Whether the node of this name and with these labels is meant."""
@@ -92,7 +104,7 @@ class NodeSelectorTerm(KubeStruct, frozen=True):
 class NodeSelector(KubeStruct, frozen=True):
     """One of the terms must match; without terms, no node does."""
 
-    node_selector_terms: tuple[NodeSelectorTerm, ...] = ()
+    node_selector_terms: Annotated[tuple[NodeSelectorTerm, ...], Rule(items=(1, 64), required=True)] = ()
 
     def matches(self, node: Node) -> bool:
         """Whether the node is meant."""

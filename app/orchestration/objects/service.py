@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, Any, ClassVar
 
 from msgspec import field
 
+from app.orchestration.fields import integer, label, labels, one_of, port_name, subdomain
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectReference
+from app.orchestration.objects.rules import Rule
 
 SERVICE_NAME = "kubernetes.io/service-name"
 """Label of an EndpointSlice: its Service."""
@@ -14,24 +16,28 @@ HEADLESS = "None"
 """The cluster IP of a Service that has none."""
 
 
+def _target_port(value: Any, where: str) -> int | str:
+    return port_name(value, where) if isinstance(value, str) else int(integer(1, 65_535)(value, where))
+
+
 class ServicePort(KubeStruct, frozen=True):
     """target_port: a number, or the name of a container's port; 0 the same as `port`."""
 
-    port: int
-    name: str = ""
-    protocol: str = "TCP"
-    target_port: int | str = 0
-    node_port: int = 0
+    port: Annotated[int, Rule(integer(1, 65_535))]
+    name: Annotated[str, Rule(label)] = ""
+    protocol: Annotated[str, Rule(one_of("TCP", "UDP", "SCTP"))] = "TCP"
+    target_port: Annotated[int | str, Rule(_target_port)] = 0
+    node_port: Annotated[int, Rule(integer(0, 65_535))] = 0
 
 
 class ServiceSpec(KubeStruct, frozen=True):
     """selector: labels of the pods behind it; empty: nobody looks for pods. type: ClusterIP, NodePort, LoadBalancer ..."""
 
-    selector: dict[str, str] = {}
+    selector: Annotated[dict[str, str], Rule(labels)] = {}
     ports: tuple[ServicePort, ...] = ()
-    type: str = "ClusterIP"
+    type: Annotated[str, Rule(one_of("ClusterIP", "NodePort", "LoadBalancer", "ExternalName"))] = "ClusterIP"
     cluster_ip: str = field(default="", name="clusterIP")
-    external_name: str = ""
+    external_name: Annotated[str, Rule(subdomain)] = ""
     publish_not_ready_addresses: bool = False
 
 
@@ -39,7 +45,7 @@ class Service(KubeObject, frozen=True):
     KIND: ClassVar[str] = "Service"
     API_VERSION: ClassVar[str] = "v1"
 
-    spec: ServiceSpec = ServiceSpec()
+    spec: Annotated[ServiceSpec, Rule(required=True)] = ServiceSpec()
 
 
 class EndpointConditions(KubeStruct, frozen=True):

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
-from app.orchestration.objects.deployment import ROLLING_UPDATE, IntOrPercent
+from app.orchestration.fields import INT32_MAX, count_or_percent, integer, one_of, subdomain
+from app.orchestration.objects.deployment import ON_DELETE, ROLLING_UPDATE, IntOrPercent
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
-from app.orchestration.objects.persistent_volume_claim import VolumeClaimTemplate
+from app.orchestration.objects.persistent_volume_claim import NAMED_CLAIMS, VolumeClaimTemplate
 from app.orchestration.objects.pod import PodTemplate
+from app.orchestration.objects.replica_set import REPLICAS_MAX
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector
 
 ORDERED_READY, PARALLEL = "OrderedReady", "Parallel"
@@ -20,17 +23,17 @@ REVISION_HASH = "controller-revision-hash"
 class RollingUpdateStatefulSet(KubeStruct, frozen=True):
     """partition: ordinals from this one on are updated. max_unavailable: None counts as 1."""
 
-    partition: int = 0
-    max_unavailable: IntOrPercent | None = None
+    partition: Annotated[int, Rule(integer(0, INT32_MAX))] = 0
+    max_unavailable: Annotated[IntOrPercent | None, Rule(count_or_percent)] = None
 
 
 class StatefulSetUpdateStrategy(KubeStruct, frozen=True):
-    type: str = ROLLING_UPDATE
+    type: Annotated[str, Rule(one_of(ROLLING_UPDATE, ON_DELETE))] = ROLLING_UPDATE
     rolling_update: RollingUpdateStatefulSet | None = RollingUpdateStatefulSet()
 
 
 class Ordinals(KubeStruct, frozen=True):
-    start: int = 0
+    start: Annotated[int, Rule(integer(0, INT32_MAX))] = 0
 
 
 KEEP, REMOVE = "Retain", "Delete"
@@ -39,8 +42,8 @@ KEEP, REMOVE = "Retain", "Delete"
 class ClaimRetention(KubeStruct, frozen=True):
     """What becomes of the claims when the set is deleted, and when it needs their pod no more: Retain or Delete."""
 
-    when_deleted: str = KEEP
-    when_scaled: str = KEEP
+    when_deleted: Annotated[str, Rule(one_of(KEEP, REMOVE))] = KEEP
+    when_scaled: Annotated[str, Rule(one_of(KEEP, REMOVE))] = KEEP
 
 
 class StatefulSetSpec(KubeStruct, frozen=True):
@@ -48,14 +51,14 @@ class StatefulSetSpec(KubeStruct, frozen=True):
 
     template: PodTemplate
     selector: LabelSelector
-    service_name: str = ""
-    replicas: int = 1
-    pod_management_policy: str = ORDERED_READY
+    service_name: Annotated[str, Rule(subdomain)] = ""
+    replicas: Annotated[int, Rule(integer(0, REPLICAS_MAX))] = 1
+    pod_management_policy: Annotated[str, Rule(one_of(ORDERED_READY, PARALLEL))] = ORDERED_READY
     update_strategy: StatefulSetUpdateStrategy = StatefulSetUpdateStrategy()
-    revision_history_limit: int = 10
-    min_ready_seconds: int = 0
+    revision_history_limit: Annotated[int, Rule(integer(0, INT32_MAX))] = 10
+    min_ready_seconds: Annotated[int, Rule(integer(0, INT32_MAX))] = 0
     ordinals: Ordinals = Ordinals()
-    volume_claim_templates: tuple[VolumeClaimTemplate, ...] = ()
+    volume_claim_templates: Annotated[tuple[VolumeClaimTemplate, ...], NAMED_CLAIMS] = ()
     persistent_volume_claim_retention_policy: ClaimRetention = ClaimRetention()
 
 
@@ -86,5 +89,5 @@ class ControllerRevision(KubeObject, frozen=True):
     KIND: ClassVar[str] = "ControllerRevision"
     API_VERSION: ClassVar[str] = "apps/v1"
 
-    data: PodTemplate
+    data: Annotated[PodTemplate, Rule(immutable=True)]
     revision: int

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import ClassVar
+from typing import Annotated, ClassVar
 
+from app.orchestration.fields import label_value, list_of, one_of, qualified_name
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
-from app.orchestration.objects.persistent_volume import DELETE
+from app.orchestration.objects.persistent_volume import DELETE, RETAIN
+from app.orchestration.objects.rules import Rule
 
 IMMEDIATE, WAIT_FOR_FIRST_CONSUMER = "Immediate", "WaitForFirstConsumer"
 IS_DEFAULT = "storageclass.kubernetes.io/is-default-class"
@@ -16,8 +18,8 @@ NO_PROVISIONER = "kubernetes.io/no-provisioner"
 
 
 class TopologyRequirement(KubeStruct, frozen=True):
-    key: str
-    values: tuple[str, ...] = ()
+    key: Annotated[str, Rule(qualified_name)]
+    values: Annotated[tuple[str, ...], Rule(list_of(label_value, 1, 256), required=True)] = ()
 
 
 class TopologyTerm(KubeStruct, frozen=True):
@@ -36,9 +38,11 @@ class StorageClass(KubeObject, frozen=True):
     API_VERSION: ClassVar[str] = "storage.k8s.io/v1"
     NAMESPACED: ClassVar[bool] = False
 
-    provisioner: str
-    reclaim_policy: str = DELETE
-    volume_binding_mode: str = IMMEDIATE
+    provisioner: Annotated[str, Rule(qualified_name)]
+    reclaim_policy: Annotated[str, Rule(one_of(DELETE, RETAIN))] = DELETE
+    volume_binding_mode: Annotated[str, Rule(one_of(IMMEDIATE, WAIT_FOR_FIRST_CONSUMER), immutable=True)] = (
+        IMMEDIATE
+    )
     allowed_topologies: tuple[TopologyTerm, ...] = ()
     allow_volume_expansion: bool = False
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import Annotated, NamedTuple
 
 from msgspec import field
 
+from app.orchestration.fields import label, list_of, subdomain, text
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.persistent_volume_claim import VolumeClaimTemplate
+from app.orchestration.objects.rules import Rule
 
 
 class Disk(NamedTuple):
@@ -24,7 +26,7 @@ class Disk(NamedTuple):
 class ClaimSource(KubeStruct, frozen=True):
     """The storage of a PersistentVolumeClaim in the pod's namespace."""
 
-    claim_name: str
+    claim_name: Annotated[str, Rule(subdomain)]
 
 
 class EphemeralSource(KubeStruct, frozen=True):
@@ -48,7 +50,7 @@ class IscsiDisk(KubeStruct, frozen=True):
 
 
 class RbdImage(KubeStruct, frozen=True):
-    monitors: tuple[str, ...]
+    monitors: Annotated[tuple[str, ...], Rule(list_of(text, 1))]
     image: str
     pool: str = "rbd"
     read_only: bool = False
@@ -57,7 +59,7 @@ class RbdImage(KubeStruct, frozen=True):
 class Volume(KubeStruct, frozen=True):
     """One source at most; none: any node can mount it at any time."""
 
-    name: str
+    name: Annotated[str, Rule(label)]
     persistent_volume_claim: ClaimSource | None = None
     ephemeral: EphemeralSource | None = None
     gce_persistent_disk: GceDisk | None = None

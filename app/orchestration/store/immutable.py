@@ -5,23 +5,22 @@ Source: kubernetes/kubernetes, pkg/apis/{apps,batch,core,scheduling}/validation/
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from typing import Any
+from collections.abc import Callable, Iterator, Mapping
+from functools import cache
+from typing import Any, get_args, get_origin
 
 import msgspec
 from msgspec.structs import replace
 
-from app.orchestration.objects.daemon_set import DaemonSet
-from app.orchestration.objects.deployment import Deployment
+from app.orchestration.manifests.render import to_document
 from app.orchestration.objects.job import Job
-from app.orchestration.objects.meta import KubeObject, plain
+from app.orchestration.objects.meta import KubeObject, KubeStruct, plain
 from app.orchestration.objects.persistent_volume import PersistentVolume
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
 from app.orchestration.objects.pod import Pod, PodSpec
-from app.orchestration.objects.pod_group import PodGroup, Workload
 from app.orchestration.objects.priority_class import PriorityClass
-from app.orchestration.objects.replica_set import ReplicaSet
-from app.orchestration.objects.stateful_set import ControllerRevision, StatefulSet
+from app.orchestration.objects.rules import Rule, declarations, rules_of
+from app.orchestration.objects.stateful_set import StatefulSet
 from app.orchestration.objects.storage_class import StorageClass
 from app.orchestration.objects.unstructured import Unstructured
 from app.orchestration.resize import resources_of, with_resources
@@ -47,7 +46,55 @@ _CLAIM = (
 def forbidden_change(old: KubeObject, new: KubeObject) -> str:
     """Why `new` cannot take the place of `old`, or ""."""
     check = _CHECKS.get(type(old))
-    return "" if check is None else check(old, new)
+    return (check(old, new) if check else "") or _declared_change(old, new)
+
+
+def _declared_change(old: KubeObject, new: KubeObject) -> str:
+    """Report the first changed field that is declared immutable."""
+    for path, modelled in _immutable_fields(type(old)):
+        before, after = (old, new) if modelled else (to_document(old), to_document(new))
+        if why := _compare(before, after, path, ""):
+            return why
+    return ""
+
+
+@cache
+def _immutable_fields(kind: type[KubeObject]) -> tuple[tuple[tuple[str, ...], bool], ...]:
+    """Return the path of each immutable field of a kind, and whether the field is modelled."""
+    return tuple(_find_immutable(kind, {}, ()))
+
+
+def _find_immutable(
+    struct: type[KubeStruct] | None, overrides: Mapping[str, Rule], path: tuple[str, ...]
+) -> Iterator[tuple[tuple[str, ...], bool]]:
+    modelled = declarations(struct) if struct else {}
+    if path and "metadata" in modelled:
+        return  # A template may change what the objects made from it may not.
+    for name, rule in rules_of(struct, overrides).items():
+        hint = modelled[name].type if name in modelled else None
+        inner = get_args(hint)[0] if get_origin(hint) is tuple else hint
+        if rule.immutable:
+            yield (*path, name), name in modelled
+        else:
+            is_struct = isinstance(inner, type) and issubclass(inner, KubeStruct)
+            yield from _find_immutable(inner if is_struct else None, rule.fields, (*path, name))
+
+
+def _compare(old: Any, new: Any, path: tuple[str, ...], where: str) -> str:
+    """Compare the values at a path in two structs or documents. List items correspond by position."""
+    if not path:
+        return _same(where.removeprefix("."), old, new)
+    if isinstance(old, tuple | list) or isinstance(new, tuple | list):
+        pairs = enumerate(zip(old or (), new or (), strict=False))
+        return next((why for at, (a, b) in pairs if (why := _compare(a, b, path, f"{where}[{at}]"))), "")
+    return _compare(_field(old, path[0]), _field(new, path[0]), path[1:], f"{where}.{path[0]}")
+
+
+def _field(value: Any, name: str) -> Any:
+    if value is None or isinstance(value, dict):
+        return (value or {}).get(name)
+    struct: Any = type(value)
+    return getattr(value, declarations(struct)[name].attribute)
 
 
 def _same(field: str, old: Any, new: Any) -> str:
@@ -56,10 +103,6 @@ def _same(field: str, old: Any, new: Any) -> str:
     shown = msgspec.json.encode(plain(new)).decode()
     shown = shown if len(shown) <= 200 else shown[:200] + "..."
     return f"{field}: Invalid value: {shown}: {IMMUTABLE}"
-
-
-def _selector(old: Any, new: Any) -> str:
-    return _same("spec.selector", old.spec.selector, new.spec.selector)
 
 
 def _stateful_set(old: StatefulSet, new: StatefulSet) -> str:
@@ -92,14 +135,8 @@ def _job(old: Job, new: Job) -> str:
             scheduling_gates=placing.scheduling_gates,
         )
         template = replace(template, spec=spec, metadata=after.template.metadata)
-    return (
-        ("" if together else _same("spec.completions", before.completions, after.completions))
-        or _same("spec.template", template, after.template)
-        or _same("spec.completionMode", before.completion_mode, after.completion_mode)
-        or _same("spec.podFailurePolicy", before.pod_failure_policy, after.pod_failure_policy)
-        or _same("spec.backoffLimitPerIndex", before.backoff_limit_per_index, after.backoff_limit_per_index)
-        or _same("spec.successPolicy", before.success_policy, after.success_policy)
-    )
+    resized = "" if together else _same("spec.completions", before.completions, after.completions)
+    return resized or _same("spec.template", template, after.template)
 
 
 def _pod(old: Pod, new: Pod) -> str:
@@ -144,9 +181,7 @@ def _with_images(before: PodSpec, after: PodSpec) -> PodSpec:
 
 
 def _priority_class(old: PriorityClass, new: PriorityClass) -> str:
-    if old.value != new.value:
-        return "value: Forbidden: may not be changed in an update."
-    return _same("preemptionPolicy", old.preemption_policy, new.preemption_policy)
+    return "" if old.value == new.value else "value: Forbidden: may not be changed in an update."
 
 
 def _claim(old: PersistentVolumeClaim, new: PersistentVolumeClaim) -> str:
@@ -178,23 +213,7 @@ def _storage_class(old: StorageClass, new: StorageClass) -> str:
     ):
         if before != after:
             return f"{field}: Forbidden: updates to {field} are forbidden."
-    return _same("volumeBindingMode", old.volume_binding_mode, new.volume_binding_mode)
-
-
-def _pod_group(old: PodGroup, new: PodGroup) -> str:
-    return _same("spec.schedulingPolicy", old.spec.scheduling_policy, new.spec.scheduling_policy) or _same(
-        "spec.podGroupTemplateRef", old.spec.pod_group_template_ref, new.spec.pod_group_template_ref
-    )
-
-
-def _workload(old: Workload, new: Workload) -> str:
-    return _same(
-        "spec.podGroupTemplates", old.spec.pod_group_templates, new.spec.pod_group_templates
-    ) or _same("spec.controllerRef", old.spec.controller_ref, new.spec.controller_ref)
-
-
-def _revision(old: ControllerRevision, new: ControllerRevision) -> str:
-    return _same("data", old.data, new.data)
+    return ""
 
 
 def _unstructured(old: Unstructured, new: Unstructured) -> str:
@@ -212,9 +231,6 @@ def _unstructured(old: Unstructured, new: Unstructured) -> str:
 
 
 _CHECKS: dict[type[KubeObject], Callable[[Any, Any], str]] = {
-    Deployment: _selector,
-    ReplicaSet: _selector,
-    DaemonSet: _selector,
     StatefulSet: _stateful_set,
     Job: _job,
     Pod: _pod,
@@ -222,8 +238,5 @@ _CHECKS: dict[type[KubeObject], Callable[[Any, Any], str]] = {
     PersistentVolumeClaim: _claim,
     PersistentVolume: _volume,
     StorageClass: _storage_class,
-    ControllerRevision: _revision,
-    PodGroup: _pod_group,
-    Workload: _workload,
     Unstructured: _unstructured,
 }

@@ -1,0 +1,93 @@
+"""Derive the readers of documents from the field declarations (`objects/rules.py`) and `known_fields.json`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any, get_args, get_origin
+
+from app.orchestration.fields import ManifestError, Reader, bad_value, boolean, list_of, map_of, text
+from app.orchestration.manifests.strict import known_fields
+from app.orchestration.objects.meta import KubeStruct
+from app.orchestration.objects.rules import (
+    IGNORED,
+    UNKNOWN,
+    UNSUPPORTED,
+    Rule,
+    declarations,
+    rules_of,
+)
+
+Document = dict[str, Any]
+Checks = Mapping[type[KubeStruct] | Rule, Callable[[Any, str, Document], Any]]
+"""Cross-field checks by struct. Each takes the struct, its path and the fields as written, and returns the struct.
+
+The check of a rule replaces that of the struct in the fields that have this rule.
+"""
+_SCALARS: dict[Any, Reader] = {str: text, bool: boolean}
+_REPORTED_FIRST = ("metadata", "selector")
+
+
+class ObjectReader:
+    """Reads one JSON object into its struct. An unmodelled object has no struct, and is only validated.
+
+    schema: the name of the object's type in `known_fields.json`.
+    rule: that of the field that holds the object.
+    """
+
+    def __init__(self, struct: type[KubeStruct] | None, schema: str, rule: Rule, checks: Checks) -> None:
+        modelled = declarations(struct) if struct else {}
+        rules = rules_of(struct, rule.fields)
+        types = {} if schema == "any" else known_fields().types[schema]
+        self.struct = struct
+        self.check = checks.get(rule) or checks.get(struct or rule)
+        self.unsupported = {name for name, one in rules.items() if one is UNSUPPORTED}
+        self.known = {name for name in types if rules.get(name) is not UNKNOWN}
+        self.readers: dict[str, tuple[str | None, Reader]] = {}
+        self.defaults: dict[str, Any] = {}
+        self.required: list[str] = []
+        for name, one in rules.items():
+            if name not in self.known or one in (IGNORED, UNSUPPORTED):
+                continue
+            field = modelled.get(name)
+            if field or one.read or one.fields:
+                reader = one.read or _derive(field and field.type, types[name], one, checks)
+                self.readers[name] = (field.attribute if field else None, reader)
+            if field and one.default is not None:
+                self.defaults[field.attribute] = one.default
+            elif one.required or (field and not field.has_default):
+                self.required.append(name)
+        self.required.sort(key=lambda name: name not in _REPORTED_FIRST)
+
+    def __call__(self, value: Any, where: str) -> Any:
+        if not isinstance(value, dict):
+            allowed = f"an object with {', '.join(self.required) or 'fields'}"
+            raise bad_value(where, [...] if isinstance(value, list) else value, allowed)
+        found, prefix = self.defaults.copy(), f"{where}." if where else ""
+        for name, item in value.items():
+            if name in self.readers:
+                attribute, reader = self.readers[name]
+                # Null counts as omitted, as in the Kubernetes API.
+                if item is not None:
+                    read = reader(item, prefix + name)
+                    if attribute:
+                        found[attribute] = read
+            elif name in self.unsupported:
+                if item not in (None, "", False, [], {}):
+                    raise ManifestError("manifest-unsupported", prefix + name)
+            elif name not in self.known:
+                allowed = ", ".join(sorted(self.known - self.unsupported))
+                raise ManifestError("manifest-unknown-field", f"{prefix}{name}", allowed=allowed)
+        for name in self.required:
+            if value.get(name) is None:
+                raise ManifestError("manifest-missing", prefix + name)
+        thing = self.struct(**found) if self.struct else value
+        return self.check(thing, where, value) if self.check else thing
+
+
+def _derive(hint: Any, schema: str, rule: Rule, checks: Checks) -> Reader:
+    """Return the reader for a type. `hint` is None for an unmodelled field."""
+    if schema.startswith("[]"):
+        return list_of(_derive(hint and get_args(hint)[0], schema[2:], rule, checks), *rule.items)
+    if get_origin(hint) is dict:
+        return map_of(_derive(get_args(hint)[1], schema[2:], rule, checks), rule.items[1])
+    return _SCALARS.get(hint) or ObjectReader(hint, schema, rule, checks)

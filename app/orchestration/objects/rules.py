@@ -1,0 +1,125 @@
+"""Field declarations: how clients may write each field of a struct.
+
+A modelled field is declared on the struct: `replicas: Annotated[int, Rule(integer(0, 100))] = 1`. Any other field that
+Kubernetes knows is retained as written, unless it has a rule in the struct's `UNMODELLED`. `manifests/reader.py` derives
+the readers from these declarations, and `store/immutable.py` the immutable fields.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import cache
+from types import NoneType, UnionType
+from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
+
+import msgspec
+from msgspec import UNSET, Struct
+
+from app.orchestration.fields import Reader
+
+
+@dataclass(frozen=True, eq=False)
+class Rule:
+    """The declaration of one field.
+
+    read: validates the value and returns it. Without it, the reader follows from the type: `str`, `bool`, a struct, or
+        a tuple or map of these.
+    required: clients must set the field. A struct field without a default is always required.
+    default: the value of an omitted field. A modelled field needs it only if that differs from the struct's default.
+        For an unmodelled field, it may be a function of the enclosing struct (or dict, if that is unmodelled too).
+    immutable: updates may not change the field. This does not apply inside a template.
+    items: the minimum and maximum length of a list or map whose reader follows from the type.
+    fields: rules for the fields of the value, or of each item, by API name. They replace those of its struct.
+    """
+
+    read: Reader | None = None
+    required: bool = False
+    default: Any = None
+    immutable: bool = False
+    items: tuple[int, int] = (0, 64)
+    fields: Mapping[str, Rule] = field(default_factory=dict)
+
+
+BY_TYPE = Rule()
+"""The rule of a modelled field that declares none."""
+IGNORED = Rule()
+"""Accepted but not read: the cluster sets the field."""
+UNSUPPORTED = Rule()
+"""Rejected unless empty: the field has an effect that the simulation lacks."""
+UNKNOWN = Rule()
+"""Rejected as if Kubernetes did not have the field."""
+
+
+def unsupported(names: str) -> dict[str, Rule]:
+    """Declare the fields with these space-separated API names as unsupported."""
+    return dict.fromkeys(names.split(), UNSUPPORTED)
+
+
+class Declaration(NamedTuple):
+    """A modelled field. type: without its rule, and without None if it is optional."""
+
+    attribute: str
+    type: Any
+    rule: Rule
+    has_default: bool
+
+
+@cache
+def declarations(struct: type[Struct]) -> dict[str, Declaration]:
+    """Return the modelled fields of a struct by API name. A `status` is ignored unless it has a rule."""
+    found = {}
+    for one in msgspec.structs.fields(struct):
+        hint, rule = one.type, IGNORED if one.name == "status" else BY_TYPE
+        if get_origin(hint) is Annotated:
+            hint, rule = get_args(hint)
+        if get_origin(hint) in (Union, UnionType) and get_args(hint)[1:] == (NoneType,):
+            hint = get_args(hint)[0]
+        if one.default is not UNSET:
+            found[one.encode_name] = Declaration(one.name, hint, rule, not one.required)
+    return found
+
+
+def rules_of(struct: Any, overrides: Mapping[str, Rule]) -> dict[str, Rule]:
+    """Return all rules for the fields of an object. `struct` is None if the object is unmodelled."""
+    if struct is None:
+        return dict(overrides)
+    return {
+        **{name: one.rule for name, one in declarations(struct).items()},
+        **struct.UNMODELLED,
+        **overrides,
+    }
+
+
+def with_defaults(rules: Mapping[str, Rule], value: Any, owner: Any = None) -> Any:
+    """Return unmodelled fields with their defaults filled in. owner: the struct that they belong to."""
+    if isinstance(value, list):
+        return [with_defaults(rules, item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    found = dict(value)
+    for name, rule in rules.items():
+        if name not in found and (default := _default(rule, owner or value)) is not None:
+            found[name] = default
+        if rule.fields and name in found:
+            found[name] = with_defaults(rule.fields, found[name])
+    return found
+
+
+def without_defaults(rules: Mapping[str, Rule], value: Any, owner: Any = None) -> Any:
+    """Undo `with_defaults`. Defaults are not stored, so writing one out does not change an object."""
+    if isinstance(value, list):
+        return [without_defaults(rules, item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    found = dict(value)
+    for name, rule in rules.items():
+        if rule.fields and name in found:
+            found[name] = without_defaults(rule.fields, found[name])
+        if name in found and found[name] == _default(rule, owner or value):
+            del found[name]
+    return found
+
+
+def _default(rule: Rule, owner: Any) -> Any:
+    return rule.default(owner) if callable(rule.default) else rule.default
