@@ -40,7 +40,11 @@ def fields() -> str:
         refused = sorted(reader.unsupported)
         retained = sorted(reader.known - modelled - reader.unsupported - {"apiVersion", "kind", "status"})
         if reader.struct and (refused or retained):
-            shown = path.replace("Pod.metadata", "metadata")
+            shown = (
+                "template.metadata"
+                if path.endswith("Template.metadata")
+                else path.replace("Pod.metadata", "metadata")
+            )
             rows.append(f"| `{shown}` | {words(refused)} | {words(retained)} |")
     return "\n".join(rows)
 

@@ -166,6 +166,9 @@ def test_huge_numbers_are_validation_errors() -> None:
         "manifest-value",
         "spec.containers[0].resources.limits[example.com/x]",
     )
+    containers = [{"name": name, "resources": {"requests": {"memory": "4Ei"}}} for name in "ab"]
+    written = document("v1", "Pod", {"containers": containers, "resources": {"limits": {"memory": "1Gi"}}})
+    assert error_of(written) == ("manifest-value", "spec.resources.requests[memory]")
     policy = {"rules": [{"succeededIndexes": f"0-{10**30}"}]}
     where = "spec.successPolicy.rules[0].succeededIndexes"
     assert error_of(job(completionMode="Indexed", successPolicy=policy)) == ("manifest-value", where)

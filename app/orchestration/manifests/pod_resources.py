@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from app.orchestration.fields import bad_value
 from app.orchestration.manifests.reader import Document
 from app.orchestration.objects.pod import PodSpec, Resources
-from app.orchestration.objects.quantity import format_quantity
+from app.orchestration.objects.quantity import LIMIT, format_quantity
 from app.orchestration.scheduler.requests import OF_PODS, REQUESTS, beyond_pod, of_containers
 
 
@@ -36,6 +36,10 @@ def with_pod_requests(read: PodSpec, where: str, written: Document) -> PodSpec:
     if own.limits:
         asked = of_containers(read, REQUESTS)
         given = {name: format_quantity(asked[name], name) for name in OF_PODS if name in asked}
+        for name, total in given.items():
+            if asked[name] > LIMIT and name not in own.requests:
+                allowed = f"at most {format_quantity(LIMIT, name)}"
+                raise bad_value(f"{where}.resources.requests[{name}]", total, allowed)
         read = replace(read, resources=replace(own, requests={**own.limits, **given, **own.requests}))
     beyond = beyond_pod(read)
     if beyond is not None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from functools import cache
+from functools import cache, cached_property
 from types import NoneType, UnionType
 from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
 
@@ -39,6 +39,11 @@ class Rule:
     immutable: bool = False
     items: tuple[int, int] = (0, 64)
     fields: Mapping[str, Rule] = field(default_factory=dict)
+
+    @cached_property
+    def has_defaults(self) -> bool:
+        """Whether the field, or one inside it, has a default."""
+        return self.default is not None or any(rule.has_defaults for rule in self.fields.values())
 
 
 BY_TYPE = Rule()
@@ -99,6 +104,8 @@ def with_defaults(rules: Mapping[str, Rule], value: Any, owner: Any = None) -> A
         return value
     found = dict(value)
     for name, rule in rules.items():
+        if not rule.has_defaults:
+            continue
         if name not in found and (default := _default(rule, owner or value)) is not None:
             found[name] = default
         if rule.fields and name in found:
@@ -114,6 +121,8 @@ def without_defaults(rules: Mapping[str, Rule], value: Any, owner: Any = None) -
         return value
     found = dict(value)
     for name, rule in rules.items():
+        if not rule.has_defaults:
+            continue
         if rule.fields and name in found:
             found[name] = without_defaults(rule.fields, found[name])
         if name in found and found[name] == _default(rule, owner or value):
