@@ -48,7 +48,19 @@ def room_of(page):
 @cache
 def words(folder=""):
     """Every name in the sources, the tests and the tools, or in those of one folder."""
-    kinds = (".py", ".ts", ".svelte", ".toml", ".yaml", ".sh", ".html", ".css", "package.json", "Makefile")
+    kinds = (
+        ".py",
+        ".ts",
+        ".svelte",
+        ".toml",
+        ".yaml",
+        ".sh",
+        ".html",
+        ".css",
+        "package.json",
+        "Makefile",
+        "known_fields.json",
+    )
     chosen = [
         name
         for name in files()
