@@ -81,10 +81,7 @@ def _version(request: Plain) -> int | None:
 
 
 def _without_effect(request: Plain) -> Plain:
-    if request["verb"] in ("create", "patch"):
-        # These can create the object, so no precondition stops them reliably.
-        kept = ("type", "kind", "name", "namespace", "client")
-        return {**{name: request[name] for name in kept if name in request}, "verb": "read"}
+    """Keep the request, so that the UIDs of later objects, which owner references name, stay the same."""
     return {**request, "resource_version": NO_VERSION, "uid": NO_UID}
 
 

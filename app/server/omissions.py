@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from app.history.archive import StoredCommand
+from app.kubeapi.legacy import MIGRATED
 from app.orchestration.api.secrets import secret_names
 from app.orchestration.manifests.config_data import PLACEHOLDER, is_secret
 
@@ -19,34 +20,40 @@ TRUNCATED = "sim/whole"
 def omitted_secrets(commands: Iterable[StoredCommand]) -> tuple[str, ...]:
     """Return `namespace/name` of each Secret that has placeholders without values, or only empty values.
 
-    Simulation versions up to b5 recorded every value as empty.
+    Simulation versions up to b5 recorded every value as empty. Migration restores a Secret's last write, which is
+    the one that counts.
     """
     names: set[str] = set()
+    blank: dict[str, bool] = {}
     for one in commands:
         numbers = {number for text in _texts(one.command) for number in PLACEHOLDER.findall(text)}
         if not numbers <= one.secrets.keys():
             names.update(secret_names(one.command))
         if one.command.get("verb") != "patch":
-            names.update(
-                _name(secret, "default") for secret in _documents(one.command, "Secret") if _is_blank(secret)
-            )
-    return tuple(sorted(names))
+            blank |= {
+                _name(it, "default"): _is_blank(it)
+                for it in _documents(one.command, "Secret")
+                if is_secret(it)
+            }
+    return tuple(sorted(names.union(name for name in blank if blank[name])))
 
 
 def truncated_objects(commands: Iterable[StoredCommand]) -> tuple[str, ...]:
-    """Return `Kind namespace/name` of each object that was recorded in part."""
-    names = {
-        f"{document.get('kind')} {_name(document)}"
-        for one in commands
-        for document in _documents(one.command, TRUNCATED)
-        if TRUNCATED in _mapping(_mapping(document, "metadata"), "annotations")
-    }
+    """Return `Kind namespace/name` of each object whose last write was recorded in part."""
+    names: set[str] = set()
+    for one in commands:
+        for document in _documents(one.command, "" if one.command.get("manager") == MIGRATED else TRUNCATED):
+            name = f"{document.get('kind')} {_name(document)}"
+            if TRUNCATED in _mapping(_mapping(document, "metadata"), "annotations"):
+                names.add(name)
+            else:
+                names.discard(name)
     return tuple(sorted(names))
 
 
 def _is_blank(document: Plain) -> bool:
     values = [*_mapping(document, "data").values(), *_mapping(document, "stringData").values()]
-    return is_secret(document) and bool(values) and all(value == "" for value in values)
+    return bool(values) and all(value == "" for value in values)
 
 
 def _name(document: Plain, default_namespace: str = "") -> str:

@@ -9,9 +9,9 @@ from msgspec.structs import replace
 from app.lessons import shipped_lessons
 from app.lessons.play import Played, finished
 from app.lessons.reader import Read
-from app.search.jobs import taken
-from app.server.scenario_text import text_of
 from app.words.language import LANGUAGES
+from app.world.registry import decode_command
+from app.world.world import World
 
 COURSE = shipped_lessons()
 each = pytest.mark.parametrize("read", COURSE, ids=lambda read: read.lesson.id)
@@ -54,8 +54,11 @@ def test_it_is_true_of_other_runs_too(read: Read, seed: int) -> None:
 def test_its_commands_make_the_run_that_it_speaks_of(read: Read) -> None:
     """Given again at their times, each is the same entry of the log."""
     played = finished(read)
-    plain = [{"at_us": one["at_us"], "command": one["command"]} for one in played.commands]
-    assert taken(text_of(read.scenario), read.lesson.seed, plain, played.until_us) == played.commands
+    world = World(read.scenario, read.lesson.seed)
+    world.start()
+    for one in played.commands:
+        world.advance(one["at_us"])
+        assert world.take(decode_command(one["command"]))[0].seq == one["seq"]
 
 
 @each

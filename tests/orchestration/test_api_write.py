@@ -15,7 +15,7 @@ from app.orchestration.commands import ApiRequest, ScaleObject
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.manifests.render import to_document
 from app.orchestration.objects.unstructured import DEFINITION as DEFINITIONS
-from app.orchestration.patching import JSON
+from app.orchestration.patching import APPLY, JSON
 from app.orchestration.settings import DATACENTER
 from app.orchestration.store import ObjectStore
 from app.vocabulary.commands import SubmitManifest
@@ -95,6 +95,14 @@ def test_a_retry_after_a_timeout_does_not_undo_a_later_write(restored):
 def test_a_malformed_definition_is_rejected(version, spec):
     document = {**DEFINITION, "apiVersion": f"apiextensions.k8s.io/{version}", "spec": spec}
     assert admit(SubmitManifest(json.dumps([document]))).code == "manifest-value"
+
+
+@pytest.mark.parametrize(("verb", "patch_type"), [("create", ""), ("patch", APPLY)])
+def test_a_uid_precondition_keeps_a_write_from_creating_its_object(verb, patch_type):
+    body = json.dumps({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "new"}})
+    request = ApiRequest(verb, "Namespace", "new", object=body, uid="old", patch_type=patch_type)
+    outcome = populated().apply(2, Request("", 0, write_operation(request, 0, DATACENTER)))
+    assert outcome.result["why"] == "Conflict"
 
 
 def mutated(value, rng):

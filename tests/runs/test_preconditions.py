@@ -26,17 +26,11 @@ def adapted(commands: list[dict[str, Any]], *statuses: str) -> list[dict[str, An
     return adapt(stored, {n: Outcome(status) for n, status in enumerate(statuses, 1)})
 
 
-@pytest.mark.parametrize("verb", ["update", "bind", "evict", "delete"])
+@pytest.mark.parametrize("verb", ["create", "patch", "update", "bind", "evict", "delete"])
 def test_recorded_outcome_decides(verb: str) -> None:
     failed, succeeded = adapted([request(verb, "5", "u")] * 2, FAILED, OK)
     assert (failed["verb"], failed["uid"]) == (verb, NO_UID)
     assert succeeded == request(verb)
-
-
-@pytest.mark.parametrize("verb", ["create", "patch"])
-def test_failed_write_that_could_create_its_object_becomes_a_read(verb: str) -> None:
-    (command,) = adapted([request(verb, body={"spec": {}})], FAILED)
-    assert (command["verb"], command["name"], "object" in command) == ("read", "a", False)
 
 
 @pytest.mark.parametrize(

@@ -22,6 +22,7 @@ from app.orchestration.manifests.schemas import SCHEMA_OMITTED
 from app.orchestration.manifests.strict import STRICT
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.namespace import Namespace
+from app.orchestration.objects.node import Node
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store.answers import grouped
@@ -76,9 +77,10 @@ def steps_of(
             APPLY if metadata.name else CREATE, thing.KIND, metadata.name, metadata.namespace,
             object=msgspec.json.encode(document).decode(), manager=MANAGER, field_validation=STRICT,
         )  # fmt: skip
+        uid = "" if type(thing) is Node else new_uid()
         title = () if metadata.name else (CREATE, thing.KIND, metadata.generate_name)
         steps.append(
-            Step(thing, write_operation(request, 0, settings, f"{request_number}.{number}", new_uid(), title))
+            Step(thing, write_operation(request, 0, settings, f"{request_number}.{number}", uid, title))
         )
     return steps
 

@@ -67,6 +67,8 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         old = None
     elif old is None and not creates_missing(request):
         return not_found(request.kind, op.key)
+    if old is None and request.uid:
+        raise ApiError("Conflict", f"Precondition failed: UID in precondition: {request.uid}, no such object")
     current = None if old is None else to_document(old)
     document = desired_document(store, op, old, current)
     document, warnings = drop_unknown_fields(document, request.field_validation, current)
