@@ -6,7 +6,6 @@ import threading
 import time
 import uuid
 from collections.abc import Callable, Mapping
-from contextlib import suppress
 from typing import TYPE_CHECKING, TypeVar
 
 import msgspec
@@ -33,6 +32,8 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 STORED_MAX = 4
 """How many stored runs keep their objects in memory."""
+RETRY_S = 1.0
+_SAVING = threading.Lock()
 Rehearsal = tuple[list[Rehearsed], Mapping[str, str]]
 
 
@@ -49,7 +50,7 @@ class StoredCluster:
         self.run, self.cache, self.secrets = run, cache, secrets
         self.timeout_s = synod.settings.api_timeout_s
         self._synod, self._head_us = synod, head_us
-        self._saved = 0
+        self._saved, self._retry_s = 0, 0.0
 
     @property
     def paused(self) -> bool:
@@ -77,18 +78,18 @@ class StoredCluster:
     def save_clock(self) -> None:
         anchors = self.cache.clock.anchors
         count = len(anchors)
-        if count > self._saved:
-            # While the database is unavailable, objects can still be read; the anchors are saved with the next read.
-            with suppress(OSError), _SAVING:
-                ClockAnchors(self._synod.database).add(self.run, anchors[self._saved : count])
+        if count > self._saved and time.monotonic() >= self._retry_s:
+            try:
+                with _SAVING:
+                    ClockAnchors(self._synod.database).add(self.run, anchors[self._saved : count])
                 self._saved = count
-
-
-_SAVING = threading.Lock()
+            except OSError:
+                # Objects can be read while the database is unavailable. A later read saves the anchors.
+                self._retry_s = time.monotonic() + RETRY_S
 
 
 class LiveCluster(StoredCluster):
-    """The cluster of a live run. Its cache follows the log. Created in the loop."""
+    """The cluster of a live run, which also takes writes. Its cache follows the log. Created in the loop."""
 
     def __init__(self, synod: Synod, live: LiveRun, anchors: list[Anchor]) -> None:
         world, pace = live.body.world, live.pace

@@ -23,12 +23,10 @@ _JOB_LABELS = (JOB_NAME, OLD_JOB_NAME, "batch.kubernetes.io/controller-uid", "co
 
 def check_bounds(document: Any, where: str = "object") -> None:
     """Raise ManifestError if a JSON value is too deep, too large, or has a number that the log cannot hold."""
-    level = [document]
-    for _ in range(DEPTH_MAX):
-        inner = (item for one in level for item in (one.values() if type(one) is dict else one))
-        level = (
-            [item for item in inner if type(item) in (dict, list)] if type(document) in (dict, list) else []
-        )
+    level: list[Any] = [[document]]
+    for _ in range(DEPTH_MAX + 1):
+        items = (item for one in level for item in (one.values() if isinstance(one, dict) else one))
+        level = [item for item in items if isinstance(item, dict | list)]
         if not level:
             break
     else:
