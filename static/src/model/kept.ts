@@ -6,7 +6,7 @@ export interface Kept {
   kind: string;
   name: string;
   namespace: string;
-  /** All that is kept of it. */
+  /** Its fields other than apiVersion, kind and metadata. */
   content: Fields;
 }
 

@@ -11,14 +11,16 @@ All objects that are only kept, in one list; what is known of one unfolds.
   }
 
   let { objects, caption }: Props = $props();
+  /** An object can have megabytes, so only open ones are formatted. */
+  const open = $state<Record<string, boolean>>({});
 </script>
 
 <ul aria-label={caption}>
   {#each objects as one (one.id)}
     <li>
-      <details>
+      <details ontoggle={(event) => (open[one.id] = event.currentTarget.open)}>
         <summary><span>{one.kind}</span> <b>{#if one.namespace !== '' && one.namespace !== 'default'}{one.namespace}/{/if}{one.name}</b></summary>
-        <pre>{JSON.stringify(one.content, null, 2)}</pre>
+        {#if open[one.id]}<pre>{JSON.stringify(one.content, null, 2)}</pre>{/if}
       </details>
     </li>
   {/each}
@@ -29,5 +31,5 @@ All objects that are only kept, in one list; what is known of one unfolds.
   summary { cursor: pointer; overflow-wrap: anywhere; }
   span { color: var(--ink-3); }
   b { color: var(--ink); }
-  pre { font-family: var(--font-data); color: var(--ink-2); overflow-x: auto; padding: 2px 0 6px 14px; }
+  pre { font-family: var(--font-data); color: var(--ink-2); overflow: auto; max-height: 320px; padding: 2px 0 6px 14px; }
 </style>
