@@ -19,7 +19,6 @@ from app.orchestration.client_operations import ApiWrite
 from app.orchestration.commands import APPLY, CREATE, MANAGER, ApiRequest
 from app.orchestration.manifests import read_manifest_text
 from app.orchestration.manifests.schemas import SCHEMA_OMITTED
-from app.orchestration.manifests.strict import STRICT
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import Node
@@ -75,7 +74,7 @@ def steps_of(
         metadata = thing.metadata
         request = ApiRequest(
             APPLY if metadata.name else CREATE, thing.KIND, metadata.name, metadata.namespace,
-            object=msgspec.json.encode(document).decode(), manager=MANAGER, field_validation=STRICT,
+            object=msgspec.json.encode(document).decode(), manager=MANAGER,
         )  # fmt: skip
         uid = "" if type(thing) is Node else new_uid()
         title = () if metadata.name else (CREATE, thing.KIND, metadata.generate_name)

@@ -71,7 +71,10 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         raise ApiError("Conflict", f"Precondition failed: UID in precondition: {request.uid}, no such object")
     current = None if old is None else to_document(old)
     document = desired_document(store, op, old, current)
-    document, warnings = drop_unknown_fields(document, request.field_validation, current)
+    warnings: list[str] = []
+    if request.verb in (CREATE, UPDATE, PATCH):
+        # Admission has checked every field of a manifest or a dedicated command.
+        document, warnings = drop_unknown_fields(document, request.field_validation, current)
     new = read_object(document) if old is None or current is None else read_changed(old, current, document)
     if request.kind != new.KIND:
         raise bad_value("kind", new.KIND, request.kind)
