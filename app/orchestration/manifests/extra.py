@@ -15,6 +15,7 @@ import msgspec
 from msgspec import UNSET, Struct, UnsetType
 from msgspec.structs import replace
 
+from app.orchestration.manifests.annotations import pod_annotations
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.pod import PodSpec
@@ -156,7 +157,7 @@ def _implied(thing: Any, document: Document) -> Iterator[list[str | int]]:
         return
     path, written = [*path, "template"], written["template"]
     annotations = (written.get("metadata") or {}).get("annotations") or {}
-    for key in sorted(template.metadata.annotations):
+    for key in sorted(pod_annotations(template.metadata.annotations)):
         if key not in annotations:
             yield [*path, "metadata", "annotations", key]
     for field, containers in (
