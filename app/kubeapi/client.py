@@ -15,6 +15,7 @@ from app.kubeapi.resources import Resource
 from app.orchestration.api.events import ClientAnswered
 from app.orchestration.api.secrets import reveal
 from app.orchestration.commands import READ, ApiRequest
+from app.orchestration.manifests.render import resource_version
 from app.orchestration.status import ApiError
 from app.vocabulary.base import Refused
 
@@ -111,6 +112,11 @@ class Client:
             raise failure(response, resource, request.name)
         self.warnings |= dict.fromkeys(response.warnings)
         document = self.document(Stored(request.kind, result.key, fields), resource, secrets)
+        # Nothing was stored, so there is no new version. `kubectl diff` would show one as a change.
+        metadata = {name: value for name, value in document["metadata"].items() if name != "resourceVersion"}
+        if result.before is not None:
+            metadata["resourceVersion"] = resource_version(result.before["metadata"]["resourceVersion"])
+        document = {**document, "metadata": metadata}
         return Written(document, response.did == "created", response.did == "deleted")
 
     def _exchange(self, request: ApiRequest, resource: Resource) -> ClientAnswered:

@@ -50,6 +50,8 @@ def failure(response: ClientAnswered, resource: Resource, name: str) -> ApiError
         # kubectl prints the causes of an Invalid error instead of its message.
         causes = [{"reason": "FieldValueInvalid", "message": cause, "field": field}]
         details |= {"kind": resource.kind, "causes": causes}
+    elif why == "Invalid":
+        details = response.details
     return ApiError(why, response.message or why, details)
 
 

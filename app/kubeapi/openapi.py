@@ -78,7 +78,9 @@ def _operation(gvk: dict[str, str], action: str, name: str) -> dict[str, Any]:
             {"name": field, "in": "query", "schema": text}
             for field in ("dryRun", "fieldManager", "fieldValidation")
         ]
-        kinds = (JSON, MERGE, STRATEGIC, APPLY) if action == "patch" else ("application/json",)
+        # Custom resources have no merge keys; without this type, kubectl sends them merge patches.
+        patches = (JSON, MERGE, APPLY) if name.startswith("custom.") else (JSON, MERGE, STRATEGIC, APPLY)
+        kinds = patches if action == "patch" else ("application/json",)
         body = schema if action == "post" else {"type": "object"}
         found["requestBody"] = {"content": {kind: {"schema": body} for kind in kinds}}
     return found

@@ -154,7 +154,7 @@ class LiveRun:
             return self._answers.get(id) or Refused("run-failed", {"run": self.run})
 
     def _take_now(self, id: str, command: Command) -> Taken | Refused:
-        safe, sealed = self.secrets.seal_command(command)
+        safe, sealed = self.secrets.seal_command(command, literal=True)
         entries = safe if isinstance(safe, Refused) else self.body.world.take(safe)
         if isinstance(entries, Refused):
             self._answers.refuse(id, entries)

@@ -127,7 +127,7 @@ class LiveCluster(StoredCluster):
 
     def rehearse(self, request: ApiRequest | SubmitManifest) -> Rehearsal | Refused:
         def rehearse() -> Rehearsal | Refused:
-            safe, sealed = self.live.secrets.seal_command(request)
+            safe, sealed = self.live.secrets.seal_command(request, literal=True)
             results = safe if isinstance(safe, Refused) else self.live.body.world.rehearse(safe)
             return results if isinstance(results, Refused) else (results, {**self.secrets, **sealed.values})
 

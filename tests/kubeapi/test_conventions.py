@@ -55,6 +55,38 @@ def test_server_side_apply_conflicts_with_a_later_patch(api):
     assert (response.status_code, response.get_json()["details"]["causes"][0]["field"]) == (409, ".data.a")
 
 
+def test_a_write_that_changes_nothing_takes_no_ownership(api):
+    requests = {"resources": {"requests": {"cpu": 0.1}}}
+    objects = {
+        f"{APPS}/deployments/turns": deployment("turns", container() | requests),
+        f"{CORE}/secrets/turns": secret("turns", a="1"),
+    }
+    for path, document in objects.items():
+        api.apply(path, document)
+        api.submit(document)
+        owners = api.apply(path, document)["metadata"]["managedFields"]
+        assert [one["fieldsV1"].keys() for one in owners if one["manager"] == "synod"] == [{"f:metadata"}]
+        assert api.submit(document) == ["unchanged"]
+
+
+def test_a_dry_run_returns_the_current_version(api):
+    version = api.ok("POST", MAPS, config_map("diffed"))["metadata"]["resourceVersion"]
+    assert (
+        api.patch(f"{MAPS}/diffed?dryRun=All", {"data": {"a": "1"}})["metadata"]["resourceVersion"] == version
+    )
+
+
+def test_a_secret_value_that_looks_like_a_placeholder_is_only_text(api):
+    api.ok("POST", f"{CORE}/secrets", secret("first", a="another value"))
+    stored = api.ok("POST", f"{CORE}/secrets", secret("lookalike", a="synod-secret:1"))
+    assert base64.b64decode(stored["data"]["a"]) == b"synod-secret:1"
+    copy = {"op": "copy", "from": "/data/a", "path": "/data/b"}
+    assert api.patch(f"{CORE}/secrets/lookalike", [copy], JSON)["data"]["b"] == stored["data"]["a"]
+    assert (
+        api.send("PATCH", f"{CORE}/secrets/lookalike", [{**copy, "path": "/type"}], JSON).status_code == 422
+    )
+
+
 def test_pages_cover_every_object_of_one_version(api):
     expected = []
     for namespace in ("team", "team-b"):

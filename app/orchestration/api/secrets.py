@@ -52,10 +52,11 @@ class SecretValues:
         for sealed in commands:
             self.remember(sealed)
 
-    def seal(self, command: Plain) -> Sealed:
+    def seal(self, command: Plain, literal: bool = False) -> Sealed:
         """Replace the Secret values in a command. Call `remember` once the command is accepted.
 
-        Sealing a sealed command changes nothing. Raises ManifestError for a malformed or oversized value.
+        Sealing a sealed command changes nothing, unless `literal` is set: in a client's command, text that looks like a
+        placeholder is a value like any other. Raises ManifestError for a malformed or oversized value.
         """
         texts = [text for text in _texts(command) if "Secret" in text or "\\u" in text]
         if not texts and not _targets_secret(command):
@@ -66,7 +67,7 @@ class SecretValues:
         sizes: dict[str, int] = {}
 
         def seal_value(value: Any, path: Path) -> Any:
-            if isinstance(value, str) and (found := PLACEHOLDER.fullmatch(value)):
+            if not literal and isinstance(value, str) and (found := PLACEHOLDER.fullmatch(value)):
                 if found[1] in self.values:
                     used[found[1]] = self.values[found[1]]
                 return value
@@ -85,11 +86,11 @@ class SecretValues:
 
         return Sealed(_rewrite_command(command, seal_secret), used)
 
-    def seal_command(self, command: Command) -> tuple[Command | Refused, Sealed]:
+    def seal_command(self, command: Command, literal: bool = False) -> tuple[Command | Refused, Sealed]:
         """Like `seal`, for a decoded command. Also return the sealed command decoded, or why it is rejected."""
         plain = msgspec.to_builtins(command)
         try:
-            sealed = self.seal(plain)
+            sealed = self.seal(plain, literal)
         except ManifestError as error:
             return error.refused, Sealed({}, {})
         return command if sealed.command is plain else msgspec.convert(sealed.command, type(command)), sealed
@@ -111,12 +112,16 @@ def seal_all(commands: Iterable[Sealed]) -> list[Sealed]:
             sealed = secrets.seal(one.command)
         except ManifestError:
             # The run rejects this command anyway. It must not be stored with its values.
-            sealed = Sealed(
-                _rewrite_command(one.command, lambda body: _rewrite_body(body, lambda *_: "invalid")), {}
-            )
+            sealed = Sealed(_rewrite_command(one.command, _without_content), {})
         secrets.remember(sealed)
         result.append(sealed)
     return result
+
+
+def _without_content(body: Any) -> Any:
+    return (
+        [{"op": "invalid"}] if isinstance(body, list) else _rewrite(body, (), lambda value, path: "invalid")
+    )
 
 
 def reveal(secret: Plain, values: Mapping[str, str]) -> tuple[Plain, bool]:
@@ -238,11 +243,29 @@ def _rewrite_body(body: Any, rewrite: Rewrite) -> Any:
 
 def _rewrite_operation(operation: Any, rewrite: Rewrite) -> Any:
     """Rewrite the value of one JSON patch operation according to its path."""
-    if not isinstance(operation, dict) or "value" not in operation:
+    if not isinstance(operation, dict):
         return operation
-    steps = str(operation.get("path", "")).removeprefix("/")
-    path = tuple(step.replace("~1", "/").replace("~0", "~") for step in steps.split("/")) if steps else ()
-    return {**operation, "value": _rewrite(operation["value"], path, rewrite)}
+    path = _pointer(operation.get("path"))
+    if "from" in operation and not _same_encoding(_pointer(operation["from"]), path):
+        allowed = "a copy or move within data, or within labels and annotations"
+        raise ManifestError("manifest-value", "from", value="a different part of the Secret", allowed=allowed)
+    return (
+        {**operation, "value": _rewrite(operation["value"], path, rewrite)}
+        if "value" in operation
+        else operation
+    )
+
+
+def _pointer(pointer: Any) -> Path:
+    steps = str(pointer or "").removeprefix("/")
+    return tuple(step.replace("~1", "/").replace("~0", "~") for step in steps.split("/")) if steps else ()
+
+
+def _same_encoding(source: Path, target: Path) -> bool:
+    """Return whether a value can move between two paths. The store sees only placeholders, and cannot convert them."""
+    if len(source) == len(target) == 2 and source[0] == target[0] == "data":
+        return True
+    return all(path and _is_public(path) for path in (source, target))
 
 
 def _rewrite(value: Any, path: Path, rewrite: Rewrite) -> Any:

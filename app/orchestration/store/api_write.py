@@ -11,12 +11,25 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
+from app.orchestration import patching
 from app.orchestration.attempt import Attempt
 from app.orchestration.client_operations import ApiWrite
-from app.orchestration.commands import APPLY, BIND, CREATE, DELETE, EDIT, EVICT, PATCH, PUT, UPDATE
+from app.orchestration.commands import (
+    APPLY,
+    BIND,
+    CREATE,
+    DELETE,
+    EDIT,
+    EVICT,
+    PATCH,
+    PUT,
+    UPDATE,
+    ApiRequest,
+)
 from app.orchestration.fields import ManifestError, bad_value
 from app.orchestration.manifests import read_changed, read_object
 from app.orchestration.manifests.event import read_note
+from app.orchestration.manifests.extra import with_bookkeeping
 from app.orchestration.manifests.render import to_document
 from app.orchestration.manifests.strict import drop_unknown_fields
 from app.orchestration.objects.event import Event
@@ -80,10 +93,25 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         raise bad_value("kind", new.KIND, request.kind)
     if type(new) is Pod and (old is None or new.spec is not old.spec):  # type: ignore[attr-defined]
         new = replace(new, spec=tolerating(new.spec, op.toleration_us))
-    outcome = _store(store, slot, op, old, new)
+    outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))
     if warnings and outcome.status == "ok":
         return replace(outcome, result={**outcome.result, "warnings": warnings})
     return outcome
+
+
+def _with_owners(request: ApiRequest, current: dict[str, Any], new: KubeObject) -> KubeObject:
+    """Update managedFields after any write except a server-side apply, which has done so.
+
+    The comparison uses the object as it will be read, so that defaults and other spellings of a value are no change.
+    """
+    tracked = "managedFields" in current.get("metadata", ()) or '"managedFields"' in (
+        new.metadata.extra or ""
+    )
+    if not tracked or (request.patch_type == patching.APPLY and not request.subresource):
+        return new
+    subresource = "" if request.verb == EDIT else request.subresource
+    document = patching.track_update(current, to_document(new), request.manager, subresource)
+    return with_bookkeeping(new, document["metadata"])
 
 
 def _put(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) -> Outcome:

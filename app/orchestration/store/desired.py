@@ -39,26 +39,17 @@ def desired_document(
     request = op.request
     body = msgspec.json.decode(request.object)
     if request.verb == APPLY:
-        desired = _client_side_apply(body, current, is_namespaced(store, request.kind))
-    elif old is None or current is None:
-        if request.verb == CREATE:
-            return patching.track_update({}, body, request.manager)
-        return patching.server_side_apply(None, body, request.manager, request.force)
-    elif request.verb == EDIT:
-        desired = EDITS[request.subresource](store, old, current, body)
-    else:
-        desired = _SUBRESOURCES[request.subresource](
-            current, lambda target: _changed(request, old, target, body)
+        return _client_side_apply(body, current, is_namespaced(store, request.kind))
+    if old is None or current is None:
+        applied = request.verb != CREATE
+        return (
+            patching.server_side_apply(None, body, request.manager, request.force)
+            if applied
+            else _object(body)
         )
-        if request.patch_type == patching.APPLY and not request.subresource:
-            return desired
-    if current is None:
-        return desired
-    return patching.track_update(current, desired, request.manager, _tracked_subresource(request))
-
-
-def _tracked_subresource(request: ApiRequest) -> str:
-    return "" if request.verb == EDIT else request.subresource
+    if request.verb == EDIT:
+        return EDITS[request.subresource](store, old, current, body)
+    return _SUBRESOURCES[request.subresource](current, lambda target: _changed(request, old, target, body))
 
 
 def check_preconditions(old: KubeObject, uid: str, revision: str, explain: bool = False) -> None:

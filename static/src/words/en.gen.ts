@@ -236,7 +236,7 @@ export const WORDS: Record<string, Record<string, string>> = {
     "manifest-unsupported": "{line?Line {}: }{where} is not supported by this cluster; leave it out",
     "manifest-not-found": "{line?Line {}: }{where}: Not found: {value}; there is {allowed}",
     "manifest-schedule": "{line?Line {}: }{where}: {why}",
-    "manifest-base64": "{line?Line {}: }{where} is not valid Base64; use stringData for plain text",
+    "manifest-base64": "{line?Line {}: }{where} is not valid Base64",
     "manifest-too-large": "{line?Line {}: }{where} has {size} bytes; the limit is {high}",
     "manifest-missing": "{line?Line {}: }{where} is missing",
     "manifest-value": "{line?Line {}: }{where} is {value}; allowed is {allowed}",
