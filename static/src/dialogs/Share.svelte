@@ -7,7 +7,7 @@ Ways to share a run: a link to this moment on this server, a file, a link that c
   import { useApp } from '../page/app.svelte';
   import { momentLink } from '../page/address';
   import Dialog from '../widgets/Dialog.svelte';
-  import SaveRun from '../widgets/SaveRun.svelte';
+  import SaveRun from '../panels/runs/SaveRun.svelte';
   import { linkWith } from '../wire/carried';
   import { fetchText, getJson, runPath, savedLink } from '../wire/rest';
   import { ui } from '../words';

@@ -13,8 +13,8 @@ The list of recorded runs, at /runs: open one, prove that its log is what its se
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import Protocol from '../../widgets/Protocol.svelte';
-  import ReplayWarnings from '../../widgets/ReplayWarnings.svelte';
-  import SaveRun from '../../widgets/SaveRun.svelte';
+  import ReplayWarnings from './ReplayWarnings.svelte';
+  import SaveRun from './SaveRun.svelte';
   import { ui } from '../../words';
   import { isDatabase, textOf } from '../../wire/files';
   import { exportLink, fetchExports, fetchRuns, fetchScenarios, renameRun, verifyRun, type ScenarioRow } from '../../wire/rest';

@@ -3,7 +3,7 @@
 The commands and objects that did not carry over when a run was opened from a file or from another simulation version.
 -->
 <script lang="ts">
-  import { fetchReplayReport } from '../wire/rest';
+  import { fetchReplayReport } from '../../wire/rest';
 
   let { run }: { run: string } = $props();
 </script>

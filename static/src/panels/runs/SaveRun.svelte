@@ -3,8 +3,8 @@
 The download of a run's `.synod` file. It names the Secrets whose values are omitted, and offers to include them.
 -->
 <script lang="ts">
-  import { fetchText, savedLink } from '../wire/rest';
-  import { ui } from '../words';
+  import { fetchText, savedLink } from '../../wire/rest';
+  import { ui } from '../../words';
 
   interface Props {
     run: string;
