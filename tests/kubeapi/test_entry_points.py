@@ -56,6 +56,15 @@ def test_an_edited_copy_of_an_object_removes_deleted_fields(api):
     assert api.get(f"{CORE}/configmaps/edited")["data"] == {"a": "page"}
 
 
+def test_an_edit_does_not_change_what_the_next_apply_removes(api):
+    path = f"{APPS}/deployments/scaled"
+    api.submit(deployment("scaled", container()))
+    copy = api.get(path)
+    api.submit({**copy, "spec": {**copy["spec"], "replicas": 0}})
+    assert api.submit(deployment("scaled", container())) == ["unchanged"]
+    assert api.get(path)["spec"]["replicas"] == 0
+
+
 def test_a_manifest_records_what_kubectl_would(api):
     api.submit(config_map("noted", html="<a>"))
     assert api.get(f"{CORE}/configmaps/noted")["metadata"]["annotations"][LAST_APPLIED] == (

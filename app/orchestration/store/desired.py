@@ -129,7 +129,9 @@ def _client_side_apply(manifest: Document, current: Document | None, namespaced:
         if value is None and name in SERVER_METADATA
     }
     recorded = {**manifest, "metadata": {**metadata, **empty, "annotations": annotations}}
-    if (manifest["metadata"].get("annotations") or {}).get(LAST_APPLIED) != UNRECORDED:
+    # An edited copy has every default. If it were recorded, the next apply would remove those, `replicas` included.
+    unrecorded = (manifest["metadata"].get("annotations") or {}).get(LAST_APPLIED) == UNRECORDED
+    if not unrecorded and not (current and _is_copy(manifest, current)):
         annotations = {**annotations, LAST_APPLIED: encode_last_applied(recorded)}
     desired = convert({**manifest, "metadata": {**metadata, "annotations": annotations}})
     if current is None:
@@ -138,12 +140,19 @@ def _client_side_apply(manifest: Document, current: Document | None, namespaced:
     return {**merged, "apiVersion": desired["apiVersion"]}
 
 
+def _is_copy(manifest: Document, current: Document) -> bool:
+    """Return whether a manifest is an edited copy of this very object."""
+    return bool(manifest["metadata"].get("uid") == current["metadata"].get("uid", ""))
+
+
 def _previous(manifest: Document, current: Document) -> Document:
     """Return the document whose fields are removed unless the manifest has them."""
     metadata = current["metadata"]
-    if manifest["metadata"].get("uid") == metadata.get("uid", ""):
-        # The manifest is an edited copy of this very object.
-        kept = {name: metadata[name] for name in ("labels", "annotations") if name in metadata}
+    if _is_copy(manifest, current):
+        annotations = {
+            name: text for name, text in metadata.get("annotations", {}).items() if name != LAST_APPLIED
+        }
+        kept = {"labels": metadata.get("labels", {}), "annotations": annotations}
         return {**{name: value for name, value in current.items() if name != "status"}, "metadata": kept}
     try:
         previous = msgspec.json.decode(metadata.get("annotations", {}).get(LAST_APPLIED, "{}"), type=Document)
