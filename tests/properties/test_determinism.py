@@ -8,6 +8,7 @@ import random
 import shutil
 import subprocess
 import sys
+from importlib import metadata
 from pathlib import Path
 
 import msgspec
@@ -59,8 +60,8 @@ def test_the_same_run_in_another_python(version, tmp_path):
     interpreter = find_python(version)
     if interpreter is None:
         pytest.skip(f"no Python {version} on this machine")
-    if not has_msgspec(interpreter, tmp_path):
-        pytest.skip(f"Python {version} has no msgspec here, and none could be installed")
+    if not has_libraries(interpreter, tmp_path):
+        pytest.skip(f"Python {version} lacks the core's libraries, and they could not be installed")
     assert digest_elsewhere(interpreter, "7", str(tmp_path)) == digest(classroom(), 42, 36)
 
 
@@ -78,16 +79,18 @@ def find_python(version: str) -> str | None:
     return None
 
 
-def has_msgspec(interpreter: str, folder: Path) -> bool:
-    """Whether that interpreter can import msgspec, if need be from `folder`, where it is then installed."""
+def has_libraries(interpreter: str, folder: Path) -> bool:
+    """Whether that interpreter can import the core's libraries, if need be from `folder`, where they are then installed."""
     if (
-        subprocess.run([interpreter, "-c", "import msgspec"], capture_output=True, check=False).returncode
+        subprocess.run(
+            [interpreter, "-c", "import jsonpatch, msgspec"], capture_output=True, check=False
+        ).returncode
         == 0
     ):
         return True
-    wanted = f"msgspec=={msgspec.__version__}"
+    wanted = [f"{name}=={metadata.version(name)}" for name in ("jsonpatch", "msgspec")]
     install = [".ci/uv.sh", "pip", "install", "--quiet", "--target", str(folder)]
-    install += ["--python", interpreter, wanted]
+    install += ["--python", interpreter, *wanted]
     return subprocess.run(install, cwd=ROOT, capture_output=True, check=False).returncode == 0
 
 

@@ -119,13 +119,14 @@ def test_what_has_no_effect_here_comes_back_all_the_same(cluster: Cluster) -> No
 
 def test_values_of_secrets_come_back_and_are_in_no_entry(cluster: Cluster) -> None:
     secret = {"metadata": {"name": "s"}, "stringData": {"password": "correct horse"}}
+    start = cluster.client.get(f"/api/v1/runs/{cluster.run}").get_json()["head_seq"]
     cluster.ask("POST", "/api/v1/namespaces/default/secrets", secret)
     found = cluster.ask("GET", "/api/v1/namespaces/default/secrets/s").get_json()
     assert found["data"] == {"password": "Y29ycmVjdCBob3JzZQ=="}
-    entries = cluster.client.get(
-        f"/api/v1/runs/{cluster.run}/entries?type=command-taken,object-stored&limit=5000"
-    ).text
-    assert '"s"' in entries
+    stored = cluster.client.application.extensions["synod"]
+    stored.settle(cluster.run)
+    entries = repr(list(stored.reader.wires(cluster.run, start)))
+    assert "synod-secret:1" in entries
     assert "correct horse" not in entries
     assert "Y29ycmVjdCBob3JzZQ" not in entries
 
