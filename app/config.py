@@ -62,7 +62,8 @@ class Settings(BaseSettings):
     )
     database_url: str = Field("", description="sqlite:///PATH or postgresql://USER:PASSWORD@HOST/NAME")
     key_file: str = Field("", description="key file for signing snapshots; created if missing")
-    runs_max: int = Field(4, ge=1, le=64, description="maximum number of live runs")
+    runs_max: int = Field(100, ge=1, le=1000, description="maximum number of runs in memory")
+    unload_after_s: float = Field(300.0, gt=0, description="seconds before an unused, paused run is unloaded")
     retain_bytes: int = Field(
         2_000_000_000,
         ge=10_000_000,
