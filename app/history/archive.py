@@ -45,6 +45,7 @@ class StoredRun(msgspec.Struct, frozen=True):
     name: str
     replay_warnings: int = 0
     upgraded_from: str = ""
+    owner: str = ""
 
 
 class StoredCommand(msgspec.Struct, frozen=True):

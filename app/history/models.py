@@ -6,6 +6,7 @@ from sqlalchemy import BigInteger, Float, ForeignKey, Index, LargeBinary, String
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
 
 RUN_ID = String(16)
+STUDENT_ID = String(16)
 
 
 class Base(DeclarativeBase):
@@ -26,10 +27,11 @@ class Run(Base):
     name: a user-defined name, or "".
     replay_warnings: how many commands and objects its `Replay` reports as not carried over.
     upgraded_from: the simulation version that began the run, if `core_version` has since resumed it; else "".
+    owner: the student whose sandbox it is, or "" for the lecturer's and shared runs.
     """
 
     __tablename__ = "run"
-    __table_args__ = (Index("run_by_parent", "parent"),)
+    __table_args__ = (Index("run_by_parent", "parent"), Index("run_by_owner", "owner", "created_at"))
 
     run: Mapped[str] = mapped_column(RUN_ID, primary_key=True)
     parent: Mapped[str | None] = mapped_column(ForeignKey("run.run", ondelete="SET NULL"))
@@ -55,6 +57,7 @@ class Run(Base):
     name: Mapped[str] = mapped_column(String(100), default="", server_default="")
     replay_warnings: Mapped[int] = mapped_column(BigInteger, default=0, server_default="0")
     upgraded_from: Mapped[str] = mapped_column(String(32), default="", server_default="")
+    owner: Mapped[str] = mapped_column(STUDENT_ID, default="", server_default="")
 
 
 class Replay(Base):
@@ -261,3 +264,68 @@ class Comparison(Base):
     state: Mapped[str] = mapped_column(String(8), default="running")
     error: Mapped[str] = mapped_column(Text, default="")
     sides: Mapped[str] = mapped_column(Text, default="[]")
+
+
+class AudienceSession(Base):
+    """An audience session with its polls, so that it survives a restart. state: JSON."""
+
+    __tablename__ = "audience_session"
+
+    code: Mapped[str] = mapped_column(String(16), primary_key=True)
+    state: Mapped[str] = mapped_column(Text)
+    updated_at: Mapped[str] = mapped_column(String(32))
+
+
+class Classroom(Base):
+    """A class. The one with the highest number is current; the students of earlier ones have no access.
+
+    lecturer_token: the drive token, unless `SYNOD_TOKEN_DRIVE` is set.
+    projected_run: the sandbox on the projector, or "".
+    """
+
+    __tablename__ = "classroom"
+
+    number: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    join_code: Mapped[str] = mapped_column(String(32))
+    lecturer_token: Mapped[str] = mapped_column(String(64))
+    projected_run: Mapped[str] = mapped_column(RUN_ID, default="")
+    created_at: Mapped[str] = mapped_column(String(32))
+
+
+class Student(Base):
+    """A member of a class. number: counts from 1 in the order of joining. token_hash: SHA-256, in hexadecimal."""
+
+    __tablename__ = "student"
+
+    student: Mapped[str] = mapped_column(STUDENT_ID, primary_key=True)
+    classroom: Mapped[int] = mapped_column(BigInteger, ForeignKey("classroom.number", ondelete="CASCADE"))
+    number: Mapped[int] = mapped_column(BigInteger)
+    name: Mapped[str] = mapped_column(String(100))
+    token_hash: Mapped[str] = mapped_column(String(64))
+    joined_at: Mapped[str] = mapped_column(String(32))
+
+
+class LessonProgress(Base):
+    """The step of a lesson that a student last reached, and whether they have ever finished the lesson."""
+
+    __tablename__ = "lesson_progress"
+
+    student: Mapped[str] = mapped_column(ForeignKey("student.student", ondelete="CASCADE"), primary_key=True)
+    lesson: Mapped[str] = mapped_column(String(200), primary_key=True)
+    step: Mapped[int] = mapped_column(BigInteger)
+    finished: Mapped[bool] = mapped_column()
+    updated_at: Mapped[str] = mapped_column(String(32))
+
+
+class ChallengeResult(Base):
+    """A student's best attempt at a challenge. It outlives `run`."""
+
+    __tablename__ = "challenge_result"
+
+    student: Mapped[str] = mapped_column(ForeignKey("student.student", ondelete="CASCADE"), primary_key=True)
+    challenge: Mapped[str] = mapped_column(String(200), primary_key=True)
+    run: Mapped[str] = mapped_column(RUN_ID)
+    won: Mapped[bool] = mapped_column()
+    commands: Mapped[int] = mapped_column(BigInteger)
+    elapsed_us: Mapped[int] = mapped_column(BigInteger)
+    updated_at: Mapped[str] = mapped_column(String(32))
