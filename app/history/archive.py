@@ -64,7 +64,7 @@ COLUMNS = [getattr(Run, field) for field in StoredRun.__struct_fields__]
 
 def _from_row(row: Any) -> StoredRun:
     run = StoredRun(*row)
-    return run if run.state != "halted" else msgspec.structs.replace(run, state="stored")
+    return run if run.state not in ("halted", "unloaded") else msgspec.structs.replace(run, state="stored")
 
 
 def utc_now() -> str:
@@ -175,6 +175,14 @@ class Archive:
         with self.database.reading() as connection:
             row = connection.execute(select(*COLUMNS).where(Run.run == run, Run.state != GONE)).one_or_none()
         return None if row is None else _from_row(row)
+
+    def is_unloaded(self, run: str, core_version: str) -> bool:
+        """Return whether a server closed the run only to save memory, and this simulation version recorded it."""
+        query = select(Run.run).where(
+            Run.run == run, Run.state == "unloaded", Run.core_version == core_version
+        )
+        with self.database.reading() as connection:
+            return connection.execute(query).first() is not None
 
     def latest(self) -> StoredRun | None:
         """Return the most recently opened run that has not failed."""

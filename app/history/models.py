@@ -21,8 +21,8 @@ class Run(Base):
     head_*: the end of the last recorded chunk.
     created_at: ISO 8601, UTC.
     bytes: the size of its chunks, keyframes and snapshots.
-    state: live, stored, failed, halted (live at shutdown, resumes at the next start) or gone (deleted but still
-    shared).
+    state: live, stored, failed, halted (live at shutdown, resumes at the next start), unloaded (resumes on demand)
+    or gone (deleted but still shared).
     origin: what created it; see `app.runs.info`.
     name: a user-defined name, or "".
     replay_warnings: how many commands and objects its `Replay` reports as not carried over.

@@ -62,8 +62,8 @@ class Server(Protocol):
         """The configured token of each role, "drive" first."""
         ...
 
-    def cluster(self, run: str) -> Cluster:
-        """Return the cluster of a run. Raises ApiError."""
+    def cluster(self, run: str, may_write: bool = False) -> Cluster:
+        """Return the cluster of a run. For a client that may write, an unloaded run resumes. Raises ApiError."""
         ...
 
     def offload(self, parse: Callable[[], T], size: int) -> T:

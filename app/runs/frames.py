@@ -35,10 +35,22 @@ class Frames:
 
     def due(self, now_s: float, interval_s: float) -> bool:
         """Return whether `interval_s` has passed since this last returned True."""
-        if now_s - self._last_s < interval_s:
+        if now_s < self.due_s(interval_s):
             return False
         self._last_s = now_s
         return True
+
+    def due_s(self, interval_s: float) -> float:
+        """Return the time at which the next frame is due."""
+        return self._last_s + interval_s
+
+    @property
+    def stale(self) -> bool:
+        """Whether the run has advanced, or its playback has changed, since the last frame."""
+        return self._last_s < 0 or self._last_sent[:2] != (
+            self._run_state.tail.head_seq,
+            self._run_state.world.now_us,
+        )
 
     def make_due(self) -> None:
         """Make the next frame due immediately, because a user is waiting to see a change."""

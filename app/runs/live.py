@@ -7,6 +7,7 @@ advance, up to which viewers may have seen the run. After a crash, the run is re
 
 from __future__ import annotations
 
+import math
 import traceback
 from collections.abc import Callable
 from typing import Any
@@ -35,12 +36,19 @@ from app.vocabulary.base import Command, Entry, Refused
 
 FRAME_INTERVAL_S = 0.05
 PROGRESS_INTERVAL_S = 0.25
+HOUSEKEEPING_S = 0.5
+"""How often a paused run flushes its log, checks the database files and reports a changed number of viewers."""
+RESPONSIVE_S = 0.25
+RESPONSIVE_TURNS = 12
+"""For `RESPONSIVE_S` after a command, a run advances this many times per frame: a client may wait for the result."""
 
 
 class LiveRun:
     """A run that can advance, either new or rebuilt from its stored commands.
 
     clock: returns monotonic seconds.
+    used_s: when it was last watched or used.
+    awaited: it was loaded on demand, and requests wait for its rebuild.
     """
 
     def __init__(
@@ -68,7 +76,9 @@ class LiveRun:
         self._outage = Outage(stored.run)
         self._sent_condition: dict[str, Any] = {}
         self._step = Step()
-        self._watched_s = clock()
+        self.used_s = clock()
+        self.awaited = self._busy = False
+        self._turned_s = self._commanded_s = -math.inf
         self._rebuild: Rebuild | None = None
         self._monitor = InvariantMonitor(
             stored.run, self._journal, sink, slices.pause_on_violation, self._on_verdict
@@ -106,6 +116,22 @@ class LiveRun:
         """The error that blocks the run until the database accepts its writes, or ""."""
         return self._outage.problem
 
+    @property
+    def watched(self) -> bool:
+        """Whether it has viewers."""
+        return self._sink.watched(self.run) > 0
+
+    @property
+    def idle(self) -> bool:
+        """Whether it is paused or has failed, and has no work left."""
+        working = self.pace.playing or self._step or self._rebuild or self.director or self.waiting
+        return bool(self.error) or not working
+
+    @property
+    def machines(self) -> int:
+        """The size of its cluster."""
+        return len(self.run_state.world.fault_context().machines)
+
     def condition(self) -> dict[str, Any]:
         """Return what blocks the run: `rebuilding` ({at_us, reached_us} or None) and `waiting`."""
         rebuild, now_us = self._rebuild, self.run_state.world.now_us
@@ -135,7 +161,7 @@ class LiveRun:
 
     def touch(self) -> None:
         """Mark the run as watched, and resume it if it was paused for lack of viewers."""
-        self._watched_s = self._clock()
+        self.used_s = self._clock()
         if self.paused_unwatched:
             self.paused_unwatched = False
             self.set_pace(playing=True)
@@ -174,6 +200,7 @@ class LiveRun:
             return entries
         taken = CommandAccepted(entries[0].seq, entries[0].at_us)
         self.secrets.remember(sealed)
+        self.used_s = self._commanded_s = self._clock()
 
         def record() -> CommandAccepted:
             self._journal.command(self._responses.commands + 1, id, taken.at_us, taken.seq, *sealed)
@@ -257,23 +284,23 @@ class LiveRun:
             self._sent_condition = condition
             self._sink.condition(self.run, condition)
 
-    def close(self, permanently: bool = True) -> None:
+    def close(self, state: str = "stored") -> None:
         """Flush the log and record the run's position. Raises OSError.
 
-        permanently: mark it as `stored`. Otherwise the server is shutting down, and the next one resumes the run.
+        state: `stored`; `unloaded` if it resumes on demand; or `halted` if the next server resumes it.
         """
         if self.director is not None:
             self.director.close()
         if self.error:
             return
         try:
-            self._complete(permanently)
+            self._complete(state)
         except OSError:
             raise
         except Exception as error:
             self._fail(error)
 
-    def _complete(self, permanently: bool) -> None:
+    def _complete(self, state: str) -> None:
         if self._unrecorded is not None:
             self._unrecorded.record()
         if self._rebuild is None:
@@ -282,34 +309,47 @@ class LiveRun:
             self._journal.pace(self.pace.playing or self.paused_unwatched, self.pace.speed, self._leased_us)
         if self._snapshots.due(closing=True):
             self._take_snapshot()
-        self._journal.end("stored" if permanently else "halted")
+        self._journal.end(state)
 
     # -- the loop's turn ----------------------------------------------------------------------------
 
-    def turn(self, now_s: float) -> bool:
-        """Do one slice of work, and return whether more is due."""
+    def due_s(self, interval_s: float) -> float:
+        """Return when the run needs its next turn, if frames are `interval_s` apart."""
+        if self.error:
+            return math.inf
+        if self._outage.problem:
+            return self._outage.retry_at_s
+        if self._busy or self._rebuild is not None or self._turned_s < 0:
+            return 0.0
+        if self.pace.playing and self._turned_s < self._commanded_s + RESPONSIVE_S:
+            return min(self.frames.due_s(interval_s), self._turned_s + interval_s / RESPONSIVE_TURNS)
+        if self.pace.playing or self.director is not None or self.frames.stale:
+            return self.frames.due_s(interval_s)
+        # All paused runs share these instants, so that the loop wakes once for them.
+        return (self._turned_s // HOUSEKEEPING_S + 1) * HOUSEKEEPING_S
+
+    def turn(self, now_s: float, interval_s: float = FRAME_INTERVAL_S) -> None:
+        """Do one slice of work. interval_s: the time between frames."""
         if self.error or not self._outage.due(now_s):
-            return False
+            return
+        self._turned_s = now_s
         try:
             if self.waiting:
                 self._retry_writes()
-            busy = self._rebuild_slice() if self._rebuild else self._advance(now_s)
+            self._busy = self._rebuild_slice() if self._rebuild else self._advance(now_s)
             self._check_world()
             self._pause_on_violation()
             if self.director is not None and self.ready:
                 self.director.update(now_s)
-            self._publish_if_due(now_s)
+            self._publish_if_due(now_s, interval_s)
             self._journal.flush(self.run_state.digest, self.run_state.world.view, now_s)
             if self._snapshots.due():
                 self._take_snapshot()
             self._pause_if_unwatched(now_s)
         except OSError as error:
             self._start_backoff(error)
-            return False
         except Exception as error:
             self._fail(error)
-            return False
-        return busy
 
     def _take_snapshot(self) -> None:
         """Take a snapshot from which the run can resume."""
@@ -352,7 +392,8 @@ class LiveRun:
             self._flush()
             self._responses = rebuild.finish(self._journal) or self._responses
             self.stored = self._archive.get(self.run) or self.stored
-            self._rebuild = None
+            self._rebuild, self.awaited = None, False
+            self.frames.drop()
             self._leased_us = max(self._leased_us, self.run_state.world.now_us)
             self.pace.rebase(self.run_state.world.now_us, self._clock())
             self.frames.make_due()
@@ -390,13 +431,13 @@ class LiveRun:
         if self.director is not None:
             self.director.on_verdict(verdict)
 
-    def _publish_if_due(self, now_s: float) -> None:
-        """Send a frame to the sink, at most twenty times a second and only if something changed."""
+    def _publish_if_due(self, now_s: float, interval_s: float) -> None:
+        """Send a frame to the sink, at most once per interval and only if something changed."""
         if self._rebuild is not None:
             self.frames.drop()
             if self.frames.due(now_s, PROGRESS_INTERVAL_S):
                 self._send_condition()
-        elif self.frames.due(now_s, FRAME_INTERVAL_S):
+        elif self.frames.due(now_s, interval_s):
             self._send_condition()
             self.publish()
 
@@ -407,11 +448,9 @@ class LiveRun:
 
     def _pause_if_unwatched(self, now_s: float) -> None:
         """Pause the run if it has had no viewers for too long."""
-        if self._sink.watched(self.run):
-            self._watched_s = now_s
-        elif (
-            self.pace.playing and self._rebuild is None and now_s - self._watched_s > self._slices.unwatched_s
-        ):
+        if self.watched:
+            self.used_s = now_s
+        elif self.pace.playing and self._rebuild is None and now_s - self.used_s > self._slices.unwatched_s:
             self.set_pace(playing=False)
             self.paused_unwatched = True
 

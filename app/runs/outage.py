@@ -17,19 +17,19 @@ class Outage:
         self.problem = ""
         self._run = run
         self._backoff_s = INITIAL_BACKOFF_S
-        self._retry_at_s = 0.0
+        self.retry_at_s = 0.0
 
     def failed(self, error: OSError, now_s: float) -> None:
         """Record a failed attempt."""
         if not self.problem:
             self._log(f"is waiting for the database: {error}")
         self.problem = str(error)
-        self._retry_at_s = now_s + self._backoff_s
+        self.retry_at_s = now_s + self._backoff_s
         self._backoff_s = min(2 * self._backoff_s, MAX_BACKOFF_S)
 
     def due(self, now_s: float) -> bool:
         """Return whether it is time to retry, or there is no outage."""
-        return not self.problem or now_s >= self._retry_at_s
+        return not self.problem or now_s >= self.retry_at_s
 
     def clear(self) -> None:
         """Record the end of the outage."""

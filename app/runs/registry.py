@@ -1,4 +1,4 @@
-"""The registry of live runs, and the loop that gives each of them a time slice in turn."""
+"""The registry of live runs, and the loop that runs them."""
 
 from __future__ import annotations
 
@@ -7,13 +7,16 @@ import secrets
 import threading
 import time
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from typing import Any, TypeVar
 
 from app.i18n import translate, without_full_stop
 from app.runs.calls import Inbox, PendingCall
+from app.runs.capacity import Capacity, is_recording
 from app.runs.info import parent_of, run_metadata
-from app.runs.live import LiveRun
+from app.runs.live import HOUSEKEEPING_S, LiveRun
 from app.runs.ports import Archive, Engine, Shared, Sink, StoredRun
+from app.runs.scheduler import Scheduler
 from app.runs.slices import Slices
 from app.vocabulary.errors import SynodError
 
@@ -22,12 +25,12 @@ T = TypeVar("T")
 ALPHABET = "23456789abcdefghjkmnpqrstuvwxyz"
 CLOSE_TIMEOUT_S = 5.0
 """How long a stopping server keeps trying to flush its runs."""
-IDLE_S = 0.004
-"""How long the loop sleeps when no run has work due. It also bounds how late an entry is shown."""
+BUSY_SLEEP_S = 0.0005
+"""The loop sleeps this long even when it has work, so that sockets are served."""
 
 
 class TooManyRunsError(SynodError):
-    """The maximum number of runs is already live."""
+    """The maximum number of runs is already playing for viewers."""
 
     code, status = "too-many-runs", 409
 
@@ -52,7 +55,7 @@ def new_run_id() -> str:
 class RunRegistry:
     """The live runs by ID. Every method below `call_in_loop` must be called in the loop.
 
-    runs_max: the maximum number of live runs.
+    runs_max, unload_after_s: see `Capacity`.
     """
 
     def __init__(
@@ -61,19 +64,22 @@ class RunRegistry:
         archive: Archive,
         sink: Sink,
         slices: Slices,
-        runs_max: int = 4,
+        runs_max: int = 100,
+        unload_after_s: float = 300.0,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
         self.engine, self.archive, self.slices = engine, archive, slices
         self.live: dict[str, LiveRun] = {}
         self.default = ""
-        self._sink, self._runs_max, self._clock = sink, runs_max, clock
+        self._sink, self._clock = sink, clock
+        self._capacity, self._scheduler = Capacity(runs_max, unload_after_s), Scheduler()
         self._wake = threading.Event()
         self._inbox = Inbox(self._wake.set)
         self._stopping = False
         self._diverged: set[str] = set()
         self._new_default: Callable[[], LiveRun] | None = None
-        self._turns = 0
+        self._pace_changes: dict[str, int] = {}
+        self._due_s = self._unload_due_s = 0.0
 
     def call_in_loop(self, function: Callable[[], T]) -> PendingCall[T]:
         """Queue `function` to be called in the loop. Raises QueueFullError."""
@@ -85,7 +91,7 @@ class RunRegistry:
         Raises TooManyRunsError, or a validation error for the scenario.
         """
         self.engine.build(scenario_text, seed)
-        self._ensure_capacity()
+        self._ensure_capacity(origin)
         return self._start(self._create_stored(scenario, scenario_text, seed, origin))
 
     def create_scripted(
@@ -110,7 +116,7 @@ class RunRegistry:
         Raises TooManyRunsError, or a validation error for the scenario.
         """
         self.engine.build(scenario_text, seed)
-        self._ensure_capacity()
+        self._ensure_capacity(origin)
         stored = self._create_stored(scenario, scenario_text, seed, origin, run)
         return self._start(self.archive.store_commands(stored.run, commands, reached_us, shared, name, plan))
 
@@ -141,8 +147,14 @@ class RunRegistry:
         if stored.state == "failed":
             raise ReadOnlyRunError(translate("error-run-failed", run=run))
         self._check(stored)
-        self._ensure_capacity()
+        self._ensure_capacity(stored.origin)
         return self._start(stored)
+
+    def load(self, run: str) -> None:
+        """Start resuming a run if it was unloaded. Raises ReadOnlyRunError or TooManyRunsError."""
+        if run not in self.live and self.archive.is_unloaded(run, self.engine.core_version):
+            loaded = self.open(run)
+            loaded.awaited = loaded.rebuilding and not loaded.replaying
 
     def _check(self, stored: StoredRun) -> None:
         """Raise ReadOnlyRunError if the run cannot be executed because it is damaged or needs a missing plugin."""
@@ -192,13 +204,21 @@ class RunRegistry:
                     "Run %s was not resumed after the restart. %s", run, reason
                 )
 
-    def close(self, run: str, permanently: bool = True) -> None:
-        """Close a live run. permanently: as in `LiveRun.close`.
+    def close(self, run: str, state: str = "stored") -> None:
+        """Close a live run. state: as in `LiveRun.close`.
 
         Raises OSError if it cannot be recorded; it then stays live.
         """
-        self.live[run].close(permanently)
+        self.live[run].close(state)
         del self.live[run]
+
+    def _unload(self, run: LiveRun) -> None:
+        """Close a run so that it resumes on demand. Its viewers stay joined and notice nothing. Raises OSError."""
+        if run.watched and run.ready and not run.waiting:
+            run.publish()
+            # Viewers ignore the playback state of frames with a lower count.
+            self._pace_changes[run.run] = run.pace.changes
+        self.close(run.run, "unloaded")
 
     def discard(self, run: str) -> None:
         """Delete a run whose replay the user stopped."""
@@ -262,7 +282,7 @@ class RunRegistry:
         return {
             **run_metadata(stored),
             "head_seq": stored.head_seq,
-            "now_us": stored.head_us,
+            "now_us": stored.reached_us if is_recording(stored.origin) else stored.head_us,
             "reached_us": stored.reached_us,
             "playing": False,
             "speed": stored.speed,
@@ -284,56 +304,62 @@ class RunRegistry:
 
     def _start(self, stored: StoredRun) -> LiveRun:
         run = LiveRun(stored, self.engine, self.archive, self._sink, self._clock, self.slices)
+        run.pace.changes = self._pace_changes.pop(stored.run, 0)
         self.live[stored.run] = run
         return run
 
     def full_of_replays(self) -> bool:
         """Return whether starting another run would interrupt a replay."""
-        unwatched = self._unwatched()
-        return (
-            len(self.live) >= self._runs_max and bool(unwatched) and all(run.replaying for run in unwatched)
-        )
+        runs = self.live.values()
+        if not self._capacity.is_full(runs, self.default):
+            return False
+        unloadable = self._capacity.unloadable(runs, self.default)
+        return bool(unloadable) and unloadable[0].replaying
 
-    def _unwatched(self) -> list[LiveRun]:
-        return [
-            run for name, run in self.live.items() if name != self.default and not self._sink.watched(name)
-        ]
-
-    def _ensure_capacity(self) -> None:
-        """Close an unwatched run if the limit has been reached. Raises TooManyRunsError if there is none."""
-        if len(self.live) < self._runs_max:
+    def _ensure_capacity(self, origin: str) -> None:
+        """Unload runs to make room for one with this origin. Raises TooManyRunsError if that is impossible."""
+        if is_recording(origin):
             return
-        if unwatched := self._unwatched():
-            self.close(min(unwatched, key=lambda run: run.replaying).run)
-            return
-        raise TooManyRunsError(translate("error-too-many-runs", count=len(self.live)))
+        capacity, runs = self._capacity, self.live.values()
+        for run in capacity.over_memory(runs, self.default):
+            self._unload(run)
+        while capacity.is_full(runs, self.default):
+            unloadable = capacity.unloadable(runs, self.default)
+            if not unloadable:
+                raise TooManyRunsError(translate("error-too-many-runs", count=capacity.runs_max))
+            self._unload(unloadable[0])
 
     # -- the loop -----------------------------------------------------------------------------------
 
     def loop(self) -> None:
-        """Give every run a slice in turn until `stop` is called. Runs in its own greenlet or thread."""
+        """Run rounds, sleeping until work is due, until `stop` is called. Runs in its own greenlet or thread."""
         while not self._stopping:
-            busy = self.turn()
-            # Sleep briefly even when busy, so that sockets are served.
-            self._wake.wait(0.0005 if busy else IDLE_S)
+            self.turn()
+            self._wake.wait(max(BUSY_SLEEP_S, self._due_s - self._clock()))
             self._wake.clear()
 
     def turn(self) -> bool:
-        """Run one round, and return whether any run has more work due."""
-        busy = self._inbox.drain()
-        now_s = self._clock()
-        slow = [run for run in self.live.values() if run.replaying or run.upgrading]
-        rebuilding = [run for run in self.live.values() if run.rebuilding and run not in slow]
-        # Rebuild one run at a time, so that the first is ready sooner. The default run goes first.
-        deferred = sorted(rebuilding, key=lambda run: run.run != self.default)[1:]
-        # These start from the beginning and can take hours. They take turns, so a long one delays no other.
-        self._turns += 1
-        deferred += [run for index, run in enumerate(slow) if index != self._turns % len(slow)]
-        for run in list(self.live.values()):
-            busy = (run not in deferred and run.turn(now_s)) or busy
-            if run.upgrading and run.error:
+        """Run one round, and return whether more work is due."""
+        self._inbox.drain()
+        now_s, runs = self._clock(), list(self.live.values())
+        due_s = self._scheduler.run_round(runs, self.default, now_s)
+        for run in runs:
+            if run.error and run.upgrading:
                 self._abandon_upgrade(run)
-        return busy or any(not run.waiting for run in slow)
+                due_s = now_s
+        if now_s >= self._unload_due_s:
+            self._unload_unused(now_s)
+        self._due_s = min(due_s, self._unload_due_s)
+        return self._due_s <= now_s
+
+    def _unload_unused(self, now_s: float) -> None:
+        """Unload one unused run per round, because that may take a snapshot."""
+        self._unload_due_s = (now_s // HOUSEKEEPING_S + 1) * HOUSEKEEPING_S
+        if unused := self._capacity.unused(self.live.values(), self.default, now_s):
+            # If the database is unavailable, the run stays live until a later attempt.
+            with suppress(OSError):
+                self._unload(unused[0])
+                self._unload_due_s = now_s
 
     def stop(self) -> None:
         """Ask the loop to exit. Call `close_all` after it has."""
@@ -347,7 +373,7 @@ class RunRegistry:
             problem = ""
             for run in list(self.live):
                 try:
-                    self.close(run, permanently=False)
+                    self.close(run, "halted")
                 except OSError as error:
                     problem = str(error)
             if not problem or time.monotonic() > until_s:

@@ -124,6 +124,7 @@ class AudienceService:
             address = "" if self._synod.settings.loopback else self._synod.address
             return {"code": hosted.session.code, "address": address, "desk": presenter_state(hosted)}
 
+        self._synod.load(params.run)
         return self._respond(handle)
 
     def disconnected(self, guest: Guest) -> None:

@@ -70,6 +70,7 @@ def start_demo(synod: Synod, run: str, demo_id: str) -> dict[str, Any]:
         director.begin()
         return _status(live)
 
+    synod.load(run)
     return synod.call_in_loop(start)
 
 

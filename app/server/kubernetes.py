@@ -24,6 +24,7 @@ from app.server.errors import RefusedError
 from app.server.offload import parse_in_thread
 from app.vocabulary.base import Entry, Refused
 from app.vocabulary.commands import SubmitManifest
+from app.vocabulary.errors import SynodError
 from app.world.observer import DryRunResult
 
 if TYPE_CHECKING:
@@ -122,7 +123,7 @@ class LiveCluster(StoredCluster):
             # A Kubernetes client waits for the store's response, which reports a missing object as 404.
             plain = msgspec.to_builtins(request)
             result = self._synod.command(self.run, uuid.uuid4().hex, plain, check_target=False)
-        except RefusedError as error:
+        except SynodError as error:
             reason = {422: "BadRequest", 504: "Timeout"}.get(error.status, "ServiceUnavailable")
             raise ApiError(reason, str(error)) from None
         return result if isinstance(result, Refused) else result.seq
@@ -155,8 +156,10 @@ class Kubernetes:
     def offload(self, parse: Callable[[], T], size: int) -> T:
         return parse_in_thread(parse, size)
 
-    def cluster(self, run: str) -> StoredCluster:
-        """Return the cluster of a run. Raises ApiError."""
+    def cluster(self, run: str, may_write: bool = False) -> StoredCluster:
+        """Return the cluster of a run. For a client that may write, an unloaded run resumes. Raises ApiError."""
+        if may_write:
+            self._synod.load(run)
         try:
             return self._synod.call_in_loop(lambda: self._live_cluster(run)) or self._stored_cluster(
                 self._synod.stored(run)

@@ -9,7 +9,7 @@ from copy import copy
 from typing import Any
 
 import msgspec
-from msgspec import Struct
+from msgspec import Struct, field
 
 from app.i18n.language import ENGLISH, current_locale, use_locale
 from app.runs.info import Origin, code_of
@@ -25,6 +25,8 @@ from app.vocabulary.errors import SynodError
 log = logging.getLogger(__name__)
 
 REBUILD_POLL_S = 0.05
+LONG_POLL_S = 1.0
+"""How long a poll waits for a recording to finish, so that a whole class polls once a second."""
 COMPLETE_PPM = 1_000_000
 
 
@@ -37,6 +39,7 @@ class LessonStatus(Struct):
     error: Text = ""
     run: str = ""
     recording: Recording | None = None
+    finished: threading.Event = field(default_factory=threading.Event)
 
 
 class LessonService:
@@ -71,7 +74,11 @@ class LessonService:
                 threading.Thread(
                     target=self._record_in_thread, args=(status, current_locale()), daemon=True
                 ).start()
-        return copy(status)
+                return copy(status)
+        if status.state != "running":
+            return status
+        status.finished.wait(LONG_POLL_S)
+        return self.get(lesson)
 
     def _status(self, file: LessonFile) -> LessonStatus:
         status = self._statuses.get(file.lesson.id)
@@ -92,6 +99,7 @@ class LessonService:
                 status.error = ScriptError("script-internal-error").translations()
             finally:
                 status.state = "done" if status.recording else "failed"
+                status.finished.set()
 
     def _record(self, status: LessonStatus) -> None:
         lesson, source, scenario = status.file.lesson, status.file.source, status.file.scenario
@@ -113,9 +121,23 @@ class LessonService:
             origin = Origin("lesson", {"title": localize(lesson.title, ENGLISH), "lesson": lesson.id})
             cluster = (scenario.name, text, lesson.seed)
             run = self._synod.open_scripted(*cluster, recording.commands, recording.until_us, origin)["run"]
-        while self._synod.meta(run)["rebuilding"] is not None:
-            time.sleep(REBUILD_POLL_S)
+        self._store(run)
         status.run, status.recording, status.reached_ppm = run, recording, COMPLETE_PPM
+
+    def _store(self, run: str) -> None:
+        """Wait until the run's log is complete, then unload it: readers need only the log. Raises RefusedError."""
+        synod = self._synod
+        while (meta := synod.meta(run))["rebuilding"] is not None:
+            time.sleep(REBUILD_POLL_S)
+        if meta["state"] == "failed":
+            raise RefusedError("run-failed", 409, run=run)
+
+        def close() -> None:
+            live = synod.registry.live.get(run)
+            if live is not None and not live.watched and run != synod.registry.default:
+                synod.registry.close(run, "unloaded")
+
+        synod.call_in_loop(close)
 
     def _find_run(self, scenario_text: str, seed: int, recording: Recording) -> str:
         """Return a complete stored run of the same recording, such as one from before a restart, or ""."""

@@ -63,7 +63,7 @@ def preview(synod: Synod, run: str, manifest: str) -> list[dict[str, Any]]:
 def _client(synod: Synod, run: str, may_write: bool) -> Client:
     synod.stored(run)
     try:
-        return Client(synod.kubernetes.cluster(run), "", may_write)
+        return Client(synod.kubernetes.cluster(run, may_write), "", may_write)
     except ApiError:
         raise RefusedError("run-not-ready", 409, run=run) from None
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any, TypeVar
 
 import msgspec
@@ -46,6 +47,7 @@ from app.server.searches import SearchService
 from app.server.streaming.hub import Hub, Transport
 from app.server.what_if import WhatIfService
 from app.vocabulary.base import Command, Refused
+from app.vocabulary.errors import SynodError
 
 T = TypeVar("T")
 UNRECORDED_POLL_S = 0.05
@@ -112,7 +114,8 @@ class Synod:
         self.what_if = WhatIfService(processes, self.record)
         self.comparisons = ComparisonService(Comparisons(self.database), version, processes, self.record)
         self.kubernetes = Kubernetes(self)
-        self.registry = RunRegistry(self.engine, self.archive, self.hub, self.slices, self.settings.runs_max)
+        limits = self.settings.runs_max, self.settings.unload_after_s
+        self.registry = RunRegistry(self.engine, self.archive, self.hub, self.slices, *limits)
 
     def start(self, address: str = "") -> None:
         """Resume the default run or create the first one, and start the run loop. Later calls do nothing.
@@ -190,6 +193,31 @@ class Synod:
         except CallTimeoutError:
             raise self._timeout_error() from None
 
+    def call_on_run(self, run: str, function: Callable[[LiveRun], T]) -> T:
+        """Call `function` in the run loop with a live run. If the run was unloaded, resume it first.
+
+        Raises RefusedError or TooManyRunsError, and whatever `function` raises.
+        """
+
+        def attempt() -> list[T]:
+            self.registry.load(run)
+            live = self._live(run)
+            return [] if live.awaited else [function(live)]
+
+        until_s = time.monotonic() + self.settings.api_timeout_s
+        while not (results := self.call_in_loop(attempt)):
+            if time.monotonic() > until_s:
+                raise RefusedError("run-not-ready", 409, run=run)
+            time.sleep(POLL_S)
+        return results[0]
+
+    def load(self, run: str) -> None:
+        """Resume a run if it was unloaded and the server has room for it. Otherwise it can still be read."""
+        live = self.registry.live.get(run)
+        if live is None or live.awaited:
+            with suppress(SynodError):
+                self.call_on_run(run, lambda _live: None)
+
     # -- runs ---------------------------------------------------------------------------------------
 
     def stored(self, run: str) -> StoredRun:
@@ -247,7 +275,7 @@ class Synod:
             raise RefusedError("command-malformed", 422, problem=validation_message(error)) from None
         until_s = time.monotonic() + self.settings.api_timeout_s
         while isinstance(
-            result := self.call_in_loop(lambda: submit(self._live(run), id, command, check_target)),
+            result := self.call_on_run(run, lambda live: submit(live, id, command, check_target)),
             UnrecordedCommand,
         ):
             if time.monotonic() > until_s:
@@ -313,7 +341,7 @@ class Synod:
         """Start what-if runs from an entry, or from the current state if at_seq is None. Raises RefusedError."""
         options = {"count": count, "horizon_us": horizon_us}
         if at_seq is None:
-            return self.call_in_loop(lambda: self._start_what_if_now(run, options))
+            return self.call_on_run(run, lambda live: self._start_what_if_now(live, options))
         stored, at_us, before = self._past(run, at_seq)
         if stored.core_version != self.engine.core_version:
             raise RefusedError("run-other-code", 409, run=run)
@@ -337,8 +365,8 @@ class Synod:
         at_us = int(entry[1]) + 1
         return stored, at_us, [item for item in self.archive.commands(run) if item.at_us < at_us]
 
-    def _start_what_if_now(self, run: str, options: Response) -> Response:
-        live = self._live(run)
+    def _start_what_if_now(self, live: LiveRun, options: Response) -> Response:
+        run = live.run
         if not live.ready:
             raise RefusedError("run-not-ready", 409, run=run)
         now_us, head_seq = live.run_state.world.now_us, live.run_state.tail.head_seq
@@ -352,8 +380,7 @@ class Synod:
         """Change playback. until: a stop condition; see `app.runs.until`. Raises RefusedError or UntilError."""
         stop_condition = step if until is None else parse_until(until)
 
-        def change() -> Response:
-            live = self._live(run)
+        def change(live: LiveRun) -> Response:
             live.touch()
             if isinstance(stop_condition, Until):
                 stop_condition.check(
@@ -362,7 +389,7 @@ class Synod:
             live.set_pace(playing, speed, stop_condition)
             return live.meta()
 
-        return self.call_in_loop(change)
+        return self.call_on_run(run, change)
 
     def flush_run(self, run: str) -> StoredRun:
         """Flush a run's log to the database and return the stored run. Raises RefusedError."""

@@ -14,6 +14,7 @@ from app.history.reader import StoredKeyframe
 from app.i18n import without_full_stop
 from app.runs.live import LiveRun
 from app.runs.ports import Frame
+from app.runs.registry import ReadOnlyRunError, TooManyRunsError
 from app.server.errors import RefusedError, refused_dict
 from app.server.permissions import token_scope
 from app.server.service import Synod
@@ -72,6 +73,8 @@ class ViewerService:
 
     def join(self, viewer: Viewer, run: str, after_seq: int | None, digest: str | None) -> Response:
         def handle() -> Response:
+            if viewer.driver:
+                self._synod.load(run)
             live = self._synod.registry.live.get(run)
             will_stream = live is not None and not live.error and (live.ready or after_seq is not None)
             stored_log = None if will_stream else self._read_stored_log(run)
@@ -96,7 +99,7 @@ class ViewerService:
     def move(self, viewer: Viewer, run: str, to: str, title: str) -> Response:
         def handle() -> Response:
             for run_id in (run, to):
-                if run_id not in self._synod.registry.live:
+                if run_id not in self._synod.registry.live and self._synod.archive.get(run_id) is None:
                     raise RefusedError("run-unknown", run=run_id[:ID_MAX])
             self._hub.move(viewer, run, to, title)
             return {}
@@ -140,6 +143,8 @@ class ViewerService:
             return {"ok": True, **(self._synod.call_in_loop(work) if in_loop else work())}
         except RefusedError as error:
             return {"ok": False, "refused": refused_dict(error.refused)}
+        except (TooManyRunsError, ReadOnlyRunError) as error:
+            return {"ok": False, "refused": {"code": error.code, "fields": {}, "sentence": error.sentence}}
         except DatabaseUnavailableError as error:
             return self.refusal("database-silent", problem=without_full_stop(error))
 
@@ -209,7 +214,7 @@ class ViewerService:
             run=run,
             first_seq=keyframe.seq + 1,
             head_seq=stored.head_seq,
-            head_us=stored.head_us,
+            head_us=stored.head_us if live is not None else meta["now_us"],
             speed=stored.speed,
             playing=False,
             true_speed=0.0,

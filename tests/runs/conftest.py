@@ -23,7 +23,7 @@ DEFAULT_SEAL = SnapshotSigner(b"our key", "today's sources")
 
 
 class ListSink:
-    """Records frames and notifications. `viewers` is the simulated viewer count."""
+    """Records frames and notifications. `viewers` is the viewer count of runs not in `viewers_of`."""
 
     def __init__(self) -> None:
         self.frames: list[Frame] = []
@@ -32,6 +32,7 @@ class ListSink:
         self.conditions: list[dict[str, Any]] = []
         self.verdicts: list[tuple[int, Verdict]] = []
         self.viewers = 1
+        self.viewers_of: dict[str, int] = {}
 
     def frame(self, frame: Frame, keyframe: Callable[[], Keyframe]) -> None:
         self.frames.append(frame)
@@ -49,7 +50,7 @@ class ListSink:
         self.verdicts.append((self.frames[-1].head_seq, verdict))
 
     def watched(self, run: str) -> int:
-        return self.viewers
+        return self.viewers_of.get(run, self.viewers)
 
 
 class RegistryHarness:

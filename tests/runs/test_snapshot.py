@@ -26,7 +26,7 @@ LONG_S = 1_000.0
 def take_snapshot(harness: RegistryHarness, run: LiveRun) -> int:
     """Force a snapshot and return the seq of its last entry."""
     run.run_state.cpu_since_snapshot_s = LONG_S
-    harness.registry.turn()
+    run.turn(harness.now_s)
     assert run.run_state.cpu_since_snapshot_s < LONG_S
     return run.run_state.tail.head_seq
 

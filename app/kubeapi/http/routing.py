@@ -31,7 +31,8 @@ def route(server: Server, request: KubeRequest) -> Response:
     if request.path == "kubeconfig":
         address = request.request.base_url.rpartition("/")[0]
         return Response(kubeconfig(address, request.run), content_type="application/yaml")
-    client = Client(server.cluster(request.run), request.client, request.role == "drive")
+    may_write = request.role == "drive"
+    client = Client(server.cluster(request.run, may_write), request.client, may_write)
     return with_warnings(_serve(client, request), client.warnings)
 
 

@@ -1,0 +1,114 @@
+"""How the run loop shares CPU time, and when it sleeps."""
+
+from types import SimpleNamespace
+
+import pytest
+
+from app.runs.live import FRAME_INTERVAL_S, HOUSEKEEPING_S
+from app.runs.scheduler import FRAME_INTERVAL_MAX_S, Scheduler
+from app.vocabulary.commands import KillNode
+
+SLICE_S = 0.003
+
+
+class Loop:
+    """A scheduler on a simulated CPU."""
+
+    def __init__(self):
+        self.now_s, self.runs, self.default = 0.0, [], ""
+        self.scheduler = Scheduler(lambda: self.now_s)
+
+    def add(self, demand, watched=True, slice_s=SLICE_S):
+        self.runs.append(Load(self, demand, watched, slice_s))
+        return self.runs[-1]
+
+    def play(self, seconds):
+        for run in self.runs:
+            run.served_s = run.longest_wait_s = 0.0
+        until_s = self.now_s + seconds
+        while self.now_s < until_s:
+            due_s = self.scheduler.run_round(self.runs, self.default, self.now_s)
+            self.now_s = max(self.now_s, due_s)
+
+
+class Load:
+    """A playing run that needs the fraction `demand` of a core."""
+
+    def __init__(self, loop, demand, watched, slice_s):
+        self.loop, self.demand, self.watched, self.slice_s = loop, demand, watched, slice_s
+        self.run, self.awaited, self.pace = str(len(loop.runs)), False, SimpleNamespace(playing=True)
+        self.last_s, self.backlog_s, self.interval_s = loop.now_s, 0.0, 0.0
+
+    def due_s(self, interval_s):
+        self.interval_s = interval_s
+        return self.last_s + (0 if self.backlog_s else interval_s)
+
+    def turn(self, now_s, interval_s):
+        self.longest_wait_s = max(self.longest_wait_s, self.loop.now_s - self.due_s(interval_s))
+        self.backlog_s += (now_s - self.last_s) * self.demand
+        work_s = min(self.backlog_s, self.slice_s)
+        self.backlog_s, self.last_s = self.backlog_s - work_s, now_s
+        self.served_s += work_s
+        self.loop.now_s += work_s
+
+
+@pytest.mark.parametrize("quiet_s", [0, 600], ids=["from the start", "after a quiet lecture"])
+def test_fast_runs_do_not_delay_a_light_run(quiet_s):
+    loop = Loop()
+    light = loop.add(0.01)
+    loop.play(quiet_s)
+    for _ in range(20):
+        loop.add(10)
+    loop.play(1)
+    loop.play(5)
+    assert light.served_s == pytest.approx(0.05, rel=0.03)
+    assert light.longest_wait_s <= 2 * SLICE_S
+
+
+def test_default_run_keeps_a_high_speed_beside_fast_runs():
+    loop = Loop()
+    lecture = loop.add(0.4)
+    loop.default = lecture.run
+    for _ in range(10):
+        loop.add(10)
+    loop.play(10)
+    assert lecture.served_s == pytest.approx(4, rel=0.03)
+
+
+def test_saturated_loop_is_shared_by_time_and_favours_watched_runs():
+    loop = Loop()
+    short, long, unwatched = loop.add(10), loop.add(10, slice_s=0.03), loop.add(10, watched=False)
+    loop.play(9)
+    assert [run.served_s for run in (short, long, unwatched)] == pytest.approx([4, 4, 1], rel=0.05)
+
+
+@pytest.mark.parametrize(("runs", "interval_s"), [(30, FRAME_INTERVAL_S), (100, FRAME_INTERVAL_MAX_S)])
+def test_frames_are_less_frequent_when_many_runs_play(runs, interval_s):
+    loop = Loop()
+    loads = [loop.add(0.001) for _ in range(runs)]
+    loop.play(0.1)
+    assert {load.interval_s for load in loads} == {interval_s}
+
+
+@pytest.mark.parametrize(
+    ("playing", "turns_per_s"), [(False, 1 / HOUSEKEEPING_S), (True, 1 / FRAME_INTERVAL_S)]
+)
+def test_run_gets_turns_only_when_it_has_work(harness, monkeypatch, playing, turns_per_s):
+    run = harness.new()
+    run.set_pace(playing=playing)
+    harness.advance(1)
+    turns, turn = [], run.turn
+    monkeypatch.setattr(run, "turn", lambda *arguments: (turns.append(harness.now_s), turn(*arguments)))
+    harness.advance(5)
+    assert len(set(turns)) == pytest.approx(5 * turns_per_s, rel=0.2)
+
+
+def test_paused_run_shows_a_command_at_once_and_stores_it_soon(harness):
+    run = harness.new()
+    run.set_pace(playing=False)
+    harness.advance(0.7)
+    accepted = run.submit("kill", KillNode("s1"))
+    harness.registry.turn()
+    assert harness.sink.frames[-1].head_seq >= accepted.seq
+    harness.advance(1.5)
+    assert harness.archive.get(run.run).head_seq >= accepted.seq

@@ -1,0 +1,98 @@
+"""A server with room for one run beside the default: unloaded runs resume on demand, and lessons need no room."""
+
+import pytest
+
+from app import create_app
+from tests.patience import eventually
+from tests.web.conftest import browser, settings
+
+DRIVE, WATCH = "drive-token", "watch-token"
+KILL = {"id": "kill", "command": {"type": "kill-node", "node": "s1"}}
+CONFIG_MAP = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "late"}}
+
+
+def start(folder):
+    app = create_app(settings(folder, runs_max=2, token_drive=DRIVE, token_watch=WATCH))
+    app.extensions["synod"].start()
+    return app
+
+
+def client_of(app, token=DRIVE):
+    client = browser(app)
+    client.environ_base["HTTP_AUTHORIZATION"] = f"Bearer {token}"
+    return client
+
+
+@pytest.fixture(scope="module")
+def app(tmp_path_factory):
+    app = start(tmp_path_factory.mktemp("unloading"))
+    yield app
+    app.extensions["synod"].stop()
+
+
+def create(client):
+    return client.post("/api/v1/runs", json={"scenario": "classroom"}).get_json()["run"]
+
+
+def meta(client, run):
+    return client.get(f"/api/v1/runs/{run}").get_json()
+
+
+def unloaded_run(client):
+    run = create(client)
+    eventually(lambda: meta(client, run)["now_us"] > 0, "the run has advanced")
+    create(client)
+    assert meta(client, run)["state"] == "stored"
+    return run
+
+
+@pytest.mark.parametrize(
+    ("path", "body"),
+    [
+        ("/api/v1/runs/{}/commands", KILL),
+        ("/api/v1/runs/{}/pace", {"speed": 2}),
+        ("/k8s/{}/api/v1/namespaces/default/configmaps", CONFIG_MAP),
+    ],
+    ids=["command", "playback", "kubectl"],
+)
+def test_write_resumes_an_unloaded_run(app, path, body):
+    client = client_of(app)
+    run = unloaded_run(client)
+    response = client.post(path.format(run), json=body)
+    assert response.status_code < 300, response.get_json()
+    assert (meta(client, run)["state"], meta(client, run)["playing"]) == ("live", True)
+
+
+def test_read_only_client_reads_an_unloaded_run_without_resuming_it(app):
+    run, watcher = unloaded_run(client_of(app)), client_of(app, WATCH)
+    assert watcher.get(f"/k8s/{run}/api/v1/nodes").status_code == 200
+    assert watcher.post(f"/api/v1/runs/{run}/commands", json=KILL).status_code == 403
+    assert meta(watcher, run)["state"] == "stored"
+
+
+def test_lesson_opens_on_a_full_server(app, monkeypatch):
+    client, synod = client_of(app), app.extensions["synod"]
+    waiting = unloaded_run(client)
+    watched = set(synod.registry.live)
+    monkeypatch.setattr(synod.hub, "watched", lambda run: int(run in watched))
+    full = client.post(f"/api/v1/runs/{waiting}/commands", json=KILL)
+    assert (full.status_code, full.get_json()["error"]["code"]) == (409, "too-many-runs")
+    eventually(
+        lambda: client.post("/api/v1/lessons/a-vote/open", json={}).get_json()["state"] != "running",
+        "the lesson is recorded",
+    )
+    lesson = client.get("/api/v1/lessons/a-vote").get_json()
+    assert lesson["state"] == "done"
+    assert meta(client, lesson["run"])["head_seq"] >= lesson["steps"][-1]["seq"]
+    assert set(synod.registry.live) == watched
+
+
+def test_unloaded_run_resumes_after_a_restart(tmp_path):
+    app = start(tmp_path)
+    run = unloaded_run(client_of(app))
+    app.extensions["synod"].stop()
+    app = start(tmp_path)
+    try:
+        assert client_of(app).post(f"/api/v1/runs/{run}/commands", json=KILL).status_code < 300
+    finally:
+        app.extensions["synod"].stop()
