@@ -146,6 +146,7 @@ def _add_sockets(app: Any, synod: Any, settings: Settings) -> None:
     from app.server.streaming.packets import RawPacket
     from app.server.streaming.transport import SocketTransport
     from app.server.viewers import ViewerService
+    from app.web.asset_cache import AssetCache
     from app.web.guard import HostGuard
     from app.web.proxies import Proxies
     from app.web.startup import LazyStartup
@@ -167,7 +168,9 @@ def _add_sockets(app: Any, synod: Any, settings: Settings) -> None:
     audiences = AudienceService(synod, transport.for_namespace(NAMESPACE))
     AudienceEvents(sockets.server, audiences, settings.events_per_second)
     app.extensions["sockets"] = sockets
-    guarded = HostGuard(LazyStartup(app.wsgi_app, synod), (settings.host, *settings.allowed_hosts))
+    guarded = HostGuard(
+        LazyStartup(AssetCache(app.wsgi_app), synod), (settings.host, *settings.allowed_hosts)
+    )
     app.wsgi_app = Proxies(guarded, settings.proxies)
 
 

@@ -83,7 +83,7 @@ class Settings(BaseSettings):
     pause_on_violation: bool = Field(True, description="pause a live run when it violates an invariant")
     scenario: str = Field("intro", min_length=1, description="scenario of the first run")
     seed: int = Field(42, ge=0, le=2**53 - 1, description="seed of the first run")
-    limit_per_minute: int = Field(1200, ge=1, description="REST requests per minute per client address")
+    limit_per_minute: int = Field(6000, ge=1, description="REST requests per minute per client address")
     events_per_second: int = Field(50, ge=1, description="Socket.IO events per second per viewer")
     search_workers: int = Field(
         0, ge=0, le=64, description="search worker processes; 0 uses all CPUs but one"

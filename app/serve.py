@@ -54,6 +54,9 @@ class NoDelayHandler(WSGIHandler):
         environ[CONNECTION] = self.socket
         return environ
 
+    def log_request(self) -> None:
+        """Do not format an access log line, since there is no access log."""
+
     def run_application(self) -> None:
         """Close the connection after a WebSocket, because it cannot carry another request."""
         super().run_application()

@@ -22,7 +22,7 @@ from app.vocabulary.base import ClusterState, Entry, Event
 
 CHUNK_ENTRIES = 1_000
 FLUSH_INTERVAL_S = 1.0
-"""A partial chunk is written after at most this long, and later replaced by a fuller one."""
+"""By default, a partial chunk is written after at most this long, and later replaced by a fuller one."""
 KEYFRAME_ENTRIES = 4_096
 """The minimum number of entries between keyframes. They are spaced further apart if they would outweigh the entries."""
 FILE_CHECK_INTERVAL_S = 0.5
@@ -124,7 +124,12 @@ class RunRecorder:
             self._verdicts.append(verdict_row(self.run, verdict))
 
     def flush(
-        self, digest: str, view: Callable[[], ClusterState] | None, now_s: float, force: bool = False
+        self,
+        digest: str,
+        view: Callable[[], ClusterState] | None,
+        now_s: float,
+        force: bool = False,
+        interval_s: float = FLUSH_INTERVAL_S,
     ) -> None:
         """Write buffered data if it is due. Call this between simulation steps, with the digest of the last added
         entry.
@@ -136,7 +141,7 @@ class RunRecorder:
             self._checked_s = now_s
         unwritten = len(self._open) - self._open_written
         if not unwritten or not (
-            force or len(self._open) >= CHUNK_ENTRIES or now_s - self._flushed_s >= FLUSH_INTERVAL_S
+            force or len(self._open) >= CHUNK_ENTRIES or now_s - self._flushed_s >= interval_s
         ):
             return
         first_us, last_us, data = pack(self._open)

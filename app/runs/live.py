@@ -18,6 +18,7 @@ from app.i18n import without_full_stop
 from app.orchestration.api.secrets import Sealed, SecretValues
 from app.runs.frames import Frames
 from app.runs.info import run_metadata
+from app.runs.intervals import Intervals
 from app.runs.monitor import InvariantMonitor
 from app.runs.outage import Outage
 from app.runs.pace import SPEED_MAX, SPEED_MIN, Pace
@@ -34,7 +35,6 @@ from app.runs.until import Until
 from app.runs.upgrade import UpgradeJournal, open_journal
 from app.vocabulary.base import Command, Entry, Refused
 
-FRAME_INTERVAL_S = 0.05
 PROGRESS_INTERVAL_S = 0.25
 HOUSEKEEPING_S = 0.5
 """How often a paused run flushes its log, checks the database files and reports a changed number of viewers."""
@@ -79,6 +79,7 @@ class LiveRun:
         self.used_s = clock()
         self.awaited = self._busy = False
         self._turned_s = self._commanded_s = -math.inf
+        self._intervals = Intervals()
         self._rebuild: Rebuild | None = None
         self._monitor = InvariantMonitor(
             stored.run, self._journal, sink, slices.pause_on_violation, self._on_verdict
@@ -313,14 +314,15 @@ class LiveRun:
 
     # -- the loop's turn ----------------------------------------------------------------------------
 
-    def due_s(self, interval_s: float) -> float:
-        """Return when the run needs its next turn, if frames are `interval_s` apart."""
+    def due_s(self, intervals: Intervals) -> float:
+        """Return when the run needs its next turn. The time is negative if a user waits for the next frame."""
+        interval_s = intervals.frame_s
         if self.error:
             return math.inf
         if self._outage.problem:
             return self._outage.retry_at_s
         if self._busy or self._rebuild is not None or self._turned_s < 0:
-            return 0.0
+            return min(0.0, self.frames.due_s(interval_s))
         if self.pace.playing and self._turned_s < self._commanded_s + RESPONSIVE_S:
             return min(self.frames.due_s(interval_s), self._turned_s + interval_s / RESPONSIVE_TURNS)
         if self.pace.playing or self.director is not None or self.frames.stale:
@@ -328,11 +330,11 @@ class LiveRun:
         # All paused runs share these instants, so that the loop wakes once for them.
         return (self._turned_s // HOUSEKEEPING_S + 1) * HOUSEKEEPING_S
 
-    def turn(self, now_s: float, interval_s: float = FRAME_INTERVAL_S) -> None:
-        """Do one slice of work. interval_s: the time between frames."""
+    def turn(self, now_s: float, intervals: Intervals | None = None) -> None:
+        """Do one slice of work. intervals: they apply from now on."""
         if self.error or not self._outage.due(now_s):
             return
-        self._turned_s = now_s
+        self._turned_s, self._intervals = now_s, intervals or self._intervals
         try:
             if self.waiting:
                 self._retry_writes()
@@ -341,8 +343,9 @@ class LiveRun:
             self._pause_on_violation()
             if self.director is not None and self.ready:
                 self.director.update(now_s)
-            self._publish_if_due(now_s, interval_s)
-            self._journal.flush(self.run_state.digest, self.run_state.world.view, now_s)
+            self._publish_if_due(now_s)
+            digest, view = self.run_state.digest, self.run_state.world.view
+            self._journal.flush(digest, view, now_s, interval_s=self._intervals.write_s)
             if self._snapshots.due():
                 self._take_snapshot()
             self._pause_if_unwatched(now_s)
@@ -414,7 +417,7 @@ class LiveRun:
     def _lease(self, at_us: int) -> None:
         """Durably record, in advance, that viewers may see events up to some time past `at_us`."""
         if at_us >= self._leased_us:
-            leased_us = at_us + 1 + self.pace.ahead_us()
+            leased_us = at_us + 1 + self.pace.ahead_us(self._intervals.write_s)
             self._journal.lease(leased_us)
             self._leased_us = leased_us
 
@@ -431,13 +434,13 @@ class LiveRun:
         if self.director is not None:
             self.director.on_verdict(verdict)
 
-    def _publish_if_due(self, now_s: float, interval_s: float) -> None:
+    def _publish_if_due(self, now_s: float) -> None:
         """Send a frame to the sink, at most once per interval and only if something changed."""
         if self._rebuild is not None:
             self.frames.drop()
             if self.frames.due(now_s, PROGRESS_INTERVAL_S):
                 self._send_condition()
-        elif self.frames.due(now_s, interval_s):
+        elif self.frames.due(now_s, self._intervals.frame_s):
             self._send_condition()
             self.publish()
 

@@ -7,12 +7,12 @@ from dataclasses import dataclass, field
 
 SPEED_MIN = 0.05
 SPEED_MAX = 100.0
-LAG_S_MAX = 0.25
+LAG_S_MAX = 1.0
 """A run that lags more than this stops catching up. It continues from where it is and reports its actual speed."""
 WINDOW_S = 1.0
 """The window over which the actual speed is measured."""
 LEASE_S = 1.0
-"""After a crash, a run resumes at most about this much real time beyond what viewers saw."""
+"""After a crash, a run resumes at most about this much real time beyond what viewers saw, unless many runs play."""
 
 
 @dataclass(slots=True)
@@ -62,8 +62,8 @@ class Pace:
         while len(samples) > 2 and now_s - samples[0][0] > WINDOW_S:
             samples.popleft()
 
-    def ahead_us(self) -> int:
-        """Return the virtual time that a lease covers: what the run actually achieves in `LEASE_S`.
+    def ahead_us(self, lease_s: float = LEASE_S) -> int:
+        """Return the virtual time that a lease covers: what the run actually achieves in `lease_s`.
 
         A lease is the recorded virtual time up to which viewers may have seen the run. See `LiveRun._lease`.
         """
@@ -72,7 +72,7 @@ class Pace:
         # Assume a tenth of the speed until it is measured. Use at least a hundredth, or a stalled run would write
         # constantly.
         speed = self.true_speed() if self._measured else self.speed / 10
-        return int(LEASE_S * max(speed, self.speed / 100) * 1_000_000)
+        return int(lease_s * max(speed, self.speed / 100) * 1_000_000)
 
     @property
     def _measured(self) -> bool:

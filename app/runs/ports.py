@@ -215,7 +215,12 @@ class Journal(Protocol):
         ...
 
     def flush(
-        self, digest: str, view: Callable[[], ClusterState] | None, now_s: float, force: bool = False
+        self,
+        digest: str,
+        view: Callable[[], ClusterState] | None,
+        now_s: float,
+        force: bool = False,
+        interval_s: float = ...,
     ) -> None:
         """Write buffered data if it is due. Called between simulation steps, with the digest of the last added entry.
 

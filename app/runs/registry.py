@@ -25,8 +25,8 @@ T = TypeVar("T")
 ALPHABET = "23456789abcdefghjkmnpqrstuvwxyz"
 CLOSE_TIMEOUT_S = 5.0
 """How long a stopping server keeps trying to flush its runs."""
-BUSY_SLEEP_S = 0.0005
-"""The loop sleeps this long even when it has work, so that sockets are served."""
+BUSY_SLEEP_S = 1e-6
+"""Even a busy loop yields, so that sockets are served. gevent would round a longer sleep up to a millisecond."""
 
 
 class TooManyRunsError(SynodError):

@@ -7,18 +7,20 @@ import time
 from collections.abc import Callable, Collection
 from weakref import WeakKeyDictionary
 
-from app.runs.live import FRAME_INTERVAL_S, LiveRun
+from app.runs.capacity import is_recording
+from app.runs.intervals import intervals_for
+from app.runs.live import LiveRun
 
-ROUND_S = 0.003
+ROUND_S = 0.008
 """No further slice starts after a round has taken this long, so that requests and sockets are served."""
+DELAY_FACTOR, ROUND_MAX_S = 4, 0.05
+"""After requests have delayed it, a round may take four times as long as they did, so that a flood stalls no run."""
+IN_USE_S = 2.0
+"""A run without viewers counts as watched for this long after a request for it."""
 CREDIT_S = 0.003
 """How far a run that needed less than its share moves ahead of those that always have work."""
-DEFAULT_WEIGHT, WATCHED_WEIGHT, UNWATCHED_WEIGHT = 32, 4, 1
-"""Relative shares of a saturated loop. The default run is the one that a lecturer shows."""
-FRAMES_PER_S_MAX = 600
-"""Frames become less frequent if all playing runs together would send more than this."""
-FRAME_INTERVAL_MAX_S = 0.08
-"""Less than the dashboard's playback buffer, so that animations stay smooth."""
+SHARED_WEIGHT, WATCHED_WEIGHT, UNWATCHED_WEIGHT = 32, 4, 1
+"""Relative shares of a saturated loop. A whole class may wait for the default run or for a lesson's recording."""
 
 
 class Scheduler:
@@ -32,22 +34,24 @@ class Scheduler:
         self._timer = timer
         self._used_s: WeakKeyDictionary[LiveRun, float] = WeakKeyDictionary()
         self._floor_s = 0.0
+        self._wanted_s = math.inf
 
     def run_round(self, runs: Collection[LiveRun], default: str, now_s: float) -> float:
         """Give slices to the runs that are due. Return the time at which the next one is due."""
-        playing = sum(run.pace.playing for run in runs)
-        interval_s = min(max(FRAME_INTERVAL_S, playing / FRAMES_PER_S_MAX), FRAME_INTERVAL_MAX_S)
-        due_times = {run: run.due_s(interval_s) for run in runs}
+        intervals = intervals_for(sum(run.pace.playing for run in runs))
+        due_times = {run: run.due_s(intervals) for run in runs}
         due = [run for run, due_s in due_times.items() if due_s <= now_s]
-        due.sort(key=self._position)
+        # A negative time means that a user is waiting to see a change.
+        due.sort(key=lambda run: (due_times[run] >= 0, self._position(run)))
         started_s = self._timer()
+        budget_s = min(max(ROUND_S, DELAY_FACTOR * (started_s - self._wanted_s)), ROUND_MAX_S)
         for run in due:
             position, before_s = self._position(run), self._timer()
-            if before_s - started_s >= ROUND_S:
+            if before_s - started_s >= budget_s:
                 break
-            run.turn(now_s, interval_s)
-            self._used_s[run] = position + (self._timer() - before_s) / _weight(run, default)
-            due_times[run] = run.due_s(interval_s)
+            run.turn(now_s, intervals)
+            self._used_s[run] = position + (self._timer() - before_s) / _weight(run, default, now_s)
+            due_times[run] = run.due_s(intervals)
             if due_times[run] <= now_s:
                 break  # It may deserve the next slice too.
         backlogged = [self._position(run) for run in due if due_times[run] <= now_s]
@@ -55,14 +59,16 @@ class Scheduler:
             self._floor_s = max(self._floor_s, min(backlogged))
         else:
             self._used_s.clear()  # Time that nobody else wanted is not held against a run.
-        return min(due_times.values(), default=math.inf)
+        next_s = min(due_times.values(), default=math.inf)
+        self._wanted_s = max(self._timer(), started_s + next_s - now_s)
+        return next_s
 
     def _position(self, run: LiveRun) -> float:
         """Return the run's weighted time. Being idle earns at most `CREDIT_S`."""
         return max(self._used_s.get(run, 0.0), self._floor_s - CREDIT_S)
 
 
-def _weight(run: LiveRun, default: str) -> int:
-    if run.run == default:
-        return DEFAULT_WEIGHT
-    return WATCHED_WEIGHT if run.watched or run.awaited else UNWATCHED_WEIGHT
+def _weight(run: LiveRun, default: str, now_s: float) -> int:
+    if run.run == default or (run.rebuilding and is_recording(run.stored.origin)):
+        return SHARED_WEIGHT
+    return WATCHED_WEIGHT if run.awaited or now_s - run.used_s < IN_USE_S else UNWATCHED_WEIGHT

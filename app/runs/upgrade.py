@@ -49,7 +49,12 @@ class UpgradeJournal:
     def lease(self, reached_us: int) -> None: ...
 
     def flush(
-        self, digest: str, view: Callable[[], ClusterState] | None, now_s: float, force: bool = False
+        self,
+        digest: str,
+        view: Callable[[], ClusterState] | None,
+        now_s: float,
+        force: bool = False,
+        interval_s: float = 0.0,
     ) -> None: ...
 
     def snapshot(self, payload: bytes, seq: int) -> None: ...

@@ -80,6 +80,7 @@ class RawViewer:
     def read(self, max_b: int = READ_B) -> None:
         """Read the available data. Only `head_seq` is parsed, because full decoding would cost more than serving."""
         received = self.rest + self.socket.sock.recv(max_b)
+        self.on_data(received)
         if PING in received:
             self.socket.send(PONG)
         last = received.rfind(HEAD_SEQ)
@@ -97,6 +98,9 @@ class RawViewer:
         if self.frames - self.acknowledged >= ACK_EVERY:
             self.acknowledged = self.frames
             self.emit("ack", {"run": self.run, "head_seq": head_seq})
+
+    def on_data(self, received: bytes) -> None:
+        """Called with the raw data of each read."""
 
     def arrival_time(self, seq: int) -> float | None:
         """Return the arrival time of the first frame that includes `seq`."""

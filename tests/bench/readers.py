@@ -41,3 +41,13 @@ def watch(watchers: Sequence[Reader], stop: threading.Event, slow_s: float) -> N
                 slow_at += slow_s
                 for key, _ in slow.select(0):
                     key.data.read_slowly()
+
+
+def watch_all(watchers: Sequence[Reader], stop: threading.Event) -> None:
+    """Read from all clients at once until `stop` is set."""
+    with selectors.DefaultSelector() as selector:
+        for watcher in watchers:
+            selector.register(watcher.fileno(), selectors.EVENT_READ, watcher)
+        while not stop.is_set():
+            for key, _ in selector.select(1):
+                key.data.read()

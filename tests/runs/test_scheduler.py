@@ -1,11 +1,13 @@
 """How the run loop shares CPU time, and when it sleeps."""
 
+import math
 from types import SimpleNamespace
 
 import pytest
 
-from app.runs.live import FRAME_INTERVAL_S, HOUSEKEEPING_S
-from app.runs.scheduler import FRAME_INTERVAL_MAX_S, Scheduler
+from app.runs.intervals import FRAME_INTERVAL_S
+from app.runs.live import HOUSEKEEPING_S
+from app.runs.scheduler import Scheduler
 from app.vocabulary.commands import KillNode
 
 SLICE_S = 0.003
@@ -22,29 +24,31 @@ class Loop:
         self.runs.append(Load(self, demand, watched, slice_s))
         return self.runs[-1]
 
-    def play(self, seconds):
+    def play(self, seconds, requests_s=0.0):
+        """requests_s: the time that requests take between two rounds."""
         for run in self.runs:
             run.served_s = run.longest_wait_s = 0.0
         until_s = self.now_s + seconds
         while self.now_s < until_s:
             due_s = self.scheduler.run_round(self.runs, self.default, self.now_s)
-            self.now_s = max(self.now_s, due_s)
+            self.now_s = max(self.now_s + requests_s, due_s)
 
 
 class Load:
     """A playing run that needs the fraction `demand` of a core."""
 
     def __init__(self, loop, demand, watched, slice_s):
-        self.loop, self.demand, self.watched, self.slice_s = loop, demand, watched, slice_s
+        self.loop, self.demand, self.slice_s = loop, demand, slice_s
         self.run, self.awaited, self.pace = str(len(loop.runs)), False, SimpleNamespace(playing=True)
-        self.last_s, self.backlog_s, self.interval_s = loop.now_s, 0.0, 0.0
+        self.rebuilding, self.used_s = False, math.inf if watched else -math.inf
+        self.last_s, self.backlog_s = loop.now_s, 0.0
 
-    def due_s(self, interval_s):
-        self.interval_s = interval_s
-        return self.last_s + (0 if self.backlog_s else interval_s)
+    def due_s(self, intervals):
+        self.intervals = intervals
+        return self.last_s + (0 if self.backlog_s else intervals.frame_s)
 
-    def turn(self, now_s, interval_s):
-        self.longest_wait_s = max(self.longest_wait_s, self.loop.now_s - self.due_s(interval_s))
+    def turn(self, now_s, intervals):
+        self.longest_wait_s = max(self.longest_wait_s, self.loop.now_s - self.due_s(intervals))
         self.backlog_s += (now_s - self.last_s) * self.demand
         work_s = min(self.backlog_s, self.slice_s)
         self.backlog_s, self.last_s = self.backlog_s - work_s, now_s
@@ -82,12 +86,19 @@ def test_saturated_loop_is_shared_by_time_and_favours_watched_runs():
     assert [run.served_s for run in (short, long, unwatched)] == pytest.approx([4, 4, 1], rel=0.05)
 
 
-@pytest.mark.parametrize(("runs", "interval_s"), [(30, FRAME_INTERVAL_S), (100, FRAME_INTERVAL_MAX_S)])
-def test_frames_are_less_frequent_when_many_runs_play(runs, interval_s):
+@pytest.mark.parametrize(("runs", "intervals"), [(10, (0.05, 1)), (30, (0.05, 3)), (100, (0.08, 10))])
+def test_frames_and_writes_are_less_frequent_when_many_runs_play(runs, intervals):
     loop = Loop()
     loads = [loop.add(0.001) for _ in range(runs)]
     loop.play(0.1)
-    assert {load.interval_s for load in loads} == {interval_s}
+    assert {load.intervals for load in loads} == {intervals}
+
+
+def test_runs_keep_their_speed_during_a_flood_of_requests():
+    loop = Loop()
+    loads = [loop.add(0.008) for _ in range(50)]
+    loop.play(10, requests_s=0.04)
+    assert min(load.served_s for load in loads) == pytest.approx(0.08, rel=0.05)
 
 
 @pytest.mark.parametrize(
