@@ -1,4 +1,4 @@
-"""Audience sessions: handle requests from phones and presenters, and send them updates. Nothing is persisted."""
+"""Audience sessions: handle requests from phones and presenters, and send them updates."""
 
 from __future__ import annotations
 
@@ -15,10 +15,13 @@ from limits import RateLimitItemPerMinute
 from limits.storage import MemoryStorage
 from limits.strategies import FixedWindowRateLimiter
 
-from app.runs.registry import ALPHABET
+from app.history.audiences import Audiences
+from app.history.database import DatabaseUnavailableError
+from app.runs.registry import ALPHABET, TooManyRunsError
 from app.server.audience_views import participant_state, presenter_state, shared_state
 from app.server.errors import RefusedError, refused_dict
 from app.server.hosted_session import HostedSession
+from app.server.saved_sessions import SavedSessions
 from app.server.service import Synod
 from app.server.streaming.audience import (
     Act,
@@ -67,6 +70,7 @@ class AudienceService:
     def __init__(self, synod: Synod, transport: Transport) -> None:
         self._synod, self._transport = synod, transport
         self._sessions: dict[str, HostedSession] = {}
+        self._store: SavedSessions | None = None
         self._limiter = FixedWindowRateLimiter(MemoryStorage())
         self._ticker: threading.Thread | None = None
 
@@ -89,6 +93,8 @@ class AudienceService:
                 if self._limiter.hit(SAME_CODE, guest.address, params.code[:12].strip().upper()):
                     self._limiter.hit(WRONG_CODES, guest.address)
                 return Refused("room-unknown", {"code": params.code[:12]})
+            if not hosted.following and not self._follow(hosted):
+                return Refused("run-not-ready", {"run": hosted.run})
             self._detach(guest)
             person = hosted.session.enter(params.name, params.key)
             if isinstance(person, Refused):
@@ -115,7 +121,7 @@ class AudienceService:
                     return Refused("room-unknown", {"code": params.code[:12]})
                 if len(self._sessions) >= SESSIONS_MAX:
                     return Refused("too-many-rooms", {"most": SESSIONS_MAX})
-                # After a server restart, the presenter and the phones still have the old code.
+                # The presenter and the phones may still have the code of a session that has expired.
                 hosted = self._open(params.code or new_code())
             self._detach(guest)
             hosted.follow(live)
@@ -136,9 +142,21 @@ class AudienceService:
     def _open(self, code: str) -> HostedSession:
         hosted = self._sessions[code] = HostedSession(AudienceSession(code))
         if len(self._sessions) == 1:
-            self._ticker = threading.Thread(target=self._tick_loop, name="rooms", daemon=True)
-            self._ticker.start()
+            self._start_ticker()
         return hosted
+
+    def _start_ticker(self) -> None:
+        self._ticker = threading.Thread(target=self._tick_loop, name="audiences", daemon=True)
+        self._ticker.start()
+
+    def _follow(self, hosted: HostedSession) -> bool:
+        """Follow the session's run if it is ready, and return whether it is."""
+        live = self._synod.registry.live.get(hosted.run)
+        if live is None or not live.ready:
+            return False
+        hosted.follow(live)
+        hosted.session.advance_to(live.run_state.world.now_us)
+        return True
 
     def _detach(self, guest: Guest) -> None:
         """Detach a connection from its session and participant."""
@@ -207,6 +225,9 @@ class AudienceService:
     # -- presenter console --------------------------------------------------------------------------
 
     def handle_presenter_event(self, guest: Guest, params: Any) -> Response:
+        if isinstance(params, Ask) and guest.hosted is not None:
+            self._synod.load(guest.hosted.run)
+
         def handle() -> Response | Refused:
             hosted: HostedSession | None = guest.hosted
             if hosted is None:
@@ -238,6 +259,7 @@ class AudienceService:
         if question is None:
             return Refused("question-unknown", {"question": name[:64], "allowed": ", ".join(QUESTIONS)})
         live = self._synod.touch_live(hosted.run)
+        self._follow(hosted)
         refused = hosted.session.ask(question, hosted.stage.state, live.run_state.world.now_us)
         if refused is None:
             live.set_pace(playing=False)
@@ -286,15 +308,15 @@ class AudienceService:
             ):
                 self._end(hosted, "deserted")
                 continue
-            live = self._synod.registry.live.get(hosted.run)
-            if live is not None and live.ready:
-                hosted.follow(live)
-                hosted.session.advance_to(live.run_state.world.now_us)
+            if not self._follow(hosted) and not hosted.following:
+                continue
             if hosted.past is None:
                 caption = self._synod.hub.caption(hosted.run)
                 hosted.caption = None if caption is None else caption.get("by_language", caption)
             hosted.session.release_abandoned_machines(now_s)
             self._broadcast(hosted)
+        if self._store is not None:
+            self._store.save(self._sessions)
 
     def _broadcast(self, hosted: HostedSession) -> None:
         if hosted.poll_changes():
@@ -320,11 +342,26 @@ class AudienceService:
         self._transport.enter(guest.sid, hosted.session.code)
         self._transport.send("show", shared_state(hosted), guest.sid)
 
+    def _call_and_save(self, work: Callable[[], Response | Refused]) -> Response | Refused:
+        """Save a request's changes before it is acknowledged. The first request restores the saved sessions."""
+        if self._store is None:
+            store = SavedSessions(Audiences(self._synod.database))
+            self._sessions, self._store = store.restore(), store
+            if self._sessions:
+                self._start_ticker()
+        response = work()
+        self._store.save(self._sessions)
+        return response
+
     def _respond(self, work: Callable[[], Response | Refused], in_loop: bool = True) -> Response:
         try:
-            response = self._synod.call_in_loop(work) if in_loop else work()
+            response = self._synod.call_in_loop(lambda: self._call_and_save(work)) if in_loop else work()
         except RefusedError as error:
             response = error.refused
+        except TooManyRunsError:
+            response = Refused("server-busy", {})
+        except DatabaseUnavailableError as error:
+            response = Refused(error.code, error.fields)
         if isinstance(response, Refused):
             return {"ok": False, "refused": refused_dict(response)}
         return {"ok": True, **response}

@@ -9,6 +9,7 @@ from app.server.streaming.audience import Guest
 from app.teaching.audience.session import AudienceSession
 from app.teaching.audience.stage import AudienceView
 from app.vocabulary.base import Entry
+from app.world.wire import decode_entry
 
 
 class HostedSession:
@@ -17,10 +18,11 @@ class HostedSession:
     sent_states: the participant state last sent to each phone.
     past: the state that the presenter is showing, if it is not the live one.
     number: the sequence number of the latest update. deserted_s: when the last presenter disconnected.
+    run, seq: the run that it follows, and the last entry that it has seen.
     """
 
-    def __init__(self, session: AudienceSession) -> None:
-        self.session = session
+    def __init__(self, session: AudienceSession, run: str = "", seq: int = -1) -> None:
+        self.session, self.run, self.seq = session, run, seq
         self.phones: dict[str, Guest] = {}
         self.presenters: dict[str, Guest] = {}
         self.unattended_since_s: float | None = None
@@ -32,8 +34,9 @@ class HostedSession:
         self._last_state: tuple[Any, ...] = ()
 
     @property
-    def run(self) -> str:
-        return "" if self._live is None else self._live.run
+    def following(self) -> bool:
+        """Whether it has a cluster to show. A restored session has none until its run is ready."""
+        return self._live is not None
 
     @property
     def visible_stage(self) -> AudienceView:
@@ -48,12 +51,22 @@ class HostedSession:
         """Follow this run. Switching runs clears machine assignments and the current question."""
         if live is self._live:
             return
-        if self._live is not None and live.run != self._live.run:
+        if live.run != self.run:
             self.session.move()
+        elif self.session.pending:
+            self._catch_up(live)
         self.unfollow()
-        self._live = live
+        self._live, self.run, self.seq = live, live.run, live.run_state.tail.head_seq
         self.stage = AudienceView(live.frames.keyframe().view)
         live.run_state.followers.append(self._handle_entry)
+
+    def _catch_up(self, live: LiveRun) -> None:
+        """Check the question against what happened while the run resumed. If that is unknown, withdraw it."""
+        missed = live.run_state.tail.after(self.seq)
+        if missed is None:
+            self.session.withdraw_question()
+        for wire in missed or ():
+            self.session.check_entry(decode_entry(wire))
 
     def show_past(self, past: AudienceView | None) -> None:
         """Show a past state, or the live state if `past` is None."""
@@ -82,5 +95,6 @@ class HostedSession:
         return True
 
     def _handle_entry(self, entry: Entry) -> None:
+        self.seq = entry.seq
         self.stage.apply_entry(entry)
         self.session.check_entry(entry)

@@ -1,4 +1,4 @@
-"""The audience service without sockets: slow phones, the presenter's view and session codes."""
+"""The audience service without sockets: slow phones, the presenter's view, session codes and restarts."""
 
 from __future__ import annotations
 
@@ -8,10 +8,22 @@ from typing import Any
 import pytest
 from flask import Flask
 
+from app import create_app
 from app.server.audiences import WINDOW, AudienceService
-from app.server.streaming.audience import Caption, Enter, Guest, Host, PresenterView, SetRules
+from app.server.streaming.audience import (
+    Ask,
+    Caption,
+    Enter,
+    Guest,
+    Host,
+    Kick,
+    PresenterView,
+    SetRules,
+    Vote,
+)
 from tests.patience import eventually
 from tests.streaming.line import RecordingTransport
+from tests.web.conftest import settings
 
 
 class Harness:
@@ -107,3 +119,82 @@ def test_code_guessing_is_rate_limited(harness: Harness) -> None:
     assert codes[0] == "room-unknown"
     assert codes[-1] == "codes-too-often"
     assert harness.phone("Ana"), "other addresses can still join"
+
+
+class Restarts:
+    """A server that can be restarted, with a session on its default run in which Ana has voted."""
+
+    def __init__(self, folder: Any) -> None:
+        self.folder, self.synod = folder, None
+        self.restart()
+        self.run = self.synod.registry.default
+        self.synod.set_pace(self.run, False, None, None)
+        self.harness = Harness(self.synod, self.run)
+        assert self.present(Ask("decided"))["ok"]
+        assert self.harness.service.handle_phone_event(self.harness.phone("Ana"), Vote("yes"))["ok"]
+
+    def restart(self) -> None:
+        if self.synod is not None:
+            self.synod.stop()
+        self.synod = create_app(settings(self.folder)).extensions["synod"]
+        self.synod.start()
+        eventually(lambda: not self.synod.meta(self.synod.registry.default)["rebuilding"], "the run is ready")
+
+    def present(self, params: Any) -> dict[str, Any]:
+        return self.harness.service.handle_presenter_event(self.harness.presenter, params)
+
+    def rejoin(self, name: str) -> dict[str, Any]:
+        """Reconnect a phone before the presenter."""
+        service = AudienceService(self.synod, RecordingTransport())
+        return service.enter(Guest(name, False, ""), Enter(self.harness.code, f"the key of {name:>12}", name))
+
+    def console(self) -> dict[str, Any]:
+        self.harness = Harness(self.synod, self.run)
+        return self.present(SetRules())["desk"]
+
+    def play_until(self, seconds: int) -> None:
+        self.synod.set_pace(self.run, True, 100, None, f"{seconds}s")
+        eventually(lambda: not self.synod.meta(self.run)["playing"], "the run has paused")
+
+
+@pytest.fixture
+def restarts(tmp_path: Any) -> Iterator[Restarts]:
+    restarts = Restarts(tmp_path)
+    yield restarts
+    restarts.synod.stop()
+
+
+def test_open_poll_survives_a_restart(restarts: Restarts) -> None:
+    restarts.harness.phone("Bo")
+    restarts.present(Kick(2))
+    code = restarts.harness.code
+    restarts.restart()
+    assert restarts.rejoin("Ana")["you"]["vote"] == "yes"
+    assert restarts.rejoin("Bo")["refused"]["code"] == "room-closed-to-you"
+    console = restarts.console()
+    assert (console["code"], console["asked"]["state"], console["asked"]["votes"]) == (
+        code,
+        "open",
+        [(1, "yes")],
+    )
+
+
+def test_poll_is_graded_once_from_events_that_the_session_missed(restarts: Restarts) -> None:
+    restarts.restart()
+    restarts.play_until(12)
+    graded = restarts.console()
+    assert (graded["asked"]["answer"], graded["people"][0]["right"]) == ("yes", 1)
+    restarts.restart()
+    assert restarts.console() == graded
+
+
+def test_poll_is_withdrawn_if_its_answer_cannot_be_known(restarts: Restarts) -> None:
+    restarts.restart()
+    restarts.play_until(60)
+    assert restarts.console()["asked"] is None
+
+
+def test_ended_session_is_not_restored(restarts: Restarts) -> None:
+    restarts.present(None)
+    restarts.restart()
+    assert restarts.rejoin("Ana")["refused"]["code"] == "room-unknown"

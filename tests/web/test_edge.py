@@ -278,3 +278,15 @@ def test_rate_limit_is_per_client_behind_several_proxies(tmp_path: Path) -> None
     statuses = [client.get("/api/v1/checks", headers=chain).status_code for chain in chains]
     app.extensions["synod"].stop()
     assert statuses == [200, 200, 200, 200, 429]
+
+
+def test_repeated_asset_requests_get_the_same_response_for_each_encoding(app: Flask) -> None:
+    script = max(Path(str(app.static_folder), "assets").glob("*.js"), key=lambda path: path.stat().st_size)
+    client, path = browser(app), f"/static/assets/{script.name}"
+    for encoding in ("br", "identity", "br", "identity"):
+        response = client.get(path, headers={"Accept-Encoding": encoding})
+        assert (client.content_encoding or "identity", response.data) == (encoding, script.read_bytes())
+        assert "immutable" in response.headers["Cache-Control"]
+    assert client.get(path, headers={"If-None-Match": response.headers["ETag"]}).status_code == 304
+    assert client.get(path, headers={"Range": "bytes=0-9"}).status_code == 206
+    assert client.get("/static/assets/missing.js").status_code == 404

@@ -49,7 +49,7 @@ class Prediction:
         self.answer = ""
         self.result: Resolution | None = None
         self._resolver = question.make_resolver()
-        self._from_us = now_us
+        self.from_us = now_us
 
     def belongs_to(self, lesson: Lesson | None) -> bool:
         """Return whether this round belongs to the lesson's question. Reopening a question starts a new round."""
@@ -86,9 +86,9 @@ class Prediction:
 
     def advance_to(self, now_us: int) -> bool:
         """Close the voting if time has advanced, apply the question's timeout, and return whether the answer is known."""
-        if now_us > self._from_us:
+        if now_us > self.from_us:
             self.close()
         limit_us = self.question.within_us
-        if self.state == CLOSED and limit_us and now_us > self._from_us + limit_us:
+        if self.state == CLOSED and limit_us and now_us > self.from_us + limit_us:
             self.reveal(self.question.timeout_answer)
         return self.state == REVEALED

@@ -48,7 +48,13 @@ class AudienceSession:
         self.paused = self.control_enabled = self.past = False
         self.prediction: Prediction | None = None
         self.changes = 0
-        self._ids = self._questions = 0
+        self.last_person = self.last_question = 0
+
+    @property
+    def pending(self) -> bool:
+        """Whether a question waits for the live run to answer it."""
+        prediction = self.prediction
+        return prediction is not None and prediction.lesson is None and prediction.state != REVEALED
 
     # -- people -------------------------------------------------------------------------------------
 
@@ -67,8 +73,8 @@ class AudienceSession:
                 return Refused("room-full", {"most": PEOPLE_MAX})
             if name.casefold() in {other.name.casefold() for other in self.people.values()}:
                 return Refused("name-taken", {"name": name})
-            self._ids += 1
-            person = self.people[key] = Person(self._ids, key, name)
+            self.last_person += 1
+            person = self.people[key] = Person(self.last_person, key, name)
         person.connections += 1
         person.disconnected_s = None
         self.changes += 1
@@ -152,8 +158,8 @@ class AudienceSession:
         options = question.options(state)
         if not options:
             return Refused("question-not-here", {"question": question.name})
-        self._questions += 1
-        self.prediction = Prediction(self._questions, question, options, now_us)
+        self.last_question += 1
+        self.prediction = Prediction(self.last_question, question, options, now_us)
         self.changes += 1
         return None
 
@@ -162,9 +168,9 @@ class AudienceSession:
         prediction = self.prediction
         if prediction is None or not prediction.belongs_to(lesson):
             if lesson is not None and lesson.state == OPEN:
-                self._questions += 1
+                self.last_question += 1
                 options = tuple(str(number) for number in range(len(lesson.answers)))
-                self.prediction = Prediction(self._questions, LESSON_QUESTION, options, 0, lesson)
+                self.prediction = Prediction(self.last_question, LESSON_QUESTION, options, 0, lesson)
                 self.changes += 1
             elif prediction is not None and prediction.lesson is not None:
                 self.withdraw_question()
@@ -198,7 +204,7 @@ class AudienceSession:
     def _grade(self, check: Callable[[Prediction], object]) -> None:
         """Grade the question against the live run. Lesson questions are graded by `follow` instead."""
         prediction = self.prediction
-        if prediction is not None and prediction.lesson is None and prediction.state != REVEALED:
+        if prediction is not None and self.pending:
             before = prediction.state
             check(prediction)
             self._update_scores(prediction, before)

@@ -1,0 +1,36 @@
+"""The saved state of audience sessions."""
+
+from __future__ import annotations
+
+from sqlalchemy import delete, insert, select, update
+
+from app.history.archive import utc_now
+from app.history.database import Database, query_timeout
+from app.history.models import AudienceSession
+
+
+class Audiences:
+    """The table `audience_session`. Writes do not wait for the disk, since a whole class may vote at once.
+
+    All methods raise DatabaseUnavailableError.
+    """
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    def since(self, oldest: str) -> list[str]:
+        """Delete the sessions that were last changed before `oldest` (ISO 8601), and return the states of the others."""
+        table = AudienceSession
+        with query_timeout(), self._database.relaxed.begin() as connection:
+            connection.execute(delete(table).where(table.updated_at < oldest))
+            return list(connection.execute(select(table.state).order_by(table.updated_at)).scalars())
+
+    def put(self, code: str, state: str) -> None:
+        table, values = AudienceSession, {"state": state, "updated_at": utc_now()}
+        with query_timeout(), self._database.relaxed.begin() as connection:
+            if not connection.execute(update(table).where(table.code == code).values(values)).rowcount:
+                connection.execute(insert(table), {"code": code, **values})
+
+    def delete(self, code: str) -> None:
+        with query_timeout(), self._database.relaxed.begin() as connection:
+            connection.execute(delete(AudienceSession).where(AudienceSession.code == code))
