@@ -139,11 +139,12 @@ class RunRecorder:
         if now_s - self._checked_s >= FILE_CHECK_INTERVAL_S:
             self._database.check_ownership()
             self._checked_s = now_s
-        unwritten = len(self._open) - self._open_written
-        if not unwritten or not (
-            force or len(self._open) >= CHUNK_ENTRIES or now_s - self._flushed_s >= interval_s
-        ):
-            return
+        due = force or len(self._open) >= CHUNK_ENTRIES or now_s - self._flushed_s >= interval_s
+        if due and len(self._open) > self._open_written:
+            self._write_buffers(digest, view)
+            self._flushed_s = now_s
+
+    def _write_buffers(self, digest: str, view: Callable[[], ClusterState] | None) -> None:
         first_us, last_us, data = pack(self._open)
         with self._writing("flush", self._relaxed) as connection:
             if "flush" in self._in_doubt:
@@ -161,7 +162,6 @@ class RunRecorder:
             table = models.Run
             size = table.bytes + added_bytes + len(keyframe)
             connection.execute(update(table).where(table.run == self.run).values(**head, bytes=size))
-        self._flushed_s = now_s
         self._landmarks, self._verdicts = [], []
         self._open_written, self._open_bytes = len(self._open), len(data)
         if len(self._open) >= CHUNK_ENTRIES:

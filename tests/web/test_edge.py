@@ -287,6 +287,9 @@ def test_repeated_asset_requests_get_the_same_response_for_each_encoding(app: Fl
         response = client.get(path, headers={"Accept-Encoding": encoding})
         assert (client.content_encoding or "identity", response.data) == (encoding, script.read_bytes())
         assert "immutable" in response.headers["Cache-Control"]
-    assert client.get(path, headers={"If-None-Match": response.headers["ETag"]}).status_code == 304
-    assert client.get(path, headers={"Range": "bytes=0-9"}).status_code == 206
+    assert (
+        client.get(path, headers={"If-None-Match": response.headers["ETag"]}, buffered=True).status_code
+        == 304
+    )
+    assert client.get(path, headers={"Range": "bytes=0-9"}, buffered=True).status_code == 206
     assert client.get("/static/assets/missing.js").status_code == 404
