@@ -112,11 +112,14 @@ def _add_compression(app: Any) -> None:
     """Compress responses."""
     from flask_compress import Compress
 
+    from app.web.asset_cache import read_asset
+
     app.config["COMPRESS_MIMETYPES"] = [
         "text/html", "text/css", "text/javascript", "application/javascript", "application/json",
         "application/msgpack", "image/svg+xml",
     ]  # fmt: skip
     Compress(app)
+    app.after_request(read_asset)
 
 
 def _add_limits(app: Any, settings: Settings) -> None:

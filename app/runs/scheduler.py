@@ -2,21 +2,28 @@
 
 from __future__ import annotations
 
+import heapq
 import math
 import time
 from collections.abc import Callable, Collection
 from weakref import WeakKeyDictionary
 
 from app.runs.capacity import is_recording
-from app.runs.intervals import intervals_for
+from app.runs.intervals import Intervals, intervals_for
 from app.runs.live import LiveRun
+from app.runs.slices import SLICE_S
 
-ROUND_S = 0.008
-"""No further slice starts after a round has taken this long, so that requests and sockets are served."""
+ROUND_S, ROUND_PER_RUN_S = 0.002, 0.0002
+"""No further slice starts after a round has taken this long, so that requests and sockets are served.
+
+With many runs, a round is longer, because finding the due ones takes longer too.
+"""
 DELAY_FACTOR, ROUND_MAX_S = 4, 0.05
 """After requests have delayed it, a round may take four times as long as they did, so that a flood stalls no run."""
 IN_USE_S = 2.0
 """A run without viewers counts as watched for this long after a request for it."""
+INSTALMENTS = 20
+"""Charged at once, a snapshot would stop its run for seconds while each of the others used as much time."""
 CREDIT_S = 0.003
 """How far a run that needed less than its share moves ahead of those that always have work."""
 SHARED_WEIGHT, WATCHED_WEIGHT, UNWATCHED_WEIGHT = 32, 4, 1
@@ -33,35 +40,56 @@ class Scheduler:
     def __init__(self, timer: Callable[[], float] = time.perf_counter) -> None:
         self._timer = timer
         self._used_s: WeakKeyDictionary[LiveRun, float] = WeakKeyDictionary()
+        self._debt_s: WeakKeyDictionary[LiveRun, float] = WeakKeyDictionary()
         self._floor_s = 0.0
         self._wanted_s = math.inf
 
     def run_round(self, runs: Collection[LiveRun], default: str, now_s: float) -> float:
         """Give slices to the runs that are due. Return the time at which the next one is due."""
+        started_s = self._timer()
         intervals = intervals_for(sum(run.pace.playing for run in runs))
         due_times = {run: run.due_s(intervals) for run in runs}
-        due = [run for run, due_s in due_times.items() if due_s <= now_s]
-        # A negative time means that a user is waiting to see a change.
-        due.sort(key=lambda run: (due_times[run] >= 0, self._position(run)))
-        started_s = self._timer()
-        budget_s = min(max(ROUND_S, DELAY_FACTOR * (started_s - self._wanted_s)), ROUND_MAX_S)
-        for run in due:
-            position, before_s = self._position(run), self._timer()
-            if before_s - started_s >= budget_s:
-                break
-            run.turn(now_s, intervals)
-            self._used_s[run] = position + (self._timer() - before_s) / _weight(run, default, now_s)
-            due_times[run] = run.due_s(intervals)
-            if due_times[run] <= now_s:
-                break  # It may deserve the next slice too.
-        backlogged = [self._position(run) for run in due if due_times[run] <= now_s]
+        self._serve(due_times, intervals, default, now_s)
+        backlogged = [self._position(run) for run, due_s in due_times.items() if due_s <= now_s]
         if backlogged:
             self._floor_s = max(self._floor_s, min(backlogged))
         else:
-            self._used_s.clear()  # Time that nobody else wanted is not held against a run.
+            # Time that nobody else wanted is not held against a run.
+            self._used_s.clear()
+            self._debt_s.clear()
         next_s = min(due_times.values(), default=math.inf)
         self._wanted_s = max(self._timer(), started_s + next_s - now_s)
         return next_s
+
+    def _serve(
+        self, due_times: dict[LiveRun, float], intervals: Intervals, default: str, now_s: float
+    ) -> None:
+        """Run slices in order of priority until none is due or the round's time is up, and update `due_times`."""
+        # A negative time means that a user is waiting to see a change.
+        queue = [
+            (due_s >= 0, self._position(run), run.run, run)
+            for run, due_s in due_times.items()
+            if due_s <= now_s
+        ]
+        heapq.heapify(queue)
+        before_s = self._timer()
+        recovery_s = DELAY_FACTOR * (before_s - self._wanted_s)
+        end_s = before_s + min(max(ROUND_S, ROUND_PER_RUN_S * len(due_times), recovery_s), ROUND_MAX_S)
+        while queue and before_s < end_s:
+            _, position, name, run = heapq.heappop(queue)
+            run.turn(now_s, intervals)
+            after_s = self._timer()
+            position += self._charge(run, after_s - before_s) / _weight(run, default, now_s)
+            self._used_s[run], due_times[run], before_s = position, run.due_s(intervals), after_s
+            if due_times[run] <= now_s:
+                heapq.heappush(queue, (True, position, name, run))
+
+    def _charge(self, run: LiveRun, elapsed_s: float) -> float:
+        """Return the time to charge for a slice. A long one, such as a snapshot, is paid off in instalments."""
+        debt_s = self._debt_s.get(run, 0.0) + elapsed_s
+        charge_s = max(min(debt_s, SLICE_S), debt_s / INSTALMENTS)
+        self._debt_s[run] = debt_s - charge_s
+        return charge_s
 
     def _position(self, run: LiveRun) -> float:
         """Return the run's weighted time. Being idle earns at most `CREDIT_S`."""

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from werkzeug.wrappers import Response
+from flask import Response, request
 
 from app.web.guard import Environ, StartResponse, Wsgi
 
@@ -22,6 +22,14 @@ UNCACHED_IF_SET = (
     "QUERY_STRING",
 )
 BYTES_MAX = 32_000_000
+
+
+def read_asset(response: Response) -> Response:
+    """Read an asset's file before it is compressed. Flask-Compress would stream it, without gzip, and leave it open."""
+    if request.path.startswith(PREFIX):
+        response.direct_passthrough = False
+        response.make_sequence()
+    return response
 
 
 class AssetCache:

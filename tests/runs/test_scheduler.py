@@ -69,6 +69,18 @@ def test_fast_runs_do_not_delay_a_light_run(quiet_s):
     assert light.longest_wait_s <= 2 * SLICE_S
 
 
+def test_one_long_slice_does_not_stop_a_run_for_long():
+    loop = Loop()
+    first, *_ = [loop.add(10) for _ in range(50)]
+    loop.play(1)
+    first.slice_s = 0.1
+    while first.served_s < 0.1:
+        loop.play(0.01)
+    first.slice_s = SLICE_S
+    loop.play(10)
+    assert first.longest_wait_s < 0.5
+
+
 def test_default_run_keeps_a_high_speed_beside_fast_runs():
     loop = Loop()
     lecture = loop.add(0.4)
@@ -82,6 +94,7 @@ def test_default_run_keeps_a_high_speed_beside_fast_runs():
 def test_saturated_loop_is_shared_by_time_and_favours_watched_runs():
     loop = Loop()
     short, long, unwatched = loop.add(10), loop.add(10, slice_s=0.03), loop.add(10, watched=False)
+    loop.play(10)
     loop.play(9)
     assert [run.served_s for run in (short, long, unwatched)] == pytest.approx([4, 4, 1], rel=0.05)
 
