@@ -12,6 +12,7 @@ from app.cli.challenge import challenge as command
 from app.i18n.language import use_locale
 from app.teaching.challenges.attempt import challenge_of
 from app.teaching.challenges.challenge import Challenge, builtin_challenges
+from app.teaching.challenges.replay import Replays
 from app.teaching.challenges.score import MISSED, PLAYING, VOID, WON, score
 from app.teaching.challenges.summary import describe_score
 from app.vocabulary.base import Entry, Refused
@@ -90,6 +91,24 @@ def test_challenge_can_be_won_but_not_by_waiting(name: str) -> None:
     assert (won.state, won.used) == (WON, len(solution))
     assert score(challenge, setup, challenge.ends_us).state == MISSED
     assert score(challenge, setup, challenge.begins_us + SECOND).state == PLAYING
+
+
+@pytest.mark.parametrize("name", ALL)
+def test_polled_score_is_that_of_a_fresh_replay(name: str) -> None:
+    challenge, replays = builtin_challenges()[name], Replays(2)
+    winning = challenge.commands() + SOLUTIONS[name](challenge)
+    first_us = winning[len(challenge.given)]["at_us"]
+    for until_us in (first_us, first_us + 1, first_us, first_us + 2_345_678, challenge.ends_us):
+        for commands in (winning, winning[:-1]):
+            known = [item for item in commands if item["at_us"] <= until_us]
+            assert score(challenge, known, until_us, replays=replays) == score(challenge, known, until_us)
+
+
+def test_polling_continues_the_previous_replay() -> None:
+    challenge, replays = builtin_challenges()["two-faults"], Replays(2)
+    score(challenge, challenge.commands(), 11 * SECOND, replays=replays)
+    later = challenge.commands() + two_groups_too_small(challenge)
+    assert replays.take(challenge, later, 20 * SECOND).world.now_us == 11 * SECOND
 
 
 @pytest.mark.parametrize("name", ALL)
