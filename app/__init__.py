@@ -94,7 +94,7 @@ def _add_web(app: Any, synod: Any, settings: Settings) -> None:
     site = pages(app)
     app.register_blueprint(site)
     app.register_blueprint(health(synod))
-    app.register_blueprint(kubernetes(lambda: synod.kubernetes, access.role))
+    app.register_blueprint(kubernetes(lambda: synod.kubernetes, access.kubernetes_role))
     errors.install(app)
     app.after_request(add_security_headers)
     _add_limits(app, settings)
@@ -123,21 +123,27 @@ def _add_compression(app: Any) -> None:
 
 
 def _add_limits(app: Any, settings: Settings) -> None:
-    """Limit the request rate per client address."""
+    """Limit the request rate per client address, or per student, because a whole class may share an address."""
     from flask_limiter import Limiter
     from flask_limiter.util import get_remote_address
 
+    from app.web.access import student
     from app.web.errors import on_rate_limit
 
     limits: Any = [f"{settings.limit_per_minute} per minute"]
     limiter = Limiter(
-        get_remote_address, app=app, default_limits=limits, storage_uri="memory://", on_breach=on_rate_limit
+        lambda: student() or get_remote_address(),
+        app=app,
+        default_limits=limits,
+        storage_uri="memory://",
+        on_breach=on_rate_limit,
     )
     for blueprint in ("health", "kubernetes", "openapi", "swagger"):
         if blueprint in app.blueprints:
             limiter.exempt(app.blueprints[blueprint])
     # A whole lecture hall may join from one address within a minute.
-    limiter.exempt(app.view_functions["pages.join"])
+    for page in ("pages.join", "pages.class_start"):
+        limiter.exempt(app.view_functions[page])
 
 
 def _add_sockets(app: Any, synod: Any, settings: Settings) -> None:
@@ -171,9 +177,7 @@ def _add_sockets(app: Any, synod: Any, settings: Settings) -> None:
     audiences = AudienceService(synod, transport.for_namespace(NAMESPACE))
     AudienceEvents(sockets.server, audiences, settings.events_per_second)
     app.extensions["sockets"] = sockets
-    guarded = HostGuard(
-        LazyStartup(AssetCache(app.wsgi_app), synod), (settings.host, *settings.allowed_hosts)
-    )
+    guarded = HostGuard(LazyStartup(AssetCache(app.wsgi_app), synod), settings.host_names)
     app.wsgi_app = Proxies(guarded, settings.proxies)
 
 

@@ -71,6 +71,9 @@ class Settings(BaseSettings):
     )
     token_drive: str = Field("", max_length=200, description="token with full access")
     token_watch: str = Field("", max_length=200, description="token with read-only access")
+    class_mode: bool = Field(False, description="serve a class, whose students join with a link")
+    class_url: str = Field("", max_length=200, description="the server's URL in the join link of a class")
+    students_max: int = Field(500, ge=1, le=10_000, description="maximum number of students in a class")
     allowed_hosts: Names = Field((), description="additional host names of the server, comma-separated")
     embed_origins: Names = Field((), description="origins that may embed runs, comma-separated")
     proxies: Names = Field(
@@ -83,7 +86,9 @@ class Settings(BaseSettings):
     pause_on_violation: bool = Field(True, description="pause a live run when it violates an invariant")
     scenario: str = Field("intro", min_length=1, description="scenario of the first run")
     seed: int = Field(42, ge=0, le=2**53 - 1, description="seed of the first run")
-    limit_per_minute: int = Field(6000, ge=1, description="REST requests per minute per client address")
+    limit_per_minute: int = Field(
+        6000, ge=1, description="REST requests per minute per client address or student"
+    )
     events_per_second: int = Field(50, ge=1, description="Socket.IO events per second per viewer")
     search_workers: int = Field(
         0, ge=0, le=64, description="search worker processes; 0 uses all CPUs but one"
@@ -118,6 +123,13 @@ class Settings(BaseSettings):
             if not _ORIGIN.fullmatch(origin):
                 raise ValueError(translate("error-setting-origins"))
         return tuple(origin.rstrip("/").lower() for origin in origins)
+
+    @field_validator("class_url")
+    @classmethod
+    def _validate_class_url(cls, url: str) -> str:
+        if url and not _ORIGIN.fullmatch(url):
+            raise ValueError(translate("error-setting-class-url"))
+        return url.rstrip("/").lower()
 
     @field_validator("proxies")
     @classmethod
@@ -154,6 +166,11 @@ class Settings(BaseSettings):
             return self.host == "localhost"
 
     @property
+    def host_names(self) -> tuple[str, ...]:
+        """The configured names by which clients may address the server."""
+        return (self.host, *self.allowed_hosts, *filter(None, [_parse_host(self.class_url)]))
+
+    @property
     def database(self) -> str:
         """The SQLAlchemy URL. PostgreSQL uses psycopg 3; the default is SQLite in the user's data directory."""
         url = self.database_url
@@ -169,9 +186,9 @@ class Settings(BaseSettings):
 
     def with_tokens(self) -> Settings:
         """Return these settings, with random tokens for any that are unset if the server is reachable from the
-        network.
+        network. A class keeps its drive token in the database instead.
         """
-        if self.loopback:
+        if self.loopback or self.class_mode:
             return self
         drive = self.token_drive or secrets.token_urlsafe(18)
         watch = self.token_watch or secrets.token_urlsafe(18)

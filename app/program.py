@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from app.cli.tree import COMPLETION_VARIABLE, SERVER_OPTIONS
+from app.cli.tree import CLASS_OPTIONS, COMPLETION_VARIABLE, SERVER_OPTIONS
 from app.compat import FLASK_COMMANDS
 
 
@@ -41,12 +41,15 @@ def _server_options(arguments: Sequence[str]) -> dict[str, Any] | None:
 
     This uses argparse because click imports `threading`, which gevent has to patch first.
     """
+    is_class = bool(arguments) and arguments[0] == "class"
+    arguments = arguments[1:] if is_class else arguments
     if arguments and (not arguments[0].startswith("-") or arguments[0] in ("-h", "--help", "--version")):
         return None
     import argparse
 
     parser = argparse.ArgumentParser("synod", add_help=False, allow_abbrev=False, exit_on_error=False)
-    for name in SERVER_OPTIONS:
+    parser.set_defaults(is_class=is_class)
+    for name in CLASS_OPTIONS if is_class else SERVER_OPTIONS:
         parser.add_argument(f"--{name}")
     parser.add_argument("--open", action="store_true")
     try:
@@ -58,8 +61,11 @@ def _server_options(arguments: Sequence[str]) -> dict[str, Any] | None:
 
 def _serve(options: dict[str, Any]) -> int:
     overrides = {}
-    for name, (_, variable) in SERVER_OPTIONS.items():
-        if options[name] is not None:
+    if options["is_class"]:
+        os.environ["SYNOD_CLASS_MODE"] = "1"
+        os.environ.setdefault("SYNOD_HOST", "0.0.0.0")
+    for name, (_, variable) in CLASS_OPTIONS.items():
+        if options.get(name) is not None:
             os.environ[variable] = options[name]
             overrides[variable] = f"--{name}"
     # This import applies gevent's monkey patches.

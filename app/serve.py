@@ -24,6 +24,7 @@ from app.config import Settings, SettingsError, read_settings, setting_warnings
 from app.i18n import translate
 from app.i18n.language import language_from_environment, set_locale
 from app.port_file import record_port
+from app.server.class_links import network_addresses, print_links
 from app.server.streaming.websocket import CONNECTION
 from app.web.open_files import raise_open_file_limit, server_full_response
 
@@ -35,6 +36,7 @@ READ_BUFFER_BYTES = 1_024
 """Read buffer per open connection, including WebSockets. Larger reads bypass it."""
 FALLBACK_PORTS = 10
 """How many ports after the default one are tried if it is taken."""
+ALL_INTERFACES = ("0.0.0.0", "::")
 DRAIN_BYTES = 16_384
 DRAIN_S = 0.2
 REJECTIONS_WAITING_MAX = 16
@@ -147,7 +149,7 @@ def serve(settings: Settings, open_page: bool = False) -> None:
     port = listener.getsockname()[1]
     app = create_app(settings)
     synod = app.extensions["synod"]
-    synod.start(url_of(settings.host, port))
+    synod.start(students_url(settings, port) if settings.class_mode else url_of(settings.host, port))
     server = LimitedServer(listener, app, log=None, error_log=sys.stderr, handler_class=NoDelayHandler)
     server.connections_max = connections_max
     server.start()
@@ -156,7 +158,7 @@ def serve(settings: Settings, open_page: bool = False) -> None:
     for number in (signal.SIGINT, signal.SIGTERM):
         gevent.signal_handler(number, stopping.set)
     moved = _publish_port(settings, port)
-    address = announce(settings, port)
+    address = announce_class(synod, port) if settings.class_mode else announce(settings, port)
     _warn_if_resuming(settings, synod.registry.meta(synod.registry.default)["scenario"])
     if open_page:
         gevent.spawn(webbrowser.open, address)
@@ -265,8 +267,31 @@ def _listen_error(error: Exception, host: str, port: int) -> str:
 
 def url_of(host: str, port: int) -> str:
     """Return the URL at which other machines reach the dashboard."""
-    shown = {"0.0.0.0": socket.gethostname(), "::": socket.gethostname()}.get(host, host)
+    shown = socket.gethostname() if host in ALL_INTERFACES else host
     return f"http://{f'[{shown}]' if ':' in shown else shown}:{port}"
+
+
+def students_url(settings: Settings, port: int) -> str:
+    """Return the URL in the join link. It has an IP address, because phones rarely resolve a laptop's name."""
+    addresses = network_addresses() if settings.host in ALL_INTERFACES else []
+    return settings.class_url or url_of(addresses[0] if addresses else settings.host, port)
+
+
+def announce_class(synod: Any, port: int) -> str:
+    """Print the links of a class, and what to do if students cannot reach it. Return the lecturer's link."""
+    settings = synod.settings
+    everywhere = settings.host in ALL_INTERFACES
+    # The local address keeps working when the laptop moves to another network.
+    local_url = url_of("localhost" if everywhere else settings.host, port)
+    link = print_links(synod, settings.class_url or local_url, synod.address)
+    if settings.class_url:
+        return link
+    addresses = network_addresses() if everywhere else []
+    if settings.loopback or (everywhere and not addresses):
+        _print(translate("class-unreachable"))
+    elif others := [url_of(address, port) for address in addresses[1:]]:
+        _print(translate("class-other-addresses", addresses=", ".join(others)))
+    return link
 
 
 def announce(settings: Settings, port: int) -> str:

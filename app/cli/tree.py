@@ -13,6 +13,8 @@ SERVER_OPTIONS = {
     "database": ("URL", "SYNOD_DATABASE_URL"),
 }
 """Option of the server -> (metavar, the environment variable that it overrides)."""
+CLASS_OPTIONS = {**SERVER_OPTIONS, "url": ("URL", "SYNOD_CLASS_URL")}
+"""The same for `synod class`."""
 COMPLETION_VARIABLE = "_SYNOD_COMPLETE"
 """The shell sets this when it calls `synod`, without arguments, to complete a command line."""
 
@@ -41,7 +43,12 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "check-suite": "check:check_suite",
             "conformance": "conformance.command:conformance",
         },
-        "teaching": {"lesson": "lesson:lesson", "challenge": "challenge:challenge"},
+        "teaching": {
+            "class": "classes:serve_class",
+            "class-results": "classes:export_results",
+            "lesson": "lesson:lesson",
+            "challenge": "challenge:challenge",
+        },
         "setup": {"completion": "groups:completion", "db-upgrade": "database:db_upgrade"},
     },
     "runs": {
@@ -231,6 +238,8 @@ EXAMPLES = {
     "check": ("check history.edn --model cas-register",),
     "check-suite": ("check-suite histories/",),
     "conformance": ("conformance cases/",),
+    "class": ("class --open", "class --url https://synod.example.edu"),
+    "class-results": ("class-results --output results.csv",),
     "lesson": ("lesson list", "lesson show a-vote", "lesson check my-lesson.yaml"),
     "challenge": ("challenge list", "challenge score attempt.synod"),
     "completion": (

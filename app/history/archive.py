@@ -13,6 +13,7 @@ from sqlalchemy import func, insert, select, update
 from app.history.database import Database
 from app.history.lineage import GONE, delete_run, segments, share_prefix
 from app.history.models import Chunk, Command, Keyframe, Replay, Run, Snapshot
+from app.history.ownership import creator
 from app.history.recorder import RunRecorder
 from app.history.retention import Retention
 from app.history.signing import KEY_BYTES, SnapshotSigner
@@ -59,6 +60,8 @@ class StoredCommand(msgspec.Struct, frozen=True):
     secrets: dict[str, str] = {}
 
 
+LESSON_ORIGIN = '{"code":"lesson"'
+"""The start of a lesson recording's origin; see `app.runs.info.Origin`."""
 COLUMNS = [getattr(Run, field) for field in StoredRun.__struct_fields__]
 
 
@@ -94,7 +97,7 @@ class Archive:
     def create(
         self, run: str, scenario: str, scenario_text: str, seed: int, core_version: str, origin: str = ""
     ) -> StoredRun:
-        """Create an empty run, playing at 1x."""
+        """Create an empty run, playing at 1x. It belongs to the student in `ownership.creator`, if any."""
         now = utc_now()
         row = {"run": run, "scenario": scenario, "scenario_text": scenario_text, "seed": seed}
         with self.database.writing() as connection:
@@ -104,6 +107,7 @@ class Archive:
                 "created_at": now,
                 "opened_at": now,
                 "origin": origin,
+                "owner": creator.get().student,
             }
             connection.execute(insert(Run), values)
         stored = self.get(run)
@@ -124,7 +128,8 @@ class Archive:
         shared: another run, and the last entry of the log prefix that this one shares with it.
         plan: see `models.Replay`.
         """
-        sealed = seal_all(Sealed(item.command, item.secrets) for item in commands)
+        with_secrets = creator.get().copies_secrets
+        sealed = seal_all(Sealed(item.command, item.secrets if with_secrets else {}) for item in commands)
         rows = [
             {"run": run, "n": item.n, "id": item.id, "at_us": item.at_us, "seq": item.seq}
             | {
@@ -185,17 +190,19 @@ class Archive:
             return connection.execute(query).first() is not None
 
     def latest(self) -> StoredRun | None:
-        """Return the most recently opened run that has not failed."""
-        query = (
-            select(*COLUMNS).where(Run.state.not_in(("failed", GONE))).order_by(Run.opened_at.desc()).limit(1)
-        )
+        """Return the most recently opened run that has not failed and is neither a sandbox nor a lesson recording."""
+        shared = (Run.owner == "") & ~Run.origin.startswith(LESSON_ORIGIN)
+        usable = select(*COLUMNS).where(shared, Run.state.not_in(("failed", GONE)))
+        query = usable.order_by(Run.opened_at.desc()).limit(1)
         with self.database.reading() as connection:
             row = connection.execute(query).one_or_none()
         return None if row is None else _from_row(row)
 
-    def runs(self, limit: int = 500) -> list[StoredRun]:
-        """Return the runs, newest first."""
+    def runs(self, limit: int = 500, owner: str | None = None) -> list[StoredRun]:
+        """Return the runs, newest first. owner: only this student's, or for "" only those of no student."""
         query = select(*COLUMNS).where(Run.state != GONE).order_by(Run.created_at.desc()).limit(limit)
+        if owner is not None:
+            query = query.where(Run.owner == owner)
         with self.database.reading() as connection:
             return [_from_row(row) for row in connection.execute(query)]
 

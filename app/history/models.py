@@ -317,15 +317,19 @@ class LessonProgress(Base):
     updated_at: Mapped[str] = mapped_column(String(32))
 
 
-class ChallengeResult(Base):
-    """A student's best attempt at a challenge. It outlives `run`."""
+class ChallengeAttempt(Base):
+    """A student's attempt at a challenge; see `app.teaching.challenges.score.Score`. It outlives its run.
 
-    __tablename__ = "challenge_result"
+    scored_us: the virtual time up to which the run was scored.
+    """
 
-    student: Mapped[str] = mapped_column(ForeignKey("student.student", ondelete="CASCADE"), primary_key=True)
-    challenge: Mapped[str] = mapped_column(String(200), primary_key=True)
-    run: Mapped[str] = mapped_column(RUN_ID)
-    won: Mapped[bool] = mapped_column()
+    __tablename__ = "challenge_attempt"
+
+    run: Mapped[str] = mapped_column(RUN_ID, primary_key=True)
+    student: Mapped[str] = mapped_column(ForeignKey("student.student", ondelete="CASCADE"))
+    challenge: Mapped[str] = mapped_column(String(200))
+    state: Mapped[str] = mapped_column(String(8))
     commands: Mapped[int] = mapped_column(BigInteger)
     elapsed_us: Mapped[int] = mapped_column(BigInteger)
+    scored_us: Mapped[int] = mapped_column(BigInteger)
     updated_at: Mapped[str] = mapped_column(String(32))

@@ -16,7 +16,7 @@ from sqlalchemy import Connection, func, select, update
 
 from app.history.database import Database
 from app.history.lineage import GONE, delete_rows, delete_run, delete_unused, segments, unused_ranges
-from app.history.models import Chunk, Command, Keyframe, Run, Snapshot
+from app.history.models import Chunk, Classroom, Command, Keyframe, Run, Snapshot, Student
 from app.history.recorder import KEYFRAME_ENTRIES
 
 log = logging.getLogger(__name__)
@@ -28,7 +28,10 @@ RESERVE_PERCENT = 5
 
 
 class _Candidate(NamedTuple):
-    """A run that may lose data. idle_entries: how many entries follow its last command."""
+    """A run that may lose data. idle_entries: how many entries follow its last command.
+
+    kept: it has a name or belongs to a student of the current class, so it is trimmed last and never deleted.
+    """
 
     run: str
     name: str
@@ -37,6 +40,7 @@ class _Candidate(NamedTuple):
     core_version: str
     entries: int
     idle_entries: int
+    kept: bool
 
     @property
     def is_playing(self) -> bool:
@@ -97,7 +101,7 @@ class Retention:
         if excess > 0 and not self._warned:
             log.warning(
                 f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}) by {excess:,} bytes, but only named and "
-                "live runs are left. Raise the limit or delete some runs."
+                "live runs and students' sandboxes are left. Raise the limit or delete some runs."
             )
         self._warned = excess > 0
 
@@ -109,9 +113,7 @@ class Retention:
         idle = [candidate for candidate in long if not candidate.is_playing]
         stored = [candidate for candidate in candidates if candidate.state != "live"]
         trim_to_reserve = partial(_trim, reserve_bytes=self._limit_bytes * RESERVE_PERCENT // 100)
-        for candidate in sorted(
-            playing, key=lambda candidate: (bool(candidate.name), -candidate.idle_entries)
-        ):
+        for candidate in sorted(playing, key=lambda candidate: (candidate.kept, -candidate.idle_entries)):
             yield candidate, trim_to_reserve, "Playing runs lose their oldest events first."
         for candidate in idle:
             if candidate.core_version == self._core_version:
@@ -122,16 +124,19 @@ class Retention:
             if candidate.core_version != self._core_version:
                 yield candidate, _trim, "Only the events of other simulation versions are left to remove."
         for candidate in stored:
-            if not candidate.name:
+            if not candidate.kept:
                 yield candidate, _delete, "No events are left to remove, and the run has no name."
 
 
 def _candidates(connection: Connection) -> list[_Candidate]:
-    """List the runs, unnamed before named, and the least recently opened first."""
+    """List the runs, those that are kept last, and the least recently opened first."""
     last_command = select(Command.seq).where(Command.run == Run.run).order_by(Command.n.desc()).limit(1)
     idle_entries = Run.head_seq - func.coalesce(last_command.scalar_subquery(), 0)
     columns = (Run.run, Run.name, Run.state, Run.playing, Run.core_version, Run.head_seq - Run.first_seq)
-    query = select(*columns, idle_entries).where(Run.state != GONE).order_by(Run.name != "", Run.opened_at)
+    current_class = select(func.max(Classroom.number)).scalar_subquery()
+    students = select(Student.student).where(Student.classroom == current_class)
+    kept = ((Run.name != "") | Run.owner.in_(students)).label("kept")
+    query = select(*columns, idle_entries, kept).where(Run.state != GONE).order_by(kept, Run.opened_at)
     return [_Candidate(*row) for row in connection.execute(query)]
 
 

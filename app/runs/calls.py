@@ -5,10 +5,11 @@ from __future__ import annotations
 import threading
 from collections import deque
 from collections.abc import Callable
+from contextvars import copy_context
+from functools import partial
 from typing import Any, Generic, TypeVar
 
 from app.i18n import translate
-from app.i18n.language import current_locale, use_locale
 
 T = TypeVar("T")
 
@@ -55,17 +56,14 @@ class Inbox:
         self._calls: deque[tuple[Callable[[], Any], PendingCall[Any]]] = deque()
 
     def submit(self, function: Callable[[], T]) -> PendingCall[T]:
-        """Queue `function` to be called in the loop, with the caller's locale. Raises QueueFullError."""
+        """Queue `function` to be called in the loop, in the caller's context, such as its locale.
+
+        Raises QueueFullError.
+        """
         if len(self._calls) >= self._size:
             raise QueueFullError(translate("error-busy", count=self._size))
         pending: PendingCall[T] = PendingCall()
-        language = current_locale()
-
-        def call_with_locale() -> T:
-            with use_locale(language):
-                return function()
-
-        self._calls.append((call_with_locale, pending))
+        self._calls.append((partial(copy_context().run, function), pending))
         self._wake()
         return pending
 

@@ -69,5 +69,6 @@ def run_metadata(stored: StoredRun) -> dict[str, Any]:
         "origin": origin_text(stored.origin),
         "parent": parent_of(stored.origin),
         "name": stored.name,
+        "owner": stored.owner,
         "replay_warnings": stored.replay_warnings,
     }

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import OrderedDict
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 
@@ -13,16 +13,18 @@ from app.runs.info import Origin, code_of, parent_of
 from app.scenarios import scenario_from
 from app.server.errors import RefusedError
 from app.server.scenario_text import text_of
-from app.server.service import Synod
 from app.teaching.challenges.attempt import LABEL_PATTERN, Attempt, attempt_of, attempt_scenario
 from app.teaching.challenges.challenge import builtin_challenges
 from app.teaching.challenges.score import Score
 from app.teaching.script.schema import localize
 from app.vocabulary.ids import SECOND
 
+if TYPE_CHECKING:
+    from app.server.service import Synod
+
 ATTEMPT_ORIGINS = ("challenge", "file", "branch")
 """Only runs of these origins are scored, because an ordinary run may have a challenge's seed by coincidence."""
-CACHED_SCORES_MAX = 64
+CACHED_SCORES_MAX = 1_024
 
 
 def begin_challenge(synod: Synod, name: str) -> dict[str, Any]:
@@ -34,7 +36,9 @@ def begin_challenge(synod: Synod, name: str) -> dict[str, Any]:
     scenario = attempt_scenario(challenge, synod.engine.core_version)
     cluster = (challenge.scenario, text_of(scenario), challenge.seed)
     origin = Origin("challenge", {"title": localize(challenge.title, ENGLISH)})
-    return synod.record(*cluster, challenge.commands(), challenge.begins_us, origin)
+    meta = synod.record(*cluster, challenge.commands(), challenge.begins_us, origin)
+    synod.attempts.begin(meta["run"], challenge.id)
+    return meta
 
 
 class Scores:
@@ -72,6 +76,7 @@ class Scores:
             known = self._latest[run] = key, msgspec.convert(found, Score)
             if len(self._latest) > CACHED_SCORES_MAX:
                 self._latest.popitem(last=False)
+        synod.attempts.record(stored, known[1])
         return attempt, known[1]
 
     def _root(self, run: StoredRun) -> StoredRun:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.i18n import format_rejection, translate_code
+from app.i18n import format_rejection, translate, translate_code
 from app.vocabulary.base import Refused
 from app.vocabulary.errors import SynodError
 
@@ -26,3 +26,8 @@ def refused_dict(refused: Refused) -> dict[str, Any]:
     """Format a rejection as `{code, fields, sentence}`."""
     message = format_rejection(refused.code, refused.fields)
     return {"code": refused.code, "fields": dict(refused.fields), "sentence": message}
+
+
+def with_operator_hint(code: str, message: str) -> str:
+    """Add the setting that would avoid an error. Only callers with the drive role are shown this."""
+    return translate("error-raise-runs-max", problem=message) if code == "too-many-runs" else message

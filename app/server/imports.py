@@ -7,6 +7,7 @@ import tempfile
 import threading
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack
+from contextvars import copy_context
 from functools import partial
 from pathlib import Path
 from typing import IO
@@ -14,9 +15,9 @@ from typing import IO
 import msgspec
 
 from app.history.importer import is_database, runs_in
+from app.history.ownership import creator
 from app.history.run_file import RunFileError
 from app.i18n import translate
-from app.i18n.language import current_locale, use_locale
 from app.runs.info import code_of
 from app.runs.registry import new_run_id
 from app.runs.report import ReplayReport
@@ -61,6 +62,7 @@ class ImportService:
     def __init__(self, synod: Synod) -> None:
         self._synod = synod
         self._imports: dict[str, RunImport] = {}
+        self._students: dict[str, str] = {}
 
     def begin_file(self, text: str) -> RunImport:
         """Start importing a run file. Raises RunFileError, ScenarioError or RefusedError."""
@@ -87,14 +89,20 @@ class ImportService:
         return str(self._synod.replays.execute(script, on_progress=on_progress)["run"])
 
     def get(self, opening: str) -> RunImport:
-        """Return an import. Raises RefusedError."""
-        return self._imports.get(opening) or self._recover(opening)
+        """Return an import. A student sees only their own. Raises RefusedError."""
+        if opening in self._imports and creator.get().student in ("", self._students[opening]):
+            return self._imports[opening]
+        return self._recover(opening)
 
     def _recover(self, run: str) -> RunImport:
         """Find the opening of a file that an earlier server process began. Raises RefusedError."""
         archive, replays = self._synod.archive, self._synod.replays
         stored = archive.get(run)
-        if stored is None or code_of(stored.origin) != "file":
+        if (
+            stored is None
+            or code_of(stored.origin) != "file"
+            or creator.get().student not in ("", stored.owner)
+        ):
             raise RefusedError("opening-unknown", 404, opening=run)
         if not archive.replay_plan(run):
             return RunImport(run, 1, "done", 1, ALL_PPM, run, reports={run: replays.report(run)})
@@ -118,17 +126,13 @@ class ImportService:
         for old in [name for name, candidate in self._imports.items() if candidate.state != "running"][
             :-FINISHED_MAX
         ]:
-            del self._imports[old]
+            del self._imports[old], self._students[old]
         opening = RunImport(id, len(steps))
         self._imports[opening.opening] = opening
-        language = current_locale()
-
-        def work_in_locale() -> None:
-            with use_locale(language):
-                self._replay_all(opening, steps, resources)
-
-        work = threading.Thread(target=work_in_locale, daemon=True)
-        work.start()
+        self._students[id] = creator.get().student
+        # The context has the caller's language, and the student who will own the runs.
+        work = partial(self._replay_all, opening, steps, resources)
+        threading.Thread(target=copy_context().run, args=(work,), daemon=True).start()
         return opening
 
     def _replay_all(self, opening: RunImport, steps: Mapping[str, Step], resources: ExitStack) -> None:

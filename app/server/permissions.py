@@ -36,7 +36,7 @@ def writes(method: Callable[P, R]) -> Callable[P, R]:
 def token_role(settings: Settings, token: str | None) -> str:
     """Return "drive", "watch" or "". Every caller drives if the server requires no tokens."""
     drive, watch = settings.token_drive, settings.token_watch
-    if not drive and not watch:
+    if not drive and not watch and not settings.class_mode:
         return "drive"
     given = (token or "").encode()
     if drive and hmac.compare_digest(given, drive.encode()):

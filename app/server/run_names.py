@@ -36,9 +36,14 @@ def default_name(archive: Archive, run: StoredRun) -> str:
     return scenario
 
 
-def with_default_names(archive: Archive, metas: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Add `default_name` to the metadata of each run. Runs that have been deleted meanwhile are left out."""
-    newest = {run.run: run for run in archive.runs()}
+def with_default_names(
+    archive: Archive, metas: Sequence[dict[str, Any]], stored: Sequence[StoredRun] = ()
+) -> list[dict[str, Any]]:
+    """Add `default_name` to the metadata of each run. Runs that have been deleted meanwhile are left out.
+
+    stored: the same runs, if the caller has already read them.
+    """
+    newest = {run.run: run for run in stored or archive.runs()}
     return [
         meta | {"default_name": default_name(archive, run)}
         for meta in metas

@@ -34,6 +34,9 @@ from app.runs.submission import Accepted, submit
 from app.runs.until import Until, parse_until
 from app.scenarios.pasted import read_manifest, with_manifests
 from app.scenarios.yaml_text import ManifestTextError
+from app.server.challenges import Scores
+from app.server.class_attempts import AttemptRecorder
+from app.server.classroom import Classroom
 from app.server.comparisons import ComparisonService
 from app.server.errors import RefusedError
 from app.server.kubernetes import Kubernetes
@@ -84,6 +87,9 @@ class Synod:
         self.hub = Hub(transport or NullTransport())
         self.slices = Slices(settings.unwatched_pause_s, pause_on_violation=settings.pause_on_violation)
         self.replays = Replays(self)
+        self.classroom = Classroom(self)
+        self.scores = Scores(self)
+        self.attempts = AttemptRecorder(self)
         self._engine = engine
         self._lock = threading.Lock()
         self._loop: threading.Thread | None = None
@@ -133,6 +139,7 @@ class Synod:
             try:
                 self.connect()
                 were_live = call_with_retry(self.archive.recover)
+                call_with_retry(self.classroom.load)
                 self.searches.store.mark_stopped()
                 self.comparisons.store.mark_stopped()
                 # Only the first run uses this scenario, but report an invalid name at every start.
@@ -147,6 +154,8 @@ class Synod:
             self._loop.start()
             if self.settings.scalability:
                 threading.Thread(target=self.curve.measure, name="scalability", daemon=True).start()
+            if self.classroom.enabled:
+                self.attempts.start()
             self.ready = True
 
     def stop(self) -> str:
@@ -158,6 +167,7 @@ class Synod:
             if self._loop is None:
                 return self._unrecorded
             self.ready = False
+            self.attempts.stop()
             self.curve.stop()
             self.processes.stopping = True
             self.searches.stop()

@@ -62,6 +62,33 @@ class ViewerService:
     def scope(self, token: str | None) -> str:
         return token_scope(self._synod.settings, token)
 
+    def student(self, token: str | None) -> str:
+        return self._synod.classroom.student_of(token)
+
+    def authorize_student(self, student: str, run: str, to_change: bool) -> Response:
+        def check() -> Response:
+            if to_change:
+                self._synod.classroom.require_owner(student, run)
+            return {"driver": self._synod.classroom.role_on(student, run) == "drive"}
+
+        return self._respond(check, in_loop=False)
+
+    def describe_access(self, viewer: Viewer, run: Response) -> Response:
+        """Describe the viewer's role and whose run it has joined; see `Access` in static/src/wire/socket.ts."""
+        classroom, owner = self._synod.classroom, run["owner"]
+        if not classroom.enabled:
+            whose = "default" if run["run"] == self._synod.registry.default else "anyone"
+        else:
+            whose = "lecturer" if not owner else "own" if owner == viewer.student else "student"
+        return {
+            "role": "student" if viewer.student else "drive" if viewer.driver else "watch",
+            "student": viewer.student,
+            "in_class": classroom.enabled,
+            "whose": whose,
+            "owner_name": "" if viewer.scope else classroom.name_of(owner),
+            "projected": "" if viewer.scope else classroom.projected,
+        }
+
     def refusal(self, code: str, **fields: str | int) -> Response:
         return {"ok": False, "refused": refused_dict(Refused(code, dict(fields)))}
 
@@ -78,6 +105,8 @@ class ViewerService:
             live = self._synod.registry.live.get(run)
             will_stream = live is not None and not live.error and (live.ready or after_seq is not None)
             stored_log = None if will_stream else self._read_stored_log(run)
+            if viewer.driver and not viewer.student:
+                self._synod.classroom.lecturer_opened(run)
             return self._synod.call_in_loop(lambda: self._join(viewer, run, after_seq, digest, stored_log))
 
         return self._respond(handle, in_loop=False)

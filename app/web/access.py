@@ -1,4 +1,7 @@
-"""Authorise HTTP requests. Every view declares the permission it requires with one of the decorators here."""
+"""Authorise HTTP requests. Every view declares the permission it requires with one of the decorators here.
+
+Students of a class are authorised by `student_access.py` instead.
+"""
 
 from __future__ import annotations
 
@@ -8,10 +11,15 @@ from typing import Any, TypeVar
 
 from flask import Flask, Response, current_app, request
 
+from app.history.ownership import NO_STUDENT, creator
 from app.i18n import translate_code
+from app.orchestration.status import ApiError
+from app.server.classroom import Classroom
+from app.server.errors import RefusedError
 from app.server.permissions import read_only, token_scope
 from app.server.streaming.validation import COOKIE
 from app.web.errors import error_response
+from app.web.student_access import authorize_student
 
 View = TypeVar("View", bound=Callable[..., Any])
 
@@ -56,6 +64,32 @@ def role() -> str:
     return found
 
 
+def _classroom() -> Classroom:
+    classroom: Classroom = current_app.extensions["synod"].classroom
+    return classroom
+
+
+def student() -> str:
+    """Return the ID of the calling student, or "" if the caller is not a student."""
+    return _classroom().student_of(request_token())
+
+
+def role_on(run: str) -> str:
+    """Return the caller's role on one run. A student drives their own. Raises RefusedError."""
+    caller = student()
+    return _classroom().role_on(caller, run) if caller else role()
+
+
+def kubernetes_role(run: str, secret: str) -> str:
+    """Return the role that the request's token, or a student's secret in the URL, has on a run. Raises ApiError."""
+    classroom = _classroom()
+    caller = "" if role() else classroom.student_of_secret(secret, run) or student()
+    try:
+        return classroom.role_on(caller, run) if caller else role()
+    except RefusedError as error:
+        raise ApiError("NotFound" if error.status == 404 else "Forbidden", str(error)) from None
+
+
 def install(app: Flask) -> None:
     """Check every request before its parameters are validated or its view runs."""
     app.before_request(_check_access)
@@ -64,6 +98,7 @@ def install(app: Flask) -> None:
 
 def _end_request(_error: BaseException | None) -> None:
     read_only.set(False)
+    creator.set(NO_STUDENT)
 
 
 def _check_access() -> Response | None:
@@ -75,7 +110,15 @@ def _check_access() -> Response | None:
         return None
     if granted == "watch":
         return _reject(403, "watch-only") if required is Permission.DRIVE else None
+    if caller := student():
+        # Without a rule, Flask answers 404 or 405.
+        if request.url_rule is not None:
+            parameters = request.view_args or {}
+            authorize_student(_classroom(), caller, request.method, request.url_rule.rule, parameters)
+        return None
     scope = token_scope(current_app.extensions["synod"].settings, request_token())
+    if not scope and _classroom().enabled:
+        return error_response(401, "token-unknown", translate_code("refused", "class-link"))
     if not scope:
         return _reject(401, "token-unknown")
     if required is Permission.READ_RUN and (request.view_args or {}).get("run") == scope:

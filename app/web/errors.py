@@ -15,7 +15,10 @@ from pydantic import BaseModel, Field, ValidationError
 from werkzeug.exceptions import HTTPException
 
 from app.experiments.workers.client import WorkerError
+from app.history.ownership import creator
 from app.i18n import has_message, translate, translate_code
+from app.server.errors import with_operator_hint
+from app.server.permissions import read_only
 from app.vocabulary.errors import SynodError
 
 
@@ -106,7 +109,9 @@ def install(app: Flask) -> None:
 def _on_synod_error(error: SynodError) -> Response:
     if isinstance(error, WorkerError):
         current_app.logger.error("a worker failed: %s", error)
-    return error_response(error.status, error.code, error.sentence, error.fields)
+    is_operator = not read_only.get() and not creator.get().student
+    message = with_operator_hint(error.code, error.sentence) if is_operator else error.sentence
+    return error_response(error.status, error.code, message, error.fields)
 
 
 def on_rate_limit(limit: RequestLimit) -> Response:

@@ -20,6 +20,7 @@ from app.config import Settings, setting_warnings
 from app.history.database import DatabaseError
 from app.history.lock import DatabaseInUseError
 from app.i18n import translate
+from app.server.class_links import print_links
 from app.world.scenario import ScenarioError
 
 STATUS = 2
@@ -124,11 +125,14 @@ def _start(app: Flask, status: int, in_use: int | None = None) -> None:
     except (DatabaseError, ScenarioError) as error:
         print(error, file=sys.stderr, flush=True)
         sys.exit(in_use if in_use is not None and isinstance(error, DatabaseInUseError) else status)
+    synod = app.extensions["synod"]
+    if synod.classroom.enabled:
+        print_links(synod, synod.settings.class_url, synod.settings.class_url)
 
 
 def _warn_if_open(app: Flask, hosts: Iterable[str]) -> None:
     settings: Settings = app.extensions["synod"].settings
-    if settings.token_drive or settings.token_watch:
+    if settings.token_drive or settings.token_watch or settings.class_mode:
         return
     for host in hosts:
         if not settings.model_copy(update={"host": host}).loopback:

@@ -24,6 +24,7 @@ from flask import (
 )
 from werkzeug.wrappers import Response as BaseResponse
 
+from app.server.class_links import JOIN_PATH
 from app.server.streaming.validation import COOKIE
 from app.web.access import public, run_readers, watchers
 from app.web.errors import error_response
@@ -116,20 +117,23 @@ def pages(app: Flask) -> Blueprint:
         """Serve the audience page. The join code is its only credential."""
         return phone.render()
 
-    @blueprint.get("/favicon.ico")
+    @blueprint.get(JOIN_PATH)
+    @blueprint.get(f"{JOIN_PATH}/<code>")
     @public
-    def favicon() -> BaseResponse:
-        return (
-            redirect(url_for("static", filename="favicon.svg"), 308)
-            if _has_icon(app)
-            else Response(status=204)
-        )
+    def class_start(code: str = "") -> BaseResponse:
+        """Serve a student's start page. Only its form adds a student, so a link preview does not."""
+        return dashboard.render()
 
+    blueprint.get("/favicon.ico")(favicon)
     return blueprint
 
 
-def _has_icon(app: Flask) -> bool:
-    return (Path(str(app.static_folder)) / "favicon.svg").exists()
+@public
+def favicon() -> BaseResponse:
+    """Redirect to the icon, if the front end has been built."""
+    if not (Path(str(current_app.static_folder)) / "favicon.svg").exists():
+        return Response(status=204)
+    return redirect(url_for("static", filename="favicon.svg"), 308)
 
 
 def _store_token(token: str) -> BaseResponse:

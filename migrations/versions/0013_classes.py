@@ -17,10 +17,9 @@ def _required(name: str, kind: Any) -> sa.Column[Any]:
     return sa.Column(name, kind, nullable=False)
 
 
-def _student_key() -> sa.Column[Any]:
-    return sa.Column(
-        "student", sa.String(16), sa.ForeignKey("student.student", ondelete="CASCADE"), primary_key=True
-    )
+def _student(primary_key: bool) -> sa.Column[Any]:
+    student = sa.ForeignKey("student.student", ondelete="CASCADE")
+    return sa.Column("student", sa.String(16), student, primary_key=primary_key, nullable=False)
 
 
 def upgrade() -> None:
@@ -64,26 +63,27 @@ def _create_classes() -> None:
 def _create_results() -> None:
     op.create_table(
         "lesson_progress",
-        _student_key(),
+        _student(primary_key=True),
         sa.Column("lesson", sa.String(200), primary_key=True),
         _required("step", sa.BigInteger()),
         _required("finished", sa.Boolean()),
         _required("updated_at", sa.String(32)),
     )
     op.create_table(
-        "challenge_result",
-        _student_key(),
-        sa.Column("challenge", sa.String(200), primary_key=True),
-        _required("run", sa.String(16)),
-        _required("won", sa.Boolean()),
+        "challenge_attempt",
+        sa.Column("run", sa.String(16), primary_key=True),
+        _student(primary_key=False),
+        _required("challenge", sa.String(200)),
+        _required("state", sa.String(8)),
         _required("commands", sa.BigInteger()),
         _required("elapsed_us", sa.BigInteger()),
+        _required("scored_us", sa.BigInteger()),
         _required("updated_at", sa.String(32)),
     )
 
 
 def downgrade() -> None:
-    for table in ("challenge_result", "lesson_progress", "student", "classroom", "audience_session"):
+    for table in ("challenge_attempt", "lesson_progress", "student", "classroom", "audience_session"):
         op.drop_table(table)
     op.drop_index("run_by_owner", "run")
     op.drop_column("run", "owner")

@@ -61,12 +61,13 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   lessons: BASE_FOLDERS,
   challenges: BASE_FOLDERS,
   audience: [...BASE_FOLDERS, 'lessons'],
+  classroom: [...BASE_FOLDERS, 'lessons'],
   phone: [...BASE_FOLDERS, 'panels/caption'],
-  dialogs: [...BASE_FOLDERS, 'audience', 'lessons', 'challenges', 'tour', 'panels/compare', 'panels/runs'],
+  dialogs: [...BASE_FOLDERS, 'audience', 'classroom', 'lessons', 'challenges', 'tour', 'panels/compare', 'panels/runs'],
 };
 
 const allowed = (folder: string): readonly string[] =>
-  ALLOWED_IMPORTS[folder] ?? [...BASE_FOLDERS, 'demos', 'lessons', 'challenges', 'audience', ...(NEIGHBOURS[folder.slice('panels/'.length)] ?? []).map((panel) => `panels/${panel}`)];
+  ALLOWED_IMPORTS[folder] ?? [...BASE_FOLDERS, 'demos', 'lessons', 'challenges', 'audience', 'classroom', ...(NEIGHBOURS[folder.slice('panels/'.length)] ?? []).map((panel) => `panels/${panel}`)];
 
 const folders = [...new Set(shipped.map(folderOf))].filter((folder) => !['shell', 'panels', 'main.ts', 'phone.ts'].includes(folder)).sort();
 

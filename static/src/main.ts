@@ -21,7 +21,8 @@ function start(): void {
   const app = new AppState();
   const segment = location.pathname.split('/')[1] ?? '';
   if (segment === 'embed') answerImageRequests();
-  if (segment in OTHER_PAGES && !isOffline()) void OTHER_PAGES[segment as keyof typeof OTHER_PAGES]().then((other) => mount(other.default, { target, props: { app } }));
+  if (segment === 'class' && !isOffline()) void import('./classroom/Start.svelte').then((page) => mount(page.default, { target }));
+  else if (segment in OTHER_PAGES && !isOffline()) void OTHER_PAGES[segment as keyof typeof OTHER_PAGES]().then((other) => mount(other.default, { target, props: { app } }));
   else mount(Page, { target, props: { app } });
 }
 

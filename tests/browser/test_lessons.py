@@ -191,10 +191,10 @@ def test_failed_lesson_shows_its_error_and_can_be_retried(page: Page, server: Se
         page.goto(f"{server.url}/?lesson=one")
         alert = page.get_by_role("alert").filter(has_text="decision: red")
         with page.expect_request(lambda request: request.post_data == '{"retry":true}'):
-            alert.get_by_role("button", name=text("ui-lesson-retry")).click()
+            alert.get_by_role("button", name=text("ui-retry")).click()
         expect(alert).to_be_visible()
         file.write_text(VALID_LESSON)
-        alert.get_by_role("button", name=text("ui-lesson-retry")).click()
+        alert.get_by_role("button", name=text("ui-retry")).click()
         at_step(page, 1)
         expect(alert).to_have_count(0)
     finally:

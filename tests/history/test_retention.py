@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from contextvars import copy_context
+
 import msgspec
 import pytest
 from sqlalchemy import func, select, update
@@ -10,8 +12,10 @@ from app.checking.linearizability import MODELS, Semantics, check
 from app.checking.linearizability.jsonl import read_events
 from app.formats.edn import edn_values
 from app.history.archive import Archive
+from app.history.classes import Classes, StoredClass, StoredStudent
 from app.history.database import Database
 from app.history.models import Chunk, Command, Keyframe, Run, Snapshot
+from app.history.ownership import Creator, creator
 from app.history.reader import EntryFilter, Reader
 from app.server.exporting import export_chunks
 from app.vocabulary.state import fold
@@ -214,3 +218,15 @@ def test_jepsen_export_of_trimmed_runs_and_branches_is_valid(database: Database,
     assert archive.get("named").first_seq > 0 or archive.get("branch").first_seq > 0
     assert_valid("named")
     assert_valid("branch")
+
+
+def test_sandboxes_of_the_current_class_are_never_deleted(database: Database, archive: Archive) -> None:
+    classes = Classes(database)
+    for number, student in enumerate(("former", "current"), 1):
+        classes.save_class(StoredClass(number, "code", "token", "", ""))
+        classes.save_student(StoredStudent(student, number, 1, "", "", ""))
+        context = copy_context()
+        context.run(creator.set, Creator(student))
+        context.run(record, archive, student)
+    retain(database, 1)
+    assert [run.run for run in archive.runs()] == ["current"]

@@ -29,7 +29,16 @@ ALLOWED = {
 }
 LIBRARY_ROUTES = ("/static/", "/api/docs")
 """Flask and flask-openapi3 register these. They are public."""
-PUBLIC = {"/healthz", "/readyz", "/favicon.ico", "/join", "/join/<code>"}
+PUBLIC = {
+    "/healthz",
+    "/readyz",
+    "/favicon.ico",
+    "/join",
+    "/join/<code>",
+    "/class",
+    "/class/<code>",
+    f"{API}/class/join",
+}
 RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run>/documents"} | {
     f"GET {API}/runs/<run>/{path}"
     for path in (

@@ -22,21 +22,26 @@ def table(columns: Sequence[str], rows: Rows) -> Export:
     """Create an export that writes rows with these columns in both formats."""
 
     def as_csv(entries: Iterable[EntryDict]) -> Iterator[str]:
-        line = io.StringIO()
-        write = csv.writer(line).writerow
-        write(columns)
-        yield BYTE_ORDER_MARK + line.getvalue()
-        for row in rows(entries):
-            line.seek(0)
-            line.truncate()
-            write([_cell(row[column]) for column in columns])
-            yield line.getvalue()
+        return csv_lines(columns, rows(entries))
 
     def as_lines(entries: Iterable[EntryDict]) -> Iterator[str]:
         for row in rows(entries):
             yield msgspec.json.encode({column: row[column] for column in columns}).decode() + "\n"
 
     return Export({".csv": as_csv, ".jsonl": as_lines})
+
+
+def csv_lines(columns: Sequence[str], rows: Iterable[Row]) -> Iterator[str]:
+    """Yield the header and then each row as a line of CSV."""
+    line = io.StringIO()
+    write = csv.writer(line).writerow
+    write(columns)
+    yield BYTE_ORDER_MARK + line.getvalue()
+    for row in rows:
+        line.seek(0)
+        line.truncate()
+        write([_cell(row[column]) for column in columns])
+        yield line.getvalue()
 
 
 def _cell(value: Any) -> str | int | None:

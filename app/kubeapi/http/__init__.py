@@ -9,7 +9,7 @@ from flask import Blueprint, Request, Response, request
 from werkzeug.exceptions import HTTPException
 
 from app.kubeapi.client import Client
-from app.kubeapi.http.access import authenticate
+from app.kubeapi.http.access import RoleOf, authenticate
 from app.kubeapi.http.exec import execute
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.responses import json_response
@@ -27,19 +27,19 @@ def _unwrap_request(proxy: Any) -> Request:
     return unwrapped
 
 
-def kubernetes(server: Callable[[], Server], role: Callable[[], str]) -> Blueprint:
+def kubernetes(server: Callable[[], Server], role: RoleOf) -> Blueprint:
     """Create the blueprint. `role` returns the role of the current request's token, or ""."""
     api = Blueprint("kubernetes", __name__, url_prefix="/k8s")
 
     @api.route("/<run>/", defaults={"path": ""}, methods=METHODS)
     @api.route("/<run>/<path:path>", methods=METHODS)
     def ask(run: str, path: str) -> Response:
-        name, granted = authenticate(server(), run, role())
+        name, granted = authenticate(server(), run, role)
         return route(server(), KubeRequest(server(), name, granted, path, _unwrap_request(request)))
 
     @api.route("/<run>/api/v1/namespaces/<namespace>/pods/<pod>/exec", websocket=True)
     def enter(run: str, namespace: str, pod: str) -> Response:
-        name, granted = authenticate(server(), run, role())
+        name, granted = authenticate(server(), run, role)
         client = Client(server().cluster(name), "", granted == "drive")
         client.authorize_write()
         return execute(client, namespace, pod, request)

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import hashlib
 import hmac
+from collections.abc import Callable
 
 from app.kubeapi.ports import Server
 from app.orchestration.status import ApiError
 
 SEPARATOR = "~"
 """Separates the run from the secret in the URL."""
+RoleOf = Callable[[str, str], str]
+"""(run, secret) -> the role that the caller has by other means than the server's own secrets, or ""."""
 
 
 def secret_of(token: str, run: str) -> str:
@@ -23,9 +26,10 @@ def address_of(server: Server, run: str, role: str) -> str:
     return f"{run}{SEPARATOR}{secret_of(token, run)}" if token else run
 
 
-def authenticate(server: Server, address: str, role: str) -> tuple[str, str]:
-    """Return (run, "drive" or "watch"). `role` is that of the request's token, if it has one. Raises ApiError."""
+def authenticate(server: Server, address: str, role_of: RoleOf) -> tuple[str, str]:
+    """Return (run, "drive" or "watch"). Raises ApiError."""
     run, _, secret = address.partition(SEPARATOR)
+    role = role_of(run, secret)
     for name, token in server.tokens.items():
         if not role and token and hmac.compare_digest(secret.encode(), secret_of(token, run).encode()):
             role = name

@@ -98,14 +98,16 @@ class Viewer:
 
     join: a callback that runs instead of sending the next frame, for a viewer who joined before the run was ready.
     scope: the only run that it may read, if it has an embed token.
+    student: its student's ID, or "". For a student, `driver` means that the joined run is their own.
     """
 
-    __slots__ = ("behind", "driver", "join", "run", "scope", "sent_seq", "sid", "unacknowledged")
+    __slots__ = ("behind", "driver", "join", "run", "scope", "sent_seq", "sid", "student", "unacknowledged")
 
     def __init__(self, sid: str, driver: bool) -> None:
         self.sid = sid
         self.driver = driver
         self.scope = ""
+        self.student = ""
         self.run = ""
         self.join: Callable[[], None] | None = None
         self.behind = False
@@ -295,6 +297,26 @@ class Hub:
         for sid, other in list(self._rooms.get(run, {}).items()):
             if sid != viewer.sid and not other.scope:
                 self.transport.send("moved", {**data, "late": False}, sid)
+
+    def project(self, before: str, after: str, projected: str, private_to: str) -> None:
+        """Tell all dashboards that the class now watches `after` instead of `before`.
+
+        projected: `after` if it is a sandbox, otherwise "".
+        private_to: the only student who may still read `before`, or "" if all may.
+        """
+        data = {"before": before, "after": after, "projected": projected}
+        for viewer in list(self.viewers.values()):
+            if private_to and viewer.run == before and viewer.student not in ("", private_to):
+                self._leave(viewer)
+            if not viewer.scope:
+                self.transport.send("projector", data, viewer.sid)
+
+    def dismiss_students(self) -> None:
+        """Stop streaming to all students, because their class has ended."""
+        for viewer in list(self.viewers.values()):
+            if viewer.student:
+                self._leave(viewer)
+                self.transport.send("dismissed", {}, viewer.sid)
 
     def stopped(self, run: str, error: str) -> None:
         """Notify a run's viewers that it failed."""

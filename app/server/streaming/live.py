@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Literal, Protocol
+from typing import Any, Literal, NamedTuple, Protocol
 
 import msgspec
 from socketio import Server
 from socketio.exceptions import ConnectionRefusedError as Refusal
 
+from app.server.errors import with_operator_hint
 from app.server.streaming.hub import Viewer
 from app.server.streaming.transport import NAMESPACE
 from app.server.streaming.validation import ID_MAX, EventDispatcher, Response, is_id, token_of
@@ -68,6 +69,14 @@ class Move(msgspec.Struct):
     title: str = ""
 
 
+class Identity(NamedTuple):
+    """What a token grants; see `Viewer`."""
+
+    driver: bool
+    scope: str = ""
+    student: str = ""
+
+
 class Backend(Protocol):
     """Handles viewers' requests. Return values are sent as Socket.IO acknowledgements."""
 
@@ -77,6 +86,18 @@ class Backend(Protocol):
 
     def scope(self, token: str | None) -> str:
         """Return the ID of the run that an embed token can read, or "" for any other token."""
+        ...
+
+    def student(self, token: str | None) -> str:
+        """Return the ID of the student with this token, or ""."""
+        ...
+
+    def authorize_student(self, student: str, run: str, to_change: bool) -> Response:
+        """Return `{ok: true, driver}` if the student may read the run, or change it, and otherwise a rejection."""
+        ...
+
+    def describe_access(self, viewer: Viewer, run: Response) -> Response:
+        """Return what the header of a viewer that has joined a run shows about its owner."""
         ...
 
     def viewer_connected(self, sid: str, driver: bool) -> Viewer: ...
@@ -123,16 +144,24 @@ class LiveEvents:
 
     def _driver_only(self, handler: Callable[[Viewer, Any], Response]) -> Callable[[Viewer, Any], Response]:
         def guarded(viewer: Viewer, params: Any) -> Response:
-            return handler(viewer, params) if viewer.driver else self._backend.refusal("watch-only")
+            if viewer.student:
+                allowed = self._backend.authorize_student(viewer.student, params.run, True)
+                return handler(viewer, params) if allowed["ok"] else allowed
+            if not viewer.driver:
+                return self._backend.refusal("watch-only")
+            response = handler(viewer, params)
+            if refused := response.get("refused"):
+                refused["sentence"] = with_operator_hint(refused["code"], refused["sentence"])
+            return response
 
         return guarded
 
-    def _authenticate(self, token: str | None) -> tuple[bool, str] | None:
-        """Return whether the token may drive and the run it is limited to, or None if it is invalid."""
+    def _authenticate(self, token: str | None) -> Identity | None:
+        """Return what a token grants, or None if it is invalid."""
         if role := self._backend.role(token):
-            return role == "drive", ""
-        scope = self._backend.scope(token)
-        return (False, scope) if scope else None
+            return Identity(role == "drive")
+        identity = Identity(False, self._backend.scope(token), self._backend.student(token))
+        return identity if identity.scope or identity.student else None
 
     def _on_connect(self, sid: str, environ: dict[str, Any], auth: Any = None) -> None:
         self._gate.connect(sid, auth)
@@ -140,9 +169,8 @@ class LiveEvents:
         if granted is None:
             self._gate.disconnect(sid)
             raise Refusal(self._backend.refusal("token-unknown")["refused"]["sentence"])
-        driver, scope = granted
-        viewer = self._backend.viewer_connected(sid, driver)
-        viewer.scope = scope
+        viewer = self._backend.viewer_connected(sid, granted.driver)
+        viewer.scope, viewer.student = granted.scope, granted.student
         self._gate.clients[sid] = viewer
 
     def _on_disconnect(self, sid: str, _reason: Any = None) -> None:
@@ -150,14 +178,22 @@ class LiveEvents:
         self._backend.viewer_disconnected(sid)
 
     def _on_join(self, viewer: Viewer, params: Join) -> Response:
-        granted = (viewer.driver, viewer.scope) if params.token is None else self._authenticate(params.token)
+        current = Identity(viewer.driver, viewer.scope, viewer.student)
+        granted = current if params.token is None else self._authenticate(params.token)
         if granted is None:
             return self._backend.refusal("token-unknown")
-        driver, scope = granted
+        driver, scope, student = granted
         if scope and scope != params.run:
             return self._backend.refusal("token-scope")
-        viewer.driver, viewer.scope = driver, scope
+        if student:
+            allowed = self._backend.authorize_student(student, params.run, False)
+            if not allowed["ok"]:
+                return allowed
+            driver = allowed["driver"]
+        viewer.driver, viewer.scope, viewer.student = driver, scope, student
         response = self._backend.join(viewer, params.run, params.after_seq, params.digest)
+        if response["ok"]:
+            response["access"] = self._backend.describe_access(viewer, response["run"])
         return {**response, "driver": viewer.driver}
 
     def _on_leave(self, viewer: Viewer, _params: None) -> Response:
@@ -181,6 +217,9 @@ class LiveEvents:
         return self._backend.send_caption(viewer, params.title, params.text, params.holds)
 
     def _on_move(self, viewer: Viewer, params: Move) -> Response:
+        # Viewers follow a move, and a student must not steer the lecturer's screen.
+        if viewer.student:
+            return self._backend.refusal("lecturer-only")
         if len(params.title) > CAPTION_MAX:
             return self._backend.refusal("caption-length", most=CAPTION_MAX)
         return self._backend.move(viewer, params.run, params.to, params.title)

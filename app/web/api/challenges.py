@@ -9,7 +9,7 @@ from flask import Response, jsonify, make_response
 from pydantic import BaseModel, Field
 
 from app.i18n.language import current_locale
-from app.server.challenges import Scores, begin_challenge
+from app.server.challenges import begin_challenge
 from app.server.service import Synod
 from app.teaching.challenges.challenge import Challenge, builtin_challenges
 from app.teaching.challenges.score import Score
@@ -75,7 +75,6 @@ class ChallengeAttempt(BaseModel):
 def challenges_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("challenges", "Goals to reach on a cluster, scored from its event log.")
-    scores = Scores(synod)
 
     @api.get("/challenges", responses={200: ChallengeList})
     @watchers
@@ -93,7 +92,7 @@ def challenges_api(synod: Synod) -> Any:
     @run_readers
     def get_score(path: RunPath) -> Response:
         """Replay an attempt at a challenge and return its current score."""
-        found = scores.score(path.run)
+        found = synod.scores.score(path.run)
         if found is None:
             return jsonify(challenge=None, score=None)
         attempt, score = found

@@ -7,10 +7,10 @@ from typing import Any
 from flask import Response, jsonify, request
 from pydantic import BaseModel
 
-from app.kubeapi.http.access import address_of
+from app.kubeapi.http.access import SEPARATOR, address_of
 from app.kubeapi.kubeconfig import kubeconfig
 from app.server.service import Synod
-from app.web.access import role, watchers
+from app.web.access import role, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath
 
@@ -35,7 +35,11 @@ def kubeconfig_api(synod: Synod) -> Any:
     def get_kubeconfig(path: RunPath) -> Response:
         """Get the kubeconfig for a run. Callers with the watch role get a read-only URL."""
         run = synod.stored(path.run).run
-        server = f"{request.url_root}k8s/{address_of(synod.kubernetes, run, role())}"
+        if caller := student():
+            address = run + SEPARATOR + synod.classroom.kubernetes_secret(caller, run)
+        else:
+            address = address_of(synod.kubernetes, run, role())
+        server = f"{request.url_root}k8s/{address}"
         file = f"synod-{run}.yaml"
         commands = [f"curl -so {file} '{server}/kubeconfig'", f"export KUBECONFIG=$PWD/{file}"]
         return jsonify(server=server, kubeconfig=kubeconfig(server, run), commands=commands)

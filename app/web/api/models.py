@@ -98,6 +98,7 @@ class RunMeta(BaseModel):
     parent: the run that it continues from, possibly on another server, or "". name: a user-defined name, or "".
     origin: what created it, such as a what-if run, a comparison or a counterexample; "" if a user chose a scenario.
     core_version: the simulation version that began the run. current_version: the one that executed it last.
+    owner: the ID of the student whose sandbox it is, or "".
     replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
     """
 
@@ -119,6 +120,7 @@ class RunMeta(BaseModel):
     origin: str
     parent: str
     name: str
+    owner: str
     replay_warnings: int
     rebuilding: Rebuilding | None
     waiting: str

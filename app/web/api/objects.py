@@ -10,7 +10,7 @@ from pydantic import BaseModel, Field
 from app.server.errors import RefusedError
 from app.server.previews import documents, preview
 from app.server.service import Synod
-from app.web.access import driver_only, role, run_readers
+from app.web.access import driver_only, role_on, run_readers
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
 
@@ -58,8 +58,9 @@ def objects_api(synod: Synod) -> Any:
     @run_readers
     def get_documents(path: RunPath, body: SeenObject) -> Response:
         """Convert an object from the cluster state to Kubernetes API form, and get its current version."""
-        then, now = documents(synod, path.run, body.kind, body.key, body.fields, role() == "drive")
-        if then.get("kind") == "Secret" and role() != "drive":
+        drives = role_on(path.run) == "drive"
+        then, now = documents(synod, path.run, body.kind, body.key, body.fields, drives)
+        if then.get("kind") == "Secret" and not drives:
             raise RefusedError("secret-hidden", 403)
         return jsonify(then=then, now=now)
 

@@ -9,10 +9,11 @@ from pydantic import Field
 
 from app.history.run_file import EXTENSION, FILE_BYTES_MAX, UNTIL_US_MAX, too_large_message
 from app.i18n import translate_code
+from app.server.permissions import read_only
 from app.server.replays import report_fields
 from app.server.run_file import open_file, run_file_text
 from app.server.service import Synod
-from app.web.access import driver_only, role, run_readers, watchers
+from app.web.access import driver_only, role_on, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunMeta, RunPath, Strict
 from app.web.api.replay_models import ReplayReportModel
@@ -43,7 +44,7 @@ class OpenedRun(RunMeta, ReplayReportModel):
 
 def allow_large_file() -> Response | None:
     """Raise the request size limit for users who may open files. Runs before the body is read."""
-    if not request.is_json or role() != "drive":
+    if not request.is_json or read_only.get():
         return None
     request.max_content_length = FILE_BODY_BYTES_MAX
     if (request.content_length or 0) > FILE_BODY_BYTES_MAX:
@@ -63,7 +64,7 @@ def run_file_api(synod: Synod) -> Any:
 
         `omitted_secrets` in the file lists the Secrets without values.
         """
-        if query.include_secrets and role() != "drive":
+        if query.include_secrets and role_on(path.run) != "drive":
             return error_response(403, "watch-only", translate_code("refused", "watch-only"))
         response = Response(
             run_file_text(synod, path.run, query.cursor_us, query.include_secrets),

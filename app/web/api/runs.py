@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from flask import Response, jsonify, make_response
+from pydantic import Field
 
 from app.runs.info import Origin
 from app.server.demos import demo_origin, find_demo
@@ -12,12 +13,12 @@ from app.server.errors import RefusedError, refused_dict
 from app.server.offload import parse_in_thread
 from app.server.replays import report_fields
 from app.server.restart import restart_run
-from app.server.run_names import with_default_names
+from app.server.run_list import visible_runs
 from app.server.scenario_text import text_of
 from app.server.service import Synod
 from app.server.verification import verify
 from app.vocabulary.base import Refused
-from app.web.access import driver_only, run_readers, watchers
+from app.web.access import driver_only, run_readers, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import (
     BranchWish,
@@ -42,15 +43,21 @@ class OpenQuery(Query):
     wait: bool = True
 
 
+class ListQuery(Query):
+    """owner: list only the sandboxes of the student with this ID."""
+
+    owner: str | None = Field(None, pattern=r"^[0-9a-f]{16}$")
+
+
 def runs_api(synod: Synod) -> Any:
     """Create the blueprint for listing, creating and resuming runs."""
     api = blueprint("runs", "Listing, creating and resuming runs.")
 
     @api.get("/runs", responses={200: RunList})
     @watchers
-    def list_runs() -> Response:
-        """List all recorded runs, newest first."""
-        return jsonify(runs=with_default_names(synod.archive, synod.metas()), default=synod.registry.default)
+    def list_runs(query: ListQuery) -> Response:
+        """List the recorded runs, newest first. In a class, a student's own come first, and others' are left out."""
+        return jsonify(visible_runs(synod, student(), query.owner))
 
     @api.post("/runs", responses={201: RunMeta})
     @driver_only

@@ -15,7 +15,7 @@ Keeps the audience session in step with the presenter's run, cursor and lesson.
 
   $effect(() => {
     // A run that is being rebuilt cannot be joined yet.
-    if (app.loaded && app.driver && app.stallReason === '') host.rejoin(app);
+    if (app.loaded && app.operator && app.stallReason === '') host.rejoin(app);
   });
 
   $effect(() => {

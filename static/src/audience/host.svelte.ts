@@ -29,7 +29,7 @@ class Host {
   /** Open a session for the current run, or move the existing session to it. */
   async openSession(app: AppState): Promise<void> {
     const run = app.meta?.run ?? '';
-    if (run === '' || !app.driver || app.stored || (run === this.#run && this.session !== null)) return;
+    if (run === '' || !app.operator || app.stored || (run === this.#run && this.session !== null)) return;
     this.#run = run;
     if (this.#socket !== undefined) return this.#join(app);
     this.#socket = new SessionSocket({

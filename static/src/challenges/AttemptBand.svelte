@@ -18,7 +18,7 @@ The challenge bar under the map: the goal, the remaining time and the progress.
 
   async function restart(id: string): Promise<void> {
     busy = true;
-    await attempt.start(app, id).catch((error: unknown) => app.toasts.failed(error));
+    await attempt.start(app, id);
     busy = false;
   }
 </script>
@@ -30,11 +30,11 @@ The challenge bar under the map: the goal, the remaining time and the progress.
       <span class="left">{#if !isOver}{ui('challenge-left', { left: `${seconds(attempt.remainingUs(app.nowUs), 0)} s`, used: score?.used ?? 0, most: challenge.most })}{/if}</span>
       {#if won}
         <a class="btn" href={savedLink(app.meta?.run ?? '', undefined)} download>{ui('challenge-save')}</a>
-        {#if challenge.next !== ''}<button class="btn" disabled={busy || !app.driver} onclick={() => restart(challenge.next)}>{ui('challenge-next')}</button>{/if}
+        {#if challenge.next !== ''}<button class="btn" disabled={busy || !app.canCreate} onclick={() => restart(challenge.next)}>{ui('challenge-next')}</button>{/if}
       {:else}
         <button class="btn" aria-expanded={hintShownFor === challenge.id} onclick={() => (hintShownFor = hintShownFor === challenge.id ? '' : challenge.id)}>{ui('challenge-hint')}</button>
       {/if}
-      <button class="btn" disabled={busy || !app.driver} onclick={() => restart(challenge.id)}>{ui('challenge-again')}</button>
+      <button class="btn" disabled={busy || !app.canCreate} onclick={() => restart(challenge.id)}>{ui('challenge-again')}</button>
     </div>
     <p class="goal">{won ? challenge.explanation : challenge.goal}</p>
     {#if !won && hintShownFor === challenge.id}<p class="hint">{challenge.hint}</p>{/if}

@@ -25,14 +25,14 @@ Lists the challenges, easiest first. A click starts one in a new run.
 
   async function start(id: string): Promise<void> {
     onclose();
-    await attempt.start(app, id).catch((error: unknown) => app.toasts.failed(error));
+    await attempt.start(app, id);
   }
 </script>
 
 <p class="about">{ui('challenges-about')}</p>
 <ol>
   {#each challenges as challenge (challenge.id)}
-    <li><button disabled={!app.driver} onclick={() => start(challenge.id)}><b>{challenge.title}</b><small>{challenge.goal}</small></button></li>
+    <li><button disabled={!app.canCreate} onclick={() => start(challenge.id)}><b>{challenge.title}</b><small>{challenge.goal}</small></button></li>
   {/each}
 </ol>
 {#if problem !== ''}<p class="problem">{problem}</p>{/if}

@@ -1,6 +1,7 @@
 /** The current run's challenge and score. */
 import type { ChallengeAttempt, ChallengeModel, RunMeta, ScoreModel } from '../contract/rest.gen';
 import type { AppState } from '../page/app.svelte';
+import { rememberOwnRun } from '../page/own_runs';
 import { hasNavigatedAway } from '../page/visit';
 import { getJson, postJson } from '../wire/rest';
 
@@ -42,13 +43,18 @@ class Attempt {
     if (justWon && app.driver) void app.pace({ playing: false });
   }
 
-  /** Start a challenge in a new run, at the player's turn. Throws a user-facing Error. */
+  /** Start a challenge in a new run, at the player's turn, or show the error. */
   async start(app: AppState, id: string): Promise<void> {
     const { requested } = app;
-    const { run } = await postJson<RunMeta>(`/challenges/${encodeURIComponent(id)}/open`);
-    if (hasNavigatedAway(app, requested, run)) return;
-    history.pushState(null, '', `/r/${encodeURIComponent(run)}`);
-    await app.open(run);
+    try {
+      const { run } = await postJson<RunMeta>(`/challenges/${encodeURIComponent(id)}/open`);
+      rememberOwnRun(run);
+      if (hasNavigatedAway(app, requested, run)) return;
+      history.pushState(null, '', `/r/${encodeURIComponent(run)}`);
+      await app.open(run);
+    } catch (error) {
+      app.toasts.failed(error, () => this.start(app, id));
+    }
   }
 }
 

@@ -90,6 +90,7 @@ export interface BranchedRun {
   now_us: number;
   omitted_secrets: readonly string[];
   origin: string;
+  owner: string;
   pace_changes: number;
   parent: string;
   playing: boolean;
@@ -139,6 +140,15 @@ export interface ChallengeModel {
   title: string;
 }
 
+/** A student's best attempt: a win before any other, then the fewest commands, then the shortest virtual time. */
+export interface ChallengeResult {
+  attempts: number;
+  commands: number;
+  elapsed_us: number;
+  run: string;
+  state: 'playing' | 'won' | 'missed' | 'void';
+}
+
 /** A check that always runs. source: where the property is defined. */
 export interface CheckModel {
   check: string;
@@ -149,6 +159,19 @@ export interface CheckModel {
 export interface Checks {
   checks: readonly CheckModel[];
   invariants: readonly InvariantModel[];
+}
+
+/**
+ * name, finished_lessons: those of the calling student.
+ *
+ * screen: the run that the class is watching. projected: the same run if it is a sandbox, otherwise "".
+ */
+export interface ClassStatus {
+  finished_lessons: readonly string[];
+  name: string;
+  projected: string;
+  role: 'drive' | 'watch' | 'student';
+  screen: string;
 }
 
 /** counts: the number of objects by kind. left_out: what was skipped, and why. */
@@ -392,6 +415,12 @@ export interface InvariantModel {
   why: string;
 }
 
+/** code: the last part of the join link. name: shown to the lecturer; "" for one such as "Student 7". */
+export interface JoinClass {
+  code: string;
+  name?: string;
+}
+
 /** A Kubernetes Event for the pod. at_us: its last occurrence, by the reporting node's clock. */
 export interface KubeEventModel {
   at_us: number;
@@ -493,6 +522,12 @@ export interface LessonStep {
   watch: Readonly<Record<string, string>>;
 }
 
+/** step: counted from 1. The last step finishes the lesson. */
+export interface LessonStepReached {
+  lesson: string;
+  step: number;
+}
+
 /** A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "". */
 export interface ListedRun {
   core_version: string;
@@ -505,6 +540,7 @@ export interface ListedRun {
   name: string;
   now_us: number;
   origin: string;
+  owner: string;
   pace_changes: number;
   parent: string;
   playing: boolean;
@@ -662,6 +698,7 @@ export interface OpenedRun {
   now_us: number;
   omitted_secrets: readonly string[];
   origin: string;
+  owner: string;
   pace_changes: number;
   parent: string;
   playing: boolean;
@@ -801,6 +838,11 @@ export interface ProfileModel {
   name: string;
 }
 
+/** run: a student's sandbox, or "" to return to the lecturer's run. */
+export interface Projection {
+  run: string;
+}
+
 /** The progress of rebuilding a run. It resumes when at_us equals reached_us. */
 export interface Rebuilding {
   at_us: number;
@@ -836,6 +878,18 @@ export interface ReplayReportModel {
   warnings: readonly string[];
 }
 
+/**
+ * number: counts the server's classes from 1. address: the server's URL for students, or "" if it is unknown.
+ *
+ * join_path: the path of the join link; "" without the drive role, because joining allows creating runs.
+ */
+export interface Roster {
+  address: string;
+  join_path: string;
+  number: number;
+  students: readonly StudentRow[];
+}
+
 /** demo: null if the run has none. */
 export interface RunDemo {
   demo: DemoStatus | null;
@@ -856,6 +910,7 @@ export interface RunList {
  * parent: the run that it continues from, possibly on another server, or "". name: a user-defined name, or "".
  * origin: what created it, such as a what-if run, a comparison or a counterexample; "" if a user chose a scenario.
  * core_version: the simulation version that began the run. current_version: the one that executed it last.
+ * owner: the ID of the student whose sandbox it is, or "".
  * replay_warnings: how many commands and objects did not carry over into this run; see `GET /runs/{run}/replay`.
  */
 export interface RunMeta {
@@ -868,6 +923,7 @@ export interface RunMeta {
   name: string;
   now_us: number;
   origin: string;
+  owner: string;
   pace_changes: number;
   parent: string;
   playing: boolean;
@@ -1040,6 +1096,22 @@ export interface StepModel {
 export interface StormModel {
   faults: number;
   runs: readonly string[];
+}
+
+/** name: "" restores the default. */
+export interface StudentName {
+  name: string;
+}
+
+/** online: a dashboard of theirs is connected. run: the sandbox that they are viewing or last opened, or "". */
+export interface StudentRow {
+  challenges: Readonly<Record<string, ChallengeResult>>;
+  finished_lessons: readonly string[];
+  name: string;
+  number: number;
+  online: boolean;
+  run: string;
+  student: string;
 }
 
 /** A change that would make the pod schedulable. */

@@ -119,7 +119,7 @@ class DemoPlayer {
       // All readers of a lesson share its run, so branch off first.
       if (app.branchBeforeCommand === null || (await app.branchBeforeCommand())) await this.#start(app, demo, manual);
     } catch (error) {
-      app.toasts.failed(error);
+      app.toasts.failed(error, () => this.play(app, demo, manual));
     } finally {
       this.starting = false;
     }

@@ -5,6 +5,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 <script lang="ts" module>
   import { Lazy } from '../page/lazy.svelte';
 
+  const classDialog = new Lazy(() => import('./ClassDialog.svelte'));
   const compare = new Lazy(() => import('../panels/compare/Compare.svelte'));
   const runs = new Lazy(() => import('../panels/runs/Runs.svelte'));
   const addNodeForm = new Lazy(() => import('./AddNodeForm.svelte'));
@@ -40,7 +41,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
       { key: '?', label: 'key-help', group: 'view', run: () => dialogs.open('keys') },
       { key: 'u', label: 'until-title', group: 'time', run: () => dialogs.open('until'), when: () => app.canAct },
       { key: 'c', label: 'key-compare', group: 'work', run: () => dialogs.open('compare') },
-      { key: 'q', label: 'key-invite', group: 'view', run: () => dialogs.open('invite'), when: () => app.driver && !app.stored },
+      { key: 'q', label: 'key-invite', group: 'view', run: () => dialogs.open('invite'), when: () => app.operator && !app.stored },
       { key: 'g', label: 'key-runs', group: 'view', run: () => dialogs.open('runs') },
     ]);
   });
@@ -58,6 +59,8 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   <LazyView of={share} onclose={close} />
 {:else if dialogs.opened?.name === 'invite'}
   <LazyView of={invite} onclose={close} />
+{:else if dialogs.opened?.name === 'class'}
+  <LazyView of={classDialog} onclose={close} />
 {:else if dialogs.opened?.name === 'until'}
   <LazyView of={until} onclose={close} />
 {:else if dialogs.opened?.name === 'keys'}

@@ -37,7 +37,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, or the way 
     <button class="big-button" onclick={() => playOrPause(app)}>{ui(playing ? 'pause' : 'play')}</button>
   {:else if !away}
     <button class="big-button" disabled={course.at === 0} onclick={() => course.back(app)}>{ui('lesson-back')}</button>
-    {#if app.driver}<button class="big-button" class:suggested={hasExercise} disabled={phase === 'playing' || !app.canAct} onclick={tryIt}>{ui('lesson-try')}</button>{/if}
+    {#if app.canCreate}<button class="big-button" class:suggested={hasExercise} disabled={phase === 'playing' || !app.canAct} onclick={tryIt}>{ui('lesson-try')}</button>{/if}
   {/if}
   <button class="big-button" class:next={!inExercise} bind:this={nextButton} onclick={() => (away ? course.goToStep(app, course.at) : course.next(app))}>{nextText}</button>
   {#if inExercise}<button class="big-button next" onclick={() => course.goToStep(app, course.at + 1)}>{ui('lesson-exercise-done')}</button>{/if}

@@ -49,7 +49,7 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
   <div class="opening" role="alert">
     <b>{title === '' ? ui('lesson-not-opened') : ui('lesson-failed', { title })}</b>
     <p class="problem">{course.failed.problem}</p>
-    <button class="big-button" onclick={() => course.retry(app)}>{ui('lesson-retry')}</button>
+    <button class="big-button" onclick={() => course.retry(app)}>{ui('retry')}</button>
     <button class="big-button" onclick={() => (app.meta === null ? course.exit(app) : (course.failed = null))}>{ui('lesson-dismiss')}</button>
   </div>
 {/if}

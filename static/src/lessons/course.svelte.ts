@@ -310,7 +310,7 @@ class Course {
     const { lesson } = this;
     this.moving = false;
     app.timeline.replay(false);
-    await branchHere(app);
+    await branchHere(app, false, () => this.branchOff(app));
     if (lesson === null || app.meta === null || app.meta.run === lesson.run) return false;
     this.onRunChanged(app);
     // The lesson's text says where the reader is, so the toast about the new branch is not needed.

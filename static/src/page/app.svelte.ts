@@ -2,8 +2,9 @@ import type { DemoStatus, LessonLook } from '../contract/rest.gen';
 import { Timeline, type StepUnit } from '../history/timeline';
 import type { Condition, Fields, RunMeta } from '../history/types';
 import { retryWithBackoff } from '../wire/retry';
-import { defaultRun, historyOf, fetchRun, openRun } from '../wire/rest';
-import type { CommandResponse, Command, Connection, Moved, Pace, Refusal, Reset, CaptionMessage } from '../wire/socket';
+import { defaultRun, historyOf, fetchRun, openRun, RequestError } from '../wire/rest';
+import type { Access, CommandResponse, Command, Connection, Moved, Pace, ProjectorChange, Refusal, Reset, CaptionMessage } from '../wire/socket';
+import { isWorthRetrying } from '../wire/transient';
 import { LiveSocket } from '../wire/socket';
 import { HistoryLoader } from './history_loader';
 import { stallText } from './stall';
@@ -26,6 +27,7 @@ export type PageView = 'dash' | 'present';
 /** The simple default view, or the dashboard with all panels. */
 export type Layout = 'overview' | 'panels';
 
+const RUN_LOST_CODES = ['run-unknown', 'sandbox-private'];
 const BEAT_MS = 250;
 /** Decoding budgets: DECODE_BUDGET_MS before each render, and after it until IDLE_DEADLINE_MS from the start of the animation frame. */
 const DECODE_BUDGET_MS = 3;
@@ -57,7 +59,16 @@ export class AppState {
   attempt = $state(0);
   /** The time of the next connection attempt, on the `performance.now()` clock. */
   nextTryMs = $state(0);
+  /** The viewer may control the open run. */
   driver = $state(false);
+  /** From the latest join. */
+  access = $state.raw<Access | null>(null);
+  isStudent = $derived(this.access?.role === 'student');
+  /** The viewer may create runs, also from one that they can only watch. */
+  canCreate = $derived(this.driver || this.isStudent);
+  /** The viewer has the drive role, which server-wide jobs and audience sessions need. */
+  operator = $derived(this.driver && !this.isStudent);
+  projector = $state.raw<ProjectorChange | null>(null);
   failure = $state<string | null>(null);
   condition = $state.raw<Condition>({ rebuilding: null, waiting: '' });
   /** The caption from a presenter in another browser. */
@@ -115,12 +126,13 @@ export class AppState {
 
   /** Whether commands can be sent: the viewer is a connected driver at the live end. */
   canAct = $derived(
-    this.connection === 'connected' && this.driver && this.failure === null && !this.embedded && (this.branchBeforeCommand !== null || (this.live && !this.stored && this.stallReason === '')),
+    this.connection === 'connected' && this.canCreate && this.failure === null && !this.embedded && (this.branchBeforeCommand !== null || (this.driver && this.live && !this.stored && this.stallReason === '')),
   );
 
   /** Why commands are disabled, or "". */
   disabledReason = $derived.by(() => {
     if (this.canAct || this.meta === null || this.connection === 'connecting') return '';
+    if (this.isStudent && !this.driver && this.loaded && this.connection === 'connected') return ui('actions-disabled-not-yours');
     if (this.stored) return ui('actions-disabled-in-recording');
     if (!this.live) return ui('actions-disabled-in-past');
     if (this.stallReason !== '') return this.stallReason;
@@ -178,7 +190,8 @@ export class AppState {
       if (name === undefined || (run === undefined && name === this.meta?.run)) return;
       this.failure = null;
       const meta = await retryWithBackoff(() => fetchRun(name), isWanted, onRetry);
-      if (meta?.state === 'stored' && !this.embedded) await retryWithBackoff(() => openRun(name, false), isWanted, onRetry).catch(() => undefined);
+      const mayResume = meta?.state === 'stored' && !this.embedded && (!this.isStudent || meta.owner === this.access?.student);
+      if (mayResume) await retryWithBackoff(() => openRun(name, false), isWanted, onRetry).catch((error: unknown) => this.#onNotResumed(error, name));
       if (meta === undefined || !isWanted()) return;
       this.failure = null;
       this.#use(new Timeline(historyOf(meta.run)), meta);
@@ -188,6 +201,11 @@ export class AppState {
     } catch (error) {
       if (isWanted()) this.#showFailure(error instanceof Error ? error.message : String(error));
     }
+  }
+
+  /** A run that cannot resume is shown as a recording. Say why if that may be temporary. */
+  #onNotResumed(error: unknown, run: string): void {
+    if (error instanceof RequestError && isWorthRetrying(error)) this.toasts.failed(error, () => this.open(run));
   }
 
   /** Display a timeline. */
@@ -207,14 +225,17 @@ export class AppState {
 
   async #send(command: Command, options: SendOptions): Promise<CommandResponse> {
     const branches = this.branchBeforeCommand !== null;
-    if (this.branchBeforeCommand !== null && !(await this.branchBeforeCommand())) return this.#refuse({ code: 'not-connected', fields: {} });
+    if (this.branchBeforeCommand !== null && !(await this.branchBeforeCommand())) {
+      // While connected, the attempt to branch has already shown its own error.
+      return this.connection === 'connected' ? { ok: false, refused: { code: 'no-branch', fields: {}, sentence: ui('command-not-sent') } } : this.#refuse({ code: 'not-connected', fields: {} });
+    }
     if (this.stored) return this.#refuse({ code: 'recorded', fields: {}, sentence: this.disabledReason });
     if (!this.live) return this.#refuse({ code: 'cursor-in-past', fields: {} });
     if (this.#socket === null || this.connection !== 'connected') return this.#refuse({ code: 'not-connected', fields: {} });
     const { timeline } = this;
     try {
       const response = await this.#socket.command(command);
-      if (!response.ok) return options.quietRefusal ? response : this.#refuse(response.refused);
+      if (!response.ok) return options.quietRefusal ? response : this.#refuse(response.refused, () => timeline === this.timeline && this.send(command, options));
       // The viewer has switched runs, so there is nothing to show or undo.
       if (timeline !== this.timeline) return response;
       if (!options.quiet) this.toasts.accepted(this, command, response, options);
@@ -232,17 +253,18 @@ export class AppState {
 
   /** Invite the viewers of `run` to the current run. */
   inviteViewers(run: string, title: string): void {
-    if (this.meta !== null) this.#socket?.move(run, this.meta.run, title);
+    if (this.meta !== null && this.operator) this.#socket?.move(run, this.meta.run, title);
   }
 
   async pace(pace: Pace): Promise<void> {
-    const settle = this.timeline.requestPlayback(pace);
+    const { timeline } = this;
+    const settle = timeline.requestPlayback(pace);
     this.jumps++;
     this.update(performance.now());
     try {
       const response = await this.#socket?.pace(pace);
       settle(response?.run);
-      if (response?.ok === false && response.refused !== undefined) this.toasts.refused(response.refused);
+      if (response?.ok === false && response.refused !== undefined) this.toasts.refused(response.refused, () => timeline === this.timeline && this.pace(pace));
     } catch {
       settle();
       this.toasts.refused({ code: 'no-answer', fields: {} });
@@ -323,8 +345,8 @@ export class AppState {
     this.loaded = timeline.ready;
   }
 
-  #refuse(refused: Refusal): CommandResponse {
-    this.toasts.refused(refused);
+  #refuse(refused: Refusal, retry?: () => unknown): CommandResponse {
+    this.toasts.refused(refused, retry);
     return { ok: false, refused };
   }
 
@@ -337,12 +359,13 @@ export class AppState {
         if (state === 'lost') this.caption = this.demo = null;
         this.nextTryMs = performance.now() + waitMs;
       },
-      joined: (meta, driver) => {
+      joined: (meta, driver, access) => {
         this.meta = this.timeline.meta = meta;
         this.driver = driver;
+        this.access = access ?? null;
         this.#joining = false;
       },
-      refused: (refused) => (refused.code === 'run-unknown' ? void this.#onRunLost(refused) : this.toasts.refused(refused)),
+      refused: (refused) => (RUN_LOST_CODES.includes(refused.code) ? void this.#onRunLost(refused) : this.toasts.refused(refused)),
       reset: (reset) => this.#onReset(reset),
       frame: (frame) => this.timeline.receive(frame, performance.now()),
       stopped: (_run, error) => {
@@ -355,6 +378,11 @@ export class AppState {
         this.caption = caption.text === '' ? null : caption;
       },
       moved: (moved) => void (this.moved = moved),
+      projector: (change) => {
+        this.access &&= { ...this.access, projected: change.projected };
+        this.projector = change;
+      },
+      dismissed: () => location.assign('/class'),
       verdict: () => void this.verdictCount++,
       position: () => {
         const { headSeq, digest } = this.timeline;
@@ -373,8 +401,8 @@ export class AppState {
   }
 
   /**
-   * Handle a run that disappeared because the server's database changed. Show the error, then open the default run unless the URL names
-   * one.
+   * Handle a run that disappeared because the server's database changed, or a sandbox that left the projector. Show the error, then open
+   * the default run unless the URL names one.
    */
   async #onRunLost(refused: Refusal): Promise<void> {
     const text = refused.sentence ?? formatMessage('refused', refused.code, refused.fields);

@@ -4,27 +4,32 @@ import { ui } from '../i18n';
 import { sideBySideLink, setUrl } from './address';
 import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
+import { rememberOwnRun } from './own_runs';
 import { hasNavigatedAway } from './visit';
 
 let inFlight: Promise<void> | undefined;
 
-/** Create and open a branch, and offer a side-by-side view. Concurrent calls share one branch. It starts paused unless `playing` is set. */
-export function branchHere(app: AppState, playing = false): Promise<void> {
-  inFlight ??= createBranch(app, playing).finally(() => (inFlight = undefined));
+/**
+ * Create and open a branch, and offer a side-by-side view. Concurrent calls share one branch. It starts paused unless `playing` is set.
+ * `retry` is offered if the server is full or busy.
+ */
+export function branchHere(app: AppState, playing = false, retry = (): unknown => branchHere(app, playing)): Promise<void> {
+  inFlight ??= createBranch(app, playing, retry).finally(() => (inFlight = undefined));
   return inFlight;
 }
 
-async function createBranch(app: AppState, playing: boolean): Promise<void> {
+async function createBranch(app: AppState, playing: boolean, retry: () => unknown): Promise<void> {
   const { meta, timeline, requested } = app;
   if (meta === null) return;
-  if (!app.driver) return app.toasts.info(ui('watching-only'));
+  if (!app.canCreate) return app.toasts.info(ui('watching-only'));
   try {
     const { run, replay_warnings } = await branchRun(meta.run, timeline.cursorSeq);
+    rememberOwnRun(run);
     if (hasNavigatedAway(app, requested, run)) return;
     await openBranch(app, meta.run, run, playing);
     if (replay_warnings) dialogs.replayed = [run];
   } catch (error) {
-    app.toasts.failed(error);
+    app.toasts.failed(error, retry);
   }
 }
 
@@ -40,7 +45,7 @@ async function openBranch(app: AppState, from: string, run: string, playing: boo
 }
 
 /** Continue a read-only run in a branch, which keeps its Secret values. Show any other error. */
-export async function branchIfReadOnly(app: AppState, error: unknown): Promise<void> {
+export async function branchIfReadOnly(app: AppState, error: unknown, retry?: () => unknown): Promise<void> {
   if (error instanceof RequestError && error.code === 'run-read-only') await branchHere(app, true);
-  else app.toasts.failed(error);
+  else app.toasts.failed(error, retry);
 }

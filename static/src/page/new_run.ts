@@ -6,6 +6,7 @@ import { sideBySideLink } from './address';
 import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import { importer, type ImportResult } from './imports.svelte';
+import { rememberOwnRun } from './own_runs';
 import { hasNavigatedAway } from './visit';
 
 /** Start a new run with the same scenario and seed, and invite the old run's viewers. The old run stays in the list. */
@@ -78,6 +79,7 @@ export function startRun(app: AppState, params: NewRunRequest): Promise<boolean>
 async function createAndOpen(app: AppState, params: NewRunRequest): Promise<boolean> {
   const { requested } = app;
   const created = await create(params);
+  if (created !== undefined) rememberOwnRun(created.run);
   if (created === undefined || hasNavigatedAway(app, requested, created.run)) return false;
   history.pushState(null, '', `/r/${encodeURIComponent(created.run)}`);
   await app.open(created.run, created.at);
@@ -111,7 +113,7 @@ export async function openNewRun(app: AppState, params: NewRunRequest): Promise<
   try {
     return await startRun(app, params);
   } catch (error) {
-    app.toasts.failed(error);
+    app.toasts.failed(error, () => openNewRun(app, params));
     return false;
   }
 }

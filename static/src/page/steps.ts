@@ -1,5 +1,6 @@
 import { LogScale } from '../geometry/log_scale';
 import type { StepUnit } from '../history/timeline';
+import { ui } from '../i18n';
 import type { AppState } from './app.svelte';
 
 /** Step forward or back. At the live end, a forward step advances the run. Elsewhere only this viewer's cursor moves. */
@@ -16,6 +17,9 @@ export function step(app: AppState, by: 1 | -1, unit: StepUnit): void {
 
 /** Return whether the run can only be replayed: it is embedded, stored or failed. */
 export const isRecorded = (app: AppState): boolean => app.embedded || (app.meta !== null && app.meta.state !== 'live');
+
+/** Return why a student cannot play, pause or step the open run, or undefined. They can still replay its past. */
+export const paceLock = (app: AppState): string | undefined => (app.isStudent && !app.driver && app.live && !isRecorded(app) ? ui('actions-disabled-not-yours') : undefined);
 
 /** Toggle playback: of the run itself, for everyone, when live, and of this viewer's replay otherwise. */
 export function playOrPause(app: AppState): void {

@@ -1,6 +1,8 @@
 import { onDestroy } from 'svelte';
 import type { AppState } from './app.svelte';
 import type { Command } from '../wire/socket';
+import { RequestError } from '../wire/rest';
+import { isWorthRetrying } from '../wire/transient';
 import { refusalText } from '../i18n';
 
 /**
@@ -10,6 +12,8 @@ import { refusalText } from '../i18n';
 export class FormSubmission {
   busy = $state(false);
   problem = $state('');
+  /** Repeats the submission, if it failed because the server was full or busy. */
+  retry = $state.raw<(() => Promise<void>) | undefined>();
   readonly #app: AppState;
   readonly #done: () => void;
   #destroyed = false;
@@ -32,11 +36,13 @@ export class FormSubmission {
     if (this.busy) return;
     this.busy = true;
     this.problem = '';
+    this.retry = undefined;
     try {
       await work();
       this.#done();
     } catch (error) {
-      if (this.#destroyed) this.#app.toasts.failed(error);
+      if (error instanceof RequestError && isWorthRetrying(error)) this.retry = () => this.run(work);
+      if (this.#destroyed) this.#app.toasts.failed(error, this.retry);
       else this.problem = error instanceof Error ? error.message : String(error);
     } finally {
       this.busy = false;

@@ -3,6 +3,7 @@ import { faultDescription, faultTitle } from '../i18n/faults';
 import { FAULTS } from '../contract/faults.gen';
 import { RequestError } from '../wire/rest';
 import type { CommandResponse, Command, Refusal } from '../wire/socket';
+import { isWorthRetrying } from '../wire/transient';
 import type { Timeline } from '../history/timeline';
 import { ApplyTracker } from './apply_tracker';
 import type { AppState } from './app.svelte';
@@ -17,6 +18,8 @@ export interface Toast {
   icon?: string;
   undo?: () => Promise<void>;
   undoText?: string;
+  /** Repeats a request that failed because the server was full or busy. */
+  retry?: () => unknown;
   /** A link to details. */
   link?: { href: string; text: string };
   /** Dismissed automatically. Errors are not. */
@@ -112,18 +115,21 @@ export class Toasts {
     }, DROP_COUNT_DELAY_MS);
   }
 
-  refused(refused: Refusal): void {
-    this.add({ text: refused.sentence ?? formatMessage('refused', refused.code, refused.fields), tone: 'refused', autoDismiss: true });
+  /** Show a rejection. `retry` is offered if it may be temporary. */
+  refused(refused: Refusal, retry?: () => unknown): void {
+    const offered = isWorthRetrying(refused) ? retry : undefined;
+    this.add({ text: refused.sentence ?? formatMessage('refused', refused.code, refused.fields), tone: 'refused', autoDismiss: offered === undefined, retry: offered });
   }
 
   error(text: string): void {
     this.add({ text, tone: 'refused', autoDismiss: false });
   }
 
-  /** Show an error. Connection errors are dismissed automatically, because the banner already reports them. */
-  failed(error: unknown): void {
+  /** Show an error, with `retry` if it may be temporary. Connection errors are dismissed automatically, because the banner reports them. */
+  failed(error: unknown, retry?: () => unknown): void {
     const text = error instanceof Error ? error.message : String(error);
-    this.add({ text, tone: 'refused', autoDismiss: error instanceof RequestError && error.status === 0 });
+    const offered = error instanceof RequestError && isWorthRetrying(error) ? retry : undefined;
+    this.add({ text, tone: 'refused', autoDismiss: error instanceof RequestError && error.status === 0, retry: offered });
   }
 
   info(text: string, icon?: string): void {

@@ -1,4 +1,5 @@
 import type { Component } from 'svelte';
+import ClassSync from '../classroom/ClassSync.svelte';
 import SessionSync from '../audience/SessionSync.svelte';
 import DemoSync from '../demos/DemoSync.svelte';
 import AttemptGuide from '../challenges/AttemptGuide.svelte';
@@ -83,4 +84,4 @@ registerViews('panel', MAP_VIEWS);
 registerViews('side', SIDE_VIEWS);
 
 /** Rendered once above the page: dialogs, palettes, the tour, the list of keys. */
-export const OVERLAYS: readonly Component[] = [DemoSync, LessonGuide, AttemptGuide, Dialogs, Tour, SessionSync];
+export const OVERLAYS: readonly Component[] = [DemoSync, LessonGuide, AttemptGuide, Dialogs, Tour, SessionSync, ClassSync];

@@ -23,7 +23,7 @@ The drop target for files. A cluster or scenario starts a run; a manifest or tra
     const files = [...(event.dataTransfer?.files ?? [])];
     if (!hasFiles(event)) return;
     event.preventDefault();
-    if (!app.driver && app.connection !== 'connecting') return app.toasts.info(ui('drop-watcher'));
+    if (!app.canCreate && app.connection !== 'connecting') return app.toasts.info(ui('drop-watcher'));
     try {
       await openDroppedFiles(app, files);
     } catch (error) {

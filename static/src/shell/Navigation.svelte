@@ -4,6 +4,8 @@ The header of the overview and the lesson view: the four destinations, the curre
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { openClass } from '../classroom/open';
+  import Ownership from '../classroom/Ownership.svelte';
   import { LANGUAGES, ui } from '../i18n';
   import { course } from '../lessons/course.svelte';
   import { switchLanguage } from '../page/address';
@@ -33,9 +35,10 @@ The header of the overview and the lesson view: the four destinations, the curre
     <button aria-current={lesson ? 'page' : undefined} disabled={offline} onclick={() => dialogs.open('lessons')}>{ui('nav-learn')}</button>
     <button onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>
     <button disabled={offline} onclick={() => dialogs.open('runs')}>{ui('runs')}</button>
+    {#if app.access?.in_class}<button onclick={() => openClass(app)}>{ui('class')}</button>{/if}
   </nav>
   {#if lesson}{@render children?.()}{:else}
-    <div class="run-menu"><RunMenu /></div>
+    <div class="run-menu"><Ownership /><RunMenu /></div>
     <button class="big-button" onclick={() => chooseLayout(app, 'panels')}>{ui('nav-all-panels')}</button>
     <button class="big-button" disabled={offline} onclick={() => dialogs.open('share')}>{ui('nav-share')}</button>
   {/if}
@@ -51,6 +54,8 @@ The header of the overview and the lesson view: the four destinations, the curre
   nav button:hover:enabled { color: var(--ink); }
   nav button:disabled { color: var(--ink-3); }
   nav [aria-current] { border-bottom-color: var(--ink); color: var(--ink); }
+  .run-menu { display: flex; align-items: center; gap: var(--s-2); }
+  .run-menu :global(.ownership) { font-size: var(--t-14); line-height: 1.2; }
   .run-menu :global(.panel) { left: auto; right: 0; white-space: normal; }
   .run-menu :global(.run small) { display: none; }
   @media (max-width: 860px) {
@@ -58,7 +63,8 @@ The header of the overview and the lesson view: the four destinations, the curre
     h1 { margin-right: auto; }
     nav { order: 1; flex: 1 0 60%; height: 40px; }
     nav button { padding: 0 7px; font-size: var(--t-14); }
-    .run-menu { order: 2; }
+    .run-menu { order: 2; flex: auto; }
+    .run-menu > :global(:last-child) { margin-left: auto; }
     .run-menu :global(.panel) { width: calc(100vw - 20px); }
     .big-button { padding: 0 8px; }
   }

@@ -14,12 +14,12 @@ The banner for a recorded run, with the available actions.
   let busy = $state(false);
   const playing = $derived((void app.tick, app.timeline.replaying));
 
-  /** Resume the run if the cursor is at its end. Otherwise start a branch and leave this run unchanged. */
+  /** Resume the run if the cursor is at its end and the viewer controls it. Otherwise start a branch and leave this run unchanged. */
   async function resume(): Promise<void> {
     const { meta } = app;
     if (meta === null) return;
     busy = true;
-    await (app.live ? resumeInPlace(meta.run) : branchHere(app, true));
+    await (app.live && app.driver ? resumeInPlace(meta.run) : branchHere(app, true));
     busy = false;
   }
 
@@ -29,7 +29,7 @@ The banner for a recorded run, with the available actions.
       await playRun(run);
       await app.open(run);
     } catch (error) {
-      await branchIfReadOnly(app, error);
+      await branchIfReadOnly(app, error, resume);
     }
   }
 </script>
@@ -37,7 +37,7 @@ The banner for a recorded run, with the available actions.
 <div class="recording" role="status">
   <span>{ui(app.connection === 'none' ? 'recording-enclosed' : 'recording')}</span>
   <button class="btn" onclick={() => playOrPause(app)}>{ui(playing ? 'recording-stop' : 'recording-play')}</button>
-  {#if app.connection !== 'none'}<button class="btn" disabled={busy || !app.driver} onclick={resume}>{ui(busy ? 'recording-resuming' : 'recording-resume')}</button>{/if}
+  {#if app.connection !== 'none'}<button class="btn" disabled={busy || !app.canCreate} onclick={resume}>{ui(busy ? 'recording-resuming' : 'recording-resume')}</button>{/if}
 </div>
 
 <style>

@@ -5,12 +5,18 @@ Toasts for recent actions and errors, at the bottom of the map, with Undo.
 <script lang="ts">
   import { fly } from 'svelte/transition';
   import { useApp } from '../page/app.svelte';
+  import type { Toast } from '../page/toasts.svelte';
   import { ui } from '../i18n';
   import Icon from '../widgets/Icon.svelte';
   import { iconOf } from '../widgets/icons';
 
   const app = useApp();
   const undoable = $derived(app.toasts.list.findLast((toast) => toast.undo !== undefined)?.id);
+
+  function retry(toast: Toast): void {
+    app.toasts.dismiss(toast.id);
+    toast.retry?.();
+  }
 </script>
 
 <div class="toasts" role="status" aria-live="polite">
@@ -24,6 +30,7 @@ Toasts for recent actions and errors, at the bottom of the map, with Undo.
         <button class="undo" onclick={() => (app.toasts.dismiss(toast.id), toast.undo?.())}>
           <Icon name="undo" size={14} />{toast.undoText ?? ui('undo')}{#if toast.id === undoable}<kbd>Z</kbd>{/if}</button>
       {/if}
+      {#if toast.retry}<button class="undo" onclick={() => retry(toast)}>{ui('retry')}</button>{/if}
       {#if toast.link}<a href={toast.link.href}>{toast.link.text}</a>{/if}
       {#if toast.tone === 'refused' || !toast.autoDismiss}
         <button class="ib" aria-label={ui('dismiss')} onclick={() => app.toasts.dismiss(toast.id)}><Icon name="cross" size={14} /></button>
@@ -44,7 +51,7 @@ Toasts for recent actions and errors, at the bottom of the map, with Undo.
   .refused .ti { color: var(--bad); }
   .refused { font-weight: 500; }
   .text { padding: 7px 0; line-height: 18px; }
-  .undo { height: 28px; padding: 0 10px; border-radius: var(--r-1); font-weight: 600; display: flex; gap: 6px; align-items: center; color: var(--accent-ink); }
+  .undo { flex: none; height: 28px; padding: 0 10px; border-radius: var(--r-1); font-weight: 600; display: flex; gap: 6px; align-items: center; color: var(--accent-ink); }
   a { font-weight: 600; color: var(--accent-ink); }
   .undo:hover { background: var(--surface-3); }
   /* Show only one toast, so that a violation alert and its buttons stay visible. */

@@ -54,7 +54,8 @@ function connect() {
   const recordCall = (name: string) => (...args: unknown[]) => void calls.push([name, ...args]);
   const live = new LiveSocket({
     connection: recordCall('connection'), joined: recordCall('joined'), refused: recordCall('refused'), reset: recordCall('reset'), frame: recordCall('frame'),
-    stopped: recordCall('stopped'), condition: recordCall('condition'), caption: recordCall('caption'), moved: recordCall('moved'), verdict: recordCall('verdict'), position: () => ({ after_seq: 41, digest: 'abc' }),
+    stopped: recordCall('stopped'), condition: recordCall('condition'), caption: recordCall('caption'), moved: recordCall('moved'), verdict: recordCall('verdict'),
+    projector: recordCall('projector'), dismissed: recordCall('dismissed'), position: () => ({ after_seq: 41, digest: 'abc' }),
   });
   return { live, calls };
 }
@@ -79,7 +80,7 @@ describe('the connection to a run', () => {
   it('joins from the position that the page already has', async () => {
     const { calls } = await joined();
     expect(socket.requests[0]).toEqual(['join', { run: 'r1', after_seq: 41, digest: 'abc', token: null }]);
-    expect(calls.at(-1)).toEqual(['joined', META, true]);
+    expect(calls.at(-1)).toEqual(['joined', META, true, undefined]);
   });
 
   it('acknowledges every eighth frame, and ignores frames of another run', async () => {
@@ -156,7 +157,7 @@ describe('the connection to a run', () => {
     socket.connected = true;
     socket.fire('connect');
     await vi.advanceTimersByTimeAsync(0);
-    expect(calls.slice(-2)).toEqual([['connection', 'connected', 0, 0], ['joined', META, false]]);
+    expect(calls.slice(-2)).toEqual([['connection', 'connected', 0, 0], ['joined', META, false, undefined]]);
   });
 
   it.each(['server-busy', 'database-silent'])('retries the join after a transient rejection (%s)', async (code) => {
@@ -169,7 +170,7 @@ describe('the connection to a run', () => {
     await vi.advanceTimersByTimeAsync(500);
     socket.fire('connect');
     await vi.advanceTimersByTimeAsync(0);
-    expect(calls.at(-1)).toEqual(['joined', META, true]);
+    expect(calls.at(-1)).toEqual(['joined', META, true, undefined]);
   });
 
   it('does not retry a rejected connection', async () => {

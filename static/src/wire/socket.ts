@@ -32,18 +32,37 @@ export interface Moved {
   title: string;
   late: boolean;
 }
+/** The viewer's role, and whose run it has joined. Without a class, `whose` is "default" for the run that `/` shows, else "anyone". */
+export interface Access {
+  role: 'drive' | 'watch' | 'student';
+  /** The viewer's ID if they are a student. */
+  student: string;
+  in_class: boolean;
+  whose: 'default' | 'anyone' | 'lecturer' | 'own' | 'student';
+  /** "" unless the run belongs to a student of the current class. */
+  owner_name: string;
+  /** The sandbox on the projector, or "". */
+  projected: string;
+}
+/** The class now watches the run `after` instead of `before`. */
+export interface ProjectorChange {
+  before: string;
+  after: string;
+  projected: string;
+}
 type PaceResponse = { ok: boolean; run?: RunMeta; refused?: Refusal };
 interface JoinResponse {
   ok: boolean;
   run?: RunMeta;
   driver?: boolean;
+  access?: Access;
   refused?: Refusal;
   error?: Refusal;
 }
 
 export interface LiveHandlers {
   connection(state: Connection, attempt: number, nextTryMs: number): void;
-  joined(meta: RunMeta, driver: boolean): void;
+  joined(meta: RunMeta, driver: boolean, access?: Access): void;
   refused(refused: Refusal): void;
   reset(reset: Reset): void;
   frame(frame: Frame): void;
@@ -51,6 +70,9 @@ export interface LiveHandlers {
   condition(condition: Condition): void;
   caption(caption: CaptionMessage): void;
   moved(moved: Moved): void;
+  projector(change: ProjectorChange): void;
+  /** Called when the lecturer has started a new class, which ends this student's access. */
+  dismissed(): void;
   /** Called when a checker reaches a verdict. */
   verdict(): void;
   /** Return the client's log position, so that the server does not resend entries. */
@@ -92,6 +114,8 @@ export class LiveSocket {
     this.#socket.on('verdict', (message: { run: string }) => this.#isCurrentRun(message.run) && handlers.verdict());
     this.#socket.on('caption', (message: CaptionMessage & { run: string }) => this.#isCurrentRun(message.run) && handlers.caption(message));
     this.#socket.on('moved', (message: Moved & { run: string }) => this.#isCurrentRun(message.run) && handlers.moved(message));
+    this.#socket.on('projector', (change: ProjectorChange) => handlers.projector(change));
+    this.#socket.on('dismissed', () => handlers.dismissed());
     this.#socket.on('condition', (message: Condition & { run: string }) => this.#isCurrentRun(message.run) && handlers.condition(message));
     this.#socket.on('stopped', (message: { run: string; error: unknown }) => this.#isCurrentRun(message.run) && handlers.stopped(message.run, message.error));
   }
@@ -186,7 +210,7 @@ export class LiveSocket {
         // A restarted server resets its count of playback changes.
         this.queue.applyResponse(response.run);
         this.handlers.connection('connected', 0, 0);
-        this.handlers.joined(response.run, response.driver ?? false);
+        this.handlers.joined(response.run, response.driver ?? false, response.access);
         return;
       }
       const refused = response.refused ?? response.error ?? { code: 'join', fields: {} };

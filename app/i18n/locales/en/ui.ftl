@@ -117,7 +117,6 @@ ui-lesson-following = Next lesson: { $title }
 ui-lesson-opening = Preparing "{ $title }" ...
 ui-lesson-closed = This lesson has not been prepared yet, and you have read-only access
 ui-lesson-failed = The lesson { $title } failed
-ui-lesson-retry = Retry
 ui-lesson-dismiss = Dismiss
 ui-lesson-own-copy = You are in your own copy of the run. Experiment freely, and return to the lesson at any time.
 ui-lesson-other-moment = You are viewing a different moment from the one this step describes.
@@ -1657,3 +1656,59 @@ ui-operation-type-append-key = append
 ui-operation-type-delete-key = delete
 ui-operation-type-read-range = range
 ui-operation-type-transact = transaction
+
+## Ownership and class mode
+
+ui-owner-shared = Shared cluster
+ui-owner-anyone = Shared sandbox
+ui-owner-you = Your sandbox
+ui-owner-you-projected = Your sandbox (on the projector)
+ui-owner-lecturer = Lecturer’s cluster
+ui-owner-student = { $name }’s sandbox
+ui-owner-former-student = A former student’s sandbox
+ui-owner-view-only = { $label } (view only)
+ui-owner-action-copy = Make a copy
+ui-owner-action-watch = Watch the lecturer
+ui-owner-action-project = Show on projector
+ui-owner-action-unproject = Stop projecting
+ui-actions-disabled-not-yours = You can only watch this run. Make a copy to change it.
+ui-command-not-sent = The command was not sent, because your copy of the run could not be created.
+ui-retry = Retry
+ui-lecturer-only = Only the lecturer can start this.
+ui-class = Class
+ui-class-join-title = Join the class
+ui-class-join = Join
+ui-class-welcome = Welcome, { $name }
+ui-class-name = Your name (optional)
+ui-class-name-about = The lecturer sees it with your results. The class sees it if your sandbox is put on the projector.
+ui-class-name-change = Change your name
+ui-class-name-save = Save
+ui-class-open-sandbox = Open your sandbox
+ui-class-open-sandbox-about = A cluster of your own. Crash its nodes and partition its network without affecting anyone else.
+ui-class-learn-about = { $done } of { $all } finished. Next: { $title }
+ui-class-watch-about = Follow the run on the lecturer’s screen.
+ui-class-same-browser = Use this browser to return to your work.
+ui-class-not-a-student = This browser already has a token for the server. To see what students see, open the join link in a private window.
+ui-class-open-dashboard = Open the dashboard
+ui-class-join-link = Join link
+ui-class-join-link-about = Students scan the code or open the link. They need no account.
+ui-class-loopback = Other devices cannot reach this address. Restart the server with “synod class --host 0.0.0.0”.
+ui-class-results = Results
+ui-class-attendance = { $joined } joined, { $online } online
+ui-class-renew = Start a new class
+ui-class-renew-warning = The join link changes, and all current students lose access to their sandboxes. Export their results first.
+ui-class-renew-confirm = End this class and start a new one
+ui-class-search = Find a student
+ui-class-export = Export CSV
+ui-class-empty = Nobody has joined yet.
+ui-class-student = Student
+ui-class-lessons-finished = Lessons finished
+ui-class-online = online
+ui-class-offline = offline
+ui-class-result-won = Won in { $seconds } s, { $count ->
+    [one] { $count } command
+   *[other] { $count } commands
+    }
+ui-class-result-playing = In progress
+ui-class-result-missed = Out of time
+ui-class-result-void = Broke the rules

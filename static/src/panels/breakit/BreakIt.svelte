@@ -72,7 +72,7 @@ offers what-if runs.
                     <label>{ui('search-workers')} <select bind:value={workers}><option value={null}>{ui('search-workers-auto')}</option>{#each { length: breakIt.workersMax }, n (n)}<option value={n + 1}>{n + 1}</option>{/each}</select></label>
                   {/if}
                   <label><input type="checkbox" bind:checked={untilFound} /> {ui('search-until-found')}</label>
-                  <button class="btn" disabled={busy || !app.driver}>{ui('search-start')}</button>
+                  <button class="btn" disabled={busy || !app.operator} title={app.isStudent ? ui('lecturer-only') : undefined}>{ui('search-start')}</button>
                 </form>
               </div>
             {/if}
@@ -83,7 +83,7 @@ offers what-if runs.
       </ul>
       <div class="correct">
         <p>{ui('search-correct-about')}</p>
-        <button class="btn" disabled={busy || !app.driver} onclick={() => search(null)}>{ui('search-correct', { seeds: seeds.toLocaleString('en-US') })}</button>
+        <button class="btn" disabled={busy || !app.operator} title={app.isStudent ? ui('lecturer-only') : undefined} onclick={() => search(null)}>{ui('search-correct', { seeds: seeds.toLocaleString('en-US') })}</button>
       </div>
     </section>
   {/if}

@@ -22,7 +22,7 @@ One search: its progress, its findings and a Stop button.
 </script>
 
 <article aria-label={name} class:found={search.violations > 0} {@attach (card) => breakIt.revealNewSearch(search.search, card)}>
-  <div class="head"><b>{name}</b>{#if isRunning(search)}<button class="btn" disabled={!app.driver || breakIt.opening !== null} onclick={() => breakIt.stop(app, search.search)}>{ui('search-stop')}</button>{:else}<span>{ui(`search-${search.state}`)}</span>{/if}</div>
+  <div class="head"><b>{name}</b>{#if isRunning(search)}<button class="btn" disabled={!app.operator || breakIt.opening !== null} onclick={() => breakIt.stop(app, search.search)}>{ui('search-stop')}</button>{:else}<span>{ui(`search-${search.state}`)}</span>{/if}</div>
   {#if isRunning(search)}<progress max="1" value={progressFraction(search.seeds_done, search.seeds)} aria-label={name}></progress>{/if}
   <p role="status" class="figures">{countsText(search)}</p>
   <p>{progressText(search)}</p>

@@ -48,7 +48,7 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
   <form onsubmit={start}>
     <label>{ui('what-if-count')} <select bind:value={count}>{#each [20, 100, 500] as option (option)}<option value={option}>{option}</option>{/each}</select></label>
     <label>{ui('what-if-horizon')} <select bind:value={horizonS}>{#each [20, 60, 300] as seconds (seconds)}<option value={seconds}>{seconds} s</option>{/each}</select></label>
-    <button class="btn" disabled={!app.driver || app.meta === null || breakIt.opening !== null || (breakIt.whatIf !== null && isRunning(breakIt.whatIf))}>{app.live ? ui('what-if-from-now') : ui('what-if-from', { at: instantText(app.nowUs) })}</button>
+    <button class="btn" disabled={!app.operator || app.meta === null || breakIt.opening !== null || (breakIt.whatIf !== null && isRunning(breakIt.whatIf))} title={app.isStudent ? ui('lecturer-only') : undefined}>{app.live ? ui('what-if-from-now') : ui('what-if-from', { at: instantText(app.nowUs) })}</button>
   </form>
   {#if whatIf !== null}
     {#if isRunning(whatIf)}<progress max="1" value={progressFraction(whatIf.done, whatIf.of)} aria-label={ui('what-if')}></progress>{/if}

@@ -108,7 +108,7 @@ as a run.
     {#if comparisons.problem !== ''}<p class="problem" role="alert">{comparisons.problem}</p>{/if}
     <div class="end">
       {#if running}<button class="btn stop" type="button" onclick={() => comparisons.stop()}>{ui('compare-stop')}</button>{/if}
-      <button class="go" disabled={comparisons.busy || running || !app.driver || comparisons.profiles.length === 0}>{ui('compare-go')}</button>
+      <button class="go" disabled={comparisons.busy || running || !app.operator || comparisons.profiles.length === 0} title={app.isStudent ? ui('lecturer-only') : undefined}>{ui('compare-go')}</button>
     </div>
   </form>
   {#if comparison !== null}
@@ -131,7 +131,7 @@ as a run.
           <caption class="sr">{ui('compare-table')}</caption>
           <thead><tr><th scope="col">{ui('compare-figure')}</th>{#each sides as side, at (at)}<th scope="col" class="r"><i class="line {at === 0 ? 'a' : 'b'}" aria-hidden="true"></i> {side.profile}</th>{/each}</tr></thead>
           <tbody>{#each rows as row (row.code)}<tr><th scope="row">{row.label}</th>{#each row.values as value, at (at)}<td class:best={row.better === at}>{value}{#if row.better === at}<span class="sr"> {ui('compare-better')}</span>{/if}</td>{/each}</tr>{/each}</tbody>
-          <tfoot><tr><td></td>{#each sides as side, at (at)}<td>{#if !running && side.series.length > 0}<button class="btn" disabled={comparisons.busy || !app.driver} aria-label={ui('compare-open', { profile: side.profile })} onclick={() => open(at)}>{ui('compare-open-short')}</button>{/if}</td>{/each}</tr></tfoot>
+          <tfoot><tr><td></td>{#each sides as side, at (at)}<td>{#if !running && side.series.length > 0}<button class="btn" disabled={comparisons.busy || !app.operator} title={app.isStudent ? ui('lecturer-only') : undefined} aria-label={ui('compare-open', { profile: side.profile })} onclick={() => open(at)}>{ui('compare-open-short')}</button>{/if}</td>{/each}</tr></tfoot>
         </table>
       {/if}
       {#if !running && nodes.length > 0}

@@ -15,6 +15,8 @@ The header: the leader, health, rates and pending tasks, with the connection sta
   import { progressText } from '../../model/roles';
   import { currentLoad, currentRates } from '../../model/shared.svelte';
   import { chooseLayout } from '../../page/layout';
+  import { openClass } from '../../classroom/open';
+  import Ownership from '../../classroom/Ownership.svelte';
   import RunMenu from './RunMenu.svelte';
 
   const app = useApp();
@@ -34,6 +36,7 @@ The header: the leader, health, rates and pending tasks, with the connection sta
   <a class="logo" href={app.connection === 'none' ? undefined : '/'} aria-label="Synod">
     <svg width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true"><circle cy="-8.4" r="3.4" fill="var(--accent)" /><g fill="var(--ink-3)"><circle cx="8" cy="-2.6" r="2.6" /><circle cx="4.9" cy="6.8" r="2.6" /><circle cx="-4.9" cy="6.8" r="2.6" /><circle cx="-8" cy="-2.6" r="2.6" /></g></svg><span>Synod</span></a>
   <RunMenu />
+  <Ownership />
   {#if app.loaded}<dl class="stats">
     {#if metrics.leaderless}
       <div data-stat="decision"><dt>{ui('stat-decision')}</dt><dd>{metrics.leaderless.decided || ui('stat-undecided')}</dd></div>
@@ -56,6 +59,7 @@ The header: the leader, health, rates and pending tasks, with the connection sta
       <button class="ib hide-xs" disabled={offline} title="{ui('lessons')} (E)" onclick={() => dialogs.open('lessons')}>{ui('nav-learn')}</button>
       <button class="ib hide-xs" title="{ui('present')} (F)" onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>
       <button class="ib hide-xs" disabled={offline} title="{ui('runs')} (G)" onclick={() => dialogs.open('runs')}>{ui('runs')}</button>
+      {#if app.access?.in_class}<button class="ib hide-xs" onclick={() => openClass(app)}>{ui('class')}</button>{/if}
       <button class="ib labelled" onclick={() => chooseLayout(app, 'overview')}>{ui('nav-overview')}</button>
       <button class="ib labelled hide-xs" disabled={offline} title={ui('share')} onclick={() => dialogs.open('share')}>{ui('nav-share')}</button>
     </nav>
@@ -106,7 +110,8 @@ The header: the leader, health, rates and pending tasks, with the connection sta
     .top { height: 96px; align-content: space-between; gap: 0 8px; }
     .logo span, .hide-xs { display: none; }
     .only-xs { display: grid; }
-    .stats { max-height: 38px; overflow: clip; row-gap: 12px; }
+    .top > :global(.ownership) { order: 8; max-width: 45%; min-height: 38px; padding: 0; }
+    .stats { flex-basis: 50%; max-height: 38px; overflow: clip; row-gap: 12px; }
     .stats > div { padding: 0 8px; }
     .stats > div:first-child { border: 0; padding-left: 0; }
     .lead dd { min-width: 0; }

@@ -10,9 +10,11 @@ The run menu: shows the current run, and can open another, create one, restart w
   import Protocol from '../../widgets/Protocol.svelte';
   import { fetchRuns, fetchScenarios, verifyRun, type ScenarioRow } from '../../wire/rest';
   import { countText, scenarioName, termName, ui } from '../../i18n';
+  import { openClass } from '../../classroom/open';
   import { demoPlayer } from '../../demos/player.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
   import { restart, scenarioWithProtocol, openNewRun } from '../../page/new_run';
+  import { isOwnRun, splitByOwner } from '../../page/own_runs';
   import { displayName, stateText } from '../../model/run_name';
 
   const app = useApp();
@@ -81,9 +83,10 @@ The run menu: shows the current run, and can open another, create one, restart w
     <div class="panel" role="dialog" aria-label={ui('runs')} data-own-keys>
       <h3>{ui('runs')}</h3>
       <ul>
-        {#each runs ?? [] as one (one.run)}
+        {#each splitByOwner(runs ?? [], app.access).flat() as one (one.run)}
           <li><button class:on={one.run === app.meta?.run} aria-current={one.run === app.meta?.run} onclick={() => show(one.run)}>
             <b>{displayName(one)}</b><span>{termName('seed')} {one.seed}</span><span class="m">{seconds(one.now_us, 1)} s</span><span class="state">{stateText(one)}</span>
+            {#if isOwnRun(one, app.access)}<small>{ui('owner-you')}</small>{/if}
             {#if one.origin}<small>{one.origin}</small>{/if}</button></li>
         {:else}
           <li class="none">{ui(runs === null ? 'runs-loading' : 'runs-none')}</li>
@@ -106,6 +109,7 @@ The run menu: shows the current run, and can open another, create one, restart w
         </div>
       {/if}
       <div class="acts">
+        {#if app.access?.in_class}<button class="btn" onclick={() => (close(), openClass(app))}>{ui('class')}</button>{/if}
         <button class="btn" onclick={() => (close(), dialogs.open('lessons'))}>{ui('lessons')} <kbd>E</kbd></button>
         <button class="btn" onclick={() => (close(), dialogs.open('challenges'))}>{ui('challenges')}</button>
         <button class="btn" onclick={() => (close(), dialogs.open('runs'))}>{ui('all-runs')} <kbd>G</kbd></button>

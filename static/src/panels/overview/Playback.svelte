@@ -9,18 +9,19 @@ The overview's playback controls: play or pause, a menu with speeds and steps, t
   import { useApp } from '../../page/app.svelte';
   import { branchHere } from '../../page/branch';
   import { keys } from '../../page/keys.svelte';
-  import { playOrPause } from '../../page/steps';
+  import { paceLock, playOrPause } from '../../page/steps';
   import { transportKeys } from '../transport/keys';
   import More from '../transport/More.svelte';
   import TimeBar from '../transport/TimeBar.svelte';
 
   const app = useApp();
+  const locked = $derived(paceLock(app));
   const playing = $derived((void app.tick, app.timeline.live ? app.timeline.playing : app.timeline.replaying));
   onMount(() => keys.add(transportKeys(app)));
 </script>
 
 <div class="playback">
-  <button class="big-button play" onclick={() => playOrPause(app)}>{ui(playing ? 'pause' : 'play')}</button>
+  <button class="big-button play" title={locked} disabled={locked !== undefined} onclick={() => playOrPause(app)}>{ui(playing ? 'pause' : 'play')}</button>
   <More extraItems={[{ label: ui('branch-here'), run: () => void branchHere(app) }]} />
   <TimeBar faults={false} />
   <div class="now">

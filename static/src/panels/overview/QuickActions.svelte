@@ -11,7 +11,7 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   import { quickActions } from './actions';
 
   const app = useApp();
-  const canBranch = $derived(!app.live && !app.canAct && app.driver && app.connection === 'connected');
+  const canBranch = $derived(!app.live && !app.canAct && app.canCreate && app.connection === 'connected');
   const actions = $derived.by(() => {
     for (const kind of HEALTH_KINDS) app.kind(kind);
     return quickActions(app.timeline.state);

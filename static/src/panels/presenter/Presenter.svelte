@@ -45,17 +45,19 @@ demo's captions and the queued demos, or else between key events. Esc exits.
   import { transportKeys } from '../transport/keys';
   import { boardOf, workOf } from './board';
   import Board from './Board.svelte';
+  import Ownership from '../../classroom/Ownership.svelte';
   import DemoPicker from './DemoPicker.svelte';
   import { podHeadline } from './headline';
   import { drawingOf, type Topic } from './topic';
   import Votes from './Votes.svelte';
   import Work from './Work.svelte';
-  import { playOrPause, shownSpeed } from '../../page/steps';
+  import { paceLock, playOrPause, shownSpeed } from '../../page/steps';
   import Icon from '../../widgets/Icon.svelte';
   import More from '../transport/More.svelte';
   import TimeBar from '../transport/TimeBar.svelte';
 
   const app = useApp();
+  const locked = $derived(paceLock(app));
   const view = new MapView(app, true, new Throttle(app, 250));
   const IDLE_MS = 2000;
   const SLOTS = 4;
@@ -191,12 +193,13 @@ demo's captions and the queued demos, or else between key events. Esc exits.
   </section>
   <footer>
     <span class="figure dim">{speedText(speed)}</span>
-    <button class="ib play" aria-label={ui(isPlaying ? 'pause' : 'play')} onclick={() => playOrPause(app)}><Icon name={isPlaying ? 'pause' : 'play'} /></button>
+    <button class="ib play" aria-label={ui(isPlaying ? 'pause' : 'play')} title={locked} disabled={locked !== undefined} onclick={() => playOrPause(app)}><Icon name={isPlaying ? 'pause' : 'play'} /></button>
     <More />
     <TimeBar unit={Math.max(1.2, width / 1240)} overview={false} />
     <span class="figure" class:past={!app.live}>{seconds(app.nowUs)} s</span>
+    {#if app.access?.whose === 'student' || app.access?.projected}<Ownership />{/if}
     {#if canPresent(app) && !app.stored}<button class="btn demos" onclick={() => (picking = true)}>{ui('demos')}</button>{/if}
-    {#if app.driver && !app.stored}<button class="ib leave" title="Q" onclick={() => dialogs.open('invite')}>{formatMessage('audience', 'invite')}</button>{/if}
+    {#if app.operator && !app.stored}<button class="ib leave" title="Q" onclick={() => dialogs.open('invite')}>{formatMessage('audience', 'invite')}</button>{/if}
     <button class="ib leave" aria-label={ui('leave-present')} title="Esc" onclick={() => setPresenterMode(app, false)}>Esc</button>
   </footer>
   {#if picking}<DemoPicker onplay={playDemo} onclose={() => (picking = false)} />{/if}

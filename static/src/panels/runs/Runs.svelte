@@ -9,6 +9,7 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
   import { displayName } from '../../model/run_name';
   import { sideBySideLink } from '../../page/address';
   import { startRun as beginRun, scenarioWithProtocol, compareProtocols, paramsOf, type NewRunRequest } from '../../page/new_run';
+  import { isOwnRun, splitByOwner } from '../../page/own_runs';
   import { FormSubmission } from '../../page/submission.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
   import { useApp } from '../../page/app.svelte';
@@ -20,7 +21,7 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
   import { isDatabase, readFileText } from '../../wire/files';
   import { exportLink, fetchExports, fetchRuns, fetchScenarios, renameRun, verifyRun, type ScenarioRow } from '../../wire/rest';
   import { decodeRunLink } from '../../wire/run_link';
-  import { asTree, byPurpose, runRow, searchRuns, verifiedText } from './scene';
+  import { asTree, byPurpose, runRow, searchRuns, verifiedText, withAncestorsFirst } from './scene';
 
   interface Props {
     onclose: () => void;
@@ -38,6 +39,12 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
   let scenarios = $state.raw<readonly ScenarioRow[]>([]);
   let query = $state('');
   const matching = $derived(searchRuns(runs ?? [], query));
+  const rows = $derived.by(() => {
+    const [own, others] = splitByOwner(matching, app.access);
+    // Without a class, a branch stays under its parent, whoever created that.
+    return app.isStudent ? [...asTree(own), ...asTree(others)] : asTree(withAncestorsFirst(matching, own));
+  });
+  const controls = (run: ListedRun): boolean => app.operator || (app.isStudent && isOwnRun(run, app.access));
   /** A self-contained link, possibly from another server. */
   let link = $state('');
   let problem = $state('');
@@ -147,7 +154,7 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
       <input type="search" aria-label={ui('runs-search')} placeholder={ui('runs-search')} bind:value={query} />
       <button class="ib" {@attach (button) => button.focus()} onclick={onclose} aria-label={ui('close')}><Icon name="cross" size={16} /></button>
     </div>
-    {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem}</p>{/if}
+    {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem} {#if submission.retry}<button class="btn" onclick={submission.retry} {@attach (button) => button.focus()}>{ui('retry')}</button>{/if}</p>{/if}
     {#if runs === null}
       <p class="quiet">{ui('runs-loading')}</p>
     {:else if runs.length === 0}
@@ -162,23 +169,23 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
             <tr><th scope="col">{ui('run')}</th><th scope="col">{ui('run-scenario')}</th><th scope="col" class="r">{ui('run-seed')}</th><th scope="col" class="r">{ui('lasted')}</th><th scope="col" class="r">{ui('entries')}</th><th scope="col">{ui('state')}</th><th scope="col">{ui('began')}</th><th scope="col"><span class="sr">{ui('verify')}</span></th></tr>
           </thead>
           <tbody>
-            {#each asTree(matching) as { meta, depth } (meta.run)}
+            {#each rows as { meta, depth } (meta.run)}
               {@const row = runRow(meta)}
               {@const result = results.get(row.run)}
               <tr class:here={row.run === app.meta?.run}>
                 <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href="/r/{encodeURIComponent(row.run)}" onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
                   {#if renaming === row.run}<input value={row.name} maxlength="100" aria-label={ui('run-name')} {@attach (field) => field.focus()} onblur={(event) => rename(row.run, event.currentTarget.value)} onkeydown={(event) => event.key === 'Enter' && event.currentTarget.blur()} />
-                  {:else if app.driver}<button class="link" aria-label={ui('run-name-of', { run: displayName(meta) })} onclick={() => (renaming = row.run)}>{ui('run-name')}</button>{/if}<small>{row.run}</small></th>
+                  {:else if controls(meta)}<button class="link" aria-label={ui('run-name-of', { run: displayName(meta) })} onclick={() => (renaming = row.run)}>{ui('run-name')}</button>{/if}<small>{row.run}{#if isOwnRun(meta, app.access)}{' · '}{ui('owner-you')}{/if}</small></th>
                 <td class="what">{row.scenario}{#if row.origin !== ''}<small>{row.origin}{#if runs.some(({ run }) => run === meta.parent)}{' · '}<a href={sideBySideLink(meta.parent, row.run)}>{ui('side-by-side-title')}</a>{/if}</small>{/if}
                   {#if meta.replay_warnings}<small><button class="link" aria-expanded={warningsShownFor === row.run} onclick={() => (warningsShownFor = warningsShownFor === row.run ? '' : row.run)}>{ui('replay-warnings', { count: meta.replay_warnings })}</button></small>{/if}</td><td class="r" data-of={ui('run-seed')}>{row.seed}</td><td class="r" data-of={ui('lasted')}>{row.duration}</td><td class="r" data-of={ui('entries')}>{row.entries}</td><td>{row.state}</td><td>{row.createdAt}</td>
-                <td class="v"><button class="btn" disabled={result?.good === null && result !== undefined} onclick={() => verify(row.run)}>{ui('verify')}</button>
+                <td class="v"><button class="btn" disabled={(app.isStudent && !controls(meta)) || (result?.good === null && result !== undefined)} onclick={() => verify(row.run)}>{ui('verify')}</button>
                   <button class="btn" aria-expanded={saving === row.run} onclick={() => save(row.run)}>{ui('save-as')}</button>
                   <span role="status" class:bad={result?.good === false}>{#if result?.good === true}<Icon name="check" size={13} /> {/if}{result?.text ?? ''}</span></td>
               </tr>
               {#if warningsShownFor === row.run}<tr><td colspan="8" class="files"><div class="warnings"><ReplayWarnings run={row.run} /></div></td></tr>{/if}
               {#if saving === row.run}
                 <tr><td colspan="8" class="files"><dl>
-                  <dt>{ui('save-synod')}</dt><dd><SaveRun run={row.run} driver={app.driver} /></dd>
+                  <dt>{ui('save-synod')}</dt><dd><SaveRun run={row.run} driver={controls(meta)} /></dd>
                   {#each exports as [about, files] (about)}
                     <dt>{about}</dt><dd>{#each files as file (file)}<a href={exportLink(row.run, file)} download>{file}</a>{/each}</dd>
                   {/each}
@@ -196,11 +203,11 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
       <label>{ui('scenario-file')}<input type="file" accept=".synod,.yaml,.yml,.json,.txt,.gz,.zip,.sqlite,.db" bind:files /></label>
       <label>{ui('runs-link')}<input type="text" autocomplete="off" bind:value={link} /></label>
       <label>{ui('seed')}<input type="number" min="0" max="9007199254740991" required bind:value={seed} /></label>
-      <button class="btn" disabled={!app.driver || submission.busy}>{ui('begin')}</button>
-      {#if (chosen?.protocols.length ?? 0) > 1}<button type="button" class="btn" title={ui('compare-protocols-why')} disabled={!app.driver || comparing} onclick={compare}>{ui('compare-protocols-do')}</button>{/if}
+      <button class="btn" disabled={!app.canCreate || submission.busy}>{ui('begin')}</button>
+      {#if (chosen?.protocols.length ?? 0) > 1}<button type="button" class="btn" title={ui('compare-protocols-why')} disabled={!app.canCreate || comparing} onclick={compare}>{ui('compare-protocols-do')}</button>{/if}
       <p class="quiet" role="status">{comparing ? ui('compare-protocols-runs') : (chosen?.about ?? '')}</p>
       <p class="quiet">{ui('cluster-from')}</p>
-      <p class="quiet">{ui('new-run-trace')} <button type="button" class="link" disabled={!app.driver} onclick={() => dialogs.open('submit', 'trace')}>{ui('new-run-trace-do')}</button></p>
+      <p class="quiet">{ui('new-run-trace')} <button type="button" class="link" disabled={!app.canCreate} onclick={() => dialogs.open('submit', 'trace')}>{ui('new-run-trace-do')}</button></p>
     </form>
   </div>
 </div>

@@ -45,6 +45,17 @@ export function asTree<Run extends RunMeta>(runs: readonly Run[]): { meta: Run; 
   return found;
 }
 
+/** Move `first`, and the runs that they branch from, to the front. */
+export function withAncestorsFirst<Run extends RunMeta>(runs: readonly Run[], first: readonly Run[]): Run[] {
+  const byId = new Map(runs.map((one) => [one.run, one]));
+  const moved = new Set(first);
+  for (const one of moved) {
+    const parent = byId.get(one.parent ?? '');
+    if (parent !== undefined) moved.add(parent);
+  }
+  return [...runs.filter((one) => moved.has(one)), ...runs.filter((one) => !moved.has(one))];
+}
+
 export function runRow(meta: RunMeta): RunRow {
   return {
     run: meta.run,

@@ -6,9 +6,10 @@ The playback speed slider: 0.05x to 100x on a log scale. It also shows the actua
   import { speedText } from '../../geometry/time_text';
   import { useApp } from '../../page/app.svelte';
   import { termName, ui } from '../../i18n';
-  import { stepSpeed, setSpeed, shownSpeed, SPEEDS } from '../../page/steps';
+  import { paceLock, stepSpeed, setSpeed, shownSpeed, SPEEDS } from '../../page/steps';
 
   const app = useApp();
+  const locked = $derived(paceLock(app));
   const TRACK = { from: 4, to: 88 };
   let dragValue = $state<number | null>(null);
   let sentMs = 0;
@@ -25,6 +26,7 @@ The playback speed slider: 0.05x to 100x on a log scale. It also shows the actua
   const x = $derived(TRACK.from + SPEEDS.toFraction(requested) * (TRACK.to - TRACK.from));
 
   function drag(event: PointerEvent): void {
+    if (locked !== undefined) return;
     const box = (event.currentTarget as Element).getBoundingClientRect();
     const at = ((event.clientX - box.left) / box.width) * 92;
     const value = SPEEDS.toValue((at - TRACK.from) / (TRACK.to - TRACK.from));
@@ -45,7 +47,7 @@ The playback speed slider: 0.05x to 100x on a log scale. It also shows the actua
 
 <div class="speed">
   <b>{speedText(requested)}</b>
-  <svg width="92" height="20" viewBox="0 0 92 20" role="slider" tabindex="0" aria-label={ui('side-by-side-speed')} aria-valuemin={0.05} aria-valuemax={100} aria-valuenow={Number(requested.toPrecision(2))} aria-valuetext="{speedText(requested)}{actualSpeed === null ? '' : `, ${termName('really')} ${speedText(actualSpeed)}`}"
+  <svg width="92" height="20" viewBox="0 0 92 20" role="slider" aria-disabled={locked !== undefined} tabindex="0" aria-label={ui('side-by-side-speed')} aria-valuemin={0.05} aria-valuemax={100} aria-valuenow={Number(requested.toPrecision(2))} aria-valuetext="{speedText(requested)}{actualSpeed === null ? '' : `, ${termName('really')} ${speedText(actualSpeed)}`}"
     onkeydown={key} onpointerdown={(event) => (event.currentTarget.setPointerCapture(event.pointerId), drag(event))}
     onpointermove={(event) => dragValue !== null && drag(event)} onpointerup={() => (dragValue !== null && setSpeed(app, dragValue), (dragValue = null))} onpointercancel={() => (dragValue = null)}>
     <rect width="92" height="20" fill="transparent" />

@@ -18,10 +18,11 @@ The playback controls: play, step, speed, the time bar, the cursor's time and a 
   import { transportKeys } from './keys';
   import More from './More.svelte';
   import SpeedSlider from './SpeedSlider.svelte';
-  import { playOrPause, step } from '../../page/steps';
+  import { paceLock, playOrPause, step } from '../../page/steps';
   import TimeBar from './TimeBar.svelte';
 
   const app = useApp();
+  const locked = $derived(paceLock(app));
   const UNITS: readonly StepUnit[] = ['entry', 'message', 'landmark'];
 
   const isPlaying = $derived.by(() => {
@@ -53,12 +54,12 @@ The playback controls: play, step, speed, the time bar, the cursor's time and a 
     <div class="row">
       <button class="ib" aria-label={ui('previous-landmark')} title={ui('previous-landmark')} onclick={() => step(app, -1, 'landmark')}><Icon name="first" /></button>
       <button class="ib" aria-label={ui('step-back')} title={ui('step-back')} onclick={() => step(app, -1, app.stepUnit)}><Icon name="back" /></button>
-      <button class="playb" aria-label={isPlaying ? ui('pause') : ui(app.live ? 'play' : 'play-recording')} title="Space" onclick={() => playOrPause(app)}>
+      <button class="playb" aria-label={isPlaying ? ui('pause') : ui(app.live ? 'play' : 'play-recording')} title={locked ?? 'Space'} disabled={locked !== undefined} onclick={() => playOrPause(app)}>
         {#if isPlaying}<svg class="i" width="16" height="16" viewBox="0 0 16 16" stroke="currentColor" stroke-width="2.6" stroke-linecap="round" aria-hidden="true"><path d="M5 3.5v9M11 3.5v9" /></svg>
         {:else}<svg class="i" width="16" height="16" viewBox="0 0 16 16" fill="currentColor" stroke="currentColor" stroke-width="1.6" stroke-linejoin="round" aria-hidden="true"><path d="M5.5 3.5v9L12.5 8z" /></svg>{/if}
       </button>
-      <button class="ib" aria-label={ui('step')} title={ui('step')} onclick={() => step(app, 1, app.stepUnit)}><Icon name="forward" /></button>
-      <button class="ib" aria-label={ui('next-landmark')} title={ui('next-landmark')} onclick={() => step(app, 1, 'landmark')}><Icon name="last" /></button>
+      <button class="ib" aria-label={ui('step')} title={locked ?? ui('step')} disabled={locked !== undefined} onclick={() => step(app, 1, app.stepUnit)}><Icon name="forward" /></button>
+      <button class="ib" aria-label={ui('next-landmark')} title={locked ?? ui('next-landmark')} disabled={locked !== undefined} onclick={() => step(app, 1, 'landmark')}><Icon name="last" /></button>
     </div>
     <div class="row sub">
       <label class="sel"><span class="sr">{ui('step-by')}</span>
@@ -119,4 +120,5 @@ The playback controls: play, step, speed, the time bar, the cursor's time and a 
     .ago { position: static; }
     .past { min-height: 24px; }
   }
+  .playb:disabled { opacity: .4; }
 </style>

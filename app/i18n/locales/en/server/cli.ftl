@@ -317,3 +317,5 @@ cli-list-takes-no-file = 'list' takes no FILE.
 cli-score-needs-file = 'score' needs at least one FILE.
 cli-lesson-passed = { $lesson }: { $steps }, all true; { $seconds } s of virtual time
 cli-not-an-attempt = { $file }: this run is not an attempt at a challenge. 'synod challenge list' shows the challenges.
+cli-class-needs-synod = Start a class with 'synod class', or set SYNOD_CLASS_MODE=1 for another server.
+cli-class-not-found = The database has no such class. 'synod class' starts one.

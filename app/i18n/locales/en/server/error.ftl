@@ -234,7 +234,12 @@ error-rebuild-differs = The run differs from its recording between entries { $fi
 error-run-other-version = Run { $run } was recorded with simulation version { $recorded } (now { $current }). It can be viewed but not resumed.
 error-run-failed = Run { $run } stopped with an error. It can be viewed but not resumed.
 error-run-read-only = Run { $run } can be viewed but not resumed: { $reason }.
-error-too-many-runs = The limit of { $count } live runs (SYNOD_RUNS_MAX) is reached, and all have viewers. Close one first.
+error-too-many-runs = The server is full: it is already playing { $count ->
+    [one] { $count } run
+   *[other] { $count } runs
+    } that people are watching. Pause a run that you are not using, or try again in a moment. You can still read the lessons.
+error-raise-runs-max = { $problem } To allow more runs, raise SYNOD_RUNS_MAX.
+error-setting-class-url = a URL without a path, such as https://synod.example.edu or http://192.168.1.20:5000
 
 error-until-leader = until 'leader={ $node }': no such storage node. Available: { $choices }
 error-until-past = until { $time }s is in the past: the run is at { $now } s

@@ -159,5 +159,7 @@ help-check-suite = Check a directory of histories against known verdicts.
 help-conformance = Run test cases taken from Kubernetes.
 help-lesson = List lessons, print them, or check that their claims hold.
 help-challenge = List challenges, or score saved attempts.
+help-class = Start a server for a class, with a join link.
+help-class-results = Export the results of a class as CSV.
 help-completion = Print the shell completion script.
 help-db-upgrade = Upgrade the database schema.

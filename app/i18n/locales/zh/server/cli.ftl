@@ -277,3 +277,5 @@ cli-list-takes-no-file = 'list' 不接受 FILE 参数。
 cli-score-needs-file = 'score' 至少需要一个 FILE 参数。
 cli-lesson-passed = { $lesson }：{ $steps }，全部成立；虚拟时间 { $seconds } s
 cli-not-an-attempt = { $file }：这次运行不是挑战尝试。'synod challenge list' 可列出所有挑战。
+cli-class-needs-synod = 请用 'synod class' 创建班级；使用其他服务器时，请设置 SYNOD_CLASS_MODE=1。
+cli-class-not-found = 数据库中没有这个班级。可以用 'synod class' 创建班级。

@@ -159,5 +159,7 @@ help-check-suite = 检查目录中的历史，并与已知结论比较。
 help-conformance = 运行取自 Kubernetes 的测试用例。
 help-lesson = 列出或输出课程，或检查课程中的陈述是否成立。
 help-challenge = 列出挑战，或为保存的尝试评分。
+help-class = 为班级启动服务器，并显示加入链接。
+help-class-results = 将班级成绩导出为 CSV。
 help-completion = 输出 shell 自动补全脚本。
 help-db-upgrade = 升级数据库结构。

@@ -1,0 +1,44 @@
+"""`synod class` and `synod class-results`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+import click
+
+from app.cli.base import CliError, command, load_settings
+from app.cli.database import open_archive
+from app.cli.options import combine
+from app.cli.tree import CLASS_OPTIONS
+from app.i18n import translate
+
+
+@command("class")
+@combine(*(click.option(f"--{name}", metavar=metavar) for name, (metavar, _) in CLASS_OPTIONS.items()))
+@click.option("--open", is_flag=True)
+def serve_class(**_options: Any) -> None:
+    """Declare the options for help, completion and errors. `app.program` starts the server without click."""
+    raise CliError(translate("cli-class-needs-synod"))
+
+
+@command("class-results")
+@click.option("--output", type=click.Path(dir_okay=False, path_type=Path), metavar="FILE")
+@click.option("--number", type=click.IntRange(1, 10**9), metavar="NUMBER")
+def export_results(output: Path | None, number: int | None) -> None:
+    """Write the results of a class as CSV."""
+    from app.history.classes import Classes
+    from app.server.class_report import class_results, results_csv
+
+    with open_archive() as (database, _):
+        found = None if database is None else Classes(database).get(number)
+        if found is None:
+            raise CliError(translate("cli-class-not-found"))
+        data = results_csv(class_results(Classes(database), found.number), load_settings().lessons).encode()
+    if output is None:
+        click.echo(data, nl=False)
+        return
+    try:
+        output.write_bytes(data)
+    except OSError as error:
+        raise CliError(f"{output}: {error.strerror}") from None

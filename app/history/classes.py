@@ -1,0 +1,150 @@
+"""Store classes, their students, lesson progress and challenge attempts."""
+
+from __future__ import annotations
+
+from typing import Any, TypeVar
+
+import msgspec
+from msgspec import Struct
+from sqlalchemy import Connection, Select, insert, select, update
+
+from app.history.archive import utc_now
+from app.history.database import Database
+from app.history.lineage import GONE
+from app.history.models import Base, ChallengeAttempt, Classroom, LessonProgress, Run, Student
+
+Row = TypeVar("Row", bound=Struct)
+
+
+class StoredClass(Struct, frozen=True):
+    """See `models.Classroom`."""
+
+    number: int
+    join_code: str
+    lecturer_token: str
+    projected_run: str
+    created_at: str
+
+
+class StoredStudent(Struct, frozen=True):
+    """See `models.Student`."""
+
+    student: str
+    classroom: int
+    number: int
+    name: str
+    token_hash: str
+    joined_at: str
+
+
+class StoredProgress(Struct, frozen=True):
+    """See `models.LessonProgress`."""
+
+    student: str
+    lesson: str
+    step: int
+    finished: bool
+
+
+class StoredAttempt(Struct, frozen=True):
+    """See `models.ChallengeAttempt`."""
+
+    run: str
+    student: str
+    challenge: str
+    state: str
+    commands: int = 0
+    elapsed_us: int = 0
+    scored_us: int = 0
+
+
+class Classes:
+    """The tables of all classes. Methods raise DatabaseUnavailableError."""
+
+    def __init__(self, database: Database) -> None:
+        self._database = database
+
+    def get(self, number: int | None = None) -> StoredClass | None:
+        """Return a class, by default the current one, or None."""
+        query = _select(Classroom, StoredClass).order_by(Classroom.number.desc()).limit(1)
+        found = self._read(StoredClass, query if number is None else query.where(Classroom.number == number))
+        return found[0] if found else None
+
+    def save_class(self, stored: StoredClass) -> None:
+        with self._database.writing() as connection:
+            _save(connection, Classroom, stored, Classroom.number == stored.number)
+
+    def students(self, classroom: int) -> list[StoredStudent]:
+        """Return the students of a class in the order of joining."""
+        query = _select(Student, StoredStudent).where(Student.classroom == classroom)
+        return self._read(StoredStudent, query.order_by(Student.number))
+
+    def save_student(self, stored: StoredStudent) -> None:
+        with self._database.writing() as connection:
+            _save(connection, Student, stored, Student.student == stored.student)
+
+    def progress(self, classroom: int) -> list[StoredProgress]:
+        query = _select(LessonProgress, StoredProgress).join(Student).where(Student.classroom == classroom)
+        return self._read(StoredProgress, query)
+
+    def finished_lessons(self, student: str) -> list[str]:
+        query = select(LessonProgress.lesson).where(
+            LessonProgress.student == student, LessonProgress.finished
+        )
+        with self._database.reading() as connection:
+            return list(connection.execute(query).scalars())
+
+    def save_progress(self, stored: StoredProgress) -> None:
+        """Record a step, unless the student has already finished the lesson."""
+        key = (LessonProgress.student == stored.student) & (LessonProgress.lesson == stored.lesson)
+        with self._database.writing() as connection:
+            if not connection.execute(select(LessonProgress.finished).where(key)).scalar():
+                _save(connection, LessonProgress, stored, key, updated_at=utc_now())
+
+    def attempts(self, classroom: int) -> list[StoredAttempt]:
+        query = _select(ChallengeAttempt, StoredAttempt).join(Student).where(Student.classroom == classroom)
+        return self._read(StoredAttempt, query)
+
+    def save_attempt(self, stored: StoredAttempt) -> None:
+        """Record a score, unless the attempt has already won."""
+        key = ChallengeAttempt.run == stored.run
+        with self._database.writing() as connection:
+            if connection.execute(select(ChallengeAttempt.state).where(key)).scalar() != "won":
+                _save(connection, ChallengeAttempt, stored, key, updated_at=utc_now())
+
+    def unscored_runs(self) -> list[str]:
+        """Return the undecided attempts that have advanced since their score was recorded."""
+        query = (
+            select(Run.run)
+            .join(ChallengeAttempt, ChallengeAttempt.run == Run.run)
+            .where(ChallengeAttempt.state == "playing", Run.head_us > ChallengeAttempt.scored_us)
+            .where(Run.state != GONE)
+        )
+        with self._database.reading() as connection:
+            return list(connection.execute(query).scalars())
+
+    def latest_runs(self, classroom: int) -> dict[str, str]:
+        """Return each student's most recently opened run."""
+        query = (
+            select(Run.owner, Run.run)
+            .join(Student, Student.student == Run.owner)
+            .where(Student.classroom == classroom, Run.state != GONE)
+            .order_by(Run.opened_at)
+        )
+        with self._database.reading() as connection:
+            return {row.owner: row.run for row in connection.execute(query)}
+
+    def _read(self, row_type: type[Row], query: Select[Any]) -> list[Row]:
+        with self._database.reading() as connection:
+            return [row_type(*row) for row in connection.execute(query)]
+
+
+def _select(table: type[Base], row_type: type[Struct]) -> Select[Any]:
+    return select(*(getattr(table, field) for field in row_type.__struct_fields__))
+
+
+def _save(connection: Connection, table: type[Base], row: Struct, key: Any, **more: str) -> None:
+    """Update the row that matches `key`, or insert it. Callers must not save the same row concurrently."""
+    values = msgspec.structs.asdict(row) | more
+    if connection.execute(update(table).where(key).values(values)).rowcount == 0:
+        connection.execute(insert(table), values)

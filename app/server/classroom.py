@@ -1,0 +1,223 @@
+"""The current class: who its students are, and what each of them may do with a run."""
+
+from __future__ import annotations
+
+import hashlib
+import hmac
+import secrets
+import threading
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from app.history.archive import utc_now
+from app.history.classes import Classes, StoredClass, StoredProgress, StoredStudent
+from app.i18n import translate
+from app.runs.info import code_of
+from app.runs.registry import new_run_id
+from app.server.errors import RefusedError
+from app.server.scenario_text import scenario_text
+from app.teaching.lessons import known_lessons
+
+if TYPE_CHECKING:
+    from app.server.service import Synod
+
+TOKEN_PREFIX = "student."
+
+
+def display_name(student: StoredStudent) -> str:
+    """Return the name that a student chose, or else one such as "Student 7"."""
+    return student.name or translate("class-default-name", number=str(student.number))
+
+
+class Classroom:
+    """The class of a server in class mode. On any other server it has no students, and `current` raises.
+
+    Students are kept in memory, so that checking a token needs no database query.
+    """
+
+    def __init__(self, synod: Synod) -> None:
+        self._synod = synod
+        self.enabled = synod.settings.class_mode
+        self._current: StoredClass | None = None
+        self._students: dict[str, StoredStudent] = {}
+        self._owners: dict[str, str] = {}
+        self._lecturer_run = ""
+        self._lock = threading.Lock()
+        self._sandbox_locks: dict[str, threading.Lock] = {}
+
+    def load(self) -> None:
+        """Load the current class or create the first one, and supply the drive token if none is configured."""
+        synod = self._synod
+        self.store = Classes(synod.database)
+        if not self.enabled:
+            return
+        self._current = self.store.get() or self._create(1, secrets.token_urlsafe(18))
+        self._students = {student.student: student for student in self.store.students(self._current.number)}
+        if not synod.settings.token_drive:
+            synod.settings = synod.settings.model_copy(update={"token_drive": self._current.lecturer_token})
+
+    @property
+    def current(self) -> StoredClass:
+        """The current class. Raises RefusedError if the server is not in class mode."""
+        if self._current is None:
+            raise RefusedError("class-off", 404)
+        return self._current
+
+    def _create(self, number: int, lecturer_token: str) -> StoredClass:
+        created = StoredClass(number, new_run_id(), lecturer_token, "", utc_now())
+        self.store.save_class(created)
+        return created
+
+    def renew(self) -> None:
+        """Start a new class with a new join code. The previous students lose their access; their data is kept."""
+        with self._lock:
+            self._current = self._create(self.current.number + 1, self.current.lecturer_token)
+            self._students = {}
+        self._synod.call_in_loop(self._synod.hub.dismiss_students)
+
+    # -- students -----------------------------------------------------------------------------------
+
+    def join(self, code: str, name: str) -> tuple[StoredStudent, str]:
+        """Add a student, and return them with their token. Raises RefusedError."""
+        with self._lock:
+            current, most = self.current, self._synod.settings.students_max
+            if not hmac.compare_digest(code.lower().encode(), current.join_code.encode()):
+                raise RefusedError("class-code", 404)
+            if len(self._students) >= most:
+                raise RefusedError("class-full", 409, most=most)
+            student_id = secrets.token_hex(8)
+            token = f"{TOKEN_PREFIX}{student_id}.{secrets.token_urlsafe(18)}"
+            number = len(self._students) + 1
+            student = StoredStudent(student_id, current.number, number, name, _hash(token), utc_now())
+            self._save(student)
+        return student, token
+
+    def rename(self, student: str, name: str) -> None:
+        """Set a student's name. "" restores the default."""
+        with self._lock:
+            self._save(replace(self.require(student), name=name))
+
+    def _save(self, student: StoredStudent) -> None:
+        self.store.save_student(student)
+        self._students[student.student] = student
+
+    def require(self, student: str) -> StoredStudent:
+        """Return a student of the current class. Raises RefusedError."""
+        if student not in self._students:
+            raise RefusedError("students-only", 409)
+        return self._students[student]
+
+    def name_of(self, student: str) -> str:
+        """Return a student's display name, or "" if they are not in the current class."""
+        return display_name(self._students[student]) if student in self._students else ""
+
+    def student_of(self, token: str | None) -> str:
+        """Return the ID of the student with this token, or ""."""
+        if not token or not token.isascii() or not token.startswith(TOKEN_PREFIX):
+            return ""
+        student = self._students.get(token.removeprefix(TOKEN_PREFIX).partition(".")[0])
+        return student.student if student and hmac.compare_digest(student.token_hash, _hash(token)) else ""
+
+    def kubernetes_secret(self, student: str, run: str) -> str:
+        """Return the secret that identifies a student in the Kubernetes URL of one run."""
+        # The key is not the stored hash alone, and changing the drive token revokes these URLs like any other.
+        key = self._synod.settings.token_drive + self.require(student).token_hash
+        signature = hmac.new(key.encode(), f"kubernetes {run}".encode(), hashlib.sha256).hexdigest()[:32]
+        return f"{student}.{signature}"
+
+    def student_of_secret(self, secret: str, run: str) -> str:
+        """Return the ID of the student for whom `kubernetes_secret` returns this secret, or ""."""
+        student = secret.partition(".")[0]
+        if student not in self._students:
+            return ""
+        expected = self.kubernetes_secret(student, run)
+        return student if hmac.compare_digest(secret.encode(), expected.encode()) else ""
+
+    def record_step(self, student: str, lesson: str, step: int) -> None:
+        """Record that a student has reached a step of a lesson, counted from 1. Raises RefusedError."""
+        files, _ = known_lessons(self._synod.settings.lessons)
+        if lesson not in files:
+            raise RefusedError("lesson-unknown", 404, lesson=lesson, allowed=", ".join(files))
+        steps = len(files[lesson].lesson.steps)
+        if step > steps:
+            raise RefusedError("lesson-step", 422, most=steps)
+        with self._lock:
+            self.store.save_progress(
+                StoredProgress(self.require(student).student, lesson, step, step == steps)
+            )
+
+    # -- runs ---------------------------------------------------------------------------------------
+
+    def owner_of(self, run: str) -> str:
+        """Return a run's owner, which never changes. Raises RefusedError if the run does not exist."""
+        if run not in self._owners:
+            self._owners[run] = self._synod.stored(run).owner
+        return self._owners[run]
+
+    def role_on(self, student: str, run: str) -> str:
+        """Return a student's role on a run: "drive" on their own, "watch" on a shared or projected one.
+
+        Every transport authorises students with this method. Raises RefusedError for any other run.
+        """
+        if student not in self._students:
+            raise RefusedError("class-link", 401)
+        owner = self.owner_of(run)
+        if owner == student:
+            return "drive"
+        if owner and run != self.projected:
+            raise RefusedError("sandbox-private", 403)
+        return "watch"
+
+    def require_owner(self, student: str, run: str) -> None:
+        """Raise RefusedError unless the run is the student's own."""
+        if self.role_on(student, run) != "drive":
+            raise RefusedError("not-your-run", 403)
+
+    def home_of(self, student: str) -> str:
+        """Return the newest run that a student started from a scenario, or ""."""
+        runs = self._synod.archive.runs(owner=student)
+        return next((run.run for run in runs if not run.origin and run.state != "failed"), "")
+
+    def open_sandbox(self, student: str) -> str:
+        """Return a student's home run, creating it if necessary. Raises RefusedError or TooManyRunsError."""
+        settings = self._synod.settings
+        with self._sandbox_locks.setdefault(self.require(student).student, threading.Lock()):
+            if home := self.home_of(student):
+                return home
+            text = scenario_text(settings.scenario)
+            return str(self._synod.create_run(settings.scenario, text, settings.seed)["run"])
+
+    # -- the projector ------------------------------------------------------------------------------
+
+    @property
+    def projected(self) -> str:
+        """The sandbox on the projector, or ""."""
+        return "" if self._current is None else self._current.projected_run
+
+    @property
+    def screen(self) -> str:
+        """The run that the class is watching: the projected sandbox, or else the lecturer's current run."""
+        return self.projected or self._lecturer_run or self._synod.registry.default
+
+    def lecturer_opened(self, run: str) -> None:
+        """Make a run the lecturer's current one, unless it is a sandbox or a lesson recording."""
+        if self.enabled and not self.owner_of(run) and code_of(self._synod.stored(run).origin) != "lesson":
+            self._lecturer_run = run
+
+    def project(self, run: str) -> None:
+        """Put a sandbox on the projector, or return to the lecturer's run if `run` is "". Raises RefusedError."""
+        with self._lock:
+            changed = replace(self.current, projected_run=run)
+            if run and not self.owner_of(run):
+                raise RefusedError("not-a-sandbox", 409, run=run)
+            before, previous = self.screen, self._synod.archive.get(self.projected)
+            private_to = "" if previous is None or previous.run == run else previous.owner
+            self.store.save_class(changed)
+            self._current = changed
+            after = self.screen
+            self._synod.call_in_loop(lambda: self._synod.hub.project(before, after, run, private_to))
+
+
+def _hash(token: str) -> str:
+    return hashlib.sha256(token.encode()).hexdigest()

@@ -1,0 +1,218 @@
+"""REST routes of a server in class mode: joining, progress, results and the projector."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any, Literal
+
+import msgspec
+from flask import Response, jsonify, make_response, request
+from pydantic import BaseModel, Field, StringConstraints
+
+from app.server.class_links import JOIN_PATH
+from app.server.class_report import class_results, results_csv
+from app.server.service import Synod
+from app.server.streaming.validation import COOKIE
+from app.web.access import driver_only, public, role, student, watchers
+from app.web.api import blueprint
+from app.web.api.models import RunMeta, Strict
+
+COOKIE_LIFETIME_S = 365 * 86_400
+Name = Annotated[
+    str, StringConstraints(strip_whitespace=True, max_length=40, pattern=r"^[^\x00-\x1f\x7f-\x9f]*$")
+]
+
+
+class JoinClass(Strict):
+    """code: the last part of the join link. name: shown to the lecturer; "" for one such as "Student 7"."""
+
+    code: str = Field(max_length=64, pattern=r"^[\x20-\x7e]*$")
+    name: Name = ""
+
+
+class StudentName(Strict):
+    """name: "" restores the default."""
+
+    name: Name
+
+
+class LessonStepReached(Strict):
+    """step: counted from 1. The last step finishes the lesson."""
+
+    lesson: str = Field(max_length=64)
+    step: int = Field(ge=1)
+
+
+class Projection(Strict):
+    """run: a student's sandbox, or "" to return to the lecturer's run."""
+
+    run: str = Field(pattern=r"^[a-z0-9]{0,16}$")
+
+
+class ClassStatus(BaseModel):
+    """name, finished_lessons: those of the calling student.
+
+    screen: the run that the class is watching. projected: the same run if it is a sandbox, otherwise "".
+    """
+
+    role: Literal["drive", "watch", "student"]
+    name: str
+    finished_lessons: list[str]
+    screen: str
+    projected: str
+
+
+class ChallengeResult(BaseModel):
+    """A student's best attempt: a win before any other, then the fewest commands, then the shortest virtual time."""
+
+    run: str
+    state: Literal["playing", "won", "missed", "void"]
+    commands: int
+    elapsed_us: int
+    attempts: int
+
+
+class StudentRow(BaseModel):
+    """online: a dashboard of theirs is connected. run: the sandbox that they are viewing or last opened, or ""."""
+
+    student: str
+    number: int
+    name: str
+    online: bool
+    run: str
+    finished_lessons: list[str]
+    challenges: dict[str, ChallengeResult]
+
+
+class Roster(BaseModel):
+    """number: counts the server's classes from 1. address: the server's URL for students, or "" if it is unknown.
+
+    join_path: the path of the join link; "" without the drive role, because joining allows creating runs.
+    """
+
+    number: int
+    address: str
+    join_path: str
+    students: list[StudentRow]
+
+
+def students_api(synod: Synod) -> Any:
+    """Create the blueprint for students."""
+    api = blueprint("students", "Joining a class, and a student's name, sandbox and progress.")
+    classroom = synod.classroom
+
+    @api.post("/class/join", responses={200: ClassStatus, 201: ClassStatus})
+    @public
+    def join_class(body: JoinClass) -> Response:
+        """Become a student, and receive the token in a cookie. A student or the lecturer keeps their identity."""
+        if classroom.enabled and (student() or role() == "drive"):
+            return jsonify(_status(synod, student()))
+        joined, token = classroom.join(body.code, body.name)
+        response = make_response(jsonify(_status(synod, joined.student)), 201)
+        # Lax, so that links from a course page work. `HostGuard` rejects writes from other sites.
+        response.set_cookie(
+            COOKIE, token, COOKIE_LIFETIME_S, httponly=True, samesite="Lax", secure=request.is_secure
+        )
+        return response
+
+    @api.post("/class/name", responses={200: ClassStatus})
+    @driver_only
+    def rename_student(body: StudentName) -> Response:
+        """Set the calling student's name."""
+        classroom.rename(student(), body.name)
+        return jsonify(_status(synod, student()))
+
+    @api.post("/class/sandbox", responses={200: RunMeta})
+    @driver_only
+    def open_sandbox() -> Response:
+        """Get the calling student's sandbox. The first request creates it."""
+        return jsonify(synod.meta(classroom.open_sandbox(student())))
+
+    @api.post("/class/progress", responses={200: ClassStatus})
+    @driver_only
+    def record_progress(body: LessonStepReached) -> Response:
+        """Record that the calling student has reached a step of a lesson."""
+        classroom.record_step(student(), body.lesson, body.step)
+        return jsonify(_status(synod, student()))
+
+    return api
+
+
+def class_api(synod: Synod) -> Any:
+    """Create the blueprint for the lecturer."""
+    api = blueprint("class", "A class's results and projector. Without class mode, these routes return 404.")
+    classroom = synod.classroom
+
+    @api.get("/class", responses={200: ClassStatus})
+    @watchers
+    def get_class() -> Response:
+        """Get the caller's place in the class, and the run that the class is watching."""
+        return jsonify(_status(synod, student()))
+
+    @api.get("/class/students", responses={200: Roster})
+    @watchers
+    def list_students() -> Response:
+        """List the students with their results."""
+        return jsonify(_roster(synod))
+
+    @api.get("/class/results.csv", responses={200: {"content": {"text/csv": {}}}})
+    @watchers
+    def export_results() -> Response:
+        """Download the results, with one row per student."""
+        number = classroom.current.number
+        text = results_csv(class_results(classroom.store, number), synod.settings.lessons)
+        disposition = f'attachment; filename="class-{number}-results.csv"'
+        return Response(text, mimetype="text/csv", headers={"Content-Disposition": disposition})
+
+    @api.post("/class/projector", responses={200: ClassStatus})
+    @driver_only
+    def project(body: Projection) -> Response:
+        """Put a sandbox on the projector. The viewers of the lecturer's run follow, and every student may read it."""
+        classroom.project(body.run)
+        return jsonify(_status(synod, ""))
+
+    @api.post("/class/renew", responses={201: Roster})
+    @driver_only
+    def renew_class() -> Response:
+        """Start a new class. The join link changes, and the previous students lose their access."""
+        classroom.renew()
+        return make_response(jsonify(_roster(synod)), 201)
+
+    return api
+
+
+def _status(synod: Synod, caller: str) -> dict[str, Any]:
+    classroom = synod.classroom
+    return {
+        "projected": classroom.current.projected_run,
+        "screen": classroom.screen,
+        "role": "student" if caller else role(),
+        "name": classroom.name_of(caller),
+        "finished_lessons": classroom.store.finished_lessons(caller),
+    }
+
+
+def _roster(synod: Synod) -> dict[str, Any]:
+    classroom, settings = synod.classroom, synod.settings
+    current = classroom.current
+    viewers = [viewer for viewer in list(synod.hub.viewers.values()) if viewer.student]
+    online = {viewer.student for viewer in viewers}
+    runs = classroom.store.latest_runs(current.number)
+    runs |= {viewer.student: viewer.run for viewer in viewers if viewer.driver and viewer.run}
+    students = [
+        {
+            "student": row.student,
+            "number": row.number,
+            "name": row.name,
+            "online": row.student in online,
+            "run": runs.get(row.student, ""),
+            "finished_lessons": row.finished,
+            "challenges": msgspec.to_builtins(row.challenges),
+        }
+        for row in class_results(classroom.store, current.number)
+    ]
+    return {
+        "number": current.number,
+        "address": settings.class_url or ("" if settings.loopback else synod.address),
+        "join_path": f"{JOIN_PATH}/{current.join_code}" if role() == "drive" else "",
+        "students": students,
+    }

@@ -1,0 +1,81 @@
+"""What a student of a class may request over HTTP. Every route that is not listed here is denied."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from enum import Enum
+
+from app.history.ownership import Creator, creator
+from app.server.classroom import Classroom
+from app.server.errors import RefusedError
+from app.server.permissions import read_only
+
+API = "/api/v1"
+RUN_PARAMETERS = ("run", "other")
+
+
+class Grant(Enum):
+    """Runs that the request creates belong to the student, except with `SHARED`."""
+
+    PAGE = "page"  # The dashboard's HTML. It has no data, and reports by itself that a run is private.
+    READ = "read"  # Changes nothing. The student must be allowed to read every run in the path.
+    SHARED = "shared"  # Creates something for the whole class.
+    CREATE = "create"  # Creates a run, or changes the student's own data.
+    COPY = "copy"  # Creates a run from one that the student may read. Another's Secret values are not copied.
+    OWN = "own"  # The run in the path must be the student's own.
+
+
+_API_ROUTES = {
+    Grant.READ: """
+        GET /challenges, GET /checks, GET /class, GET /comparisons, GET /comparisons/<comparison>, GET /demos,
+        GET /exports, GET /findings/<finding>, GET /lessons, GET /lessons/<lesson>, GET /profiles, GET /runs,
+        GET /scalability, GET /scenarios, GET /searches, GET /searches/<search>, GET /switches, GET /traces,
+        GET /workloads, POST /texts,
+        GET /runs/<run>, GET /runs/<run>/balance, GET /runs/<run>/challenge, GET /runs/<run>/commands/<seq>,
+        GET /runs/<run>/demo, GET /runs/<run>/difference/<other>, GET /runs/<run>/entries,
+        GET /runs/<run>/exports/<file>, GET /runs/<run>/file, GET /runs/<run>/keyframe, GET /runs/<run>/kubeconfig,
+        GET /runs/<run>/landmarks, GET /runs/<run>/manifests/<seq>, GET /runs/<run>/operations,
+        GET /runs/<run>/pods/<namespace>/<name>/why, GET /runs/<run>/replay, GET /runs/<run>/verdicts,
+        POST /runs/<run>/documents
+    """,
+    Grant.SHARED: "POST /lessons/<lesson>/open",
+    Grant.CREATE: """
+        POST /challenges/<challenge>/open, POST /clusters, POST /files,
+        POST /findings/<finding>/open, POST /openings, GET /openings/<opening>, DELETE /openings/<opening>,
+        POST /runs, POST /storms, POST /trace, POST /traces/<switch>/open,
+        POST /class/name, POST /class/progress, POST /class/sandbox
+    """,
+    Grant.COPY: "POST /runs/<run>/afresh, POST /runs/<run>/branch",
+    Grant.OWN: """
+        POST /runs/<run>/commands, POST /runs/<run>/demo, POST /runs/<run>/demo/control, GET /runs/<run>/embed,
+        PUT /runs/<run>/name, POST /runs/<run>/open, POST /runs/<run>/pace, POST /runs/<run>/preview,
+        POST /runs/<run>/verify
+    """,
+}
+GRANTS = {
+    **{("GET", path): Grant.PAGE for path in ("/", "/runs", "/r/<run>", "/beside/<run>/<other>")},
+    ("GET", "/embed/<run>"): Grant.READ,
+    **{
+        (method, API + path): grant
+        for grant, routes in _API_ROUTES.items()
+        for method, path in map(str.split, routes.split(","))
+    },
+}
+"""(method, URL rule) -> what a student may do there."""
+
+
+def authorize_student(
+    classroom: Classroom, student: str, method: str, rule: str, parameters: Mapping[str, str]
+) -> None:
+    """Check a student's request, and set the context in which it runs. Raises RefusedError."""
+    grant = GRANTS.get(("GET" if method == "HEAD" else method, rule))
+    if grant is None:
+        raise RefusedError("lecturer-only", 403)
+    if grant is Grant.PAGE:
+        return
+    if grant is Grant.OWN:
+        classroom.require_owner(student, parameters["run"])
+    roles = [classroom.role_on(student, parameters[name]) for name in RUN_PARAMETERS if name in parameters]
+    read_only.set(grant is Grant.READ)
+    if grant is not Grant.SHARED:
+        creator.set(Creator(student, copies_secrets="watch" not in roles))

@@ -1,0 +1,36 @@
+<!--
+@component
+Says whose run is open, with one action such as "Make a copy".
+-->
+<script lang="ts">
+  import { ui } from '../i18n';
+  import { useApp } from '../page/app.svelte';
+  import { branchHere } from '../page/branch';
+  import { wasCreatedHere } from '../page/own_runs';
+  import { singleClick } from '../page/single_click';
+  import { describeOwnership } from './ownership';
+  import { project, watchLecturer } from './projector';
+
+  const app = useApp();
+  const run = $derived(app.meta?.run ?? '');
+  const view = $derived(app.loaded && app.access !== null ? describeOwnership(app.access, run, wasCreatedHere(run)) : undefined);
+  const ACTIONS = {
+    copy: () => branchHere(app, app.live && app.playing),
+    watch: () => watchLecturer(app),
+    project: () => project(app, run),
+    unproject: () => project(app, ''),
+  };
+</script>
+
+{#if view !== undefined}
+  {@const { label, action } = view}
+  {#if action === undefined}<p class="ownership" title={label}><b data-ownership>{label}</b></p>
+  {:else}<button class="ownership" title={label} onclick={singleClick(ACTIONS[action])}><b data-ownership>{label}</b> <span>{ui(`owner-action-${action}`)}</span></button>{/if}
+{/if}
+
+<style>
+  .ownership { flex: none; display: grid; align-content: center; min-height: var(--hit); max-width: 19em; padding: 0 6px; border-radius: var(--r-1); font-size: var(--t-12); line-height: 1.3; text-align: left; white-space: nowrap; }
+  button:hover { background: var(--surface-3); }
+  b { overflow: hidden; font-weight: 600; text-overflow: ellipsis; }
+  span { color: var(--accent-ink); }
+</style>

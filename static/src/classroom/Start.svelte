@@ -1,0 +1,109 @@
+<!--
+@component
+The page behind the join link: a form for a new student, and then the three places to start.
+-->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import type { ClassStatus, LessonList, LessonModel, RunMeta } from '../contract/rest.gen';
+  import { LANGUAGES, ui } from '../i18n';
+  import { localize } from '../lessons/course.svelte';
+  import { preferences, switchLanguage } from '../page/address';
+  import { getJson, postJson, RequestError } from '../wire/rest';
+  import { isTransient } from '../wire/transient';
+  import { fetchClass } from './projector';
+
+  const code = location.pathname.split('/')[2] ?? '';
+  const otherLanguage = document.documentElement.lang === 'zh' ? 'en' : 'zh';
+  let status = $state.raw<ClassStatus | null>(null);
+  let lessons = $state.raw<readonly LessonModel[]>([]);
+  let asksName = $state(false);
+  let name = $state('');
+  let busy = $state(false);
+  let problem = $state.raw<{ text: string; retry?: () => void } | null>(null);
+  const finished = $derived(lessons.filter(({ id }) => status?.finished_lessons.includes(id)));
+  const nextLesson = $derived(lessons.find((lesson) => !finished.includes(lesson)) ?? lessons[0]);
+
+  onMount(() => {
+    document.documentElement.dataset.theme = preferences.theme();
+    void attempt(identify);
+  });
+
+  async function attempt(work: () => Promise<void>): Promise<void> {
+    [busy, problem] = [true, null];
+    try {
+      await work();
+    } catch (error) {
+      const mayPass = error instanceof RequestError && (isTransient(error) || error.status === 409);
+      problem = { text: error instanceof Error ? error.message : String(error), retry: mayPass ? () => attempt(work) : undefined };
+    }
+    busy = false;
+  }
+
+  async function identify(): Promise<void> {
+    const found = await fetchClass().catch((error: unknown) => {
+      if (code === '' || !(error instanceof RequestError) || error.status !== 401) throw error;
+    });
+    if (found === undefined || (found.role === 'watch' && code !== '')) asksName = true;
+    else await enter(found);
+  }
+
+  async function enter(found: ClassStatus): Promise<void> {
+    [status, asksName] = [found, false];
+    ({ lessons } = await getJson<LessonList>('/lessons'));
+  }
+
+  function submit(event: SubmitEvent): void {
+    event.preventDefault();
+    void attempt(async () => enter(await (status === null ? postJson<ClassStatus>('/class/join', { code, name }) : postJson<ClassStatus>('/class/name', { name }))));
+  }
+
+  const open = (run: string): void => location.assign(`/r/${encodeURIComponent(run)}`);
+  const openSandbox = () => attempt(async () => open((await postJson<RunMeta>('/class/sandbox')).run));
+  const watch = () => attempt(async () => open((await fetchClass()).screen));
+</script>
+
+<main>
+  <header>
+    <b>Synod</b>
+    <button class="ib" lang={otherLanguage} onclick={() => switchLanguage(otherLanguage)}>{LANGUAGES[otherLanguage]}</button>
+  </header>
+  <h1>{status?.role === 'student' ? ui('class-welcome', { name: status.name }) : ui('class-join-title')}</h1>
+  {#if problem !== null}
+    <p class="problem" role="alert">{problem.text} {#if problem.retry}<button class="big-button" onclick={problem.retry}>{ui('retry')}</button>{/if}</p>
+  {/if}
+  {#if asksName}
+    <form onsubmit={submit}>
+      <label>{ui('class-name')}<input bind:value={name} maxlength="40" autocomplete="name" {@attach (field) => field.focus()} /></label>
+      <p>{ui('class-name-about')}</p>
+      <button class="big-button primary" disabled={busy}>{ui(status === null ? 'class-join' : 'class-name-save')}</button>
+    </form>
+  {:else if status?.role === 'student'}
+    <button class="card" disabled={busy} onclick={openSandbox}><b>{ui('class-open-sandbox')}</b><span>{ui('class-open-sandbox-about')}</span></button>
+    {#if nextLesson !== undefined}
+      <a class="card" href="/?lesson={encodeURIComponent(nextLesson.id)}"><b>{ui('nav-learn')}</b>
+        <span>{ui('class-learn-about', { title: localize(nextLesson.title), done: finished.length, all: lessons.length })}</span></a>
+    {/if}
+    <button class="card" disabled={busy} onclick={watch}><b>{ui('owner-action-watch')}</b><span>{ui('class-watch-about')}</span></button>
+    <p>{ui('class-same-browser')} <button class="link" onclick={() => (asksName = true)}>{ui('class-name-change')}</button></p>
+  {:else if status !== null}
+    <p>{ui('class-not-a-student')}</p>
+    <a class="card" href="/"><b>{ui('class-open-dashboard')}</b></a>
+  {/if}
+</main>
+
+<style>
+  main { display: grid; gap: var(--s-3); width: min(480px, 100%); margin: 0 auto; padding: clamp(12px, 8vh, 80px) var(--s-4) var(--s-6); font-size: var(--t-16); }
+  header { display: flex; align-items: center; justify-content: space-between; }
+  header .ib { padding: 0 var(--s-2); font-size: var(--t-14); }
+  h1 { margin-bottom: var(--s-2); font-size: var(--t-28); line-height: 1.2; overflow-wrap: anywhere; }
+  p, .card span { color: var(--ink-2); font-size: var(--t-14); }
+  form, label { display: grid; gap: var(--s-2); }
+  input { height: 44px; min-width: 0; padding: 0 var(--s-3); border: 1px solid var(--line-strong); border-radius: var(--r-2); background: var(--surface); }
+  form .primary:enabled, form .primary:enabled:hover { border-color: var(--ink); background: var(--ink); color: var(--bg); }
+  .primary { margin-top: var(--s-2); }
+  .card { display: grid; gap: 2px; padding: var(--s-4); border: 1px solid var(--line-strong); border-radius: var(--r-3); background: var(--surface); text-align: left; text-decoration: none; }
+  .card:hover { background: var(--surface-2); }
+  .problem { display: grid; justify-items: start; gap: var(--s-2); color: var(--bad); }
+  .problem button { color: var(--ink); }
+  .link { min-height: 24px; color: var(--ink); text-decoration: underline; }
+</style>

@@ -1,0 +1,8 @@
+import type { AppState } from '../page/app.svelte';
+import { dialogs } from '../page/dialogs.svelte';
+
+/** Open a student's start page, or the Class view for anyone else. */
+export function openClass(app: AppState): void {
+  if (app.isStudent) location.assign('/class');
+  else dialogs.open('class');
+}

@@ -1,0 +1,23 @@
+/** Describes whose run is open, and the action that the header offers for it. */
+import { ui } from '../i18n';
+import type { Access } from '../wire/socket';
+
+export type OwnershipAction = 'copy' | 'watch' | 'project' | 'unproject';
+
+export interface OwnershipView {
+  label: string;
+  action?: OwnershipAction;
+}
+
+/** `createdHere`: this browser created the run. That is all that a server without a class can tell about its owner. */
+export function describeOwnership(access: Access, run: string, createdHere: boolean): OwnershipView {
+  const { role, whose } = access;
+  const copy = role === 'watch' ? undefined : 'copy';
+  const projected = access.projected === run;
+  if (whose === 'default') return { label: ui('owner-shared'), action: copy };
+  if (whose === 'anyone') return createdHere ? { label: ui('owner-you') } : { label: ui('owner-anyone'), action: copy };
+  if (whose === 'own') return projected ? { label: ui('owner-you-projected') } : { label: ui('owner-you'), action: 'watch' };
+  const label = whose === 'lecturer' ? ui('owner-lecturer') : access.owner_name === '' ? ui('owner-former-student') : ui('owner-student', { name: access.owner_name });
+  if (role !== 'drive') return { label: ui('owner-view-only', { label }), action: copy };
+  return { label, action: whose === 'student' && !projected ? 'project' : access.projected === '' ? undefined : 'unproject' };
+}

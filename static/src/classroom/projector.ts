@@ -1,0 +1,25 @@
+/** The run that the class is watching: the lecturer's, or a sandbox on the projector. */
+import type { ClassStatus } from '../contract/rest.gen';
+import type { AppState } from '../page/app.svelte';
+import { visit } from '../page/visit';
+import { getJson, postJson } from '../wire/rest';
+
+export const fetchClass = (): Promise<ClassStatus> => getJson('/class');
+
+/** Open a run unless it is already open or loading. */
+export async function show(app: AppState, run: string): Promise<void> {
+  if (app.requested.run !== run) await visit(app, run);
+}
+
+async function showScreen(app: AppState, status: Promise<ClassStatus>): Promise<void> {
+  try {
+    await show(app, (await status).screen);
+  } catch (error) {
+    app.toasts.failed(error);
+  }
+}
+
+export const watchLecturer = (app: AppState): Promise<void> => showScreen(app, fetchClass());
+
+/** Put a sandbox on the projector, or with "" return to the lecturer's run. */
+export const project = (app: AppState, run: string): Promise<void> => showScreen(app, postJson('/class/projector', { run }));

@@ -1,0 +1,83 @@
+<!--
+@component
+The lecturer's Class view. The join link and the results are separate tabs, so that projecting the link does not show the results.
+-->
+<script lang="ts">
+  import { onMount } from 'svelte';
+  import Results from '../classroom/Results.svelte';
+  import type { Roster } from '../contract/rest.gen';
+  import { ui } from '../i18n';
+  import Dialog from '../widgets/Dialog.svelte';
+  import { getJson, postJson } from '../wire/rest';
+  import JoinLink from './JoinLink.svelte';
+
+  interface Props {
+    onclose: () => void;
+  }
+
+  const POLL_INTERVAL_MS = 2_000;
+
+  let { onclose }: Props = $props();
+  let roster = $state.raw<Roster | null>(null);
+  let problem = $state('');
+  let showsResults = $state(false);
+  let confirming = $state(false);
+
+  async function load(request: Promise<Roster>): Promise<void> {
+    try {
+      [roster, problem] = [await request, ''];
+    } catch (error) {
+      problem = error instanceof Error ? error.message : String(error);
+    }
+  }
+
+  onMount(() => {
+    let isOpen = true;
+    void (async () => {
+      while (isOpen) {
+        await load(getJson('/class/students'));
+        await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+      }
+    })();
+    return () => void (isOpen = false);
+  });
+
+  function renew(): void {
+    confirming = false;
+    void load(postJson('/class/renew'));
+  }
+</script>
+
+<Dialog title={ui('class')} wide {onclose}>
+  {#if problem !== ''}<p class="problem" role="alert">{problem}</p>{/if}
+  {#if roster !== null}
+    {@const mayInvite = roster.join_path !== ''}
+    <div class="bar">
+      {#if mayInvite}
+        <button class="big-button" aria-pressed={!showsResults} onclick={() => (showsResults = false)}>{ui('class-join-link')}</button>
+        <button class="big-button" aria-pressed={showsResults} onclick={() => (showsResults = true)}>{ui('class-results')}</button>
+      {/if}
+      <p role="status">{ui('class-attendance', { joined: roster.students.length, online: roster.students.filter(({ online }) => online).length })}</p>
+    </div>
+    {#if showsResults || !mayInvite}<Results students={roster.students} {onclose} />
+    {:else}
+      <JoinLink {roster} />
+      <div class="bar renew">
+        {#if confirming}
+          <p role="alert">{ui('class-renew-warning')}</p>
+          <button class="big-button" onclick={renew}>{ui('class-renew-confirm')}</button>
+          <button class="big-button" onclick={() => (confirming = false)}>{ui('cancel')}</button>
+        {:else}<button class="big-button" onclick={() => (confirming = true)}>{ui('class-renew')}</button>{/if}
+      </div>
+    {/if}
+  {/if}
+</Dialog>
+
+<style>
+  :global(dialog.wide):has(.bar) { width: min(1080px, calc(100vw - 32px)); }
+  .bar { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s-2); margin-bottom: var(--s-4); }
+  .bar p { margin-left: auto; color: var(--ink-2); }
+  .renew { justify-content: flex-end; margin: var(--s-4) 0 0; }
+  [aria-pressed='true'] { border-color: var(--ink); box-shadow: inset 0 0 0 1px var(--ink); }
+  .problem { margin-bottom: var(--s-2); color: var(--bad); }
+</style>

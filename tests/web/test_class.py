@@ -1,0 +1,390 @@
+"""A server in class mode: joining, ownership, the projector, results and restarts."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from app import create_app
+from app.web.access import Permission
+from app.web.student_access import GRANTS, Grant
+from tests.patience import eventually
+from tests.web.conftest import Browser, browser, settings
+from tests.web.test_permissions import API, EVENTS, WATCH, Socket, expected_permission, routes
+from tests.web.test_saved_secrets import ENCODED, SUBMIT
+
+KILL = {"type": "kill-node", "node": "s1"}
+CHALLENGE = "two-faults"
+DEMO_WITH_OWN_CLUSTER = "raft-figure-8-bug"
+
+
+class Member:
+    """A browser with a token in its cookie."""
+
+    def __init__(self, client: Browser) -> None:
+        self.client = client
+
+    @property
+    def token(self) -> str:
+        cookie = self.client.get_cookie("synod_token")
+        assert cookie is not None
+        return cookie.value
+
+    def get(self, path: str) -> Any:
+        return self.client.get(API + path)
+
+    def post(self, path: str, **body: Any) -> Any:
+        return self.client.post(API + path, json=body)
+
+    def paused(self, created: Any) -> str:
+        """Return the ID of a new run, once it is ready and paused."""
+        assert created.status_code in (200, 201), created.text
+        run = str(created.json["run"])
+        eventually(lambda: self.get(f"/runs/{run}").json["rebuilding"] is None, "the run is ready")
+        assert self.post(f"/runs/{run}/pace", playing=False).status_code == 200
+        return run
+
+    def sandbox(self) -> str:
+        return self.paused(self.post("/class/sandbox"))
+
+    def branch(self, run: str) -> str:
+        head_seq = self.get(f"/runs/{run}").json["head_seq"]
+        return self.paused(self.post(f"/runs/{run}/branch", at_seq=head_seq))
+
+    def kubernetes_url(self, run: str) -> str:
+        return str(self.get(f"/runs/{run}/kubeconfig").json["server"])
+
+
+class Class:
+    """A running server and its lecturer."""
+
+    def __init__(self, folder: Path, **changes: Any) -> None:
+        self.app = create_app(settings(folder, class_mode=True, **changes))
+        self.synod = self.app.extensions["synod"]
+        self.synod.start()
+        self.lecturer = self.with_token(self.synod.settings.token_drive)
+        self.run = self.lecturer.paused(self.lecturer.get(f"/runs/{self.synod.registry.default}"))
+
+    def with_token(self, token: str) -> Member:
+        client = browser(self.app)
+        client.set_cookie("synod_token", token)
+        return Member(client)
+
+    @property
+    def code(self) -> str:
+        return str(self.synod.classroom.current.join_code)
+
+    def join(self, name: str = "") -> Member:
+        student = Member(browser(self.app))
+        assert student.post("/class/join", code=self.code, name=name).status_code == 201
+        return student
+
+    def socket(self, member: Member, namespace: str = "/live") -> Socket:
+        return Socket(self, namespace, member.token)  # type: ignore[arg-type]
+
+    def row(self, name: str) -> Any:
+        (row,) = (row for row in self.lecturer.get("/class/students").json["students"] if row["name"] == name)
+        return row
+
+    def __enter__(self) -> Class:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.synod.stop()
+
+
+@pytest.fixture(scope="module")
+def room(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Class]:
+    with Class(tmp_path_factory.mktemp("class"), token_watch=WATCH) as started:
+        yield started
+
+
+def error(response: Any) -> tuple[int, str]:
+    return response.status_code, response.json["error"]["code"]
+
+
+# -- joining ------------------------------------------------------------------------------------------
+
+
+def test_only_submitting_the_form_adds_a_student(room: Class) -> None:
+    before = room.lecturer.get("/class/students").json["students"]
+    visitor = Member(browser(room.app))
+    assert "Set-Cookie" not in visitor.client.get(f"/class/{room.code}").headers
+    assert error(visitor.get("/runs")) == (401, "token-unknown")
+    assert error(visitor.post("/class/join", code="wrong")) == (404, "class-code")
+    for name in ("a" * 41, "a\nb", "a\x00"):
+        assert visitor.post("/class/join", code=room.code, name=name).status_code == 422
+    assert room.lecturer.get("/class/students").json["students"] == before
+
+
+def test_joining_again_keeps_the_identity(room: Class) -> None:
+    student = room.join()
+    name = f"Student {len(room.lecturer.get('/class/students').json['students'])}"
+    for member, role in ((student, "student"), (room.lecturer, "drive")):
+        token = member.token
+        assert member.post("/class/join", code=room.code).json["role"] == role
+        assert member.token == token
+    assert student.get("/class").json["name"] == name
+    assert student.post("/class/name", name=" 李明 ").json["name"] == "李明"
+    assert student.sandbox() == student.sandbox() == student.get("/runs").json["default"]
+    assert room.with_token(student.token[:-1]).get("/runs").status_code == 401
+
+
+def test_a_whole_class_joins_from_one_address_and_is_limited_per_student(tmp_path: Path) -> None:
+    with Class(tmp_path, students_max=200, limit_per_minute=210) as room:
+        students = [room.join() for _ in range(200)]
+        assert error(Member(browser(room.app)).post("/class/join", code=room.code)) == (409, "class-full")
+        assert [students[0].get("/class").status_code for _ in range(211)] == [200] * 210 + [429]
+        assert students[1].get("/class").status_code == 200
+
+
+def test_server_without_a_class_has_no_join_link(client: Browser) -> None:
+    assert error(client.post(f"{API}/class/join", json={"code": "abc"})) == (404, "class-off")
+
+
+# -- what a student may do ----------------------------------------------------------------------------
+
+LECTURER_ONLY = {
+    "GET /metrics",
+    *(
+        route.replace(" ", f" {API}")
+        for route in (
+            "GET /class/students",
+            "GET /class/results.csv",
+            "POST /class/projector",
+            "POST /class/renew",
+            "POST /comparisons",
+            "DELETE /comparisons/<comparison>",
+            "POST /comparisons/<comparison>/open",
+            "POST /searches",
+            "DELETE /searches/<search>",
+            "POST /runs/<run>/futures",
+            "GET /futures/<futures>",
+            "POST /futures/<futures>/open",
+            "POST /openings/database",
+        )
+    ),
+}
+WITHOUT_CONTROL = {"branch", "afresh", "documents"}
+"""The only requests other than GET that a student may send for the lecturer's run."""
+
+
+def test_every_route_is_either_granted_or_known_to_be_denied(room: Class) -> None:
+    protected = {
+        f"{method} {rule.rule}"
+        for rule, method in routes(room.app)
+        if method not in ("HEAD", "OPTIONS") and expected_permission(rule, method) is not Permission.PUBLIC
+    }
+    granted = {f"{method} {rule}" for method, rule in GRANTS}
+    assert granted <= protected
+    assert protected - granted == LECTURER_ONLY, "see app/web/student_access.py"
+
+
+@pytest.mark.parametrize("whose", ["own", "lecturer", "classmate"])
+def test_every_route_with_a_student_token(room: Class, whose: str) -> None:
+    student = room.join()
+    own = student.sandbox()
+    run = {"own": own, "lecturer": room.run, "classmate": room.join().sandbox()}[whose]
+    for rule, method in routes(room.app):
+        grant = GRANTS.get(("GET" if method == "HEAD" else method, rule.rule))
+        built = rule.build(dict.fromkeys(rule.arguments, "1") | {"run": run, "other": own}, False)
+        assert built is not None
+        allowed = grant is not None or expected_permission(rule, method) is Permission.PUBLIC
+        if allowed and "run" in rule.arguments and grant is not Grant.PAGE and whose != "own":
+            last = rule.rule.rpartition("/")[2]
+            reads = (method in ("GET", "HEAD") and last != "embed") or last in WITHOUT_CONTROL
+            allowed = whose == "lecturer" and reads
+        body = None if method in ("GET", "HEAD") else []
+        status = student.client.open(built[1], method=method, json=body).status_code
+        assert status not in (401, 403, 500) if allowed else status == 403, f"{method} {rule}: {status}"
+    compared = student.get(f"/runs/{own}/difference/{run}")
+    assert (compared.status_code == 403) == (whose == "classmate")
+
+
+def test_every_socket_event_with_a_student_token(room: Class) -> None:
+    student = room.join()
+    allowed = {
+        student.sandbox(): {"join", "command", "pace", "say", "leave"},
+        room.run: {"join", "leave"},
+        room.join().sandbox(): {"leave"},
+    }
+    live, audience = room.socket(student), room.socket(student, "/room")
+    for run, events in allowed.items():
+        codes = {
+            event: live.emit(event, run=run, to=room.run, **params)
+            for event, (_, params) in EVENTS["/live"].items()
+        }
+        assert {event for event, code in codes.items() if not code} == events
+        assert all(audience.emit(event, run=run, **params) for event, (_, params) in EVENTS["/room"].items())
+
+
+def test_joining_an_own_run_gives_no_control_over_another(room: Class) -> None:
+    student = room.join()
+    socket = room.socket(student)
+    assert socket.emit("join", run=student.sandbox()) == ""
+    assert socket.emit("command", run=room.run, id="1", command=KILL) == "not-your-run"
+
+
+def test_every_new_run_belongs_to_its_student(room: Class) -> None:
+    student, classmate = room.join(), room.join()
+    home, file = student.sandbox(), student.get(f"/runs/{room.run}/file").text
+    opening = student.post("/openings", file=file).json["opening"]
+    eventually(lambda: student.get(f"/openings/{opening}").json["state"] == "done", "the file is open")
+    assert error(classmate.client.delete(f"{API}/openings/{opening}")) == (404, "opening-unknown")
+    created = {
+        home,
+        opening,
+        student.branch(room.run),
+        student.paused(student.post("/runs", scenario="raft")),
+        student.paused(student.post(f"/runs/{room.run}/afresh")),
+        student.paused(student.post("/files", file=file)),
+        student.paused(student.post(f"/challenges/{CHALLENGE}/open")),
+        student.paused(student.post(f"/runs/{home}/demo", demo=DEMO_WITH_OWN_CLUSTER)),
+    }
+    listed = student.get("/runs").json["runs"]
+    assert {run["run"] for run in listed[:8]} == created
+    assert room.run in {run["run"] for run in listed[8:]}
+    by_owner = f"/runs?owner={listed[0]['owner']}"
+    for other in (classmate, room.lecturer):
+        assert created.isdisjoint(run["run"] for run in other.get("/runs").json["runs"])
+    assert classmate.get(by_owner).json["runs"] == []
+    assert {run["run"] for run in room.with_token(WATCH).get(by_owner).json["runs"]} == created
+
+
+def test_lesson_opened_by_a_student_is_shared_and_read_only(room: Class) -> None:
+    student, lesson = room.join("Reader"), room.lecturer.get("/lessons").json["lessons"][0]
+    path = f"/lessons/{lesson['id']}/open"
+    run = eventually(lambda: student.post(path).json["run"], "the lesson is recorded")
+    assert error(student.post(f"/runs/{run}/pace", playing=True)) == (403, "not-your-run")
+    assert room.join().branch(run)
+    assert room.synod.archive.latest().run != run
+    for step, finished in ((1, []), (lesson["length"], [lesson["id"]]), (1, [lesson["id"]])):
+        status = student.post("/class/progress", lesson=lesson["id"], step=step).json
+        assert status["finished_lessons"] == room.row("Reader")["finished_lessons"] == finished
+    assert student.post("/class/progress", lesson=lesson["id"], step=10**30).status_code == 422
+    assert student.post("/class/progress", lesson="missing", step=1).status_code == 404
+
+
+def test_kubeconfig_controls_only_the_students_own_run(room: Class) -> None:
+    student, kubectl = room.join(), browser(room.app)
+    own, other = student.sandbox(), room.join().sandbox()
+    url, nodes = student.kubernetes_url(own), "/api/v1/nodes"
+    create, team = "/api/v1/namespaces?dryRun=All", {"metadata": {"name": "team"}}
+    assert kubectl.post(url + create, json=team).status_code == 201
+    assert kubectl.get(student.kubernetes_url(room.run) + nodes).status_code == 200
+    assert kubectl.post(student.kubernetes_url(room.run) + create, json=team).status_code == 403
+    for run in (room.run, other):
+        assert kubectl.get(url.replace(own, run) + nodes).status_code == 401
+    assert student.client.get(f"/k8s/{other}{nodes}").status_code == 403
+    assert room.with_token(url.rpartition("~")[2]).get("/runs").status_code == 401
+
+
+def test_copy_of_the_lecturers_run_has_no_secret_values(room: Class) -> None:
+    lecturer, student = room.lecturer, room.join()
+
+    def with_secret(member: Member) -> str:
+        run = member.paused(member.post("/runs", scenario="classroom"))
+        assert member.post(f"/runs/{run}/commands", id="a", command=SUBMIT).status_code == 201
+        member.post(f"/runs/{run}/pace", playing=True, speed=100)
+        path = f"/k8s/{run}/api/v1/namespaces/default/secrets/login"
+        eventually(lambda: member.client.get(path).status_code == 200, "the Secret is stored")
+        return member.paused(member.get(f"/runs/{run}"))
+
+    def reveals(member: Member, run: str) -> list[bool]:
+        paths = (f"{API}/runs/{run}/file?include_secrets=true", f"/k8s/{run}/api/v1/secrets")
+        return [ENCODED in member.client.get(path).text for path in paths]
+
+    run = with_secret(lecturer)
+    assert reveals(student, run) == reveals(student, student.branch(run)) == [False, False]
+    assert reveals(lecturer, lecturer.branch(run)) == [True, True]
+    assert reveals(student, student.branch(with_secret(student))) == [True, True]
+
+
+def test_full_server_names_the_setting_only_to_the_lecturer(tmp_path: Path) -> None:
+    with Class(tmp_path, runs_max=1) as room:
+        room.lecturer.post(f"/runs/{room.run}/pace", playing=True)
+        room.socket(room.lecturer).emit("join", run=room.run)
+        for member, is_named in ((room.join(), False), (room.lecturer, True)):
+            response = member.post("/runs", scenario="classroom")
+            assert error(response) == (409, "too-many-runs")
+            assert ("SYNOD_RUNS_MAX" in response.text) == is_named
+
+
+# -- the lecturer -------------------------------------------------------------------------------------
+
+
+def test_classmates_can_watch_a_sandbox_only_while_it_is_projected(room: Class) -> None:
+    owner, classmate = room.join("Owner"), room.join()
+    run = owner.sandbox()
+    room.socket(room.lecturer).emit("join", run=room.run)
+    assert error(room.lecturer.post("/class/projector", run=room.run)) == (409, "not-a-sandbox")
+    assert not room.row("Owner")["online"]
+    room.lecturer.post("/class/projector", run=run)
+    assert classmate.get("/class").json["screen"] == run
+    sockets = [room.socket(owner), room.socket(classmate)]
+    assert [socket.emit("join", run=run) for socket in sockets] == ["", ""]
+    assert room.row("Owner")["online"]
+    assert error(classmate.post(f"/runs/{run}/pace", playing=True)) == (403, "not-your-run")
+    assert room.lecturer.post("/class/projector", run="").json["screen"] == room.run
+    assert error(classmate.get(f"/runs/{run}")) == (403, "sandbox-private")
+    assert [room.synod.hub.viewers[socket.sid].run for socket in sockets] == [run, ""]
+
+
+def test_watch_token_reads_results_but_not_the_join_link(room: Class) -> None:
+    assert room.with_token(WATCH).get("/class/students").json["join_path"] == ""
+    assert room.lecturer.get("/class/students").json["join_path"] == f"/class/{room.code}"
+
+
+def test_win_is_recorded_without_a_page_and_only_for_its_player(room: Class) -> None:
+    name = "=王芳"
+    winner, copier = room.join(name), room.join("Copier")
+    run = winner.paused(winner.post(f"/challenges/{CHALLENGE}/open"))
+    partition = {"type": "partition", "groups": [["s2", "s3"], ["s4", "s5", "w1", "w2"]]}
+    for number, command in enumerate((KILL, partition)):
+        assert winner.post(f"/runs/{run}/commands", id=str(number), command=command).status_code == 201
+    winner.post(f"/runs/{run}/pace", playing=True, speed=100)
+    eventually(lambda: room.row(name)["challenges"][CHALLENGE]["state"] == "won", "the win is recorded")
+    winner.post(f"/runs/{run}/pace", playing=False)
+    winner.post(f"/challenges/{CHALLENGE}/open")
+
+    room.lecturer.post("/class/projector", run=run)
+    for copy in (
+        copier.branch(run),
+        copier.post("/files", file=winner.get(f"/runs/{run}/file").text).json["run"],
+    ):
+        assert copier.get(f"/runs/{copy}/challenge").json["score"]["state"] == "won"
+    room.lecturer.post("/class/projector", run="")
+    assert room.row("Copier")["challenges"] == {}
+
+    exported = room.lecturer.get("/class/results.csv").data
+    assert exported.startswith(b"\xef\xbb\xbfnumber,name,")
+    rows = {row["name"]: row for row in csv.DictReader(io.StringIO(exported.decode("utf-8-sig")))}
+    cells = [rows[f"'{name}"][f"{CHALLENGE}:{part}"] for part in ("result", "commands", "attempts")]
+    assert cells == ["won", "2", "2"]
+
+
+def test_class_survives_a_restart_and_a_new_class_revokes_it(tmp_path: Path) -> None:
+    with Class(tmp_path) as first:
+        student = first.join("Ana")
+        run = student.sandbox()
+        url = student.kubernetes_url(run) + "/api/v1/nodes"
+    with Class(tmp_path) as room:
+        assert (room.code, room.lecturer.token, room.run) == (first.code, first.lecturer.token, first.run)
+        student, kubectl = room.with_token(student.token), browser(room.app)
+        assert student.sandbox() == run
+        assert kubectl.get(url).status_code == 200
+        socket = room.socket(student)
+        assert socket.emit("join", run=run) == ""
+
+        assert room.lecturer.post("/class/renew").json["students"] == []
+        assert student.get(f"/runs/{run}").status_code == kubectl.get(url).status_code == 401
+        assert socket.emit("pace", run=run, playing=True) == "class-link"
+        assert room.synod.hub.viewers[socket.sid].run == ""
+        assert error(student.post("/class/join", code=first.code)) == (404, "class-code")
+        assert student.post("/class/join", code=room.code).json["name"] == "Student 1"
+        assert room.lecturer.get(f"/runs/{run}").status_code == 200
