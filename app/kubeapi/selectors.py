@@ -28,18 +28,20 @@ _FIELDS = {
     "events": "involvedObject.kind involvedObject.namespace involvedObject.name involvedObject.uid"
     " involvedObject.apiVersion involvedObject.resourceVersion involvedObject.fieldPath reason reportingComponent source"
     " type",
+    "events.events.k8s.io": "regarding.kind regarding.namespace regarding.name regarding.uid regarding.apiVersion"
+    " regarding.resourceVersion regarding.fieldPath reason reportingController type",
     "nodes": "spec.unschedulable",
-    "jobs": "status.successful",
+    "jobs.batch": "status.successful",
     "namespaces": "status.phase",
     "secrets": "type",
-    "replicasets": "status.replicas",
+    "replicasets.apps": "status.replicas",
     "replicationcontrollers": "status.replicas",
 }
 """Source: kubernetes/kubernetes, pkg/apis/*/v1/conversion.go (AddFieldLabelConversionFunc)."""
 
 
 def parse_selectors(labels: str, fields: str, resource: str) -> Predicate:
-    """Parse a label selector and a field selector into one predicate. Raises ApiError."""
+    """Parse a label selector and a field selector into one predicate. resource: its qualified name. Raises ApiError."""
     predicates = [*_label_predicates(labels), *_field_predicates(fields, resource)]
     return lambda document: all(predicate(document) for predicate in predicates)
 

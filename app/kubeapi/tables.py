@@ -11,7 +11,8 @@ from typing import Any
 from app.kubeapi.columns import AGE, COLUMNS, Column, Document, age_cell, at, since
 from app.kubeapi.columns_network import NETWORK
 from app.kubeapi.columns_rules import RULES
-from app.kubeapi.resources import Resource
+from app.kubeapi.resources import Resource, built_in
+from app.orchestration.manifests.shapes import NEW_EVENT_FIELDS
 
 _NAME = Column("Name", at("metadata.name"), "string")
 _COLUMNS = {**COLUMNS, **NETWORK, **RULES}
@@ -20,11 +21,11 @@ _LAST_SEEN = Column("Last Seen", age_cell("lastTimestamp"))
 
 def columns_of(resource: Resource) -> tuple[Column, ...]:
     """Return all columns of a resource, in order."""
-    if resource.kind == "Event" and resource.group == "":
+    if resource.table == "Event":
         return (_LAST_SEEN, *COLUMNS["Event"], _NAME._replace(priority=1))
     if resource.columns:
         return (_NAME, *map(_custom_column, resource.columns))
-    return (_NAME, *_COLUMNS.get(resource.kind, (AGE,)))
+    return (_NAME, *(_COLUMNS.get(resource.kind, (AGE,)) if resource in built_in() else (AGE,)))
 
 
 def _custom_column(column: dict[str, Any]) -> Column:
@@ -76,6 +77,7 @@ def table(
 ) -> Document:
     """Build a `Table`. include: what each row carries (Metadata, Object or None). head: add the column definitions."""
     columns = columns_of(resource)
+    sources = map(_core_event, documents) if resource.group == "events.k8s.io" else documents
     return {
         "kind": "Table",
         "apiVersion": f"meta.k8s.io/{api}",
@@ -94,12 +96,17 @@ def table(
         else None,
         "rows": [
             {
-                "cells": [column.cell(document) for column in columns],
+                "cells": [column.cell(source) for column in columns],
                 "object": _row_object(document, include, api),
             }
-            for document in documents
+            for document, source in zip(documents, sources, strict=True)
         ],
     }
+
+
+def _core_event(event: Document) -> Document:
+    """Add the `v1` field names that the columns use to an `events.k8s.io` Event."""
+    return event | {old: event[new] for old, new in NEW_EVENT_FIELDS.items() if new in event}
 
 
 def _row_object(document: Document, include: str, api: str) -> Document | None:

@@ -31,7 +31,9 @@ def matching_documents(
 ) -> list[Document]:
     """Return the documents of the objects that match the request's namespace and selectors."""
     selected = parse_selectors(
-        request.query.get("labelSelector", ""), request.query.get("fieldSelector", ""), request.resource
+        request.query.get("labelSelector", ""),
+        request.query.get("fieldSelector", ""),
+        resource.qualified_name,
     )
     in_namespace = (stored for stored in objects if request.namespace in ("", stored.namespace))
     return [document for stored in in_namespace if selected(document := client.document(stored, resource))]

@@ -40,7 +40,9 @@ def watch(client: Client, request: KubeRequest, resource: Resource) -> StreamRes
     if since is not None:
         client.cache.changes(resource, since)
     selector = parse_selectors(
-        request.query.get("labelSelector", ""), request.query.get("fieldSelector", ""), request.resource
+        request.query.get("labelSelector", ""),
+        request.query.get("fieldSelector", ""),
+        resource.qualified_name,
     )
     watcher = _Watcher(client, request, resource, selector, streaming)
     return StreamResponse(watcher.lines(since), "application/json")

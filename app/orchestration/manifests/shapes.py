@@ -125,14 +125,17 @@ SHAPES: dict[str, Callable[[Document], Document]] = {
 }
 
 
+NEW_EVENT_FIELDS = {
+    "involvedObject": "regarding", "message": "note", "source": "deprecatedSource", "count": "deprecatedCount",
+    "firstTimestamp": "deprecatedFirstTimestamp", "lastTimestamp": "deprecatedLastTimestamp",
+    "reportingComponent": "reportingController",
+}  # fmt: skip
+"""The fields of a `v1` Event that have another name in `events.k8s.io/v1`."""
+
+
 def new_event(event: Document) -> Document:
     """Convert a `v1` Event to `events.k8s.io/v1`."""
-    names = {
-        "involvedObject": "regarding", "message": "note", "source": "deprecatedSource", "count": "deprecatedCount",
-        "firstTimestamp": "deprecatedFirstTimestamp", "lastTimestamp": "deprecatedLastTimestamp",
-        "reportingComponent": "reportingController",
-    }  # fmt: skip
     return {
-        **{names.get(name, name): value for name, value in event.items()},
+        **{NEW_EVENT_FIELDS.get(name, name): value for name, value in event.items()},
         "apiVersion": "events.k8s.io/v1",
     }
