@@ -10,6 +10,7 @@ from werkzeug.exceptions import HTTPException
 
 from app.kubeapi.client import Client
 from app.kubeapi.http.access import RoleOf, authenticate
+from app.kubeapi.http.authorization import authorize
 from app.kubeapi.http.exec import execute
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.responses import json_response
@@ -42,6 +43,8 @@ def kubernetes(server: Callable[[], Server], role: RoleOf) -> Blueprint:
         name, granted = authenticate(server(), run, role)
         client = Client(server().cluster(name), "", granted == "drive")
         client.authorize_write()
+        path = f"api/v1/namespaces/{namespace}/pods/{pod}/exec"
+        authorize(client, KubeRequest(server(), name, granted, path, _unwrap_request(request)))
         return execute(client, namespace, pod, request)
 
     @api.errorhandler(ApiError)

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 from flask import Response
 
 from app.kubeapi import discovery, openapi
 from app.kubeapi.client import Client
+from app.kubeapi.http.authorization import REVIEWS, authorize
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.objects import serve_collection, serve_object, serve_subresource
 from app.kubeapi.http.responses import json_response, with_warnings
@@ -33,16 +33,18 @@ def route(server: Server, request: KubeRequest) -> Response:
         return Response(kubeconfig(address, request.run), content_type="application/yaml")
     may_write = request.role == "drive"
     client = Client(server.cluster(request.run, may_write), request.client, may_write)
+    authorize(client, request)
     return with_warnings(_serve(client, request), client.warnings)
 
 
 def _serve(client: Client, request: KubeRequest) -> Response:
-    review = _REVIEWS.get((request.group, request.resource))
+    review = REVIEWS.get((request.group, request.resource))
     if review is not None or not request.parts or request.group == "metrics.k8s.io":
         if request.method not in (("POST",) if review else ("GET", "HEAD")):
             raise ApiError("MethodNotAllowed", f"{request.method} is not supported on /{request.path}")
         if review is not None:
-            return json_response(review(request), 201)
+            body = request.object()
+            return json_response({**body, "status": review(client, request, body)}, 201)
         return _metrics(client, request) if request.parts else _discovery(client, request)
     resource = client.cache.resource(request.group, request.version, request.resource)
     serve = serve_subresource if request.subresource else serve_object if request.name else serve_collection
@@ -86,38 +88,6 @@ def _discovery(client: Client, request: KubeRequest) -> Response:
     if document is None:
         raise ApiError("NotFound", "the server could not find the requested resource")
     return json_response(document)
-
-
-def _access_review(request: KubeRequest) -> Document:
-    """Serve `kubectl auth can-i`. The drive role may do everything, and others may only read."""
-    review = request.object()
-    verb = ((review.get("spec") or {}).get("resourceAttributes") or {}).get("verb", "get")
-    allowed = request.role == "drive" or verb in ("get", "list", "watch")
-    return {**review, "status": {"allowed": allowed}}
-
-
-def _rules_review(request: KubeRequest) -> Document:
-    verbs = ["*"] if request.role == "drive" else ["get", "list", "watch"]
-    rules = {
-        "resourceRules": [{"verbs": verbs, "apiGroups": ["*"], "resources": ["*"]}],
-        "nonResourceRules": [{"verbs": ["get"], "nonResourceURLs": ["*"]}],
-        "incomplete": False,
-    }
-    return {**request.object(), "status": rules}
-
-
-def _self_review(request: KubeRequest) -> Document:
-    return {
-        **request.object(),
-        "status": {"userInfo": {"username": request.role, "groups": ["system:authenticated"]}},
-    }
-
-
-_REVIEWS: dict[tuple[str, str], Callable[[KubeRequest], Document]] = {
-    ("authorization.k8s.io", "selfsubjectaccessreviews"): _access_review,
-    ("authorization.k8s.io", "selfsubjectrulesreviews"): _rules_review,
-    ("authentication.k8s.io", "selfsubjectreviews"): _self_review,
-}
 
 
 def _metrics(client: Client, request: KubeRequest) -> Response:
