@@ -106,6 +106,8 @@ export class AppState {
   #socket: LiveSocket | null = null;
   /** The position requested in the URL. The cursor moves there once the run has loaded. */
   #requestedPosition: { seq?: number; us?: number } | undefined;
+  /** The last entry that the server sends on joining. Infinity until that is known. */
+  #joinedSeq = Infinity;
   /** That position is loading. Nothing is shown meanwhile, because the live state would be misleading. */
   #seekingToPosition = false;
   /** The server has not yet acknowledged the join, so this viewer's role is unknown. */
@@ -196,6 +198,7 @@ export class AppState {
       this.failure = null;
       this.#use(new Timeline(historyOf(meta.run)), meta);
       this.#requestedPosition = at;
+      this.#joinedSeq = Infinity;
       this.#seekingToPosition = at !== undefined;
       this.#connect(meta.run);
     } catch (error) {
@@ -367,7 +370,10 @@ export class AppState {
       },
       refused: (refused) => (RUN_LOST_CODES.includes(refused.code) ? void this.#onRunLost(refused) : this.toasts.refused(refused)),
       reset: (reset) => this.#onReset(reset),
-      frame: (frame) => this.timeline.receive(frame, performance.now()),
+      frame: (frame) => {
+        this.timeline.receive(frame, performance.now());
+        this.#seekOnceJoined();
+      },
       stopped: (_run, error) => {
         this.failure = typeof error === 'string' ? error : JSON.stringify(error);
       },
@@ -417,9 +423,16 @@ export class AppState {
     timeline.reset(reset, reset.meta ?? this.meta, performance.now());
     this.#replaced = true;
     void this.#historyLoader.load(timeline, reset.run);
+    this.#joinedSeq = reset.head_seq ?? reset.seq;
+    this.#seekOnceJoined();
+  }
+
+  /** Move to the requested position. A stored run's last entries follow its keyframe in a frame, and the position may be among them. */
+  #seekOnceJoined(): void {
     const position = this.#requestedPosition;
+    if (position === undefined || this.timeline.headSeq < this.#joinedSeq) return;
     this.#requestedPosition = undefined;
-    if (position !== undefined) void this.#seekToPosition(timeline, position);
+    void this.#seekToPosition(this.timeline, position);
   }
 
   async #seekToPosition(timeline: Timeline, { seq, us = 0 }: { seq?: number; us?: number }): Promise<void> {
