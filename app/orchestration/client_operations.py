@@ -31,6 +31,16 @@ class ApiWrite(Operation, frozen=True, tag="api-write"):
         return self.title
 
 
+class Restore(Operation, frozen=True, tag="restore"):
+    """Store objects of an imported cluster, with their UIDs and status."""
+
+    objects: tuple[KubeObject, ...]
+    at_us: int
+
+    def label(self) -> Label:
+        return ("restore", str(len(self.objects)))
+
+
 class ReadObjects(Operation, frozen=True, tag="read-objects"):
     """Read the store's revision. A reader that has reached it sees every write acknowledged earlier."""
 

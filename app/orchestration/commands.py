@@ -245,6 +245,15 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     field_validation: str = "Warn"
 
 
+class RestoreObjects(Command, frozen=True, tag="restore-objects"):
+    """Store objects of an imported cluster with their UIDs and status, in one write and without admission.
+
+    objects: a list of documents as JSON text; see `manifests/restored.py`.
+    """
+
+    objects: str
+
+
 class AddNode(Command, frozen=True, tag="add-node"):
     """Add a compute machine to the running simulation. Its kubelet registers the Node.
 
@@ -296,5 +305,6 @@ COMMANDS: tuple[type[Command], ...] = (
     RemoveNodePool,
     SetClusterAutoscaler,
     ApiRequest,
+    RestoreObjects,
 )
 """All commands that the API server accepts."""

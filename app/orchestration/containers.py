@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from app.orchestration.objects.meta import IMPORTED_UID
 from app.orchestration.objects.pod import (
     DURATION,
     EXIT_CODE,
@@ -68,6 +69,8 @@ class Script(Struct, frozen=True, gc=False):
 
 def script_of(pod: Pod, container: str, is_init: bool, forever: bool, settings: KubeSettings) -> Script:
     """Build a container's script. With `forever`, it does not exit unless it has a duration annotation."""
+    # A dump does not say when its pods and Jobs end.
+    forever = forever or (not is_init and _is_imported_work(pod))
     default_us = None if forever else (settings.init_us if is_init else settings.task_us)
     duration = annotation_for(pod, DURATION, container, is_init)
     times = annotation_for(pod, FAIL_TIMES, container, is_init)
@@ -79,6 +82,11 @@ def script_of(pod: Pod, container: str, is_init: bool, forever: bool, settings: 
         _us(annotation_for(pod, READY_AFTER, container, is_init), 0),
         None if stop is None else _us(stop, 0),
     )
+
+
+def _is_imported_work(pod: Pod) -> bool:
+    job = pod.job
+    return pod.imported or (job is not None and job.uid.startswith(IMPORTED_UID))
 
 
 def annotation_for(pod: Pod, key: str, container: str, is_init: bool = False) -> str | None:

@@ -133,6 +133,8 @@ class Programs:
                 spec.zone,
                 setting.labels,
                 extended=setting.extended,
+                offered=setting.allocatable,
+                pressure=() if machine.generation else setting.pressure,
             )
         else:
             capacity = capacity_of(request)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 import msgspec
 from msgspec import Meta, Struct
@@ -19,7 +19,7 @@ from app.i18n import translate, translate_code, without_full_stop
 from app.i18n.validation import validation_message
 from app.orchestration.fields import ManifestError, labels
 from app.orchestration.manifests import objects_of_text
-from app.orchestration.objects.quantity import extended_error
+from app.orchestration.objects.quantity import PODS, extended_error, quantities
 from app.orchestration.scheduler.configuration import ConfigurationError, read_configuration
 from app.orchestration.settings import KubeSettings
 from app.simulation.conditions import FaultRates, NetworkConditions
@@ -58,6 +58,8 @@ class MachineSetting(Struct, frozen=True, forbid_unknown_fields=True):
 
     extended: extended resources other than the GPU, as name -> count.
     labels: extra labels for its Node.
+    allocatable: an imported Node's exact allocatable resources, as quantities.
+    pressure: the pressure conditions that an imported Node has until it restarts.
     """
 
     node: Name
@@ -69,6 +71,8 @@ class MachineSetting(Struct, frozen=True, forbid_unknown_fields=True):
     spare: bool = False
     extended: dict[str, Amount] = {}
     labels: dict[str, str] = {}
+    allocatable: dict[str, str] = {}
+    pressure: tuple[Literal["MemoryPressure", "DiskPressure", "PIDPressure"], ...] = ()
 
     def __post_init__(self) -> None:
         if self.spare and self.role != "storage":
@@ -78,11 +82,21 @@ class MachineSetting(Struct, frozen=True, forbid_unknown_fields=True):
                 translate("error-choice", value=repr(self.role), choices=", ".join(ROLES), field="role")
             )
         if self.role != "compute" and (
-            self.cpu_milli or self.memory_mib or self.gpu or self.extended or self.labels
+            self.cpu_milli
+            or self.memory_mib
+            or self.gpu
+            or self.extended
+            or self.labels
+            or self.allocatable
+            or self.pressure
         ):
             raise ValueError(translate("error-compute-fields", node=self.node, role=self.role))
         try:
             labels(self.labels, "labels")
+            for resource, amount in self.allocatable.items():
+                quantities({resource: amount}, "allocatable")
+            if self.allocatable and PODS not in self.allocatable:
+                raise ManifestError("manifest-missing", f"allocatable.{PODS}")
         except ManifestError as error:
             raise ValueError(translate_code("refused", error.refused.code, error.refused.fields)) from None
         problem = extended_error(self.extended)
@@ -383,6 +397,7 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
     for section, names in (
         (plain, ("instead", "search", "show_election_timers", "objects")),
         (plain["clients"], ("key_names", "value_max")),
+        *((machine, ("allocatable", "pressure")) for machine in plain["machines"]),
     ):
         for name in names:
             if not section[name]:

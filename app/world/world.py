@@ -14,6 +14,7 @@ from collections.abc import Set
 from app.consensus import PROTOCOLS
 from app.faults.base import FaultContext
 from app.orchestration.api.secrets import SecretValues
+from app.orchestration.store import ObjectStore
 from app.simulation.disk import Disk
 from app.simulation.loop import Loop
 from app.simulation.machine import Machine
@@ -77,6 +78,17 @@ class World:
     def loop(self) -> Loop:
         """The event loop, for callers that read the time very often. Do not modify it."""
         return self._host.loop
+
+    @property
+    def objects(self) -> ObjectStore:
+        """The committed Kubernetes objects. Do not modify them."""
+        return self._observer.objects
+
+    def skip_random_draws(self, count: int) -> None:
+        """Advance the storage nodes' random streams, so that a copy makes other choices. No log can replay this."""
+        for node in self.scenario.of_role("storage"):
+            for _ in range(count):
+                self._host.machines[node].rng.bits_32()
 
     def log_sends(self, enabled: bool) -> None:
         """Turn `message-sent` entries on or off. Sequence numbers and behaviour stay the same."""

@@ -32,7 +32,7 @@ PLAIN_TEXT = {
     "label", "leader", "way", "field", "value", "key", "kind", "faults", "expected", "start", "end", "expect", "put",
     "delete", "manifest", "what", "text", "rows", "gpu_models", "propagation", "image", "container", "effect",
     "strategies", "thresholds", "target_thresholds", "labels", "taints", "extended", "expander", "verb", "object",
-    "resource_version", "uid", "patch_type", "subresource", "manager", "field_validation",
+    "resource_version", "uid", "patch_type", "subresource", "manager", "field_validation", "objects",
 }  # fmt: skip
 """Other text fields. A missing container or taint is only detected when the write commits, and is tested separately."""
 VALID: Fields = {

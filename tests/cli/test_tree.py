@@ -15,7 +15,7 @@ from app.compat import COMMAND_ALIASES
 from app.world.registry import COMMANDS
 
 HAND_WRITTEN = {"partition", "set-nemesis", "submit-manifest", "replay-trace"}
-NOT_OFFERED = {"together", "api-request"}
+NOT_OFFERED = {"together", "api-request", "restore-objects"}
 
 
 @pytest.fixture

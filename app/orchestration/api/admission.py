@@ -23,6 +23,7 @@ from app.orchestration.fields import (
     text,
 )
 from app.orchestration.manifests import READERS, objects_of_text
+from app.orchestration.manifests.restored import read_restored_text
 from app.orchestration.objects.autoscaler import SCALABLE
 from app.orchestration.objects.node import EFFECTS, Node, taint
 from app.orchestration.objects.node_pool import EXPANDERS
@@ -74,6 +75,11 @@ def _tasks(command: SubmitTasks) -> Refused | None:
 
 def _manifest(command: SubmitManifest) -> Refused | None:
     objects_of_text(command.manifest)
+    return None
+
+
+def _restore(command: commands.RestoreObjects) -> Refused | None:
+    read_restored_text(command.objects)
     return None
 
 
@@ -316,4 +322,5 @@ _CHECKS: dict[type[Command], Callable[[Any], Refused | None]] = {
     commands.SetClusterAutoscaler: _flags,
     commands.AddNode: _add_node,
     commands.ApiRequest: _client,
+    commands.RestoreObjects: _restore,
 }

@@ -26,10 +26,11 @@ from app.orchestration.api_events import (
     TasksSubmitted,
     TraceReplayStarted,
 )
-from app.orchestration.client_operations import ReadObjects
-from app.orchestration.commands import CREATE, READ, ApiRequest
+from app.orchestration.client_operations import ReadObjects, Restore
+from app.orchestration.commands import CREATE, READ, ApiRequest, RestoreObjects
 from app.orchestration.computation import WORD_COUNT, Computation, split_text
 from app.orchestration.leader_hint import LeaderHint
+from app.orchestration.manifests.restored import read_restored_text
 from app.orchestration.messages import JobsEnded, JobsWatched
 from app.orchestration.objects.job import IGNORE_DISRUPTIONS, INDEXED, Job, JobSpec
 from app.orchestration.objects.meta import ObjectMeta
@@ -57,6 +58,7 @@ class ApiServer:
     waiting: operations queued for a free session, with their cause.
     sent: the operation in flight in each session, with its cause.
     applications: manifests that still have objects without a response.
+    restores: the parts of an import, with their causes. Only the first is in flight, so that they apply in order.
     client_requests: the log entries of client requests without a response.
     awaited: computations whose result has not been returned, uid -> key ("" until the store has named the Job).
     arrivals, arrival_cause: the remaining trace rows, earliest first, and the log entry of their command.
@@ -81,6 +83,7 @@ class ApiServer:
         self.waiting: list[tuple[Operation, int]] = []
         self.sent: dict[str, tuple[Operation, int]] = {}
         self.applications: list[ManifestApplication] = []
+        self.restores: list[tuple[Operation, int]] = []
         self.client_requests: dict[int, None] = {}
         self.awaited: dict[str, str] = {
             uid.removeprefix(_AWAITED): key for uid, key in disk.items() if uid.startswith(_AWAITED)
@@ -95,7 +98,7 @@ class ApiServer:
     def open_operations(self) -> list[tuple[Operation, int]]:
         """Return the operations that have no response yet, each with the log entry of its command."""
         unsent = [(step.op, one.command) for one in self.applications for step in one.steps[one.sent :]]
-        return [*self.sent.values(), *self.waiting, *unsent]
+        return [*self.sent.values(), *self.waiting, *unsent, *self.restores[1:]]
 
     # Process interface
 
@@ -175,6 +178,16 @@ class ApiServer:
         if application.done:
             self.applications.remove(application)
         return effects
+
+    def _restore(self, at: Moment, command: RestoreObjects) -> list[Effect]:
+        self.restores.append((Restore(read_restored_text(command.objects), at.wall_us), at.cause))
+        return self._submit_restore(at) if len(self.restores) == 1 else []
+
+    def _submit_restore(self, at: Moment) -> list[Effect]:
+        if not self.restores:
+            return []
+        op, cause = self.restores[0]
+        return self._submit(Moment(at.now_us, cause, at.wall_us), op)
 
     def _client(self, at: Moment, command: ApiRequest) -> list[Effect]:
         op: Operation = ReadObjects()
@@ -270,6 +283,9 @@ class ApiServer:
         effects += self._submit_next(at, session)
         if application is not None and completion.status != "unknown":
             effects += self._apply(at, application)
+        if type(completion.op) is Restore and completion.status != "unknown":
+            del self.restores[0]
+            effects += self._submit_restore(at)
         return effects
 
     def _submit_next(self, at: Moment, session: Session) -> list[Effect]:
@@ -319,4 +335,5 @@ class ApiServer:
         SubmitComputation: _computation,
         ReplayTrace: _trace,
         ApiRequest: _client,
+        RestoreObjects: _restore,
     }

@@ -79,11 +79,11 @@ class BudgetController:
         budget = ctx.store.budgets.get(key)
         if budget is None or budget.terminating:
             return NOTHING
+        selector = budget.spec.selector
         pods = [
             pod
-            for pod in ctx.store.pods.values()
-            if pod.metadata.namespace == budget.metadata.namespace
-            and selects(budget.spec.selector, pod.metadata.labels)
+            for pod in ctx.store.pods_that_may_have(selector.match_labels if selector else {})
+            if pod.metadata.namespace == budget.metadata.namespace and selects(selector, pod.metadata.labels)
         ]
         counted = [pod for pod in pods if not pod.finished]
         scale, unmanaged = _scale(ctx.store, counted)

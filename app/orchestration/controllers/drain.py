@@ -61,9 +61,5 @@ class DrainController:
 
 
 def pods_to_evict(store: ObjectStore, node: str) -> list[Pod]:
-    """Return the node's unfinished pods, except DaemonSet pods, which would be recreated."""
-    return [
-        pod
-        for pod in store.pods_on(node)
-        if not pod.finished and not (pod.controller is not None and pod.controller.kind == "DaemonSet")
-    ]
+    """Return the node's unfinished pods, except DaemonSet pods and static pods, which would be recreated."""
+    return [pod for pod in store.pods_on(node) if not pod.finished and not pod.belongs_to_node]

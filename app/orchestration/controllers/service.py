@@ -64,7 +64,7 @@ class EndpointSliceController:
         selector = service.spec.selector.items()
         pods = [
             pod
-            for pod in ctx.store.pods.values()
+            for pod in ctx.store.pods_that_may_have(service.spec.selector)
             if selector <= pod.metadata.labels.items()
             and pod.metadata.namespace == service.metadata.namespace
             and _is_eligible(pod)

@@ -21,6 +21,8 @@ class Capacity(Struct, frozen=True):
     provider_id: "pool/<name>" for an autoscaled node.
     boot_us: the machine's boot time.
     cordoned: register as unschedulable (--register-schedulable=false).
+    offered: an imported node's exact allocatable resources, which replace those derived from the other fields.
+    pressure: the pressure conditions that an imported node reports until its kubelet restarts.
     """
 
     cpu_milli: int
@@ -33,10 +35,14 @@ class Capacity(Struct, frozen=True):
     boot_us: int = 0
     extended: dict[str, int] = {}
     cordoned: bool = False
+    offered: dict[str, str] = {}
+    pressure: tuple[str, ...] = ()
 
     def allocatable(self, pods: int) -> dict[str, str]:
         """Return the Node's status.allocatable."""
-        return allocatable_resources(self.cpu_milli, self.memory_mib, self.gpu, pods, self.extended)
+        return self.offered or allocatable_resources(
+            self.cpu_milli, self.memory_mib, self.gpu, pods, self.extended
+        )
 
     def node_labels(self, node: NodeId) -> dict[str, str]:
         """Return the labels that the node registers with."""
@@ -54,7 +60,7 @@ def registration(
         wall_us,
         capacity.taints,
         capacity.provider_id,
-        conditions(under_pressure, wall_us),
+        conditions(under_pressure, wall_us, capacity.pressure),
         life,
         capacity.cordoned,
     )

@@ -46,6 +46,7 @@ from app.orchestration.kubelet.status import lost_status
 from app.orchestration.leader_hint import LeaderHint
 from app.orchestration.messages import KubeletSync, PodsAssigned
 from app.orchestration.objects.event import WARNING, Note
+from app.orchestration.objects.meta import Condition
 from app.orchestration.objects.pod import FAILED, RUNNING, Pod, PodStatus
 from app.orchestration.objects.quantity import parse_quantity
 from app.orchestration.objects.resize import actual_spec
@@ -174,7 +175,7 @@ class Kubelet:
             )
         report = ReportNode(
             self.node,
-            conditions(self.under_pressure, 0),
+            self._conditions(),
             self.images.available(at.now_us),
             at.wall_us,
             tuple(self.node_notes),
@@ -187,13 +188,16 @@ class Kubelet:
             return self.lease_session.submit(at, report)
         return self.lease_session.submit(at, RenewLease(self.node, at.wall_us))
 
+    def _conditions(self) -> tuple[Condition, ...]:
+        return conditions(self.under_pressure, 0, self.capacity.pressure)
+
     def _lease_done(self, at: Moment, completion: Completion | None) -> list[Effect]:
         if completion is None:
             return []
         op = completion.op
         if type(op) is RegisterNode and completion.status == "ok":
             self.registered = True
-            self.reported = ReportNode(self.node, conditions(self.under_pressure, 0), (), 0)
+            self.reported = ReportNode(self.node, self._conditions(), (), 0)
         if type(op) is ReportNode and completion.status != "ok":
             self.reported = None
         if type(op) is not RegisterNode and completion.status == "failed":
@@ -274,7 +278,11 @@ class Kubelet:
             key = pod.key
             if pod.terminating:
                 effects += self._terminate(at, pod)
-            elif key not in self.running and key not in self.settled:
+            elif key in self.running or key in self.settled:
+                continue
+            elif pod.imported and pod.status.start_time is not None and self.life == 0:
+                effects += self._adopt_pod(at, pod, message)
+            else:
                 effects += self._reject(at, pod, message) or self._start_pod(at, pod, message)
         for run in self.resizes.retry_deferred(at) if self.resizes.deferred else ():
             effects += self._sync_pod(at, run)
@@ -314,6 +322,17 @@ class Kubelet:
         note = Note(Pod.KIND, pod.key, WARNING, *refusal, SOURCE)
         self._report_final(at, pod, PodStatus(FAILED, *refusal, finish_time=at.wall_us), (note,))
         return [Emit(PodRejected(self.node, pod.key, *refusal))]
+
+    def _adopt_pod(self, at: Moment, pod: Pod, latest: PodsAssigned) -> list[Effect]:
+        """Take over an imported pod in the state that the dump shows. One that had not started never does."""
+        if pod.status.phase != RUNNING:
+            self.settled[pod.key] = pod.metadata.uid
+            return []
+        run = PodRun(pod, self.settings, self.images, at, "", 0)
+        self.admitted.add(run)
+        run.load_milli = latest.loads.get(pod.key)
+        run.adopt(at)
+        return self._sync_pod(at, run)
 
     def _start_pod(self, at: Moment, pod: Pod, latest: PodsAssigned) -> list[Effect]:
         """Start a new pod. A pod that ran here before a crash is restarted or reported lost."""

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 
 from app.orchestration.kubelet.container import (
     ALWAYS,
+    COMPLETED,
     CRASH_LOOP,
     CREATING,
     INIT,
@@ -111,6 +112,18 @@ class PodRun:
         for run in (*self.inits, *self.mains):
             run.restarts = counts.get(run.name, status.restart_count if run.role == MAIN else 0)
             run.restarts += lost and run.role != INIT
+
+    def adopt(self, at: Moment) -> None:
+        """Continue an imported, running pod. Its status stays as it is, so an unready pod stays unready."""
+        self.restore_restart_counts(self.pod.status, lost=False)
+        for run in self.runs:
+            run.start(at)
+            run.ready, run.ready_us, run.unhealthy_us = self.pod.ready, None, None
+            if run.role == INIT:
+                run.finish(at, 0, COMPLETED)
+        self.container_events += [("started", run.name, run.restarts) for run in self.mains]
+        self.start_time = self.pod.status.start_time or 0
+        self.changed = False
 
     # Timed transitions
 

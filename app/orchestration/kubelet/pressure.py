@@ -78,8 +78,11 @@ def notes_of(node: NodeId, under_pressure: bool) -> tuple[Note, ...]:
     )
 
 
-def conditions(under_pressure: bool, at_us: int) -> tuple[Condition, ...]:
-    """Build the node's pressure conditions. Disk and PID pressure are not simulated."""
+def conditions(under_pressure: bool, at_us: int, imported: tuple[str, ...] = ()) -> tuple[Condition, ...]:
+    """Build the node's pressure conditions. Disk and PID pressure are not simulated.
+
+    imported: conditions that are true because they were in a dump of a real cluster.
+    """
     memory = (
         Condition(
             MEMORY_PRESSURE,
@@ -97,13 +100,14 @@ def conditions(under_pressure: bool, at_us: int) -> tuple[Condition, ...]:
             at_us,
         )
     )
-    return (
+    measured = (
         memory,
         Condition(DISK_PRESSURE, "False", "KubeletHasNoDiskPressure", "kubelet has no disk pressure", at_us),
         Condition(
             PID_PRESSURE, "False", "KubeletHasSufficientPID", "kubelet has sufficient PID available", at_us
         ),
     )
+    return tuple(Condition(it.type, "True", "", "", at_us) if it.type in imported else it for it in measured)
 
 
 def format_binary(amount: int) -> str:

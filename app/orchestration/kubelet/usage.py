@@ -40,9 +40,12 @@ def memory_of(pod: Pod, container: Container) -> tuple[int, int]:
     count = max(1, len(spec.containers))
     limit = parse_quantity(container.resources.limits.get(MEMORY, ""), MEMORY)
     pod_limit = parse_quantity(spec.resources.limits.get(MEMORY, ""), MEMORY) if spec.resources else 0
-    return usage_of(pod, None)[1] // count, min(
-        limit or pod_limit, pod_limit // count
-    ) if pod_limit else limit
+    if pod_limit:
+        limit = min(limit or pod_limit, pod_limit // count)
+    share = usage_of(pod, None)[1] // count
+    # An equal share of the default usage may exceed the limit of a small sidecar.
+    fits = not limit or annotated_usage(pod)[1] is not None
+    return share if fits else min(share, limit), limit
 
 
 def pod_request(spec: PodSpec, resource: str) -> int:

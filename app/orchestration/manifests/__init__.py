@@ -117,7 +117,10 @@ def read_changed(old: KubeObject, current: Document, document: Document) -> Kube
     """
     ignored = ("metadata",) if type(old) is Unstructured else ("metadata", "status")
     if _without(document, ignored) != _without(current, ignored):
-        return read_object(document)
+        # An imported Node may offer more kinds of resources than a manifest may.
+        return read_object(
+            _without(document, ("status",)) if old.imported and "status" in ignored else document
+        )
     metadata = read_metadata(old, client_fields(document)["metadata"])
     if type(old) is not Unstructured and pod_annotations(old.metadata.annotations) != pod_annotations(
         metadata.annotations

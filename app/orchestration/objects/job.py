@@ -28,7 +28,7 @@ TERMINATING_OR_FAILED, ONLY_FAILED = "TerminatingOrFailed", "Failed"
 PODS_MAX = 1_000
 
 
-def _indexes(value: Any, where: str) -> str:
+def read_indexes(value: Any, where: str) -> str:
     """Validate a set of indexes such as "1,3-5"."""
     allowed = 'ascending indexes such as "1,3-5"'
     written = text(value, where)
@@ -72,7 +72,7 @@ class PodFailurePolicy(KubeStruct, frozen=True):
 class SuccessRule(KubeStruct, frozen=True):
     """Requires `succeeded_count` (None: all) of the `succeeded_indexes` (such as "1,3-5"; "": any index)."""
 
-    succeeded_indexes: Annotated[str, Rule(_indexes)] = ""
+    succeeded_indexes: Annotated[str, Rule(read_indexes)] = ""
     succeeded_count: Annotated[int | None, Rule(integer(1, INT32_MAX))] = None
 
 

@@ -18,6 +18,8 @@ from app.orchestration.objects.rules import IGNORED, UNKNOWN, Rule, unsupported
 
 JOB_TRACKING = "batch.kubernetes.io/job-tracking"
 """Finalizer that keeps a Job's pod until the Job has counted it, so that each pod is counted exactly once."""
+IMPORTED_UID = "imported-"
+"""Prefix of the UIDs of objects that come from a dump of a real cluster."""
 
 
 class KubeStruct(Struct, frozen=True, rename="camel", gc=False):
@@ -121,6 +123,11 @@ class KubeObject(KubeStruct, frozen=True):
     def terminating(self) -> bool:
         """Whether the object is marked for deletion."""
         return self.metadata.deletion_timestamp is not None
+
+    @property
+    def imported(self) -> bool:
+        """Whether the object comes from a dump of a real cluster."""
+        return self.metadata.uid.startswith(IMPORTED_UID)
 
     @property
     def controller(self) -> OwnerReference | None:

@@ -48,6 +48,8 @@ DEFAULT_SCHEDULER = "default-scheduler"
 PREEMPT_LOWER, PREEMPT_NEVER = "PreemptLowerPriority", "Never"
 
 COMPLETION_INDEX = "batch.kubernetes.io/job-completion-index"
+MIRROR = "kubernetes.io/config.mirror"
+"""Annotation on the API object of a static pod, which its kubelet runs from a file."""
 DURATION = "sim/duration"
 """Annotation: how long the container runs, e.g. "8s" or "500ms"."""
 EXIT_CODE = "sim/exit-code"
@@ -304,6 +306,12 @@ class Pod(KubeObject, frozen=True):
         """Whether the Ready condition is true (`podutils.IsPodReady`)."""
         condition = condition_of(self.status.conditions, POD_READY)
         return condition is not None and condition.status == "True"
+
+    @property
+    def belongs_to_node(self) -> bool:
+        """Whether this is a static pod or a DaemonSet's pod, which has no purpose on another node."""
+        owner = self.controller
+        return MIRROR in self.metadata.annotations or (owner is not None and owner.kind == "DaemonSet")
 
     @property
     def job(self) -> OwnerReference | None:

@@ -11,7 +11,7 @@ from typing import Any, ClassVar
 
 from msgspec.structs import replace
 
-from app.orchestration.client_operations import ApiWrite, ReadObjects
+from app.orchestration.client_operations import ApiWrite, ReadObjects, Restore
 from app.orchestration.events import (
     ClusterBegan,
     EventsRecorded,
@@ -44,6 +44,7 @@ from app.orchestration.operations import (
 )
 from app.orchestration.store import api_write, collection, jobs, nodes, objects, patch, pods, storage
 from app.orchestration.store.events import record
+from app.orchestration.store.restore import restore
 from app.orchestration.store.tables import AnyObject, Tables
 from app.vocabulary.base import Event, Operation
 from app.vocabulary.ids import Ballot
@@ -145,6 +146,7 @@ class ObjectStore(Tables):
         UpdateStatus: objects.update_status,
         PatchObject: patch.patch,
         ApiWrite: api_write.execute,
+        Restore: restore,
         DeleteObject: collection.delete,
         EvictPod: pods.evict,
         BindPod: pods.bind,

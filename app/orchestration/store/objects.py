@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from app.orchestration.events import JobStarted
 from app.orchestration.objects.event import WARNING, Note
 from app.orchestration.objects.job import Job
-from app.orchestration.objects.meta import KubeObject, ObjectMeta, key_of
+from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, ObjectMeta, key_of
 from app.orchestration.objects.namespace import NAME_LABEL, Namespace, NamespaceSpec, NamespaceStatus
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
@@ -96,7 +96,7 @@ def _create_new(store: ObjectStore, slot: int, obj: KubeObject, op: CreateObject
             metadata,
             uid=metadata.uid or f"{slot}.{store.revision}",
             creation_timestamp=op.at_us,
-            generation=1 if obj.KIND in _GENERATIONS else 0,
+            generation=first_generation(obj),
         ),
     )
     if type(obj) is Pod:
@@ -106,7 +106,7 @@ def _create_new(store: ObjectStore, slot: int, obj: KubeObject, op: CreateObject
         assert type(admitted) is Pod
         obj = replace(admitted, status=replace(admitted.status, qos_class=qos_class(admitted.spec)))
     elif type(obj) is Namespace:
-        obj = _namespace(obj)
+        obj = new_namespace(obj)
     else:
         obj = admit_storage(store, obj)
     full, events = charge(store, obj)
@@ -132,7 +132,13 @@ def _free_name(store: ObjectStore, kind: str, metadata: ObjectMeta) -> str:
             return name
 
 
-def _namespace(obj: Namespace) -> Namespace:
+def first_generation(obj: KubeObject) -> int:
+    """Return the generation of a new object, which is 0 if its kind does not track generations."""
+    return 1 if obj.KIND in _GENERATIONS else 0
+
+
+def new_namespace(obj: Namespace) -> Namespace:
+    """Return a Namespace with the label, spec and status that the API server gives it."""
     metadata = obj.metadata
     labels = {**metadata.labels, NAME_LABEL: metadata.name}
     return Namespace(replace(metadata, labels=labels), NamespaceSpec(), NamespaceStatus())
@@ -152,9 +158,19 @@ def _orphan_error(store: ObjectStore, obj: KubeObject) -> Outcome | None:
 
 def _limit_error(store: ObjectStore, obj: KubeObject) -> Outcome | None:
     limit = PODS_MAX if type(obj) in (Pod, Node) else OBJECTS_MAX
-    if len(store.objects.get(obj.KIND, ())) < limit:
+    table = store.objects.get(obj.KIND, {})
+    if len(table) < limit:
+        return None
+    # An import has its own limits. Its objects, and those that their controllers add, do not count.
+    if type(obj) is not Pod and (
+        _is_from_import(obj) or sum(not _is_from_import(it) for it in table.values()) < limit
+    ):
         return None
     return failed("TooMany", f"a simulated cluster holds at most {limit:,} {resource(obj.KIND)}")
+
+
+def _is_from_import(obj: KubeObject) -> bool:
+    return obj.imported or any(it.uid.startswith(IMPORTED_UID) for it in obj.metadata.owner_references)
 
 
 def _failed_create(store: ObjectStore, obj: KubeObject, refused: Outcome, at_us: int) -> Outcome:

@@ -6,7 +6,7 @@ event.
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable, Mapping
 from itertools import islice
 from typing import Any, TypeVar
 
@@ -26,6 +26,7 @@ from app.orchestration.objects.priority_class import PriorityClass
 from app.orchestration.objects.replica_set import ReplicaSet
 from app.orchestration.objects.unstructured import table_of
 from app.orchestration.operations import Attempt
+from app.orchestration.store.label_index import LabelIndex
 from app.orchestration.store.serialisation import SerialisationCache
 from app.orchestration.store.steps import Mutation, Steps
 from app.vocabulary.base import ClusterState, Fields
@@ -99,6 +100,7 @@ class Tables:
         self.events: dict[str, KubeEvent] = objects[KubeEvent.KIND]
         self.owned: Index = {}
         self.on_node: Index = {}
+        self._by_label = LabelIndex()
         self.orphans: dict[str, None] = {}
         self.loosened = self.revision
         self.event_keys: dict[tuple[str, ...], str] = {}
@@ -155,6 +157,10 @@ class Tables:
     def pods_on(self, node: str) -> list[Pod]:
         """Return the pods bound to a node, sorted by key."""
         return [self.pods[key] for key in sorted(self.on_node.get(node, ()))]
+
+    def pods_that_may_have(self, labels: Mapping[str, str]) -> Iterable[Pod]:
+        """Return the pods that have all these labels, and possibly others, in creation order."""
+        return self._by_label.candidates(self.pods, labels)
 
     def owner(self, obj: KubeObject, reference: OwnerReference) -> KubeObject | None:
         """Resolve an owner reference, or return None if the owner is gone."""
@@ -235,6 +241,7 @@ class Tables:
         if event_id is not None:
             self.event_keys[event_id] = key
         if type(obj) is Pod and (old is None or _identity_changed(old, obj)):
+            self._by_label.discard()
             self._index_orphan(key, obj)
         if type(obj) is Pod and obj.finished and key not in self.finished:
             self.finished[key] = None
@@ -246,6 +253,7 @@ class Tables:
         del self.objects[kind][key]
         self._forget_owners(kind, key, obj)
         if type(obj) is Pod:
+            self._by_label.discard()
             self.orphans.pop(key, None)
             placed = self.attempts.pop(key, None) is not None
             self.finished.pop(key, None)

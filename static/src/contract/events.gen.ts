@@ -1709,6 +1709,12 @@ export interface RestartRolloutCommand {
   namespace?: string;
 }
 
+/** Store objects of an imported cluster with their UIDs and status, in one write and without admission. */
+export interface RestoreObjectsCommand {
+  type: 'restore-objects';
+  objects: string;
+}
+
 /** Resume a paused node. Waiting timers and messages are delivered at once, in order. */
 export interface ResumeNodeCommand {
   type: 'resume-node';
@@ -2012,6 +2018,7 @@ export type Command =
   | ReplayTraceCommand
   | RestartNodeCommand
   | RestartRolloutCommand
+  | RestoreObjectsCommand
   | ResumeNodeCommand
   | ResumeRolloutCommand
   | RotDiskCommand
@@ -2103,6 +2110,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'replay-trace': ['rows', 'gap_max_us', 'compress', 'gpu_models'],
   'restart-node': ['node'],
   'restart-rollout': ['kind', 'name', 'namespace'],
+  'restore-objects': ['objects'],
   'resume-node': ['node'],
   'resume-rollout': ['name', 'namespace'],
   'rot-disk': ['node', 'key'],

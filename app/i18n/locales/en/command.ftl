@@ -28,6 +28,7 @@ command-submit-computation = compute { $what } in { $pieces } { $pieces ->
    *[other] pieces
   }
 command-replay-trace = replay a trace
+command-restore-objects = restore imported objects
 command-delete-job = delete job { $name }
 command-forge-prepare = forge a prepare from { $claims } to { $target }
 command-delete-pod = delete pod { $name }

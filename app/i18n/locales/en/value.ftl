@@ -1,4 +1,5 @@
 value-no-op = no-op
+value-restore = restore { $arg0 } imported objects
 value-put = put { $arg0 } = { $arg1 }
 value-get = get { $arg0 }
 value-get-as-is = get { $arg0 } from { $arg1 }

@@ -21,6 +21,7 @@ command-submit-tasks = 提交 { $count } 个任务
 command-submit-manifest = 提交一份清单
 command-submit-computation = 分 { $pieces } 份计算 { $what }
 command-replay-trace = 重放集群轨迹
+command-restore-objects = 恢复导入的对象
 command-delete-job = 删除 Job { $name }
 command-forge-prepare = 冒充 { $claims } 向 { $target } 发送伪造的准备请求
 command-delete-pod = 删除 Pod { $name }

@@ -1,4 +1,5 @@
 value-no-op = 空操作
+value-restore = 恢复 { $arg0 } 个导入的对象
 value-put = 写入 { $arg0 } = { $arg1 }
 value-get = 读取 { $arg0 }
 value-get-as-is = 读取 { $arg0 }（来自 { $arg1 }）

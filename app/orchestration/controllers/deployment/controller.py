@@ -85,6 +85,8 @@ class DeploymentController:
         conditions = progress.update_pause_condition(deployment, ctx.now_us)
         if conditions != deployment.status.conditions:
             return _with_status(ctx, state, replace(deployment.status, conditions=conditions))
+        if _is_imported_rollout(state):
+            return _finish(ctx, state)
         if deployment.spec.paused or _is_scaling_event(deployment, state.replica_sets):
             return _sync(ctx, state)
         if deployment.spec.strategy.type == ROLLING_UPDATE:
@@ -121,6 +123,13 @@ def _load_state(ctx: ReconcileContext, deployment: Deployment) -> DeploymentStat
 def _would_adopt(deployment: Deployment, obj: ReplicaSet) -> bool:
     same_namespace = obj.metadata.namespace == deployment.metadata.namespace
     return same_namespace and deployment.spec.selector.matches(obj.metadata.labels)
+
+
+def _is_imported_rollout(state: DeploymentState) -> bool:
+    """Check whether a rollout was in progress in an imported cluster. It waits until the Deployment's spec changes."""
+    deployment = state.deployment
+    unchanged = deployment.imported and deployment.metadata.generation == 1
+    return unchanged and any(it.spec.replicas for it in state.old)
 
 
 def _is_scaling_event(deployment: Deployment, sets: list[ReplicaSet]) -> bool:

@@ -136,13 +136,13 @@ def _conditions(ctx: ReconcileContext, owner: ReplicaSet) -> tuple[Condition, ..
         return conditions
     if failing:
         return tuple(condition for condition in conditions if condition.type != REPLICA_FAILURE)
-    message = last_create_error(ctx, owner)
+    message = last_create_error(ctx.store, owner)
     return with_condition(conditions, Condition(REPLICA_FAILURE, "True", "FailedCreate", message, ctx.now_us))
 
 
-def last_create_error(ctx: ReconcileContext, owner: KubeObject) -> str:
+def last_create_error(store: ObjectStore, owner: KubeObject) -> str:
     """Return the error of the owner's latest FailedCreate Event."""
-    for event in reversed(list(ctx.store.events.values())):
+    for event in reversed(list(store.events.values())):
         if event.reason == "FailedCreate" and event.involved_object.uid == owner.metadata.uid:
             return event.message.removeprefix("Error creating: ")
     return ""

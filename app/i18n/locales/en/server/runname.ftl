@@ -20,6 +20,7 @@ runname-command-set-rate = client rate changed
 runname-command-set-nemesis = random faults configured
 runname-command-submit-manifest = manifest submitted
 runname-command-replay-trace = trace replayed
+runname-command-restore-objects = objects imported
 runname-command-submit-tasks = { $count } { $count ->
     [one] task
    *[other] tasks

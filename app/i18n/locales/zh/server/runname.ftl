@@ -18,4 +18,5 @@ runname-command-set-rate = 调整客户端速率
 runname-command-set-nemesis = 配置随机故障
 runname-command-submit-manifest = 提交清单
 runname-command-replay-trace = 重放集群轨迹
+runname-command-restore-objects = 导入对象
 runname-command-submit-tasks = 提交 { $count } 个任务
