@@ -29,7 +29,12 @@ def record_port(port: int | None) -> bool:
     return False
 
 
-def _path() -> Path:
+def state_directory() -> Path:
+    """Return the directory for what Synod remembers for the current user."""
     import platformdirs
 
-    return Path(platformdirs.user_state_dir("synod", appauthor=False)) / "port"
+    return Path(platformdirs.user_state_dir("synod", appauthor=False))
+
+
+def _path() -> Path:
+    return state_directory() / "port"

@@ -19,6 +19,7 @@ import click
 from app.cli.base import CliError, Command, command
 from app.cli.client import Server, server_options
 from app.cli.key_value import OPERATION_TAGS, OperationWatcher, format_result
+from app.cli.last_import import imported_run
 from app.cli.options import Decorator, Rate, RenamedChoice, combine, force_json_option
 from app.cli.output import is_readable, print_result, sentence, warn
 from app.i18n import translate
@@ -71,9 +72,16 @@ def _wait_for_operation(server: Server, run_path: str, client: str, seq: int) ->
         time.sleep(POLL_S)
 
 
+def _imported_run_for(fields: dict[str, Any]) -> str | None:
+    """Return the run of the last import for a drain, and for other commands that name one of its nodes."""
+    if "node" not in fields:
+        return None
+    return imported_run(None if fields["type"] == "drain-node" else fields["node"])
+
+
 def send(server: Server, fields: dict[str, Any], id: str | None = None) -> None:
     """Submit a command and report its result. Exit with status 2 if its target is missing, 1 for other failures."""
-    run_path = server.run_path(announce=False)
+    run_path = server.run_path(announce=False, preferred=_imported_run_for(fields))
     accepted = submit(server, run_path, fields, id)
     if fields["type"] in OPERATION_TAGS and is_readable():
         ended = _wait_for_operation(server, run_path, fields["client"], accepted["seq"])

@@ -51,3 +51,10 @@ def install() -> None:
     """Replace the gettext functions that click's modules imported."""
     for module in (click.core, click.exceptions, click.parser, click.types):
         vars(module).update(_=_gettext, ngettext=_ngettext)
+
+
+def only_once(ctx: click.Context, param: click.Parameter, values: tuple[str, ...]) -> str | None:
+    """Reject a repeated option, of which click would silently use the last. Declare it with `multiple=True`."""
+    if len(values) > 1:
+        raise click.BadParameter(translate("cli-only-once"), ctx, param)
+    return values[0] if values else None

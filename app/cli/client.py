@@ -74,18 +74,20 @@ class Server:
             warn(translate("cli-using-run", run=self._default_label()))
         return decoded
 
-    def run_path(self, announce: bool = True) -> str:
+    def run_path(self, announce: bool = True, preferred: str | None = None) -> str:
         """Return the REST path of the chosen run, or of the server's default run.
 
         announce: name the default run on stderr once the next request has succeeded. Errors always name it.
+        preferred: the run to use instead of the default run, if the server has it.
         """
         if self.run:
             return f"/runs/{quote(self.run, safe='')}"
         listing = self.request("GET", "/runs")
         if not isinstance(listing, dict) or not listing.get("default"):
             raise CliError(translate("cli-not-synod", url=self.url))
-        default = str(listing["default"])
-        meta: dict[str, Any] = next((run for run in listing.get("runs", ()) if run["run"] == default), {})
+        runs = {run["run"]: run for run in listing.get("runs", ())}
+        default = preferred if preferred and preferred in runs else str(listing["default"])
+        meta: dict[str, Any] = runs.get(default, {})
         self._default_run = (meta.get("name") or meta.get("scenario", default), default)
         self._announce_default = announce
         return f"/runs/{quote(default, safe='')}"

@@ -16,6 +16,7 @@ from collections.abc import Iterable, Iterator
 
 import click
 
+from app.cli.click_messages import only_once
 from app.cli.tree import EXAMPLES, TREE, join
 from app.compat import OPTION_ALIASES
 from app.i18n import has_message, translate
@@ -111,7 +112,7 @@ def _notes(param: click.Parameter) -> Iterator[str]:
         and (kind.max or 0) < RANGE_SHOWN_MAX
     ):
         yield translate("help-range", low=f"{kind.min:,}", high=f"{kind.max:,}")
-    if param.multiple:
+    if param.multiple and param.callback is not only_once:
         yield translate("help-repeatable")
 
 

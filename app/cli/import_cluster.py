@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from pathlib import Path
+import sys
+from collections.abc import Iterable
 
 import click
 
-from app.cli.base import CliError, command, read_text
-from app.cli.client import Server, server_options
+from app.cli.base import command
+from app.cli.client import RejectedError, Server, server_options
+from app.cli.last_import import remember_import
 from app.cli.options import force_json_option, seed_option
 from app.cli.output import print_result, warn
 from app.i18n import translate
 
-SUFFIXES = (".yaml", ".yml", ".json")
+ANNOUNCED_OBJECTS_MIN = 1_000
 
 
 @command("runs import-cluster")
@@ -22,28 +24,36 @@ SUFFIXES = (".yaml", ".yml", ".json")
 @server_options
 def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
     """Upload Kubernetes objects, without their Secret values, and start a run with them."""
-    from app.scenarios import ScenarioError
-    from app.scenarios.cluster_import import without_secrets
+    from app.cli.dump_files import in_files, read_dump
 
-    texts = [read_text(file) for path in paths for file in _files(path)]
+    dump, unrelated = read_dump(paths)
+    nodes = [str(one["metadata"].get("name")) for one in dump.documents if one["kind"] == "Node"]
+    if not nodes:
+        raise in_files(paths, translate("error-import-no-node"))
+    if len(dump.documents) >= ANNOUNCED_OBJECTS_MIN and sys.stderr.isatty():
+        warn(translate("cli-import-sending", number=f"{len(dump.documents):,}"))
+    server.timeout_s = None
     try:
-        objects = without_secrets("\n---\n".join(texts))
-    except ScenarioError as error:
-        raise CliError(str(error)) from None
-    created = server.request("POST", "/clusters", json={"objects": objects, "seed": seed})
+        created = server.request("POST", "/clusters", json={"objects": dump.text(), "seed": seed})
+    except RejectedError as error:
+        raise in_files(paths, error.message) from None
     run, counts = created["run"], created["counts"]
-    print_result({"run": run, "counts": counts}, lambda _: translate("cli-run-started", run=run))
-    kinds = [translate("cli-import-count", kind=kind, count=n, number=f"{n:,}") for kind, n in counts.items()]
-    warn(translate("cli-import-summary", run=run, counts=", ".join(kinds)))
-    for reason in created["left_out"]:
+    remember_import(run, nodes)
+    report = {"left_out": [*unrelated, *created["left_out"]], "assumed": created.get("assumed", [])}
+    print_result({"run": run, "counts": counts, **report}, lambda _: translate("cli-run-started", run=run))
+    warn(translate("cli-import-summary", run=run, counts=", ".join(map(_counted, counts.items()))))
+    print_report(**report)
+
+
+def print_report(left_out: Iterable[str], assumed: Iterable[str]) -> None:
+    """Print on stderr what an import skipped and assumed."""
+    for reason in left_out:
         warn(translate("cli-import-skipped", reason=reason))
+    for assumption in assumed:
+        warn(translate("cli-import-assumed", assumption=assumption))
 
 
-def _files(path: str) -> list[str]:
-    """Return the path itself, or the manifests below it if it is a directory."""
-    if path == "-" or not Path(path).is_dir():
-        return [path]
-    files = [str(file) for file in sorted(Path(path).rglob("*")) if file.suffix.lower() in SUFFIXES]
-    if not files:
-        raise CliError(translate("cli-import-no-files", path=path, suffixes=", ".join(SUFFIXES)))
-    return files
+def _counted(item: tuple[str, int]) -> str:
+    kind, count = item[0].partition(".")[0], item[1]
+    ending = "none" if count == 1 or kind.endswith("cy") else "es" if kind.endswith("s") else "s"
+    return translate("cli-import-count", kind=kind, ending=ending, number=f"{count:,}")

@@ -11,6 +11,7 @@ import click
 
 from app.cli.base import CliError, command, read_text
 from app.cli.client import Server, server_options
+from app.cli.last_import import forget_import, imported_run
 from app.cli.options import (
     DURATION,
     SEQ,
@@ -74,6 +75,7 @@ def new(server: Server, scenario: str, seed: int) -> None:
     else:
         body["scenario"] = scenario
     print_result(server.request("POST", "/runs", json=body), format_run)
+    forget_import()
 
 
 @command("runs resume")
@@ -209,4 +211,5 @@ def _format_trace_run(created: dict[str, Any]) -> str:
 def kubeconfig(server: Server, of: str | None) -> None:
     """Print the kubeconfig of a run."""
     server.run = of or server.run
-    click.echo(server.request("GET", f"{server.run_path()}/kubeconfig")["kubeconfig"], nl=False)
+    path = server.run_path(preferred=imported_run())
+    click.echo(server.request("GET", f"{path}/kubeconfig")["kubeconfig"], nl=False)

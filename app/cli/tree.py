@@ -35,6 +35,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
         },
         "offline": {
             "simulate": "simulate:simulate",
+            "what-if": "what_if:what_if",
             "compare": "compare:compare",
             "compare-protocols": "compare_protocols:compare_protocols",
             "search": "search:search",
@@ -231,6 +232,7 @@ EXAMPLES = {
     "autoscaler": ("autoscaler set-pool gpu 4 --gpu 2",),
     "descheduler": ("descheduler --strategies RemoveDuplicates --once",),
     "simulate": ("simulate classroom --seed 7 --until 60s", "simulate raft --commands faults.jsonl --json"),
+    "what-if": ("what-if cluster.yaml --drain node-1", "what-if cluster.yaml --each-node --json"),
     "compare": ("compare --profile default --profile binpack",),
     "compare-protocols": ("compare-protocols classroom --seed 7",),
     "search": ("search --seeds 200", "search --bug never-steps-down --until-found --shrink"),

@@ -9,6 +9,7 @@ import re
 import sys
 import zipfile
 import zlib
+from collections.abc import Callable
 
 from app.i18n import translate
 
@@ -42,10 +43,11 @@ class FileError(ValueError):
     """A file cannot be read. The message is a full sentence."""
 
 
-def read_file(path: str, max_bytes: int | None = None) -> str:
+def read_file(path: str, max_bytes: int | None = None, repair: Callable[[bytes], bytes] = bytes) -> str:
     """Read a file as text, or stdin for `-`. Raises: FileError.
 
-    limit: maximum size in bytes, both before and after decompression.
+    max_bytes: maximum size in bytes, both before and after decompression.
+    repair: applied to the decompressed bytes before they are decoded.
     """
     try:
         if path == "-":
@@ -55,7 +57,7 @@ def read_file(path: str, max_bytes: int | None = None) -> str:
                 data = file.read(-1 if max_bytes is None else max_bytes + 1)
         if max_bytes is not None and len(data) > max_bytes:
             raise NotTextError(translate("error-file-too-large", limit=format(max_bytes, ",")))
-        return decode_text(data, max_bytes or UNPACKED_MAX)
+        return decode_text(data, max_bytes or UNPACKED_MAX, repair)
     except OSError as error:
         raise FileError(
             translate("error-file-unreadable", path=repr(path), problem=error.strerror or error)
@@ -66,13 +68,13 @@ def read_file(path: str, max_bytes: int | None = None) -> str:
         raise FileError(translate("error-file-name", path=repr(path))) from None
 
 
-def decode_text(data: bytes, max_bytes: int = UNPACKED_MAX) -> str:
+def decode_text(data: bytes, max_bytes: int = UNPACKED_MAX, repair: Callable[[bytes], bytes] = bytes) -> str:
     """Decompress and decode a file's bytes. Raises: NotTextError.
 
     As in the JSON and YAML standards, the encoding is detected from the byte-order mark or the position of zero
     bytes. `limit` bounds the decompressed size.
     """
-    data = _decompress(data, max_bytes)
+    data = repair(_decompress(data, max_bytes))
     for start, message_id in _BINARY_FORMATS.items():
         if data.startswith(start):
             raise NotTextError(translate(message_id))

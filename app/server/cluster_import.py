@@ -1,27 +1,80 @@
-"""Create a run from a cluster dump: start its nodes, then apply its objects once they have registered."""
+"""Create a run from a cluster dump, or predict a disruption of that cluster. Worker processes do the heavy work."""
 
 from __future__ import annotations
 
+import threading
 from typing import Any
 
+import msgspec
+
+from app.experiments.disruption import Question
+from app.experiments.workers.client import Worker
+from app.i18n.language import current_locale
 from app.runs.info import Origin
-from app.scenarios import load_scenario
-from app.scenarios.cluster_import import ImportedCluster
+from app.scenarios import ScenarioError, load_scenario
+from app.scenarios.cluster_import import ImportedCluster, read_cluster
+from app.scenarios.cluster_import.dump import Dump
+from app.server.errors import RefusedError
+from app.server.offload import parse_in_thread
 from app.server.scenario_text import text_of
 from app.server.service import Synod
 from app.vocabulary.ids import SECOND
 from app.world.registry import plain_command
 
-READY_DELAY_US = 2 * SECOND
-"""By this time a leader is elected and the last node has registered."""
+THREAD_CHARS_MAX = 200_000
+"""Up to this size, reading a dump takes less time than starting a process."""
+WORKERS_MAX = 2
+SETTLE_US = SECOND
+"""The time after the last batch by which all objects are stored and their controllers have written a status."""
 
 
-def open_cluster(synod: Synod, cluster: ImportedCluster, base: str, seed: int) -> dict[str, Any]:
-    """Create the run and play it from when its objects are submitted. Raises ScenarioError or TooManyRunsError."""
-    scenario = cluster.scenario(load_scenario(base))
-    at_us = scenario.kube.register_spread_us + READY_DELAY_US
-    commands = [{"at_us": at_us, "command": plain_command(cluster.manifest)}]
-    nodes = cluster.counts["Node"]
-    origin = Origin("cluster", {"nodes": nodes})
-    meta = synod.record(scenario.name, text_of(scenario), seed, commands, at_us + 1, origin)
-    return synod.set_pace(meta["run"], True, None, None)
+class ClusterService:
+    """Every method raises ScenarioError for a bad dump, and RefusedError if all workers stay busy.
+
+    Each job gets a new process. It can take minutes and much memory, which would hold up a shared worker.
+    """
+
+    def __init__(self, synod: Synod) -> None:
+        self._synod = synod
+        self._workers = threading.BoundedSemaphore(WORKERS_MAX)
+
+    def open(self, text: str, base: str, seed: int) -> tuple[str, ImportedCluster]:
+        """Create the run and play it from when its objects are restored. Return its ID. Raises TooManyRunsError."""
+        settings = load_scenario(base)
+        if len(text) <= THREAD_CHARS_MAX:
+            cluster = parse_in_thread(lambda: read_cluster(Dump(text)), len(text))
+        else:
+            cluster = msgspec.convert(self._run_job("import_cluster", text), ImportedCluster)
+        scenario = cluster.scenario(settings)
+        timed = cluster.commands(scenario)
+        commands = [{"at_us": at_us, "command": plain_command(command)} for at_us, command in timed]
+        loaded_us = timed[-1][0]
+        origin = Origin("cluster", {"nodes": cluster.counts["Node"], "loaded_us": loaded_us})
+        meta = self._synod.record(
+            scenario.name, text_of(scenario), seed, commands, loaded_us + SETTLE_US, origin
+        )
+        self._synod.set_pace(meta["run"], True, None, None)
+        return meta["run"], cluster
+
+    def targets(self, text: str) -> Any:
+        """Return the nodes and zones of a dump."""
+        return self._run_job("cluster_targets", text)
+
+    def predict(self, text: str, question: Question, seed: int) -> Any:
+        """Return `Predictions` as plain data."""
+        return self._run_job(
+            "predict_disruption", text, action=question.action, target=question.target, seed=seed
+        )
+
+    def _run_job(self, job: str, text: str, **arguments: Any) -> Any:
+        if not self._workers.acquire(timeout=self._synod.settings.api_timeout_s):
+            raise RefusedError("server-busy", 503)
+        worker = Worker()
+        try:
+            response = worker.call(job, text=text, language=current_locale(), **arguments)
+        finally:
+            worker.close()
+            self._workers.release()
+        if "rejected" in response:
+            raise ScenarioError(response["rejected"])
+        return response["result"]

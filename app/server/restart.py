@@ -20,13 +20,14 @@ def restart_run(synod: Synod, run: str) -> dict[str, Any]:
     """Create the new run and start playing it. Raises RefusedError, ScenarioError, TooManyRunsError or WorkerError."""
     stored = synod.stored(run)
     text = stored.scenario_text
-    if stored.core_version != synod.engine.core_version and stored.scenario.partition(":")[0] in shipped():
-        text = scenario_text(stored.scenario)
     origin = msgspec.json.decode(stored.origin, type=Origin) if stored.origin else None
+    built_in = stored.scenario.partition(":")[0] in shipped() and (origin is None or origin.code != "cluster")
+    if stored.core_version != synod.engine.core_version and built_in:
+        text = scenario_text(stored.scenario)
     commands = synod.archive.commands(run) if origin is not None and origin.code in WORKLOAD_ORIGINS else []
     if origin is None or not commands:
         return synod.create_run(stored.scenario, text, stored.seed)
-    first_us = commands[0].at_us
-    first = to_plain_commands(command for command in commands if command.at_us == first_us)
-    meta = synod.record(stored.scenario, text, stored.seed, first, first_us + 1, origin)
+    last_us = int(origin.fields.get("loaded_us", commands[0].at_us))
+    first = to_plain_commands(command for command in commands if command.at_us <= last_us)
+    meta = synod.record(stored.scenario, text, stored.seed, first, last_us + 1, origin)
     return synod.set_pace(meta["run"], True, None, None)

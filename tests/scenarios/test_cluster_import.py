@@ -4,28 +4,18 @@ from __future__ import annotations
 
 import json
 import re
+from collections.abc import Callable
 
 import pytest
 import yaml
 
 from app.orchestration.commands import Drain, Uncordon
 from app.scenarios import ScenarioError, load_scenario
-from app.scenarios.cluster_import import read_cluster, without_secrets
+from app.scenarios.cluster_import.dump import Dump
 from app.vocabulary.ids import SECOND
 from app.world.world import World
 from tests.scenarios.kubectl_dump import cluster, dump_yaml, node
-
-
-def started(text: str) -> World:
-    """Import a dump and run for ten seconds after its objects are submitted."""
-    imported = read_cluster(text)
-    world = World(imported.scenario(load_scenario("datacenter")), 1)
-    world.start()
-    world.advance(3 * SECOND)
-    assert isinstance(world.take(imported.manifest), list)
-    world.advance(13 * SECOND)
-    assert world.failure is None, world.failure
-    return world
+from tests.scenarios.small_clusters import imported, started
 
 
 def running(world: World) -> dict[str, str]:
@@ -63,8 +53,7 @@ def test_imported_node_can_be_drained():
 
 
 def test_nodes_keep_their_attributes():
-    imported = read_cluster(dump_yaml())
-    first = imported.machines[0]
+    first = imported(dump_yaml()).machines[0]
     assert (first.node, first.zone, first.cpu_milli, first.memory_mib) == (
         "gke-shop-pool-1-0",
         "europe-west1-b",
@@ -83,20 +72,32 @@ def test_nodes_keep_their_attributes():
 
 
 def test_storage_nodes_use_imported_zones():
-    scenario = read_cluster(dump_yaml()).scenario(load_scenario("datacenter"))
+    scenario = imported(dump_yaml()).scenario(load_scenario("datacenter"))
     assert scenario.zones() == ("europe-west1-b", "europe-west1-c", "europe-west1-d")
 
 
 def test_skipped_objects_are_reported():
-    assert read_cluster(dump_yaml()).left_out == (
+    assert imported(dump_yaml()).left_out == (
         "Pod: it has ended", "ReplicaSet: it belongs to an older revision", "Job: it has ended",
     )  # fmt: skip
 
 
 def test_secret_values_are_not_kept():
     assert "aHVudGVyMg==" in dump_yaml()
-    assert "aHVudGVyMg==" not in without_secrets(dump_yaml())
-    assert "aHVudGVyMg==" not in read_cluster(dump_yaml()).manifest.manifest
+    assert "aHVudGVyMg==" not in Dump(dump_yaml()).text()
+    assert "aHVudGVyMg==" not in "".join(imported(dump_yaml()).batches)
+
+
+def cluster_info(encode: Callable[[object], str], separator: str) -> str:
+    """Return one list for each kind, whose items have no kind, with container logs in between."""
+    log = '\n==== START logs for container a ====\n{"kind": [\x1b\n==== END logs for container a ====\n'
+    lists: dict[tuple[str, str], list[object]] = {}
+    for one in cluster():
+        lists.setdefault((one.pop("apiVersion"), one.pop("kind")), []).append(one)
+    return separator.join(
+        encode({"kind": f"{kind}List", "apiVersion": version, "items": items}) + log
+        for (version, kind), items in lists.items()
+    )
 
 
 def separate_documents() -> str:
@@ -107,17 +108,18 @@ def separate_documents() -> str:
     "text",
     [
         pytest.param(json.dumps({"apiVersion": "v1", "kind": "List", "items": cluster()}), id="JSON"),
+        pytest.param(cluster_info(json.dumps, "\n"), id="cluster-info dump"),
+        pytest.param(cluster_info(yaml.safe_dump, "---\n"), id="cluster-info dump -o yaml"),
         pytest.param(separate_documents(), id="several documents"),
         pytest.param(dump_yaml() + "\n---\n" + separate_documents(), id="files that hold the same objects"),
-        pytest.param(without_secrets(dump_yaml()), id="as the command line sends it"),
+        pytest.param(Dump(dump_yaml()).text(), id="as the command line sends it"),
         pytest.param("\ufeff" + dump_yaml().replace("\n", "\r\n"), id="as Windows saves it"),
     ],
 )
 def test_all_dump_formats_import_identically(text):
-    assert read_cluster(text).machines == read_cluster(dump_yaml()).machines
-    assert json.loads(read_cluster(text).manifest.manifest) == json.loads(
-        read_cluster(dump_yaml()).manifest.manifest
-    )
+    assert imported(text).machines == imported(dump_yaml()).machines
+    assert started(text).view()["Pod"].keys() == started(dump_yaml()).view()["Pod"].keys()
+    assert imported(text).counts == imported(dump_yaml()).counts
 
 
 @pytest.mark.parametrize(
@@ -140,9 +142,11 @@ def test_all_dump_formats_import_identically(text):
             yaml.safe_dump({**node(1), "metadata": {"name": "a b"}}),
             'No Node in this file can be imported. Node: metadata.name is "a b"; expected lower-case letters, digits,',
         ),
+        pytest.param("[" * 100_000, "it is nested too deeply", id="deep"),
+        pytest.param("&a [*a, *a]", "its aliases expand to too many values", id="recursive"),
         ("kind: Node\n\tx: 1\n", "Line 2: invalid YAML: it is indented with a tab; YAML allows only spaces."),
     ],
 )
 def test_invalid_dump_is_rejected(text, message):
     with pytest.raises(ScenarioError, match=re.escape(message)):
-        read_cluster(text)
+        imported(text)

@@ -266,7 +266,7 @@ def test_restarted_run_keeps_its_initial_commands(client: FlaskClient) -> None:
 
     eventually(lambda: commands(repeated["run"]), "the new run has its first commands")
     assert commands(repeated["run"]) == commands(created.get_json()["run"])
-    assert [one["command"]["type"] for one in commands(repeated["run"])] == ["submit-manifest"]
+    assert [one["command"]["type"] for one in commands(repeated["run"])] == ["restore-objects"]
 
 
 def test_verify_reports_identical(client: FlaskClient, run: str) -> None:

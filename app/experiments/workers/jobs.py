@@ -14,6 +14,7 @@ from typing import Any
 import msgspec
 
 from app.experiments import comparison, what_if
+from app.experiments.disruption.jobs import import_job, predict_job, targets_job
 from app.experiments.execute import (
     SLICE_ENTRIES,
     CommandRejectedError,
@@ -249,4 +250,7 @@ JOBS: dict[str, Callable[..., Any]] = {
     "side": side,
     "lesson": record_lesson_job,
     "score": score_job,
+    "import_cluster": import_job,
+    "cluster_targets": targets_job,
+    "predict_disruption": predict_job,
 }

@@ -1,263 +1,228 @@
-"""Convert a cluster dump (`kubectl get nodes,pods,deployments,... -A -o yaml`) to machines and manifests.
+"""Convert a dump of a real cluster to machines, and to commands that restore its objects as they were.
 
-The order matters. Pods are created first, each on its original node. The ReplicaSets, StatefulSets and DaemonSets
-that follow then adopt them, as controllers do with matching pods that have no owner.
+Objects are restored in batches, between which the controllers run. The order leaves them nothing to change: a claim
+comes with its volume, running pods before pending ones, and pods before their owners.
 """
 
 from __future__ import annotations
 
-import copy
 from collections import Counter
 from collections.abc import Iterator
-from contextlib import suppress
-from typing import Any
 
 import msgspec
-import yaml
 from msgspec import Struct
 from msgspec.structs import replace
 
-from app.i18n import translate
-from app.orchestration.api.secrets import without_values
-from app.orchestration.controllers.hashing import template_hash
+from app.i18n import translate, translate_code, with_full_stop
+from app.orchestration.commands import RestoreObjects
+from app.orchestration.controllers.node_lifecycle import status_of
 from app.orchestration.fields import ManifestError
-from app.orchestration.manifests import DOCUMENTS_MAX, read_manifest_text
-from app.orchestration.manifests.config_data import is_secret
-from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED
-from app.orchestration.manifests.node import machine_of
-from app.orchestration.objects.daemon_set import DaemonSet
-from app.orchestration.objects.meta import KubeObject
-from app.orchestration.objects.node import HOSTNAME_LABEL, ZONE_LABEL, Node
-from app.orchestration.objects.persistent_volume_claim import SELECTED_NODE, PersistentVolumeClaim
-from app.orchestration.objects.pod import Pod
-from app.orchestration.objects.stateful_set import REVISION_HASH, StatefulSet
-from app.scenarios.cluster_import.objects import (
-    GENERATED_KINDS,
-    Document,
-    SkippedObjectError,
-    as_manifest,
-    mapping_at,
-    owner,
-)
-from app.scenarios.yaml_loader import ManifestLoader, describe_yaml_error, normalize_yaml
-from app.vocabulary.commands import SubmitManifest
-from app.world.scenario import MachineSetting, Scenario, ScenarioError
+from app.orchestration.manifests.restored import read_restored
+from app.orchestration.objects.namespace import INITIAL_NAMESPACES
+from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
+from app.orchestration.store.objects import PODS_MAX
+from app.scenarios.cluster_import.dump import Dump, conditions_of, count_in, mapping_at
+from app.scenarios.cluster_import.nodes import restore_nodes
+from app.scenarios.cluster_import.objects import Inventory, Item
+from app.scenarios.cluster_import.pods import drop_terminating_pods, restore_pods, restore_priorities
+from app.scenarios.cluster_import.report import Gap
+from app.scenarios.cluster_import.volumes import CLAIM, VOLUME, restore_volumes
+from app.scenarios.cluster_import.workloads import POD_OWNERS, restore_workloads
+from app.vocabulary.base import Command
+from app.vocabulary.commands import KillNode
+from app.vocabulary.ids import MS, SECOND
+from app.world.scenario import MACHINES_MAX, MachineSetting, Scenario, ScenarioError
 from app.world.variants import with_compute
 
-APPLY_ORDER = (
-    "Namespace", "CustomResourceDefinition", "PriorityClass", "StorageClass", "PersistentVolumeClaim", "Node", "Pod",
-    "ReplicaSet", "StatefulSet", "DaemonSet", "Deployment",
+RESTORE_ORDER = (
+    "Namespace", DEFINITION, "PriorityClass", "StorageClass", "Node", "CSINode", CLAIM, VOLUME, "Pod", "ResourceQuota",
+    "LimitRange", *POD_OWNERS, "Deployment",
 )  # fmt: skip
-"""The kinds that are applied first, in this order."""
-ZONE_MAX = 16
-NODE_TAINT_PREFIX = "node.kubernetes.io/"
-"""The prefix of the taints that Kubernetes adds to nodes automatically."""
-
-
-ImportedObject = tuple[Document, Document, KubeObject]
-"""(the dumped document, its manifest, the parsed object)."""
+"""The kinds that are restored first, in this order."""
+OBJECTS_MAX = 50_000
+NODES_MAX = MACHINES_MAX - 20
+"""Leaves room for the scenario's other machines."""
+BATCH_BYTES = 100_000
+"""A server restores one batch at a time, and serves other users in between."""
+BATCH_US = 20 * MS
+READY_DELAY_US = 2 * SECOND
+"""By this time a leader is elected and the last node has registered."""
 
 
 class ImportedCluster(Struct, frozen=True):
-    """machines: the compute nodes. manifest: all other objects. counts: by kind. left_out: what was skipped, and why."""
+    """A cluster that is ready to be simulated.
+
+    machines: the compute nodes. down: those that were unreachable.
+    batches: the JSON text of each `RestoreObjects` command.
+    counts: the objects of the dump that are imported, by kind.
+    left_out, assumed: what was dropped and what was assumed, for users.
+    gaps: what limits a prediction.
+    unschedulable: the pods that the real scheduler could not place.
+    disruptions_allowed: what the real status of each PodDisruptionBudget allowed.
+    """
 
     machines: tuple[MachineSetting, ...]
-    manifest: SubmitManifest
+    down: tuple[str, ...]
+    batches: tuple[str, ...]
     counts: dict[str, int]
     left_out: tuple[str, ...]
+    assumed: tuple[str, ...]
+    gaps: tuple[Gap, ...]
+    unschedulable: tuple[str, ...]
+    disruptions_allowed: dict[str, int]
 
     def scenario(self, base: Scenario) -> Scenario:
         """Return the scenario `base` with these compute nodes, and with its other machines moved into their zones."""
-        resized = with_compute(
-            base,
-            [(machine.node, machine.cpu_milli, machine.memory_mib, machine.gpu) for machine in self.machines],
-        )
         imported = {machine.node: machine for machine in self.machines}
+        resized = with_compute(base, [(name, 0, 0, 0) for name in imported])
         zones = list(dict.fromkeys(machine.zone for machine in self.machines if machine.zone)) or [""]
         zone_map = {zone: zones[index % len(zones)] for index, zone in enumerate(base.zones())}
-        moved = (replace(machine, zone=zone_map.get(machine.zone, "")) for machine in resized.machines)
-        machines = tuple(imported.get(machine.node, machine) for machine in moved)
-        return replace(resized, machines=machines, network=replace(resized.network, pairs=()))
-
-
-def read_cluster(text: str) -> ImportedCluster:
-    """Parse a cluster dump. Raises ScenarioError."""
-    by_key: dict[tuple[str, str], ImportedObject] = {}
-    skipped: Counter[str] = Counter()
-    for document in map(_redact, _objects(text)):
-        try:
-            manifest, obj, dropped = as_manifest(document)
-        except SkippedObjectError as reason:
-            skipped[f"{document['kind']}: {reason}"] += bool(str(reason))
-            continue
-        skipped.update(f"{document['kind']}: without {field}" for field in dropped)
-        # The last duplicate wins, as with kubectl apply.
-        by_key[obj.KIND, obj.key] = (document, manifest, obj)
-    imported = list(by_key.values())
-    machines = [_machine(obj) for _, _, obj in imported if type(obj) is Node]
-    if not machines:
-        refused = [item for item in skipped if item.startswith(f"{Node.KIND}: ")]
-        if refused:
-            raise ScenarioError(translate("error-import-no-usable-node", problem=refused[0]))
-        raise ScenarioError(translate("error-import-no-node"))
-    _annotate_claims(imported)
-    documents = _in_order(_with_hashes(imported))
-    documents = [_mark_unrecorded(item) for item in (*_missing_dependencies(documents), *documents)]
-    if len(documents) > DOCUMENTS_MAX:
-        raise ScenarioError(
-            translate(
-                "error-import-too-many", count=format(len(documents), ","), limit=format(DOCUMENTS_MAX, ",")
+        machines = tuple(
+            imported[machine.node]
+            if machine.role == "compute"
+            else replace(
+                machine, node=_free_name(machine.node, imported), zone=zone_map.get(machine.zone, "")
             )
+            for machine in resized.machines
         )
-    text = msgspec.json.encode(documents).decode()
-    # The result is cached, so the run's loop need not read the manifest while it keeps other users waiting.
-    with suppress(ManifestError):
-        read_manifest_text(text)
+        # Allocatable memory already excludes the kubelet's eviction threshold.
+        kube = replace(resized.kube, eviction_memory_mib=0)
+        return replace(resized, machines=machines, network=replace(resized.network, pairs=()), kube=kube)
+
+    def commands(self, scenario: Scenario) -> list[tuple[int, Command]]:
+        """Return the commands that restore the cluster in this scenario, each with its time."""
+        start_us = scenario.kube.register_spread_us + READY_DELAY_US
+        return [
+            *((0, KillNode(node)) for node in self.down),
+            *((start_us + n * BATCH_US, RestoreObjects(text)) for n, text in enumerate(self.batches)),
+        ]
+
+
+def read_cluster(dump: Dump) -> ImportedCluster:
+    """Convert a dump, which is modified in the process. Raises ScenarioError."""
+    _check_size(dump)
+    inventory = Inventory()
+    for document in dump.documents:
+        inventory.add(document)
+    _require_nodes(inventory)
+    _drop_undefined_resources(inventory)
+    drop_terminating_pods(inventory)
+    counts = dict(Counter(item.kind for item in inventory))
+    _check_coverage(inventory, dump)
+    machines = restore_nodes(inventory)
+    restore_priorities(inventory)
+    restore_workloads(inventory)
+    restore_pods(inventory)
+    volumes = restore_volumes(inventory)
+    _add_missing_namespaces(inventory)
+    report = inventory.report
     return ImportedCluster(
         tuple(machines),
-        SubmitManifest(text),
-        dict(Counter(obj.KIND for _, _, obj in imported)),
-        tuple(f"{what} ({count:,})" if count > 1 else what for what, count in skipped.items() if count),
+        tuple(node.obj.key for node in inventory.all("Node") if status_of(node.obj) == "Unknown"),
+        tuple(_batches(inventory, volumes)),
+        counts,
+        report.left_out(),
+        report.assumed(),
+        tuple(dict.fromkeys(report.gaps)),
+        tuple(pod.obj.key for pod in inventory.all("Pod") if _was_unschedulable(pod)),
+        {
+            budget.obj.key: count_in(budget.status, "disruptionsAllowed")
+            for budget in inventory.all("PodDisruptionBudget")
+            if budget.status.get("expectedPods")
+        },
     )
 
 
-def without_secrets(text: str) -> str:
-    """Return the dump as compact JSON, without Secret values, managedFields or generated kinds. Raises ScenarioError."""
-    kept = []
-    for document in map(_redact, _objects(text)):
-        mapping_at(document, "metadata").pop("managedFields", None)
-        if document["kind"] not in GENERATED_KINDS:
-            kept.append(document)
-    return msgspec.json.encode(kept).decode()
+def _free_name(name: str, taken: dict[str, MachineSetting]) -> str:
+    while name in taken:
+        name = f"sim-{name}"
+    return name
 
 
-def _mark_unrecorded(manifest: Document) -> Document:
-    """A dump is not what its owners applied: their next `kubectl apply` must not remove the fields that it leaves out."""
-    annotations = {**mapping_at(manifest, "metadata", "annotations"), LAST_APPLIED: UNRECORDED}
-    return {**manifest, "metadata": {**manifest["metadata"], "annotations": annotations}}
-
-
-def _redact(document: Document) -> Document:
-    """Drop what scheduling does not need from a real cluster: Secret values, kubectl's annotation and schemas."""
-    mapping_at(document, "metadata", "annotations").pop(LAST_APPLIED, None)
-    versions = (
-        mapping_at(document, "spec").get("versions")
-        if document["kind"] == "CustomResourceDefinition"
-        else None
-    )
-    for version in versions if isinstance(versions, list) else ():
-        if isinstance(version, dict):
-            version.pop("schema", None)
-    return without_values(document) if is_secret(document) else document
-
-
-def _objects(text: str) -> Iterator[Document]:
-    """Yield all objects, including those in lists."""
-    try:
-        pending: list[Any] = list(yaml.load_all(normalize_yaml(text), ManifestLoader))
-    except yaml.YAMLError as error:
-        line, problem = describe_yaml_error(error, text)
-        raise ScenarioError(translate("error-yaml-at-line", line=str(line), problem=problem)) from None
-    except (ValueError, RecursionError) as error:
-        raise ScenarioError(translate("error-yaml", problem=" ".join(str(error).split())[:200])) from None
-    pending.reverse()
-    while pending:
-        obj = pending.pop()
-        if isinstance(obj, list):
-            pending += reversed(obj)
-        elif isinstance(obj, dict) and isinstance(obj.get("items"), list):
-            if "kind" not in obj and "apiVersion" in obj:
-                raise ScenarioError(translate("error-import-truncated"))
-            pending += reversed(obj["items"])
-        elif isinstance(obj, dict) and {type(obj.get("kind")), type(obj.get("apiVersion"))} == {str}:
-            yield copy.deepcopy(obj)  # A YAML anchor may be shared by several objects.
-
-
-def _machine(node: Node) -> MachineSetting:
-    """Return a machine with the capacity and labels of a Node."""
-    machine, labels = machine_of(node), dict(node.metadata.labels)
-    labels.pop(HOSTNAME_LABEL, None)
-    zone = labels.get(ZONE_LABEL, "").lower()[-ZONE_MAX:].strip("-")
-    try:
-        plain = {
-            "node": machine.node,
-            "role": "compute",
-            "zone": zone,
-            "cpu_milli": machine.cpu_milli,
-            "memory_mib": machine.memory_mib,
-            "gpu": machine.gpu,
-            "extended": dict(machine.extended),
-            "labels": labels,
-        }
-        return msgspec.convert(plain, MachineSetting)
-    except (msgspec.ValidationError, ValueError) as error:
-        raise ScenarioError(translate("error-import-node", node=machine.node, problem=str(error))) from None
-
-
-def _annotate_claims(imported: list[ImportedObject]) -> None:
-    """Annotate each claim with its pod's node. The scheduler normally does this, but never sees pods that are already
-    bound.
-    """
-    claims = {obj.key: manifest for _, manifest, obj in imported if type(obj) is PersistentVolumeClaim}
-    for pod in [obj for _, _, obj in imported if type(obj) is Pod and obj.spec.node_name]:
-        for claim in filter(claims.__contains__, pod.claims):
-            claims[claim]["metadata"]["annotations"] = {SELECTED_NODE: pod.spec.node_name}
-
-
-def _with_hashes(imported: list[ImportedObject]) -> Iterator[Document]:
-    """Yield the manifests, recomputing the revision hash of StatefulSet and DaemonSet pods, since Synod hashes
-    differently.
-    """
-    hashes = {
-        (obj.KIND, obj.metadata.namespace, obj.metadata.name): template_hash(obj.spec.template)
-        for _, _, obj in imported
-        if isinstance(obj, StatefulSet | DaemonSet)
-    }
-    for document, manifest, obj in imported:
-        kind, name = owner(document)
-        template_digest = hashes.get((kind, obj.metadata.namespace, name))
-        if template_digest is not None:
-            revision = f"{name}-{template_digest}" if kind == StatefulSet.KIND else template_digest
-            manifest["metadata"]["labels"] = {**obj.metadata.labels, REVISION_HASH: revision}
-        if type(obj) is Node:
-            spec = mapping_at(manifest, "spec")
-            taints = [
-                item
-                for item in spec.get("taints") or ()
-                if not str(item["key"]).startswith(NODE_TAINT_PREFIX)
-            ]
-            spec = ({"taints": taints} if taints else {}) | (
-                {"unschedulable": True} if obj.spec.unschedulable else {}
+def _check_size(dump: Dump) -> None:
+    kinds = Counter(document["kind"] for document in dump.documents)
+    for count, limit, kind in (
+        (kinds["Node"], NODES_MAX, "Node"),
+        (kinds["Pod"], PODS_MAX, "Pod"),
+        (kinds.total(), OBJECTS_MAX, ""),
+    ):
+        if count > limit:
+            raise ScenarioError(
+                translate("error-import-too-many", count=f"{count:,}", limit=f"{limit:,}", kind=kind)
             )
-            if not spec:
-                continue
-            manifest = {**manifest, "metadata": {"name": obj.key}, "spec": spec}
-        yield manifest
 
 
-def _in_order(documents: Iterator[Document]) -> list[Document]:
-    return sorted(
-        documents,
-        key=lambda item: APPLY_ORDER.index(item["kind"]) if item["kind"] in APPLY_ORDER else len(APPLY_ORDER),
-    )
+def _require_nodes(inventory: Inventory) -> None:
+    if inventory.all("Node"):
+        return
+    refused = [line for line in inventory.report.left_out() if line.startswith("Node: ")]
+    if refused:
+        raise ScenarioError(translate("error-import-no-usable-node", problem=refused[0]))
+    raise ScenarioError(translate("error-import-no-node"))
 
 
-def _missing_dependencies(documents: list[Document]) -> Iterator[Document]:
-    """Yield the Namespaces and PriorityClasses that objects refer to but the dump lacks."""
-    present = {(item["kind"], item["metadata"]["name"]) for item in documents}
-    for namespace in dict.fromkeys(item["metadata"].get("namespace") for item in documents):
-        if namespace and ("Namespace", namespace) not in present:
-            yield {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}}
-    priorities = {
-        spec["priorityClassName"]: spec.get("priority", 0)
-        for item in documents
-        if item["kind"] == "Pod" and (spec := item["spec"]).get("priorityClassName")
-    }
-    for name, value in priorities.items():
-        if ("PriorityClass", name) not in present and not name.startswith("system-"):
-            yield {
-                "apiVersion": "scheduling.k8s.io/v1",
-                "kind": "PriorityClass",
-                "metadata": {"name": name},
-                "value": value,
-            }
+def _drop_undefined_resources(inventory: Inventory) -> None:
+    specs = [mapping_at(item.manifest, "spec") for item in inventory.all(DEFINITION)]
+    defined = {f"{mapping_at(spec, 'names').get('kind')}.{spec.get('group')}" for spec in specs}
+    for item in list(inventory):
+        if type(item.obj) is Unstructured and item.kind not in KNOWN and item.kind not in defined:
+            inventory.remove(item, translate("import-skipped-kind"))
+
+
+def _check_coverage(inventory: Inventory, dump: Dump) -> None:
+    """Report whole kinds that are absent. Output of `kubectl get` does not say which kinds were requested."""
+    if not inventory.all("Pod"):
+        inventory.report.lack("no-pods")
+    if inventory.all("PodDisruptionBudget") or "PodDisruptionBudgetList" in dump.lists:
+        return
+    inventory.report.assume("no-budgets")
+    if "NodeList" in dump.lists and "List" not in dump.lists:
+        inventory.report.lack("cluster-info", optimistic=True)
+
+
+def _add_missing_namespaces(inventory: Inventory) -> None:
+    for name in dict.fromkeys(item.obj.metadata.namespace for item in inventory):
+        if name and name not in INITIAL_NAMESPACES and inventory.get("Namespace", name) is None:
+            inventory.add({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
+            inventory.report.assume("namespace", name)
+            inventory.report.lack("namespace-labels", name, "Namespace/")
+
+
+def _was_unschedulable(pod: Item) -> bool:
+    return conditions_of(pod.dumped).get("PodScheduled", {}).get("reason") == "Unschedulable"
+
+
+def _rank(item: Item) -> tuple[int, bool, str]:
+    order = RESTORE_ORDER.index(item.kind) if item.kind in RESTORE_ORDER else len(RESTORE_ORDER)
+    node = item.obj.spec.node_name if item.kind == "Pod" else ""
+    return order, not node, node
+
+
+def _encode(item: Item) -> bytes:
+    """Encode an object. Those that the import has changed are read again, since one error would reject their batch."""
+    encoded = msgspec.json.encode(item.manifest)
+    if item.kind in ("Pod", "Job", CLAIM, VOLUME):
+        try:
+            read_restored(msgspec.json.decode(encoded))
+        except ManifestError as error:
+            problem = with_full_stop(translate_code("refused", error.refused.code, error.refused.fields))
+            raise ScenarioError(translate("import-in-file", path=item.subject, problem=problem)) from None
+    return encoded
+
+
+def _batches(inventory: Inventory, volumes: dict[str, str]) -> Iterator[str]:
+    """Yield the objects in batches. `volumes` names the volume of each bound claim."""
+    paired = set(volumes.values())
+    batch: list[bytes] = []
+    size = 0
+    for item in sorted(inventory, key=_rank):
+        if item.kind == VOLUME and item.obj.key in paired:
+            continue
+        volume = inventory.get(VOLUME, volumes.get(item.obj.key, "")) if item.kind == CLAIM else None
+        encoded = [_encode(one) for one in (volume, item) if one is not None]
+        if size > BATCH_BYTES:
+            yield f"[{b','.join(batch).decode()}]"
+            batch, size = [], 0
+        batch += encoded
+        size += sum(map(len, encoded))
+    yield f"[{b','.join(batch).decode()}]"

@@ -1,156 +1,212 @@
-"""Convert one object from `kubectl get -o yaml` to a manifest that recreates it, or explain why it is skipped."""
+"""Convert dumped objects to documents for `RestoreObjects`, dropping what Synod cannot read."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Callable, Iterator
 from typing import Any
 
-from app.i18n import translate_code
+import msgspec
+from msgspec import Struct
+
+from app.i18n import translate, translate_code
 from app.orchestration.fields import ManifestError
-from app.orchestration.manifests import objects_of
-from app.orchestration.objects.meta import KubeObject
+from app.orchestration.manifests.incoming import check_bounds
+from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED
+from app.orchestration.manifests.restored import read_restored
+from app.orchestration.objects.meta import IMPORTED_UID, key_of
+from app.scenarios.cluster_import.dump import Document, conditions_of, count_in, mapping_at, mappings_in
+from app.scenarios.cluster_import.report import Report
 
-Document = dict[str, Any]
-
-GENERATED_KINDS = frozenset(
-    (
-        "APIService ComponentStatus ControllerRevision CSINode CSIStorageCapacity Endpoints EndpointSlice Event Lease"
-        " NodeMetrics PersistentVolume PodMetrics VolumeAttachment"
-    ).split()
-)
-"""Kinds that a cluster generates automatically, as the simulation does."""
 JOB_LABELS = (
     "batch.kubernetes.io/controller-uid",
     "batch.kubernetes.io/job-name",
     "controller-uid",
     "job-name",
 )
-SKIP_AUTOSCALER = "it would scale down without its original load"
-SKIP_FINISHED = "it has ended"
-SKIP_JOB_POD = "its Job recreates it"
-SKIP_OLD_REVISION = "it belongs to an older revision"
+OBJECT_BYTES_MAX = 1_500_000
+"""About the limit of etcd. It leaves room for the rest of a batch."""
 FIELDS_MAX = 20
 """The maximum number of unsupported fields to drop before skipping the whole object."""
+_NOT_SIMULATED = re.compile(
+    r"affinity|topologySpread|tolerations|resources\b|schedulingG|runtimeClassName|managedBy",
+    re.IGNORECASE,
+)
+"""Matches the paths of fields that decide where a pod runs or who manages it."""
+_WORKLOAD_KINDS = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job")
+_ESSENTIAL_KINDS = ("Node", "Pod", "PodDisruptionBudget", "CSINode", "ResourceQuota", "LimitRange")
+"""If an object of these kinds is unreadable, no prediction is certain."""
 
 
-class SkippedObjectError(Exception):
-    """The object is not imported. The message is a clause with the reason, or "" if it need not be reported."""
+class Item(Struct):
+    """One object: as it was dumped, as it will be restored, and as it was first parsed."""
+
+    dumped: Document
+    manifest: Document
+    obj: Any
+
+    @property
+    def kind(self) -> str:
+        return str(self.obj.KIND)
+
+    @property
+    def subject(self) -> str:
+        return f"{self.kind}/{self.obj.key}"
+
+    @property
+    def status(self) -> Document:
+        """The status in the dump."""
+        return mapping_at(self.dumped, "status")
 
 
-def mapping_at(value: Any, *path: str) -> Document:
-    """Return the mapping at a path, or {} if there is none."""
-    for name in path:
-        value = value.get(name) if isinstance(value, dict) else None
-    return value if isinstance(value, dict) else {}
+class Inventory:
+    """The objects that will be restored, by kind and key."""
 
+    def __init__(self) -> None:
+        self.report = Report()
+        self.tables: dict[str, dict[str, Item]] = {}
+        self._uids = 0
 
-def owner(document: Document) -> tuple[str, str]:
-    """Return the (kind, name) of an object's first owner, or ("", "")."""
-    references = mapping_at(document, "metadata").get("ownerReferences")
-    first = references[0] if isinstance(references, list) and references else None
-    return str(mapping_at(first).get("kind", "")), str(mapping_at(first).get("name", ""))
+    def __iter__(self) -> Iterator[Item]:
+        return (item for table in self.tables.values() for item in table.values())
 
+    def all(self, kind: str) -> list[Item]:
+        return list(self.tables.get(kind, {}).values())
 
-def as_manifest(document: Document) -> tuple[Document, KubeObject, list[str]]:
-    """Return (the manifest, the parsed object, the unsupported fields that were dropped). Raises SkippedObjectError."""
-    kind = document["kind"]
-    if kind in GENERATED_KINDS:
-        raise SkippedObjectError("")
-    if kind == "HorizontalPodAutoscaler":
-        raise SkippedObjectError(SKIP_AUTOSCALER)
-    metadata = mapping_at(document, "metadata")
-    kept = {
-        name: metadata[name] for name in ("name", "namespace", "labels", "annotations") if metadata.get(name)
-    }
-    manifest = {name: value for name, value in document.items() if name != "status" or kind == "Node"}
-    manifest["metadata"] = kept
-    if kind in _KINDS:
-        manifest = _KINDS[kind](document, manifest)
-    return _parse_dropping_unsupported(manifest)
+    def get(self, kind: str, key: str) -> Item | None:
+        return self.tables.get(kind, {}).get(key)
 
+    def remove(self, item: Item, reason: str) -> None:
+        """Leave an object out, and report why."""
+        del self.tables[item.kind][item.obj.key]
+        self.report.skip(item.kind.partition(".")[0], reason)
 
-def _pod(document: Document, manifest: Document) -> Document:
-    if mapping_at(document, "status").get("phase") in ("Succeeded", "Failed"):
-        raise SkippedObjectError(SKIP_FINISHED)
-    if owner(document)[0] == "Job":
-        raise SkippedObjectError(SKIP_JOB_POD)
-    return manifest
-
-
-def _replica_set(document: Document, manifest: Document) -> Document:
-    if not mapping_at(document, "spec").get("replicas"):
-        raise SkippedObjectError(SKIP_OLD_REVISION)
-    return manifest
-
-
-def _job(document: Document, manifest: Document) -> Document:
-    if mapping_at(document, "status").get("completionTime") or owner(document)[0] == "CronJob":
-        raise SkippedObjectError(SKIP_FINISHED)
-    spec = {
-        name: value
-        for name, value in mapping_at(manifest, "spec").items()
-        if name not in ("selector", "manualSelector")
-    }
-    template = mapping_at(spec, "template")
-    labels = {
-        name: value
-        for name, value in mapping_at(template, "metadata", "labels").items()
-        if name not in JOB_LABELS
-    }
-    return manifest | {
-        "spec": spec
-        | {"template": template | {"metadata": mapping_at(template, "metadata") | {"labels": labels}}}
-    }
-
-
-def _claim(document: Document, manifest: Document) -> Document:
-    """Unbind a claim from its original volume, so that its storage class finds or provisions another."""
-    spec = {name: value for name, value in mapping_at(manifest, "spec").items() if name != "volumeName"}
-    return manifest | {"spec": spec, "metadata": manifest["metadata"] | {"annotations": {}}}
-
-
-def _service(document: Document, manifest: Document) -> Document:
-    spec = mapping_at(manifest, "spec")
-    kept = {name: value for name, value in spec.items() if name != "clusterIP" or value == "None"}
-    return manifest | {"spec": kept}
-
-
-_KINDS = {
-    "Pod": _pod,
-    "ReplicaSet": _replica_set,
-    "Job": _job,
-    "PersistentVolumeClaim": _claim,
-    "Service": _service,
-}
-
-
-def _parse_dropping_unsupported(manifest: Document) -> tuple[Document, KubeObject, list[str]]:
-    """Parse a manifest, dropping unsupported fields one at a time."""
-    dropped: list[str] = []
-    while True:
+    def add(self, dumped: Document) -> Item | None:
+        """Add an object, or report why it is skipped and return None."""
+        kind = dumped["kind"]
+        if kind == "PriorityClass" and str(dumped["metadata"].get("name")).startswith("system-"):
+            return None  # Built in.
+        if reason := _skip_reason(dumped):
+            self.report.skip(kind, reason)
+            return None
         try:
-            return manifest, objects_of([manifest])[0], dropped
+            manifest = self._manifest(dumped)
+            _check_size(manifest)
+            item, dropped = _parse(dumped, manifest)
         except ManifestError as error:
-            refused = error.refused
-            where = str(refused.fields.get("where", ""))
-            droppable = (
-                refused.code in ("manifest-unsupported", "manifest-unknown-field")
-                and len(dropped) < FIELDS_MAX
-            )
-            if not droppable or not _remove_field(manifest, where):
-                raise SkippedObjectError(translate_code("refused", refused.code, refused.fields)) from None
-            dropped.append(re.sub(r"\[\d+\]", "", where))
+            self._report_unreadable(dumped, error)
+            return None
+        for field in dropped:
+            self.report.skip(kind, translate("import-skipped-field", field=field))
+            if _NOT_SIMULATED.search(field):
+                self.report.lack("field", f"{item.subject}: {field}", item.subject)
+        # The last duplicate wins, except that a manifest in the same directory does not replace a dumped object.
+        earlier = self.get(item.kind, item.obj.key)
+        if earlier is None or _is_live(item) or not _is_live(earlier):
+            self.tables.setdefault(item.kind, {})[item.obj.key] = item
+        return item
+
+    def _manifest(self, dumped: Document) -> Document:
+        self._uids += 1
+        given = dumped["metadata"]
+        metadata = {name: given[name] for name in ("name", "namespace", "labels") if given.get(name)}
+        # A dump is not what its owners applied, so their next `kubectl apply` must not remove its other fields.
+        metadata["annotations"] = {**mapping_at(given, "annotations"), LAST_APPLIED: UNRECORDED}
+        metadata["uid"] = f"{IMPORTED_UID}{self._uids}"
+        manifest = {name: value for name, value in dumped.items() if name != "status"}
+        manifest["metadata"] = metadata
+        if dumped["kind"] in _ADJUSTMENTS and isinstance(dumped.get("spec"), dict):
+            manifest["spec"] = _ADJUSTMENTS[dumped["kind"]](dumped["spec"])
+        return manifest
+
+    def _report_unreadable(self, dumped: Document, error: ManifestError) -> None:
+        kind, metadata, refused = dumped["kind"], dumped["metadata"], error.refused
+        key = key_of(str(metadata.get("namespace") or ""), str(metadata.get("name")))
+        if refused.code == "manifest-kind":
+            self.report.skip(kind, translate("import-skipped-kind"))
+        else:
+            self.report.skip(kind, f"{translate_code('refused', refused.code, refused.fields)} ({key})")
+        if kind in (*_ESSENTIAL_KINDS, *_WORKLOAD_KINDS):
+            subject = "" if kind in _ESSENTIAL_KINDS else f"{kind}/{key}"
+            self.report.lack("unreadable", f"{kind}/{key}", subject)
 
 
-def _remove_field(manifest: Document, where: str) -> bool:
-    """Remove the field at a path. Return False if it is not found."""
-    *path, last = re.findall(r"[^.\[\]]+", where)
+def owner_of(dumped: Document) -> Document:
+    """Return the reference to an object's controller, or else to its first owner, or {}."""
+    references = mappings_in(mapping_at(dumped, "metadata"), "ownerReferences")
+    named = [one for one in references if {type(one.get("kind")), type(one.get("name"))} == {str}]
+    return next((one for one in named if one.get("controller")), named[0] if named else {})
+
+
+def _check_size(manifest: Document) -> None:
+    size = len(msgspec.json.encode(manifest))
+    if size > OBJECT_BYTES_MAX:
+        raise ManifestError("manifest-too-large", "object", size=size, high=OBJECT_BYTES_MAX)
+    check_bounds([manifest])
+
+
+def _is_live(item: Item) -> bool:
+    return "uid" in item.dumped["metadata"] or bool(item.status)
+
+
+def _skip_reason(dumped: Document) -> str:
+    kind, status = dumped["kind"], mapping_at(dumped, "status")
+    if kind == "HorizontalPodAutoscaler":
+        return translate("import-skipped-autoscaler")
+    if kind == "Pod" and status.get("phase") in ("Succeeded", "Failed"):
+        return translate("import-skipped-finished")
+    if kind == "Job":
+        ends = [conditions_of(dumped).get(name, {}).get("status") for name in ("Complete", "Failed")]
+        return translate("import-skipped-finished") if status.get("completionTime") or "True" in ends else ""
+    if kind == "ReplicaSet" and mapping_at(dumped, "spec").get("replicas") == 0:
+        return "" if count_in(status, "replicas") else translate("import-skipped-old-revision")
+    return ""
+
+
+def _job_spec(spec: Document) -> Document:
+    """Remove the selector and labels that the API server generated."""
+    template = mapping_at(spec, "template")
+    labels = mapping_at(template, "metadata", "labels")
+    metadata = mapping_at(template, "metadata") | {
+        "labels": {name: value for name, value in labels.items() if name not in JOB_LABELS}
+    }
+    kept = {name: value for name, value in spec.items() if name not in ("selector", "manualSelector")}
+    return kept | {"template": template | {"metadata": metadata}}
+
+
+def _service_spec(spec: Document) -> Document:
+    return {name: value for name, value in spec.items() if name != "clusterIP" or value == "None"}
+
+
+_ADJUSTMENTS: dict[str, Callable[[Document], Document]] = {"Job": _job_spec, "Service": _service_spec}
+
+
+def _parse(dumped: Document, manifest: Document) -> tuple[Item, list[str]]:
+    """Parse a manifest, dropping unsupported fields one at a time. Return those too. Raises ManifestError."""
+    dropped: list[str] = []
+    for _ in range(FIELDS_MAX):
+        try:
+            return Item(dumped, manifest, read_restored(manifest)), dropped
+        except ManifestError as error:
+            where = str(error.refused.fields.get("where", ""))
+            parent, name = _locate(manifest, where)
+            # The API server prints "" for some fields that are unset, and templates may have a system priority.
+            harmless = parent.get(name) == "" or (name == "priority" and "priorityClassName" in parent)
+            unsupported = error.refused.code in ("manifest-unsupported", "manifest-unknown-field")
+            if name not in parent or not (harmless or unsupported or ".annotations[" in where):
+                raise
+            del parent[name]
+            dropped += [] if harmless else [re.sub(r"\[\d+\]", "", where)]
+    return Item(dumped, manifest, read_restored(manifest)), list(dict.fromkeys(dropped))
+
+
+def _locate(manifest: Document, where: str) -> tuple[Document, str]:
+    """Return the mapping that holds the field at a path, or {}, and the field's name."""
+    *path, last = [key or name for key, name in re.findall(r"\[([^\]]+)\]|([^.\[\]]+)", where)] or [""]
     parent: Any = manifest
     for name in path:
         if isinstance(parent, list) and name.isdigit() and int(name) < len(parent):
             parent = parent[int(name)]
-        elif isinstance(parent, dict) and name in parent:
-            parent = parent[name]
         else:
-            return False
-    return isinstance(parent, dict) and parent.pop(last, None) is not None
+            parent = parent.get(name) if isinstance(parent, dict) else None
+    return parent if isinstance(parent, dict) else {}, last

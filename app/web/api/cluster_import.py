@@ -1,50 +1,150 @@
-"""REST route to start a run from a dump of a real cluster."""
+"""REST routes that take a dump of a real cluster: start a run from it, or predict a drain or the loss of a zone."""
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, Literal, Self
 
-from flask import Response, jsonify, make_response
-from pydantic import BaseModel, Field
+from flask import Response, jsonify, make_response, request
+from pydantic import BaseModel, Field, model_validator
 
-from app.scenarios.cluster_import import read_cluster
-from app.server.cluster_import import open_cluster
-from app.server.offload import parse_in_thread
+from app.experiments.disruption import Question
+from app.experiments.disruption.results import DRAIN, LOSE_ZONE
+from app.i18n import translate
+from app.scenarios.cluster_import.dump import UPLOAD_BYTES_MAX
+from app.server.cluster_import import ClusterService
 from app.server.service import Synod
-from app.web.access import driver_only
+from app.web.access import driver_only, role
 from app.web.api import blueprint
 from app.web.api.models import SeedField, Strict
 
 
-class ClusterText(Strict):
-    """objects: the output of `kubectl get nodes,pods,deployments,... -A -o yaml`. scenario: supplies all other
-    settings.
-    """
+class ClusterDump(Strict):
+    """objects: the output of `kubectl get ... -A -o yaml` or `-o json`, or of `kubectl cluster-info dump`."""
 
-    objects: str = Field(min_length=1, max_length=8_000_000)
+    objects: str = Field(min_length=1, max_length=UPLOAD_BYTES_MAX)
+
+
+class ClusterText(ClusterDump):
+    """objects: a cluster dump. scenario: supplies all other settings."""
+
     scenario: str = Field("datacenter", min_length=1, max_length=100)
     seed: SeedField = 42
 
 
+class ClusterQuestion(ClusterDump):
+    """A cluster dump, and exactly one of: a node to drain, a zone to lose, or `each_node` to drain each in turn."""
+
+    drain: str | None = Field(None, min_length=1, max_length=253)
+    lose_zone: str | None = Field(None, min_length=1, max_length=253)
+    each_node: bool = False
+    seed: SeedField = 42
+
+    @model_validator(mode="after")
+    def _has_one_action(self) -> Self:
+        if sum(map(bool, (self.drain, self.lose_zone, self.each_node))) != 1:
+            raise ValueError(translate("whatif-one-action", choices="drain, lose_zone, each_node"))
+        return self
+
+
 class ClusterRun(BaseModel):
-    """counts: the number of objects by kind. left_out: what was skipped, and why."""
+    """counts: the number of objects by kind. left_out: what was skipped, and why. assumed: what the import assumed."""
 
     run: str
     counts: dict[str, int]
     left_out: list[str]
+    assumed: list[str]
+
+
+class ClusterTargets(BaseModel):
+    """The nodes and zones of a dump."""
+
+    nodes: list[str]
+    zones: list[str]
+
+
+class PodMove(BaseModel):
+    """A pod that is replaced on another node. preempted: it had to make room for a pod of higher priority."""
+
+    pod: str
+    workload: str
+    node: str
+    to: str
+    preempted: bool
+
+
+class PodProblem(BaseModel):
+    """A pod that does not end up running elsewhere. budgets: the PodDisruptionBudgets that block its eviction."""
+
+    pod: str
+    workload: str
+    node: str
+    reason: str
+    budgets: list[str]
+
+
+class WorkloadOutage(BaseModel):
+    """A workload that loses all its ready replicas. recovers: it has ready replicas again in the end."""
+
+    workload: str
+    replicas: int
+    recovers: bool
+
+
+class ClusterPrediction(BaseModel):
+    """The outcome for one node or zone. unknown: what the dump lacks, or why else the outcome is uncertain."""
+
+    action: Literal["drain", "lose-zone"]
+    target: str
+    verdict: Literal["safe", "unsafe", "unknown"]
+    moved: list[PodMove]
+    pending: list[PodProblem]
+    blocked: list[PodProblem]
+    lost: list[PodProblem]
+    outages: list[WorkloadOutage]
+    risks: list[str]
+    unknown: list[str]
+
+
+class ClusterPredictions(BaseModel):
+    """The predictions, the worst of their verdicts, and what the import assumed and skipped."""
+
+    verdict: Literal["safe", "unsafe", "unknown"]
+    results: list[ClusterPrediction]
+    assumed: list[str]
+    left_out: list[str]
+
+
+def _allow_large_dump() -> None:
+    """Raise the request size limit for users who may import. Runs before the body is read."""
+    if role() == "drive":
+        request.max_content_length = UPLOAD_BYTES_MAX
 
 
 def cluster_import_api(synod: Synod) -> Any:
     """Create the blueprint."""
-    api = blueprint("own-cluster", "Runs imported from a dump of a real cluster.")
+    api = blueprint("own-cluster", "Runs and predictions from a dump of a real cluster.")
+    api.before_request(_allow_large_dump)
+    clusters = ClusterService(synod)
 
     @api.post("/clusters", responses={201: ClusterRun})
     @driver_only
     def bring_cluster(body: ClusterText) -> Response:
         """Start a run with the nodes and workloads of a cluster dump. Secret values are discarded."""
-        cluster = parse_in_thread(lambda: read_cluster(body.objects), len(body.objects))
-        meta = open_cluster(synod, cluster, body.scenario, body.seed)
-        response = {"run": meta["run"], "counts": cluster.counts, "left_out": list(cluster.left_out)}
-        return make_response(jsonify(response), 201)
+        run, cluster = clusters.open(body.objects, body.scenario, body.seed)
+        response = jsonify(run=run, counts=cluster.counts, left_out=cluster.left_out, assumed=cluster.assumed)
+        return make_response(response, 201)
+
+    @api.post("/clusters/targets", responses={200: ClusterTargets})
+    @driver_only
+    def list_cluster_targets(body: ClusterDump) -> Response:
+        """List the nodes and zones of a cluster dump. Nothing is stored."""
+        return jsonify(clusters.targets(body.objects))
+
+    @api.post("/clusters/what-if", responses={200: ClusterPredictions})
+    @driver_only
+    def predict_disruption(body: ClusterQuestion) -> Response:
+        """Predict what draining a node or losing a zone does to the cluster in a dump. Nothing is stored."""
+        question = Question(LOSE_ZONE, body.lose_zone) if body.lose_zone else Question(DRAIN, body.drain)
+        return jsonify(clusters.predict(body.objects, question, body.seed))
 
     return api

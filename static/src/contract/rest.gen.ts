@@ -174,17 +174,57 @@ export interface ClassStatus {
   screen: string;
 }
 
-/** counts: the number of objects by kind. left_out: what was skipped, and why. */
+/** objects: the output of `kubectl get ... -A -o yaml` or `-o json`, or of `kubectl cluster-info dump`. */
+export interface ClusterDump {
+  objects: string;
+}
+
+/** The outcome for one node or zone. unknown: what the dump lacks, or why else the outcome is uncertain. */
+export interface ClusterPrediction {
+  action: 'drain' | 'lose-zone';
+  blocked: readonly PodProblem[];
+  lost: readonly PodProblem[];
+  moved: readonly PodMove[];
+  outages: readonly WorkloadOutage[];
+  pending: readonly PodProblem[];
+  risks: readonly string[];
+  target: string;
+  unknown: readonly string[];
+  verdict: 'safe' | 'unsafe' | 'unknown';
+}
+
+/** The predictions, the worst of their verdicts, and what the import assumed and skipped. */
+export interface ClusterPredictions {
+  assumed: readonly string[];
+  left_out: readonly string[];
+  results: readonly ClusterPrediction[];
+  verdict: 'safe' | 'unsafe' | 'unknown';
+}
+
+/** A cluster dump, and exactly one of: a node to drain, a zone to lose, or `each_node` to drain each in turn. */
+export interface ClusterQuestion {
+  drain?: string | null;
+  each_node?: boolean;
+  lose_zone?: string | null;
+  objects: string;
+  seed?: number;
+}
+
+/** counts: the number of objects by kind. left_out: what was skipped, and why. assumed: what the import assumed. */
 export interface ClusterRun {
+  assumed: readonly string[];
   counts: Readonly<Record<string, number>>;
   left_out: readonly string[];
   run: string;
 }
 
-/**
- * objects: the output of `kubectl get nodes,pods,deployments,... -A -o yaml`. scenario: supplies all other
- * settings.
- */
+/** The nodes and zones of a dump. */
+export interface ClusterTargets {
+  nodes: readonly string[];
+  zones: readonly string[];
+}
+
+/** objects: a cluster dump. scenario: supplies all other settings. */
 export interface ClusterText {
   objects: string;
   scenario?: string;
@@ -797,6 +837,24 @@ export interface PaceWish {
   until?: string | null;
 }
 
+/** A pod that is replaced on another node. preempted: it had to make room for a pod of higher priority. */
+export interface PodMove {
+  node: string;
+  pod: string;
+  preempted: boolean;
+  to: string;
+  workload: string;
+}
+
+/** A pod that does not end up running elsewhere. budgets: the PodDisruptionBudgets that block its eviction. */
+export interface PodProblem {
+  budgets: readonly string[];
+  node: string;
+  pod: string;
+  reason: string;
+  workload: string;
+}
+
 /**
  * virtual_per_s, wall_per_s: commands committed per virtual second and per real second.
  *
@@ -1276,4 +1334,11 @@ export interface WorkloadModel {
   commands: number;
   name: string;
   until_s: number;
+}
+
+/** A workload that loses all its ready replicas. recovers: it has ready replicas again in the end. */
+export interface WorkloadOutage {
+  recovers: boolean;
+  replicas: number;
+  workload: string;
 }

@@ -10,6 +10,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   const runs = new Lazy(() => import('../panels/runs/Runs.svelte'));
   const addNodeForm = new Lazy(() => import('./AddNodeForm.svelte'));
   const autoscalerForm = new Lazy(() => import('./AutoscalerForm.svelte'));
+  const clusterReport = new Lazy(() => import('./ClusterReport.svelte'));
   const deschedulerForm = new Lazy(() => import('./DeschedulerForm.svelte'));
   const invite = new Lazy(() => import('../audience/Invite.svelte'));
   const keysHelp = new Lazy(() => import('./KeysHelp.svelte'));
@@ -86,4 +87,5 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 {:else if dialogs.opened?.name === 'runs'}
   <LazyView of={runs} onclose={closeRuns} />
 {/if}
+{#if dialogs.imported !== null}<LazyView of={clusterReport} notes={dialogs.imported} onclose={() => (dialogs.imported = null)} />{/if}
 {#if dialogs.replayed.length > 0}<LazyView of={replayReport} runs={dialogs.replayed} onclose={() => (dialogs.replayed = [])} />{/if}

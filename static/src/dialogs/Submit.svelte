@@ -1,18 +1,19 @@
 <!--
 @component
-Submits work to the cluster: identical tasks, a manifest, a computation or a trace.
+Submits work to the cluster: identical tasks, a manifest, a computation or a trace. The last tab takes a real cluster instead.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
   import { ui } from '../i18n';
+  import ClusterForm from './ClusterForm.svelte';
   import ComputationForm from './ComputationForm.svelte';
   import Dialog from '../widgets/Dialog.svelte';
   import ManifestForm from './ManifestForm.svelte';
   import TasksForm from './TasksForm.svelte';
   import TraceForm from './TraceForm.svelte';
 
-  type Tab = 'tasks' | 'manifest' | 'computation' | 'trace';
-  const TABS = { tasks: TasksForm, manifest: ManifestForm, computation: ComputationForm, trace: TraceForm } as const;
+  type Tab = 'tasks' | 'manifest' | 'computation' | 'trace' | 'cluster';
+  const TABS = { tasks: TasksForm, manifest: ManifestForm, computation: ComputationForm, trace: TraceForm, cluster: ClusterForm } as const;
   const NAMES = Object.keys(TABS) as Tab[];
 
   interface Props {
@@ -47,7 +48,7 @@ Submits work to the cluster: identical tasks, a manifest, a computation or a tra
 </Dialog>
 
 <style>
-  .tabs { display: flex; gap: 4px; border-bottom: 1px solid var(--line); margin-bottom: 16px; }
+  .tabs { display: flex; flex-wrap: wrap; gap: 4px; border-bottom: 1px solid var(--line); margin-bottom: 16px; }
   .tabs button { padding: 6px 10px; font-weight: 600; color: var(--ink-3); border-bottom: 2px solid transparent; margin-bottom: -1px; }
   .tabs button[aria-selected='true'] { color: var(--ink); border-color: var(--ink); }
   .tabs button:hover { color: var(--ink); }

@@ -7,6 +7,12 @@ export interface Tables {
   nodes?: File;
 }
 
+/** What the import of a real cluster assumed and skipped. */
+export interface ImportNotes {
+  assumed: readonly string[];
+  left_out: readonly string[];
+}
+
 export interface Opened {
   name: DialogName;
   /** A tab for "submit", a node for "taint", a pool for "node-pool", "Pod/default/web" for "yaml". */
@@ -21,6 +27,7 @@ class Dialogs {
   opened = $state.raw<Opened | null>(null);
   /** Runs whose replay warnings are shown. Separate from `opened`, which is cleared when the new run opens. */
   replayed = $state.raw<readonly string[]>([]);
+  imported = $state.raw<ImportNotes | null>(null);
 
   open(name: DialogName, subject?: string, text?: string, tables?: Tables): void {
     this.opened = { name, subject, text, tables };

@@ -4,6 +4,7 @@ import { kindOf } from './new_run';
 it.each([
   ['cluster', 'apiVersion: v1\nitems:\n- apiVersion: v1\n  kind: Node\n  metadata: {name: a}\nkind: List\n'],
   ['cluster', '{\n  "apiVersion": "v1",\n  "items": [{"kind": "Node"}],\n  "kind": "List"\n}'],
+  ['cluster', '{"kind":"NodeList","apiVersion":"v1","items":[]}'],
   ['manifest', 'apiVersion: v1\nkind: Node\nmetadata: {name: a}\n'],
   ['manifest', 'apiVersion: v1\nitems:\n- kind: Pod\nkind: List\n'],
   ['scenario', 'name: mine\nmachines:\n- {node: s1, role: storage}\n'],

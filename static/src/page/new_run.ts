@@ -34,7 +34,7 @@ export type UploadKind = 'run' | 'cluster' | 'scenario' | 'trace' | 'manifest';
 export function kindOf(text: string): UploadKind {
   if (/^\s*\{/.test(text) && /^\{?\s{0,4}"synod": ?\d/m.test(text)) return 'run';
   if (/^[^{:\n]*[,;\t"]cpu[_ -]milli\b/im.test(text)) return 'trace';
-  if (/^kind: "?List|^ *"kind": "List"/m.test(text) && /kind"?: "?Node\b/.test(text)) return 'cluster';
+  if (/^kind: "?(?:Node)?List|"kind": ?"(?:Node)?List"/m.test(text) && /kind"?: ?"?Node(?:List)?\b/.test(text)) return 'cluster';
   return /^machines:/m.test(text) || /^ *"machines":/m.test(text) ? 'scenario' : 'manifest';
 }
 
@@ -84,8 +84,8 @@ async function createAndOpen(app: AppState, params: NewRunRequest): Promise<bool
   history.pushState(null, '', `/r/${encodeURIComponent(created.run)}`);
   await app.open(created.run, created.at);
   if (created.sentence !== undefined) app.toasts.info(ui('file-opened', { sentence: created.sentence }));
-  const [first, ...more] = created.left_out ?? [];
-  if (first !== undefined) app.toasts.info(ui('cluster-left-out', { first, more: more.length || '' }));
+  const { assumed = [], left_out = [] } = created;
+  if (assumed.length + left_out.length > 0) dialogs.imported = { assumed, left_out };
   const missing = (created.not_opened ?? []).map(([run, why]) => ui('file-left-out', { run, why }));
   if (missing.length > 0) app.toasts.failed(new Error(missing.join(' ')));
   dialogs.replayed = created.warned ?? [];
@@ -94,6 +94,7 @@ async function createAndOpen(app: AppState, params: NewRunRequest): Promise<bool
 
 interface CreatedRun {
   run: string;
+  assumed?: readonly string[];
   left_out?: readonly string[];
   sentence?: string;
   at?: { us: number };

@@ -554,6 +554,7 @@ ui-toast-submit-computation = Submitted the computation in { $pieces } { $pieces
    *[other] pieces
   }.
 ui-toast-replay-trace = Started replaying the trace.
+ui-toast-restore-objects = Restored the imported objects.
 ui-toast-many-kill = Killed { $count } { $count ->
     [one] machine
    *[other] machines
@@ -850,7 +851,6 @@ ui-runs-link = or a self-contained link
 ui-runs-link-invalid = This link does not contain a run. Copy the self-contained link from the Share dialog.
 ui-scenario-file = or a file: a saved run, a scenario or a cluster export
 ui-cluster-from = To import your own cluster, use the output of kubectl get nodes,pods,deployments,replicasets,statefulsets,daemonsets -A -o yaml.
-ui-cluster-left-out = Skipped: { $first }{ OPTIONAL($more, before: " and ", after: " more") }
 ui-drop-here = Drop a saved run, a run database, a manifest, a scenario, a trace or the output of kubectl get
 ui-drop-unknown = Cannot open { $name }: it is not a saved run, manifest, scenario, trace or cluster export
 ui-drop-one = These files cannot be imported together. Drop one at a time
@@ -878,6 +878,22 @@ ui-submit-tasks = Tasks
 ui-submit-manifest = Manifest
 ui-submit-computation = Computation
 ui-submit-trace = Trace
+ui-submit-cluster = Real cluster
+ui-cluster-about = Find out what a drain or the loss of a zone would do to your own cluster, or start a run from it. First export the cluster:
+ui-cluster-files = Dump files
+ui-cluster-in-file = { $names }: { $problem }
+ui-cluster-question = What to predict
+ui-cluster-drain = Drain a node
+ui-cluster-lose-zone = Lose a zone
+ui-cluster-each-node = Drain each node by itself
+ui-cluster-node = Node
+ui-cluster-zone = Zone
+ui-cluster-predict = Predict
+ui-cluster-start = Start a run
+ui-cluster-working = Working…
+ui-cluster-imported = Cluster imported
+ui-cluster-assumed = Assumed
+ui-cluster-skipped = Skipped
 ui-watching-only = Read-only: commands need the drive token and a connection.
 ui-tasks-how-many = Number of tasks
 ui-cpu-each = CPU per task (millicores)

@@ -70,6 +70,7 @@ cli-timed-out = timed out
 cli-not-synod = The server at { $url } is not a Synod server. Pass the correct URL with --server.
 cli-http-error = The server responded with { $status }.
 cli-using-run = Using run { $run }.
+cli-only-once = it can be given only once
 cli-in-run = Run { $run }: { $message }
 cli-kv-ok = OK
 cli-kv-no-value = (no value)
@@ -115,12 +116,15 @@ cli-open-stopped = The replay was cancelled.
 cli-open-skipped = Skipped run { $run }: { $reason }
 cli-open-incomplete = { $skipped } of { $total } runs could not be opened.
 cli-import-count =
-    { $number } { $kind }{ $count ->
-        [one] {""}
-       *[other] s
+    { $number } { $kind }{ $ending ->
+        [none] {""}
+        [es] es
+       *[s] s
     }
 cli-import-summary = Run { $run } has { $counts }.
 cli-import-skipped = Skipped: { $reason }
+cli-import-assumed = Assumed: { $assumption }
+cli-import-sending = Importing { $number } objects. The run list in the dashboard shows the progress.
 cli-import-no-files = Directory { $path } has no files with the extensions { $suffixes }.
 
 ## Recorded runs

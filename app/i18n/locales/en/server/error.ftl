@@ -249,7 +249,7 @@ error-until-unknown = until { $condition }: unknown condition. { $hint }
 
 error-import-no-usable-node = No Node in this file can be imported. { $problem }.
 error-import-no-node = This file contains no Node. To export a cluster, run kubectl get nodes,pods,deployments,... -A -o yaml.
-error-import-too-many = The import would create { $count } objects; the limit is { $limit }.
+error-import-too-many = The dump has { $count }{ OPTIONAL($kind, before: " ") } objects; the limit is { $limit }.
 error-yaml-at-line = Line { $line }: invalid YAML: { $problem }.
 error-yaml = Invalid YAML: { $problem }.
 error-import-truncated = This file is truncated: kubectl prints `kind: List` last, and it is missing.

@@ -52,6 +52,7 @@ help-runs-resume = Load a recorded run so that it can continue.
 help-runs-branch = Start a run that shares its past with another run.
 help-runs-open = Replay a saved .synod file as a new run.
 help-runs-import-cluster = Start a run from a dump of a real cluster.
+help-what-if = Predict a drain or zone failure in a real cluster.
 help-runs-replay-trace = Start a run that replays a production trace.
 help-node = Kill, restart, add, drain, label and taint nodes.
 help-node-kill = Crash a node.

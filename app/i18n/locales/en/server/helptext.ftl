@@ -86,10 +86,15 @@ helptext-runs-branch = The new run starts paused at the branch point, and takes 
 helptext-runs-branch--at = Virtual time to branch at. Defaults to the last entry.
 helptext-runs-open = Reports whether the replay is identical to the original run.
 helptext-runs-open--file = A .synod file, or the SQLite database of another Synod server. All runs in a database are opened, oldest first.
-helptext-runs-import-cluster = Secret values are removed before anything is sent to the server.
-helptext-runs-import-cluster--paths = Output of 'kubectl get nodes,pods,deployments,... -A -o yaml', or a directory of such files; - reads stdin.
 helptext-runs-replay-trace--nodes = CSV file with the nodes of the trace.
 helptext-runs-replay-trace--pods = CSV file with the pods of the trace.
+helptext-runs-import-cluster = Secret values are removed before anything is sent to the server. Afterwards, 'kubeconfig', 'node drain' and commands that name an imported node use the new run, until you run 'runs new'.
+helptext-runs-import-cluster--paths = Output of 'kubectl get ... -A -o yaml' or '-o json' or of 'kubectl cluster-info dump', or a directory of such files; - reads stdin.
+helptext-what-if = Shows which pods move, which stay Pending and why, which budget blocks, and which workloads lose all replicas. Exits with status 0 if that is safe, 1 if it is unsafe, and 3 if the dump does not allow an answer.
+helptext-what-if--paths = Output of 'kubectl get ... -A -o yaml' or '-o json' or of 'kubectl cluster-info dump', or a directory of such files; - reads stdin.
+helptext-what-if--drain = Drain this node.
+helptext-what-if--lose-zone = Lose all nodes of this zone at once.
+helptext-what-if--each-node = Drain each node by itself, starting from the dump each time.
 
 ## node
 

@@ -38,6 +38,7 @@ cli-timed-out = 超时
 cli-not-synod = { $url } 上的服务器不是 Synod。请用 --server 指定正确的 URL。
 cli-http-error = 服务器返回了 { $status }。
 cli-using-run = 正在使用运行 { $run }。
+cli-only-once = 只能指定一次
 cli-in-run = 运行 { $run }：{ $message }
 cli-kv-ok = 成功
 cli-kv-no-value = （无值）
@@ -85,6 +86,8 @@ cli-open-incomplete = { $total } 次运行中有 { $skipped } 次无法打开。
 cli-import-count = { $number } 个 { $kind }
 cli-import-summary = 运行 { $run } 包含 { $counts }。
 cli-import-skipped = 已跳过：{ $reason }
+cli-import-assumed = 假设：{ $assumption }
+cli-import-sending = 正在导入 { $number } 个对象。可在仪表盘的运行列表中查看进度。
 cli-import-no-files = 目录 { $path } 中没有扩展名为 { $suffixes } 的文件。
 
 ## Recorded runs

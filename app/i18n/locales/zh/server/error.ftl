@@ -255,7 +255,7 @@ error-until-unknown = until { $condition }：未知的条件。{ $hint }
 
 error-import-no-usable-node = 该文件中没有可导入的 Node。{ $problem }。
 error-import-no-node = 该文件中没有 Node。要导出集群，请运行 kubectl get nodes,pods,deployments,... -A -o yaml。
-error-import-too-many = 导入将创建 { $count } 个对象，而上限是 { $limit }。
+error-import-too-many = 导出文件中有 { $count } 个{ OPTIONAL($kind, before: " ", after: " ") }对象，而上限是 { $limit }。
 error-yaml-at-line = 第 { $line } 行：YAML 无效：{ $problem }。
 error-yaml = YAML 无效：{ $problem }。
 error-import-truncated = 该文件不完整：kubectl 最后会输出 `kind: List`，但文件中没有。

@@ -52,6 +52,7 @@ help-runs-resume = 加载已记录的运行，使其可以继续。
 help-runs-branch = 从另一次运行的某个时刻创建分支。
 help-runs-open = 将保存的 .synod 文件重放为新的运行。
 help-runs-import-cluster = 根据真实集群的导出文件启动一次运行。
+help-what-if = 预测排空节点或失去可用区对真实集群的影响。
 help-runs-replay-trace = 启动一次重放生产轨迹的运行。
 help-node = 终止、重启、添加、腾空节点，设置标签和污点。
 help-node-kill = 使节点崩溃。

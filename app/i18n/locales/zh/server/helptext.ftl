@@ -86,10 +86,15 @@ helptext-runs-branch = 新的运行在分支点处于暂停状态，此后独立
 helptext-runs-branch--at = 创建分支的虚拟时间。默认为最后一条条目。
 helptext-runs-open = 报告重放结果是否与原始运行完全一致。
 helptext-runs-open--file = .synod 文件，或另一个 Synod 服务器的 SQLite 数据库。对于数据库，将从最早的开始打开其中所有运行。
-helptext-runs-import-cluster = Secret 的值会在发送给服务器之前被移除。
-helptext-runs-import-cluster--paths = 'kubectl get nodes,pods,deployments,... -A -o yaml' 的输出，或包含此类文件的目录；- 表示标准输入。
 helptext-runs-replay-trace--nodes = 包含轨迹中节点的 CSV 文件。
 helptext-runs-replay-trace--pods = 包含轨迹中 Pod 的 CSV 文件。
+helptext-runs-import-cluster = Secret 的值会在发送给服务器之前被移除。此后，'kubeconfig'、'node drain' 以及指定了已导入节点的命令都会使用新的运行，直到你执行 'runs new'。
+helptext-runs-import-cluster--paths = 'kubectl get ... -A -o yaml'、'-o json' 或 'kubectl cluster-info dump' 的输出，或包含此类文件的目录；- 表示标准输入。
+helptext-what-if = 显示哪些 Pod 会迁移、哪些保持 Pending 及其原因、哪个干扰预算会阻塞，以及哪些工作负载会失去全部副本。安全时退出状态为 0，不安全时为 1，无法根据导出文件确定时为 3。
+helptext-what-if--paths = 'kubectl get ... -A -o yaml'、'-o json' 或 'kubectl cluster-info dump' 的输出，或包含此类文件的目录；- 表示标准输入。
+helptext-what-if--drain = 排空此节点。
+helptext-what-if--lose-zone = 同时失去此可用区的所有节点。
+helptext-what-if--each-node = 分别排空每个节点，每次都从导出文件的状态开始。
 
 ## node
 

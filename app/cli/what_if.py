@@ -1,0 +1,100 @@
+"""`synod what-if`: predict what draining a node or losing a zone does to a real cluster, without a server."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator
+from typing import TYPE_CHECKING
+
+import click
+
+from app.cli.base import command
+from app.cli.click_messages import only_once
+from app.cli.import_cluster import print_report
+from app.cli.options import seed_option
+from app.cli.output import print_json
+from app.i18n import translate
+
+if TYPE_CHECKING:
+    from app.experiments.disruption.results import Prediction
+
+EXIT_STATUS = {"safe": 0, "unsafe": 1, "unknown": 3}
+
+
+@command("what-if")
+@click.argument("paths", metavar="DUMP...", nargs=-1, required=True)
+@click.option("--drain", metavar="NODE", multiple=True, callback=only_once)
+@click.option("--lose-zone", metavar="ZONE", multiple=True, callback=only_once)
+@click.option("--each-node", is_flag=True)
+@seed_option
+@click.option("--json", "as_json", is_flag=True)
+def what_if(
+    paths: tuple[str, ...],
+    drain: str | None,
+    lose_zone: str | None,
+    each_node: bool,
+    seed: int,
+    as_json: bool,
+) -> None:
+    """Print the prediction, and exit with the status of its verdict."""
+    import msgspec
+
+    from app.cli.dump_files import in_files, read_dump
+    from app.experiments.disruption import Question, predict
+    from app.experiments.disruption.results import DRAIN, LOSE_ZONE
+    from app.scenarios import ScenarioError
+    from app.scenarios.cluster_import import read_cluster
+
+    if (drain is not None) + (lose_zone is not None) + each_node != 1:
+        raise click.UsageError(translate("whatif-one-action", choices="--drain, --lose-zone, --each-node"))
+    question = Question(DRAIN, drain) if lose_zone is None else Question(LOSE_ZONE, lose_zone)
+    dump, unrelated = read_dump(paths)
+    try:
+        found = predict(read_cluster(dump), question, seed, _show_progress)
+    except ScenarioError as error:
+        raise in_files(paths, error) from None
+    found = msgspec.structs.replace(found, left_out=(*unrelated, *found.left_out))
+    if as_json:
+        print_json(msgspec.to_builtins(found))
+    else:
+        print_report(found.left_out, found.assumed)
+        for prediction in found.results:
+            click.echo("\n".join(_lines(prediction, list_moves=not each_node)))
+    sys.exit(EXIT_STATUS[found.verdict])
+
+
+def _show_progress(done: int, total: int) -> bool:
+    if total > 1 and sys.stderr.isatty():
+        line = translate("whatif-progress", number=done + 1, total=total)
+        click.echo(f"\r{line}", err=True, nl=done + 1 == total)
+    return True
+
+
+def _lines(prediction: Prediction, list_moves: bool) -> Iterator[str]:
+    verdict = translate(f"whatif-verdict-{prediction.verdict}")
+    yield translate(
+        f"whatif-{prediction.action}", target=prediction.target, verdict=verdict, count=len(prediction.moved)
+    )
+    moves = [
+        translate("whatif-move", pod=one.pod, to=one.to, preempted=one.preempted) for one in prediction.moved
+    ]
+    sections = {
+        "unknown": prediction.unknown,
+        "risks": prediction.risks,
+        **{
+            name: [
+                translate("whatif-problem", pod=one.pod, reason=one.reason)
+                for one in getattr(prediction, name)
+            ]
+            for name in ("blocked", "pending", "lost")
+        },
+        "outages": [
+            translate("whatif-outage", workload=one.workload, recovers=one.recovers)
+            for one in prediction.outages
+        ],
+        "moved": moves if list_moves else [],
+    }
+    for name, lines in sections.items():
+        if lines:
+            yield "  " + translate(f"whatif-heading-{name}")
+            yield from (f"    {line}" for line in lines)

@@ -1,0 +1,126 @@
+"""Find the gaps of an import that bear on one outcome."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from app.experiments.disruption.outcome import Outcome, budgets_of, owners_of, workload_of
+from app.experiments.disruption.simulation import Baseline
+from app.i18n import translate
+from app.orchestration.objects.affinity import PodAffinityTerm
+from app.orchestration.objects.node import NO_SCHEDULE
+from app.orchestration.objects.pod import Pod, PodSpec
+from app.orchestration.objects.requests import requests_of
+from app.orchestration.objects.selector import selects
+from app.orchestration.store import ObjectStore
+from app.scenarios.cluster_import import ImportedCluster
+from app.scenarios.cluster_import.report import Gap, some_names
+
+
+class Gaps:
+    """The gaps of a cluster, by subject."""
+
+    def __init__(self, cluster: ImportedCluster, baseline: Baseline) -> None:
+        self._store = baseline.store
+        self._by_subject: dict[str, list[Gap]] = {}
+        for gap in (*cluster.gaps, *_disagreements(cluster, baseline)):
+            self._by_subject.setdefault(gap.subject, []).append(gap)
+        terms = (term for pod in self._store.pods.values() for term in required_terms(pod.spec))
+        self._selects_namespaces = any(t.namespace_selector and not t.namespace_selector.empty for t in terms)
+
+    def general(self) -> list[Gap]:
+        """Return the gaps that concern every outcome."""
+        return self._by_subject.get("", [])
+
+    def of_pod(self, outcome: Outcome, pod: Pod) -> list[Gap]:
+        """Return the gaps that concern an affected pod."""
+        gaps = [gap for subject in self._subjects(pod) for gap in self._by_subject.get(subject, ())]
+        workload, new = workload_of(self._store, pod), outcome.replacements.get(pod.key)
+        if new is not None:
+            failed = any(problem.pod == pod.key for problem in outcome.prediction.pending)
+            gaps += _admission_gaps(workload, pod.spec, new.spec, failed)
+            if self._waits_for_itself(outcome, new):
+                gaps.append(Gap(translate("whatif-gap-self-affinity", workload=workload), optimistic=True))
+        if new is not None and pod.metadata.uid in outcome.trial.delayed and self._has_unready_sibling(pod):
+            gaps.append(Gap(translate("whatif-gap-unready", workload=workload), optimistic=True))
+        return gaps
+
+    def _subjects(self, pod: Pod) -> Iterator[str]:
+        store = self._store
+        yield from (f"{obj.KIND}/{obj.key}" for obj in (pod, *owners_of(store, pod)))
+        if self._selects_namespaces:
+            yield "Namespace/"
+        for key in budgets_of(store, pod):
+            yield f"PodDisruptionBudget/{key}"
+        for key, volume in pod.claims.items():
+            claim = store.get("PersistentVolumeClaim", key)
+            if volume.ephemeral is None:
+                yield f"PersistentVolumeClaim/{key}"
+            if claim is not None and (volume.ephemeral is not None or not claim.bound):
+                yield f"StorageClass/{claim.spec.storage_class_name}"
+
+    def _waits_for_itself(self, outcome: Outcome, new: Pod) -> bool:
+        """Check whether a pod requires affinity to its own kind, all of which leave.
+
+        Kubernetes does not retry it when the last of those is gone (kubernetes/kubernetes#141354), but Synod does.
+        """
+        affinity = new.spec.affinity.pod_affinity if new.spec.affinity else None
+        terms = affinity.required if affinity else ()
+
+        def matches(pod: Pod) -> bool:
+            same_namespace = pod.metadata.namespace == new.metadata.namespace
+            return same_namespace and all(selects(term.label_selector, pod.metadata.labels) for term in terms)
+
+        if not terms or not matches(new):
+            return False
+        placed = (pod for pod in self._store.pods.values() if pod.spec.node_name not in ("", *outcome.nodes))
+        return not any(map(matches, placed))
+
+    def _has_unready_sibling(self, pod: Pod) -> bool:
+        siblings = [one for owner in owners_of(self._store, pod)[:1] for one in self._store.pods_of(owner)]
+        return any(one.spec.node_name and not one.ready and not one.terminating for one in siblings)
+
+
+def required_terms(spec: PodSpec) -> list[PodAffinityTerm]:
+    """Return the required terms of a pod's affinity and anti-affinity to other pods."""
+    parts = (spec.affinity.pod_affinity, spec.affinity.pod_anti_affinity) if spec.affinity else ()
+    return [term for part in parts if part is not None for term in part.required]
+
+
+def _disagreements(cluster: ImportedCluster, baseline: Baseline) -> Iterator[Gap]:
+    """Yield a gap wherever the simulation contradicts the dump before anything has happened."""
+    store: ObjectStore = baseline.store
+    if not baseline.settled:
+        yield Gap(translate("whatif-gap-unsettled"))
+    placed = [key for key in cluster.unschedulable if key in store.pods and store.pods[key].spec.node_name]
+    if placed:
+        yield Gap(translate("whatif-gap-schedulable", names=some_names(placed)))
+    for key, allowed in cluster.disruptions_allowed.items():
+        simulated = store.budgets[key].status.disruptions_allowed
+        if simulated != allowed:
+            sentence = translate("whatif-gap-budget", budget=key, allowed=allowed, simulated=simulated)
+            yield Gap(sentence, f"PodDisruptionBudget/{key}", optimistic=simulated > allowed)
+
+
+def _admission_gaps(workload: str, old: PodSpec, new: PodSpec, pending: bool) -> list[Gap]:
+    """Report a pod that differs from its replacement. A webhook or a LimitRange would change that one too."""
+    before, after = requests_of(old), requests_of(new)
+    larger = any(amount > after.get(name, 0) for name, amount in before.items())
+    smaller = any(amount > before.get(name, 0) for name, amount in after.items())
+    tolerant = any(one.effect in ("", NO_SCHEDULE) and one not in new.tolerations for one in old.tolerations)
+    easier = pending and (smaller or tolerant)
+    if not (larger or easier or _constraints(old) != _constraints(new)):
+        return []
+    return [Gap(translate("whatif-gap-admission", workload=workload), optimistic=not easier)]
+
+
+def _constraints(spec: PodSpec) -> object:
+    """Summarise the hard constraints. The API server adds to the selectors of a pod's terms, so only keys count."""
+    node_affinity = spec.affinity.node_affinity if spec.affinity else None
+    return (
+        spec.node_selector,
+        node_affinity and node_affinity.required,
+        [term.topology_key for term in required_terms(spec)],
+        [one.topology_key for one in spec.topology_spread_constraints],
+        spec.priority,
+    )

@@ -1,0 +1,139 @@
+"""The commands and routes that take a dump of a real cluster."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+import urllib3
+from click.testing import CliRunner, Result
+
+from app import create_app
+from app.cli import actions
+from app.cli.groups import root
+from tests.cli.serving import serving
+from tests.patience import PATIENCE_S
+from tests.scenarios.small_clusters import as_text, deployment, item, node, pod
+from tests.web.conftest import settings
+
+DUMP = as_text(
+    [
+        *map(node, ("n1", "n2", "n3")),
+        *deployment("web", "n1"),
+        pod("alone", "n2"),
+        pod("kafka-0", "n3", "PodSet/kafka"),
+        *(item("StorageClass", name, provisioner="example.com/disk") for name in ("fast", "slow")),
+    ]
+)
+
+
+@pytest.fixture(scope="module")
+def url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    with serving(create_app(settings(tmp_path_factory.mktemp("server")))) as address:
+        yield address
+
+
+@pytest.fixture(autouse=True)
+def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "state"))
+    monkeypatch.setattr(actions, "COMMIT_WAIT_S", PATIENCE_S)
+    (tmp_path / "dump").mkdir()
+    (tmp_path / "dump" / "all.json").write_text(DUMP)
+    return tmp_path / "dump"
+
+
+def synod(line: str, status: int = 0, url: str = "") -> Result:
+    result = CliRunner().invoke(root(), line.split(), env={"SYNOD_SERVER": url})
+    assert result.exit_code == status, result.output
+    return result
+
+
+@pytest.mark.parametrize(
+    ("option", "status", "verdict"),
+    [
+        ("--drain n1", 0, "safe"),
+        ("--drain n2", 1, "unsafe"),
+        ("--drain n3", 3, "unknown"),
+        ("--each-node", 1, "unsafe"),
+        ("--lose-zone a", 1, "unsafe"),
+    ],
+)
+def test_exit_status_follows_the_verdict(option: str, status: int, verdict: str) -> None:
+    assert json.loads(synod(f"what-if dump {option} --json", status).stdout)["verdict"] == verdict
+
+
+def test_prediction_is_printed_as_text() -> None:
+    result = synod("what-if dump --drain n1")
+    assert result.stdout.splitlines() == [
+        "Draining n1: safe. 1 pod moves.",
+        "  Loses all replicas:",
+        "    Deployment/default/web, until a replacement is ready",
+        "  Moves:",
+        f"    web-1-0 → {result.stdout[-3:-1]}",
+    ]
+    assert "Assumed: The cluster has no PodDisruptionBudgets" in result.stderr
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ("", "exactly one of"),
+        ("--drain n1 --each-node", "exactly one of"),
+        ("--drain n1 --drain n2", "only once"),
+        ("--drain n9", "n1-n3"),
+        ("--lose-zone b", "Available zones: a"),
+    ],
+)
+def test_bad_question_is_rejected(options: str, message: str) -> None:
+    assert message in synod(f"what-if dump {options}", 2).stderr
+
+
+def test_unrelated_files_are_listed_and_skipped(directory: Path) -> None:
+    files = {
+        "package.json": b'{"name": "app", "items": [1]}',
+        "kubeconfig.yaml": b"apiVersion: v1\nkind: Config\nusers: [{user: {token: secret}}]",
+        "template.yaml": b"apiVersion: v1\nkind: Pod\n{{- if .Values.on }}\n",
+        "binary.json": b"\x89PNG",
+        "logs.txt": b"\xff",
+    }
+    for name, data in files.items():
+        (directory / name).write_bytes(data)
+    (left_out,) = json.loads(synod("what-if dump --drain n1 --json").stdout)["left_out"]
+    assert [name for name in files if name not in left_out] == ["logs.txt"]
+
+
+@pytest.mark.parametrize("command", ["import dump", "what-if dump --each-node"])
+def test_error_names_the_damaged_file(directory: Path, command: str) -> None:
+    (directory / "pods.json").write_text(DUMP[:500])
+    assert synod(command, 2).stderr.startswith(f"{Path('dump/pods.json')}: Line 1: ")
+
+
+def test_drain_and_kubeconfig_follow_an_import(url: str) -> None:
+    default = urllib3.request("GET", f"{url}/api/v1/runs").json()["default"]
+    result = synod("import dump", url=url)
+    run = json.loads(result.stdout)["run"]
+    assert "2 StorageClasses" in result.stderr
+    assert run in synod("drain-node n1", url=url).stderr
+    assert run in synod("node uncordon n1", url=url).stderr
+    assert run in synod("drain-node n9", 2, url).stderr
+    assert run in synod("kubeconfig", url=url).stdout
+    assert default in synod("node kill s5", url=url).stderr
+    assert default in synod(f"kubeconfig {default}", url=url).stdout
+    synod("new-run classroom", url=url)
+    assert default in synod("kubeconfig", url=url).stdout
+
+
+def test_route_gives_the_same_prediction_as_the_command(url: str) -> None:
+    def post(path: str, **body: object) -> urllib3.BaseHTTPResponse:
+        return urllib3.request("POST", f"{url}/api/v1/clusters{path}", json=body, timeout=PATIENCE_S)
+
+    padded = DUMP + " " * 4_000_000
+    expected = json.loads(synod("what-if dump --each-node --json", 1).stdout)
+    assert post("/what-if", objects=padded, each_node=True).json() == expected
+    assert post("/targets", objects=DUMP).json() == {"nodes": ["n1", "n2", "n3"], "zones": ["a"]}
+    assert post("", objects=padded).json()["assumed"] == expected["assumed"]
+    assert post("/what-if", objects=DUMP, drain="n9").status == 422
+    assert post("/what-if", objects=DUMP).status == 422
