@@ -41,6 +41,11 @@ pictures: .venv/.installed-dev static/dist/manifest.json  ## Regenerate the scre
 bench: .venv/.installed-dev static/dist/manifest.json  ## Run the benchmarks; print a table and write .build/bench.json
 	@$(PY) -m tests.bench
 
+DRAINS ?= 200
+.PHONY: differential
+differential: .venv/.installed-dev  ## Compare DRAINS=200 predictions with a real control plane (RECORD=1 updates the recorded cases)
+	@$(PY) -m tests.differential --drains $(DRAINS) $(if $(RECORD),--record)
+
 SEEDS ?= 100000
 .PHONY: survive
 survive: .venv/.installed-dev  ## Search SEEDS=100000 fault schedules for bugs in the correct protocol (RESUME=1 continues)

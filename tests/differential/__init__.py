@@ -1,0 +1,1 @@
+"""Compare Synod with a real Kubernetes control plane. See README.md."""

@@ -1,0 +1,163 @@
+"""Drain random clusters on a real control plane, and predict the same drains from their dumps."""
+
+from __future__ import annotations
+
+import gzip
+import json
+import time
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from app.experiments.disruption import Question, predict
+from app.experiments.disruption.results import DRAIN, SAFE, UNSAFE, Prediction
+from app.scenarios.cluster_import import read_cluster
+from app.scenarios.cluster_import.dump import Dump
+from tests.differential.clusters import SHARED, Cluster, Document
+from tests.differential.control_plane import ControlPlane, control_plane, wait_until
+from tests.differential.kubelets import report, start_kubelets
+
+RECORDED = Path(__file__).with_name("recorded_drains.json.gz")
+KINDS = "nodes,ns,pods,deploy,rs,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,pc,quota,limits"
+"""The kinds that the documentation tells users to dump."""
+CLUSTERS_AT_ONCE = 40
+QUIET_S = 18
+"""Longer than the backoff of the scheduler and of a Job, and than the volume controller's sync period."""
+DRAIN_COMMAND = ("drain", "--ignore-daemonsets", "--delete-emptydir-data", "--force", "--timeout=60s")
+
+
+class RealDrain(msgspec.Struct):
+    """A dump, and what `kubectl drain` did afterwards.
+
+    finished: kubectl exited with status 0.
+    missing: the number of pods that each app has lost on the other nodes.
+    """
+
+    seed: int
+    version: str
+    node: str
+    dump: list[Document]
+    finished: bool
+    missing: dict[str, int]
+
+    @property
+    def verdict(self) -> str:
+        return SAFE if self.finished and not self.missing else UNSAFE
+
+    def prediction(self) -> Prediction:
+        return predict(read_cluster(Dump(json.dumps(self.dump))), Question(DRAIN, self.node)).results[0]
+
+
+def load(path: Path) -> list[RealDrain]:
+    return msgspec.json.decode(gzip.decompress(path.read_bytes()), type=list[RealDrain])
+
+
+def save(path: Path, drains: Sequence[RealDrain]) -> None:
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_bytes(gzip.compress(msgspec.json.encode(drains), mtime=0))
+
+
+def real_drains(seeds: Sequence[int]) -> Iterator[RealDrain]:
+    """Build and drain one cluster for each seed. Each batch gets a new control plane."""
+    for start in range(0, len(seeds), CLUSTERS_AT_ONCE):
+        with control_plane() as plane:
+            start_kubelets(plane)
+            drains = _drain_all(plane, [Cluster(seed) for seed in seeds[start : start + CLUSTERS_AT_ONCE]])
+        yield from drains
+
+
+def _drain_all(plane: ControlPlane, clusters: list[Cluster]) -> list[RealDrain]:
+    _build(plane, clusters)
+    items = json.loads(plane.kubectl("get", KINDS, "-A", "-o", "json").stdout)["items"]
+    dumps = [[item for item in items if _belongs_to(cluster, item)] for cluster in clusters]
+    nodes = [_choose_node(cluster, dump) for cluster, dump in zip(clusters, dumps, strict=True)]
+    with ThreadPoolExecutor(len(nodes)) as pool:
+        results = list(pool.map(lambda node: plane.kubectl(*DRAIN_COMMAND, node, check=False), nodes))
+    after, drains = _settled_pods(plane), []
+    for cluster, dump, node, result in zip(clusters, dumps, nodes, results, strict=True):
+        wanted = Counter(_app(pod) for pod in _placed(dump) if _node(pod) != node or not _stays(pod))
+        own = [pod for pod in after if pod["metadata"]["namespace"] == cluster.name]
+        missing = wanted - Counter(_app(pod) for pod in _placed(own) if _node(pod) != node)
+        drains.append(
+            RealDrain(cluster.seed, plane.version(), node, dump, not result.returncode, dict(missing))
+        )
+    return drains
+
+
+def _build(plane: ControlPlane, clusters: list[Cluster]) -> None:
+    """Create the clusters, wait for their pods, and make some of those unready."""
+    names = {cluster.name for cluster in clusters}
+    namespaces = [
+        {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}} for name in sorted(names)
+    ]
+    _create(plane, [*SHARED, *namespaces, *(node for cluster in clusters for node in cluster.nodes)])
+    wait_until(
+        lambda: names <= {one["metadata"]["namespace"] for one in plane.items("/api/v1/serviceaccounts")},
+        "every namespace has its ServiceAccount",
+    )
+    _create(plane, [item for cluster in clusters for item in cluster.workloads])
+    pods = list(_placed(_settled_pods(plane)))
+    for cluster in clusters:
+        own = [pod for pod in pods if pod["metadata"]["namespace"] == cluster.name]
+        if own and cluster.chance(30):
+            report(plane, cluster.rng.choice(own), "Running", ready=False)
+    _settled_pods(plane, QUIET_S // 3)
+
+
+def _create(plane: ControlPlane, items: list[Document]) -> None:
+    manifest = json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
+    plane.kubectl("create", "-f", "-", stdin=manifest)
+
+
+def _settled_pods(plane: ControlPlane, quiet_s: int = QUIET_S) -> list[Document]:
+    pods: list[Document] = []
+
+    def is_unchanged() -> bool:
+        before = [(pod["metadata"]["uid"], _node(pod), pod["status"]["phase"]) for pod in pods]
+        time.sleep(quiet_s if pods else 0)
+        pods[:] = plane.items("/api/v1/pods")
+        return bool(pods) and before == [
+            (pod["metadata"]["uid"], _node(pod), pod["status"]["phase"]) for pod in pods
+        ]
+
+    wait_until(is_unchanged, "no pod changes")
+    return pods
+
+
+def _belongs_to(cluster: Cluster, item: Document) -> bool:
+    metadata = item["metadata"]
+    if item["kind"] in ("PriorityClass", "StorageClass"):
+        return True
+    return metadata.get("namespace", metadata["name"].partition("-")[0]) == cluster.name
+
+
+def _choose_node(cluster: Cluster, dump: list[Document]) -> str:
+    """Choose a node in proportion to its pods."""
+    return str(cluster.rng.choice([_node(pod) for pod in _placed(dump)] or [f"{cluster.name}-0"]))
+
+
+def _placed(items: list[Document]) -> Iterator[Document]:
+    pods = (item for item in items if item.get("kind", "Pod") == "Pod")
+    return (
+        pod
+        for pod in pods
+        if pod["status"]["phase"] == "Running" and "deletionTimestamp" not in pod["metadata"]
+    )
+
+
+def _stays(pod: Document) -> bool:
+    metadata = pod["metadata"]
+    daemon = any(owner["kind"] == "DaemonSet" for owner in metadata.get("ownerReferences", ()))
+    return daemon or "kubernetes.io/config.mirror" in metadata.get("annotations", {})
+
+
+def _node(pod: Document) -> Any:
+    return pod["spec"].get("nodeName")
+
+
+def _app(pod: Document) -> Any:
+    return pod["metadata"]["labels"]["app"]
