@@ -1,4 +1,4 @@
-"""A stand-in for all kubelets: a bound pod becomes ready at once, and a deleted one stops at once."""
+"""Fake kubelets: a bound pod becomes ready at once, and a deleted one stops at once."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Document = dict[str, Any]
 
 
 def start_kubelets(plane: ControlPlane) -> None:
-    """Tend the pods in a thread, which ends with the control plane."""
+    """Sync the pods in a thread, which ends with the control plane."""
 
     def watch() -> None:
         with suppress(HTTPError):
@@ -25,7 +25,7 @@ def start_kubelets(plane: ControlPlane) -> None:
                 for line in plane.request("GET", path, preload_content=False):
                     event = json.loads(line)
                     if event["type"] in ("ADDED", "MODIFIED"):
-                        _tend(plane, event["object"])
+                        _sync(plane, event["object"])
 
     threading.Thread(target=watch, daemon=True).start()
 
@@ -49,7 +49,7 @@ def report(plane: ControlPlane, pod: Document, phase: str, ready: bool) -> None:
     )
 
 
-def _tend(plane: ControlPlane, pod: Document) -> None:
+def _sync(plane: ControlPlane, pod: Document) -> None:
     metadata, phase = pod["metadata"], pod["status"]["phase"]
     if "deletionTimestamp" not in metadata:
         if phase == "Pending":

@@ -45,7 +45,7 @@ CONTROL_PLANE_LABELS = ("node-role.kubernetes.io/control-plane", "node-role.kube
 
 
 class Question(Struct, frozen=True):
-    """The action, and the node or zone to apply it to. A drain without a target tries each node by itself."""
+    """The action, and the node or zone to apply it to. A drain without a target tries each node separately."""
 
     action: str
     target: str | None = None
@@ -83,7 +83,7 @@ def predict(
 
 
 def _targets(cluster: ImportedCluster, question: Question) -> dict[str, list[str]]:
-    """Return the nodes that each target stands for."""
+    """Return the nodes of each target."""
     nodes = {machine.node: [machine.node] for machine in cluster.machines}
     known, what = (nodes, "node") if question.action == DRAIN else (zones_of(cluster), "zone")
     if question.target is None:
@@ -111,7 +111,7 @@ class Predictor:
             if outcomes[-1].failed != first.failed:
                 break
         shown = next((outcome for outcome in outcomes if outcome.failed), first)
-        self._judge(shown, consistent=outcomes[-1].failed == first.failed)
+        self._set_verdict(shown, consistent=outcomes[-1].failed == first.failed)
         return shown.prediction
 
     def _run(self, target: str, nodes: list[str], number: int, order: Sequence[Pod]) -> Outcome:
@@ -139,7 +139,7 @@ class Predictor:
         for _ in range(max(TRIALS_MIN, min(TRIALS_MAX, EVICTIONS_MAX // len(first.affected))) - 3):
             yield rng.shuffle(pods)
 
-    def _judge(self, outcome: Outcome, consistent: bool) -> None:
+    def _set_verdict(self, outcome: Outcome, consistent: bool) -> None:
         """Set the verdict. A failure is certain unless a gap may have caused it."""
         prediction, general = outcome.prediction, self._gaps.general()
         gaps = {pod.key: self._gaps.of_pod(outcome, pod) for pod in outcome.affected}

@@ -1,4 +1,4 @@
-"""Find the gaps of an import that bear on one outcome."""
+"""Find the gaps of an import that affect one outcome."""
 
 from __future__ import annotations
 

@@ -96,7 +96,7 @@ def _allocatable(inventory: Inventory, item: Item) -> dict[str, str]:
 
 
 def _conditions(inventory: Inventory, item: Item) -> dict[str, Document]:
-    """Return the conditions by type, with Ready last. A taint stands in for a condition that the dump lacks."""
+    """Return the conditions by type, with Ready last. A condition that the dump lacks is inferred from its taint."""
     keys = [taint.key for taint in item.obj.spec.taints]
     found = {name: {"status": "True"} for name, key in _TAINTS.items() if key in keys}
     for status, key in READY_TAINTS.items():

@@ -1,4 +1,4 @@
-"""Restore the bindings of claims and volumes, and stand in for those that the dump lacks."""
+"""Restore the bindings of claims and volumes, and add those that the dump lacks."""
 
 from __future__ import annotations
 

@@ -94,7 +94,7 @@ helptext-what-if = Shows which pods move, which stay Pending and why, which budg
 helptext-what-if--paths = Output of 'kubectl get ... -A -o yaml' or '-o json' or of 'kubectl cluster-info dump', or a directory of such files; - reads stdin.
 helptext-what-if--drain = Drain this node.
 helptext-what-if--lose-zone = Lose all nodes of this zone at once.
-helptext-what-if--each-node = Drain each node by itself, starting from the dump each time.
+helptext-what-if--each-node = Drain each node separately, starting from the dump each time.
 
 ## node
 
