@@ -110,11 +110,15 @@ The header: the leader, health, rates and pending tasks, with the connection sta
     .top { height: 96px; align-content: space-between; gap: 0 8px; }
     .logo span, .hide-xs { display: none; }
     .only-xs { display: grid; }
-    .top > :global(.ownership) { order: 8; max-width: 45%; min-height: 38px; padding: 0; }
-    .stats { flex-basis: 50%; max-height: 38px; overflow: clip; row-gap: 12px; }
+    .stats { max-height: 38px; overflow: clip; row-gap: 12px; }
     .stats > div { padding: 0 8px; }
     .stats > div:first-child { border: 0; padding-left: 0; }
     .lead dd { min-width: 0; }
     .conn { font-size: 0; margin-right: 0; padding: 0 4px; }
+  }
+  /* With a mouse the controls fit the first row, so the owner moves to the second. Touch-sized controls take the second row themselves. */
+  @media (max-width: 700px) and (not (pointer: coarse)) {
+    .top > :global(.ownership) { order: 8; max-width: 45%; min-height: 38px; padding: 0; }
+    .stats { flex-basis: 50%; }
   }
 </style>
