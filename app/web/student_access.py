@@ -30,7 +30,7 @@ _API_ROUTES = {
         GET /challenges, GET /checks, GET /class, GET /comparisons, GET /comparisons/<comparison>, GET /demos,
         GET /exports, GET /findings/<finding>, GET /lessons, GET /lessons/<lesson>, GET /profiles, GET /runs,
         GET /scalability, GET /scenarios, GET /searches, GET /searches/<search>, GET /switches, GET /traces,
-        GET /workloads, POST /texts,
+        GET /workloads, POST /clusters/targets, POST /texts,
         GET /runs/<run>, GET /runs/<run>/balance, GET /runs/<run>/challenge, GET /runs/<run>/commands/<seq>,
         GET /runs/<run>/demo, GET /runs/<run>/difference/<other>, GET /runs/<run>/entries,
         GET /runs/<run>/exports/<file>, GET /runs/<run>/file, GET /runs/<run>/keyframe, GET /runs/<run>/kubeconfig,

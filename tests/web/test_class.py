@@ -158,6 +158,7 @@ LECTURER_ONLY = {
             "GET /class/results.csv",
             "POST /class/projector",
             "POST /class/renew",
+            "POST /clusters/what-if",
             "POST /comparisons",
             "DELETE /comparisons/<comparison>",
             "POST /comparisons/<comparison>/open",
