@@ -40,7 +40,7 @@ HOUSEKEEPING_S = 0.5
 """How often a paused run flushes its log, checks the database files and reports a changed number of viewers."""
 RESPONSIVE_S = 0.25
 RESPONSIVE_TURNS = 12
-"""For `RESPONSIVE_S` after a command, a run advances this many times per frame: a client may wait for the result."""
+"""For `RESPONSIVE_S` after a request to the cluster, whose client waits, a run advances this many times per frame."""
 
 
 class LiveRun:
@@ -201,7 +201,9 @@ class LiveRun:
             return entries
         taken = CommandAccepted(entries[0].seq, entries[0].at_us)
         self.secrets.remember(sealed)
-        self.used_s = self._commanded_s = self._clock()
+        self.used_s = self._clock()
+        if taken.seq in (self.run_state.world.open_commands() or ()):
+            self._commanded_s = self.used_s
 
         def record() -> CommandAccepted:
             self._journal.command(self._responses.commands + 1, id, taken.at_us, taken.seq, *sealed)

@@ -27,7 +27,7 @@ INSTALMENTS = 20
 CREDIT_S = 0.003
 """How far a run that needed less than its share moves ahead of those that always have work."""
 SHARED_WEIGHT, WATCHED_WEIGHT, UNWATCHED_WEIGHT = 32, 4, 1
-"""Relative shares of a saturated loop. A whole class may wait for the default run or for a lesson's recording."""
+"""Relative shares of a saturated loop."""
 
 
 class Scheduler:
@@ -49,7 +49,7 @@ class Scheduler:
         started_s = self._timer()
         intervals = intervals_for(sum(run.pace.playing for run in runs))
         due_times = {run: run.due_s(intervals) for run in runs}
-        self._serve(due_times, intervals, default, now_s)
+        self._serve(due_times, intervals, _shared_runs(runs, default), now_s)
         backlogged = [self._position(run) for run, due_s in due_times.items() if due_s <= now_s]
         if backlogged:
             self._floor_s = max(self._floor_s, min(backlogged))
@@ -62,7 +62,7 @@ class Scheduler:
         return next_s
 
     def _serve(
-        self, due_times: dict[LiveRun, float], intervals: Intervals, default: str, now_s: float
+        self, due_times: dict[LiveRun, float], intervals: Intervals, shared: set[str], now_s: float
     ) -> None:
         """Run slices in order of priority until none is due or the round's time is up, and update `due_times`."""
         # A negative time means that a user is waiting to see a change.
@@ -79,7 +79,7 @@ class Scheduler:
             _, position, name, run = heapq.heappop(queue)
             run.turn(now_s, intervals)
             after_s = self._timer()
-            position += self._charge(run, after_s - before_s) / _weight(run, default, now_s)
+            position += self._charge(run, after_s - before_s) / _weight(run, shared, now_s)
             self._used_s[run], due_times[run], before_s = position, run.due_s(intervals), after_s
             if due_times[run] <= now_s:
                 heapq.heappush(queue, (True, position, name, run))
@@ -96,7 +96,14 @@ class Scheduler:
         return max(self._used_s.get(run, 0.0), self._floor_s - CREDIT_S)
 
 
-def _weight(run: LiveRun, default: str, now_s: float) -> int:
-    if run.run == default or (run.rebuilding and is_recording(run.stored.origin)):
+def _shared_runs(runs: Collection[LiveRun], default: str) -> set[str]:
+    """Return the runs that a whole class may be looking at: the default one, and the lecturer's among sandboxes."""
+    if not any(run.stored.owner for run in runs):
+        return {default}
+    return {default, *(run.run for run in runs if not run.stored.owner and run.watched)}
+
+
+def _weight(run: LiveRun, shared: set[str], now_s: float) -> int:
+    if run.run in shared or (run.rebuilding and is_recording(run.stored.origin)):
         return SHARED_WEIGHT
     return WATCHED_WEIGHT if run.awaited or now_s - run.used_s < IN_USE_S else UNWATCHED_WEIGHT

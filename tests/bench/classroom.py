@@ -1,10 +1,11 @@
-"""A whole class on one server with default settings: sandboxes with a viewer each, and lesson readers arriving."""
+"""A whole class with default settings: sandboxes with a viewer each, and lesson readers arriving."""
 
 from __future__ import annotations
 
 import http.client
 import json
 import random
+import re
 import tempfile
 import threading
 import time
@@ -25,7 +26,8 @@ DURATION_S = 60
 """The readers arrive during this time, each with an empty browser cache."""
 CLICKS_PER_S = 10
 IDLE_S = 10
-FAST_S = 15
+STEADY_S = 30
+CLASS_MODE = {"SYNOD_CLASS_MODE": "1", "SYNOD_TOKEN_DRIVE": "the-lecturers-token"}
 PAGE_REQUESTS = (
     "challenge", "landmarks", "keyframe?at_us=0", "entries?type=leadership-tallied&limit=5000",
     "entries?from_seq=0&limit=5000", "keyframe?seq=0", "verdicts",
@@ -41,55 +43,66 @@ class DefaultServer(ServerProcess):
         return {name: value for name, value in super().environment().items() if name not in relaxed}
 
 
-def fetch(connection: http.client.HTTPConnection, path: str, method: str = "GET", parse: bool = False) -> Any:
-    """Send a request as a browser would. Any failure ends the benchmark."""
-    headers = {
-        "Content-Type": "application/json",
-        "Accept-Encoding": "identity" if parse else "gzip, deflate",
-    }
-    connection.request(method, path, "{}" if method == "POST" else None, headers)
-    response = connection.getresponse()
-    body = response.read()
-    assert response.status < 300, (path, response.status)
-    return json.loads(body) if parse else None
+class Browser:
+    """A student's HTTP connection. Any failed request ends the benchmark."""
+
+    def __init__(self, port: int, code: str) -> None:
+        self.port, self.cookie = port, ""
+        self._connection = http.client.HTTPConnection("127.0.0.1", port)
+        self.post("/api/v1/class/join", {"code": code})
+
+    def get(self, path: str) -> None:
+        self._send("GET", path, None, {"Accept-Encoding": "gzip, deflate"})
+
+    def post(self, path: str, body: Any = None) -> Any:
+        return json.loads(
+            self._send("POST", path, json.dumps(body or {}), {"Content-Type": "application/json"})
+        )
+
+    def _send(self, method: str, path: str, body: str | None, headers: dict[str, str]) -> bytes:
+        self._connection.request(method, path, body, headers | {"Cookie": self.cookie})
+        response = self._connection.getresponse()
+        assert response.status < 300, (path, response.status)
+        self.cookie = response.getheader("Set-Cookie", self.cookie).partition(";")[0]
+        return response.read()
 
 
-def read_lesson(port: int, lesson: str, at_s: float) -> tuple[float, RawViewer]:
-    """Load the page with all its assets and open a lesson. Return the time taken, and the reader's connection."""
-    time.sleep(max(0.0, at_s - time.time()))
-    started, connection = time.perf_counter(), http.client.HTTPConnection("127.0.0.1", port)
+def read_lesson(port: int, code: str, lesson: str) -> RawViewer:
+    """Join the class, load the page with all its assets and open a lesson. Return the reader's connection."""
+    browser = Browser(port, code)
     assets = [f"/static/assets/{path.name}" for path in (ROOT / "static/dist/assets").glob("*.[jc]s*")]
     for path in (f"/?lesson={lesson}", *assets, "/api/v1/demos", "/api/v1/lessons", "/api/v1/scalability"):
-        fetch(connection, path)
-    while (status := fetch(connection, f"/api/v1/lessons/{lesson}/open", "POST", True))["state"] == "running":
+        browser.get(path)
+    while (status := browser.post(f"/api/v1/lessons/{lesson}/open"))["state"] == "running":
         time.sleep(0.15)
     assert status["state"] == "done", status
-    viewer = RawViewer(port, status["run"])
+    viewer = RawViewer(port, status["run"], browser.cookie)
     for path in ("", *(f"/{request}" for request in PAGE_REQUESTS)):
-        fetch(connection, f"/api/v1/runs/{status['run']}{path}")
-    return time.perf_counter() - started, viewer
+        browser.get(f"/api/v1/runs/{status['run']}{path}")
+    return viewer
 
 
-def read_lessons(port: int, lessons: list[str]) -> list[float]:
-    """Let all readers arrive, and return how long each waited for the lesson."""
-    start_s = time.time()
+def read_lessons(port: int, code: str, lessons: list[str]) -> list[float]:
+    """Let all readers arrive, and return how long each waited. They stay connected until this process exits."""
+    start_s, never = time.perf_counter(), threading.Event()
 
-    def arrive(number: int) -> tuple[float, RawViewer]:
-        waited_s, viewer = read_lesson(port, lessons[number % len(lessons)], start_s + number * gap_s)
-        watcher = threading.Thread(target=watch_all, args=([viewer], stop), daemon=True)
-        watcher.start()
-        return waited_s, viewer
+    def arrive(number: int) -> float:
+        at_s = start_s + number * DURATION_S / READERS
+        time.sleep(max(0.0, at_s - time.perf_counter()))
+        viewer = read_lesson(port, code, lessons[number % len(lessons)])
+        threading.Thread(target=watch_all, args=([viewer], never), daemon=True).start()
+        return time.perf_counter() - at_s
 
-    gap_s, stop = DURATION_S / READERS, threading.Event()
     with ThreadPoolExecutor(READERS) as pool:
-        return [waited_s for waited_s, _ in pool.map(arrive, range(READERS))]
+        return list(pool.map(arrive, range(READERS)))
 
 
 class Student(RawViewer):
     """The viewer of a sandbox. latencies_s: from each click to the frame that shows its command."""
 
-    def __init__(self, port: int, run: str) -> None:
-        super().__init__(port, run)
+    def __init__(self, browser: Browser, seed: int) -> None:
+        run = browser.post("/api/v1/runs", {"scenario": "classroom", "seed": seed})["run"]
+        super().__init__(browser.port, run, browser.cookie)
         self.latencies_s: list[float] = []
         self.clicked_s: float | None = None
 
@@ -144,17 +157,19 @@ def rows(name: str, latencies_s: list[float], speed: float, load: float) -> list
     ]
 
 
-def teach(server: ServerProcess, students: list[Student]) -> list[Row]:
-    """Measure while the readers arrive, then beside a student at 100x, then with every run paused."""
+def teach(server: ServerProcess, code: str, students: list[Student]) -> list[Row]:
+    """Measure while the readers arrive, afterwards, beside a student at 100x, and with every run paused."""
     lessons = [lesson["id"] for lesson in server.request("GET", "/api/v1/lessons")["lessons"]]
     with ProcessPoolExecutor(1) as pool:
-        arriving = pool.submit(read_lessons, server.port, lessons)
+        arriving = pool.submit(read_lessons, server.port, code, lessons)
         results = rows("arriving", *measure(server, students, DURATION_S))
         results.append(Row("classroom", "lesson opens, p99", percentile(arriving.result(), 0.99), "s"))
+        results += rows("all there", *measure(server, students, STEADY_S))
         server.request("POST", f"/api/v1/runs/{students[0].run}/pace", {"speed": 100})
-        results += rows("one at 100x", *measure(server, students[1:], FAST_S))
+        results += rows("one at 100x", *measure(server, students[1:], STEADY_S))
         for run in (server.request("GET", "/api/v1/runs")["default"], *(one.run for one in students)):
             server.request("POST", f"/api/v1/runs/{run}/pace", {"playing": False})
+        time.sleep(IDLE_S)
         before_s = cpu_s(server)
         time.sleep(IDLE_S)
         results.append(
@@ -166,14 +181,13 @@ def teach(server: ServerProcess, students: list[Student]) -> list[Row]:
 def run() -> list[Row]:
     """All clients have one address, and run on the same machine as the server."""
     with tempfile.TemporaryDirectory() as folder:
-        server, stop = DefaultServer(Path(folder)), threading.Event()
+        server, stop = DefaultServer(Path(folder), CLASS_MODE), threading.Event()
         server.start()
         try:
-            bodies = [{"scenario": "classroom", "seed": seed} for seed in range(SANDBOXES)]
-            runs = [server.request("POST", "/api/v1/runs", body)["run"] for body in bodies]
-            students = [Student(server.port, run) for run in runs]
+            code = re.findall(r"http://\S+", server.log.read_text("utf-8"))[1].rpartition("/")[2]
+            students = [Student(Browser(server.port, code), seed) for seed in range(SANDBOXES)]
             threading.Thread(target=watch_all, args=(students, stop), daemon=True).start()
-            return teach(server, students)
+            return teach(server, code, students)
         finally:
             stop.set()
             server.stop()

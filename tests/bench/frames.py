@@ -53,13 +53,13 @@ INT_B = defaultdict(lambda: 1, {0xCC: 2, 0xCD: 3, 0xCE: 5})
 class RawViewer:
     """A viewer on a raw WebSocket. It acknowledges frames like the dashboard and records when each seq arrived."""
 
-    def __init__(self, port: int, run: str) -> None:
+    def __init__(self, port: int, run: str, cookie: str = "") -> None:
         self.run = run
         self.arrivals: list[tuple[int, float]] = []
         self.frames = self.acknowledged = 0
         self.rest = b""
         address = f"ws://127.0.0.1:{port}/socket.io/?EIO=4&transport=websocket"
-        self.socket = websocket.create_connection(address, timeout=30)
+        self.socket = websocket.create_connection(address, timeout=30, cookie=cookie)
         self.socket.recv()
         self.send_packet({"type": 0, "nsp": "/live"})
         self.socket.recv()

@@ -40,6 +40,7 @@ class Load:
     def __init__(self, loop, demand, watched, slice_s):
         self.loop, self.demand, self.slice_s = loop, demand, slice_s
         self.run, self.awaited, self.pace = str(len(loop.runs)), False, SimpleNamespace(playing=True)
+        self.watched, self.stored = watched, SimpleNamespace(owner="")
         self.rebuilding, self.used_s = False, math.inf if watched else -math.inf
         self.last_s, self.backlog_s = loop.now_s, 0.0
 
@@ -81,12 +82,13 @@ def test_one_long_slice_does_not_stop_a_run_for_long():
     assert first.longest_wait_s < 0.5
 
 
-def test_default_run_keeps_a_high_speed_beside_fast_runs():
+@pytest.mark.parametrize("in_class", [False, True])
+def test_lecturers_run_keeps_a_high_speed_beside_fast_runs(in_class):
     loop = Loop()
     lecture = loop.add(0.4)
-    loop.default = lecture.run
+    loop.default = "" if in_class else lecture.run
     for _ in range(10):
-        loop.add(10)
+        loop.add(10).stored.owner = "student" if in_class else ""
     loop.play(10)
     assert lecture.served_s == pytest.approx(4, rel=0.03)
 
@@ -136,3 +138,22 @@ def test_paused_run_shows_a_command_at_once_and_stores_it_soon(harness):
     assert harness.sink.frames[-1].head_seq >= accepted.seq
     harness.advance(1.5)
     assert harness.archive.get(run.run).head_seq >= accepted.seq
+
+
+def test_kubernetes_request_is_answered_without_waiting_for_a_frame(harness):
+    run = harness.new()
+    harness.advance(8)
+    request = {
+        "type": "api-request",
+        "verb": "read",
+        "kind": "Pod",
+        "name": "",
+        "namespace": "",
+        "client": "test",
+    }
+    run.submit("read", harness.engine.decode_command(request))
+    times_us = set()
+    for _ in range(5):
+        harness.advance(0.01)
+        times_us.add(run.run_state.world.now_us)
+    assert len(times_us) == 5
