@@ -126,6 +126,13 @@ def test_drain_and_kubeconfig_follow_an_import(url: str) -> None:
     assert default in synod("kubeconfig", url=url).stdout
 
 
+def test_imported_run_replays_identically(url: str) -> None:
+    run = json.loads(synod("import dump", url=url).stdout)["run"]
+    saved = urllib3.request("GET", f"{url}/api/v1/runs/{run}/file", timeout=PATIENCE_S).data.decode()
+    opened = urllib3.request("POST", f"{url}/api/v1/files", json={"file": saved}, timeout=PATIENCE_S)
+    assert opened.json()["identical"]
+
+
 def test_route_gives_the_same_prediction_as_the_command(url: str) -> None:
     def post(path: str, **body: object) -> urllib3.BaseHTTPResponse:
         return urllib3.request("POST", f"{url}/api/v1/clusters{path}", json=body, timeout=PATIENCE_S)

@@ -216,3 +216,10 @@ def test_many_services_find_their_pods_beyond_the_usual_limit(monkeypatch):
         started([node("n1"), *deployment("web", "n1"), *services]), ScaleObject("Deployment", "web", 2), 10
     )
     assert [len(one.endpoints) for one in world.objects.objects["EndpointSlice"].values()] == [2] * 20
+
+
+@pytest.mark.parametrize("fields", [{"tolerations": [{"operator": "Exists"}]}, {"nodeName": "n1"}])
+def test_drain_ends_although_a_replacement_returns(fields):
+    world = after(started([node("n1"), *deployment("web", "n1", **fields)]), Drain("n1"), 2)
+    assert world.objects.nodes["n1"].metadata.annotations["sim/drain"] == "drained"
+    assert "web-1-0" not in pods(world)

@@ -11,9 +11,10 @@ from collections.abc import Iterable
 
 from app.orchestration.controllers.base import NORMAL, NOTHING, Note, Plan, ReconcileContext
 from app.orchestration.objects.meta import KubeObject
-from app.orchestration.objects.node import DRAIN, Node
+from app.orchestration.objects.node import DRAIN, UNSCHEDULABLE, Node, Taint
 from app.orchestration.objects.pod import Pod
 from app.orchestration.operations import EvictPod, PatchObject
+from app.orchestration.scheduler.plugins.taint_toleration import tolerates
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 from app.vocabulary.ids import SECOND
@@ -62,4 +63,15 @@ class DrainController:
 
 def pods_to_evict(store: ObjectStore, node: str) -> list[Pod]:
     """Return the node's unfinished pods, except DaemonSet pods and static pods, which would be recreated."""
-    return [pod for pod in store.pods_on(node) if not pod.finished and not pod.belongs_to_node]
+    pods = [pod for pod in store.pods_on(node) if not pod.finished and not pod.belongs_to_node]
+    cordon = next((taint for taint in store.nodes[node].spec.taints if taint.key == UNSCHEDULABLE), None)
+    return pods if cordon is None else [pod for pod in pods if not _has_returned(store, pod, cordon)]
+
+
+def _has_returned(store: ObjectStore, pod: Pod, cordon: Taint) -> bool:
+    """Check for a replacement that ignores the cordon. kubectl lists the pods only once, so it leaves those alone."""
+    created_us = pod.metadata.creation_timestamp or 0
+    if pod.imported or pod.controller is None or created_us <= (cordon.time_added or 0):
+        return False
+    bypassed_scheduler = pod.key not in store.attempts
+    return bypassed_scheduler or any(tolerates(toleration, cordon) for toleration in pod.spec.tolerations)

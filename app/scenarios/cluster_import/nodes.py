@@ -65,14 +65,16 @@ def zone_of(labels: dict[str, str]) -> str:
 def _add_missing_nodes(inventory: Inventory) -> None:
     """Add a cordoned Node wherever pods name one that the dump lacks. Otherwise they would be deleted."""
     used: dict[str, Counter[str]] = {}
+    labels: dict[str, dict[str, str]] = {}
     for pod in inventory.all("Pod"):
         name = pod.obj.spec.node_name
         if name and inventory.get(Node.KIND, name) is None:
             used.setdefault(name, Counter()).update({**requests_of(pod.obj.spec), PODS: 1})
+            labels.setdefault(name, {HOSTNAME_LABEL: name[:63]}).update(pod.obj.spec.node_selector)
     for name, amounts in used.items():
         allocatable = {CPU: f"{amounts[CPU]}m", MEMORY: str(amounts[MEMORY]), PODS: str(amounts[PODS])}
         status = {"allocatable": allocatable, "conditions": [{"type": READY, "status": "True"}]}
-        metadata = {"name": name, "labels": {HOSTNAME_LABEL: name[:63]}}
+        metadata = {"name": name, "labels": labels[name]}
         spec = {"unschedulable": True}
         inventory.add(
             {"apiVersion": "v1", "kind": "Node", "metadata": metadata, "spec": spec, "status": status}

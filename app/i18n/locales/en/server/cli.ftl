@@ -124,7 +124,7 @@ cli-import-count =
 cli-import-summary = Run { $run } has { $counts }.
 cli-import-skipped = Skipped: { $reason }
 cli-import-assumed = Assumed: { $assumption }
-cli-import-sending = Importing { $number } objects. The run list in the dashboard shows the progress.
+cli-import-sending = Importing { $number } objects. A large cluster can take a minute or more.
 cli-import-no-files = Directory { $path } has no files with the extensions { $suffixes }.
 
 ## Recorded runs

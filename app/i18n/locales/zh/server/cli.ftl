@@ -87,7 +87,7 @@ cli-import-count = { $number } 个 { $kind }
 cli-import-summary = 运行 { $run } 包含 { $counts }。
 cli-import-skipped = 已跳过：{ $reason }
 cli-import-assumed = 假设：{ $assumption }
-cli-import-sending = 正在导入 { $number } 个对象。可在仪表盘的运行列表中查看进度。
+cli-import-sending = 正在导入 { $number } 个对象。大型集群可能需要一分钟或更久。
 cli-import-no-files = 目录 { $path } 中没有扩展名为 { $suffixes } 的文件。
 
 ## Recorded runs
