@@ -11,6 +11,7 @@ from pathlib import Path
 from app import ROOT
 from tests.differential import drains
 from tests.differential.control_plane import missing_programs
+from tests.differential.rbac import compare_rbac
 
 LAST_RUN = ROOT / ".build" / "differential" / "drains.json.gz"
 RECORDED_DRAINS = 40
@@ -42,7 +43,7 @@ def compare_drains(options: argparse.Namespace) -> bool:
     return not counts["unsafe", "safe"]
 
 
-COMPARISONS = (compare_drains,)
+COMPARISONS = (compare_drains, compare_rbac)
 
 
 def main() -> int:
@@ -58,7 +59,7 @@ def main() -> int:
         parser.error(f"not on PATH: {', '.join(missing)}. See tests/differential/README.md.")
     # Unwind on SIGTERM as on Ctrl-C, so that the control plane is stopped.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    results = [compare(options) for compare in COMPARISONS]
+    results = [compare(options) for compare in ((compare_drains,) if options.replay else COMPARISONS)]
     return 0 if all(results) else 1
 
 

@@ -47,10 +47,12 @@ class ControlPlane:
             LOOPBACK, port, ca_certs=str(directory / "cert.pem"), maxsize=4, retries=False
         )
 
-    def request(self, method: str, path: str, body: Any = None, **options: Any) -> urllib3.BaseHTTPResponse:
+    def request(
+        self, method: str, path: str, body: Any = None, headers: dict[str, str] | None = None, **options: Any
+    ) -> urllib3.BaseHTTPResponse:
         """Send a request. The body of a PATCH is a strategic merge patch."""
         form = "application/strategic-merge-patch+json" if method == "PATCH" else "application/json"
-        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": form}
+        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": form, **(headers or {})}
         data = None if body is None else json.dumps(body)
         return self._pool.request(method, path, body=data, headers=headers, **options)
 
