@@ -37,7 +37,7 @@ The presenter console: joining instructions, the participants and the session co
 <Dialog title={formatMessage('audience', 'title')} {onclose}>
   {#if session === null}<p>{formatMessage('audience', 'joining')}</p>
   {:else}
-    {#if host.address === ''}<p class="warn" role="alert">{formatMessage('audience', 'loopback')}</p><pre>synod --host 0.0.0.0</pre>{/if}
+    {#if host.address === ''}<p class="warn" role="alert">{formatMessage('audience', 'loopback')}</p><pre>{app.access?.in_class ? 'synod class' : 'synod'} --host 0.0.0.0</pre>{/if}
     <div class="way">
       <svg viewBox="0 0 {qrCode.size} {qrCode.size}" role="img" aria-label={link}><rect width={qrCode.size} height={qrCode.size} fill="#fff" /><path d={qrCode.path} fill="#000" shape-rendering="crispEdges" /></svg>
       <div>

@@ -22,6 +22,7 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
   let { onclose }: Props = $props();
   const app = useApp();
   const run = app.meta?.run ?? '';
+  const isSandbox = app.access?.whose === 'own' || app.access?.whose === 'student';
   const cursorLink = inCurrentLayout(momentLink(location.origin, run, app.timeline.cursorSeq));
   const cursorUs = app.live ? undefined : app.nowUs;
   const file = fetchText(savedLink(run, cursorUs));
@@ -38,7 +39,7 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
 
 <Dialog title={ui('share')} wide {onclose}>
   <ShareSection title={ui('share-section-link')}>
-    <CopyField description={ui('share-here')} value={cursorLink} />
+    <CopyField description={isSandbox ? ui('share-here-sandbox') : ui('share-here')} value={cursorLink} />
     {#await selfContainedLink then link}
       {#if link === undefined}<p>{ui('share-too-long')}</p>{:else if link !== null}<CopyField description={ui('share-whole')} value={link} />{/if}
     {:catch problem}<p role="alert">{problem.message}</p>{/await}

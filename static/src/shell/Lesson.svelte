@@ -111,4 +111,8 @@ The lesson view: the drawing, or the view that the step names, beside the step's
     .properties { order: 1; }
     .footer { order: 2; position: sticky; bottom: 0; z-index: 6; padding: 8px 12px; border-top: 1px solid var(--line); background: var(--surface); }
   }
+  /* Leave room for the first lines of the step on a short phone. */
+  @media (max-width: 860px) and (max-height: 700px) {
+    .stage:has(> :global(.cluster)) { zoom: 0.8; }
+  }
 </style>

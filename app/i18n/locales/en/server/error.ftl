@@ -237,7 +237,7 @@ error-run-read-only = Run { $run } can be viewed but not resumed: { $reason }.
 error-too-many-runs = The server is full: it is already playing { $count ->
     [one] { $count } run
    *[other] { $count } runs
-    } that people are watching. Pause a run that you are not using, or try again in a moment. You can still read the lessons.
+    } that people are watching. Try again when one of them has been paused. You can still read the lessons.
 error-raise-runs-max = { $problem } To allow more runs, raise SYNOD_RUNS_MAX.
 error-setting-class-url = a URL without a path, such as https://synod.example.edu or http://192.168.1.20:5000
 

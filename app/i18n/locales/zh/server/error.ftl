@@ -243,7 +243,7 @@ error-rebuild-differs = 运行与记录在第 { $first } 到 { $last } 条之间
 error-run-other-version = 运行 { $run } 由模拟版本 { $recorded } 记录（当前为 { $current }），可以查看，但不能恢复。
 error-run-failed = 运行 { $run } 因错误而停止，可以查看，但不能恢复。
 error-run-read-only = 运行 { $run } 可以查看，但不能恢复：{ $reason }。
-error-too-many-runs = 服务器已满：已有 { $count } 个运行正在播放且有人观看。请暂停不用的运行，或稍后重试。你仍然可以阅读课程。
+error-too-many-runs = 服务器已满：已有 { $count } 个运行正在播放且有人观看。请在其中一个暂停后重试。你仍然可以阅读课程。
 error-raise-runs-max = { $problem }如需允许更多运行，请调高 SYNOD_RUNS_MAX。
 error-setting-class-url = 不带路径的 URL，例如 https://synod.example.edu 或 http://192.168.1.20:5000
 
