@@ -9,7 +9,6 @@ import sys
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-import psutil
 import segno
 
 from app.i18n import translate
@@ -27,6 +26,8 @@ VIRTUAL_INTERFACES = (
 
 def network_addresses() -> list[str]:
     """Return this machine's IPv4 addresses, the one that students most likely reach first."""
+    import psutil  # Only a class needs this platform-specific module.
+
     states, found = psutil.net_if_stats(), []
     for interface, addresses in psutil.net_if_addrs().items():
         for address in addresses:

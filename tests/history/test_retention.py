@@ -145,7 +145,7 @@ def test_named_run_keeps_its_commands_and_last_state(database: Database, archive
     assert_readable(archive, named)
     removal, warning = caplog.messages
     assert 'run named ("lecture")' in removal
-    assert "only named and live runs are left" in warning
+    assert "only named and live runs" in warning
 
 
 def test_branch_from_the_end_of_a_trimmed_run_shares_its_entries(

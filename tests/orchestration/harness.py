@@ -92,7 +92,7 @@ class DirectSession:
         )
 
 
-BOOKKEEPING = ("mutations", "observed", "state", "steps", "_serialisation_cache")
+BOOKKEEPING = ("mutations", "observed", "state", "steps", "_serialisation_cache", "_by_label")
 """Store attributes that are bookkeeping rather than object state."""
 
 
