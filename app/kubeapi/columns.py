@@ -114,6 +114,11 @@ def _node_status(node: Document) -> str:
     return f"{state},SchedulingDisabled" if node.get("spec", {}).get("unschedulable") else state
 
 
+def _address(kind: str) -> Callable[[Document], str]:
+    addresses = at("status.addresses", ())
+    return lambda node: next((one["address"] for one in addresses(node) if one["type"] == kind), NONE)
+
+
 def _roles(node: Document) -> str:
     prefix = "node-role.kubernetes.io/"
     labels = node["metadata"].get("labels") or {}
@@ -280,7 +285,7 @@ COLUMNS: dict[str, tuple[Column, ...]] = {
     "Node": (
         Column("Status", _node_status), Column("Roles", _roles), AGE,
         Column("Version", at("status.nodeInfo.kubeletVersion")),
-        Column("Internal-IP", lambda node: NONE, priority=1), Column("External-IP", lambda node: NONE, priority=1),
+        Column("Internal-IP", _address("InternalIP"), priority=1), Column("External-IP", _address("ExternalIP"), priority=1),
         Column("OS-Image", at("status.nodeInfo.osImage"), priority=1),
         Column("Kernel-Version", at("status.nodeInfo.kernelVersion"), priority=1),
         Column("Container-Runtime", at("status.nodeInfo.containerRuntimeVersion"), priority=1),

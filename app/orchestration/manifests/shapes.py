@@ -39,6 +39,7 @@ def _pod(pod: Document) -> Document:
             status[part] = [
                 {"ready": False, "restartCount": 0, "image": "", "imageID": "", **one} for one in status[part]
             ]
+    status |= {f"{name}s": [{"ip": status[name]}] for name in ("hostIP", "podIP") if name in status}
     return {
         **pod,
         "metadata": _labelled(pod["metadata"]),

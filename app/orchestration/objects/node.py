@@ -45,6 +45,7 @@ LEGACY_LABELS = {
     REGION_LABEL: "failure-domain.beta.kubernetes.io/region",
 }
 """The names of these labels before Kubernetes 1.17. Nodes still have both."""
+INTERNAL_IP = "InternalIP"
 REGION = "simulated"
 """All zones are in one region."""
 
@@ -111,7 +112,7 @@ class ContainerImage(KubeStruct, frozen=True):
 
 
 class NodeAddress(KubeStruct, frozen=True):
-    """An address of type Hostname. IP addresses are not simulated."""
+    """`type` is InternalIP or Hostname. An imported Node may have others."""
 
     type: str
     address: str
@@ -137,6 +138,10 @@ class Node(KubeObject, frozen=True):
     def ready(self) -> bool:
         condition = condition_of(self.status.conditions, READY)
         return condition is not None and condition.status == "True"
+
+    @property
+    def internal_ip(self) -> str:
+        return next((one.address for one in self.status.addresses if one.type == INTERNAL_IP), "")
 
 
 class LeaseSpec(KubeStruct, frozen=True):

@@ -272,6 +272,7 @@ class PodStatus(KubeStruct, frozen=True):
     result: the result of a computation piece.
     nominated_node_name: the node on which pods are being preempted for it.
     resources: the actual pod-level resources after a resize.
+    pod_ip, host_ip: its own address and its node's, which the store assigns.
     """
 
     phase: str
@@ -288,6 +289,8 @@ class PodStatus(KubeStruct, frozen=True):
     init_container_statuses: tuple[ContainerStatus, ...] = ()
     qos_class: str = ""
     resources: Resources | None = None
+    pod_ip: str = field(default="", name="podIP")
+    host_ip: str = field(default="", name="hostIP")
 
 
 class Pod(KubeObject, frozen=True):

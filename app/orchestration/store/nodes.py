@@ -31,6 +31,7 @@ from app.orchestration.operations import (
     ReportNode,
     UpdateNode,
 )
+from app.orchestration.store.addresses import with_internal_ip
 from app.orchestration.store.collection import remove_object
 from app.orchestration.store.events import record
 from app.orchestration.store.responses import conflict, not_found
@@ -57,7 +58,7 @@ def register(store: ObjectStore, slot: int, op: RegisterNode) -> Outcome:
         if node is not None:
             # A client created the Node before its machine started.
             metadata, spec = replace(node.metadata, labels={**op.labels, **node.metadata.labels}), node.spec
-        events = [store.put(Node(metadata, spec, status)), NodeRegistered(op.node)]
+        events = [store.put(with_internal_ip(store, Node(metadata, spec, status))), NodeRegistered(op.node)]
         record(store, Note(Node.KIND, op.node, NORMAL, "Starting", "Starting kubelet.", "kubelet"), op.at_us)
         message = f"Node {op.node} event: Registered Node {op.node} in Controller"
         record(

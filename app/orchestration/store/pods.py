@@ -25,6 +25,7 @@ from app.orchestration.operations import (
     ReleasePod,
     ReportPod,
 )
+from app.orchestration.store.addresses import with_pod_ips
 from app.orchestration.store.collection import (
     API_EVICTION,
     client_finalizers,
@@ -117,7 +118,7 @@ def report(store: ObjectStore, slot: int, op: ReportPod) -> Outcome:
         conditions = tuple(it for it in conditions if it.type in reported or it.type not in RESIZES)
     conditions = with_conditions(conditions, op.status.conditions)
     status = replace(op.status, conditions=conditions, qos_class=pod.status.qos_class)
-    stored = store.put(replace(pod, metadata=metadata, status=status))
+    stored = store.put(replace(pod, metadata=metadata, status=with_pod_ips(store, pod, status)))
     kept = store.pods[op.key]
     if kept.terminating and kept.finished and not kept.metadata.finalizers:
         for note in op.notes:

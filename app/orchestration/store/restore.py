@@ -13,6 +13,7 @@ from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume import PersistentVolume
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.storage_class import STANDARD, StorageClass
+from app.orchestration.store.addresses import with_internal_ip, with_pod_ips
 from app.orchestration.store.admission import qos_class
 from app.orchestration.store.definitions import resolve_scope
 from app.orchestration.store.objects import first_generation, new_namespace
@@ -47,7 +48,10 @@ def _with_server_fields(store: ObjectStore, obj: KubeObject, at_us: int) -> Kube
     metadata = replace(obj.metadata, creation_timestamp=at_us, generation=first_generation(obj))
     obj = replace(obj, metadata=metadata)
     if type(obj) is Pod:
-        return replace(obj, status=replace(obj.status, qos_class=qos_class(obj.spec)))
+        status = replace(obj.status, qos_class=qos_class(obj.spec))
+        return replace(obj, status=with_pod_ips(store, obj, status) if obj.spec.node_name else status)
+    if type(obj) is Node:
+        return with_internal_ip(store, obj)
     if type(obj) is Namespace:
         return new_namespace(obj)
     admitted = admit_storage(store, obj)

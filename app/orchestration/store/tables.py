@@ -12,6 +12,7 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
+from app.orchestration.addresses import held_by
 from app.orchestration.events import ATTEMPTS_MAX, ObjectDeleted, ObjectStored
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.deployment import Deployment
@@ -53,6 +54,7 @@ class Tables:
     last_writes: (id, status, result) of the latest API write of each recent session.
     owned: owner UID -> "kind/key" of its dependents.
     on_node: pods by node.
+    allocated: the IP addresses and node ports in use, each with the number of objects that hold it.
     orphans, loosened: pods without a controller, and a version that changes when one may have become adoptable.
     observed: whether this is the one replica whose events are observed; see `detailed`.
     event_keys: Event keys by identity, for aggregating repeats.
@@ -100,6 +102,7 @@ class Tables:
         self.events: dict[str, KubeEvent] = objects[KubeEvent.KIND]
         self.owned: Index = {}
         self.on_node: Index = {}
+        self.allocated: dict[str, int] = {}
         self._by_label = LabelIndex()
         self.orphans: dict[str, None] = {}
         self.loosened = self.revision
@@ -127,6 +130,7 @@ class Tables:
         for kind, table in self.objects.items():
             for key, obj in table.items():
                 self._index(kind, key, obj)
+                self._index_addresses(None, obj)
                 if type(obj) is Pod:
                     self._index_orphan(key, obj)
         self.event_keys = {identity(event): key for key, event in self.events.items()}
@@ -238,6 +242,7 @@ class Tables:
             self._forget_owners(kind, key, old)
         table[key] = obj
         self._index(kind, key, obj)
+        self._index_addresses(old, obj)
         if event_id is not None:
             self.event_keys[event_id] = key
         if type(obj) is Pod and (old is None or _identity_changed(old, obj)):
@@ -250,7 +255,7 @@ class Tables:
         """Delete an object. Return whether it was a pod with scheduling attempts."""
         self.revision += 1
         placed = False
-        del self.objects[kind][key]
+        self._index_addresses(self.objects[kind].pop(key), None)
         self._forget_owners(kind, key, obj)
         if type(obj) is Pod:
             self._by_label.discard()
@@ -298,6 +303,17 @@ class Tables:
             self.owned.setdefault(owner.uid, {})[f"{kind}/{key}"] = None
         if type(obj) is Pod and obj.spec.node_name:
             self.on_node.setdefault(obj.spec.node_name, {})[key] = None
+
+    def _index_addresses(self, old: KubeObject | None, new: KubeObject | None) -> None:
+        before, after = held_by(old), held_by(new)
+        if before == after:
+            return
+        for address in after:
+            self.allocated[address] = self.allocated.get(address, 0) + 1
+        for address in before:
+            self.allocated[address] -= 1
+            if not self.allocated[address]:
+                del self.allocated[address]
 
     def _index_orphan(self, key: str, pod: Pod) -> None:
         if pod.controller is not None:

@@ -47,7 +47,7 @@ def restore_nodes(inventory: Inventory) -> list[MachineSetting]:
             "allocatable": allocatable,
             "capacity": _amounts(item, "capacity") or allocatable,
             "conditions": list(conditions.values()),
-            "addresses": [{"type": "Hostname", "address": item.obj.key}],
+            "addresses": _addresses(item),
         }
         try:
             item.obj = read_restored(item.manifest)
@@ -81,6 +81,14 @@ def _add_missing_nodes(inventory: Inventory) -> None:
         )
         inventory.report.assume("missing-node", name)
         inventory.report.lack("object", f"Node/{name}")
+
+
+def _addresses(item: Item) -> list[Document]:
+    given = [
+        {name: one.get(name) for name in ("type", "address")} for one in mappings_in(item.status, "addresses")
+    ]
+    valid = [one for one in given if all(isinstance(value, str) for value in one.values())]
+    return valid or [{"type": "Hostname", "address": item.obj.key}]
 
 
 def _amounts(item: Item, field: str) -> dict[str, str]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from app.i18n import translate
+from app.orchestration.addresses import is_ip
 from app.orchestration.controllers.node_lifecycle import READY_TAINTS, eviction_delay_us, status_of
 from app.orchestration.objects.meta import plain
 from app.orchestration.objects.node import NO_EXECUTE, Node, Taint
@@ -123,6 +124,7 @@ def _status(inventory: Inventory, pod: Item, start_us: int) -> Document:
         "restartCount": sum(one["restartCount"] for one in (*mains, *inits)),
         "containerStatuses": mains,
         "initContainerStatuses": inits,
+        **{name: pod.status[name] for name in ("hostIP", "podIP") if is_ip(pod.status.get(name))},
     }
 
 
