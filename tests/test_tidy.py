@@ -21,6 +21,7 @@ CORE_MAY_IMPORT = {
     "yaml": ("app.orchestration",),
     "random": ("app.simulation.randomness",),
     "numpy": VECTORISED_MODULES,
+    "jsonschema_rs": ("app.orchestration.custom",),
     "jsonpatch": ("app.orchestration.patching",),
 }
 NONDETERMINISTIC_MODULES = {

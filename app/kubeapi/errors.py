@@ -51,6 +51,8 @@ def failure(response: ClientAnswered, resource: Resource, name: str) -> ApiError
         return ApiError(reason, message, {"causes": causes})
     details = {**_status_details(resource, name), **response.details}
     field, colon, cause = response.message.partition(" is invalid: ")[2].partition(": ")
+    if "causes" in response.details:
+        return ApiError(reason, response.message, details)
     if reason == "Invalid" and colon:
         # kubectl prints the causes of an Invalid error instead of its message.
         causes = [{"reason": "FieldValueInvalid", "message": cause, "field": field}]

@@ -55,7 +55,10 @@ def group_schema(resources: Iterable[Resource], group: str, version: str) -> dic
         if known:
             _add(known.type, schemas)
         else:
-            schemas[name] = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+            schemas[name] = resource.schema or {
+                "type": "object",
+                "x-kubernetes-preserve-unknown-fields": True,
+            }
         schemas[name] = {**schemas[name], "x-kubernetes-group-version-kind": [gvk]}
         paths[path] = {"get": _operation(gvk, "list", name), "post": _operation(gvk, "post", name)}
         paths[f"{path}/{{name}}"] = {

@@ -8,6 +8,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.orchestration.custom.definition import versions_of, written_schema
 from app.orchestration.manifests import READERS
 from app.orchestration.manifests.strict import known_fields
 from app.orchestration.objects import KINDS
@@ -84,6 +85,7 @@ class Resource(Struct, frozen=True):
 
     tables: the store tables that hold its objects. New objects go to the first.
     columns: the `kubectl get` columns from its CustomResourceDefinition, if any.
+    schema: the `openAPIV3Schema` from its CustomResourceDefinition, if any.
     """
 
     group: str
@@ -97,6 +99,7 @@ class Resource(Struct, frozen=True):
     short: tuple[str, ...] = ()
     categories: tuple[str, ...] = ()
     columns: tuple[dict[str, Any], ...] = ()
+    schema: dict[str, Any] | None = None
 
     @property
     def api_version(self) -> str:
@@ -161,8 +164,7 @@ def defined_by(definitions: Iterable[dict[str, Any]]) -> Iterator[Resource]:
         spec = definition.get("spec") or {}
         names, group = spec.get("names") or {}, str(spec.get("group", ""))
         kind = str(names.get("kind", ""))
-        versions = spec.get("versions") or [{"name": spec.get("version", "v1")}]
-        for version in versions:
+        for version in versions_of(spec):
             if version.get("served", True):
                 yield Resource(
                     group, str(version.get("name")), str(names.get("plural", "")), kind,
@@ -171,6 +173,7 @@ def defined_by(definitions: Iterable[dict[str, Any]]) -> Iterator[Resource]:
                     short=tuple(map(str, names.get("shortNames") or ())),
                     categories=tuple(map(str, names.get("categories") or ())),
                     columns=tuple(version.get("additionalPrinterColumns") or ()),
+                    schema=written_schema(version),
                 )  # fmt: skip
 
 

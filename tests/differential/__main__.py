@@ -11,6 +11,7 @@ from pathlib import Path
 from app import ROOT
 from tests.differential import drains
 from tests.differential.control_plane import missing_programs
+from tests.differential.custom_resources import compare_custom_resources
 from tests.differential.rbac import compare_rbac
 
 LAST_RUN = ROOT / ".build" / "differential" / "drains.json.gz"
@@ -43,7 +44,7 @@ def compare_drains(options: argparse.Namespace) -> bool:
     return not counts["unsafe", "safe"]
 
 
-COMPARISONS = (compare_drains, compare_rbac)
+COMPARISONS = (compare_drains, compare_rbac, compare_custom_resources)
 
 
 def main() -> int:

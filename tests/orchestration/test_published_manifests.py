@@ -151,7 +151,12 @@ def release(definitions: int, properties: int) -> str:
     documents: list[dict[str, Any]] = [{"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "cd"}}]
     for n in range(definitions):
         version = {"name": "v1", "served": True, "storage": True}
-        version["schema"] = {"openAPIV3Schema": {"type": "object", "properties": schema}}
+        version["schema"] = {
+            "openAPIV3Schema": {
+                "type": "object",
+                "properties": {"spec": {"type": "object", "properties": schema}},
+            }
+        }
         names = {"kind": f"Thing{n}", "plural": f"thing{n}s"}
         spec = {"group": "example.com", "names": names, "scope": "Namespaced", "versions": [version]}
         head = {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition"}

@@ -14,6 +14,7 @@ from app.orchestration.objects.unstructured import IDLE, INERT, KNOWN, is_idle, 
 from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.harness import Cluster
 
+ANY_OBJECT = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
 DEFINITION = {
     "apiVersion": "apiextensions.k8s.io/v1",
     "kind": "CustomResourceDefinition",
@@ -22,7 +23,9 @@ DEFINITION = {
         "group": "example.com",
         "names": {"kind": "Rocket", "plural": "rockets"},
         "scope": "Namespaced",
-        "versions": [{"name": "v1", "served": True, "schema": {"openAPIV3Schema": {"type": "object"}}}],
+        "versions": [
+            {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": ANY_OBJECT}}
+        ],
     },
 }
 ROCKET = {"apiVersion": "example.com/v1", "kind": "Rocket", "metadata": {"name": "r"}, "spec": {"stages": 3}}
@@ -36,6 +39,8 @@ POD = {
 
 def manifest_of(table: str, **content: Any) -> dict[str, Any]:
     kind, _, group = table.partition(".")
+    if kind == DEFINITION["kind"]:
+        return {**DEFINITION, "apiVersion": f"{group}/v1beta1", "metadata": {"name": "a"}}
     return {
         "apiVersion": f"{group}/v1" if group else "v1",
         "kind": kind,

@@ -9,13 +9,14 @@ import msgspec
 from msgspec import NODEFAULT, UNSET, Struct
 
 from app.orchestration.cron.expression import rfc3339
+from app.orchestration.custom.definition import with_status
 from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.extra import IMPLIED, POSITION, decode_extra
 from app.orchestration.manifests.shapes import SHAPES
 from app.orchestration.objects.meta import KubeObject, KubeStruct
 from app.orchestration.objects.pod import PodSpec
 from app.orchestration.objects.rules import with_defaults
-from app.orchestration.objects.unstructured import Unstructured
+from app.orchestration.objects.unstructured import DEFINITION, Unstructured
 from app.orchestration.objects.volume import Volume
 from app.vocabulary.ids import SECOND
 
@@ -74,6 +75,8 @@ def to_document(obj: KubeObject, times: TimeFormat = VIRTUAL_TIME) -> Document:
     # Objects without a creation time existed when the run began.
     metadata = {"creationTimestamp": times.text(0), **body["metadata"]}
     metadata["resourceVersion"] = resource_version(obj.metadata.resource_version)
+    if obj.KIND == DEFINITION:
+        body = with_status(body, metadata["creationTimestamp"])
     return {
         "apiVersion": obj.API_VERSION,
         "kind": obj.KIND.partition(".")[0],

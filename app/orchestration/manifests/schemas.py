@@ -5,9 +5,11 @@ from __future__ import annotations
 import json
 import re
 
+from app.orchestration.custom.definition import OMITTED
+
 SCHEMAS_KEPT_MAX = 1_000_000
 """A manifest of up to this many characters keeps its schemas."""
-SCHEMA_OMITTED = "Schema omitted because the manifest is larger than 1 MB. Use kubectl to keep it."
+SCHEMA_OMITTED = f"{OMITTED} because the manifest is larger than 1 MB. Use kubectl to keep it."
 _STUB = json.dumps({"description": SCHEMA_OMITTED})
 _SCHEMA = re.compile(r"([ -]*)(?:openAPIV3Schema|\"openAPIV3Schema\"):\s*")
 _IN_JSON = re.compile(r"\"openAPIV3Schema\"\s*:\s*(?=\{)")

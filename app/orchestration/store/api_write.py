@@ -40,6 +40,7 @@ from app.orchestration.operations import BindPod, CreateObject, DeleteObject, Ev
 from app.orchestration.settings import with_default_toleration
 from app.orchestration.status import ApiError
 from app.orchestration.store import collection, events, objects, pods
+from app.orchestration.store.custom_resources import admit_custom_resource, admit_definition
 from app.orchestration.store.definitions import resolve_scope
 from app.orchestration.store.desired import check_preconditions, creates_missing, desired_document
 from app.orchestration.store.nodes import restore_server_fields
@@ -84,13 +85,15 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         raise ApiError("Conflict", f"Precondition failed: UID in precondition: {request.uid}, no such object")
     current = None if old is None else to_document(old)
     document = desired_document(store, op, old, current)
-    warnings: list[str] = []
+    document, warnings = admit_custom_resource(store, request, document, current)
     if request.verb in (CREATE, UPDATE, PATCH):
         # Admission has checked every field of a manifest or a dedicated command.
-        document, warnings = drop_unknown_fields(document, request.field_validation, current)
+        document, unknown = drop_unknown_fields(document, request.field_validation, current)
+        warnings += unknown
     new = read_object(document) if old is None or current is None else read_changed(old, current, document)
     if request.kind != new.KIND:
         raise bad_value("kind", new.KIND, request.kind)
+    warnings += admit_definition(store, old, new, document)
     if type(new) is Pod and (old is None or new.spec is not old.spec):  # type: ignore[attr-defined]
         new = replace(new, spec=with_default_toleration(new.spec, op.toleration_us))
     outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))

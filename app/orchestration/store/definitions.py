@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
+from app.orchestration.custom.definition import has_status, versions_of, with_status
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured, table_of
@@ -41,6 +42,23 @@ def is_namespaced(store: ObjectStore, table: str) -> bool:
     return all(spec.get("scope") != "Cluster" for spec in specs if _table(spec) == table)
 
 
+def spec_of(store: ObjectStore, table: str) -> dict[str, Any] | None:
+    """Return the spec of the CustomResourceDefinition for a table, or None if its kind is not a custom one."""
+    if "." not in table or table in KNOWN:
+        return None
+    specs = (definition.content.get("spec", {}) for definition in store.objects.get(DEFINITION, {}).values())
+    return next((spec for spec in specs if _table(spec) == table), None)
+
+
+def generation_fields(store: ObjectStore, obj: Unstructured) -> dict[str, Any]:
+    """Return the fields whose change increments the generation of a definition or a custom resource."""
+    if obj.KIND == DEFINITION:
+        return {"spec": with_status(obj.content, "")["spec"]}
+    spec = spec_of(store, obj.KIND) or {}
+    separate = any(has_status(spec, version) for version in versions_of(spec))
+    return {name: value for name, value in obj.content.items() if name != "status" or not separate}
+
+
 def instances(store: ObjectStore, obj: KubeObject) -> list[KubeObject]:
     """Return all objects of the kind that a CustomResourceDefinition defines."""
     if type(obj) is not Unstructured or obj.KIND != DEFINITION:
@@ -54,7 +72,5 @@ def _table(spec: dict[str, Any]) -> str:
 
 
 def _versions(spec: dict[str, Any]) -> list[Any]:
-    """Return the served versions, including the single `version` field that predates apiextensions.k8s.io/v1."""
-    versions = spec.get("versions")
-    listed = [one.get("name") for one in versions if one.get("served", True)] if versions else []
-    return [*listed, spec.get("version")]
+    """Return the names of the served versions."""
+    return [version.get("name") for version in versions_of(spec) if version.get("served", True)]

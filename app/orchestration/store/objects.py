@@ -18,6 +18,7 @@ from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.priority_class import PriorityClass
+from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.operations import CreateObject, UpdateObject, UpdateStatus
 from app.orchestration.store.admission import (
     namespace_error,
@@ -26,7 +27,7 @@ from app.orchestration.store.admission import (
     resolve_priority,
 )
 from app.orchestration.store.collection import remove_if_finalized
-from app.orchestration.store.definitions import resolve_scope
+from app.orchestration.store.definitions import generation_fields, resolve_scope
 from app.orchestration.store.events import record
 from app.orchestration.store.immutable import forbidden_change
 from app.orchestration.store.limits import apply_limit_ranges
@@ -134,7 +135,8 @@ def _free_name(store: ObjectStore, kind: str, metadata: ObjectMeta) -> str:
 
 def first_generation(obj: KubeObject) -> int:
     """Return the generation of a new object, which is 0 if its kind does not track generations."""
-    return 1 if obj.KIND in _GENERATIONS else 0
+    custom = type(obj) is Unstructured and (obj.KIND == DEFINITION or obj.KIND not in KNOWN)
+    return 1 if custom or obj.KIND in _GENERATIONS else 0
 
 
 def new_namespace(obj: Namespace) -> Namespace:
@@ -234,7 +236,7 @@ def store_update(store: ObjectStore, old: KubeObject, new: KubeObject, at_us: in
             return refused
     if new == old:
         return Outcome("ok", write_result(old))
-    if new.KIND in _GENERATIONS and _spec_fields(new) != _spec_fields(old):
+    if first_generation(new) and _spec_fields(store, new) != _spec_fields(store, old):
         new = replace(new, metadata=replace(new.metadata, generation=old.metadata.generation + 1))
     events: list[Event] = []
     if type(new) is Pod and type(old) is Pod:
@@ -258,8 +260,10 @@ def _readmit_pod(store: ObjectStore, old: Pod, new: Pod) -> Pod | Outcome:
     return apply_limits(store, old, admitted)
 
 
-def _spec_fields(obj: KubeObject) -> list[Any]:
+def _spec_fields(store: ObjectStore, obj: KubeObject) -> list[Any]:
     """Return the object's fields other than metadata and status."""
+    if type(obj) is Unstructured:
+        return [generation_fields(store, obj)]
     return [getattr(obj, name) for name in obj.__struct_fields__ if name not in ("metadata", "status")]
 
 
