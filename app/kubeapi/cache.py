@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import threading
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from itertools import chain, takewhile
 from operator import attrgetter
 from typing import Any, NamedTuple
@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from app.kubeapi.clock import Clock
+from app.kubeapi.derived import DerivedObjects, Update, initial_updates
 from app.kubeapi.resources import Resource, built_in, defined_by
 from app.orchestration.api_events import ClientAnswered
 from app.orchestration.events import (
@@ -50,10 +51,12 @@ def object_of(table: str, fields: Fields) -> KubeObject:
 class StoredObject:
     """One immutable version of an object. path: `namespace/name`, by which lists are sorted."""
 
-    __slots__ = ("_documents", "_lines", "fields", "key", "namespace", "path", "table", "version")
+    __slots__ = ("_content", "_documents", "_lines", "fields", "key", "namespace", "path", "table", "version")
 
-    def __init__(self, table: str, key: str, fields: Fields) -> None:
-        self.table, self.key, self.fields = table, key, fields
+    def __init__(
+        self, table: str, key: str, fields: Fields, content: Callable[[], Fields] | None = None
+    ) -> None:
+        self.table, self.key, self.fields, self._content = table, key, fields, content
         metadata = fields["metadata"]
         self.version = int(metadata.get("resourceVersion", 0))
         self.namespace: str = NODE_LEASES if table == Lease.KIND else metadata.get("namespace", "")
@@ -66,7 +69,8 @@ class StoredObject:
         version = "" if resource is None else resource.api_version
         document = self._documents.get(version)
         if document is None:
-            document = to_document(object_of(self.table, self.fields), clock)
+            fields = self.fields if self._content is None else {**self.fields, "content": self._content()}
+            document = to_document(object_of(self.table, fields), clock)
             document["apiVersion"] = version or document["apiVersion"]
             document = self._documents[version] = (
                 new_event(document) if version == "events.k8s.io/v1" else document
@@ -117,14 +121,13 @@ class ObjectCache:
         self._changes: dict[str, deque[Change]] = {}
         self._responses: dict[int, ClientAnswered] = {}
         self._custom: tuple[Resource, ...] = ()
-        for table, objects in state.items():
-            if _is_table(table):
-                self.tables[table] = {
-                    key: StoredObject(table, key, fields) for key, fields in objects.items()
-                }
-                self.version = max(
-                    [self.version, *(stored.version for stored in self.tables[table].values())]
-                )
+        self.derived = DerivedObjects()
+        for update in initial_updates():
+            self._put(update)
+        for table in filter(_is_table, state):
+            for key, fields in state[table].items():
+                for update in self.derived.updates(table, key, fields, 0):
+                    self._put(update)
         self._initial_version = self.version
         self._update_custom_resources()
 
@@ -160,18 +163,25 @@ class ObjectCache:
             condition.notify_all()
 
     def _apply_change(self, table: str, key: str, fields: Fields | None, deleted_version: int) -> None:
-        objects = self.tables.setdefault(table, {})
-        before = objects.get(key)
-        after = None
         if fields is None:
-            objects.pop(key, None)
             self.version = max(self.version, deleted_version)
-        else:
-            after = objects[key] = StoredObject(table, key, fields)
-            self.version = max(self.version, after.version)
-        self._changes.setdefault(table, deque(maxlen=WINDOW)).append(Change(self.version, before, after))
+        for update in self.derived.updates(table, key, fields, self.version):
+            change = self._put(update)
+            if change.before is not change.after:
+                self._changes.setdefault(update.table, deque(maxlen=WINDOW)).append(change)
         if table == DEFINITION:
             self._update_custom_resources()
+
+    def _put(self, update: Update) -> Change:
+        table, key, fields, content = update
+        objects = self.tables.setdefault(table, {})
+        before = objects.get(key)
+        if fields is None:
+            objects.pop(key, None)
+        elif before is None or before.fields is not fields:
+            objects[key] = StoredObject(table, key, fields, content)
+            self.version = max(self.version, objects[key].version)
+        return Change(self.version, before, objects.get(key))
 
     def end(self, reason: str) -> None:
         """Stop following the run and wake all waiters."""

@@ -9,6 +9,7 @@ import msgspec
 from msgspec.structs import replace
 
 from app.kubeapi.cache import StoredObject
+from app.kubeapi.endpoints import ENDPOINTS
 from app.kubeapi.errors import failure, not_found, rejection
 from app.kubeapi.ports import Cluster, SecretValues
 from app.kubeapi.resources import Resource
@@ -25,6 +26,7 @@ POLL_S = 0.25
 READ_ONLY = "you have read-only access to this cluster"
 _HIDDEN = "Secret values are hidden from read-only clients"
 _OMITTED = "this Secret has empty values because the run was saved without them"
+_MANAGED = "only the cluster writes the Endpoints of a Service that has a selector"
 _MAY_APPLY = "The request may still take effect"
 _TIMEOUT = f"the storage nodes did not respond in time: they may have no quorum. {_MAY_APPLY}"
 
@@ -90,6 +92,10 @@ class Client:
     def write(self, resource: Resource, request: ApiRequest, dry_run: bool = False) -> WriteResult:
         """Send a write and wait for its result. Raises ApiError."""
         self.authorize_write()
+        if request.kind == ENDPOINTS and self.cache.derived.manages_endpoints(
+            f"{request.namespace}/{request.name}"
+        ):
+            raise ApiError("Forbidden", f'endpoints "{request.name}" is forbidden: {_MANAGED}')
         request = replace(request, client=self.name)
         if dry_run:
             return self._dry_run(resource, request)

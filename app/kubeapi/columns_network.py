@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.kubeapi.columns import AGE, NONE, Column, Document, at, labels_cell
+from app.kubeapi.columns import AGE, NONE, UNSET, Column, Document, at, labels_cell
 
 SHOWN_MAX = 3
 """The number of list items shown. The rest are counted."""
@@ -28,7 +28,10 @@ def _external_ip(service: Document) -> str:
     spec = service["spec"]
     if spec.get("type") == "ExternalName":
         return str(spec.get("externalName") or NONE)
-    return ",".join(spec.get("externalIPs") or ()) or (
+    ingress = [
+        one.get("ip") or one.get("hostname", "") for one in at("status.loadBalancer.ingress", ())(service)
+    ]
+    return ",".join([*sorted(ingress), *(spec.get("externalIPs") or ())]) or (
         "<pending>" if spec.get("type") == "LoadBalancer" else NONE
     )
 
@@ -44,12 +47,12 @@ def _subsets(endpoints: Document) -> str:
 def _addresses(endpoints: Document) -> str:
     return truncated_list(
         [str(address) for item in endpoints.get("endpoints") or () for address in item["addresses"]]
-    )
+    ).replace(NONE, UNSET)
 
 
 def _port_numbers(endpoints: Document) -> str:
     return truncated_list([str(item.get("port", "*")) for item in endpoints.get("ports") or ()]).replace(
-        NONE, "<unset>"
+        NONE, UNSET
     )
 
 

@@ -18,6 +18,7 @@ from app.orchestration.manifests import objects_of_text, read_object
 from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.extra import with_extra
 from app.orchestration.objects.meta import entity_fields
+from app.orchestration.objects.service import Service
 from app.orchestration.objects.unstructured import Unstructured
 from app.vocabulary.base import ClusterState
 
@@ -78,6 +79,8 @@ def _with_document(table: str, fields: Document, document: Document) -> Document
                 obj.metadata, annotations=complete.metadata.annotations, extra=complete.metadata.extra
             )
             return entity_fields(replace(complete, metadata=metadata))
+        if type(obj) is Service:
+            obj = replace(obj, spec=read_object(document).spec)  # type: ignore[attr-defined]
         return entity_fields(with_extra(obj, document))
     except (ManifestError, LookupError):
         # Later rules reject the document, or a command changed the object's containers since.

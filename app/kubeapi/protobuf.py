@@ -31,6 +31,7 @@ ZERO_SIGNIFICANT = frozenset(
         " successfulJobsHistoryLimit failedJobsHistoryLimit startingDeadlineSeconds priority runAsUser runAsGroup fsGroup"
         " defaultMode mode value automountServiceAccountToken controller blockOwnerDeletion enableServiceLinks suspend"
         " immutable optional runAsNonRoot privileged allowPrivilegeEscalation readOnlyRootFilesystem orphanDependents"
+        " leaseTransitions allocateLoadBalancerNodePorts"
     ).split()
 )
 INLINE = frozenset(
@@ -162,6 +163,11 @@ def _time(value: bytes) -> str | None:
     return when.strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
+def _micro_time(value: bytes) -> str | None:
+    seconds = _time(value)
+    return seconds and f"{seconds[:-1]}.{dict(_fields(value)).get(2, 0) // 1_000 % 1_000_000:06}Z"
+
+
 def _int_or_string(value: bytes) -> int | str:
     parts = dict(_fields(value))
     return _text(parts.get(3, b"")) if parts.get(1) else _signed(parts.get(2, 0))
@@ -178,6 +184,7 @@ _SCALAR_DECODERS: dict[str, Any] = {
     "number": lambda value: struct.unpack("<d", value)[0],
     "bytes": lambda value: base64.b64encode(value).decode(),
     "time": _time,
+    "micro-time": _micro_time,
     "quantity": lambda value: _text(dict(_fields(value)).get(1, b"")),
     "int-or-string": _int_or_string,
     "raw": _raw,

@@ -53,6 +53,8 @@ ALL = frozenset(
     ).split()
 )
 """The resources in `kubectl get all`."""
+ALWAYS_EMPTY = {"CSIDriver": False, "CSIStorageCapacity": True, "VolumeAttachment": False}
+"""Kinds of `storage.k8s.io` that are not simulated, and whether each is namespaced. kube-scheduler must list them."""
 
 
 class Subresource(Struct, frozen=True):
@@ -128,6 +130,8 @@ def built_in() -> tuple[Resource, ...]:
     for table, namespaced in KNOWN.items():
         kind, _, group = table.partition(".")
         resources.append(_of_kind(f"{group}/v1" if group else "v1", kind, namespaced, table))
+    for kind, namespaced in ALWAYS_EMPTY.items():
+        resources.append(_of_kind("storage.k8s.io/v1", kind, namespaced, f"{kind}.storage.k8s.io"))
     leases = [resource for resource in resources if resource.name == "leases"]
     others = [resource for resource in resources if resource not in leases]
     # Node leases are a separate kind in the store, but clients see a single resource.

@@ -34,6 +34,7 @@ _FIELDS = {
     "jobs.batch": "status.successful",
     "namespaces": "status.phase",
     "secrets": "type",
+    "services": "spec.clusterIP spec.type",
     "replicasets.apps": "status.replicas",
     "replicationcontrollers": "status.replicas",
 }

@@ -13,6 +13,7 @@ from tests.differential import drains
 from tests.differential.control_plane import missing_programs
 from tests.differential.custom_resources import compare_custom_resources
 from tests.differential.rbac import compare_rbac
+from tests.differential.services import compare_services
 
 LAST_RUN = ROOT / ".build" / "differential" / "drains.json.gz"
 RECORDED_DRAINS = 40
@@ -44,7 +45,7 @@ def compare_drains(options: argparse.Namespace) -> bool:
     return not counts["unsafe", "safe"]
 
 
-COMPARISONS = (compare_drains, compare_rbac, compare_custom_resources)
+COMPARISONS = (compare_drains, compare_rbac, compare_custom_resources, compare_services)
 
 
 def main() -> int:

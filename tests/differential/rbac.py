@@ -10,7 +10,7 @@ from collections import Counter
 from pathlib import Path
 from typing import Any
 
-from app.kubeapi.rbac.defaults import CLUSTER_ROLES, GROUP
+from app.orchestration.objects.default_roles import CLUSTER_ROLES, GROUP
 from tests.differential.control_plane import ControlPlane, control_plane, wait_until
 from tests.kubeapi.conftest import Api, new_cluster, start
 

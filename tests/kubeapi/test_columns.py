@@ -25,7 +25,7 @@ SUBJECTS = [
         ("EndpointSlice", {"addressType": "FQDN", "endpoints": [{"addresses": ["x"]}], "ports": [{"port": 80}]},
          {"AddressType": "FQDN", "Ports": "80", "Endpoints": "x"}),
         ("EndpointSlice", {"addressType": "FQDN", "endpoints": [], "ports": []},
-         {"Ports": "<unset>", "Endpoints": "<none>"}),
+         {"Ports": "<unset>", "Endpoints": "<unset>"}),
         ("Ingress", {"spec": {"rules": [{"host": "a.example"}, {}], "tls": [{}]}},
          {"Class": "<none>", "Hosts": "a.example", "Ports": "80, 443"}),
         ("Ingress", {"spec": {}}, {"Hosts": "*", "Ports": "80"}),

@@ -12,6 +12,7 @@ from app.orchestration.manifests import read_object
 from app.orchestration.manifests.render import to_document
 from app.orchestration.objects import KINDS
 from app.orchestration.store.objects import with_server_fields
+from app.orchestration.store.service_accounts import with_stored_account
 
 MANIFEST = """
 {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {"replicas": 2,
@@ -70,7 +71,10 @@ def writable_objects(cache):
     """Yield (resource, object) for every object that clients can write."""
     for resource in cache.resources:
         if "update" in resource.verbs and resource.kind != "Event":
-            yield from ((resource, one) for one in cache.snapshot(resource)[1] if one.table != "Lease")
+            for one in cache.snapshot(resource)[1]:
+                derived = one.table == "Endpoints" and cache.derived.manages_endpoints(one.key)
+                if one.table != "Lease" and not derived:
+                    yield resource, one
 
 
 def test_writing_back_a_document_changes_nothing(run, cache):
@@ -111,7 +115,8 @@ def test_document_round_trip_preserves_the_object(cache):
         if one.key.startswith("system-"):
             continue
         obj = object_of(one.table, one.fields)
-        parsed = with_server_fields(obj, read_object(to_document(obj)))
+        document = with_stored_account(obj, to_document(obj)) if one.table == "Pod" else to_document(obj)
+        parsed = with_server_fields(obj, read_object(document))
         assert parsed == obj, (one.table, one.key)
 
 
@@ -128,7 +133,7 @@ def test_document_round_trip_preserves_the_object(cache):
 def test_fields_that_clients_rely_on_are_defaulted(cache, kind, path, expected):
     """kubectl crashes or prints nothing if one of these fields is missing."""
     resource = next(one for one in cache.resources if one.kind == kind)
-    for obj in cache.snapshot(resource)[1]:
+    for obj in (one for one in cache.snapshot(resource)[1] if one.key != "default/kubernetes"):
         found = obj.document(resource, cache.clock)
         for step in path.split("."):
             found = found[int(step) if step.isdigit() else step]

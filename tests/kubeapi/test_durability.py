@@ -121,7 +121,7 @@ def test_a_run_of_the_last_release_is_readable_without_executing_it(shared_dir, 
         assert api.rest("GET", "")["state"] == "stored"
     finally:
         app.extensions["synod"].stop()
-    (notes,), (login,), pods, (shop,), replica_sets = found.values()
+    (_, notes), (login,), pods, (shop,), replica_sets = found.values()
     assert (notes["data"], login["data"]) == (
         {"greeting": "雪 naïve"},
         {"word": "bWFkZS11cC1mb3ItdGhpcy10ZXN0"},

@@ -60,8 +60,8 @@ def declared(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     monkeypatch.setattr(Container, "UNMODELLED", rules)
     monkeypatch.setattr(Volume, "UNMODELLED", {"configMap": Rule(fields={"defaultMode": Rule(default=420)})})
     spec = declarations(KINDS["Service"])["spec"].type
-    affinity = Rule(one_of("None", "ClientIP"), default="None", immutable=True)
-    monkeypatch.setattr(spec, "UNMODELLED", {"sessionAffinity": affinity})
+    distribution = Rule(one_of("PreferSameZone", "PreferSameNode"), default="PreferSameZone", immutable=True)
+    monkeypatch.setattr(spec, "UNMODELLED", {"trafficDistribution": distribution})
     port = declarations(spec)["ports"].type.__args__[0]
     monkeypatch.setattr(port, "UNMODELLED", {"appProtocol": Rule(immutable=True)})
     _clear_caches()
@@ -134,10 +134,10 @@ def test_unmodelled_fields_can_be_immutable() -> None:
         old = document("v1", "Service", {"ports": [{"port": 80}]})
         return forbidden_change(read_object(old), read_object({**old, "spec": {**old["spec"], **spec}}))
 
-    assert change(sessionAffinity="None", ports=[{"port": 81}]) == ""
+    assert change(trafficDistribution="PreferSameZone", ports=[{"port": 81}]) == ""
     assert (
-        change(sessionAffinity="ClientIP")
-        == 'spec.sessionAffinity: Invalid value: "ClientIP": field is immutable'
+        change(trafficDistribution="PreferSameNode")
+        == 'spec.trafficDistribution: Invalid value: "PreferSameNode": field is immutable'
     )
     assert change(ports=[{"port": 80, "appProtocol": "http"}]).startswith(
         "spec.ports[0].appProtocol: Invalid"

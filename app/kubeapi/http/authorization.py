@@ -15,8 +15,8 @@ from msgspec.structs import replace
 from app.kubeapi.client import Client
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.rbac.authorizer import Action, Authorizer, Rule, User, impersonated
-from app.kubeapi.rbac.defaults import GROUP
 from app.kubeapi.resources import READ
+from app.orchestration.objects.default_roles import GROUP
 from app.orchestration.patching import APPLY
 from app.orchestration.status import ApiError
 

@@ -11,10 +11,9 @@ from app.kubeapi.http.listing import list_objects
 from app.kubeapi.http.logs import log
 from app.kubeapi.http.responses import json_response, object_response
 from app.kubeapi.http.watching import watch
-from app.kubeapi.resources import Resource
+from app.kubeapi.resources import ALWAYS_EMPTY, Resource
+from app.orchestration.api.writes import has_writable_status
 from app.orchestration.manifests.scale import scale_of
-from app.orchestration.objects import KINDS
-from app.orchestration.objects.unstructured import KNOWN
 from app.orchestration.status import ApiError, status
 
 _COLLECTION_VERBS = {"GET": "list", "HEAD": "list", "POST": "create", "DELETE": "deletecollection"}
@@ -59,7 +58,7 @@ def serve_subresource(client: Client, request: KubeRequest, resource: Resource) 
         return json_response(status("Success", code=201), 201)
     if verb == "get":
         document = _get(client, request, resource)
-    elif request.subresource == "status" and (resource.table in KINDS or resource.table in KNOWN):
+    elif request.subresource == "status" and not has_writable_status(resource.table):
         raise ApiError("Forbidden", f"the status of {resource.qualified_name} is written only by the cluster")
     else:
         document = writing.change(client, request, resource).document
@@ -85,5 +84,6 @@ def _verb(request: KubeRequest, resource: Resource, verbs: dict[str, str], allow
             else resource.qualified_name
         )
         hint = " (only the cluster creates these)" if "create" not in resource.verbs else ""
+        hint = " (this kind is not simulated)" if resource.kind in ALWAYS_EMPTY else hint
         raise ApiError("MethodNotAllowed", f"{request.method} is not supported on {target}{hint}")
     return verb

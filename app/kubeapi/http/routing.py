@@ -8,6 +8,7 @@ from flask import Response
 
 from app.kubeapi import discovery, openapi
 from app.kubeapi.client import Client
+from app.kubeapi.endpoints import ENDPOINTS
 from app.kubeapi.http.authorization import REVIEWS, authorize
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.objects import serve_collection, serve_object, serve_subresource
@@ -47,6 +48,8 @@ def _serve(client: Client, request: KubeRequest) -> Response:
             return json_response({**body, "status": review(client, request, body)}, 201)
         return _metrics(client, request) if request.parts else _discovery(client, request)
     resource = client.cache.resource(request.group, request.version, request.resource)
+    if resource.table == ENDPOINTS:
+        client.warnings["v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"] = None
     serve = serve_subresource if request.subresource else serve_object if request.name else serve_collection
     return serve(client, request, resource)
 

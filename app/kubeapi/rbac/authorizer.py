@@ -9,7 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from app.kubeapi.cache import ObjectCache
-from app.kubeapi.rbac.defaults import CLUSTER_ROLES, COMPONENT_PREFIXES, GROUP, GROUP_ROLES
+from app.orchestration.objects.default_roles import COMPONENT_PREFIXES, GROUP
 from app.orchestration.objects.selector import LabelSelector
 from app.orchestration.status import ApiError
 
@@ -101,8 +101,7 @@ class Authorizer:
     def __init__(self, cache: ObjectCache, user: User) -> None:
         self._cache, self.user = cache, user
         self.caveats: dict[str, None] = {}
-        defaults = {name: msgspec.convert(role, _Object) for name, role in CLUSTER_ROLES.items()}
-        self._cluster_roles = defaults | self._objects("ClusterRole")
+        self._cluster_roles = self._objects("ClusterRole")
         for name in (user.name, *user.groups):
             if name.startswith(COMPONENT_PREFIXES):
                 self.caveats[f'the default permissions of "{name}" in Kubernetes are not modelled'] = None
@@ -129,7 +128,7 @@ class Authorizer:
 
     def rules(self, namespace: str) -> Iterator[Rule]:
         """Yield the rules that apply in a namespace, or at the cluster scope if it is ""."""
-        bound = [("ClusterRole", name) for group in self.user.groups for name in GROUP_ROLES.get(group, ())]
+        bound = []
         for kind, scope in (("ClusterRoleBinding", ""), ("RoleBinding", namespace))[: 2 if namespace else 1]:
             for binding in self._objects(kind, scope).values():
                 if any(self._is_user(subject, scope) for subject in binding.subjects or ()):

@@ -25,6 +25,7 @@ from app.orchestration.objects.node import Node
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store.responses import qualified_kind
+from app.orchestration.store.service_accounts import account_key
 from app.vocabulary.base import Operation
 from app.vocabulary.effects import Effect, Emit
 from app.vocabulary.ids import NodeId
@@ -55,6 +56,8 @@ def _needs(obj: KubeObject) -> list[Dependency]:
         found += [] if obj.KIND in KNOWN else [("definitions",)]
     elif obj.metadata.namespace:
         found.append(("admission",))
+    if account := account_key(obj):
+        found.append(("ServiceAccount", account))
     return found
 
 

@@ -80,12 +80,22 @@ def _check_create(request: ApiRequest) -> None:
         raise bad_value("kind", obj.KIND, request.kind)
 
 
+def has_writable_status(kind: str) -> bool:
+    """Check for a custom resource, or for a pod, part of whose status belongs to its scheduler."""
+    return kind == Pod.KIND or (kind not in KINDS and kind not in KNOWN)
+
+
 def _check_change(request: ApiRequest) -> None:
     if request.kind in KINDS and request.kind not in (*_WRITABLE, Event.KIND):
         raise bad_value("kind", request.kind, expected("kind-that-clients-write"))
     if request.subresource:
-        custom = request.kind not in KINDS and request.kind not in KNOWN
-        allowed = "scale" if request.kind in SCALABLE else "status" if custom else "nothing"
+        allowed = (
+            "scale"
+            if request.kind in SCALABLE
+            else "status"
+            if has_writable_status(request.kind)
+            else "nothing"
+        )
         if request.subresource != allowed or allowed == "nothing":
             raise bad_value("subresource", request.subresource, allowed)
     body = _body(request)

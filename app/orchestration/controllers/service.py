@@ -1,4 +1,4 @@
-"""The EndpointSlice controller, which lists the pods behind a Service. Traffic and pod IPs are not simulated.
+"""The EndpointSlice controller, which lists the pods behind a Service. Traffic is not simulated.
 
 Source: kubernetes/kubernetes, pkg/controller/endpointslice; staging/src/k8s.io/endpointslice/reconciler.go,
 utils.go.
@@ -14,8 +14,11 @@ from app.orchestration.controllers.slices import Changes, Ports, plan_changes
 from app.orchestration.objects.meta import KubeObject, ObjectMeta, owner_of, reference_to
 from app.orchestration.objects.node import ZONE_LABEL
 from app.orchestration.objects.pod import Pod
+from app.orchestration.objects.requests import is_sidecar
 from app.orchestration.objects.service import (
     HEADLESS,
+    HEADLESS_LABEL,
+    IPV4,
     SERVICE_NAME,
     Endpoint,
     EndpointConditions,
@@ -30,8 +33,6 @@ from app.vocabulary.base import Operation
 
 MANAGED_BY = "endpointslice.kubernetes.io/managed-by"
 MANAGER = "endpointslice-controller.k8s.io"
-HEADLESS_LABEL = "service.kubernetes.io/headless"
-EXTERNAL = "ExternalName"
 
 
 class EndpointSliceController:
@@ -57,9 +58,7 @@ class EndpointSliceController:
     def reconcile(self, ctx: ReconcileContext, key: str) -> Plan:
         """Update the slices to match the pods."""
         service: Service | None = ctx.store.get(Service.KIND, key)
-        if service is None or service.terminating or not service.spec.selector:
-            return NOTHING
-        if service.spec.type == EXTERNAL:
+        if service is None or service.terminating or not service.spec.selects_pods:
             return NOTHING
         selector = service.spec.selector.items()
         pods = [
@@ -88,8 +87,8 @@ def selects(service: Service, labels: dict[str, str]) -> bool:
 
 
 def _is_eligible(pod: Pod) -> bool:
-    """Check whether the pod is scheduled and unfinished."""
-    return bool(pod.spec.node_name) and not pod.finished
+    """Check whether the pod has an address and is unfinished."""
+    return bool(pod.status.pod_ip) and not pod.finished
 
 
 def endpoint(store: ObjectStore, service: Service, pod: Pod) -> Endpoint:
@@ -99,9 +98,7 @@ def endpoint(store: ObjectStore, service: Service, pod: Pod) -> Endpoint:
     node = store.nodes.get(pod.spec.node_name)
     spec = pod.spec
     return Endpoint(
-        addresses=(
-            f"{pod.metadata.name}.{service.metadata.name}.{pod.metadata.namespace}.svc.cluster.local",
-        ),
+        addresses=(pod.status.pod_ip,),
         conditions=EndpointConditions(always or (serving and not pod.terminating), serving, pod.terminating),
         target_ref=reference_to(pod),
         node_name=spec.node_name,
@@ -126,7 +123,7 @@ def _number_of(port: ServicePort, pod: Pod) -> int | None:
         return target
     numbers = (
         it.container_port
-        for container in pod.spec.containers
+        for container in (*pod.spec.containers, *filter(is_sidecar, pod.spec.init_containers))
         for it in container.ports
         if it.name == target and it.protocol == port.protocol
     )
@@ -160,4 +157,4 @@ def _slice(
         labels=_labels(service),
         owner_references=(owner_of(service),),
     )
-    return EndpointSlice(metadata, "FQDN", endpoints, ports)
+    return EndpointSlice(metadata, next(iter(service.spec.ip_families), IPV4), endpoints, ports)

@@ -32,6 +32,7 @@ from app.orchestration.objects.persistent_volume import PersistentVolume, Volume
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim, VolumeClaimStatus
 from app.orchestration.objects.pod import PENDING, RUNNING, Pod, PodStatus
 from app.orchestration.objects.quantity import quantities
+from app.orchestration.objects.service import Service, ServiceStatus
 
 Document = dict[str, Any]
 
@@ -39,6 +40,7 @@ _STATUS_TYPES: dict[str, Any] = {
     Pod.KIND: PodStatus,
     Node.KIND: NodeStatus,
     Job.KIND: JobStatus,
+    Service.KIND: ServiceStatus,
     PersistentVolume.KIND: VolumeStatus,
     PersistentVolumeClaim.KIND: VolumeClaimStatus,
 }

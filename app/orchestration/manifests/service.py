@@ -6,9 +6,10 @@ from app.orchestration.fields import (
     ManifestError,
     bad_value,
     expected,
+    label,
 )
 from app.orchestration.manifests.reader import Checks, Document
-from app.orchestration.objects.service import ServiceSpec
+from app.orchestration.objects.service import Service, ServiceSpec
 
 
 def _spec(read: ServiceSpec, where: str, written: Document) -> ServiceSpec:
@@ -24,4 +25,10 @@ def _spec(read: ServiceSpec, where: str, written: Document) -> ServiceSpec:
     return read
 
 
-CHECKS: Checks = {ServiceSpec: _spec}
+def _service(read: Service, where: str, written: Document) -> Service:
+    if read.metadata.name:
+        label(read.metadata.name, "metadata.name")
+    return read
+
+
+CHECKS: Checks = {Service: _service, ServiceSpec: _spec}

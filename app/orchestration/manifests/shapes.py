@@ -8,12 +8,16 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from app.orchestration.objects.default_objects import DEFAULT_ACCOUNT
+
 Document = dict[str, Any]
 JOB_NAME, OLD_JOB_NAME = "batch.kubernetes.io/job-name", "job-name"
 VERSION = "v1.36.0+sim"
 """The version that the API server and the kubelets report."""
 NODE_LEASES = "kube-node-lease"
 """The namespace in which clients look for the Leases of nodes."""
+ACCOUNT_FIELDS = ("serviceAccountName", "serviceAccount")
+"""The field of a pod spec that names its ServiceAccount, and the deprecated alias."""
 _SYSTEM = {
     "architecture": "amd64",
     "bootID": "",
@@ -26,6 +30,11 @@ _SYSTEM = {
     "osImage": "Synod, simulated",
     "systemUUID": "",
 }
+
+
+def account_of(spec: Document) -> str:
+    """Return the name of the ServiceAccount in a pod spec."""
+    return str(next((spec[name] for name in ACCOUNT_FIELDS if spec.get(name)), DEFAULT_ACCOUNT))
 
 
 def _pod(pod: Document) -> Document:
@@ -43,7 +52,11 @@ def _pod(pod: Document) -> Document:
     return {
         **pod,
         "metadata": _labelled(pod["metadata"]),
-        "spec": {"securityContext": {}, **pod["spec"]},
+        "spec": {
+            "securityContext": {},
+            **pod["spec"],
+            **dict.fromkeys(ACCOUNT_FIELDS, account_of(pod["spec"])),
+        },
         "status": {"phase": "Pending", **status},
     }
 
@@ -90,7 +103,7 @@ def _service(service: Document) -> Document:
     return {
         **service,
         "spec": {"type": "ClusterIP", **(service.get("spec") or {})},
-        "status": {"loadBalancer": {}},
+        "status": {"loadBalancer": {}, **service.get("status", {})},
     }
 
 

@@ -6,39 +6,138 @@ from typing import Annotated, Any, ClassVar
 
 from msgspec import field
 
-from app.orchestration.fields import integer, label, labels, one_of, port_name, subdomain
+from app.orchestration.fields import (
+    INT32_MAX,
+    Reader,
+    integer,
+    label,
+    labels,
+    list_of,
+    one_of,
+    port_name,
+    qualified_name,
+    subdomain,
+)
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectReference
 from app.orchestration.objects.rules import Rule
 
 SERVICE_NAME = "kubernetes.io/service-name"
 """Label that names an EndpointSlice's Service."""
+HEADLESS_LABEL = "service.kubernetes.io/headless"
 HEADLESS = "None"
 """The cluster IP of a headless Service."""
+CLUSTER_IP, NODE_PORT, LOAD_BALANCER, EXTERNAL_NAME = "ClusterIP", "NodePort", "LoadBalancer", "ExternalName"
+IPV4, IPV6 = "IPv4", "IPv6"
+SINGLE_STACK, REQUIRE_DUAL_STACK = "SingleStack", "RequireDualStack"
+CLIENT_IP = "ClientIP"
+
+
+def _optional(read: Reader, default: Any = "") -> Rule:
+    """Declare a field whose empty string means the default. Helm charts often write one."""
+    return Rule(lambda value, where: default if value == "" else read(value, where))
 
 
 def _target_port(value: Any, where: str) -> int | str:
-    return port_name(value, where) if isinstance(value, str) else int(integer(1, 65_535)(value, where))
+    return port_name(value, where) if isinstance(value, str) else int(integer(0, 65_535)(value, where))
+
+
+def _external_name(value: Any, where: str) -> str:
+    subdomain(value.removesuffix(".") if isinstance(value, str) else value, where)
+    return str(value)
 
 
 class ServicePort(KubeStruct, frozen=True):
     """`target_port` is a number or the name of a container port. 0 means the same as `port`."""
 
     port: Annotated[int, Rule(integer(1, 65_535))]
-    name: Annotated[str, Rule(label)] = ""
-    protocol: Annotated[str, Rule(one_of("TCP", "UDP", "SCTP"))] = "TCP"
-    target_port: Annotated[int | str, Rule(_target_port)] = 0
+    name: Annotated[str, _optional(label)] = ""
+    protocol: Annotated[str, _optional(one_of("TCP", "UDP", "SCTP"), "TCP")] = "TCP"
+    target_port: Annotated[int | str, _optional(_target_port, 0)] = 0
     node_port: Annotated[int, Rule(integer(0, 65_535))] = 0
+
+    UNMODELLED = {"appProtocol": _optional(qualified_name)}
+
+
+class ClientIpConfig(KubeStruct, frozen=True):
+    timeout_seconds: Annotated[int, Rule(integer(-INT32_MAX, INT32_MAX))] = 10_800
+
+
+class AffinityConfig(KubeStruct, frozen=True):
+    client_ip: ClientIpConfig = field(default=ClientIpConfig(), name="clientIP")
 
 
 class ServiceSpec(KubeStruct, frozen=True):
-    """`selector` selects the Service's pods. If it is empty, no endpoints are managed."""
+    """`selector` selects the Service's pods. If it is empty, no endpoints are managed.
+
+    Most defaults depend on the type or on the previous version, so `store/services.py` fills them in.
+    """
 
     selector: Annotated[dict[str, str], Rule(labels)] = {}
-    ports: tuple[ServicePort, ...] = ()
-    type: Annotated[str, Rule(one_of("ClusterIP", "NodePort", "LoadBalancer", "ExternalName"))] = "ClusterIP"
+    ports: Annotated[tuple[ServicePort, ...], Rule(items=(0, 1_000))] = ()
+    type: Annotated[
+        str, _optional(one_of(CLUSTER_IP, NODE_PORT, LOAD_BALANCER, EXTERNAL_NAME), CLUSTER_IP)
+    ] = CLUSTER_IP
     cluster_ip: str = field(default="", name="clusterIP")
-    external_name: Annotated[str, Rule(subdomain)] = ""
+    external_name: Annotated[str, _optional(_external_name)] = ""
     publish_not_ready_addresses: bool = False
+    cluster_ips: tuple[str, ...] = field(default=(), name="clusterIPs")
+    ip_families: Annotated[tuple[str, ...], Rule(list_of(one_of(IPV4, IPV6), 0, 2))] = ()
+    ip_family_policy: Annotated[
+        str, _optional(one_of(SINGLE_STACK, "PreferDualStack", REQUIRE_DUAL_STACK))
+    ] = ""
+    external_ips: Annotated[tuple[str, ...], Rule(items=(0, 1_000))] = field(default=(), name="externalIPs")
+    session_affinity: Annotated[str, _optional(one_of("None", CLIENT_IP))] = ""
+    session_affinity_config: AffinityConfig | None = None
+    internal_traffic_policy: Annotated[str, _optional(one_of("Cluster", "Local"))] = ""
+    external_traffic_policy: Annotated[str, _optional(one_of("Cluster", "Local"))] = ""
+    health_check_node_port: Annotated[int, Rule(integer(0, 65_535))] = 0
+    allocate_load_balancer_node_ports: bool | None = None
+    load_balancer_class: Annotated[str, _optional(qualified_name)] = ""
+    load_balancer_ip: str = field(default="", name="loadBalancerIP")
+    load_balancer_source_ranges: Annotated[tuple[str, ...], Rule(items=(0, 1_000))] = ()
+
+    UNMODELLED = {"trafficDistribution": _optional(one_of("PreferClose", "PreferSameZone", "PreferSameNode"))}
+
+    @property
+    def has_cluster_ip(self) -> bool:
+        """Whether the type has a cluster IP, which may be `HEADLESS`."""
+        return self.type != EXTERNAL_NAME
+
+    @property
+    def has_node_ports(self) -> bool:
+        return self.type in (NODE_PORT, LOAD_BALANCER)
+
+    @property
+    def is_load_balancer(self) -> bool:
+        return self.type == LOAD_BALANCER
+
+    @property
+    def has_health_check(self) -> bool:
+        return self.is_load_balancer and self.external_traffic_policy == "Local"
+
+    @property
+    def is_external(self) -> bool:
+        """Whether clients outside the cluster can reach the Service."""
+        return self.has_node_ports or (self.type == CLUSTER_IP and bool(self.external_ips))
+
+    @property
+    def selects_pods(self) -> bool:
+        """Whether the cluster manages the Service's endpoints."""
+        return bool(self.selector) and self.has_cluster_ip
+
+
+class LoadBalancerIngress(KubeStruct, frozen=True):
+    ip: str = ""
+    hostname: str = ""
+    ip_mode: str = ""
+
+
+class LoadBalancerStatus(KubeStruct, frozen=True):
+    ingress: tuple[LoadBalancerIngress, ...] = ()
+
+
+class ServiceStatus(KubeStruct, frozen=True):
+    load_balancer: LoadBalancerStatus = LoadBalancerStatus()
 
 
 class Service(KubeObject, frozen=True):
@@ -46,6 +145,7 @@ class Service(KubeObject, frozen=True):
     API_VERSION: ClassVar[str] = "v1"
 
     spec: Annotated[ServiceSpec, Rule(required=True)] = ServiceSpec()
+    status: ServiceStatus = ServiceStatus()
 
 
 class EndpointConditions(KubeStruct, frozen=True):

@@ -36,15 +36,25 @@ from app.orchestration.objects.event import Event
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import Pod
+from app.orchestration.objects.service import Service
 from app.orchestration.operations import BindPod, CreateObject, DeleteObject, EvictPod
 from app.orchestration.settings import with_default_toleration
 from app.orchestration.status import ApiError
 from app.orchestration.store import collection, events, objects, pods
 from app.orchestration.store.custom_resources import admit_custom_resource, admit_definition
+from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.definitions import resolve_scope
 from app.orchestration.store.desired import check_preconditions, creates_missing, desired_document
 from app.orchestration.store.nodes import restore_server_fields
-from app.orchestration.store.responses import failed, not_found, rejected, write_result
+from app.orchestration.store.pod_status import with_scheduler_status
+from app.orchestration.store.responses import (
+    failed,
+    not_found,
+    rejected,
+    write_result,
+)
+from app.orchestration.store.service_accounts import account_warnings, with_stored_account
+from app.orchestration.store.services import admit_service, service_warnings
 from app.vocabulary.replicated import Outcome
 
 if TYPE_CHECKING:
@@ -55,7 +65,7 @@ def execute(store: ObjectStore, slot: int, op: ApiWrite) -> Outcome:
     """Apply a write completely or not at all. The result names the version of the object that it left."""
     request = op.request
     # Only the store knows whether a custom resource is namespaced.
-    old = store.get(request.kind, op.key) or store.get(request.kind, op.key.rpartition("/")[2])
+    old = stored_or_default(store, request.kind, op.key) or store.get(request.kind, op.key.rpartition("/")[2])
     try:
         outcome = _VERBS[request.verb](store, slot, op, old)
     except ManifestError as error:
@@ -65,8 +75,8 @@ def execute(store: ObjectStore, slot: int, op: ApiWrite) -> Outcome:
     if outcome.status != "ok":
         return outcome
     result = outcome.result or write_result(old, "configured")
-    latest = store.get(request.kind, result["key"])
-    if latest is None:
+    latest = stored_or_default(store, request.kind, result["key"])
+    if latest is None or (old is not None and old.metadata.uid != latest.metadata.uid):
         # An object that the write removed is reported with its last version.
         version = "0" if old is None else old.metadata.resource_version
         return replace(outcome, result={**result, "did": "deleted", "version": version})
@@ -85,6 +95,10 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         raise ApiError("Conflict", f"Precondition failed: UID in precondition: {request.uid}, no such object")
     current = None if old is None else to_document(old)
     document = desired_document(store, op, old, current)
+    if type(old) is Pod and current is not None:
+        if request.subresource == "status":
+            return _write_pod_status(store, old, with_scheduler_status(old, current, document, op.at_us))
+        document = with_stored_account(old, document)
     document, warnings = admit_custom_resource(store, request, document, current)
     if request.verb in (CREATE, UPDATE, PATCH):
         # Admission has checked every field of a manifest or a dedicated command.
@@ -96,10 +110,20 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
     warnings += admit_definition(store, old, new, document)
     if type(new) is Pod and (old is None or new.spec is not old.spec):  # type: ignore[attr-defined]
         new = replace(new, spec=with_default_toleration(new.spec, op.toleration_us))
+    if type(new) is Service:
+        new = admit_service(store, old, new)
+        warnings += service_warnings(new)
+    warnings += account_warnings(store, old, new)
     outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))
     if warnings and outcome.status == "ok":
         return replace(outcome, result={**outcome.result, "warnings": warnings})
     return outcome
+
+
+def _write_pod_status(store: ObjectStore, old: Pod, new: Pod) -> Outcome:
+    if new == old:
+        return Outcome("ok", write_result(old))
+    return Outcome("ok", write_result(new, "configured"), (store.put(new),))
 
 
 def _with_owners(request: ApiRequest, current: dict[str, Any], new: KubeObject) -> KubeObject:
@@ -143,6 +167,8 @@ def _store(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None, 
     whole = replace(whole, metadata=replace(whole.metadata, extra=scoped.metadata.extra))
     if type(whole) is Node and type(old) is Node:
         whole = restore_server_fields(old, whole, op.at_us)
+    elif type(whole) is Service and type(new) is Service:
+        whole = replace(whole, status=new.status)
     return objects.store_update(store, old, whole, op.at_us)
 
 
@@ -162,7 +188,12 @@ def _act(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) ->
         request.kind, old.key, op.at_us, force=request.force, propagation=request.propagation,
         grace_seconds=request.grace_seconds,
     )  # fmt: skip
-    return collection.delete(store, slot, deletion)
+    if store.get(request.kind, old.key) is not None:
+        return collection.delete(store, slot, deletion)
+    # A default object is stored first, so that it is deleted like any other.
+    stored = store.put(old)
+    outcome = collection.delete(store, slot, deletion)
+    return replace(outcome, events=(stored, *outcome.events))
 
 
 _VERBS: dict[str, Callable[[ObjectStore, int, ApiWrite, Any], Outcome]] = {

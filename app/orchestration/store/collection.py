@@ -18,6 +18,7 @@ from app.orchestration.objects.meta import JOB_TRACKING, Condition, KubeObject, 
 from app.orchestration.objects.namespace import TERMINATING, Namespace
 from app.orchestration.objects.pod import DISRUPTION_TARGET, EVICTED, FAILED, PREEMPTED, Pod
 from app.orchestration.operations import BACKGROUND, FOREGROUND, ORPHAN, DeleteObject
+from app.orchestration.store.default_objects import recreate_default
 from app.orchestration.store.definitions import instances
 from app.orchestration.store.events import forget_namespace
 from app.orchestration.store.responses import failed, not_found
@@ -77,7 +78,7 @@ def start_deletion(store: ObjectStore, obj: KubeObject, op: DeleteObject) -> lis
 
 def remove_object(store: ObjectStore, obj: KubeObject, reason: str, at_us: int) -> list[Event]:
     """Remove an object, then process its dependents, the owners waiting for it, and its namespace."""
-    events: list[Event] = [store.remove(obj, reason)]
+    events: list[Event] = [store.remove(obj, reason), *recreate_default(store, obj, at_us)]
     for dependent in store.dependents(obj):
         events += _collect_dependent(store, dependent, obj, at_us)
     events += [store.remove(instance, reason) for instance in instances(store, obj)]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
@@ -18,12 +18,12 @@ from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.unstructured import DEFINITION, Unstructured
 from app.orchestration.status import ApiError
 from app.orchestration.store.definitions import spec_of
+from app.orchestration.store.responses import reject_invalid
 
 if TYPE_CHECKING:
     from app.orchestration.store import ObjectStore
 
 Document = dict[str, Any]
-CAUSES_MAX = 20
 _NO_SCHEMA = "the object was not validated, because its CustomResourceDefinition has no schema in this run"
 
 
@@ -44,7 +44,7 @@ def admit_definition(
         before = old.content.get("spec", {})
         known = dict.fromkeys([*definition.definition_causes(name, before), *_conflicts(store, name, before)])
         causes = [cause for cause in causes if cause not in known] + list(_immutable_changes(before, spec))
-    _reject(DEFINITION, name, causes)
+    reject_invalid(DEFINITION, name, causes)
     features = ", ".join(definition.unmodelled_features(spec))
     return [f"not simulated: {features}"] if features else []
 
@@ -88,7 +88,7 @@ def admit_custom_resource(
     unknown = [path for path in pruner.unknown if not _is_unchanged(path, document, current)]
     warnings = _unknown_fields(request, unknown)
     found = [it for it in problems(pruned, schema) if not _is_unchanged(it.path, pruned, current)]
-    _reject(request.kind, request.name, [(problem.field, problem.message) for problem in found])
+    reject_invalid(request.kind, request.name, [(problem.field, problem.message) for problem in found])
     return pruned, [*warnings, *_limitations(request, pruned, schema, current)]
 
 
@@ -122,19 +122,3 @@ def _limitations(
         lists = (path for path, _, rules in walk(document, schema) if rules.list_type in ("map", "set"))
         if (path := next(lists, None)) is not None:
             yield f"lists in custom resources, such as {format_path(path)}, are replaced instead of merged"
-
-
-def _reject(table: str, name: str, causes: Iterable[Cause]) -> None:
-    """Raise an Invalid error if there are any causes."""
-    shown = list(islice(causes, CAUSES_MAX))
-    if not shown:
-        return
-    text = ", ".join(f"{field}: {message}" for field, message in shown)
-    details = [
-        {"reason": "FieldValueInvalid", "message": message, "field": field} for field, message in shown
-    ]
-    raise ApiError(
-        "Invalid",
-        f'{table} "{name}" is invalid: {text if len(shown) == 1 else f"[{text}]"}',
-        {"kind": table.partition(".")[0], "causes": details},
-    )

@@ -18,6 +18,7 @@ from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.priority_class import PriorityClass
+from app.orchestration.objects.service import Service
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.operations import CreateObject, UpdateObject, UpdateStatus
 from app.orchestration.store.admission import (
@@ -27,6 +28,7 @@ from app.orchestration.store.admission import (
     resolve_priority,
 )
 from app.orchestration.store.collection import remove_if_finalized
+from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.definitions import generation_fields, resolve_scope
 from app.orchestration.store.events import record
 from app.orchestration.store.immutable import forbidden_change
@@ -72,7 +74,7 @@ def create(store: ObjectStore, slot: int, op: CreateObject) -> Outcome:
     if not obj.metadata.name:
         name = _free_name(store, obj.KIND, obj.metadata)
         obj = replace(obj, metadata=replace(obj.metadata, name=name))
-    existing = store.get(obj.KIND, obj.key)
+    existing = stored_or_default(store, obj.KIND, obj.key)
     if existing is not None:
         if existing.metadata.uid == obj.metadata.uid:
             return Outcome("ok", write_result(existing, "created"))
@@ -238,16 +240,22 @@ def store_update(store: ObjectStore, old: KubeObject, new: KubeObject, at_us: in
         return Outcome("ok", write_result(old))
     if first_generation(new) and _spec_fields(store, new) != _spec_fields(store, old):
         new = replace(new, metadata=replace(new.metadata, generation=old.metadata.generation + 1))
-    events: list[Event] = []
-    if type(new) is Pod and type(old) is Pod:
-        pod, events = charge_resize(store, old, new)
-        if type(pod) is Outcome:
-            return pod
-        assert type(pod) is Pod
-        new = pod
-    events.append(store.put(new))
+    charged, events = _charge_update(store, old, new)
+    if isinstance(charged, Outcome):
+        return charged
+    events.append(store.put(charged))
     result = write_result(new, "configured")
     return Outcome("ok", result, (*events, *remove_if_finalized(store, store.get(new.KIND, new.key), at_us)))
+
+
+def _charge_update(
+    store: ObjectStore, old: KubeObject, new: KubeObject
+) -> tuple[KubeObject | Outcome, list[Event]]:
+    """Charge an update to the quotas. Return the object to store or an error, and the quotas' events."""
+    if type(new) is Pod and type(old) is Pod:
+        return charge_resize(store, old, new)
+    full, events = charge(store, new, old) if type(new) is Service else (None, [])
+    return full or new, events
 
 
 def _readmit_pod(store: ObjectStore, old: Pod, new: Pod) -> Pod | Outcome:

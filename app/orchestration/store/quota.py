@@ -7,6 +7,7 @@ pkg/quota/v1/evaluator/core.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from itertools import chain
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -37,6 +38,7 @@ from app.orchestration.objects.resource_quota import (
 from app.orchestration.objects.selector import DOES_NOT_EXIST, EXISTS, IN
 from app.orchestration.objects.service import Service
 from app.orchestration.store.admission import qos_class
+from app.orchestration.store.default_objects import unstored_defaults
 from app.orchestration.store.responses import forbidden, resource
 from app.vocabulary.base import Event
 from app.vocabulary.replicated import Outcome
@@ -98,12 +100,13 @@ def charge(
 def used_of(store: ObjectStore, quota: ResourceQuota) -> dict[str, str]:
     """Compute the quota's usage over all objects in its namespace."""
     totals = dict.fromkeys(quota.spec.hard, 0)
-    for table in store.objects.values():
-        for obj in table.values():
-            if obj.metadata.namespace == quota.metadata.namespace:
-                for name, amount in usage(obj, quota).items():
-                    if name in totals:
-                        totals[name] += amount
+    namespace = quota.metadata.namespace
+    stored = (obj for table in store.objects.values() for obj in table.values())
+    for obj in chain(stored, unstored_defaults(store, namespace)):
+        if obj.metadata.namespace == namespace:
+            for name, amount in usage(obj, quota).items():
+                if name in totals:
+                    totals[name] += amount
     return {name: format_amount(name, amount) for name, amount in totals.items()}
 
 
@@ -127,10 +130,9 @@ def usage(obj: KubeObject, quota: ResourceQuota) -> Amounts:
             f"{own}persistentvolumeclaims": 1,
         }
     elif type(obj) is Service:
-        outside = obj.spec.type in ("NodePort", "LoadBalancer")
         counted |= {
-            "services.loadbalancers": int(obj.spec.type == "LoadBalancer"),
-            "services.nodeports": len(obj.spec.ports) if outside else 0,
+            "services.loadbalancers": int(obj.spec.is_load_balancer),
+            "services.nodeports": sum(bool(port.node_port) for port in obj.spec.ports),
         }
     return counted
 

@@ -5,11 +5,17 @@ Source: kubernetes/kubernetes, staging/src/k8s.io/apimachinery/pkg/api/errors/er
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+from itertools import islice
+
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.meta import KubeObject, key_of
 from app.orchestration.objects.unstructured import table_of
+from app.orchestration.status import ApiError
 from app.vocabulary.base import Refused
 from app.vocabulary.replicated import Outcome
+
+CAUSES_MAX = 20
 
 
 def resource(kind: str) -> str:
@@ -51,6 +57,22 @@ def forbidden(obj: KubeObject, why: str) -> Outcome:
 
 def invalid(obj: KubeObject, why: str) -> Outcome:
     return failed("Invalid", f'{obj.KIND} "{obj.metadata.name}" is invalid: {why}')
+
+
+def reject_invalid(table: str, name: str, causes: Iterable[tuple[str, str]]) -> None:
+    """Raise an Invalid error if there are any causes, each a field and its problem."""
+    shown = list(islice(causes, CAUSES_MAX))
+    if not shown:
+        return
+    text = ", ".join(f"{field}: {message}" for field, message in shown)
+    details = [
+        {"reason": "FieldValueInvalid", "message": message, "field": field} for field, message in shown
+    ]
+    raise ApiError(
+        "Invalid",
+        f'{table} "{name}" is invalid: {text if len(shown) == 1 else f"[{text}]"}',
+        {"kind": table.partition(".")[0], "causes": details},
+    )
 
 
 _PROBLEMS = {

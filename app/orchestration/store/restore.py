@@ -12,11 +12,13 @@ from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume import PersistentVolume
 from app.orchestration.objects.pod import Pod
+from app.orchestration.objects.service import Service
 from app.orchestration.objects.storage_class import STANDARD, StorageClass
 from app.orchestration.store.addresses import with_internal_ip, with_pod_ips
 from app.orchestration.store.admission import qos_class
 from app.orchestration.store.definitions import resolve_scope
 from app.orchestration.store.objects import first_generation, new_namespace
+from app.orchestration.store.services import with_addresses
 from app.orchestration.store.storage import admit_storage
 from app.vocabulary.base import Event
 from app.vocabulary.replicated import Outcome
@@ -52,6 +54,8 @@ def _with_server_fields(store: ObjectStore, obj: KubeObject, at_us: int) -> Kube
         return replace(obj, status=with_pod_ips(store, obj, status) if obj.spec.node_name else status)
     if type(obj) is Node:
         return with_internal_ip(store, obj)
+    if type(obj) is Service:
+        return with_addresses(store, obj)
     if type(obj) is Namespace:
         return new_namespace(obj)
     admitted = admit_storage(store, obj)

@@ -113,7 +113,9 @@ class Inventory:
         # A dump is not what its owners applied, so their next `kubectl apply` must not remove its other fields.
         metadata["annotations"] = {**mapping_at(given, "annotations"), LAST_APPLIED: UNRECORDED}
         metadata["uid"] = f"{IMPORTED_UID}{self._uids}"
-        manifest = {name: value for name, value in dumped.items() if name != "status"}
+        manifest = {
+            name: value for name, value in dumped.items() if name != "status" or dumped["kind"] == "Service"
+        }
         manifest["metadata"] = metadata
         if dumped["kind"] in _ADJUSTMENTS and isinstance(dumped.get("spec"), dict):
             manifest["spec"] = _ADJUSTMENTS[dumped["kind"]](dumped["spec"])
@@ -174,11 +176,7 @@ def _job_spec(spec: Document) -> Document:
     return kept | {"template": template | {"metadata": metadata}}
 
 
-def _service_spec(spec: Document) -> Document:
-    return {name: value for name, value in spec.items() if name != "clusterIP" or value == "None"}
-
-
-_ADJUSTMENTS: dict[str, Callable[[Document], Document]] = {"Job": _job_spec, "Service": _service_spec}
+_ADJUSTMENTS: dict[str, Callable[[Document], Document]] = {"Job": _job_spec}
 
 
 def _parse(dumped: Document, manifest: Document) -> tuple[Item, list[str]]:

@@ -1,4 +1,4 @@
-"""The default ClusterRoles for users, and their bindings. They are evaluated, but are not objects in the store.
+"""The default ClusterRoles for users, and their bindings. `default_objects.py` turns them into objects.
 
 The permissions are those of Kubernetes v1.34; `make differential` compares them.
 """
@@ -61,24 +61,25 @@ def _role(rules: list[Rule], part_of: str = "", aggregates: str = "") -> dict[st
     return role | {"aggregationRule": {"clusterRoleSelectors": selectors}} if aggregates else role
 
 
+_VIEW_RULES = _rules(_READ, _VIEW)
+_EDIT_RULES = (
+    _rules(_WRITE, _EDIT)
+    + _rules(_READ, {"": f"secrets {_CONNECTIONS}", "coordination.k8s.io": "leases"})
+    + _rules("create", {"": "pods/eviction serviceaccounts/token"})
+    + _rules("impersonate", {"": "serviceaccounts"})
+)
+_ADMIN_RULES = _rules(f"{_READ} {_WRITE}", {GROUP: "rolebindings roles"}) + _rules(
+    "create", {"authorization.k8s.io": "localsubjectaccessreviews"}
+)
+
 CLUSTER_ROLES: dict[str, dict[str, Any]] = {
     "cluster-admin": _role(_rules("*", {"*": "*"}) + _paths("*", "*")),
-    "admin": _role([], aggregates="admin"),
-    "edit": _role([], "admin", "edit"),
-    "view": _role([], "edit", "view"),
-    "system:aggregate-to-admin": _role(
-        _rules(f"{_READ} {_WRITE}", {GROUP: "rolebindings roles"})
-        + _rules("create", {"authorization.k8s.io": "localsubjectaccessreviews"}),
-        "admin",
-    ),
-    "system:aggregate-to-edit": _role(
-        _rules(_WRITE, _EDIT)
-        + _rules(_READ, {"": f"secrets {_CONNECTIONS}", "coordination.k8s.io": "leases"})
-        + _rules("create", {"": "pods/eviction serviceaccounts/token"})
-        + _rules("impersonate", {"": "serviceaccounts"}),
-        "edit",
-    ),
-    "system:aggregate-to-view": _role(_rules(_READ, _VIEW), "view"),
+    "admin": _role(_EDIT_RULES + _VIEW_RULES + _ADMIN_RULES, aggregates="admin"),
+    "edit": _role(_EDIT_RULES + _VIEW_RULES, "admin", "edit"),
+    "view": _role(_VIEW_RULES, "edit", "view"),
+    "system:aggregate-to-admin": _role(_ADMIN_RULES, "admin"),
+    "system:aggregate-to-edit": _role(_EDIT_RULES, "edit"),
+    "system:aggregate-to-view": _role(_VIEW_RULES, "view"),
     "system:auth-delegator": _role(
         _rules(
             "create",
@@ -94,12 +95,13 @@ CLUSTER_ROLES: dict[str, dict[str, Any]] = {
     ),
     "system:public-info-viewer": _role(_paths("get", _PUBLIC_PATHS)),
 }
-GROUP_ROLES = {
-    "system:masters": ("cluster-admin",),
-    "system:authenticated": ("system:basic-user", "system:discovery", "system:public-info-viewer"),
-    "system:unauthenticated": ("system:public-info-viewer",),
+BOUND_GROUPS = {
+    "cluster-admin": ("system:masters",),
+    "system:basic-user": ("system:authenticated",),
+    "system:discovery": ("system:authenticated",),
+    "system:public-info-viewer": ("system:authenticated", "system:unauthenticated"),
 }
-"""The ClusterRoles that are bound to each group in every cluster."""
+"""The groups to which each of these ClusterRoles is bound in every cluster."""
 COMPONENT_PREFIXES = (
     "system:kube-",
     "system:node",

@@ -1,0 +1,59 @@
+"""The ServiceAccounts of pods.
+
+Kubernetes rejects a pod whose account is missing. Here the client gets a warning instead, because many published
+manifests and cluster dumps leave their accounts out.
+Source: kubernetes/kubernetes, plugin/pkg/admission/serviceaccount/admission.go.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from app.orchestration.manifests.extra import decode_extra
+from app.orchestration.manifests.shapes import ACCOUNT_FIELDS, account_of
+from app.orchestration.objects.meta import KubeObject, key_of
+from app.orchestration.objects.pod import Pod, PodSpec
+from app.orchestration.store.default_objects import stored_or_default
+from app.orchestration.store.tables import Tables
+
+Document = dict[str, Any]
+
+
+def account_key(obj: KubeObject) -> str:
+    """Return the key of the ServiceAccount of a pod or a workload, or "" for another kind."""
+    spec = _pod_spec(obj)
+    return "" if spec is None else key_of(obj.metadata.namespace, _account(spec))
+
+
+def account_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> list[str]:
+    """Return a warning if a write makes a pod or a workload name a ServiceAccount that does not exist."""
+    key = account_key(new)
+    if (
+        not key
+        or (old is not None and account_key(old) == key)
+        or stored_or_default(store, "ServiceAccount", key)
+    ):
+        return []
+    missing = f'serviceaccount "{key.partition("/")[2]}" not found'
+    return [f"{missing}: Kubernetes would reject pods that use it, but Synod runs them"]
+
+
+def with_stored_account(old: Pod, document: Document) -> Document:
+    """Spell a pod's unchanged account as it is stored, so that the rendered defaults do not count as a change."""
+    spec = document.get("spec")
+    if not isinstance(spec, dict) or account_of(spec) != _account(old.spec):
+        return document
+    stored = {name: value for name, value in decode_extra(old.spec.extra).items() if name in ACCOUNT_FIELDS}
+    rest = {name: value for name, value in spec.items() if name not in ACCOUNT_FIELDS}
+    return {**document, "spec": rest | stored}
+
+
+def _account(spec: PodSpec) -> str:
+    return account_of(decode_extra(spec.extra))
+
+
+def _pod_spec(obj: KubeObject) -> PodSpec | None:
+    spec: Any = getattr(obj, "spec", None)
+    for name in ("job_template", "template"):
+        spec = getattr(getattr(spec, name, None), "spec", spec)
+    return spec if type(spec) is PodSpec else None
