@@ -211,6 +211,21 @@ class ObjectCache:
                 return found
         return None
 
+    def versions(self, table: str, key: str) -> list[StoredObject]:
+        """Return the versions of an object that are still cached, newest first."""
+        with self.changed:
+            replaced = [change.before for change in reversed(self._changes.get(table, ()))]
+            return [it for it in (self.tables.get(table, {}).get(key), *replaced) if it and it.key == key]
+
+    def as_of(self, table: str, key: str, version: int) -> StoredObject | None:
+        """Return an object as it was at a revision, or else at the earliest one that is still cached."""
+        with self.changed:
+            found = self.tables.get(table, {}).get(key)
+            for change in takewhile(lambda it: it.version > version, reversed(self._changes.get(table, ()))):
+                if any(it is not None and it.key == key for it in (change.before, change.after)):
+                    found = change.before
+            return found
+
     def snapshot(self, resource: Resource, version: int | None = None) -> tuple[int, list[StoredObject]]:
         """Return a revision (by default the latest) and a resource's objects at it, sorted. Raises ApiError."""
         with self.changed:

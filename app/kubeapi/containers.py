@@ -1,26 +1,31 @@
-"""The logs of simulated containers, and the output of a few `kubectl exec` commands.
+"""The logs of simulated containers.
 
 All output is derived from the cluster's objects. Nothing is executed.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any, NamedTuple
 
+from app.kubeapi.client import Client
+from app.kubeapi.environment import Environment
+from app.orchestration.container_command import command_of, predict
 from app.orchestration.objects.pod import COMPUTATION, DURATION
+from app.orchestration.shell.interpreter import Interpreter
+from app.orchestration.shell.programs import FOREVER_US
 from app.orchestration.status import ApiError
 
 Document = dict[str, Any]
-GPU = "nvidia.com/gpu"
+STEPS_MAX = 100_000
+TRUNCATED = "[synod: further output is not simulated]"
 
 
-class Output(NamedTuple):
-    """A command's output and exit status."""
+class Line(NamedTuple):
+    """A line of a log, or the last part of one, and its time since the container started."""
 
-    out: str
-    error: str = ""
-    code: int = 0
+    at_us: int
+    text: str
 
 
 def container_of(pod: Document, name: str) -> Document:
@@ -33,121 +38,109 @@ def container_of(pod: Document, name: str) -> Document:
     return dict(found)
 
 
-def lines(pod: Document, container: str, previous: bool = False) -> Iterator[tuple[str, str]]:
-    """Yield (timestamp, text) for each line of a container's log. Raises ApiError."""
-    container_spec = container_of(pod, container)
+def status_of(pod: Document, container: str) -> Document:
+    """Return a container's status, or {}."""
     status = pod.get("status") or {}
     candidates = [*status.get("containerStatuses", ()), *status.get("initContainerStatuses", ())]
-    state: Document = next((item for item in candidates if item["name"] == container_spec["name"]), {})
-    waiting = not state or "waiting" in state.get("state", {})
+    return next((item for item in candidates if item["name"] == container), {})
+
+
+def logged_run(pod: Document, container: str, previous: bool) -> Document:
+    """Return the running or terminated state of the run whose log is served. Raises ApiError."""
+    status, subject = status_of(pod, container), f'container "{container}" in pod "{pod["metadata"]["name"]}"'
+    waiting = not status or "waiting" in status.get("state", {})
     # Like the kubelet, serve the last run of a container that is waiting to restart (CrashLoopBackOff).
-    if waiting and not state.get("lastState"):
-        reason = (
-            state.get("state", {})
-            .get("waiting", {})
-            .get("reason", "PodScheduled" if status.get("startTime") else "Pending")
+    if waiting and not status.get("lastState"):
+        default = "PodScheduled" if (pod.get("status") or {}).get("startTime") else "Pending"
+        reason = status.get("state", {}).get("waiting", {}).get("reason", default)
+        raise ApiError("BadRequest", f"{subject} is waiting to start: {reason}")
+    state = status.get("lastState" if previous or waiting else "state", {})
+    if previous and not state:
+        raise ApiError("BadRequest", f"previous terminated {subject} not found")
+    return dict(state.get("terminated") or state.get("running") or {})
+
+
+class ContainerLog:
+    """The log of one run of a container, which is read as the run goes on.
+
+    A fully interpreted command logs only its output. Any other container also logs its start and end.
+    run: its state, with virtual times.
+    """
+
+    def __init__(self, client: Client, name: str, namespace: str, container: str, previous: bool) -> None:
+        self.client, self._name, self._namespace = client, name, namespace
+        pod = client.get(client.cache.resource("", "v1", "pods"), namespace, name)
+        self._uid, self._container = pod["metadata"].get("uid"), container_of(pod, container)
+        self.run = logged_run(self._stored_pod() or pod, self._container["name"], previous)
+        self.started_us: int = self.run.get("startedAt", 0)
+        self._environment = Environment(client, pod, self._container, self.started_us)
+        prediction = predict(self._container)
+        self._narrated = prediction is None or bool(prediction.unknown)
+        self._lines = self._all_lines(pod["metadata"].get("annotations") or {})
+        self._next = next(self._lines, None)
+        self.ended = False
+
+    def _stored_pod(self) -> Document | None:
+        stored = self.client.cache.tables["Pod"].get(f"{self._namespace}/{self._name}")
+        return (
+            stored.fields
+            if stored is not None and stored.fields["metadata"].get("uid") == self._uid
+            else None
         )
-        raise ApiError(
-            "BadRequest",
-            f'container "{container_spec["name"]}" in pod "{pod["metadata"]["name"]}" is waiting to start: {reason}',
-        )
-    container_state = state.get("lastState" if previous or waiting else "state", {})
-    if previous and not container_state:
-        raise ApiError(
-            "BadRequest",
-            f'previous terminated container "{container_spec["name"]}" in pod "{pod["metadata"]["name"]}" not found',
-        )
-    ended, running = container_state.get("terminated"), container_state.get("running")
-    started_at = (ended or running or {}).get("startedAt", "")
-    command = (
-        " ".join([*container_spec.get("command", ()), *container_spec.get("args", ())])
-        or container_spec.get("image", "")
-        or container_spec["name"]
-    )
-    annotations = pod["metadata"].get("annotations") or {}
-    duration = annotations.get(f"{DURATION}.{container_spec['name']}") or annotations.get(DURATION)
-    yield started_at, f"started: {command}" + (f" (runs for {duration})" if duration else "")
-    if COMPUTATION in annotations:
-        yield started_at, f"computes {annotations[COMPUTATION]}"
-    if ended is not None:
-        yield (
-            ended.get("finishedAt", started_at),
-            f"exited with code {ended.get('exitCode', 0)}: {ended.get('reason', '')}",
-        )
+
+    def read(self) -> list[Line]:
+        """Return the lines since the last call, and set `ended` if the run is over."""
+        status = status_of(self._stored_pod() or {}, self._container["name"])
+        states = (*status.get("state", {}).values(), *status.get("lastState", {}).values())
+        own = next((state for state in states if state.get("startedAt", 0) == self.started_us), None)
+        self.run = own or self.run
+        self.ended = own is None or "exitCode" in own
+        until_us = self.run.get("finishedAt", self.client.cluster.now_us) - self.started_us
+        found = []
+        while self._next is not None and self._next.at_us <= max(0, until_us):
+            found.append(self._next)
+            self._next = next(self._lines, None)
+        if self._narrated and "exitCode" in self.run:
+            found.append(
+                Line(until_us, f"exited with code {self.run['exitCode']}: {self.run.get('reason', '')}\n")
+            )
+        return found
+
+    def _all_lines(self, annotations: dict[str, str]) -> Iterator[Line]:
+        container = self._container
+        if self._narrated:
+            duration = annotations.get(f"{DURATION}.{container['name']}") or annotations.get(DURATION)
+            yield Line(
+                0, f"started: {command_line(container)}{f' (runs for {duration})' if duration else ''}\n"
+            )
+        if COMPUTATION in annotations:
+            yield Line(0, f"computes {annotations[COMPUTATION]}\n")
+        yield from self._output()
+
+    def _output(self) -> Iterator[Line]:
+        command, prediction = command_of(self._container), predict(self._container)
+        if (
+            command is None
+            or prediction is None
+            or (len(command.argv) == 1 and prediction.duration_us is None)
+        ):
+            return
+        shell, line = Interpreter(dict(command.variables), STEPS_MAX), Line(0, "")
+        for at_us, output in shell.run(command.argv):
+            text = self._environment.resolve(output, self.client.cache.clock.text(self.started_us + at_us))
+            if self._environment.room < 0:
+                break
+            *complete, rest = (line.text + text).split("\n")
+            yield from (Line(at_us, f"{part}\n") for part in complete)
+            line = Line(at_us, rest)
+        truncated = self._environment.room < 0 or shell.unsupported
+        if line.text:
+            yield line._replace(text=line.text + "\n") if truncated or self._narrated else line
+        if truncated and shell.now_us < FOREVER_US:
+            yield Line(shell.now_us, TRUNCATED + "\n")
 
 
-def run(pod: Document, node: Document, container: str, argv: list[str], now: str) -> Output:
-    """Simulate one of `COMMANDS` in a container."""
-    container_spec = container_of(pod, container)
-    if not argv:
-        return Output("", "you must specify at least one command for the container\n", 1)
-    name, *arguments = argv
-    if name in ("sh", "bash", "/bin/sh", "/bin/bash"):
-        if arguments[:1] == ["-c"] and len(arguments) > 1:
-            return run(pod, node, container, arguments[1].split(), now)
-        return Output(
-            "",
-            f"{name}: simulated containers have no shell; available commands: {', '.join(sorted(COMMANDS))}\n",
-            126,
-        )
-    command = COMMANDS.get(name.rpartition("/")[2])
-    if command is None:
-        return Output("", f"{name}: not found; commands are: {', '.join(sorted(COMMANDS))}\n", 127)
-    return command(pod, node, container_spec, arguments, now)
-
-
-def _env(pod: Document, node: Document, container: Document, arguments: list[str], now: str) -> Output:
-    variables = [
-        f"{item['name']}={item.get('value', '')}"
-        for item in container.get("env", ())
-        if "valueFrom" not in item
-    ]
-    return Output(
-        "\n".join([f"HOSTNAME={pod['metadata']['name']}", "KUBERNETES_SERVICE_HOST=api1", *variables]) + "\n"
-    )
-
-
-def _ps(pod: Document, node: Document, container: Document, arguments: list[str], now: str) -> Output:
-    command = " ".join([*container.get("command", ()), *container.get("args", ())]) or container.get(
-        "image", ""
-    )
-    return Output(f"PID   USER     COMMAND\n    1 root     {command or container['name']}\n")
-
-
-def _cat(pod: Document, node: Document, container: Document, arguments: list[str], now: str) -> Output:
-    if arguments == ["/etc/hostname"]:
-        return Output(f"{pod['metadata']['name']}\n")
-    if not arguments:
-        return Output("", "cat: reading from stdin is not supported; try cat /etc/hostname\n", 1)
-    return Output("", f"cat: {' '.join(arguments)}: No such file or directory\n", 1)
-
-
-def _nvidia(pod: Document, node: Document, container: Document, arguments: list[str], now: str) -> Output:
-    """List the node's GPUs, marking those that this container uses."""
-    gpu_count = int((node.get("status") or {}).get("capacity", {}).get(GPU, 0))
-    resources = container.get("resources") or {}
-    requested = int((resources.get("limits") or resources.get("requests") or {}).get(GPU, 0))
-    if not gpu_count:
-        return Output(f"{now}\nNode {node['metadata']['name']} has no GPU.\n")
-    rows = "".join(
-        f"|  {number:>2}  simulated GPU        {'this container' if number < requested else '-':<16}|\n"
-        for number in range(gpu_count)
-    )
-    return Output(f"{now}\n| GPU  Name                 Used by         |\n{rows}")
-
-
-COMMANDS: dict[str, Callable[[Document, Document, Document, list[str], str], Output]] = {
-    "cat": _cat,
-    "date": lambda pod, node, container, arguments, now: Output(f"{now}\n"),
-    "echo": lambda pod, node, container, arguments, now: Output(" ".join(arguments) + "\n"),
-    "env": _env,
-    "false": lambda pod, node, container, arguments, now: Output("", "", 1),
-    "hostname": lambda pod, node, container, arguments, now: Output(f"{pod['metadata']['name']}\n"),
-    "nproc": lambda pod, node, container, arguments, now: Output(
-        f"{(node.get('status') or {}).get('capacity', {}).get('cpu', '1')}\n"
-    ),
-    "nvidia-smi": _nvidia,
-    "ps": _ps,
-    "true": lambda pod, node, container, arguments, now: Output(""),
-}
-"""The commands that `kubectl exec` supports."""
+def command_line(container: Document) -> str:
+    """Return a container's command and arguments, or else its image or name."""
+    words = [word or "" for word in (*container.get("command", ()), *container.get("args", ()))]
+    return " ".join(words) or container.get("image", "") or container["name"]

@@ -49,7 +49,7 @@ class ObjectApplied(Event, frozen=True, tag="object-applied"):
     number, of: the object's position in the manifest, and the number of objects.
     object: its name, such as `deployment.apps/web`.
     did: "created", "configured", "unchanged", "refused", or "waiting" (no quorum responded; it is retried).
-    why, message: the API's reason and message for a rejection.
+    why, message: the API's reason and message for a rejection. Otherwise `message` has any warnings.
     """
 
     node: NodeId

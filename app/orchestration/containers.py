@@ -1,4 +1,4 @@
-"""The behaviour of simulated containers, configured by pod annotations.
+"""The behaviour of simulated containers, from their commands and pod annotations. Annotations take precedence.
 
 `sim/duration: 8s` sets the run time of all main containers, and `sim/duration.proxy: 2s` that of the container
 `proxy`. Init containers use only the annotations with their own name.
@@ -8,6 +8,14 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from app.orchestration.container_command import (
+    BASE_IMAGES,
+    Document,
+    Prediction,
+    image_name,
+    predict,
+    unmodelled_fields,
+)
 from app.orchestration.objects.meta import IMPORTED_UID
 from app.orchestration.objects.pod import (
     DURATION,
@@ -16,11 +24,17 @@ from app.orchestration.objects.pod import (
     READY_AFTER,
     STOP,
     USAGE,
+    Container,
     Pod,
+    PodSpec,
+    PodTemplate,
 )
 from app.orchestration.objects.quantity import CPU, MEMORY, QuantityError, parse_quantity
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.durations import duration_to_us
+
+BUILT_IN_IMAGES = ("", "task", "trace", "computation")
+"""Images of the simulator's own pods, which every node has."""
 
 
 def parse_duration_us(text: str) -> int:
@@ -67,21 +81,91 @@ class Script(Struct, frozen=True, gc=False):
         return (self.exit_code or 1) if attempt < self.fail_times else 0
 
 
-def script_of(pod: Pod, container: str, is_init: bool, forever: bool, settings: KubeSettings) -> Script:
-    """Build a container's script. With `forever`, it does not exit unless it has a duration annotation."""
-    # A dump does not say when its pods and Jobs end.
-    forever = forever or (not is_init and _is_imported_work(pod))
-    default_us = None if forever else (settings.init_us if is_init else settings.task_us)
-    duration = annotation_for(pod, DURATION, container, is_init)
-    times = annotation_for(pod, FAIL_TIMES, container, is_init)
-    stop = annotation_for(pod, STOP, container, is_init)
+def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSettings) -> Script:
+    """Build a container's script. `is_init` includes sidecars."""
+
+    def annotation(key: str) -> str | None:
+        return annotation_for(pod, key, container.name, is_init)
+
+    duration, code, times, stop = map(annotation, (DURATION, EXIT_CODE, FAIL_TIMES, STOP))
+    if _is_imported_work(pod) and not is_init:
+        default_us, default_code = None, 0  # A dump does not say when its pods and Jobs end.
+    else:
+        fields = unmodelled_fields(pod.spec)[1][container.name] if pod.spec.extra else {}
+        must_end = pod.job is not None or code is not None or times is not None
+        usual_us = settings.init_us if is_init else settings.task_us
+        ends = _ends_by_default(pod.spec, container, fields, is_init, must_end)
+        default_us, default_code = _outcome(predict(fields), usual_us if ends else None)
+        if default_us is None and ends and (code is not None or times is not None):
+            default_us = usual_us
     return Script(
         default_us if duration is None else _us(duration, default_us or settings.task_us),
-        min(_number(annotation_for(pod, EXIT_CODE, container, is_init)), 255),
+        default_code if code is None else min(_number(code), 255),
         None if times is None else _number(times),
-        _us(annotation_for(pod, READY_AFTER, container, is_init), 0),
+        _us(annotation(READY_AFTER), 0),
         None if stop is None else _us(stop, 0),
     )
+
+
+def _ends_by_default(
+    spec: PodSpec, container: Container, fields: Document, is_init: bool, must_end: bool
+) -> bool:
+    """Guess whether a program that Synod does not know exits, or is a server."""
+    if is_init:
+        return container.restart_policy != "Always"
+    if spec.restart_policy == "Always":
+        return False
+    if must_end or container.image in BUILT_IN_IMAGES:
+        return True
+    if container.ports or fields.get("stdin"):
+        return False
+    return bool(fields.get("command") or fields.get("args")) or image_name(container.image) in BASE_IMAGES
+
+
+def _outcome(prediction: Prediction | None, unknown_us: int | None) -> tuple[int | None, int]:
+    """Return the run time and exit code. Whatever was not interpreted takes `unknown_us` in total."""
+    if prediction is None:
+        return unknown_us, 0
+    if not prediction.unknown or prediction.duration_us is None:
+        return prediction.duration_us, prediction.exit_code
+    return None if unknown_us is None else prediction.duration_us + unknown_us, prediction.exit_code
+
+
+def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
+    """Return what Synod assumes about the containers whose run time is not annotated."""
+    pod, spec, warnings = Pod(template.metadata, template.spec), template.spec, []
+    documents = unmodelled_fields(spec)[1]
+    for is_init, containers in ((True, spec.init_containers), (False, spec.containers)):
+        for container in containers:
+            duration, *failures = (
+                annotation_for(pod, key, container.name, is_init) for key in (DURATION, EXIT_CODE, FAIL_TIMES)
+            )
+            fields = documents[container.name]
+            ends = _ends_by_default(spec, container, fields, is_init, in_job or any(failures))
+            if duration is None and (assumption := _assumption(fields, ends)):
+                key = f"{DURATION}.{container.name}" if is_init else DURATION
+                warnings.append(
+                    f'container "{container.name}": {assumption}. The annotation {key} sets its run time'
+                )
+    return warnings
+
+
+def _assumption(fields: Document, ends: bool) -> str:
+    prediction = predict(fields)
+    behaviour = "succeeds after the default run time" if ends else "keeps running"
+    if prediction is None:
+        if fields.get("args"):
+            return f"Synod cannot interpret its arguments, and assumes that it {behaviour}" if ends else ""
+        if image_name(fields["image"]) in BASE_IMAGES and not ends and not fields.get("stdin"):
+            return "without a command it would exit at once in Kubernetes, but Synod keeps it running"
+        return ""
+    if prediction.unknown:
+        behaviour = "keeps running" if prediction.duration_us is None else behaviour
+        if prediction.exit_code and ends:
+            behaviour = f"exits with code {prediction.exit_code} after the default run time"
+        return f"Synod cannot interpret {prediction.unknown}, and assumes that the container {behaviour}"
+    names = ", ".join(f'"{name}"' for name in prediction.assumed)
+    return f"Synod does not run {names}, and assumes success" if names else ""
 
 
 def _is_imported_work(pod: Pod) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from app.orchestration.config_references import ConfigProblems
 from app.orchestration.objects.node import Taint
 from app.orchestration.objects.pod import Pod
 from app.vocabulary.base import Label, Message
@@ -19,6 +20,7 @@ class PodsAssigned(Message, frozen=True, tag="pods-assigned"):
     attempts: earlier failures of the pod's Job index, for pods with `sim/fail-times`.
     labels: the Node's labels, if a pending pod has a selector or affinity.
     taints: the Node's NoExecute taints.
+    config: the missing ConfigMaps and Secrets, by pod key.
     """
 
     KIND = "kube"
@@ -30,6 +32,7 @@ class PodsAssigned(Message, frozen=True, tag="pods-assigned"):
     attempts: dict[str, int] = {}
     labels: dict[str, str] = {}
     taints: tuple[Taint, ...] = ()
+    config: dict[str, ConfigProblems] = {}
 
     def label(self) -> Label:
         return ("pods", len(self.pods))

@@ -46,7 +46,16 @@ PENDING = {
     "53-book-sts.yaml": "pod has unbound immediate PersistentVolumeClaims",
     "57-book-vol-app.yaml": "pod has unbound immediate PersistentVolumeClaims",
 }
-"""Why each manifest's pods stay pending. The pods of all others run or succeed."""
+"""Why each manifest's pods cannot be scheduled."""
+
+WITHOUT_CONFIG = (
+    "20-https-nginx-rc.yaml",
+    "21-newrelic-ds.yaml",
+    "56-book-cmpod.yaml",
+    "61-kueue-importer.yaml",
+    "66-descheduler-deploy.yaml",
+)
+"""Manifests that mount a ConfigMap or Secret from another file. The pods of all others run or succeed."""
 
 UNIMPLEMENTED = {}
 """Manifests that need an unimplemented feature. Remove an entry when implementing it; do not add any."""
@@ -117,6 +126,8 @@ def test_published_manifest_outcome(shared_dir: Path, name: str) -> None:
         if name in PENDING:
             assert scheduled is not None
             assert PENDING[name] in scheduled.message
+        elif name in WITHOUT_CONFIG:
+            assert (pod.status.phase, bool(pod.spec.node_name)) == ("Pending", True)
         else:
             assert pod.status.phase in ("Running", "Succeeded"), (pod.key, scheduled)
 

@@ -10,7 +10,9 @@ import simple_websocket
 from flask import Request, Response
 
 from app.kubeapi.client import Client
-from app.kubeapi.containers import Output, run
+from app.kubeapi.containers import container_of, status_of
+from app.kubeapi.environment import Environment
+from app.kubeapi.exec_commands import Output, run
 from app.orchestration.status import ApiError, status
 
 PROTOCOLS = ["v5.channel.k8s.io", "v4.channel.k8s.io"]
@@ -26,15 +28,9 @@ class _Upgraded(Response):
 
 def execute(client: Client, namespace: str, name: str, request: Request) -> Response:
     """Run a command in a container, and send its output and exit status. Raises ApiError."""
-    pods, nodes = (client.cache.resource("", "v1", kind) for kind in ("pods", "nodes"))
-    pod = client.get(pods, namespace, name)
-    node = client.get(nodes, "", pod["spec"].get("nodeName", ""))
-    if (pod.get("status") or {}).get("phase") != "Running":
-        raise ApiError(
-            "BadRequest", f"pod {name} is not running: {(pod.get('status') or {}).get('phase', 'Pending')}"
-        )
+    environment = environment_of(client, namespace, name, request.args.get("container", ""))
     now = client.cache.clock.text(client.cluster.now_us)
-    output = run(pod, node, request.args.get("container", ""), request.args.getlist("command"), now)
+    output = run(environment, request.args.getlist("command"), now)
     websocket = simple_websocket.Server(request.environ, subprotocols=PROTOCOLS)
     try:
         if output.out:
@@ -46,6 +42,20 @@ def execute(client: Client, namespace: str, name: str, request: Request) -> Resp
     except simple_websocket.ConnectionClosed:
         pass
     return _Upgraded()
+
+
+def environment_of(client: Client, namespace: str, name: str, container_name: str) -> Environment:
+    """Return the environment of a running container. Raises ApiError."""
+    pod = client.get(client.cache.resource("", "v1", "pods"), namespace, name)
+    container = container_of(pod, container_name)
+    stored = client.cache.tables["Pod"].get(f"{namespace}/{name}")
+    running = status_of(stored.fields if stored else {}, container["name"]).get("state", {}).get("running")
+    phase = (pod.get("status") or {}).get("phase", "Pending")
+    if running is None and phase != "Running":
+        raise ApiError("BadRequest", f"pod {name} is not running: {phase}")
+    if running is None and pod["status"].get("containerStatuses"):
+        raise ApiError("BadRequest", f'container not found ("{container["name"]}")')
+    return Environment(client, pod, container, (running or {}).get("startedAt", 0))
 
 
 def _exit_status(output: Output) -> dict[str, object]:

@@ -49,7 +49,7 @@ def serve_subresource(client: Client, request: KubeRequest, resource: Resource) 
         raise ApiError("NotFound", "the server could not find the requested resource")
     verb = _verb(request, resource, _SUBRESOURCE_VERBS, subresource.verbs)
     if request.subresource == "log":
-        return log(client, request, resource)
+        return log(client, request)
     if request.subresource == "exec":
         client.authorize_write()
         raise ApiError("BadRequest", "exec needs a WebSocket: kubectl 1.30 and later open one")

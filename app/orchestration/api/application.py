@@ -138,7 +138,8 @@ class ManifestApplication:
         self.pending.subtract(_provides(step.obj))
         if completion.status == "ok":
             name = str(result.get("key", "")).rpartition("/")[2]
-            warning = SCHEMA_OMITTED if SCHEMA_OMITTED in step.op.request.object else ""
+            omitted = [SCHEMA_OMITTED] if SCHEMA_OMITTED in step.op.request.object else []
+            warning = " ".join([*omitted, *(f"Warning: {text}" for text in result.get("warnings", ()))])
             return [
                 Emit(self._applied_event(node, number, str(result.get("did", CREATED)), "", warning, name))
             ]

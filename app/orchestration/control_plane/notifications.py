@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from typing import Any
 
 from app.orchestration.control_plane.load import attempts_of, load_of, loads_of, pods_under
+from app.orchestration.control_plane.pod_config import PodConfig
 from app.orchestration.messages import JobsEnded, JobsWatched, PodsAssigned
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import KubeObject
@@ -14,6 +15,7 @@ from app.orchestration.objects.node import NO_EXECUTE
 from app.orchestration.objects.persistent_volume_claim import PENDING as CLAIM_PENDING
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
 from app.orchestration.objects.pod import COMPUTATION, FAIL_TIMES, PENDING, Pod
+from app.orchestration.objects.unstructured import Unstructured
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.resize import is_resize
 from app.vocabulary.effects import Effect, Send
@@ -82,6 +84,7 @@ class Notifications:
 
     nodes: kubelets whose pod assignment must be sent.
     bound_pods: the bound pods by node.
+    config: those of them that need ConfigMaps or Secrets.
     watchers: who is waiting for the outcome of each Job (key, uid).
     ended: Jobs that finished since the last notifications.
     loaded: objects with a load annotation, by kind and key.
@@ -94,6 +97,7 @@ class Notifications:
         self.ended: dict[str, None] = {}
         self.loaded: dict[tuple[str, str], None] = {}
         self.bound_pods = BoundPods(store.pods.values())
+        self.config = PodConfig(store)
         for table in store.objects.values():
             for obj in table.values():
                 self._track_load(None, obj)
@@ -104,8 +108,7 @@ class Notifications:
     def on_change(self, old: KubeObject | None, new: KubeObject | None) -> None:
         """Handle a stored object, or a deleted one if `new` is None."""
         self._track_load(old, new)
-        if type(new) is Pod or type(old) is Pod:
-            self.bound_pods.on_change(old if type(old) is Pod else None, new if type(new) is Pod else None)
+        self._track_pods(old, new)
         if type(new) is Pod:
             bound = new.spec.node_name and (type(old) is not Pod or not old.spec.node_name)
             resized = type(old) is Pod and old.spec is not new.spec and is_resize(old.spec, new.spec)
@@ -124,6 +127,15 @@ class Notifications:
         job = new or old
         if type(job) is Job and (new is None or job.finished):
             self.ended[job.key] = None
+
+    def _track_pods(self, old: KubeObject | None, new: KubeObject | None) -> None:
+        """Update the indexes of bound pods, and notify the kubelets whose pods need a changed ConfigMap or Secret."""
+        if type(new) is Pod or type(old) is Pod:
+            pods = old if type(old) is Pod else None, new if type(new) is Pod else None
+            self.bound_pods.on_change(*pods)
+            self.config.on_pod_change(*pods)
+        elif type(source := new or old) is Unstructured:
+            self.nodes |= dict.fromkeys(self.config.nodes_using(source))
 
     def _track_load(self, old: KubeObject | None, new: KubeObject | None) -> None:
         obj = new or old
@@ -181,7 +193,10 @@ class Notifications:
             if node_object
             else ()
         )
-        return Send(node, PodsAssigned(node, store.revision, pods, inputs, loads, attempts, labels, taints))
+        config = self.config.problems(pods)
+        return Send(
+            node, PodsAssigned(node, store.revision, pods, inputs, loads, attempts, labels, taints, config)
+        )
 
     def _lacks_volume(self, pod: Pod) -> bool:
         """Check whether a pod waits for a claim, and so is withheld from its kubelet. Terminating pods never are."""

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable
 from itertools import compress, filterfalse
 from operator import not_
 
+from app.orchestration.config_references import ConfigProblems
 from app.orchestration.objects.pod import Pod
 
 
@@ -20,6 +21,7 @@ class AssignedPods:
         self.listed: dict[str, Pod] = {}
         self.out_of_sync: dict[str, None] = {}
         self.loads: dict[str, int] = {}
+        self.config: dict[str, ConfigProblems] = {}
         self._pods: tuple[Pod, ...] = ()
         self._terminating: dict[str, Pod] = {}
 

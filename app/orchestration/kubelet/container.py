@@ -26,6 +26,7 @@ INIT, SIDECAR, MAIN = "init", "sidecar", "main"
 WAITING, RUNNING, TERMINATED = "waiting", "running", "terminated"
 ALWAYS, ON_FAILURE, NEVER = "Always", "OnFailure", "Never"
 CREATING, INITIALIZING, CRASH_LOOP = "ContainerCreating", "PodInitializing", "CrashLoopBackOff"
+CONFIG_ERROR = "CreateContainerConfigError"
 COMPLETED, FAILED, OOM_KILLED = "Completed", "Error", "OOMKilled"
 SIGTERM_CODE, SIGKILL_CODE = 143, 137
 
@@ -93,8 +94,7 @@ class ContainerRun:
         self.settings = settings
         self.text = text
         self.attempts = attempts
-        forever = role == SIDECAR or (role == MAIN and pod.spec.restart_policy == ALWAYS)
-        self.script: Script = script_of(pod, spec.name, role != MAIN, forever, settings)
+        self.script: Script = script_of(pod, spec, role != MAIN, settings)
         self.limit = parse_quantity(spec.resources.limits.get(MEMORY, ""), MEMORY)
         self.memory = 0
         self.state, self.reason, self.message = WAITING, CREATING, ""
@@ -169,6 +169,7 @@ class ContainerRun:
         # Memory usage takes some time to reach the limit.
         self.oom_us = now_us + self.settings.oom_us if self.limit and self.memory > self.limit else None
         self._watch_readiness(now_us)
+        self.ready &= duration_us != 0
 
     def _watch_readiness(self, now_us: int) -> None:
         """Compute when the readiness probe first fails, if ever, and when it reaches its success threshold."""
@@ -230,6 +231,12 @@ class ContainerRun:
                 f"back-off {go_duration(pause_us)} restarting failed container={self.name} pod={pod_id}"
             )
         return pause_us
+
+    def block(self, reason: str, message: str) -> bool:
+        """Wait, without a timer, for something that the container needs. Return whether its status changed."""
+        changed = (self.state, self.reason, self.message) != (WAITING, reason, message)
+        self.state, self.reason, self.message, self.restart_at_us = WAITING, reason, message, None
+        return changed
 
     def restart_now(self, now_us: int) -> None:
         """Schedule an immediate restart after an intentional stop."""

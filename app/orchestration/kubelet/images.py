@@ -7,13 +7,12 @@ from __future__ import annotations
 
 from hashlib import blake2b
 
+from app.orchestration.containers import BUILT_IN_IMAGES
 from app.orchestration.objects.node import ContainerImage
 from app.vocabulary.ids import SECOND
 
 MIB = 1 << 20
 MIN_SIZE_MIB, MAX_SIZE_MIB = 20, 400
-BUILT_IN = ("", "task", "trace", "computation")
-"""Images of the simulator's own pods, which every node has."""
 NO_EVENTS_IMAGE = "trace"
 """Containers with this image record no Events, because a replayed trace has thousands of pods."""
 REPORTED_MAX = 50
@@ -40,7 +39,7 @@ class Images:
 
     def ready_us(self, image: str, now_us: int) -> tuple[int, bool]:
         """Pull the image if necessary. Return when it is available, and whether this call started the pull."""
-        if image in BUILT_IN:
+        if image in BUILT_IN_IMAGES:
             return now_us, False
         name = full_name(image)
         known = self.pulled.get(name)

@@ -30,7 +30,7 @@ from app.orchestration.kubelet.capacity import Capacity, registration
 from app.orchestration.kubelet.container import NEVER
 from app.orchestration.kubelet.images import Images
 from app.orchestration.kubelet.outbox import Outbox
-from app.orchestration.kubelet.pod import SOURCE, PodRun
+from app.orchestration.kubelet.pod import NO_PROBLEMS, SOURCE, PodRun
 from app.orchestration.kubelet.pressure import (
     EVICTED,
     Consumer,
@@ -270,6 +270,7 @@ class Kubelet:
         to_check = {**changed, **dict.fromkeys(out_of_sync)}  # visited in admission order
         for run in [self.running[key] for key in filter(to_check.__contains__, self.running)]:
             effects += self._compare(at, run)
+        effects += self._update_config(at, message)
         listed = self.assigned.listed
         self.settled = {
             key: uid for key, uid in self.settled.items() if key in listed and listed[key].metadata.uid == uid
@@ -287,6 +288,18 @@ class Kubelet:
         for run in self.resizes.retry_deferred(at) if self.resizes.deferred else ():
             effects += self._sync_pod(at, run)
         return effects + self.outbox.send(at)
+
+    def _update_config(self, at: Moment, message: PodsAssigned) -> list[Effect]:
+        """Retry the pods whose missing ConfigMaps and Secrets have changed."""
+        effects: list[Effect] = []
+        before, self.assigned.config = self.assigned.config, message.config
+        for key in before | message.config:
+            run, config = self.running.get(key), message.config.get(key, NO_PROBLEMS)
+            if run is not None and run.config != config:
+                run.set_config(config)
+                run.advance(at)
+                effects += self._sync_pod(at, run)
+        return effects
 
     def _compare(self, at: Moment, run: PodRun) -> list[Effect]:
         """Compare a running pod with the leader's list, and kill, resize or report it as needed."""
@@ -349,6 +362,7 @@ class Kubelet:
         self.admitted.add(run)
         run.load_milli = latest.loads.get(pod.key)
         run.restore_restart_counts(pod.status, lost)
+        run.set_config(latest.config.get(pod.key, NO_PROBLEMS))
         run.advance(at)
         self.resizes.sync_spec(at, run, pod)
         return effects + self._sync_pod(at, run)

@@ -10,9 +10,12 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
+from app.orchestration.config_references import ConfigProblems
+from app.orchestration.containers import BUILT_IN_IMAGES
 from app.orchestration.kubelet.container import (
     ALWAYS,
     COMPLETED,
+    CONFIG_ERROR,
     CRASH_LOOP,
     CREATING,
     INIT,
@@ -28,7 +31,7 @@ from app.orchestration.kubelet.container import (
     ContainerRun,
     go_duration,
 )
-from app.orchestration.kubelet.images import BUILT_IN, NO_EVENTS_IMAGE, Images, size_of
+from app.orchestration.kubelet.images import NO_EVENTS_IMAGE, Images, size_of
 from app.orchestration.kubelet.pressure import SOURCE
 from app.orchestration.kubelet.resizing import OBSERVE_US, Resizing, needs_restart, resize_message
 from app.orchestration.kubelet.status import conditions_of, phase_of
@@ -47,6 +50,8 @@ DEADLINE_MESSAGE = "Pod was active on the node longer than the specified deadlin
 NOTES_MAX = 12
 """Maximum Events buffered for one report. The newest are kept."""
 
+NO_PROBLEMS = ConfigProblems()
+
 ContainerEvent = tuple[str, str, int]
 """("started", container, restarts) or ("finished", container, exit code)."""
 
@@ -61,6 +66,7 @@ class PodRun:
     changed: the status may have changed since it was last collected.
     desired: the requested spec, whereas `pod` has the allocated resources.
     resizing: the state of an in-place resize.
+    config: the ConfigMaps and Secrets that it lacks.
     """
 
     def __init__(
@@ -87,6 +93,7 @@ class PodRun:
         self.stopping = False
         self.changed = True
         self.load_milli: int | None = None
+        self.config = NO_PROBLEMS
         self._conditions: tuple[Condition, ...] = ()
         self._deadline_us = self._deadline(at)
         self._records_events = all(it.image != NO_EVENTS_IMAGE for it in spec.containers)
@@ -223,8 +230,24 @@ class PodRun:
 
     # Starting containers
 
+    def set_config(self, config: ConfigProblems) -> None:
+        """Note what the pod lacks. Call `advance` afterwards."""
+        old, self.config = self.config, config
+        if any(run.created for run in self.runs) and config.assumed == old.assumed:
+            return
+        for message in config.mounts:
+            if message not in old.mounts:
+                self._note(WARNING, "FailedMount", message)
+                self.changed = True
+        for name in config.assumed:
+            if name not in old.assumed:
+                text = f'Secret "{name}" does not exist. Synod assumes that a setup container created it'
+                self._note(WARNING, "SecretAssumed", text)
+
     def _start_containers(self, at: Moment) -> None:
-        """Start the containers that can start now."""
+        """Start the containers that can start now. Volumes are mounted once, before the first one."""
+        if self.config.mounts and not any(run.created or run.restart_at_us is not None for run in self.runs):
+            return
         for init in self.inits:
             self._launch(init, at)
             if init.role == SIDECAR and not init.created:
@@ -255,6 +278,11 @@ class PodRun:
                 run.reason = CREATING
             self.changed = True
             return
+        if problem := self.config.containers.get(run.name):
+            if run.block(CONFIG_ERROR, problem):
+                self._note(WARNING, "Failed", f"Error: {problem}")
+                self.changed = True
+            return
         self._note_pulled(run, fresh and not pull_started)
         run.start(at)
         self.container_events.append(("started", run.name, run.restarts))
@@ -264,7 +292,7 @@ class PodRun:
 
     def _note_pulled(self, run: ContainerRun, present: bool) -> None:
         image = run.spec.image
-        if run.restarts or run.will_restart or present or image in BUILT_IN:
+        if run.restarts or run.will_restart or present or image in BUILT_IN_IMAGES:
             if image:
                 text = f'Container image "{image}" already present on machine and can be accessed by the pod'
                 self._note(NORMAL, "Pulled", text)

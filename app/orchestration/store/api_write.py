@@ -55,6 +55,7 @@ from app.orchestration.store.responses import (
 )
 from app.orchestration.store.service_accounts import account_warnings, with_stored_account
 from app.orchestration.store.services import admit_service, service_warnings
+from app.orchestration.store.warnings import write_warnings
 from app.vocabulary.replicated import Outcome
 
 if TYPE_CHECKING:
@@ -115,9 +116,10 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         warnings += service_warnings(new)
     warnings += account_warnings(store, old, new)
     outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))
-    if warnings and outcome.status == "ok":
-        return replace(outcome, result={**outcome.result, "warnings": warnings})
-    return outcome
+    if outcome.status != "ok":
+        return outcome
+    warnings += write_warnings(old, new)
+    return replace(outcome, result={**outcome.result, "warnings": warnings}) if warnings else outcome
 
 
 def _write_pod_status(store: ObjectStore, old: Pod, new: Pod) -> Outcome:

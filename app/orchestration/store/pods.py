@@ -34,6 +34,7 @@ from app.orchestration.store.collection import (
     start_deletion,
 )
 from app.orchestration.store.events import record
+from app.orchestration.store.generated_secrets import note_secret_creator
 from app.orchestration.store.responses import conflict, failed, not_found
 from app.orchestration.store.tables import Tables
 from app.vocabulary.base import Event, Fields
@@ -124,7 +125,7 @@ def report(store: ObjectStore, slot: int, op: ReportPod) -> Outcome:
         for note in op.notes:
             record(store, note, op.at_us)
         return Outcome("ok", None, (stored, *remove_object(store, kept, "Released", op.at_us)))
-    return Outcome("ok", None, (stored, *trim(store, op.at_us)))
+    return Outcome("ok", None, (stored, *note_secret_creator(store, kept), *trim(store, op.at_us)))
 
 
 def _has_active_job(store: ObjectStore, pod: Pod) -> bool:

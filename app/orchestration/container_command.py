@@ -1,0 +1,122 @@
+"""Predict what a container's `command` and `args` do, from the pod spec alone.
+
+Source: kubernetes.io, "Define a Command and Arguments for a Container", "Define Dependent Environment Variables".
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+import msgspec
+
+from app.orchestration.objects.pod import PodSpec
+from app.orchestration.shell import deferred
+from app.orchestration.shell.interpreter import SHELLS, Interpreter, is_known, program_name
+from app.orchestration.shell.programs import FOREVER_US
+
+Document = dict[str, Any]
+STEPS_MAX = 5_000
+EXPANDED_MAX_CHARS = 8_192
+BASE_IMAGES = ("alpine", "busybox", "centos", "debian", "fedora", "ubuntu")
+"""Images without an entrypoint, whose default command is a shell."""
+_REFERENCE = re.compile(r"\$\$|\$\(([-._a-zA-Z0-9]+)\)")
+
+
+class Command(NamedTuple):
+    """A container's command line, and the variables of its spec. Values from other sources are deferred."""
+
+    argv: tuple[str, ...]
+    variables: tuple[tuple[str, str], ...]
+
+
+class Prediction(NamedTuple):
+    """What a command does.
+
+    duration_us: the run time of the interpreted parts, or None if they never end.
+    unknown: what was not interpreted, as a phrase, or "".
+    assumed: programs that need files, and are taken to succeed.
+    """
+
+    duration_us: int | None
+    exit_code: int = 0
+    unknown: str = ""
+    assumed: tuple[str, ...] = ()
+
+
+def expand_references(text: str, value_of: Callable[[str], str | None]) -> str:
+    """Expand `$(NAME)` as the kubelet does. An undefined name stays as it is, and `$$` is an escaped `$`."""
+    room = EXPANDED_MAX_CHARS
+
+    def expand(match: re.Match[str]) -> str:
+        nonlocal room
+        value = "$" if match[1] is None else value_of(match[1])
+        room -= len(value or "")
+        return match[0] if value is None or room < 0 else value
+
+    return _REFERENCE.sub(expand, text)
+
+
+def image_name(image: str) -> str:
+    """Return an image's name without its registry, tag and digest."""
+    return image.partition("@")[0].rpartition("/")[2].partition(":")[0]
+
+
+def command_of(container: Document) -> Command | None:
+    """Return the command of a container's document, or None if the image's own entrypoint runs."""
+    argv = [word or "" for word in (*container.get("command", ()), *container.get("args", ()))]
+    if not argv or not (container.get("command") or _runs_arguments(container.get("image", ""), argv[0])):
+        return None
+    variables: dict[str, str] = {}
+
+    def value_of(name: str) -> str | None:
+        # Any name may come from `envFrom`, but `$(date)` is meant for the shell.
+        possible = container.get("envFrom") and not is_known(name)
+        return variables.get(name, deferred.defer(deferred.REFERENCE, name) if possible else None)
+
+    for item in filter(None, container.get("env", ())):
+        name = item.get("name", "")
+        literal = expand_references(item.get("value", ""), value_of)
+        variables[name] = deferred.defer(deferred.VARIABLE, name) if item.get("valueFrom") else literal
+    return Command(tuple(expand_references(word, value_of) for word in argv), tuple(variables.items()))
+
+
+def _runs_arguments(image: str, first: str) -> bool:
+    """Check whether `args` without a `command` are a command line, as after `kubectl run IMAGE --`."""
+    if image_name(image) in (*BASE_IMAGES, "nginx"):
+        return not first.startswith("-")
+    return first in (*SHELLS, "sleep", "echo") or (first.startswith("/") and is_known(first))
+
+
+def predict(container: Document) -> Prediction | None:
+    """Return what a container's command does, or None if the image's own entrypoint runs."""
+    command = command_of(container)
+    if command is None:
+        return None
+    if len(command.argv) == 1 and program_name(command.argv[0]) in (*SHELLS, "cat"):
+        return Prediction(None if container.get("stdin") or container.get("tty") else 0)
+    return _interpret(command)
+
+
+@lru_cache(maxsize=256)
+def _interpret(command: Command) -> Prediction:
+    shell = Interpreter(dict(command.variables), STEPS_MAX, skip_endless=True)
+    for _ in shell.run(command.argv):
+        pass
+    if shell.unsupported:
+        return Prediction(0, 0, shell.unsupported)
+    unknown = ", ".join(f'"{name}"' for name in list(shell.unknown)[:3])
+    duration_us = None if shell.now_us >= FOREVER_US else shell.now_us
+    return Prediction(duration_us, shell.code, unknown, tuple(shell.assumed))
+
+
+def unmodelled_fields(spec: PodSpec) -> tuple[Document, dict[str, Document]]:
+    """Return the unmodelled fields of a pod spec, and those of each container, with its image, by name."""
+    extra: Document = msgspec.json.decode(spec.extra) if spec.extra else {}
+    containers = {}
+    for field, modelled in (("initContainers", spec.init_containers), ("containers", spec.containers)):
+        for container, fields in zip(modelled, extra.get(field) or [{}] * len(modelled), strict=False):
+            containers[container.name] = {**(fields or {}), "image": container.image}
+    return extra, containers

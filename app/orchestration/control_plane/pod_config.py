@@ -1,0 +1,92 @@
+"""Look up the ConfigMaps and Secrets of bound pods on behalf of their kubelets."""
+
+from __future__ import annotations
+
+from app.orchestration.config_references import (
+    SECRET,
+    ConfigProblems,
+    Reference,
+    problem_with,
+    required_references,
+)
+from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, key_of
+from app.orchestration.objects.pod import Pod
+from app.orchestration.store import ObjectStore
+from app.orchestration.store.generated_secrets import assumes_secrets
+from app.vocabulary.ids import NodeId
+
+OWNERS_MAX = 3
+Source = tuple[str, str]
+"""The kind and key of a ConfigMap or Secret."""
+
+
+class PodConfig:
+    """An index of the bound, unfinished pods that need ConfigMaps or Secrets."""
+
+    def __init__(self, store: ObjectStore) -> None:
+        self.store = store
+        self._references: dict[str, tuple[Reference, ...]] = {}
+        self._users: dict[Source, dict[str, NodeId]] = {}
+        for pod in store.pods.values():
+            self._add(pod)
+
+    def on_pod_change(self, old: Pod | None, new: Pod | None) -> None:
+        """Handle a stored pod, or a deleted one if `new` is None."""
+        if old is not None and new is not None and old.spec is new.spec and not new.finished:
+            return
+        if old is not None:
+            for source in _sources(old, self._references.pop(old.key, ())):
+                del self._users[source][old.key]
+                if not self._users[source]:
+                    del self._users[source]
+        if new is not None:
+            self._add(new)
+
+    def _add(self, pod: Pod) -> None:
+        if not pod.spec.extra or not pod.spec.node_name or pod.finished or self._is_from_import(pod):
+            return
+        if references := required_references(pod.spec):
+            self._references[pod.key] = references
+            for source in _sources(pod, references):
+                self._users.setdefault(source, {})[pod.key] = pod.spec.node_name
+
+    def _is_from_import(self, pod: Pod) -> bool:
+        """Check whether the pod or one of its controllers was imported. Dumps rarely have ConfigMaps and Secrets."""
+        obj: KubeObject | None = pod
+        for _ in range(OWNERS_MAX):
+            if obj is None:
+                break
+            reference = obj.controller
+            if obj.imported or (reference is not None and reference.uid.startswith(IMPORTED_UID)):
+                return True
+            obj = None if reference is None else self.store.owner(obj, reference)
+        return False
+
+    def nodes_using(self, obj: KubeObject) -> list[NodeId]:
+        """Return the nodes whose pods need this object."""
+        return list(self._users.get((obj.KIND, obj.key), {}).values())
+
+    def problems(self, pods: tuple[Pod, ...]) -> dict[str, ConfigProblems]:
+        """Return the problems of those pods that have any, by key."""
+        if not self._references:
+            return {}
+        found = {pod.key: self._problems_of(pod) for pod in pods if pod.key in self._references}
+        return {key: problems for key, problems in found.items() if problems != ConfigProblems()}
+
+    def _problems_of(self, pod: Pod) -> ConfigProblems:
+        namespace = pod.metadata.namespace
+        mounts: dict[str, str] = {}
+        containers: dict[str, str] = {}
+        assumed: dict[str, None] = {}
+        for reference in self._references[pod.key]:
+            obj = self.store.get(reference.kind, key_of(namespace, reference.name))
+            if obj is None and reference.kind == SECRET and assumes_secrets(self.store, namespace):
+                assumed[reference.name] = None
+            elif problem := problem_with(reference, namespace, None if obj is None else obj.content):
+                table = mounts if reference.volume else containers
+                table.setdefault(reference.volume or reference.container, problem)
+        return ConfigProblems(tuple(mounts.values()), containers, tuple(assumed))
+
+
+def _sources(pod: Pod, references: tuple[Reference, ...]) -> dict[Source, None]:
+    return dict.fromkeys((one.kind, key_of(pod.metadata.namespace, one.name)) for one in references)
