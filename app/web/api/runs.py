@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from flask import Response, jsonify, make_response
-from pydantic import Field
+from pydantic import ConfigDict, Field
 
 from app.runs.info import Origin
 from app.server.demos import demo_origin, find_demo
@@ -45,6 +45,9 @@ class OpenQuery(Query):
 
 class ListQuery(Query):
     """owner: list only the sandboxes of the student with this ID."""
+
+    # This route was released without parameters, and ignored any that it was sent.
+    model_config = ConfigDict(extra="ignore")
 
     owner: str | None = Field(None, pattern=r"^[0-9a-f]{16}$")
 
