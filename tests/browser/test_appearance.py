@@ -10,7 +10,7 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page, expect
 
-from tests.browser.boxes import find_text_problems, play_until, populate_run
+from tests.browser.boxes import find_text_problems, populate_run
 from tests.browser.conftest import NewRun, Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
@@ -108,11 +108,16 @@ def test_no_text_is_clipped_or_overlapping(page: Page, server: ServerProcess, ru
 
 @REDUCED_MOTION
 def test_imported_cluster_names_are_not_clipped(page: Page, server: ServerProcess) -> None:
-    """Nodes and zones have long cloud-style names, and the log is paused on a node status report."""
+    """Nodes and zones have long cloud-style names, and the log is paused on the cordon of a node."""
     run = str(server.request("POST", "/api/v1/clusters", {"objects": dump_yaml()})["run"])
-    play_until(server, run, at_s=11)
+    server.set_playback(run, playing=False)
+    node = server.request("POST", "/api/v1/clusters/targets", {"objects": dump_yaml()})["nodes"][0]
+    command = {"type": "cordon-node", "node": node}
+    server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "cordon", "command": command})
+    now_s = server.request("GET", f"/api/v1/runs/{run}")["now_us"] / 1e6
+    server.set_playback(run, until=f"{now_s + 0.05:.3f}s")
     page.goto(f"{server.url}/r/{run}")
-    expect(page.get_by_role("row", name=text("value-report-node", arg0="").strip()).first).to_be_visible()
+    expect(page.get_by_role("row", name=re.compile(f"^slot .*{node}")).first).to_be_visible()
     problems = find_text_problems(page)
     assert not problems, "\n".join(problems)
 

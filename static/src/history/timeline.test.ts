@@ -254,6 +254,16 @@ describe('playback requests', () => {
     expect([timeline.playing, timeline.speed]).toEqual([true, 5]);
   });
 
+  it('a frame from before an acknowledged change does not restore the old speed', () => {
+    const { run, timeline } = floodedTimeline();
+    const frame = { ...run.frame(0, { playing: true }), entries: [] };
+    timeline.requestPlayback({ speed: 10 })({ playing: true, speed: 10, now_us: frame.head_us });
+    timeline.receive({ ...frame, speed: 5 }, 3000);
+    expect(timeline.speed).toBe(10);
+    timeline.receive({ ...frame, speed: 20, head_us: frame.head_us + 1 }, 3016);
+    expect(timeline.speed).toBe(20);
+  });
+
   it('the later of two requests wins, whatever the response to the first', () => {
     const { timeline } = floodedTimeline();
     const first = timeline.requestPlayback({ playing: false });

@@ -61,6 +61,8 @@ export class Timeline {
   /** The playback change that this viewer requested and the server has not yet acknowledged. */
   #pendingPlayback: PlaybackRequest | undefined;
   #serverPlayback: Required<PlaybackRequest> = { playing: false, speed: 1 };
+  /** The run's time at the last acknowledged change while it played. Frames up to then can arrive later, with the old speed. */
+  #acknowledgedUs = -1;
   #listeners = new Set<() => void>();
   #seekToken = 0;
   #lastMs = 0;
@@ -109,7 +111,7 @@ export class Timeline {
   }
 
   receive(frame: Frame, realMs: number): void {
-    this.#applyPlayback(frame);
+    this.#applyPlayback({ playing: frame.playing, speed: frame.head_us > this.#acknowledgedUs ? frame.speed : this.#serverPlayback.speed });
     this.trueSpeed = frame.true_speed;
     this.viewers = frame.viewers;
     if (frame.digest) this.digest = frame.digest;
@@ -128,12 +130,13 @@ export class Timeline {
    * Apply a playback change optimistically: a pause stops the clock at once, even while entries are still arriving. Call the returned
    * function with the server's response. After that, the server's frames take precedence.
    */
-  requestPlayback(params: PlaybackRequest): (reported?: PlaybackRequest) => void {
+  requestPlayback(params: PlaybackRequest): (reported?: PlaybackRequest & { now_us?: number }) => void {
     this.#pendingPlayback = params;
     this.playing = params.playing ?? this.playing;
     this.speed = params.speed ?? this.speed;
     this.#notify();
     return (reported = {}) => {
+      this.#acknowledgedUs = reported.playing ? (reported.now_us ?? -1) : -1;
       this.#applyPlayback({ playing: reported.playing ?? this.#serverPlayback.playing, speed: reported.speed ?? this.#serverPlayback.speed }, this.#pendingPlayback === params);
       this.#syncClock(this.#lastMs);
       if (params.playing === false && !this.playing) this.#clock.coast(this.#liveUs, this.#lastMs);
@@ -283,6 +286,7 @@ export class Timeline {
 
   #applyMeta(meta: RunMeta): void {
     this.meta = meta;
+    this.#acknowledgedUs = -1;
     this.#applyPlayback(meta);
     this.trueSpeed = meta.true_speed;
   }
