@@ -27,7 +27,7 @@ KINDS = "nodes,ns,pods,deploy,rs,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes
 CLUSTERS_AT_ONCE = 40
 QUIET_S = 18
 """Longer than the backoff of the scheduler and of a Job, and than the volume controller's sync period."""
-DRAIN_COMMAND = ("drain", "--ignore-daemonsets", "--delete-emptydir-data", "--force", "--timeout=60s")
+DRAIN_COMMAND = ("drain", "--ignore-daemonsets", "--delete-emptydir-data", "--force", "--timeout=40s")
 
 
 class RealDrain(msgspec.Struct):
@@ -75,17 +75,33 @@ def _drain_all(plane: ControlPlane, clusters: list[Cluster]) -> list[RealDrain]:
     items = json.loads(plane.kubectl("get", KINDS, "-A", "-o", "json").stdout)["items"]
     dumps = [[item for item in items if _belongs_to(cluster, item)] for cluster in clusters]
     nodes = [_choose_node(cluster, dump) for cluster, dump in zip(clusters, dumps, strict=True)]
-    with ThreadPoolExecutor(len(nodes)) as pool:
-        results = list(pool.map(lambda node: plane.kubectl(*DRAIN_COMMAND, node, check=False), nodes))
+    finished = _drain(plane, nodes)
     after, drains = _settled_pods(plane), []
-    for cluster, dump, node, result in zip(clusters, dumps, nodes, results, strict=True):
+    for cluster, dump, node in zip(clusters, dumps, nodes, strict=True):
         wanted = Counter(_app(pod) for pod in _placed(dump) if _node(pod) != node or not _stays(pod))
         own = [pod for pod in after if pod["metadata"]["namespace"] == cluster.name]
         missing = wanted - Counter(_app(pod) for pod in _placed(own) if _node(pod) != node)
-        drains.append(
-            RealDrain(cluster.seed, plane.version(), node, dump, not result.returncode, dict(missing))
-        )
+        drains.append(RealDrain(cluster.seed, plane.version(), node, dump, node in finished, dict(missing)))
     return drains
+
+
+def _drain(plane: ControlPlane, nodes: list[str]) -> set[str]:
+    """Drain the nodes and return those for which kubectl succeeded.
+
+    kubectl also times out on a busy machine, so a drain has failed only once a further attempt evicts nothing.
+    """
+    finished: set[str] = set()
+    remaining: dict[str, set[str]] = {}
+    while nodes:
+        with ThreadPoolExecutor(len(nodes)) as pool:
+            results = list(pool.map(lambda node: plane.kubectl(*DRAIN_COMMAND, node, check=False), nodes))
+        finished |= {node for node, result in zip(nodes, results, strict=True) if not result.returncode}
+        before, pods = remaining, plane.items("/api/v1/pods")
+        # Pods that replace an evicted one on the same node do not count as progress.
+        remaining = {node: {pod["metadata"]["uid"] for pod in pods if _node(pod) == node} for node in nodes}
+        remaining = {node: uids & before.get(node, uids) for node, uids in remaining.items()}
+        nodes = [node for node in nodes if node not in finished and remaining[node] != before.get(node)]
+    return finished
 
 
 def _build(plane: ControlPlane, clusters: list[Cluster]) -> None:
