@@ -5,22 +5,19 @@ from __future__ import annotations
 import base64
 import json
 import statistics
-import subprocess
-import tempfile
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
-from pathlib import Path
 from typing import Any
 
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.patching import STRATEGIC
 from tests.bench.measure import ROUNDS, Row
+from tests.bench.release import RELEASE, idle_server, released_checkout
 from tests.browser.rig import ROOT, ServerProcess
 from tests.soak.kube.transport import Endpoint
 
-RELEASE = "cd48150"
 APPLICATIONS = 25
 """Each has a Deployment, a Service, a ConfigMap and a Secret."""
 Document = dict[str, Any]
@@ -119,24 +116,14 @@ def _play_for(server: ServerProcess, run: str, seconds: int) -> None:
         time.sleep(0.5)  # Polling costs the server CPU time too.
 
 
-def _start(stack: ExitStack, checkout: Path) -> ServerProcess:
-    server = ServerProcess(Path(stack.enter_context(tempfile.TemporaryDirectory())), checkout=checkout)
-    server.start()
-    stack.callback(server.kill)
-    server.set_playback(server.request("GET", "/api/v1/runs")["default"], playing=False)
-    return server
-
-
 def run() -> list[Row]:
     """Return the medians of several rounds, after one to warm up. Needs the release in the Git history."""
-    archive = subprocess.run(["git", "archive", RELEASE], cwd=ROOT, capture_output=True)
-    if archive.returncode:
-        return []
     rows = []
     with ExitStack() as stack:
-        release = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        subprocess.run(["tar", "-x", "-C", release], input=archive.stdout, check=True)
-        servers = _start(stack, ROOT), _start(stack, release)
+        release = released_checkout(stack)
+        if release is None:
+            return []
+        servers = idle_server(stack, ROOT), idle_server(stack, release)
         # Both work at the same time, so that other load on the machine affects them alike.
         pool = stack.enter_context(ThreadPoolExecutor(2))
         for name, apply in (("submit-manifest", submit_manifest), ("kubectl apply", kubectl_apply)):
