@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from collections.abc import Iterable
 
 import click
@@ -10,11 +9,10 @@ import click
 from app.cli.base import command
 from app.cli.client import RejectedError, Server, server_options
 from app.cli.last_import import remember_import
+from app.cli.open_file import wait_for_import
 from app.cli.options import force_json_option, seed_option
 from app.cli.output import print_result, warn
 from app.i18n import translate
-
-ANNOUNCED_OBJECTS_MIN = 1_000
 
 
 @command("runs import-cluster")
@@ -30,13 +28,15 @@ def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
     nodes = [str(one["metadata"].get("name")) for one in dump.documents if one["kind"] == "Node"]
     if not nodes:
         raise in_files(paths, translate("error-import-no-node"))
-    if len(dump.documents) >= ANNOUNCED_OBJECTS_MIN and sys.stderr.isatty():
-        warn(translate("cli-import-sending", number=f"{len(dump.documents):,}"))
     server.timeout_s = None
     try:
-        created = server.request("POST", "/clusters", json={"objects": dump.text(), "seed": seed})
+        job = server.request("POST", "/openings/cluster", json={"objects": dump.text(), "seed": seed})
     except RejectedError as error:
         raise in_files(paths, error.message) from None
+    job = wait_for_import(server, job)
+    if job["state"] != "done":
+        raise in_files(paths, job["sentence"] or translate("cli-open-stopped"))
+    created = job["cluster"]
     run, counts = created["run"], created["counts"]
     remember_import(run, nodes)
     report = {"left_out": [*unrelated, *created["left_out"]], "assumed": created.get("assumed", [])}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import sys
 import time
 from pathlib import Path
 from typing import Any
@@ -48,7 +49,7 @@ def open_file(server: Server, file: str) -> None:
 
 
 def _open(server: Server, text: str) -> None:
-    result = _wait(server, server.request("POST", "/openings", json={"file": text}))
+    result = wait_for_import(server, server.request("POST", "/openings", json={"file": text}))
     if result["state"] != "done":
         raise RejectedError(result["sentence"] or translate("cli-open-stopped"))
     summary = {name: result[name] for name in RESULT_FIELDS if name in result and result[name] != []}
@@ -57,13 +58,17 @@ def _open(server: Server, text: str) -> None:
     print_warnings(result)
 
 
-def _wait(server: Server, job: dict[str, Any]) -> dict[str, Any]:
-    """Poll until the replay ends, however long it takes. Ctrl-C cancels it."""
-    path = f"/openings/{job['opening']}"
+def wait_for_import(server: Server, job: dict[str, Any]) -> dict[str, Any]:
+    """Poll until an import ends, however long it takes, with a progress bar in a terminal. Ctrl-C cancels it."""
+    path, label = f"/openings/{job['opening']}", translate("cli-importing")
     try:
-        while job["state"] == "running":
-            time.sleep(POLL_S)
-            job = server.request("GET", path)
+        with click.progressbar(
+            length=1_000_000, label=label, show_eta=False, file=sys.stderr, hidden=not sys.stderr.isatty()
+        ) as bar:
+            while job["state"] == "running":
+                time.sleep(POLL_S)
+                job = server.request("GET", path)
+                bar.update(job["reached_ppm"] - bar.pos)
     except KeyboardInterrupt:
         server.request("DELETE", path)
         raise

@@ -12,10 +12,11 @@ from app.experiments.workers.client import Worker
 from app.i18n.language import current_locale
 from app.runs.info import Origin
 from app.scenarios import ScenarioError, load_scenario
-from app.scenarios.cluster_import import ImportedCluster, read_cluster
+from app.scenarios.cluster_import import BATCH_US, ImportedCluster, read_cluster
 from app.scenarios.cluster_import.dump import Dump
 from app.server.errors import RefusedError
 from app.server.offload import parse_in_thread
+from app.server.replays import ALL_PPM, OnProgress
 from app.server.scenario_text import text_of
 from app.server.service import Synod
 from app.vocabulary.ids import SECOND
@@ -24,8 +25,20 @@ from app.world.registry import plain_command
 THREAD_CHARS_MAX = 200_000
 """Up to this size, reading a dump takes less time than starting a process."""
 WORKERS_MAX = 2
+_WORKERS = threading.BoundedSemaphore(WORKERS_MAX)
 SETTLE_US = SECOND
 """The time after the last batch by which all objects are stored and their controllers have written a status."""
+RESTORED_PPM = 950_000
+"""The progress that is reported after the last batch."""
+
+
+class ClusterRun(msgspec.Struct, frozen=True):
+    """The run of an imported cluster, and what the import counted, skipped and assumed."""
+
+    run: str
+    counts: dict[str, int]
+    left_out: tuple[str, ...]
+    assumed: tuple[str, ...]
 
 
 class ClusterService:
@@ -36,10 +49,12 @@ class ClusterService:
 
     def __init__(self, synod: Synod) -> None:
         self._synod = synod
-        self._workers = threading.BoundedSemaphore(WORKERS_MAX)
 
-    def open(self, text: str, base: str, seed: int) -> tuple[str, ImportedCluster]:
-        """Create the run and play it from when its objects are restored. Return its ID. Raises TooManyRunsError."""
+    def open(self, text: str, base: str, seed: int, on_progress: OnProgress = lambda ppm: True) -> ClusterRun:
+        """Create the run and play it from when its objects are restored. Raises TooManyRunsError or ReplayStoppedError.
+
+        Progress is 0 while the dump is read, and then the share of the objects that are restored.
+        """
         settings = load_scenario(base)
         if len(text) <= THREAD_CHARS_MAX:
             cluster = parse_in_thread(lambda: read_cluster(Dump(text)), len(text))
@@ -50,11 +65,20 @@ class ClusterService:
         commands = [{"at_us": at_us, "command": plain_command(command)} for at_us, command in timed]
         loaded_us = timed[-1][0]
         origin = Origin("cluster", {"nodes": cluster.counts["Node"], "loaded_us": loaded_us})
-        meta = self._synod.record(
-            scenario.name, text_of(scenario), seed, commands, loaded_us + SETTLE_US, origin
-        )
-        self._synod.set_pace(meta["run"], True, None, None)
-        return meta["run"], cluster
+        until_us = loaded_us + SETTLE_US
+        first_ppm = ALL_PPM * timed[-len(cluster.batches)][0] // until_us
+        last_ppm = ALL_PPM * (loaded_us + BATCH_US) // until_us
+
+        def report(ppm: int) -> bool:
+            return on_progress(
+                min(max(RESTORED_PPM * (ppm - first_ppm) // (last_ppm - first_ppm), 0), RESTORED_PPM)
+            )
+
+        run = self._synod.record(
+            scenario.name, text_of(scenario), seed, commands, until_us, origin, on_progress=report
+        )["run"]
+        self._synod.set_pace(run, True, None, None)
+        return ClusterRun(run, cluster.counts, cluster.left_out, cluster.assumed)
 
     def targets(self, text: str) -> Any:
         """Return the nodes and zones of a dump."""
@@ -67,14 +91,14 @@ class ClusterService:
         )
 
     def _run_job(self, job: str, text: str, **arguments: Any) -> Any:
-        if not self._workers.acquire(timeout=self._synod.settings.api_timeout_s):
+        if not _WORKERS.acquire(timeout=self._synod.settings.api_timeout_s):
             raise RefusedError("server-busy", 503)
         worker = Worker()
         try:
             response = worker.call(job, text=text, language=current_locale(), **arguments)
         finally:
             worker.close()
-            self._workers.release()
+            _WORKERS.release()
         if "rejected" in response:
             raise ScenarioError(response["rejected"])
         return response["result"]

@@ -1,4 +1,4 @@
-"""Import saved runs in the background, with progress: a single file, or all runs of a database."""
+"""Import in the background, with progress: a saved run, all runs of a database, or a dump of a real cluster."""
 
 from __future__ import annotations
 
@@ -21,6 +21,7 @@ from app.i18n import translate
 from app.runs.info import code_of
 from app.runs.registry import new_run_id
 from app.runs.report import ReplayReport
+from app.server.cluster_import import ClusterRun, ClusterService
 from app.server.errors import RefusedError
 from app.server.permissions import read_only
 from app.server.replays import ALL_PPM, OnProgress, ReplayStoppedError
@@ -43,6 +44,7 @@ class RunImport(msgspec.Struct):
     run: the latest imported run. reports: the replay reports of all imported runs, by new ID.
     error: the error of the first run that failed.
     left_out: for a database, each run that could not be replayed, and why.
+    cluster: for a cluster dump, its report.
     """
 
     opening: str
@@ -54,6 +56,7 @@ class RunImport(msgspec.Struct):
     error: str = ""
     reports: dict[str, ReplayReport] = msgspec.field(default_factory=dict)
     left_out: dict[str, str] = msgspec.field(default_factory=dict)
+    cluster: ClusterRun | None = None
 
 
 class ImportService:
@@ -83,6 +86,18 @@ class ImportService:
             )
             steps = {run: partial(self._replay, text) for run, text in texts.items()}
             return self._begin(new_run_id(), steps, resources.pop_all())
+
+    def begin_cluster(self, text: str, base: str, seed: int) -> RunImport:
+        """Start importing a cluster dump. base: the scenario that supplies all other settings. Raises RefusedError."""
+        id = new_run_id()
+
+        def restore(on_progress: OnProgress) -> str:
+            cluster = self._imports[id].cluster = ClusterService(self._synod).open(
+                text, base, seed, on_progress
+            )
+            return cluster.run
+
+        return self._begin(id, {"": restore}, ExitStack())
 
     def _replay(self, text: Callable[[], str], on_progress: OnProgress) -> str:
         script = parse_script(text(), self._synod.engine)

@@ -43,7 +43,7 @@ from app.server.kubernetes import Kubernetes
 from app.server.offload import parse_in_thread
 from app.server.permissions import token_role, writes
 from app.server.processes import Processes
-from app.server.replays import POLL_S, Replays
+from app.server.replays import POLL_S, OnProgress, Replays
 from app.server.scenario_text import scenario_text
 from app.server.scripts import Script, to_stored_commands
 from app.server.searches import SearchService
@@ -336,6 +336,7 @@ class Synod:
         until_us: int,
         origin: Origin,
         shared: Shared | None = None,
+        on_progress: OnProgress = lambda ppm: True,
     ) -> Response:
         """Replay commands `{at_us, command}` as a new run, paused at `until_us`. Raises TooManyRunsError.
 
@@ -343,7 +344,7 @@ class Synod:
         """
         due = to_stored_commands(item for item in commands if item["at_us"] <= until_us)
         return self.replays.execute(
-            Script(scenario, text, seed, due, until_us, origin, shared, plan=ReplayPlan())
+            Script(scenario, text, seed, due, until_us, origin, shared, plan=ReplayPlan()), "", on_progress
         )
 
     @writes

@@ -40,7 +40,7 @@ _API_ROUTES = {
     """,
     Grant.SHARED: "POST /lessons/<lesson>/open",
     Grant.CREATE: """
-        POST /challenges/<challenge>/open, POST /clusters, POST /files,
+        POST /challenges/<challenge>/open, POST /clusters, POST /files, POST /openings/cluster,
         POST /findings/<finding>/open, POST /openings, GET /openings/<opening>, DELETE /openings/<opening>,
         POST /runs, POST /storms, POST /trace, POST /traces/<switch>/open,
         POST /class/name, POST /class/progress, POST /class/sandbox

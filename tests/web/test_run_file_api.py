@@ -19,6 +19,7 @@ from app import create_app
 from app.history.files import file_of
 from app.server.errors import RefusedError
 from tests.patience import eventually
+from tests.scenarios.small_clusters import as_text, deployment, node
 from tests.web.conftest import browser, settings
 
 
@@ -177,6 +178,23 @@ def wait_for_import(client: FlaskClient, response: Any, status: int = 202) -> di
     progress = [one["reached_ppm"] for one in result]
     assert progress == sorted(progress)
     return dict(result[-1])
+
+
+def test_cluster_dump_is_imported_in_the_background(client: FlaskClient) -> None:
+    items = [node("n1"), *deployment("web", "n1 n9")]
+    padded = as_text(items) + " " * 4_000_000
+    final = wait_for_import(client, client.post("/api/v1/openings/cluster", json={"objects": padded}))
+    assert (final["state"], final["reached_ppm"], final["cluster"]["run"]) == (
+        "done",
+        1_000_000,
+        final["run"],
+    )
+    assert final["cluster"]["counts"]["Pod"] == 2
+    assert any("n9" in line for line in final["cluster"]["assumed"])
+    failed = wait_for_import(
+        client, client.post("/api/v1/openings/cluster", json={"objects": as_text(items[1:])})
+    )
+    assert (failed["state"], failed["cluster"], "Node" in failed["sentence"]) == ("failed", None, True)
 
 
 def test_import_reports_progress(client: FlaskClient, run: str) -> None:

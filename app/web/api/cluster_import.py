@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any, Literal, Self
 
+import msgspec
 from flask import Response, jsonify, make_response, request
 from pydantic import BaseModel, Field, model_validator
 
@@ -114,7 +115,7 @@ class ClusterPredictions(BaseModel):
     left_out: list[str]
 
 
-def _allow_large_dump() -> None:
+def allow_large_dump() -> None:
     """Raise the request size limit for users who may import. Runs before the body is read."""
     if role() == "drive":
         request.max_content_length = UPLOAD_BYTES_MAX
@@ -123,16 +124,15 @@ def _allow_large_dump() -> None:
 def cluster_import_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("own-cluster", "Runs and predictions from a dump of a real cluster.")
-    api.before_request(_allow_large_dump)
+    api.before_request(allow_large_dump)
     clusters = ClusterService(synod)
 
     @api.post("/clusters", responses={201: ClusterRun})
     @driver_only
     def bring_cluster(body: ClusterText) -> Response:
         """Start a run with the nodes and workloads of a cluster dump. Secret values are discarded."""
-        run, cluster = clusters.open(body.objects, body.scenario, body.seed)
-        response = jsonify(run=run, counts=cluster.counts, left_out=cluster.left_out, assumed=cluster.assumed)
-        return make_response(response, 201)
+        created = clusters.open(body.objects, body.scenario, body.seed)
+        return make_response(jsonify(msgspec.to_builtins(created)), 201)
 
     @api.post("/clusters/targets", responses={200: ClusterTargets})
     @driver_only

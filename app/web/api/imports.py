@@ -1,9 +1,10 @@
-"""REST routes to import saved runs in the background. The API calls an import an "opening"."""
+"""REST routes to import saved runs and cluster dumps in the background. The API calls an import an "opening"."""
 
 from __future__ import annotations
 
 from typing import Any, Literal
 
+import msgspec
 from flask import Response, jsonify, make_response, request
 from pydantic import Field
 
@@ -13,6 +14,7 @@ from app.server.replays import report_fields
 from app.server.service import Synod
 from app.web.access import driver_only, watchers
 from app.web.api import blueprint
+from app.web.api.cluster_import import ClusterRun, ClusterText, allow_large_dump
 from app.web.api.models import Strict
 from app.web.api.replay_models import ReplayReportModel
 from app.web.api.run_file import RunText, allow_large_file
@@ -25,23 +27,27 @@ class OpeningPath(Strict):
     opening: str = Field(max_length=64)
 
 
-class OpeningAnswer(fields_of(RunImport, "state", "error", "reports"), ReplayReportModel):  # type: ignore[misc]
+class OpeningAnswer(fields_of(RunImport, "state", "error", "reports", "cluster"), ReplayReportModel):  # type: ignore[misc]
     """The progress of an import: `opened` of its `runs` are complete.
 
     run: the latest imported run, or "" if there is none yet. The replay report fields describe this run.
     sentence: whether the replay was identical, or why the import failed.
     left_out: for a database, the runs that could not be replayed, with the reason for each ID.
     reports: the replay report of every imported run, by its new ID.
+    cluster: for a cluster dump, what was imported, skipped and assumed.
     """
 
     state: Literal["running", "done", "stopped", "failed"]
     reports: dict[str, ReplayReportModel]
+    cluster: ClusterRun | None = None
 
 
 def openings_api(synod: Synod) -> Any:
     """Create the blueprint."""
-    api = blueprint("openings", "Background imports of saved runs.")
-    api.before_request(allow_large_file)
+    api = blueprint("openings", "Background imports of saved runs and cluster dumps.")
+    api.before_request(
+        lambda: allow_large_dump() if request.path.endswith("/cluster") else allow_large_file()
+    )
     openings = ImportService(synod)
 
     @api.post("/openings", responses={202: OpeningAnswer})
@@ -56,6 +62,14 @@ def openings_api(synod: Synod) -> Any:
         """Import all runs from another Synod's SQLite database. Send the file, plain or gzipped, as the request body."""
         request.max_content_length = DATABASE_BYTES_MAX
         return make_response(jsonify(_to_json(openings.begin_database(request.stream))), 202)
+
+    @api.post("/openings/cluster", responses={202: OpeningAnswer})
+    @driver_only
+    def begin_cluster(body: ClusterText) -> Response:
+        """Import a cluster dump like `POST /clusters`, but return immediately. Poll the import for progress."""
+        return make_response(
+            jsonify(_to_json(openings.begin_cluster(body.objects, body.scenario, body.seed))), 202
+        )
 
     @api.get("/openings/<opening>", responses={200: OpeningAnswer})
     @watchers
@@ -79,4 +93,5 @@ def _to_json(opening: RunImport) -> dict[str, Any]:
     reports = {run: report_fields(report) for run, report in list(opening.reports.items())}
     last = reports.get(fields["run"]) or report_fields(ReplayReport()) | {"sentence": opening.error}
     left_out = dict(opening.left_out)
-    return {**fields, **last, "left_out": left_out, "reports": reports}
+    cluster = msgspec.to_builtins(opening.cluster)
+    return {**fields, **last, "left_out": left_out, "reports": reports, "cluster": cluster}

@@ -766,8 +766,10 @@ export interface OpenedRun {
  * sentence: whether the replay was identical, or why the import failed.
  * left_out: for a database, the runs that could not be replayed, with the reason for each ID.
  * reports: the replay report of every imported run, by its new ID.
+ * cluster: for a cluster dump, what was imported, skipped and assumed.
  */
 export interface OpeningAnswer {
+  cluster?: ClusterRun | null;
   cursor_us: number | null;
   identical: boolean | null;
   left_out: Readonly<Record<string, string>>;

@@ -8,6 +8,7 @@ Takes a dump of a real cluster, and predicts a drain or the loss of a zone, or s
   import { useApp } from '../page/app.svelte';
   import { startRun } from '../page/new_run';
   import { FormSubmission } from '../page/submission.svelte';
+  import ImportProgress from '../shell/ImportProgress.svelte';
   import { readFileText } from '../wire/files';
   import { postJson } from '../wire/rest';
   import ClusterNotes from './ClusterNotes.svelte';
@@ -68,7 +69,7 @@ Takes a dump of a real cluster, and predicts a drain or the loss of a zone, or s
   {/if}
   {#if submission.problem !== ''}<p class="problem" role="alert">{submission.problem}</p>{/if}
   <div class="whole" aria-live="polite">
-    {#if submission.busy}<p class="note">{ui('cluster-working')}</p>{/if}
+    {#if submission.busy}<p class="note">{ui('cluster-working')}</p><ImportProgress inline />{/if}
     {#if answer !== undefined}
       {#each describePredictions(answer.results) as { target, verdict, summary, sections } (target)}
         <details class={verdict} open={answer.results.length === 1}>

@@ -1,6 +1,6 @@
-import type { OpeningAnswer } from '../contract/rest.gen';
+import type { ClusterRun, OpeningAnswer } from '../contract/rest.gen';
 import { retryWithBackoff } from '../wire/retry';
-import { startImport, fetchImport, cancelImport } from '../wire/rest';
+import { importCluster, startImport, fetchImport, cancelImport } from '../wire/rest';
 
 const POLL_INTERVAL_MS = 250;
 
@@ -14,15 +14,30 @@ export interface ImportResult {
   warned: readonly string[];
 }
 
-/** The state of the file import that the server is executing. */
+/** The state of the import that the server is executing. */
 class Importer {
   current = $state.raw<OpeningAnswer | null>(null);
+  /** Whether the current import is of a cluster dump. */
+  isCluster = $state(false);
   #cancelled = '';
 
   /** Import a file and return the new run and its saved cursor, or undefined if cancelled. Throws a user-facing Error. */
   async open(file: string | Blob): Promise<ImportResult | undefined> {
-    let status = await startImport(file);
+    const status = await this.#follow(await startImport(file), false);
+    if (status === undefined) return undefined;
+    const at = status.cursor_us === null ? undefined : { us: status.cursor_us };
+    const warned = Object.entries(status.reports).flatMap(([run, report]) => (report.warnings.length > 0 ? [run] : []));
+    return { warned, run: status.run, sentence: status.sentence, at, not_opened: Object.entries(status.left_out) };
+  }
+
+  /** Import a cluster dump and return its run, or undefined if cancelled. Throws a user-facing Error. */
+  async openCluster(objects: string, seed?: number): Promise<ClusterRun | undefined> {
+    return (await this.#follow(await importCluster(objects, seed), true))?.cluster ?? undefined;
+  }
+
+  async #follow(status: OpeningAnswer, isCluster: boolean): Promise<OpeningAnswer | undefined> {
     const { opening } = status;
+    this.isCluster = isCluster;
     try {
       while (status.state === 'running') {
         this.current = status;
@@ -35,10 +50,7 @@ class Importer {
       if (this.current?.opening === opening) this.current = null;
     }
     if (status.state === 'failed') throw new Error(status.sentence);
-    if (status.state === 'stopped') return undefined;
-    const at = status.cursor_us === null ? undefined : { us: status.cursor_us };
-    const warned = Object.entries(status.reports).flatMap(([run, report]) => (report.warnings.length > 0 ? [run] : []));
-    return { warned, run: status.run, sentence: status.sentence, at, not_opened: Object.entries(status.left_out) };
+    return status.state === 'stopped' ? undefined : status;
   }
 
   async stop(): Promise<void> {

@@ -1,7 +1,7 @@
 /** Creates and opens new runs. */
 import { ui } from '../i18n';
 import { retryWithBackoff } from '../wire/retry';
-import { importCluster, createRun, fetchRun, postJson, restartRun } from '../wire/rest';
+import { createRun, fetchRun, postJson, restartRun } from '../wire/rest';
 import { sideBySideLink } from './address';
 import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
@@ -106,7 +106,7 @@ interface CreatedRun {
 function create({ file, cluster, like, ...params }: NewRunRequest): Promise<CreatedRun | undefined> {
   if (file !== undefined) return importer.open(file);
   if (like !== undefined) return restartRun(like);
-  return cluster === undefined ? createRun(params) : importCluster(cluster, params.seed);
+  return cluster === undefined ? createRun(params) : importer.openCluster(cluster, params.seed);
 }
 
 /** Create and open a run, showing any error. Return whether it opened. */

@@ -2,7 +2,7 @@ import { decode } from '@msgpack/msgpack';
 import { fieldsOf } from '../history/entry';
 import { leaderChangesFromKeyframe } from '../history/marks';
 import type { Fields, HistorySource, Keyframe, Landmark, LeaderChange, RunMeta, WireEntry } from '../history/types';
-import type { ClusterRun, ExportModel, Exports, OpeningAnswer, ReplayReportModel, ListedRun, RunList, ScenarioModel, Scenarios } from '../contract/rest.gen';
+import type { ExportModel, Exports, OpeningAnswer, ReplayReportModel, ListedRun, RunList, ScenarioModel, Scenarios } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import { offlineResponse, isOffline } from './offline';
 import { token } from './session';
@@ -144,7 +144,7 @@ export const createRun = (params: { scenario?: string; scenario_yaml?: string; s
   postJson('/runs', params);
 
 /** Create a run from kubectl output. */
-export const importCluster = (objects: string, seed = 42): Promise<ClusterRun> => postJson('/clusters', { objects, seed });
+export const importCluster = (objects: string, seed = 42): Promise<OpeningAnswer> => postJson('/openings/cluster', { objects, seed });
 
 /** Start importing saved runs, from the text of a `.synod` file or from a database. */
 export async function startImport(file: string | Blob): Promise<OpeningAnswer> {

@@ -112,7 +112,7 @@ cli-trace-started = Started run { $run } with { $nodes } and { $pods }.
 cli-playback-needs-option = Specify --play, --pause, --speed, --step, --until or --until-event.
 cli-branch-in-future = Cannot branch at { $at }: run { $run } has only reached { $now }.
 cli-branch-empty = Run { $run } has no log entries yet.
-cli-open-stopped = The replay was cancelled.
+cli-open-stopped = The import was cancelled.
 cli-open-skipped = Skipped run { $run }: { $reason }
 cli-open-incomplete = { $skipped } of { $total } runs could not be opened.
 cli-import-count =
@@ -124,7 +124,7 @@ cli-import-count =
 cli-import-summary = Run { $run } has { $counts }.
 cli-import-skipped = Skipped: { $reason }
 cli-import-assumed = Assumed: { $assumption }
-cli-import-sending = Importing { $number } objects. A large cluster can take a minute or more.
+cli-importing = Importing
 cli-import-no-files = Directory { $path } has no files with the extensions { $suffixes }.
 
 ## Recorded runs

@@ -80,14 +80,14 @@ cli-trace-started = 已启动运行 { $run }，包含 { $nodes }和 { $pods }。
 cli-playback-needs-option = 请指定 --play、--pause、--speed、--step、--until 或 --until-event。
 cli-branch-in-future = 无法在 { $at } 处创建分支：运行 { $run } 只进行到 { $now }。
 cli-branch-empty = 运行 { $run } 还没有日志条目。
-cli-open-stopped = 重放已取消。
+cli-open-stopped = 导入已取消。
 cli-open-skipped = 已跳过运行 { $run }：{ $reason }
 cli-open-incomplete = { $total } 次运行中有 { $skipped } 次无法打开。
 cli-import-count = { $number } 个 { $kind }
 cli-import-summary = 运行 { $run } 包含 { $counts }。
 cli-import-skipped = 已跳过：{ $reason }
 cli-import-assumed = 假设：{ $assumption }
-cli-import-sending = 正在导入 { $number } 个对象。大型集群可能需要一分钟或更久。
+cli-importing = 正在导入
 cli-import-no-files = 目录 { $path } 中没有扩展名为 { $suffixes } 的文件。
 
 ## Recorded runs
