@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from app.orchestration.commands import RemoveNodePool, SetClusterAutoscaler, SetNodePool
 from app.orchestration.kubelet import Capacity
+from app.orchestration.objects.daemon_set import DaemonSet
 from app.orchestration.objects.deployment import Deployment
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
 from app.orchestration.objects.meta import KubeObject
@@ -71,6 +72,54 @@ def test_unschedulable_pods_trigger_scale_up():
     assert running(cluster) == 6
     assert {node.spec.provider_id for node in cluster.store.nodes.values()} == {"", "pool/small"}
     assert [claim.status.phase for claim in claims.values()] == ["Ready", "Ready"]
+
+
+@pytest.mark.parametrize(
+    ("selector", "replicas", "cpu", "nodes"),
+    [
+        pytest.param({}, 1, "1500m", 0, id="no room beside the daemon"),
+        pytest.param({}, 3, "900m", 3, id="one pod beside each daemon"),
+        pytest.param({"tier": "other"}, 3, "900m", 2, id="the daemon runs elsewhere"),
+    ],
+)
+def test_new_nodes_have_room_for_daemon_set_pods(
+    selector: dict[str, str], replicas: int, cpu: str, nodes: int
+):
+    cluster = make_cluster(replace(SMALL, labels={"tier": "shop"}))
+    labels, container = {"app": "agent"}, {"name": "main", "resources": {"requests": {"cpu": "1"}}}
+    template = {
+        "metadata": {"name": "", "labels": labels},
+        "spec": {"containers": [container], "nodeSelector": selector},
+    }
+    create(cluster, DaemonSet, "agent", {"selector": {"matchLabels": labels}, "template": template})
+    deploy(cluster, replicas, cpu, nodeSelector={"tier": "shop"})
+    cluster.run(3)
+    assert len(cluster.store.objects["NodeClaim"]) == nodes
+    cluster.run(20)
+    assert len(cluster.store.objects["NodeClaim"]) == nodes
+    web = [pod for pod in cluster.store.pods.values() if pod.metadata.labels["app"] == "web"]
+    assert all(pod.spec.node_name for pod in web) == bool(nodes)
+
+
+@pytest.mark.parametrize("constraint", ["spread", "anti-affinity"])
+@pytest.mark.parametrize("unneeded_us", [SECOND, 60 * SECOND])
+def test_pods_that_spread_over_zones_get_one_node_in_each(constraint: str, unneeded_us: int):
+    pools = [
+        replace(SMALL, name=zone, zone=zone, labels={"tier": "shop"}, boot_us=15 * SECOND) for zone in "abc"
+    ]
+    term = {"topologyKey": "topology.kubernetes.io/zone", "labelSelector": {"matchLabels": {"app": "web"}}}
+    spread = {**term, "maxSkew": 1, "minDomains": 3, "whenUnsatisfiable": "DoNotSchedule"}
+    fields = {
+        "spread": {"topologySpreadConstraints": [spread]},
+        "anti-affinity": {
+            "affinity": {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
+        },
+    }
+    cluster = make_cluster(*pools, scale_down_us=unneeded_us, scale_down_delay_us=SECOND)
+    deploy(cluster, 3, "500m", nodeSelector={"tier": "shop"}, **fields[constraint])
+    cluster.run(45)
+    assert running(cluster) == 3
+    assert [pool.status.made for pool in cluster.store.objects["NodePool"].values()] == [1, 1, 1]
 
 
 def test_least_wasteful_pool_is_chosen():

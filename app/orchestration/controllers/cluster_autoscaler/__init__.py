@@ -62,9 +62,15 @@ class ClusterAutoscaler:
         if ctx.mono_us < due_us:
             return Plan(wake_us=ctx.now_us + due_us - ctx.mono_us)
         memory["next"], memory["asked"] = ctx.mono_us + options.scan_us, specs
-        writes = [*self._sync_claims(ctx), *self._scale_up(ctx, options)]
+        upcoming = [
+            template(claim, ctx.settings)
+            for claim in all_claims(store)
+            if claim.status.phase == BOOTING and claim.key not in store.nodes
+        ]
+        forecast = up.Forecast(store, up.unschedulable(store), upcoming)
+        writes = [*self._sync_claims(ctx), *self._scale_up(ctx, options, forecast)]
         may_scale_down = not any(type(op) is CreateObject for op in writes)
-        writes += ScaleDownPass(ctx, options, may_scale_down).run()
+        writes += ScaleDownPass(ctx, options, may_scale_down, forecast.placed).run()
         return Plan(tuple(writes), ctx.now_us + options.scan_us)
 
     def _sync_claims(self, ctx: ReconcileContext) -> list[Operation]:
@@ -78,20 +84,14 @@ class ClusterAutoscaler:
                 writes.append(status_of(claim, READY, ctx.now_us))
         return writes
 
-    def _scale_up(self, ctx: ReconcileContext, options: Options) -> list[Operation]:
+    def _scale_up(self, ctx: ReconcileContext, options: Options, forecast: up.Forecast) -> list[Operation]:
         store, settings, memory = ctx.store, ctx.settings, ctx.memory
         writes = self._enforce_minimum(ctx)
-        pods = up.unschedulable(store)
-        upcoming = [
-            template(claim, settings)
-            for claim in all_claims(store)
-            if claim.status.phase == BOOTING and claim.key not in store.nodes
-        ]
-        pods = up.still_unschedulable(store, pods, upcoming)
+        pods = forecast.remaining
         if not pods or writes:
             return writes
         reasons: dict[str, dict[str, str]] = {}
-        tried = [up.option_for(store, settings, pool, pods, upcoming, reasons) for pool in pools_of(store)]
+        tried = [up.option_for(forecast, settings, pool, reasons) for pool in pools_of(store)]
         found = [option for option in tried if option is not None]
         best = up.best_of(found, options.expander)
         if best is not None:

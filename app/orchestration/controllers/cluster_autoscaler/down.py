@@ -6,12 +6,15 @@ core/scaledown/eligibility.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from app.orchestration.controllers.what_if import ClusterSimulation, as_new
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.quantity import CPU, GPU, MEMORY, parse_quantity
 from app.orchestration.objects.requests import requests_of
 from app.orchestration.objects.selector import selects
+from app.orchestration.scheduler.node_info import PodInfo
 from app.orchestration.store import ObjectStore
 
 SAFE_TO_EVICT = "cluster-autoscaler.kubernetes.io/safe-to-evict"
@@ -57,8 +60,13 @@ def budget_forbids(store: ObjectStore, pod: Pod) -> bool:
     )
 
 
-def removal_blocker(store: ObjectStore, node: str, unneeded: list[str]) -> str:
-    """Return why the node cannot be removed, or "". Pods may not move to the `unneeded` nodes."""
+def removal_blocker(
+    store: ObjectStore, node: str, unneeded: list[str], expected: Sequence[tuple[PodInfo, str]]
+) -> str:
+    """Return why the node cannot be removed, or "". Pods may not move to the `unneeded` nodes.
+
+    expected: pending pods that the scheduler has yet to retry, and the nodes that they will take.
+    """
     pods = pods_to_move(store, node)
     for pod in pods:
         if pod.metadata.annotations.get(SAFE_TO_EVICT) == "true":
@@ -70,10 +78,13 @@ def removal_blocker(store: ObjectStore, node: str, unneeded: list[str]) -> str:
         if budget_forbids(store, pod):
             return f"not enough pod disruption budget to move {pod.key}"
     cluster = ClusterSimulation(store, without=[node, *unneeded], moved=[pod.key for pod in pods])
-    for pod in pods:
-        info = as_new(pod)
+    nodes = {info.name: info for info in cluster.nodes}
+    for info, name in expected:
+        if name in nodes:
+            cluster.place(info, nodes[name])
+    for info in (*map(as_new, pods), *(info for info, name in expected if name == node)):
         target = cluster.first_fit(info, cluster.nodes)
         if target is None:
-            return f"no place to move pod {pod.key}"
+            return f"no place to move pod {info.key}"
         cluster.place(info, target)
     return ""

@@ -5,6 +5,8 @@ Source: kubernetes/autoscaler, cluster-autoscaler/core/scaledown/{eligibility,un
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from msgspec import Struct
 from msgspec.structs import replace
 
@@ -30,6 +32,7 @@ from app.orchestration.objects.node_pool import (
 )
 from app.orchestration.objects.pod import Pod
 from app.orchestration.operations import EvictPod, PatchObject, UpdateStatus
+from app.orchestration.scheduler.node_info import PodInfo
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 from app.vocabulary.ids import SECOND
@@ -53,9 +56,20 @@ class Candidate(Struct):
 
 
 class ScaleDownPass:
-    """One scale-down pass over all pools. `may_scale_down` is false if this scan scaled up, which blocks removals."""
+    """One scale-down pass over all pools.
 
-    def __init__(self, ctx: ReconcileContext, options: Options, may_scale_down: bool) -> None:
+    may_scale_down: false if this scan scaled up, which blocks removals.
+    expected: the pending pods that will fit, and their nodes.
+    """
+
+    def __init__(
+        self,
+        ctx: ReconcileContext,
+        options: Options,
+        may_scale_down: bool,
+        expected: Sequence[tuple[PodInfo, str]],
+    ) -> None:
+        self.expected = expected
         self.ctx, self.store, self.options = ctx, ctx.store, options
         self.leaving = [
             name for name in sorted(self.store.nodes) if is_marked_for_deletion(self.store.nodes[name])
@@ -149,7 +163,7 @@ class ScaleDownPass:
             return PoolNode(
                 name, NEEDED, f"node group min size reached (current: {staying}, min: {pool.spec.min})"
             )
-        held = down.removal_blocker(self.store, name, self.leaving)
+        held = down.removal_blocker(self.store, name, self.leaving, self.expected)
         if held:
             return PoolNode(name, NEEDED, held)
         return PoolNode(name, UNNEEDED, f"utilization: {shares} (threshold {self.options.percent}%)")

@@ -9,16 +9,19 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from app.orchestration.controllers.cluster_autoscaler.pools import claim_for, claims_of, next_name, template
+from app.orchestration.controllers.daemon_set.eligible import should_run
 from app.orchestration.controllers.what_if import ClusterSimulation
+from app.orchestration.objects.daemon_set import DaemonSet
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.node_claim import NodeClaim
 from app.orchestration.objects.node_pool import LEAST_NODES, LEAST_WASTE, MOST_PODS, PRIORITY, NodePool
 from app.orchestration.objects.pod import POD_SCHEDULED, Pod
 from app.orchestration.objects.quantity import CPU, MEMORY
-from app.orchestration.scheduler.node_info import NodeInfo, pod_info
+from app.orchestration.scheduler.node_info import NodeInfo, PodInfo, pod_info
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
 
@@ -50,36 +53,59 @@ def unschedulable(store: ObjectStore) -> list[Pod]:
     return found[:PODS_MAX]
 
 
-def still_unschedulable(store: ObjectStore, pods: Sequence[Pod], upcoming: Sequence[Node]) -> list[Pod]:
-    """Return the pods that fit neither an existing node nor an upcoming one."""
-    if not pods:
-        return []
-    cluster = ClusterSimulation(store, upcoming)
-    left = []
-    for pod in pods:
-        info = pod_info(pod)
-        node = cluster.first_fit(info, cluster.nodes)
-        if node is None:
-            left.append(pod)
-        else:
-            cluster.place(info, node)
-    return left
+class Forecast:
+    """The cluster once its upcoming nodes have booted.
+
+    placed: the pending pods that will fit without a scale-up, and their nodes. They count for affinity and spreading.
+    remaining: the other pending pods.
+    """
+
+    def __init__(self, store: ObjectStore, pods: Sequence[Pod], upcoming: Sequence[Node]) -> None:
+        self.store, self.upcoming = store, upcoming
+        self.placed: list[tuple[PodInfo, str]] = []
+        self.remaining: list[Pod] = []
+        if not pods:
+            return
+        cluster = self.simulation()
+        for pod in pods:
+            info = pod_info(pod)
+            node = cluster.first_fit(info, cluster.nodes)
+            if node is None:
+                self.remaining.append(pod)
+            else:
+                cluster.place(info, node)
+                self.placed.append((info, node.name))
+
+    def simulation(self) -> ClusterSimulation:
+        """Return a modifiable copy."""
+        cluster = ClusterSimulation(self.store, self.upcoming)
+        nodes = {node.name: node for node in cluster.nodes}
+        for node in self.upcoming:
+            _place_daemons(cluster, nodes[node.key])
+        for info, name in self.placed:
+            cluster.place(info, nodes[name])
+        return cluster
+
+
+def _place_daemons(cluster: ClusterSimulation, node: NodeInfo) -> None:
+    """Add the pods that the DaemonSets will run on a new node."""
+    for owner in cluster.store.objects[DaemonSet.KIND].values():
+        pod = owner.spec.template
+        if not owner.terminating and should_run(pod.spec, node.node)[0]:
+            name = f"{owner.metadata.name}-{node.name}"
+            metadata = replace(pod.metadata, name=name, namespace=owner.metadata.namespace, uid=name)
+            cluster.place(pod_info(Pod(metadata, replace(pod.spec, node_name=node.name))), node)
 
 
 def option_for(
-    store: ObjectStore,
-    settings: KubeSettings,
-    pool: NodePool,
-    pods: Sequence[Pod],
-    upcoming: Sequence[Node],
-    reasons: dict[str, dict[str, str]],
+    forecast: Forecast, settings: KubeSettings, pool: NodePool, reasons: dict[str, dict[str, str]]
 ) -> Option | None:
-    """Bin-pack the pods onto new nodes of the pool. Failures are recorded in `reasons[pod][pool]`."""
+    """Bin-pack the remaining pods onto new nodes of the pool. Failures are recorded in `reasons[pod][pool]`."""
+    store, cluster = forecast.store, forecast.simulation()
     before = len(claims_of(store, pool.key))
-    cluster = ClusterSimulation(store, upcoming)
     option = Option(pool, [], [], before, 0)
     new: list[NodeInfo] = []
-    for pod in pods:
+    for pod in forecast.remaining:
         info = pod_info(pod)
         node = cluster.first_fit(info, new)
         if node is None:
@@ -88,6 +114,7 @@ def option_for(
                 continue
             claim = claim_for(pool, next_name(store, pool, len(new)))
             node = cluster.add_node(template(claim, settings))
+            _place_daemons(cluster, node)
             why = cluster.rejections(info, [node])[node.name]
             if why:
                 cluster.drop_node(node)
