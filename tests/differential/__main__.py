@@ -12,6 +12,7 @@ from app import ROOT
 from tests.differential import drains
 from tests.differential.control_plane import missing_programs
 from tests.differential.custom_resources import compare_custom_resources
+from tests.differential.pod_security import compare_pod_security
 from tests.differential.rbac import compare_rbac
 from tests.differential.scheduling import compare_scheduling
 from tests.differential.services import compare_services
@@ -46,7 +47,14 @@ def compare_drains(options: argparse.Namespace) -> bool:
     return not counts["unsafe", "safe"]
 
 
-COMPARISONS = (compare_drains, compare_scheduling, compare_rbac, compare_custom_resources, compare_services)
+COMPARISONS = (
+    compare_drains,
+    compare_scheduling,
+    compare_rbac,
+    compare_pod_security,
+    compare_custom_resources,
+    compare_services,
+)
 
 
 def main() -> int:

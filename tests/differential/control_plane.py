@@ -134,7 +134,7 @@ def _api_server(plane: ControlPlane, store: str) -> str:
         f" --advertise-address {LOOPBACK} --endpoint-reconciler-type none --service-cluster-ip-range 10.96.0.0/16"
         " --tls-cert-file cert.pem --tls-private-key-file key.pem --token-auth-file tokens.csv"
         f" --authorization-mode RBAC --service-account-issuer {plane.url} --service-account-key-file key.pem"
-        " --service-account-signing-key-file key.pem"
+        " --service-account-signing-key-file key.pem --allow-privileged"
         " --disable-admission-plugins MutatingAdmissionWebhook,ValidatingAdmissionWebhook"
     )
 

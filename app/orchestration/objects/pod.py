@@ -355,3 +355,13 @@ class Pod(KubeObject, frozen=True):
         """
         reason = self.status.reason
         return reason in (EVICTED, LOST) or reason.startswith(OUT_OF)
+
+
+def template_of(obj: Any) -> PodTemplate | None:
+    """Return the pod template of a workload, or the metadata and spec of a pod."""
+    if type(obj) is Pod:
+        return PodTemplate(obj.spec, obj.metadata)
+    spec = getattr(obj, "spec", None)
+    spec = spec.job_template.spec if spec is not None and hasattr(spec, "job_template") else spec
+    template = getattr(spec, "template", None)
+    return template if type(template) is PodTemplate else None

@@ -118,7 +118,7 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
     outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))
     if outcome.status != "ok":
         return outcome
-    warnings += write_warnings(old, new)
+    warnings += [] if request.subresource else write_warnings(store, old, new)
     return replace(outcome, result={**outcome.result, "warnings": warnings}) if warnings else outcome
 
 

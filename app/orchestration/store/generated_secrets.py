@@ -11,9 +11,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.container_command import unmodelled_fields
 from app.orchestration.objects.meta import key_of
 from app.orchestration.objects.pod import SUCCEEDED, Pod
+from app.orchestration.store.service_accounts import account_key
 from app.orchestration.store.tables import Tables
 from app.vocabulary.base import Event
 
@@ -43,8 +43,8 @@ def note_secret_creator(store: Tables, pod: Pod) -> list[Event]:
 
 def _rules_of(store: Tables, pod: Pod) -> Iterator[dict[str, Any]]:
     """Yield the rules of the Roles that are bound to the pod's own ServiceAccount."""
-    namespace, account = pod.metadata.namespace, unmodelled_fields(pod.spec)[0].get("serviceAccountName")
-    for binding in store.objects[_BINDING].values() if account else ():
+    namespace, _, account = account_key(pod).partition("/")
+    for binding in store.objects[_BINDING].values() if account != "default" else ():
         subjects = [(it.get("kind"), it.get("name")) for it in binding.content.get("subjects") or () if it]
         if binding.metadata.namespace == namespace and ("ServiceAccount", account) in subjects:
             role = store.get(

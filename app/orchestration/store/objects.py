@@ -33,6 +33,7 @@ from app.orchestration.store.definitions import generation_fields, resolve_scope
 from app.orchestration.store.events import record
 from app.orchestration.store.immutable import forbidden_change
 from app.orchestration.store.limits import apply_limit_ranges
+from app.orchestration.store.pod_security import pod_security_error
 from app.orchestration.store.quota import charge
 from app.orchestration.store.resize import apply_limits, charge_resize
 from app.orchestration.store.responses import (
@@ -84,6 +85,7 @@ def create(store: ObjectStore, slot: int, op: CreateObject) -> Outcome:
 
 def _create_new(store: ObjectStore, slot: int, obj: KubeObject, op: CreateObject) -> Outcome:
     refused = namespace_error(store, obj) or _orphan_error(store, obj) or _limit_error(store, obj)
+    refused = refused or pod_security_error(store, None, obj)
     if refused is None and type(obj) is PriorityClass:
         refused = priority_class_error(store, obj)
     if refused is not None:
@@ -238,6 +240,8 @@ def store_update(store: ObjectStore, old: KubeObject, new: KubeObject, at_us: in
             return refused
     if new == old:
         return Outcome("ok", write_result(old))
+    if (violation := pod_security_error(store, old, new)) is not None:
+        return violation
     if first_generation(new) and _spec_fields(store, new) != _spec_fields(store, old):
         new = replace(new, metadata=replace(new.metadata, generation=old.metadata.generation + 1))
     charged, events = _charge_update(store, old, new)

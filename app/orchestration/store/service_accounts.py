@@ -12,7 +12,7 @@ from typing import Any
 from app.orchestration.manifests.extra import decode_extra
 from app.orchestration.manifests.shapes import ACCOUNT_FIELDS, account_of
 from app.orchestration.objects.meta import KubeObject, key_of
-from app.orchestration.objects.pod import Pod, PodSpec
+from app.orchestration.objects.pod import Pod, PodSpec, template_of
 from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.tables import Tables
 
@@ -21,8 +21,8 @@ Document = dict[str, Any]
 
 def account_key(obj: KubeObject) -> str:
     """Return the key of the ServiceAccount of a pod or a workload, or "" for another kind."""
-    spec = _pod_spec(obj)
-    return "" if spec is None else key_of(obj.metadata.namespace, _account(spec))
+    template = template_of(obj)
+    return "" if template is None else key_of(obj.metadata.namespace, _account(template.spec))
 
 
 def account_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> list[str]:
@@ -50,10 +50,3 @@ def with_stored_account(old: Pod, document: Document) -> Document:
 
 def _account(spec: PodSpec) -> str:
     return account_of(decode_extra(spec.extra))
-
-
-def _pod_spec(obj: KubeObject) -> PodSpec | None:
-    spec: Any = getattr(obj, "spec", None)
-    for name in ("job_template", "template"):
-        spec = getattr(getattr(spec, name, None), "spec", spec)
-    return spec if type(spec) is PodSpec else None

@@ -2,28 +2,24 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from app.orchestration.containers import command_warnings
 from app.orchestration.objects.meta import KubeObject
-from app.orchestration.objects.pod import Pod, PodTemplate
+from app.orchestration.objects.namespace import Namespace
+from app.orchestration.objects.pod import template_of
+from app.orchestration.store.pod_security import namespace_warnings, template_warnings
+from app.orchestration.store.tables import Tables
 
 
-def template_of(obj: Any) -> PodTemplate | None:
-    """Return the pod template of a workload, or the metadata and spec of a pod."""
-    if type(obj) is Pod:
-        return PodTemplate(obj.spec, obj.metadata)
-    spec = getattr(obj, "spec", None)
-    spec = spec.job_template.spec if spec is not None and hasattr(spec, "job_template") else spec
-    template = getattr(spec, "template", None)
-    return template if type(template) is PodTemplate else None
-
-
-def write_warnings(old: KubeObject | None, new: KubeObject) -> list[str]:
-    """Return what Synod assumes about the commands that this write adds."""
+def write_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> list[str]:
+    """Return the warnings of Pod Security, and what Synod assumes about the commands that this write adds."""
+    if type(new) is Namespace and type(old) is Namespace:
+        return namespace_warnings(store, old, new)
     template, before = template_of(new), template_of(old)
-    if template is None or (before is not None and before.spec is template.spec):
+    if template is None:
         return []
+    warnings = template_warnings(store, old, new, template)
+    if before == template:
+        return warnings
     in_job = new.KIND in ("Job", "CronJob")
     known = [] if before is None else command_warnings(before, in_job)
-    return [warning for warning in command_warnings(template, in_job) if warning not in known]
+    return warnings + [warning for warning in command_warnings(template, in_job) if warning not in known]
