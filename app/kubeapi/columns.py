@@ -64,8 +64,24 @@ def labels_cell(path: str) -> Callable[[Document], str]:
     return lambda document: ",".join(f"{key}={value}" for key, value in find(document).items()) or NONE
 
 
-def _containers(field: str) -> Callable[[Document], str]:
-    find = at("spec.template.spec.containers", [])
+def _selector(path: str) -> Callable[[Document], str]:
+    """Format a label selector as `kubectl get -l` takes it."""
+    forms = {"In": "{} in ({})", "NotIn": "{} notin ({})", "Exists": "{}", "DoesNotExist": "!{}"}
+    find = at(path, {})
+
+    def cell(document: Document) -> str:
+        selector = find(document)
+        parts = [(key, f"{key}={value}") for key, value in selector.get("matchLabels", {}).items()]
+        for one in selector.get("matchExpressions", ()):
+            values = ",".join(sorted(one.get("values", ())))
+            parts.append((one["key"], forms[one["operator"]].format(one["key"], values)))
+        return ",".join(text for _, text in sorted(parts)) or NONE
+
+    return cell
+
+
+def _containers(field: str, spec: str = "spec") -> Callable[[Document], str]:
+    find = at(f"{spec}.template.spec.containers", [])
     return lambda document: ",".join(str(container.get(field, "")) for container in find(document))
 
 
@@ -226,13 +242,15 @@ _WORKLOAD = (
     Column("Containers", _containers("name"), priority=1),
     Column("Images", _containers("image"), priority=1),
 )
-_SELECTOR = Column("Selector", labels_cell("spec.selector.matchLabels"), priority=1)
+_SELECTOR = Column("Selector", _selector("spec.selector"), priority=1)
 _REPLICAS = (
     Column("Desired", _count("spec.replicas"), "integer"),
     Column("Current", _count("status.replicas"), "integer"),
     Column("Ready", _count("status.readyReplicas"), "integer"),
     AGE, *_WORKLOAD, _SELECTOR,
 )  # fmt: skip
+_ATTRIBUTES = Column("VolumeAttributesClass", at("spec.volumeAttributesClassName", UNSET))
+_VOLUME_MODE = Column("VolumeMode", at("spec.volumeMode", UNSET), priority=1)
 _DATA = Column(
     "Data",
     lambda document: len(document.get("data") or {}) + len(document.get("binaryData") or {}),
@@ -249,8 +267,10 @@ COLUMNS: dict[str, tuple[Column, ...]] = {
         Column("Schedule", at("spec.schedule")), Column("Timezone", at("spec.timeZone")),
         Column("Suspend", lambda job: str(bool(job["spec"].get("suspend"))), "boolean"),
         Column("Active", lambda job: len(at("status.active", [])(job)), "integer"),
-        Column("Last Schedule", _last_schedule),
-        AGE,
+        Column("Last Schedule", _last_schedule), AGE,
+        Column("Containers", _containers("name", "spec.jobTemplate.spec"), priority=1),
+        Column("Images", _containers("image", "spec.jobTemplate.spec"), priority=1),
+        Column("Selector", _selector("spec.jobTemplate.spec.selector"), priority=1),
     ),
     "DaemonSet": (
         Column("Desired", _count("status.desiredNumberScheduled"), "integer"),
@@ -293,12 +313,13 @@ COLUMNS: dict[str, tuple[Column, ...]] = {
     "PersistentVolume": (
         Column("Capacity", at("spec.capacity.storage", "")), Column("Access Modes", _modes("spec.accessModes")),
         Column("Reclaim Policy", at("spec.persistentVolumeReclaimPolicy", "")), Column("Status", at("status.phase", "")),
-        Column("Claim", _claim), Column("StorageClass", at("spec.storageClassName", "")), AGE,
+        Column("Claim", _claim), Column("StorageClass", at("spec.storageClassName", "")), _ATTRIBUTES,
+        Column("Reason", at("status.reason", "")), AGE, _VOLUME_MODE,
     ),
     "PersistentVolumeClaim": (
         Column("Status", at("status.phase", "")), Column("Volume", at("spec.volumeName", "")),
         Column("Capacity", at("status.capacity.storage", "")), Column("Access Modes", _modes("status.accessModes")),
-        Column("StorageClass", at("spec.storageClassName", "")), AGE,
+        Column("StorageClass", at("spec.storageClassName", "")), _ATTRIBUTES, AGE, _VOLUME_MODE,
     ),
     "Pod": (
         Column("Ready", _ready), Column("Status", _pod_status), Column("Restarts", _restarts), AGE,

@@ -11,9 +11,9 @@ from collections.abc import Iterable
 from typing import Any
 
 from app.orchestration.addresses import family_of
-from app.orchestration.controllers.hashing import suffix
 from app.orchestration.controllers.service import MANAGED_BY
 from app.orchestration.objects.default_objects import API_SERVICE
+from app.orchestration.objects.hashing import suffix
 from app.orchestration.objects.service import HEADLESS, HEADLESS_LABEL, SERVICE_NAME
 from app.vocabulary.base import Fields
 

@@ -11,6 +11,10 @@ from app.orchestration.status import ApiError
 from app.vocabulary.base import Refused
 
 _UNAVAILABLE = ("not-up", "no-api-server", "run-waits", "run-not-ready", "run-failed")
+_REASONS = {
+    "Required value": "Required", "Unsupported value": "NotSupported", "Duplicate value": "Duplicate",
+    "Forbidden": "Forbidden", "Not found": "NotFound",
+}  # fmt: skip
 
 
 def not_found(resource: Resource, name: str) -> ApiError:
@@ -35,8 +39,12 @@ def rejection(refused: Refused, resource: Resource, name: str) -> ApiError:
         return ApiError("BadRequest", f"{undecodable}: illegal base64 data in {field}")
     details: dict[str, Any] = {"name": name, "group": resource.group, "kind": resource.kind}
     if field:
-        cause = _cause(refused, field, message_text)
-        details["causes"] = [{"reason": "FieldValueInvalid", "message": cause, "field": field}]
+        lines = [
+            f"{field}: {_problem(refused, field, message_text)}",
+            *filter(None, str(refused.fields.get("others", "")).split("\n")),
+        ]
+        details["causes"] = [_cause(*line.split(": ", 1)) for line in lines]
+        message_text = lines[0] if len(lines) == 1 else f"[{', '.join(lines)}]"
     return ApiError("Invalid", f'{resource.kind} "{name}" is invalid: {message_text}', details)
 
 
@@ -55,8 +63,7 @@ def failure(response: ClientAnswered, resource: Resource, name: str) -> ApiError
         return ApiError(reason, response.message, details)
     if reason == "Invalid" and colon:
         # kubectl prints the causes of an Invalid error instead of its message.
-        causes = [{"reason": "FieldValueInvalid", "message": cause, "field": field}]
-        details |= {"kind": resource.kind, "causes": causes}
+        details |= {"kind": resource.kind, "causes": [_cause(field, cause)]}
     elif reason == "Invalid":
         details = response.details
     return ApiError(reason, response.message or reason, details)
@@ -66,8 +73,17 @@ def _status_details(resource: Resource, name: str) -> dict[str, Any]:
     return {"name": name, "group": resource.group, "kind": resource.name}
 
 
-def _cause(refused: Refused, field: str, message_text: str) -> str:
+def _cause(field: str, problem: str) -> dict[str, str]:
+    reason = _REASONS.get(problem.partition(":")[0], "Invalid")
+    return {"reason": f"FieldValue{reason}", "message": problem, "field": field}
+
+
+def _problem(refused: Refused, field: str, message_text: str) -> str:
     """Return the problem without the field's name, which clients put in front of it."""
+    if "problem" in refused.fields:
+        return str(refused.fields["problem"])
+    if refused.code == "manifest-missing":
+        return "Required value"
     if refused.code == "manifest-value":
         return f"Invalid value: {message_text.removeprefix(f'{field} is ')}"
     return message_text.removeprefix(field).lstrip(": ")

@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from functools import cache
 from typing import Any
 
+from app.kubeapi.openapi_rules import enum, required_fields
 from app.kubeapi.resources import Resource
 from app.orchestration.manifests.strict import known_fields
 from app.orchestration.patching import APPLY, JSON, MERGE, STRATEGIC, Schema, field_schema
@@ -21,9 +22,14 @@ _SCALARS: dict[str, dict[str, Any]] = {
     "integer": {"type": "integer", "format": "int64"},
     "number": {"type": "number"},
     "boolean": {"type": "boolean"},
-    "quantity": {"type": "string"},
     "any": {"x-kubernetes-preserve-unknown-fields": True},
 }
+_UNIONS = {
+    "quantity": ("io.k8s.apimachinery.pkg.api.resource.Quantity", "number"),
+    "int-or-string": ("io.k8s.apimachinery.pkg.util.intstr.IntOrString", "integer"),
+}
+"""The types that are a string or a number: their names, and the type of the number."""
+_INT_OR_STRING = ("maxSurge", "maxUnavailable", "minAvailable", "port", "targetPort")
 _TYPE_NAME = re.compile(r"([A-Z][a-z]+(?=V\d))?(V\d+(?:alpha\d+|beta\d+)?)(.+)")
 
 
@@ -109,8 +115,12 @@ def _add(kind: str, schemas: dict[str, Any]) -> None:
     schemas[_name(kind)] = {}
     properties = {}
     for field, value in known_fields().types[kind].items():
-        properties[field] = _schema(value, schemas) | _patch_strategy(field_schema(kind, field))
-    schemas[_name(kind)] = {"type": "object", "properties": properties}
+        schema = _schema("int-or-string" if value == "any" and field in _INT_OR_STRING else value, schemas)
+        if allowed := enum(kind, field):
+            schema.get("items", schema)["enum"] = allowed
+        properties[field] = schema | _patch_strategy(field_schema(kind, field))
+    required = {"required": names} if (names := required_fields(kind)) else {}
+    schemas[_name(kind)] = {"type": "object", "properties": properties, **required}
 
 
 def _patch_strategy(rules: Schema) -> dict[str, str]:
@@ -130,5 +140,9 @@ def _schema(value: str, schemas: dict[str, Any]) -> dict[str, Any]:
         return {"type": "object", "additionalProperties": _schema(value[2:], schemas)}
     if value in _SCALARS:
         return dict(_SCALARS[value])
+    if value in _UNIONS:
+        name, number = _UNIONS[value]
+        schemas[name] = {"oneOf": [{"type": "string"}, {"type": number}]}
+        return {"allOf": [{"$ref": f"#/components/schemas/{name}"}]}
     _add(value, schemas)
     return {"allOf": [{"$ref": f"#/components/schemas/{_name(value)}"}]}

@@ -74,6 +74,7 @@ SUBRESOURCES = {
         Subresource("eviction", "policy", "v1", "Eviction", ("create",)),
         Subresource("exec", "", "v1", "PodExecOptions", ("create", "get")),
         Subresource("log", "", "v1", "Pod", ("get",)),
+        Subresource("resize", "", "v1", "Pod", ("get", "patch", "update")),
     ),
     "deployments": (_SCALE,),
     "replicasets": (_SCALE,),

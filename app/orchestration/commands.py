@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from msgspec import UNSET, UnsetType
+
 from app.vocabulary import commands as shared
 from app.vocabulary.base import Command
 from app.vocabulary.ids import NodeId
@@ -222,9 +224,11 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     force: delete a pod without waiting for its kubelet, or take over conflicting fields in a server-side apply.
     node: the node to bind a pod to.
     patch_type: the content type of a patch.
-    subresource: "", scale or status.
+    subresource: "", resize, scale or status.
     manager: the field manager.
     field_validation: what unknown fields cause: Strict (an error), Warn or Ignore.
+    full_validation: also validate the fields that the simulation does not use. The Kubernetes endpoint sets it;
+        requests in older runs lack it, so they replay as recorded.
     """
 
     verb: str
@@ -243,6 +247,7 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     subresource: str = ""
     manager: str = ""
     field_validation: str = "Warn"
+    full_validation: bool | UnsetType = UNSET
 
 
 class RestoreObjects(Command, frozen=True, tag="restore-objects"):

@@ -19,6 +19,15 @@ _SUBDOMAIN = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-
 _PART = re.compile(r"[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?")
 _PORT_NAME = re.compile(r"(?=.{1,15}$)(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*")
 _PERCENT = re.compile(r"[0-9]{1,9}%")
+_NOT_A_LABEL = (
+    "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with"
+    " an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is"
+    " '[a-z0-9]([-a-z0-9]*[a-z0-9])?')"
+)
+_NOT_A_SUBDOMAIN = (
+    "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and"
+    f" end with an alphanumeric character (e.g. 'example.com', regex used for validation is '{_SUBDOMAIN.pattern}')"
+)
 INT32_MAX = (1 << 31) - 1
 SHOWN_MAX = 60
 ANNOTATIONS_MAX = 256 * 1024
@@ -60,9 +69,14 @@ class ManifestError(Exception):
         self.refused = Refused(code, plain)
 
 
-def bad_value(where: str, value: Any, allowed: str | Expected) -> ManifestError:
-    """Return the error for an invalid value."""
-    return ManifestError("manifest-value", where, value=format_value(value), allowed=allowed)
+def bad_value(where: str, value: Any, allowed: str | Expected, problem: str = "") -> ManifestError:
+    """Return the error for an invalid value.
+
+    problem: the API server's own words, for Kubernetes clients. `{}` stands for the value.
+    """
+    shown = format_value(value)
+    words = {"problem": problem.replace("{}", shown, 1)} if problem else {}
+    return ManifestError("manifest-value", where, value=shown, allowed=allowed, **words)
 
 
 def format_value(value: Any) -> str:
@@ -82,17 +96,25 @@ def text(value: Any, where: str) -> str:
     return value
 
 
+def _name_problem(value: Any, length_max: int, problem: str) -> str:
+    if isinstance(value, str) and len(value) > length_max:
+        problem = f"must be no more than {length_max} characters"
+    return f"Invalid value: {{}}: {problem}"
+
+
 def label(value: Any, where: str) -> str:
     """Validate an RFC 1123 label."""
     if not isinstance(value, str) or not _LABEL.fullmatch(value):
-        raise bad_value(where, value, expected("1-63-lower-case"))
+        raise bad_value(where, value, expected("1-63-lower-case"), _name_problem(value, 63, _NOT_A_LABEL))
     return value
 
 
 def subdomain(value: Any, where: str) -> str:
     """Validate an RFC 1123 subdomain."""
     if not isinstance(value, str) or len(value) > 253 or not _SUBDOMAIN.fullmatch(value):
-        raise bad_value(where, value, expected("lower-case-letters-digits"))
+        raise bad_value(
+            where, value, expected("lower-case-letters-digits"), _name_problem(value, 253, _NOT_A_SUBDOMAIN)
+        )
     return value
 
 
@@ -102,15 +124,23 @@ def name_prefix(value: Any, where: str) -> str:
     return str(value)
 
 
-def one_of(*allowed: str) -> Reader:
-    """Return a validator that accepts only these strings."""
+class OneOf:
+    """A validator that accepts only the `allowed` strings."""
 
-    def read(value: Any, where: str) -> str:
-        if value not in allowed or not isinstance(value, str):
-            raise bad_value(where, value, " or ".join(allowed))
+    def __init__(self, allowed: tuple[str, ...]) -> None:
+        self.allowed = allowed
+
+    def __call__(self, value: Any, where: str) -> str:
+        if value not in self.allowed or not isinstance(value, str):
+            supported = ", ".join(f'"{one}"' for one in self.allowed)
+            problem = f"Unsupported value: {{}}: supported values: {supported}"
+            raise bad_value(where, value, " or ".join(self.allowed), problem)
         return value
 
-    return read
+
+def one_of(*allowed: str) -> Reader:
+    """Return a validator that accepts only these strings."""
+    return OneOf(allowed)
 
 
 def integer(low: int, high: int) -> Reader:
@@ -118,7 +148,10 @@ def integer(low: int, high: int) -> Reader:
 
     def read(value: Any, where: str) -> int:
         if type(value) is not int or not low <= value <= high:
-            raise bad_value(where, value, expected("whole-number-from", low=f"{low:,}", high=f"{high:,}"))
+            allowed = expected("whole-number-from", low=f"{low:,}", high=f"{high:,}")
+            bounds = "greater than or equal to 0" if low == 0 and type(value) is int and value < 0 else ""
+            problem = f"Invalid value: {{}}: must be {bounds or f'between {low} and {high}, inclusive'}"
+            raise bad_value(where, value, allowed, problem if type(value) is int else "")
         return value
 
     return read

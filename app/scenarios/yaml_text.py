@@ -15,7 +15,7 @@ import yaml
 from app.formats.diagnostics import HARD_SPACES, cause_in_name, cause_in_yaml
 from app.i18n import translate, translate_code
 from app.orchestration.fields import ManifestError
-from app.orchestration.manifests import MANIFEST_MAX, objects_of, objects_of_text
+from app.orchestration.manifests import MANIFEST_MAX, objects_of, validate_manifest_text
 from app.scenarios.yaml_loader import (
     MERGE,
     ManifestLoader,
@@ -72,7 +72,7 @@ def _command(text: str) -> SubmitManifest:
     documents, lines = _documents(text)
     manifest = json.dumps(documents, ensure_ascii=False, separators=(",", ":"))
     try:
-        objects_of_text(manifest)
+        validate_manifest_text(manifest)
     except ManifestError:
         raise _collect_errors(json.loads(manifest), lines) from None
     return SubmitManifest(manifest)
@@ -84,7 +84,7 @@ def _collect_errors(documents: list[Any], lines: dict[Where, int]) -> ManifestTe
     removed: list[Where] = []
     while len(problems) < PROBLEMS_MAX:
         try:
-            objects_of(documents)
+            objects_of(documents, full_validation=True)
             break
         except ManifestError as error:
             path, rest = _resolve_location(str(error.refused.fields.get("where", "")), lines)

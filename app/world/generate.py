@@ -43,7 +43,7 @@ def ts_type(hint: Any) -> str:
         return _PRIMITIVES[hint]
     origin, arguments = typing.get_origin(hint), typing.get_args(hint)
     if origin in (typing.Union, types.UnionType):
-        return " | ".join(dict.fromkeys(ts_type(argument) for argument in arguments))
+        return " | ".join(dict.fromkeys(ts_type(one) for one in arguments if one is not msgspec.UnsetType))
     if origin is typing.Literal:
         return " | ".join(repr(argument) for argument in arguments)
     if origin is typing.Annotated:

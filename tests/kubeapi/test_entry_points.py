@@ -117,7 +117,8 @@ def test_dedicated_commands_keep_unmodelled_fields(api):
         lambda: api.get(f"{APPS}/deployments/kept")["metadata"]["generation"] == 4, "all three are applied"
     )
     found = template(api, "kept")
-    assert found["spec"]["containers"] == [{**container(A="1"), "image": "x:2"}]
+    (kept,) = found["spec"]["containers"]
+    assert kept.items() >= {**container(A="1"), "image": "x:2"}.items()
     assert re.fullmatch(
         r"\d{4}-\d\d-\d\dT[\d:.]+Z", found["metadata"]["annotations"]["kubectl.kubernetes.io/restartedAt"]
     )
@@ -137,7 +138,10 @@ def test_a_changed_limit_also_changes_the_request_that_defaults_to_it(api):
 
 
 def test_the_pods_of_a_cron_job_have_its_command_and_volumes(api):
-    volumes = [{"name": "scratch", "emptyDir": {}}, {"name": "settings", "configMap": {"name": "c"}}]
+    volumes = [
+        {"name": "scratch", "emptyDir": {}},
+        {"name": "settings", "configMap": {"name": "c", "defaultMode": 0o644}},
+    ]
     spec = {
         "restartPolicy": "Never",
         "containers": [{**container(), "command": ["date"]}],

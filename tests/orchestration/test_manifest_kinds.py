@@ -85,7 +85,7 @@ def test_bare_numbers_are_quantities():
     container = {"name": "m", "resources": {"requests": {"example.com/dongle": 3}, "limits": {"cpu": 0.5}}}
     container["resources"]["limits"]["example.com/dongle"] = 3  # type: ignore[index]
     assert read(pod(containers=[container])).spec.containers[0].resources.requests == {
-        "cpu": "0.5",
+        "cpu": "500m",
         "example.com/dongle": "3",
     }
     target = {"metric": {"name": "running"}, "target": {"type": "AverageValue", "averageValue": 4}}

@@ -200,6 +200,7 @@ def _request(http_request: KubeRequest, kind: str, verb: str, body: Any, **field
         subresource=http_request.subresource,
         manager=manager,
         field_validation=validation,
+        full_validation=True,
         **fields,
     )
 

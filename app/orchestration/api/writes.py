@@ -19,6 +19,7 @@ from app.orchestration.manifests import READERS, read_object
 from app.orchestration.manifests.event import read_note
 from app.orchestration.manifests.incoming import check_bounds
 from app.orchestration.manifests.strict import FIELD_VALIDATIONS, drop_unknown_fields
+from app.orchestration.manifests.validation import validate
 from app.orchestration.objects import KINDS, object_key
 from app.orchestration.objects.autoscaler import SCALABLE
 from app.orchestration.objects.event import Event
@@ -76,6 +77,8 @@ def _check_create(request: ApiRequest) -> None:
         read_note(request.object, request.client)
         return
     obj = read_object(drop_unknown_fields(document, request.field_validation)[0])
+    if request.full_validation:
+        validate(document)
     if request.kind != obj.KIND:
         raise bad_value("kind", obj.KIND, request.kind)
 
@@ -96,7 +99,8 @@ def _check_change(request: ApiRequest) -> None:
             if has_writable_status(request.kind)
             else "nothing"
         )
-        if request.subresource != allowed or allowed == "nothing":
+        resize = (request.kind, request.subresource) == (Pod.KIND, "resize")
+        if not resize and (request.subresource != allowed or allowed == "nothing"):
             raise bad_value("subresource", request.subresource, allowed)
     body = _body(request)
     if request.verb == PATCH:

@@ -13,14 +13,15 @@ from msgspec.structs import replace
 
 from app.orchestration.controllers import workload
 from app.orchestration.controllers.base import NOTHING, Plan, ReconcileContext
-from app.orchestration.controllers.hashing import template_hash
 from app.orchestration.objects.daemon_set import DaemonSet
+from app.orchestration.objects.hashing import template_hash
 from app.orchestration.objects.meta import ObjectMeta, key_of, owner_of
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.stateful_set import REVISION_HASH, ControllerRevision, StatefulSet
 from app.orchestration.operations import CreateObject, DeleteObject, UpdateObject
 from app.vocabulary.base import Operation
 
+CHANGE_CAUSE = "kubernetes.io/change-cause"
 Owner = StatefulSet | DaemonSet
 
 
@@ -85,6 +86,7 @@ def _new(ctx: ReconcileContext, owner: Owner, number: int) -> ControllerRevision
         f"{owner.metadata.name}-{digest}",
         namespace,
         labels={**template.metadata.labels, REVISION_HASH: digest},
+        annotations={key: text for key, text in owner.metadata.annotations.items() if key == CHANGE_CAUSE},
         owner_references=(owner_of(owner),),
     )
     return ControllerRevision(metadata, template, number)

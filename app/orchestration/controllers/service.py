@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from app.orchestration.controllers.base import NOTHING, Plan, ReconcileContext
-from app.orchestration.controllers.hashing import suffix
 from app.orchestration.controllers.slices import Changes, Ports, plan_changes
+from app.orchestration.objects.hashing import suffix
 from app.orchestration.objects.meta import KubeObject, ObjectMeta, owner_of, reference_to
 from app.orchestration.objects.node import ZONE_LABEL
 from app.orchestration.objects.pod import Pod

@@ -14,8 +14,8 @@ from msgspec.structs import replace
 
 from app.orchestration.backoff import backoff_us
 from app.orchestration.controllers.base import Note, ReconcileContext
-from app.orchestration.controllers.hashing import suffix
 from app.orchestration.objects.event import NORMAL, Replacement
+from app.orchestration.objects.hashing import suffix
 from app.orchestration.objects.meta import (
     KubeObject,
     ObjectMeta,

@@ -20,9 +20,12 @@ from app.orchestration.manifests.annotations import pod_annotations
 from app.orchestration.manifests.convert import convert
 from app.orchestration.manifests.extra import with_bookkeeping, with_extra
 from app.orchestration.manifests.incoming import client_fields
+from app.orchestration.manifests.job_fields import with_stored_labels
 from app.orchestration.manifests.kinds import READERS
 from app.orchestration.manifests.strict import check_fields, known_fields
 from app.orchestration.manifests.unstructured import read_metadata, read_unstructured
+from app.orchestration.manifests.validation import validate
+from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.unstructured import Unstructured, is_storable
 
@@ -55,7 +58,7 @@ def read_manifest_text(manifest: str) -> tuple[Parsed, ...]:
     return _read_all(documents)
 
 
-def _read_all(documents: Any) -> tuple[Parsed, ...]:
+def _read_all(documents: Any, full_validation: bool = False) -> tuple[Parsed, ...]:
     """Read one parsed document or a list of them. Raises ManifestError."""
     if isinstance(documents, dict):
         documents = [documents]
@@ -71,7 +74,7 @@ def _read_all(documents: Any) -> tuple[Parsed, ...]:
         raise bad_value(
             "manifest", f"{len(found)} documents", expected("at-most-documents", count=DOCUMENTS_MAX)
         )
-    return tuple(_parsed(document, prefix) for document, prefix in found)
+    return tuple(_parsed(document, prefix, full_validation) for document, prefix in found)
 
 
 def objects_of_text(manifest: str) -> tuple[KubeObject, ...]:
@@ -79,9 +82,15 @@ def objects_of_text(manifest: str) -> tuple[KubeObject, ...]:
     return tuple(parsed.object for parsed in read_manifest_text(manifest))
 
 
-def objects_of(documents: Any) -> tuple[KubeObject, ...]:
+def validate_manifest_text(manifest: str) -> None:
+    """Raise ManifestError unless a new manifest can be read and passes the rules of `validation`."""
+    for parsed in read_manifest_text(manifest):
+        validate(parsed.document, needs_images=False)
+
+
+def objects_of(documents: Any, full_validation: bool = False) -> tuple[KubeObject, ...]:
     """Return the objects of parsed documents. Raises ManifestError."""
-    return tuple(parsed.object for parsed in _read_all(documents))
+    return tuple(parsed.object for parsed in _read_all(documents, full_validation))
 
 
 def _each(documents: list[Any]) -> Iterator[tuple[Any, str]]:
@@ -101,9 +110,12 @@ def _each(documents: list[Any]) -> Iterator[tuple[Any, str]]:
             yield document, prefix
 
 
-def _parsed(document: Any, prefix: str) -> Parsed:
+def _parsed(document: Any, prefix: str, full_validation: bool) -> Parsed:
     try:
-        return Parsed(read_object(document), document)
+        obj = read_object(document)
+        if full_validation:
+            validate(document, needs_images=False)
+        return Parsed(obj, document)
     except ManifestError as error:
         fields = dict(error.refused.fields)
         where = str(fields.pop("where"))
@@ -116,7 +128,10 @@ def read_changed(old: KubeObject, current: Document, document: Document) -> Kube
     If only the metadata changed, the rest is not validated again: the cluster may have written fields that clients may not.
     """
     ignored = ("metadata",) if type(old) is Unstructured else ("metadata", "status")
-    if _without(document, ignored) != _without(current, ignored):
+    changed = _without(document, ignored) != _without(current, ignored)
+    if type(old) is Job:
+        document = with_stored_labels(document, current, old.spec.template.metadata.labels)
+    if changed:
         # An imported Node may offer more kinds of resources than a manifest may.
         return read_object(
             _without(document, ("status",)) if old.imported and "status" in ignored else document
@@ -167,4 +182,5 @@ __all__ = [
     "read_changed",
     "read_manifest_text",
     "read_object",
+    "validate_manifest_text",
 ]

@@ -137,7 +137,8 @@ def _split_volumes(modelled_value: tuple[Any, ...], written: list[Document]) -> 
     extras = []
     for position, volume in enumerate(written):
         if volume["name"] not in modelled:
-            extras.append({**without_defaults(Volume.UNMODELLED, _without_nulls(volume)), POSITION: position})
+            fields = without_defaults(Volume.UNMODELLED, _without_nulls(volume))
+            extras.append({**fields, **({"emptyDir": {}} if len(fields) == 1 else {}), POSITION: position})
         elif extra := _split(modelled[volume["name"]], volume)[1]:
             extras.append({**extra, "name": volume["name"]})
     return sorted(extras, key=lambda extra: (extra.get(POSITION, -1), extra["name"]))

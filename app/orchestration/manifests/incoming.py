@@ -8,8 +8,13 @@ import msgspec
 
 from app.orchestration.fields import ManifestError, expected
 from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
+from app.orchestration.manifests.job_fields import (
+    pod_labels,
+    without_generated_selector,
+    without_index_variable,
+)
 from app.orchestration.manifests.last_applied import LAST_APPLIED
-from app.orchestration.manifests.shapes import JOB_NAME, OLD_JOB_NAME
+from app.orchestration.objects.pod import COMPLETION_INDEX
 
 Document = dict[str, Any]
 DOCUMENT_BYTES_MAX = 3 << 20
@@ -18,7 +23,6 @@ DEPTH_MAX = 100
 SERVER_METADATA = frozenset(
     "resourceVersion uid creationTimestamp generation selfLink deletionTimestamp deletionGracePeriodSeconds".split()
 )
-_JOB_LABELS = (JOB_NAME, OLD_JOB_NAME, "batch.kubernetes.io/controller-uid", "controller-uid")
 
 
 def check_bounds(document: Any, where: str = "object") -> None:
@@ -50,16 +54,24 @@ def client_fields(document: Document) -> Document:
         return document
     metadata = {name: value for name, value in metadata.items() if name not in SERVER_METADATA}
     metadata = _without_annotations(metadata, LAST_APPLIED, LEGACY_CHECKSUM)
-    labels = metadata.get("labels")
-    if document.get("kind") == "Pod" and isinstance(labels, dict) and JOB_NAME in labels:
-        alias = (OLD_JOB_NAME, labels[JOB_NAME])
-        metadata["labels"] = {name: value for name, value in labels.items() if (name, value) != alias}
+    if document.get("kind") == "Pod" and (generated := pod_labels(metadata)):
+        metadata["labels"] = dict(
+            item for item in metadata["labels"].items() if item not in generated.items()
+        )
     found = {**document, "metadata": metadata}
     spec = document.get("spec")
-    if (document.get("apiVersion"), document.get("kind")) == ("batch/v1", "Job") and _has_generated_selector(
-        spec
-    ):
-        found["spec"] = {name: value for name, value in document["spec"].items() if name != "selector"}
+    if (document.get("apiVersion"), document.get("kind")) == ("v1", "Pod") and isinstance(spec, dict):
+        found["spec"] = _written_pod_spec(spec, metadata.get("labels"))
+    if (document.get("apiVersion"), document.get("kind")) == ("batch/v1", "Job") and isinstance(spec, dict):
+        return without_generated_selector(found)
+    return found
+
+
+def _written_pod_spec(spec: Document, labels: Any) -> Document:
+    found = {name: value for name, value in spec.items() if name != "enableServiceLinks" or value is not True}
+    if isinstance(labels, dict) and COMPLETION_INDEX in labels:
+        groups = [name for name in ("initContainers", "containers") if name in spec]
+        found |= {name: without_index_variable(spec[name]) for name in groups}
     return found
 
 
@@ -72,9 +84,3 @@ def _without_annotations(metadata: Document, *names: str) -> Document:
         name: text for name, text in annotations.items() if name not in names or not isinstance(text, str)
     }
     return {**metadata, "annotations": kept}
-
-
-def _has_generated_selector(spec: Any) -> bool:
-    selector = spec.get("selector") if isinstance(spec, dict) else None
-    labels = selector.get("matchLabels") if isinstance(selector, dict) else None
-    return isinstance(labels, dict) and bool(labels) and all(name in _JOB_LABELS for name in labels)

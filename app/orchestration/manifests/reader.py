@@ -45,17 +45,22 @@ class ObjectReader:
         self.readers: dict[str, tuple[str | None, Reader]] = {}
         self.defaults: dict[str, Any] = {}
         self.required: list[str] = []
+        # As in Go, an empty string counts as omitted unless the field is optional.
+        self.texts = {
+            name for name, one in modelled.items() if one.type is str and isinstance(one.default, str)
+        }
         for name, one in rules.items():
             if name not in self.known or one in (IGNORED, UNSUPPORTED):
                 continue
             field = modelled.get(name)
-            if field or one.read or one.fields:
+            if field or one.validates:
                 reader = one.read or _derive(field and field.type, types[name], one, checks)
                 self.readers[name] = (field.attribute if field else None, reader)
             if field and one.default is not None:
                 self.defaults[field.attribute] = one.default
             elif one.required or (field and not field.has_default):
                 self.required.append(name)
+        self.texts -= {*self.required}
         self.required.sort(key=lambda name: name not in _REPORTED_FIRST)
 
     def __call__(self, value: Any, where: str) -> Any:
@@ -67,7 +72,7 @@ class ObjectReader:
             if name in self.readers:
                 attribute, reader = self.readers[name]
                 # Null counts as omitted, as in the Kubernetes API.
-                if item is not None:
+                if item is not None and (item != "" or name not in self.texts):
                     read = reader(item, prefix + name)
                     if attribute:
                         found[attribute] = read

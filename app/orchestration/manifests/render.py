@@ -14,7 +14,7 @@ from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.extra import IMPLIED, POSITION, decode_extra
 from app.orchestration.manifests.shapes import SHAPES
 from app.orchestration.objects.meta import KubeObject, KubeStruct
-from app.orchestration.objects.pod import PodSpec
+from app.orchestration.objects.pod import PREEMPT_LOWER, PodSpec, PodTemplate
 from app.orchestration.objects.rules import with_defaults
 from app.orchestration.objects.unstructured import DEFINITION, Unstructured
 from app.orchestration.objects.volume import Volume
@@ -30,7 +30,13 @@ _TIMES = frozenset(
     ).split()
 )
 _MICRO_TIMES = frozenset(("renewTime", "acquireTime", "eventTime"))
-_ALWAYS = frozenset("ready restartCount replicas observedGeneration".split())
+_ALWAYS = frozenset(
+    (
+        "ready restartCount replicas observedGeneration suspend partition maxSurge desiredReplicas disruptionsAllowed"
+        " currentHealthy desiredHealthy expectedPods currentNumberScheduled desiredNumberScheduled numberMisscheduled"
+        " numberReady"
+    ).split()
+)
 """Fields that clients expect even when they are 0 or false."""
 
 
@@ -120,6 +126,9 @@ def _struct(obj: KubeStruct, extra: Document, times: TimeFormat) -> Document:
             found[name] = shown
     for name, value in extra.items():
         found.setdefault(name, value)
+    if type(obj) is PodTemplate and obj.spec.preemption_policy == PREEMPT_LOWER:
+        # Admission sets the policy of each pod from its PriorityClass.
+        del found["spec"]["preemptionPolicy"]
     return found
 
 

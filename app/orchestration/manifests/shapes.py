@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from app.orchestration.manifests.job_fields import pod_labels, with_generated_selector, with_index_variable
 from app.orchestration.objects.default_objects import DEFAULT_ACCOUNT
 
 Document = dict[str, Any]
-JOB_NAME, OLD_JOB_NAME = "batch.kubernetes.io/job-name", "job-name"
 VERSION = "v1.36.0+sim"
 """The version that the API server and the kubelets report."""
 NODE_LEASES = "kube-node-lease"
@@ -54,7 +54,9 @@ def _pod(pod: Document) -> Document:
         "metadata": _labelled(pod["metadata"]),
         "spec": {
             "securityContext": {},
-            **pod["spec"],
+            "enableServiceLinks": True,
+            "priority": 0,
+            **with_index_variable(pod),
             **dict.fromkeys(ACCOUNT_FIELDS, account_of(pod["spec"])),
         },
         "status": {"phase": "Pending", **status},
@@ -62,11 +64,9 @@ def _pod(pod: Document) -> Document:
 
 
 def _labelled(metadata: Document) -> Document:
-    """Add the legacy job-name label to a Job's pod."""
-    labels = metadata.get("labels") or {}
-    if JOB_NAME not in labels:
-        return metadata
-    return {**metadata, "labels": {**labels, OLD_JOB_NAME: labels[JOB_NAME]}}
+    """Add the generated labels to a Job's pod."""
+    generated = pod_labels(metadata)
+    return {**metadata, "labels": metadata["labels"] | generated} if generated else metadata
 
 
 def _node(node: Document) -> Document:
@@ -84,8 +84,12 @@ def _job(job: Document) -> Document:
         for name, value in (job.get("status") or {}).items()
         if name not in ("failureTime", "result", "failureStreak")
     }
-    selector = {"matchLabels": {JOB_NAME: job["metadata"].get("name", "")}}
-    return {**job, "spec": {**job["spec"], "selector": selector}, "status": status}
+    return {**job, "spec": with_generated_selector(job), "status": status}
+
+
+def _revision(revision: Document) -> Document:
+    """Render the template as a patch of its owner, which `kubectl rollout undo` sends unchanged."""
+    return {**revision, "data": {"spec": {"template": {**revision["data"], "$patch": "replace"}}}}
 
 
 def _event(event: Document) -> Document:
@@ -127,6 +131,7 @@ def _secret(secret: Document) -> Document:
 
 
 SHAPES: dict[str, Callable[[Document], Document]] = {
+    "ControllerRevision": _revision,
     "EndpointSlice": _endpoints,
     "Event": _event,
     "Job": _job,

@@ -14,7 +14,9 @@ from app.orchestration.manifests.config_data import CONTENT_READERS
 from app.orchestration.manifests.incoming import check_bounds
 from app.orchestration.manifests.metadata import check_written_annotations, metadata_reader, object_meta
 from app.orchestration.manifests.strict import check_fields
+from app.orchestration.objects.defaults import STORED_KINDS
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
+from app.orchestration.objects.rules import with_defaults
 from app.orchestration.objects.unstructured import DEFINITION, GROUPS, KNOWN, Unstructured, table_of
 
 NOT_CONTENT = ("apiVersion", "kind", "metadata", "status")
@@ -89,6 +91,7 @@ def read_unstructured(document: dict[str, Any]) -> Unstructured:
     if table in CONTENT_READERS:
         check_fields(document)
         content = CONTENT_READERS[table](content)
+    content = with_defaults(STORED_KINDS.get(table, {}), content)
     if table == DEFINITION:
         _check_definition(content)
     served = f"{group}/v1" if group and group in GROUPS else version

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Annotated, ClassVar
 
 from app.orchestration.fields import label, one_of
+from app.orchestration.objects import defaults
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectReference
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume_claim import (
@@ -48,9 +49,11 @@ class VolumeSpec(KubeStruct, frozen=True):
     claim_ref: Annotated[ObjectReference | None, _CLAIM_REF] = None
     persistent_volume_reclaim_policy: Annotated[str, Rule(one_of(RETAIN, DELETE, RECYCLE))] = RETAIN
     storage_class_name: Annotated[str, Rule(class_name)] = ""
-    volume_mode: Annotated[str, Rule(one_of(FILESYSTEM, BLOCK))] = FILESYSTEM
+    volume_mode: Annotated[str, Rule(one_of(FILESYSTEM, BLOCK), immutable=True)] = FILESYSTEM
     node_affinity: VolumeNodeAffinity | None = None
     csi: CsiSource | None = None
+
+    UNMODELLED = defaults.HOST_PATH
 
 
 class VolumeStatus(KubeStruct, frozen=True):

@@ -8,6 +8,7 @@ from msgspec import UNSET, UnsetType, field
 
 from app.orchestration.fields import (
     INT32_MAX,
+    Reader,
     integer,
     label,
     labels,
@@ -17,6 +18,7 @@ from app.orchestration.fields import (
     subdomain,
     text,
 )
+from app.orchestration.objects import defaults
 from app.orchestration.objects.affinity import Affinity, TopologySpreadConstraint
 from app.orchestration.objects.meta import (
     TEMPLATE_METADATA,
@@ -118,14 +120,22 @@ class ContainerPort(KubeStruct, frozen=True):
     name: Annotated[str, Rule(port_name)] = ""
 
 
+def _positive(default: int) -> Reader:
+    """Return a validator that replaces 0 by the default."""
+    read = integer(0, 1 << 30)
+    return lambda value, where: read(value, where) or default
+
+
 class Probe(KubeStruct, frozen=True):
     """The timing of a readiness probe. Its handler is not simulated."""
 
     initial_delay_seconds: Annotated[int, Rule(integer(0, 1 << 30))] = 0
-    timeout_seconds: Annotated[int, Rule(integer(1, 1 << 30))] = 1
-    period_seconds: Annotated[int, Rule(integer(1, 1 << 30))] = 10
-    success_threshold: Annotated[int, Rule(integer(1, 1 << 30))] = 1
-    failure_threshold: Annotated[int, Rule(integer(1, 1 << 30))] = 3
+    timeout_seconds: Annotated[int, Rule(_positive(1))] = 1
+    period_seconds: Annotated[int, Rule(_positive(10))] = 10
+    success_threshold: Annotated[int, Rule(_positive(1))] = 1
+    failure_threshold: Annotated[int, Rule(_positive(3))] = 3
+
+    UNMODELLED = defaults.HANDLER
 
 
 class ResizePolicy(KubeStruct, frozen=True):
@@ -147,6 +157,7 @@ class Container(KubeStruct, frozen=True):
     resize_policy: tuple[ResizePolicy, ...] = ()
 
     UNMODELLED = {
+        **defaults.CONTAINER,
         **unsupported("restartPolicyRules"),
         "volumeMounts": Rule(fields={"name": _REQUIRED_TEXT, "mountPath": _REQUIRED_TEXT}),
         "volumeDevices": Rule(fields={"name": _REQUIRED_TEXT, "devicePath": _REQUIRED_TEXT}),
@@ -208,6 +219,7 @@ class PodSpec(KubeStruct, frozen=True):
     extra: str | UnsetType = UNSET
 
     UNMODELLED = {
+        **defaults.POD_SPEC,
         **unsupported("runtimeClassName ephemeralContainers readinessGates"),
         "hostnameOverride": UNKNOWN,
     }

@@ -10,7 +10,9 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from fractions import Fraction
 from functools import lru_cache
+from math import ceil
 from typing import Any
 
 from app.orchestration.fields import Reader, bad_value, expected
@@ -75,6 +77,45 @@ def parse_quantity(text: str, resource: str) -> int:
     if amount > LIMIT:
         raise QuantityError(f'"{text}" is too large')
     return amount
+
+
+def _parts(text: str) -> re.Match[str] | None:
+    match = _QUANTITY.fullmatch(text) if len(text) <= 64 else None
+    return match if match and (match[2] or match[3]) else None
+
+
+def is_quantity(text: str) -> bool:
+    """Check the syntax of a quantity."""
+    return _parts(text) is not None
+
+
+def exact_quantity(text: str) -> Fraction:
+    """Return the value of a quantity, or zero if it is invalid."""
+    match = _parts(text)
+    if match is None:
+        return Fraction(0)
+    number = Fraction(f"{match[1]}{match[2] or 0}.{match[3] or 0}")
+    if match[5] in _BINARY:
+        return number * (1 << _BINARY[match[5]])
+    return number * Fraction(10) ** (int(match[4][1:]) if match[4] else _DECIMAL[match[5] or ""])
+
+
+@lru_cache(maxsize=4096)
+def canonical_quantity(text: str) -> str:
+    """Format a quantity as the API server does: "0.5Gi" -> "512Mi", "0.1" -> "100m". It is rounded up to thousandths."""
+    match = _parts(text)
+    if match is None:
+        return text
+    number, power = ceil(exact_quantity(text) * 1_000), -3
+    if not number:
+        return "0"
+    if match[5] in _BINARY and number % 1_000 == 0 and number >= 1_024_000:
+        return format_quantity(number // 1_000, MEMORY)
+    while number % 1_000 == 0 and power < _DECIMAL["E"]:
+        number, power = number // 1_000, power + 3
+    if match[4] and power:
+        return f"{number}e{power}"
+    return f"{number}{next(suffix for suffix, one in _DECIMAL.items() if one == power)}"
 
 
 def is_extended(resource: str) -> bool:
@@ -148,5 +189,5 @@ def quantities(value: Any, where: str, names: tuple[str, ...] = ()) -> dict[str,
         except QuantityError:
             allowed = 'a quantity of 0 or more, such as "500m", "2" or "1Gi"'
             raise bad_value(path, amount, allowed) from None
-        read[resource] = str(amount)
+        read[resource] = canonical_quantity(str(amount))
     return read

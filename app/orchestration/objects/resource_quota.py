@@ -31,7 +31,7 @@ class ResourceQuotaSpec(KubeStruct, frozen=True):
     """`hard` has limits such as `requests.cpu`, `pods` or `count/deployments.apps`. `scopes` select the counted pods."""
 
     hard: Annotated[dict[str, str], Rule(quantities)] = {}
-    scopes: Annotated[tuple[str, ...], Rule(list_of(one_of(*SCOPES)))] = ()
+    scopes: Annotated[tuple[str, ...], Rule(list_of(one_of(*SCOPES)), immutable=True)] = ()
     scope_selector: ScopeSelector | None = None
 
 
@@ -44,5 +44,5 @@ class ResourceQuota(KubeObject, frozen=True):
     KIND: ClassVar[str] = "ResourceQuota"
     API_VERSION: ClassVar[str] = "v1"
 
-    spec: Annotated[ResourceQuotaSpec, Rule(required=True)] = ResourceQuotaSpec()
+    spec: ResourceQuotaSpec = ResourceQuotaSpec()
     status: ResourceQuotaStatus = ResourceQuotaStatus()

@@ -28,6 +28,7 @@ class Rule:
     required: clients must set the field. A struct field without a default is always required.
     default: the value of an omitted field. A modelled field needs it only if that differs from the struct's default.
         For an unmodelled field, it may be a function of the enclosing struct (or dict, if that is unmodelled too).
+    nullable: for an unmodelled field, zero or an empty string is a value. Otherwise it counts as omitted, as in Go.
     immutable: updates may not change the field. This does not apply inside a template.
     items: the minimum and maximum length of a list or map whose reader follows from the type.
     fields: rules for the fields of the value, or of each item, by API name. They replace those of its struct.
@@ -36,6 +37,7 @@ class Rule:
     read: Reader | None = None
     required: bool = False
     default: Any = None
+    nullable: bool = False
     immutable: bool = False
     items: tuple[int, int] = (0, 64)
     fields: Mapping[str, Rule] = field(default_factory=dict)
@@ -44,6 +46,16 @@ class Rule:
     def has_defaults(self) -> bool:
         """Whether the field, or one inside it, has a default."""
         return self.default is not None or any(rule.has_defaults for rule in self.fields.values())
+
+    @cached_property
+    def validates(self) -> bool:
+        """Whether the rule can reject the field, or one inside it."""
+        inner = (rule.required or rule is UNSUPPORTED or rule.validates for rule in self.fields.values())
+        return self.read is not None or any(inner)
+
+    def is_omitted(self, value: Any) -> bool:
+        """Check whether the default replaces this value."""
+        return value is None or (not self.nullable and value is not False and value in ("", 0, []))
 
 
 BY_TYPE = Rule()
@@ -68,6 +80,7 @@ class Declaration(NamedTuple):
     type: Any
     rule: Rule
     has_default: bool
+    default: Any
 
 
 @cache
@@ -81,7 +94,7 @@ def declarations(struct: type[Struct]) -> dict[str, Declaration]:
         if get_origin(hint) in (Union, UnionType) and get_args(hint)[1:] == (NoneType,):
             hint = get_args(hint)[0]
         if one.default is not UNSET:
-            found[one.encode_name] = Declaration(one.name, hint, rule, not one.required)
+            found[one.encode_name] = Declaration(one.name, hint, rule, not one.required, one.default)
     return found
 
 
@@ -106,7 +119,7 @@ def with_defaults(rules: Mapping[str, Rule], value: Any, owner: Any = None) -> A
     for name, rule in rules.items():
         if not rule.has_defaults:
             continue
-        if name not in found and (default := _default(rule, owner or value)) is not None:
+        if rule.is_omitted(found.get(name)) and (default := _default(rule, owner or value)) is not None:
             found[name] = default
         if rule.fields and name in found:
             found[name] = with_defaults(rule.fields, found[name])
@@ -125,8 +138,9 @@ def without_defaults(rules: Mapping[str, Rule], value: Any, owner: Any = None) -
             continue
         if rule.fields and name in found:
             found[name] = without_defaults(rule.fields, found[name])
-        if name in found and found[name] == _default(rule, owner or value):
-            del found[name]
+        if name in found and rule.default is not None:
+            if rule.is_omitted(found[name]) or found[name] == _default(rule, owner or value):
+                del found[name]
     return found
 
 

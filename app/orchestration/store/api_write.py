@@ -7,6 +7,7 @@ cannot overwrite a concurrent write. kube-apiserver gets the same result by retr
 from __future__ import annotations
 
 from collections.abc import Callable
+from itertools import count
 from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
@@ -32,7 +33,9 @@ from app.orchestration.manifests.event import read_note
 from app.orchestration.manifests.extra import with_bookkeeping
 from app.orchestration.manifests.render import to_document
 from app.orchestration.manifests.strict import drop_unknown_fields
+from app.orchestration.manifests.validation import validate
 from app.orchestration.objects.event import Event
+from app.orchestration.objects.hashing import suffix
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import Pod
@@ -55,11 +58,13 @@ from app.orchestration.store.responses import (
 )
 from app.orchestration.store.service_accounts import account_warnings, with_stored_account
 from app.orchestration.store.services import admit_service, service_warnings
-from app.orchestration.store.warnings import write_warnings
+from app.orchestration.store.warnings import leniency_warnings, write_warnings
 from app.vocabulary.replicated import Outcome
 
 if TYPE_CHECKING:
     from app.orchestration.store import ObjectStore
+
+GENERATED_PREFIX_MAX = 58
 
 
 def execute(store: ObjectStore, slot: int, op: ApiWrite) -> Outcome:
@@ -108,6 +113,7 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
     new = read_object(document) if old is None or current is None else read_changed(old, current, document)
     if request.kind != new.KIND:
         raise bad_value("kind", new.KIND, request.kind)
+    new = _validated(store, op, new, document, current)
     warnings += admit_definition(store, old, new, document)
     if type(new) is Pod and (old is None or new.spec is not old.spec):  # type: ignore[attr-defined]
         new = replace(new, spec=with_default_toleration(new.spec, op.toleration_us))
@@ -115,6 +121,7 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         new = admit_service(store, old, new)
         warnings += service_warnings(new)
     warnings += account_warnings(store, old, new)
+    warnings += leniency_warnings(request, old, new)
     outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))
     if outcome.status != "ok":
         return outcome
@@ -126,6 +133,32 @@ def _write_pod_status(store: ObjectStore, old: Pod, new: Pod) -> Outcome:
     if new == old:
         return Outcome("ok", write_result(old))
     return Outcome("ok", write_result(new, "configured"), (store.put(new),))
+
+
+def _validated(
+    store: ObjectStore,
+    op: ApiWrite,
+    new: KubeObject,
+    document: dict[str, Any],
+    current: dict[str, Any] | None,
+) -> KubeObject:
+    """Apply the rules that the requests of older runs did not pass. Admission has validated a creation already."""
+    if not op.request.full_validation:
+        return new
+    if op.request.verb != CREATE:
+        validate(document, current)
+    return new if new.metadata.name else _with_generated_name(store, new, op.uid)
+
+
+def _with_generated_name(store: ObjectStore, new: KubeObject, uid: str) -> KubeObject:
+    """Append five characters to `generateName`. They follow from the UID, so a retry gets the same name."""
+    prefix = new.metadata.generate_name[:GENERATED_PREFIX_MAX]
+    for attempt in count():
+        named = replace(new, metadata=replace(new.metadata, name=prefix + suffix(f"{uid} {attempt}")))
+        existing = store.get(new.KIND, named.key)
+        if existing is None or existing.metadata.uid == uid:
+            break
+    return named
 
 
 def _with_owners(request: ApiRequest, current: dict[str, Any], new: KubeObject) -> KubeObject:

@@ -15,6 +15,7 @@ from app.orchestration.manifests.incoming import SERVER_METADATA, check_bounds
 from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED, encode_last_applied
 from app.orchestration.manifests.render import resource_version
 from app.orchestration.manifests.scale import scale_of, with_scale
+from app.orchestration.manifests.strict import check_fields
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.status import ApiError
 from app.orchestration.store.definitions import is_namespaced
@@ -105,8 +106,24 @@ def _status(current: Document, change: Callable[[Document], Document]) -> Docume
     return rest if status is None else {**rest, "status": status}
 
 
+def _resize(current: Document, change: Callable[[Document], Document]) -> Document:
+    """Take only the resources from a changed pod."""
+    written = change(current)
+    check_fields({**written, "apiVersion": "v1", "kind": "Pod"})
+    spec, wanted = dict(current["spec"]), written.get("spec") or {}
+    for group in [name for name in ("initContainers", "containers") if name in spec]:
+        by_name = {one.get("name"): one for one in wanted.get(group) or () if one}
+        if list(by_name) != [one["name"] for one in spec[group]]:
+            raise ApiError(
+                "Invalid", f"spec.{group}: Forbidden: containers may not be added or removed on resize"
+            )
+        spec[group] = [{**one, "resources": by_name[one["name"]].get("resources")} for one in spec[group]]
+    return {**current, "spec": {**spec, "resources": wanted.get("resources")}}
+
+
 _SUBRESOURCES: dict[str, Callable[[Document, Callable[[Document], Document]], Document]] = {
     "": lambda current, change: change(current),
+    "resize": _resize,
     "status": _status,
     "scale": lambda current, change: with_scale(current, change(scale_of(current))),
 }

@@ -12,6 +12,7 @@ from typing import Any, get_args, get_origin
 import msgspec
 from msgspec.structs import replace
 
+from app.orchestration.manifests.extra import decode_extra
 from app.orchestration.manifests.render import to_document
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import KubeObject, KubeStruct, plain
@@ -32,6 +33,14 @@ _POD = (
     "`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing"
     " tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)"
 )
+_MUTABLE_IN_POD = (
+    "activeDeadlineSeconds",
+    "affinity",
+    "nodeSelector",
+    "resources",
+    "schedulingGates",
+    "tolerations",
+)
 _STATEFUL_SET = (
     "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
     " 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are"
@@ -41,6 +50,13 @@ _CLAIM = (
     "spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound"
     " claims"
 )
+_IMMUTABLE_CONTENT = {
+    "ClusterRoleBinding.rbac.authorization.k8s.io": ("roleRef",),
+    "IngressClass.networking.k8s.io": ("spec", "controller"),
+    "RoleBinding.rbac.authorization.k8s.io": ("roleRef",),
+    "RuntimeClass.node.k8s.io": ("handler",),
+}
+"""The immutable field of each kind without a struct."""
 
 
 def forbidden_change(old: KubeObject, new: KubeObject) -> str:
@@ -91,8 +107,8 @@ def _compare(old: Any, new: Any, path: tuple[str, ...], where: str) -> str:
 
 
 def _field(value: Any, name: str) -> Any:
-    if value is None or isinstance(value, dict):
-        return (value or {}).get(name)
+    if not isinstance(value, KubeStruct):
+        return value.get(name) if isinstance(value, dict) else None
     struct: Any = type(value)
     return getattr(value, declarations(struct)[name].attribute)
 
@@ -146,8 +162,11 @@ def _pod(old: Pod, new: Pod) -> str:
         if gate.name not in gates:
             why = f"only deletion is allowed, but found new scheduling gate '{gate.name}'"
             return f"spec.schedulingGates: Forbidden: {why}"
-    if any(toleration not in after.tolerations for toleration in before.tolerations):
+    kept = [replace(one, toleration_seconds=None) for one in after.tolerations]
+    if any(replace(one, toleration_seconds=None) not in kept for one in before.tolerations):
         return "spec.tolerations: Forbidden: existing toleration can not be modified except its tolerationSeconds"
+    if why := _deadline(before.active_deadline_seconds, after.active_deadline_seconds):
+        return why
     allowed = _with_images(before, after)
     if is_resize(before, after):
         refused = resize_error(old, new)
@@ -159,11 +178,34 @@ def _pod(old: Pod, new: Pod) -> str:
         active_deadline_seconds=after.active_deadline_seconds,
         tolerations=after.tolerations,
         scheduling_gates=after.scheduling_gates,
+        extra=after.extra,
     )
     if before.scheduling_gates:
         # The node selector and affinity of a gated pod are mutable.
         allowed = replace(allowed, node_selector=after.node_selector, affinity=after.affinity)
-    return "" if allowed == after else _POD
+    return "" if allowed == after and (before.extra == after.extra or _fixed(old) == _fixed(new)) else _POD
+
+
+def _deadline(before: int | None, after: int | None) -> str:
+    if before is None or (after is not None and after <= before):
+        return ""
+    if after is None:
+        return "spec.activeDeadlineSeconds: Invalid value: null: must not update from a positive integer to nil value"
+    return f"spec.activeDeadlineSeconds: Invalid value: {after}: must be less than or equal to previous value"
+
+
+def _fixed(pod: Pod) -> dict[str, Any]:
+    """Return the spec without its mutable fields. It is rendered, because defaults may or may not be stored."""
+    spec = {name: value for name, value in to_document(pod)["spec"].items() if name not in _MUTABLE_IN_POD}
+    for group in ("initContainers", "containers"):
+        spec[group] = [{**container, "image": "", "resources": None} for container in spec.get(group, ())]
+    return spec
+
+
+def _unmodelled(obj: KubeObject, *mutable: str) -> dict[str, Any]:
+    """Return the unmodelled fields of an object's spec, except the mutable ones."""
+    spec = decode_extra(obj.metadata.extra).get("spec", {})
+    return {name: value for name, value in spec.items() if name not in mutable}
 
 
 def _with_images(before: PodSpec, after: PodSpec) -> PodSpec:
@@ -193,11 +235,15 @@ def _claim(old: PersistentVolumeClaim, new: PersistentVolumeClaim) -> str:
         if new.spec.size < old.spec.size:
             return "spec.resources.requests.storage: Forbidden: field can not be less than status.capacity"
         before = replace(before, resources=new.spec.resources)
-    return "" if before == new.spec else _CLAIM
+    sources = [_unmodelled(claim, "volumeAttributesClassName") for claim in (old, new)]
+    return "" if before == new.spec and sources[0] == sources[1] else _CLAIM
 
 
 def _volume(old: PersistentVolume, new: PersistentVolume) -> str:
-    if old.spec.csi != new.spec.csi:
+    sources = [
+        _unmodelled(volume, "mountOptions", "volumeAttributesClassName", "claimRef") for volume in (old, new)
+    ]
+    if old.spec.csi != new.spec.csi or sources[0] != sources[1]:
         return (
             "spec.persistentvolumesource: Forbidden: spec.persistentvolumesource is immutable after creation"
         )
@@ -208,6 +254,7 @@ def _volume(old: PersistentVolume, new: PersistentVolume) -> str:
 
 def _storage_class(old: StorageClass, new: StorageClass) -> str:
     for field, before, after in (
+        ("parameters", *(decode_extra(one.metadata.extra).get("parameters") or {} for one in (old, new))),
         ("provisioner", old.provisioner, new.provisioner),
         ("reclaimPolicy", old.reclaim_policy, new.reclaim_policy),
     ):
@@ -217,6 +264,9 @@ def _storage_class(old: StorageClass, new: StorageClass) -> str:
 
 
 def _unstructured(old: Unstructured, new: Unstructured) -> str:
+    if path := _IMMUTABLE_CONTENT.get(old.KIND):
+        why = _compare(old.content, new.content, path, "")
+        return why.replace(IMMUTABLE, "cannot change roleRef") if path == ("roleRef",) else why
     if old.KIND not in ("ConfigMap", "Secret"):
         return ""
     if old.KIND == "Secret":

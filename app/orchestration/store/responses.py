@@ -88,7 +88,9 @@ _PROBLEMS = {
 
 def rejected(kind: str, name: str, refused: Refused) -> Outcome:
     """Report a validation error. The details let the edge phrase it like errors that it finds itself."""
-    problem = _PROBLEMS.get(refused.code, "Invalid value").format_map(refused.fields)
+    problem = refused.fields.get("problem") or _PROBLEMS.get(refused.code, "Invalid value").format_map(
+        refused.fields
+    )
     message = f'{kind.partition(".")[0]} "{name}" is invalid: {refused.fields["where"]}: {problem}'
     # The details are logged. Translation hints are left out, as in the logs of stored runs.
     fields = {name: value for name, value in refused.fields.items() if not name.startswith("expected")}

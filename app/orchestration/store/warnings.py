@@ -2,12 +2,19 @@
 
 from __future__ import annotations
 
+from app.orchestration.commands import APPLY, CREATE, ApiRequest
 from app.orchestration.containers import command_warnings
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.namespace import Namespace
-from app.orchestration.objects.pod import template_of
+from app.orchestration.objects.pod import Pod, template_of
 from app.orchestration.store.pod_security import namespace_warnings, template_warnings
+from app.orchestration.store.resize import is_resize
 from app.orchestration.store.tables import Tables
+
+IMAGE_WARNING = "a container has no image, which Kubernetes would reject"
+RESIZE_WARNING = (
+    "Kubernetes rejects this update: it changes the resources of a pod only with --subresource=resize"
+)
 
 
 def write_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> list[str]:
@@ -23,3 +30,13 @@ def write_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> li
     in_job = new.KIND in ("Job", "CronJob")
     known = [] if before is None else command_warnings(before, in_job)
     return warnings + [warning for warning in command_warnings(template, in_job) if warning not in known]
+
+
+def leniency_warnings(request: ApiRequest, old: KubeObject | None, new: KubeObject) -> list[str]:
+    """Return warnings about a write that Synod accepts although Kubernetes would not."""
+    template = template_of(new) if request.verb in (APPLY, CREATE) else None
+    if template and not all(one.image for one in (*template.spec.init_containers, *template.spec.containers)):
+        return [IMAGE_WARNING]
+    if not request.full_validation or request.subresource or type(old) is not Pod or type(new) is not Pod:
+        return []
+    return [RESIZE_WARNING] if is_resize(old.spec, new.spec) else []

@@ -5,8 +5,8 @@ from __future__ import annotations
 from contextlib import suppress
 
 from app.orchestration.controllers.deployment.revisions import find_new
-from app.orchestration.controllers.hashing import template_hash
 from app.orchestration.fields import ManifestError
+from app.orchestration.objects.hashing import template_hash
 from app.orchestration.objects.job import read_indexes
 from app.orchestration.objects.meta import IMPORTED_UID, JOB_TRACKING, key_of
 from app.orchestration.objects.replica_set import POD_TEMPLATE_HASH

@@ -14,7 +14,6 @@ from app.orchestration.controllers.deployment.revisions import (
     sync_new_replica_set,
 )
 from app.orchestration.controllers.deployment.rolling import ReplicaSetSummary
-from app.orchestration.controllers.hashing import fnv32a, safe_encode
 from app.orchestration.objects.deployment import (
     REVISION,
     Deployment,
@@ -22,6 +21,7 @@ from app.orchestration.objects.deployment import (
     DeploymentStrategy,
     RollingUpdateDeployment,
 )
+from app.orchestration.objects.hashing import fnv32a, safe_encode
 from app.orchestration.objects.meta import ObjectMeta
 from app.orchestration.objects.pod import Container, PodSpec, PodTemplate
 from app.orchestration.objects.replica_set import ReplicaSet

@@ -153,7 +153,10 @@ def test_volume_zone(labels: dict[str, str], expected: list[str]) -> None:
 
 def test_read_write_once_pod_claim_is_exclusive() -> None:
     alone, shared = claim("alone", mode="ReadWriteOncePod"), claim("shared")
-    in_use = "node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode"
+    in_use = (
+        "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode"
+        " already in-use by another pod"
+    )
     view = cluster(alone, shared, a=mounting("other", "alone", "shared"))
     assert filter_reasons("VolumeRestrictions", view, "alone") == [in_use, in_use]
     assert filter_reasons("VolumeRestrictions", view, "shared") == ["", ""]

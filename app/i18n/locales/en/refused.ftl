@@ -129,6 +129,7 @@ refused-manifest-unknown-field = { OPTIONAL($line, before: "Line ", after: ": ")
 refused-manifest-unsupported = { OPTIONAL($line, before: "Line ", after: ": ") }{ $where } is not supported by this cluster; remove it
 refused-manifest-not-found = { OPTIONAL($line, before: "Line ", after: ": ") }{ $where }: Not found: { $value }. Available: { $allowed }
 refused-manifest-schedule = { OPTIONAL($line, before: "Line ", after: ": ") }{ $where }: { $why }
+refused-manifest-invalid = { OPTIONAL($line, before: "Line ", after: ": ") }{ $where }: { $problem }
 refused-manifest-base64 = { OPTIONAL($line, before: "Line ", after: ": ") }{ $where } is not valid Base64
 refused-manifest-too-large = { OPTIONAL($line, before: "Line ", after: ": ") }{ $where } has { $size } bytes; the limit is { $high }
 refused-manifest-missing = { OPTIONAL($line, before: "Line ", after: ": ") }{ $where } is missing

@@ -132,6 +132,7 @@ refused-manifest-unknown-field = { OPTIONAL($line, before: "第 ", after: " 行�
 refused-manifest-unsupported = { OPTIONAL($line, before: "第 ", after: " 行：") }此集群不支持 { $where }；请去掉它
 refused-manifest-not-found = { OPTIONAL($line, before: "第 ", after: " 行：") }{ $where }: Not found: { $value }；现有 { $allowed }
 refused-manifest-schedule = { OPTIONAL($line, before: "第 ", after: " 行：") }{ $where }: { $why }
+refused-manifest-invalid = { OPTIONAL($line, before: "第 ", after: " 行：") }{ $where } 未通过校验：{ $problem }
 refused-manifest-base64 = { OPTIONAL($line, before: "第 ", after: " 行：") }{ $where } 不是有效的 Base64
 refused-manifest-too-large = { OPTIONAL($line, before: "第 ", after: " 行：") }{ $where } 有 { $size } 字节，上限为 { $high } 字节
 refused-manifest-missing = { OPTIONAL($line, before: "第 ", after: " 行：") }缺少 { $where }

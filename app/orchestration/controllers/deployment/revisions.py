@@ -13,8 +13,8 @@ from msgspec.structs import replace
 
 from app.orchestration.controllers.deployment.bounds import max_surge
 from app.orchestration.controllers.deployment.rolling import ReplicaSetSummary
-from app.orchestration.controllers.hashing import template_hash
 from app.orchestration.objects.deployment import REVISION, Deployment
+from app.orchestration.objects.hashing import template_hash
 from app.orchestration.objects.meta import ObjectMeta, owner_of
 from app.orchestration.objects.pod import PodTemplate
 from app.orchestration.objects.replica_set import POD_TEMPLATE_HASH, ReplicaSet, ReplicaSetSpec

@@ -22,7 +22,9 @@ from app.orchestration.scheduler.snapshot import Snapshot
 
 REFUSAL = Status(
     Code.UNSCHEDULABLE,
-    ("node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode",),
+    (
+        "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod",
+    ),
 )
 
 NO_DISK = Status(Code.UNSCHEDULABLE, ("node(s) had no available disk",))

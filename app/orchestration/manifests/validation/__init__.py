@@ -1,0 +1,108 @@
+"""The API server's validation of the fields that the simulation does not use, and of the kinds that it only stores.
+
+Rules are declared per Kubernetes type (see `known_fields.json`), so they apply wherever the type occurs. The readers of
+the structs decide whether an object can be simulated, and always run. These rules decide whether Kubernetes would accept
+it, and run only for new input: recorded commands and imported objects skip them.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from app.orchestration.fields import ManifestError
+from app.orchestration.manifests.convert import convert
+from app.orchestration.manifests.strict import known_fields
+from app.orchestration.manifests.validation import access, containers, networking, pods, policies, storage
+from app.orchestration.manifests.validation.errors import Check, Document, describe, invalid, required
+from app.orchestration.manifests.validation.values import any_quantity
+from app.orchestration.objects.rules import Rule
+
+ERRORS_MAX = 20
+_MODULES = (access, containers, networking, pods, policies, storage)
+RULES: dict[str, Mapping[str, Rule]] = {
+    name: one for module in _MODULES for name, one in module.RULES.items()
+}
+"""The rules of each type's fields. The reader of a list of scalars is applied to each item."""
+CHECKS: dict[str, Check] = {name: one for module in _MODULES for name, one in module.CHECKS.items()}
+"""The checks of each type that involve several fields."""
+_SCALARS: dict[str, Any] = {"text": str, "integer": int, "boolean": bool}
+
+
+def validate(written: Document, current: Document | None = None, needs_images: bool = True) -> None:
+    """Raise ManifestError if Kubernetes would reject the document. The field `others` has further errors, one per line.
+
+    Errors that the `current` version of the object has too are ignored, so that it can still be updated.
+    """
+    errors = {describe(error): error for error in _errors(written)}
+    for known in map(describe, _errors(current) if errors and current else ()):
+        errors.pop(known, None)
+    lines = [line for line in errors if needs_images or not line.endswith("].image: Required value")]
+    if lines:
+        first = errors[lines[0]]
+        if len(lines) > 1:
+            first.refused.fields["others"] = "\n".join(lines[1:ERRORS_MAX])
+        raise first
+
+
+def _errors(written: Document) -> list[ManifestError]:
+    # An Ingress of an older API version is stored unconverted.
+    document = written if written.get("kind") == "Ingress" else convert(written)
+    kind = known_fields().kinds.get(f"{document.get('apiVersion')} {document.get('kind')}")
+    errors: list[ManifestError] = []
+    if kind is not None and document["kind"] != "CustomResourceDefinition":
+        _visit({"spec": {}, **document, "status": None}, kind.type, "", errors)
+    return errors
+
+
+def _visit(value: Any, kind: str, where: str, errors: list[ManifestError]) -> Any:
+    """Validate a value, and return it without nulls. As in Go, a null or mistyped value is the zero value of its type."""
+    if kind.startswith("[]"):
+        items = value if isinstance(value, list) else ()
+        return [_visit(item, kind[2:], f"{where}[{at}]", errors) for at, item in enumerate(items)]
+    if kind.startswith("{}"):
+        pairs = value.items() if isinstance(value, dict) else ()
+        return {key: _visit(item, kind[2:], f"{where}[{key}]", errors) for key, item in pairs}
+    if kind in _SCALARS:
+        value = int(value) if kind == "integer" and isinstance(value, float) else value
+        return value if isinstance(value, _SCALARS[kind]) else _SCALARS[kind]()
+    if kind == "quantity":
+        _read(Rule(any_quantity), "0" if value is None else value, where, errors)
+        return str(value or 0)
+    if kind not in known_fields().types:
+        return value
+    return _visit_object(value if isinstance(value, dict) else {}, kind, where, errors)
+
+
+def _visit_object(value: Document, kind: str, where: str, errors: list[ManifestError]) -> Document:
+    types, prefix = known_fields().types[kind], f"{where}." if where else ""
+    fields = {
+        name: _visit(item, types[name], prefix + name, errors)
+        for name, item in value.items()
+        if item is not None and name in types
+    }
+    for name, rule in RULES.get(kind, {}).items():
+        item, path = fields.get(name), prefix + name
+        if item is None or (item in ("", []) and not rule.nullable):
+            errors += [required(path)] if rule.required else []
+        elif isinstance(item, list) and types[name].startswith("[]"):
+            for at, one in enumerate(item):
+                _read(rule, one, f"{path}[{at}]", errors)
+        elif item == "" and rule.read is None:
+            errors.append(invalid(path, item, "must not be empty"))
+        else:
+            _read(rule, item, path, errors)
+    try:
+        for error in CHECKS[kind](fields, where) if kind in CHECKS else ():
+            errors.append(error)
+    except ManifestError as error:
+        errors.append(error)
+    return fields
+
+
+def _read(rule: Rule, value: Any, where: str, errors: list[ManifestError]) -> None:
+    try:
+        if rule.read:
+            rule.read(value, where)
+    except ManifestError as error:
+        errors.append(error)
