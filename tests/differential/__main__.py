@@ -10,6 +10,7 @@ from pathlib import Path
 
 from app import ROOT
 from tests.differential import drains
+from tests.differential.api import compare_api
 from tests.differential.control_plane import missing_programs
 from tests.differential.custom_resources import compare_custom_resources
 from tests.differential.pod_security import compare_pod_security
@@ -54,6 +55,7 @@ COMPARISONS = (
     compare_pod_security,
     compare_custom_resources,
     compare_services,
+    compare_api,
 )
 
 

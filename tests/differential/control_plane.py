@@ -98,8 +98,8 @@ class ControlPlane:
 
 
 @contextmanager
-def control_plane() -> Iterator[ControlPlane]:
-    """Run an empty control plane in a private directory.
+def control_plane(controllers: bool = True) -> Iterator[ControlPlane]:
+    """Run an empty control plane in a private directory. Without `controllers`, it has only etcd and the API server.
 
     By default the Kubernetes programs listen on every interface. Here the API server binds to loopback and the others
     open no port. Webhooks are off, so that no object can make the API server open a connection.
@@ -112,12 +112,15 @@ def control_plane() -> Iterator[ControlPlane]:
         stack.enter_context(_running(directory, _etcd(store, peer)))
         check_alive = stack.enter_context(_running(directory, _api_server(plane, store)))
         wait_until(lambda: check_alive() or plane.is_ready(), "the API server is ready")
+        if not controllers:
+            yield plane
+            return
         common = "--kubeconfig kubeconfig --secure-port 0 --leader-elect=false --kube-api-qps 200 --kube-api-burst 400"
         stack.enter_context(_running(directory, f"kube-scheduler {common}"))
         # No kubelet renews a lease, so the grace period must outlast the comparison.
-        controllers = "--node-monitor-grace-period 240h --flex-volume-plugin-dir flex"
+        nodes = "--node-monitor-grace-period 240h --flex-volume-plugin-dir flex"
         keys = "--service-account-private-key-file key.pem --root-ca-file cert.pem"
-        stack.enter_context(_running(directory, f"kube-controller-manager {common} {controllers} {keys}"))
+        stack.enter_context(_running(directory, f"kube-controller-manager {common} {nodes} {keys}"))
         yield plane
 
 
