@@ -29,6 +29,7 @@ budget_option = click.option("--budget", type=click.IntRange(1, 1 << 53))
 @command("check")
 @click.argument("history", metavar="HISTORY")
 @click.option("--model")
+@click.option("--consistency-models", metavar="MODELS")
 @click.option("--init")
 @click.option("--cas-fail")
 @click.option("--read-null")
@@ -37,6 +38,7 @@ budget_option = click.option("--budget", type=click.IntRange(1, 1 << 53))
 def check(
     history: str,
     model: str | None,
+    consistency_models: str | None,
     init: str | None,
     cas_fail: str | None,
     read_null: str | None,
@@ -49,6 +51,7 @@ def check(
 
     metadata = read_metadata(history, optional=model is not None and init is not None)
     options = {"init": _json_or_text(init), "cas_fail": cas_fail, "read_null": read_null}
+    options["consistency_models"] = consistency_models
     metadata |= {name: value for name, value in options.items() if value is not None}
     checker, semantics = _load_model(model or metadata.get("model"), metadata, history)
     budget = budget or linearizability.BUDGET
@@ -159,6 +162,7 @@ def _print_suite(report: dict[str, Any], verdicts: dict[str, Any]) -> None:
 def _load_model(name: Any, metadata: dict[str, Any], history: str) -> tuple[Any, Any]:
     """Return the model with this name, and the semantics (initial state and so on) to check it with."""
     from app.checking.histories import HISTORY_CHECKERS
+    from app.checking.histories.isolation import with_consistency
     from app.checking.linearizability import MODELS, Semantics
 
     models: dict[str, Any] = {**MODELS, **HISTORY_CHECKERS}
@@ -175,6 +179,8 @@ def _load_model(name: Any, metadata: dict[str, Any], history: str) -> tuple[Any,
             **{key: metadata[key] for key in SEMANTICS_FIELDS if metadata.get(key) is not None}
         )
         model.start(semantics)
+        if (wanted := metadata.get("consistency_models")) is not None:
+            model = with_consistency(model, [name.strip() for name in str(wanted).split(",")])
     except (TypeError, ValueError) as error:
         raise CliError(f"{history}: {error}") from None
     return model, semantics

@@ -138,6 +138,21 @@ def test_set_anomalies_are_reported(tmp_path: Path) -> None:
     assert run(check_suite, str(tmp_path)).exit_code == 0
 
 
+@pytest.mark.parametrize(
+    ("model", "models", "status", "output"),
+    [
+        ("rw-register", "read-uncommitted, read-committed", 0, "read-committed"),
+        ("rw-register", "read-committed,snapshot-isolation", 1, "lost-update"),
+        ("rw-register", "causal", 2, "must be one of: read-uncommitted"),
+        ("set", "serializable", 2, "applies only to list-append and rw-register"),
+    ],
+)
+def test_strongest_consistency_model_is_checked(model: str, models: str, status: int, output: str) -> None:
+    history = "".join(f"{{:type :ok :process {n} :value [[:r 1 nil] [:w 1 {n}]]}}\n" for n in (1, 2))
+    result = run(check, "-", "--model", model, "--consistency-models", models, stdin=history)
+    assert (result.exit_code, output in result.output) == (status, True), result.output
+
+
 def test_the_help_names_every_model() -> None:
     names = re.findall(r"[a-z]+(?:-[a-z]+)*", translate("helptext-check--model"))
     assert {*names} - {"or"} == {*MODELS, *HISTORY_CHECKERS}
@@ -304,7 +319,7 @@ def test_rw_register_starts_from_init(init: str) -> None:
 @pytest.mark.parametrize("model", [*MODELS, *HISTORY_CHECKERS])
 def test_history_without_a_success_is_unknown(model: str, outcome: str) -> None:
     f = (MODELS | HISTORY_CHECKERS)[model].functions[0]
-    value = "[]" if f == "txn" else "1"
+    value = {"txn": "[]", "send": "[[:send 1 1]]"}.get(f, "1")
     status, report = check_text(edn_history((f":f :{f}", value, value)).replace(":ok", f":{outcome}"), model)
     assert (status, report["verdict"], report.get("linearizable")) == (3, "unknown", None)
     assert report["reason"].startswith("No operation succeeded")

@@ -7,15 +7,21 @@ from typing import Any
 from app.checking.histories.bank import Bank
 from app.checking.histories.base import Anomaly, Budget, HistoryChecker, InconclusiveError
 from app.checking.histories.counter import Counter
+from app.checking.histories.echo import Echo
+from app.checking.histories.kafka import Kafka
 from app.checking.histories.list_append import ListAppend
+from app.checking.histories.pn_counter import PnCounter
 from app.checking.histories.queue import Queue
 from app.checking.histories.rw_register import RwRegister
 from app.checking.histories.sets import GrowingSet
+from app.checking.histories.unique_ids import UniqueIds
 from app.checking.linearizability.checker import BUDGET
 from app.checking.linearizability.history import Operation, Semantics, has_success, hashable
 from app.i18n import translate
 
-_ALL: tuple[HistoryChecker, ...] = (GrowingSet(), Queue(), Counter(), Bank(), ListAppend(), RwRegister())
+_ALL: tuple[HistoryChecker, ...] = (
+    GrowingSet(), Queue(), Counter(), PnCounter(), Bank(), ListAppend(), RwRegister(), Echo(), UniqueIds(), Kafka(),
+)  # fmt: skip
 HISTORY_CHECKERS: dict[str, HistoryChecker] = {checker.name: checker for checker in _ALL}
 
 __all__ = ["HISTORY_CHECKERS", "Anomaly", "HistoryChecker", "InconclusiveError", "anomalies"]

@@ -30,9 +30,13 @@ Cycle = list[tuple[int, int]]
 
 
 class Graph:
-    """A dependency graph over transaction numbers."""
+    """A dependency graph over transaction numbers.
 
-    def __init__(self, size: int) -> None:
+    antidependencies: False for models that allow stale reads and lost updates. RW edges are then left out.
+    """
+
+    def __init__(self, size: int, antidependencies: bool = True) -> None:
+        self.antidependencies = antidependencies
         self.successors: list[dict[int, int]] = [{} for _ in range(size)]
 
     def junction(self) -> int:
@@ -42,7 +46,7 @@ class Graph:
 
     def add(self, source: int, target: int, kind: int) -> None:
         """Add an edge: `source` must precede `target`."""
-        if source != target:
+        if source != target and (kind != RW or self.antidependencies):
             self.successors[source][target] = self.successors[source].get(target, 0) | kind
 
 

@@ -14,6 +14,7 @@ from app.checking.histories.base import Anomaly
 from app.checking.histories.cycles import RW, WR, WW, Graph
 from app.checking.histories.transactions import (
     READ,
+    Snapshots,
     Transaction,
     Transactional,
     Writes,
@@ -77,6 +78,24 @@ class ListAppend(Transactional):
         yield from _check_append_order(transactions, longest)
         _add_dependencies(transactions, lists, writes, graph)
 
+    def snapshots(self, transactions: list[Transaction], writes: Writes) -> Snapshots:
+        """An observed append also shows which state its transaction started from."""
+        found: Snapshots = {one.number: [] for one in transactions if one.operation.outcome == OK}
+        longest: dict[Any, list[Any]] = {}
+        for transaction in transactions:
+            for read in transaction.reads:
+                value = read.value or []
+                longest[read.key] = max(longest.get(read.key, []), value, key=len)
+                writer = writes.committed[read.key, hashable(value[-1])].number if value else None
+                if writer != transaction.number:
+                    found[transaction.number].append((read.key, writer))
+        for key, value in longest.items():
+            writers = [writes.committed[key, hashable(element)].number for element in value]
+            for before, number in zip([None, *writers], writers, strict=False):
+                if before != number:
+                    found.setdefault(number, []).append((key, before))
+        return found
+
 
 def _check_internal(transaction: Transaction) -> Iterator[Anomaly]:
     """Yield the reads that contradict the transaction's own steps."""
@@ -95,7 +114,7 @@ def _check_internal(transaction: Transaction) -> Iterator[Anomaly]:
         if state != expected:
             description = translate("error-list-internal", key=repr(step.key), value=_abbreviate(state))
             yield Anomaly("internal", description, (transaction.operation,))
-        elif any(key == step.key and value in state for key, value in later):
+        if any(key == step.key and value in state for key, value in later):
             yield Anomaly(
                 "future-read", translate("error-list-future", key=repr(step.key)), (transaction.operation,)
             )

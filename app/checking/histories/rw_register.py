@@ -13,10 +13,11 @@ from math import inf
 from typing import Any
 
 from app.checking.histories.base import Anomaly, Budget, InconclusiveError
-from app.checking.histories.cycles import RW, WR, Graph
+from app.checking.histories.cycles import RW, WR, WW, Graph
 from app.checking.histories.serial_order import INITIAL, Access, SerialOrderSearch
 from app.checking.histories.transactions import (
     READ,
+    Snapshots,
     Step,
     Transaction,
     Transactional,
@@ -54,12 +55,25 @@ class RwRegister(Transactional):
 
     def check_reads(self, transactions: list[Transaction], writes: Writes, graph: Graph) -> Iterator[Anomaly]:
         for transaction in transactions:
-            yield from _check_reads(transaction, writes)
+            if graph.antidependencies:
+                yield from _check_reads(transaction, writes)
+            elif transaction.operation.outcome == OK:
+                yield from _check_unrepeatable_reads(transaction, writes, graph)
         writers = _writers(transactions)
         for version, readers in _readers(transactions).items():
             if version[1] is None and version in writes.committed:
                 raise InconclusiveError(translate("error-initial-write", key=repr(version[0])))
             yield from _add_version_dependencies(version, readers, writers.get(version[0], {}), writes, graph)
+
+    def snapshots(self, transactions: list[Transaction], writes: Writes) -> Snapshots:
+        found: Snapshots = {one.number: [] for one in transactions if one.operation.outcome == OK}
+        for version, readers in _readers(transactions).items():
+            writer = None if version[1] is None else writes.committed[version].number
+            if writer is not None:
+                found.setdefault(writer, [])
+            for reader in readers:
+                found[reader.number].append((version[0], writer))
+        return found
 
     def order_versions(
         self, transactions: list[Transaction], writes: Writes, graph: Graph, timed: bool
@@ -187,6 +201,30 @@ def _check_reads(transaction: Transaction, writes: Writes) -> Iterator[Anomaly]:
             )
         yield from check_writer(transaction, key, value, writes)
         yield from check_intermediate(transaction, key, value, writes)
+
+
+def _check_unrepeatable_reads(transaction: Transaction, writes: Writes, graph: Graph) -> Iterator[Anomaly]:
+    """Check every read and add its dependency, for models in which two reads of a key may differ.
+
+    As in Maelstrom, a transaction's write is assumed to follow the versions that it has read before.
+    """
+    last_write = {step.key: at for at, step in enumerate(transaction.steps) if step.f != READ}
+    written: dict[Version, None] = {}
+    for at, step in enumerate(transaction.steps):
+        version = (step.key, hashable(step.value))
+        if step.f != READ:
+            written[version] = None
+        if step.value is None or version in written:
+            continue
+        writer = writes.committed.get(version)
+        if writer is transaction:
+            description = translate("error-register-future", value=repr(step.value), key=repr(step.key))
+            yield Anomaly("future-read", description, (transaction.operation,))
+        yield from check_writer(transaction, step.key, step.value, writes)
+        yield from check_intermediate(transaction, step.key, step.value, writes)
+        if writer is not None:
+            overwrites = last_write.get(step.key, -1) > at and version not in writes.intermediate
+            graph.add(writer.number, transaction.number, WR | WW if overwrites else WR)
 
 
 def _add_version_dependencies(

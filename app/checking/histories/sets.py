@@ -17,7 +17,7 @@ class GrowingSet(HistoryChecker):
     `unexpected`: read before it was added.
     `duplicated`: returned twice by one read.
 
-    Elements are never removed, so only the last read determines losses. Earlier reads may be stale.
+    Elements are never removed, so only the last read and those marked as final determine losses. Others may be stale.
     """
 
     name = "set"
@@ -54,26 +54,34 @@ class GrowingSet(HistoryChecker):
             if operation.f != "read" and operation.outcome != FAIL:
                 adds.setdefault(hashable(operation.value), []).append(operation)
         initial = {hashable(element): element for element in self.start(semantics)}
-        last = max(reads, key=lambda read: read.invoked)
-        seen_before_last: set[Any] = set()
+        first_read: dict[Any, int] = {}
+        for read in sorted(reads, key=_end):
+            for element in read.result:
+                first_read.setdefault(hashable(element), _end(read))
         for read in reads:
-            elements = [hashable(element) for element in read.result]
-            yield from _check_read(read, elements, adds, initial)
-            if _end(read) < last.invoked:
-                seen_before_last.update(elements)
-        final_elements = {hashable(element) for element in last.result}
-        for element, original in initial.items():
-            if element not in final_elements:
-                yield Anomaly("lost", translate("error-set-initial-lost", value=repr(original)), (last,))
-        for element, attempts in adds.items():
-            acknowledged = [
-                operation
-                for operation in attempts
-                if operation.outcome == OK and _end(operation) < last.invoked
-            ]
-            if element not in final_elements and (acknowledged or element in seen_before_last):
-                add = (acknowledged or attempts)[0]
-                yield Anomaly("lost", translate("error-set-lost", value=repr(add.value)), (add, last))
+            yield from _check_read(read, [hashable(element) for element in read.result], adds, initial)
+        last = max(reads, key=lambda read: read.invoked)
+        reported: set[str] = set()
+        for read in (last, *(read for read in reads if read.final)):
+            for anomaly in _losses(read, adds, initial, first_read):
+                if anomaly.description not in reported:
+                    reported.add(anomaly.description)
+                    yield anomaly
+
+
+def _losses(
+    read: Operation, adds: dict[Any, list[Operation]], initial: dict[Any, Any], first_read: dict[Any, int]
+) -> Iterator[Anomaly]:
+    """Yield the elements that a final read lacks. first_read: when a read first returned each element."""
+    elements = {hashable(element) for element in read.result}
+    for element, original in initial.items():
+        if element not in elements:
+            yield Anomaly("lost", translate("error-set-initial-lost", value=repr(original)), (read,))
+    for element, attempts in adds.items():
+        acknowledged = [add for add in attempts if add.outcome == OK and _end(add) < read.invoked]
+        if element not in elements and (acknowledged or first_read.get(element, read.invoked) < read.invoked):
+            add = (acknowledged or attempts)[0]
+            yield Anomaly("lost", translate("error-set-lost", value=repr(add.value)), (add, read))
 
 
 def _check_read(

@@ -19,6 +19,8 @@ from app.i18n import translate
 READ = "r"
 Version = tuple[Any, Any]
 """(key, value). The values written to a key are unique, so a read identifies its writer."""
+Snapshots = dict[int, list[tuple[Any, int | None]]]
+"""For each transaction that committed: the keys whose state it is known to have started from, with their last writers."""
 
 
 class Step(Struct, frozen=True, gc=False):
@@ -101,27 +103,35 @@ class Transactional(HistoryChecker):
     def _is_step(self, step: Any) -> bool:
         return isinstance(step, list) and len(step) == 3 and step[0] in (READ, self.write)
 
-    def check(self, operations: list[Operation], semantics: Semantics, budget: Budget) -> Iterator[Anomaly]:
+    def parse(self, operations: list[Operation], semantics: Semantics) -> tuple[list[Transaction], Writes]:
+        """Return the transactions that may have committed, and all writes."""
         transactions: list[Transaction] = []
         failed: list[Transaction] = []
         for operation in operations:
             group = failed if operation.outcome == FAIL else transactions
             group.append(Transaction(len(group), operation, self.call(operation, semantics)))
-        writes = Writes(transactions, failed)
+        return transactions, Writes(transactions, failed)
+
+    def check(self, operations: list[Operation], semantics: Semantics, budget: Budget) -> Iterator[Anomaly]:
+        transactions, writes = self.parse(operations, semantics)
         graph = Graph(len(transactions))
         found = list(self.check_reads(transactions, writes, graph))
-        cycles, timed = list(_cycles(graph, transactions)), _is_timed(operations)
+        cycles, timed = list(cycle_anomalies(graph, transactions)), _is_timed(operations)
         if not cycles:
             if timed:
                 _add_real_time_edges(transactions, graph)
             for earlier, later in () if timed else process_order(transactions):
                 graph.add(earlier.number, later.number, REAL_TIME)
             self.order_versions(transactions, writes, graph, timed)
-            cycles = list(_cycles(graph, transactions, "-realtime" if timed else "-process"))
+            cycles = list(cycle_anomalies(graph, transactions, "-realtime" if timed else "-process"))
         yield from (found + cycles) or self.search(transactions, writes, timed, budget)
 
     def check_reads(self, transactions: list[Transaction], writes: Writes, graph: Graph) -> Iterator[Anomaly]:
         """Yield the anomalies of individual reads, and add the dependencies to the graph."""
+        raise NotImplementedError
+
+    def snapshots(self, transactions: list[Transaction], writes: Writes) -> Snapshots:
+        """Return what each committed transaction saw. `check_reads` must have found nothing."""
         raise NotImplementedError
 
     def order_versions(
@@ -141,7 +151,7 @@ def _is_timed(operations: list[Operation]) -> bool:
     return all(operation.returned != operation.invoked for operation in operations)
 
 
-def _cycles(graph: Graph, transactions: list[Transaction], suffix: str = "") -> Iterator[Anomaly]:
+def cycle_anomalies(graph: Graph, transactions: list[Transaction], suffix: str = "") -> Iterator[Anomaly]:
     for name, cycle in anomalies(graph):
         names = [f"T{position}" for position in range(1, len(cycle) + 1)]
         steps = zip(names, cycle, [*names[1:], names[0]], strict=True)
@@ -164,6 +174,8 @@ def process_order(transactions: list[Transaction]) -> Iterator[tuple[Transaction
 
 def add_antidependencies(readers: list[Transaction], writers: dict[int, Transaction], graph: Graph) -> None:
     """Make the distinct readers of a version precede all its overwriters, with a linear number of edges."""
+    if not graph.antidependencies:
+        return
     both = [transaction for transaction in readers if transaction.number in writers]
     for following in both[:2]:
         for transaction in readers:

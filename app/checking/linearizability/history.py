@@ -36,6 +36,7 @@ class Operation(Struct, frozen=True, gc=False):
     operation is in progress or if its outcome is unknown. It may then take effect at any later time, or never.
     outcome: OK, FAIL (it definitely had no effect; see also `Semantics.cas_fail`) or INFO (unknown).
     synthetic: it stands for the state before an exported time range, and no client performed it.
+    final: it is a read at the end of the test, after the replicas had time to converge.
     """
 
     index: int
@@ -48,6 +49,7 @@ class Operation(Struct, frozen=True, gc=False):
     returned: int | None
     outcome: str
     synthetic: bool = False
+    final: bool = False
 
 
 def has_success(operations: Iterable[Operation]) -> bool:

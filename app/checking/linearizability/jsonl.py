@@ -58,6 +58,7 @@ class _Line(msgspec.Struct):
     value: Any = None
     key: Any = None
     synthetic: Any = msgspec.field(default=False, name="synthetic?")
+    final: Any = msgspec.field(default=False, name="final?")
 
 
 Events = Iterator[tuple[int, _Line]]
@@ -263,6 +264,7 @@ class _Reader:
             returned,
             line.type,
             line.synthetic is True,
+            True in (line.final, invocation.final),
         )
         self._accept(number, operation)
 

@@ -68,6 +68,62 @@ def execute(call: Call, state: dict[str, Any]) -> dict[str, Any] | None:
     return state
 
 
+def _commits(calls: list[Call], step: Callable[[Call, list[Call]], bool]) -> Iterator[list[Call]]:
+    """Yield each commit order in which `step` accepts every transaction after those before it."""
+
+    def extend(order: list[Call], rest: list[Call]) -> Iterator[list[Call]]:
+        if all(call.outcome == "info" for call in rest):
+            yield order
+        for call in rest:
+            if step(call, order):
+                yield from extend([*order, call], [other for other in rest if other is not call])
+
+    return extend([], select(calls, "txn", "ok", "info"))
+
+
+def _states(order: list[Call]) -> list[dict[str, Any]]:
+    """Return the state before the first commit and after each."""
+    states: list[dict[str, Any]] = [{}]
+    for call in order:
+        states.append(execute(call._replace(outcome="info"), states[-1]) or {})
+    return states
+
+
+def _written(call: Call) -> set[Any]:
+    return {key for f, key, _ in call.value if f != "r"}
+
+
+def snapshot_isolated(calls: list[Call]) -> bool:
+    """Each transaction reads one earlier state, and no commit since then wrote one of its keys."""
+
+    def has_snapshot(call: Call, order: list[Call]) -> bool:
+        return any(
+            execute(call, state) is not None
+            and not any(_written(call) & _written(other) for other in order[at:])
+            for at, state in enumerate(_states(order))
+        )
+
+    return next(_commits(calls, has_snapshot), None) is not None
+
+
+def read_committed(calls: list[Call]) -> bool:
+    """Each read sees an earlier committed state, or the transaction's own writes so far."""
+
+    def reads_committed(call: Call, order: list[Call]) -> bool:
+        states = _states(order)
+        for at, (f, key, value) in enumerate(call.value):
+            if (
+                f == "r"
+                and call.outcome == "ok"
+                and (value or None) not in [state.get(key) for state in states]
+            ):
+                return False
+            states.append(_states([*order, call._replace(value=call.value[: at + 1])])[-1])
+        return True
+
+    return next(_commits(calls, reads_committed), None) is not None
+
+
 def eventual_set(calls: list[Call]) -> bool:
     """Each read is the result of some additions begun by then. The last contains all that was known before it."""
     reads, adds = select(calls, "read", "ok"), select(calls, "add", "ok", "info")

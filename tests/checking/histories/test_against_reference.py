@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from app.checking.histories import HISTORY_CHECKERS, InconclusiveError, anomalies
+from app.checking.histories.isolation import with_consistency
 from app.checking.histories.rw_register import RwRegister
 from app.checking.linearizability import BUDGET, Semantics
 from app.checking.linearizability.jsonl import read_events
@@ -27,10 +28,13 @@ REFERENCES: dict[str, Callable[[list[reference.Call]], bool]] = {
 }
 
 
-def verdict(model: str, events: list[dict[str, Any]], budget: int = BUDGET) -> str:
-    operations = read_events(enumerate(events, 1), HISTORY_CHECKERS[model], Semantics(), "event")
+def verdict(model: str, events: list[dict[str, Any]], budget: int = BUDGET, consistency: str = "") -> str:
+    checker = (
+        with_consistency(HISTORY_CHECKERS[model], [consistency]) if consistency else HISTORY_CHECKERS[model]
+    )
+    operations = read_events(enumerate(events, 1), checker, Semantics(), "event")
     try:
-        return "invalid" if anomalies(operations, HISTORY_CHECKERS[model], budget=budget) else "valid"
+        return "invalid" if anomalies(operations, checker, budget=budget) else "valid"
     except InconclusiveError:
         return "unknown"
 
@@ -39,6 +43,7 @@ def compare(
     model: str,
     is_valid: Callable[[list[reference.Call]], bool],
     convert: Callable[[list[dict[str, Any]]], list[dict[str, Any]]] = list,
+    consistency: str = "",
 ) -> None:
     verdicts: Counter[str] = Counter()
     for seed in range(HISTORIES):
@@ -48,14 +53,30 @@ def compare(
         expected = "unknown"
         if any(call.outcome == "ok" for call in informative):
             expected = "valid" if is_valid(calls) else "invalid"
-        assert verdict(model, convert(to_events(calls))) == expected, f"seed {seed}: {calls}"
+        assert verdict(model, convert(to_events(calls)), consistency=consistency) == expected, (
+            f"seed {seed}: {calls}"
+        )
         verdicts[expected] += 1
     assert min(verdicts["valid"], verdicts["invalid"]) > HISTORIES // 10
 
 
-@pytest.mark.parametrize("model", HISTORY_CHECKERS)
+@pytest.mark.parametrize("model", REFERENCES)
 def test_verdict_matches_the_reference(model: str) -> None:
     compare(model, REFERENCES[model])
+
+
+WEAKER: dict[str, Callable[[list[reference.Call]], bool]] = {
+    "read-committed": reference.read_committed,
+    "snapshot-isolation": reference.snapshot_isolated,
+    "serializable": lambda calls: reference.serializable(calls, reference.unordered),
+    "strong-session-serializable": lambda calls: reference.serializable(calls, reference.same_process),
+}
+
+
+@pytest.mark.parametrize("consistency", WEAKER)
+@pytest.mark.parametrize("model", ["list-append", "rw-register"])
+def test_weaker_consistency_model_matches_the_reference(model: str, consistency: str) -> None:
+    compare(model, WEAKER[consistency], consistency=consistency)
 
 
 @pytest.mark.parametrize("model", ["list-append", "rw-register"])

@@ -14,6 +14,7 @@ from hypothesis import strategies as st
 from app.checking.histories import HISTORY_CHECKERS, anomalies
 from app.checking.linearizability import Semantics
 from app.checking.linearizability.jsonl import read
+from tests.checking.histories.test_maelstrom_models import CASES as MAELSTROM_CASES
 
 CLIENTS, OPERATIONS = 4, 40
 PlannedOperation = tuple[str, Any, Callable[[], Any]]
@@ -171,4 +172,4 @@ def test_correct_service_has_no_anomalies(checker: str, seed: int) -> None:
 
 
 def test_every_checker_is_covered() -> None:
-    assert set(SERVICES) == set(HISTORY_CHECKERS)
+    assert {*SERVICES, *MAELSTROM_CASES} == set(HISTORY_CHECKERS)

@@ -164,7 +164,8 @@ def test_transactions_over_registers(history: list[Event], expected: list[str]) 
 
 
 def test_every_anomaly_has_an_example() -> None:
-    for checker, checked in HISTORY_CHECKERS.items():
+    for checker in {*(name for name, _, _ in PLAIN.values()), "list-append", "rw-register"}:
+        checked = HISTORY_CHECKERS[checker]
         tables = {"list-append": APPENDED, "rw-register": WRITTEN}
         expected = (
             [anomaly_names for _, anomaly_names in tables[checker].values()]
