@@ -11,14 +11,13 @@ from typing import Any, NamedTuple
 from msgspec import Struct
 
 from app.orchestration.container_command import unmodelled_fields
+from app.orchestration.objects.default_objects import ROOT_CA
 from app.orchestration.objects.pod import PodSpec
 
 Document = dict[str, Any]
 CONFIG_MAP, SECRET = "ConfigMap", "Secret"
 ENV_FROM = {"configMapRef": CONFIG_MAP, "secretRef": SECRET}
 VALUE_FROM = {"configMapKeyRef": CONFIG_MAP, "secretKeyRef": SECRET}
-ROOT_CA = "kube-root-ca.crt"
-"""The ConfigMap that every namespace has."""
 
 
 class Reference(NamedTuple):

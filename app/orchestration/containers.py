@@ -35,6 +35,8 @@ from app.vocabulary.durations import duration_to_us
 
 BUILT_IN_IMAGES = ("", "task", "trace", "computation")
 """Images of the simulator's own pods, which every node has."""
+HELM_HOOK = "helm.sh/hook"
+"""Annotation on a pod that Helm expects to finish."""
 
 
 def parse_duration_us(text: str) -> int:
@@ -92,7 +94,12 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
         default_us, default_code = None, 0  # A dump does not say when its pods and Jobs end.
     else:
         fields = unmodelled_fields(pod.spec)[1][container.name] if pod.spec.extra else {}
-        must_end = pod.job is not None or code is not None or times is not None
+        must_end = (
+            pod.job is not None
+            or HELM_HOOK in pod.metadata.annotations
+            or code is not None
+            or times is not None
+        )
         usual_us = settings.init_us if is_init else settings.task_us
         ends = _ends_by_default(pod.spec, container, fields, is_init, must_end)
         default_us, default_code = _outcome(predict(fields), usual_us if ends else None)
@@ -134,14 +141,14 @@ def _outcome(prediction: Prediction | None, unknown_us: int | None) -> tuple[int
 def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
     """Return what Synod assumes about the containers whose run time is not annotated."""
     pod, spec, warnings = Pod(template.metadata, template.spec), template.spec, []
-    documents = unmodelled_fields(spec)[1]
+    documents, must_end = unmodelled_fields(spec)[1], in_job or HELM_HOOK in template.metadata.annotations
     for is_init, containers in ((True, spec.init_containers), (False, spec.containers)):
         for container in containers:
             duration, *failures = (
                 annotation_for(pod, key, container.name, is_init) for key in (DURATION, EXIT_CODE, FAIL_TIMES)
             )
             fields = documents[container.name]
-            ends = _ends_by_default(spec, container, fields, is_init, in_job or any(failures))
+            ends = _ends_by_default(spec, container, fields, is_init, must_end or any(failures))
             if duration is None and (assumption := _assumption(fields, ends)):
                 key = f"{DURATION}.{container.name}" if is_init else DURATION
                 warnings.append(

@@ -30,6 +30,18 @@ def test_lease_times_in_protobuf_keep_their_microseconds():
     }
 
 
+def test_leader_election_records_an_event_about_its_lease(api):
+    api.ok("POST", "/apis/coordination.k8s.io/v1/namespaces/default/leases", {"metadata": {"name": "second"}})
+    lease = {
+        "apiVersion": "coordination.k8s.io/v1",
+        "kind": "Lease",
+        "namespace": "default",
+        "name": "second",
+    }
+    event = {"metadata": {"name": "e"}, "involvedObject": lease, "reason": "LeaderElection"}
+    assert api.ok("POST", f"{CORE}/events", event)["involvedObject"].items() >= lease.items()
+
+
 def test_scheduler_writes_only_its_part_of_the_status(api):
     manifest, path = pod("p"), f"{CORE}/pods/p"
     manifest["spec"]["schedulerName"] = "second"
@@ -49,6 +61,7 @@ def test_scheduler_writes_only_its_part_of_the_status(api):
     assert patch(nominatedNodeName=1).status_code == 422
 
     api.ok("POST", f"{path}/binding", {"target": {"name": "c1"}})
+    assert api.get(f"{CORE}/events?fieldSelector=reason=Scheduled")["items"] == []
     assert patch(conditions=[UNSCHEDULABLE]).status_code == 403
     assert "DisruptionTarget" in [
         one["type"] for one in patch(conditions=[VICTIM]).get_json()["status"]["conditions"]

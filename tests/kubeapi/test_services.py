@@ -12,12 +12,7 @@ from tests.patience import eventually
 SERVICES = f"{CORE}/services"
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
 REAL = json.loads(RECORDED.read_text("utf-8"))
-REWORDED = {
-    "no ports", "unnamed ports", "duplicate port name", "duplicate port", "port 0", "target port too large",
-    "quoted target port", "unknown protocol", "invalid application protocol", "unknown type", "unknown family",
-    "unknown family policy", "no external name", "unknown affinity", "unknown external policy",
-    "unknown internal policy", "unknown distribution",
-}  # fmt: skip
+REWORDED = {"duplicate port", "duplicate port name", "invalid application protocol", "quoted target port"}
 """Cases in which Synod names the same field, but may use other words."""
 
 
@@ -151,3 +146,14 @@ def test_endpoints_of_a_service_without_selector_are_mirrored(api):
     ]
     api.ok("DELETE", f"{CORE}/endpoints/db")
     assert api.get(query)["items"] == []
+
+
+def test_webhook_configuration_is_stored_with_a_warning(api):
+    path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations"
+    assert "no effect" in api.send("POST", path, {"metadata": {"name": "checks"}}).headers["Warning"]
+    assert "Warning" not in api.send("GET", f"{path}/checks").headers
+
+
+@pytest.mark.parametrize(("name", "code"), [("a.b", 422), ("a" * 64, 422), ("3rd", 201)])
+def test_service_name_is_a_dns_label(api, name, code):
+    assert api.send("POST", SERVICES, service(name)).status_code == code

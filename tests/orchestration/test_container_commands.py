@@ -130,6 +130,14 @@ def test_pod_outcome(manifest: dict[str, Any], phase: str, code: int | None, war
     assert bool(warning) == bool(applied.message)
 
 
+def test_helm_hook_without_a_command_finishes() -> None:
+    cluster, hook = cluster_of(), workload("Pod", "Never", {"image": "migrations"})
+    hook["metadata"]["annotations"]["helm.sh/hook"] = "pre-install"
+    apply(cluster, hook)
+    cluster.run(20)
+    assert [pod.status.phase for pod in pods(cluster)] == ["Succeeded"]
+
+
 def test_command_that_exits_at_once_crash_loops_and_is_never_ready() -> None:
     cluster = cluster_of()
     apply(cluster, workload("Pod", "Always", {"args": ["echo", "hi"]}))

@@ -245,3 +245,13 @@ def test_finished_job_is_deleted_after_its_ttl(seconds, exists):
     cluster.run(seconds)
     assert ("default/it" in cluster.store.jobs) == exists
     assert bool(cluster.store.pods) == exists
+
+
+def test_finished_job_with_a_ttl_of_zero_stays_long_enough_to_be_seen():
+    cluster = submitted(0, {"duration": "1s"}, ttlSecondsAfterFinished=0)
+    while not cluster.events_of(JobFinished):
+        cluster.run(0.25)
+    cluster.run(0.5)
+    assert "default/it" in cluster.store.jobs
+    cluster.run(1)
+    assert "default/it" not in cluster.store.jobs

@@ -31,7 +31,9 @@ def test_dumped_addresses_are_kept_and_missing_ones_assigned():
 
     def write(verb, name, spec):
         body = json.dumps(item("Service", name, spec=spec))
-        (result,) = world.dry_run(ApiRequest(verb, "Service", name, "default", object=body, patch_type=MERGE))
+        (result,) = world.dry_run(
+            ApiRequest(verb, "Service", name, "default", object=body, patch_type=MERGE, full_validation=True)
+        )
         return result.response.message
 
     assert write("patch", "web", {"sessionAffinity": "ClientIP"}) == ""

@@ -50,6 +50,8 @@ def _serve(client: Client, request: KubeRequest) -> Response:
     resource = client.cache.resource(request.group, request.version, request.resource)
     if resource.table == ENDPOINTS:
         client.warnings["v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"] = None
+    elif resource.group == "admissionregistration.k8s.io" and request.method in ("POST", "PUT", "PATCH"):
+        client.warnings["admission webhooks and policies are stored, but have no effect on requests"] = None
     serve = serve_subresource if request.subresource else serve_object if request.name else serve_collection
     return serve(client, request, resource)
 

@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 
 from app.orchestration.fields import bad_value, expected, one_of, text
+from app.orchestration.manifests.shapes import NODE_LEASES
 from app.orchestration.objects import KINDS, object_key
 from app.orchestration.objects.event import NORMAL, WARNING, Note
 from app.orchestration.objects.unstructured import table_of
@@ -20,7 +21,9 @@ def read_note(body: str, client: str) -> Note:
         text(about.get("kind"), "involvedObject.kind"),
         text(about.get("name"), "involvedObject.name"),
     )
-    table = kind if kind in KINDS else table_of(str(about.get("apiVersion", "")), kind)
+    # Only the Leases of nodes are modelled. Those of leader elections are in another table.
+    modelled = kind in KINDS and (kind != "Lease" or about.get("namespace") == NODE_LEASES)
+    table = kind if modelled else table_of(str(about.get("apiVersion", "")), kind)
     source = (
         event.get("reportingComponent")
         or event.get("reportingController")

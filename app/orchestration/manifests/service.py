@@ -6,10 +6,9 @@ from app.orchestration.fields import (
     ManifestError,
     bad_value,
     expected,
-    label,
 )
 from app.orchestration.manifests.reader import Checks, Document
-from app.orchestration.objects.service import Service, ServiceSpec
+from app.orchestration.objects.service import ServiceSpec
 
 
 def _spec(read: ServiceSpec, where: str, written: Document) -> ServiceSpec:
@@ -25,10 +24,4 @@ def _spec(read: ServiceSpec, where: str, written: Document) -> ServiceSpec:
     return read
 
 
-def _service(read: Service, where: str, written: Document) -> Service:
-    if read.metadata.name:
-        label(read.metadata.name, "metadata.name")
-    return read
-
-
-CHECKS: Checks = {Service: _service, ServiceSpec: _spec}
+CHECKS: Checks = {ServiceSpec: _spec}

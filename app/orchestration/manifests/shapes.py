@@ -93,9 +93,11 @@ def _revision(revision: Document) -> Document:
 
 
 def _event(event: Document) -> Document:
-    source = event.get("source", "")
+    source, about = event.get("source", ""), event["involvedObject"]
     return {
         **event,
+        # The store qualifies an unmodelled kind with its group.
+        "involvedObject": {**about, "kind": about.get("kind", "").partition(".")[0]},
         "source": {"component": source},
         "reportingComponent": source,
         "reportingInstance": "",

@@ -12,10 +12,8 @@ from app.orchestration.fields import (
     integer,
     label,
     labels,
-    list_of,
     one_of,
     port_name,
-    qualified_name,
     subdomain,
 )
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectReference
@@ -38,7 +36,9 @@ def _optional(read: Reader, default: Any = "") -> Rule:
 
 
 def _target_port(value: Any, where: str) -> int | str:
-    return port_name(value, where) if isinstance(value, str) else int(integer(0, 65_535)(value, where))
+    if isinstance(value, str):
+        return port_name(value, where)
+    return 0 if type(value) is int and not value else int(integer(1, 65_535)(value, where))
 
 
 def _external_name(value: Any, where: str) -> str:
@@ -51,11 +51,9 @@ class ServicePort(KubeStruct, frozen=True):
 
     port: Annotated[int, Rule(integer(1, 65_535))]
     name: Annotated[str, _optional(label)] = ""
-    protocol: Annotated[str, _optional(one_of("TCP", "UDP", "SCTP"), "TCP")] = "TCP"
+    protocol: Annotated[str, _optional(one_of("SCTP", "TCP", "UDP"), "TCP")] = "TCP"
     target_port: Annotated[int | str, _optional(_target_port, 0)] = 0
     node_port: Annotated[int, Rule(integer(0, 65_535))] = 0
-
-    UNMODELLED = {"appProtocol": _optional(qualified_name)}
 
 
 class ClientIpConfig(KubeStruct, frozen=True):
@@ -70,33 +68,30 @@ class ServiceSpec(KubeStruct, frozen=True):
     """`selector` selects the Service's pods. If it is empty, no endpoints are managed.
 
     Most defaults depend on the type or on the previous version, so `store/services.py` fills them in.
+    `manifests/validation/networking.py` and `store/service_rules.py` have most of the validation.
     """
 
     selector: Annotated[dict[str, str], Rule(labels)] = {}
     ports: Annotated[tuple[ServicePort, ...], Rule(items=(0, 1_000))] = ()
     type: Annotated[
-        str, _optional(one_of(CLUSTER_IP, NODE_PORT, LOAD_BALANCER, EXTERNAL_NAME), CLUSTER_IP)
+        str, _optional(one_of(CLUSTER_IP, EXTERNAL_NAME, LOAD_BALANCER, NODE_PORT), CLUSTER_IP)
     ] = CLUSTER_IP
     cluster_ip: str = field(default="", name="clusterIP")
     external_name: Annotated[str, _optional(_external_name)] = ""
     publish_not_ready_addresses: bool = False
     cluster_ips: tuple[str, ...] = field(default=(), name="clusterIPs")
-    ip_families: Annotated[tuple[str, ...], Rule(list_of(one_of(IPV4, IPV6), 0, 2))] = ()
-    ip_family_policy: Annotated[
-        str, _optional(one_of(SINGLE_STACK, "PreferDualStack", REQUIRE_DUAL_STACK))
-    ] = ""
+    ip_families: tuple[str, ...] = ()
+    ip_family_policy: str = ""
     external_ips: Annotated[tuple[str, ...], Rule(items=(0, 1_000))] = field(default=(), name="externalIPs")
-    session_affinity: Annotated[str, _optional(one_of("None", CLIENT_IP))] = ""
+    session_affinity: str = ""
     session_affinity_config: AffinityConfig | None = None
-    internal_traffic_policy: Annotated[str, _optional(one_of("Cluster", "Local"))] = ""
-    external_traffic_policy: Annotated[str, _optional(one_of("Cluster", "Local"))] = ""
+    internal_traffic_policy: str = ""
+    external_traffic_policy: str = ""
     health_check_node_port: Annotated[int, Rule(integer(0, 65_535))] = 0
     allocate_load_balancer_node_ports: bool | None = None
-    load_balancer_class: Annotated[str, _optional(qualified_name)] = ""
+    load_balancer_class: str = ""
     load_balancer_ip: str = field(default="", name="loadBalancerIP")
     load_balancer_source_ranges: Annotated[tuple[str, ...], Rule(items=(0, 1_000))] = ()
-
-    UNMODELLED = {"trafficDistribution": _optional(one_of("PreferClose", "PreferSameZone", "PreferSameNode"))}
 
     @property
     def has_cluster_ip(self) -> bool:

@@ -118,7 +118,7 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
     if type(new) is Pod and (old is None or new.spec is not old.spec):  # type: ignore[attr-defined]
         new = replace(new, spec=with_default_toleration(new.spec, op.toleration_us))
     if type(new) is Service:
-        new = admit_service(store, old, new)
+        new = admit_service(store, old, new, validate=request.verb == APPLY or bool(request.full_validation))
         warnings += service_warnings(new)
     warnings += account_warnings(store, old, new)
     warnings += leniency_warnings(request, old, new)

@@ -67,8 +67,10 @@ def bind(store: ObjectStore, slot: int, op: BindPod) -> Outcome:
     stored = store.put(
         replace(pod, metadata=metadata, spec=replace(pod.spec, node_name=op.node), status=status)
     )
-    message = f"Successfully assigned {op.key} to {op.node}"
-    record(store, Note(Pod.KIND, op.key, NORMAL, "Scheduled", message, SCHEDULER), op.at_us)
+    # An external scheduler, which has no ballot, records its own Event.
+    if op.ballot is not None:
+        message = f"Successfully assigned {op.key} to {op.node}"
+        record(store, Note(Pod.KIND, op.key, NORMAL, "Scheduled", message, SCHEDULER), op.at_us)
     return Outcome(
         "ok", None, (stored, PodBound(op.key, op.node, slot, _record_attempt(store, op.key, op.attempt)))
     )

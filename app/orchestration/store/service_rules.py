@@ -6,7 +6,6 @@ Source: kubernetes/kubernetes, pkg/apis/core/validation/validation.go, pkg/regis
 from __future__ import annotations
 
 from collections.abc import Iterator
-from ipaddress import ip_address, ip_network
 
 import msgspec
 
@@ -24,7 +23,6 @@ from app.orchestration.objects.service import (
 
 Cause = tuple[str, str]
 """A field's path, and what is wrong with it."""
-_AFFINITY_MAX_S = 86_400
 _NOT_AN_IP = "must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)"
 _SET_ONCE = "may not change once set"
 
@@ -36,7 +34,7 @@ def invalid_value(field: str, value: object, why: str) -> Cause:
 def errors_of(old: ServiceSpec | None, spec: ServiceSpec) -> list[Cause]:
     """Return what is wrong with a spec whose defaults are filled in."""
     changes = () if old is None else _changes(old, spec)
-    found = [*changes, *_cluster_ips(spec), *_ports(spec), *_misplaced_fields(spec), *_values(spec)]
+    found = [*changes, *_cluster_ips(spec), *_ports(spec), *_misplaced_fields(spec)]
     # An imported Service may have families that this cluster lacks.
     if not found and (old is None or _families(old) != _families(spec)):
         found += _single_stack(spec)
@@ -102,7 +100,7 @@ def _single_stack(spec: ServiceSpec) -> Iterator[Cause]:
                     f"clusterIPs[{at}]", spec.cluster_ips, "IPv6 is not configured on this cluster"
                 )
         for at, family in enumerate(spec.ip_families):
-            if family != IPV4:
+            if family != IPV4 and family not in map(family_of, spec.cluster_ips):
                 yield invalid_value(f"ipFamilies[{at}]", family, "not configured on this cluster")
 
 
@@ -134,38 +132,3 @@ def _misplaced_fields(spec: ServiceSpec) -> Iterator[Cause]:
         }
         why = "Forbidden: may only be used when `type` is 'LoadBalancer'"
         yield from ((f"spec.{name}", why) for name, value in fields.items() if value)
-
-
-def _values(spec: ServiceSpec) -> Iterator[Cause]:
-    for at, address in enumerate(spec.external_ips):
-        if why := _external_ip_error(address):
-            yield invalid_value(f"externalIPs[{at}]", address, why)
-    for at, network in enumerate(spec.load_balancer_source_ranges):
-        if not _is_network(network.strip()):
-            why = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
-            yield invalid_value(f"LoadBalancerSourceRanges[{at}]", network, why)
-    config = spec.session_affinity_config
-    if config is not None and not 0 < config.client_ip.timeout_seconds <= _AFFINITY_MAX_S:
-        why = f"must be greater than 0 and less than {_AFFINITY_MAX_S}"
-        yield invalid_value(
-            "sessionAffinityConfig.clientIP.timeoutSeconds", config.client_ip.timeout_seconds, why
-        )
-
-
-def _external_ip_error(text: str) -> str:
-    if not is_ip(text):
-        return _NOT_AN_IP
-    address = ip_address(text)
-    if address.is_unspecified:
-        return f"may not be unspecified ({text})"
-    if address.is_loopback:
-        return "may not be in the loopback range (127.0.0.0/8, ::1/128)"
-    return "may not be in the link-local range (169.254.0.0/16, fe80::/10)" if address.is_link_local else ""
-
-
-def _is_network(text: str) -> bool:
-    try:
-        ip_network(text, strict=False)
-    except ValueError:
-        return False
-    return text.partition("/")[2].isdigit()

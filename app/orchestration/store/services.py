@@ -58,8 +58,8 @@ _UNSET = ServiceSpec()
 _PORTS_TO_START_AT = 200
 
 
-def admit_service(store: Tables, old: KubeObject | None, new: Service) -> Service:
-    """Return a new or changed Service as it is stored. Raises ApiError."""
+def admit_service(store: Tables, old: KubeObject | None, new: Service, validate: bool) -> Service:
+    """Return a new or changed Service as it is stored. Raises ApiError. validate: false for a request of an older run."""
     if type(old) is not Service:
         if stored_or_default(store, new.KIND, new.key) is not None:
             return new  # The store reports that it exists.
@@ -68,8 +68,9 @@ def admit_service(store: Tables, old: KubeObject | None, new: Service) -> Servic
         return new
     else:
         spec, status = _with_defaults(_carried_over(old.spec, new.spec)), old.status
-    errors = errors_of(None if old is None else old.spec, spec) or _unavailable(store, old, spec)
-    reject_invalid(new.KIND, new.metadata.name, errors)
+    if validate:
+        errors = errors_of(None if old is None else old.spec, spec) or _unavailable(store, old, spec)
+        reject_invalid(new.KIND, new.metadata.name, errors)
     return with_addresses(store, replace(new, spec=spec, status=status))
 
 

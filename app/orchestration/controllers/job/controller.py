@@ -105,4 +105,5 @@ def expires_us(job: Job) -> int | None:
     """Return when a finished Job's TTL expires, or None."""
     conditions, seconds = job.status.conditions, job.spec.ttl_seconds_after_finished
     end = condition_of(conditions, COMPLETE) or condition_of(conditions, FAILED_CONDITION)
-    return None if seconds is None or end is None else end.last_transition_time + seconds * SECOND
+    # Helm fails if a hook's Job is deleted before it has noticed that the Job finished.
+    return None if seconds is None or end is None else end.last_transition_time + max(seconds, 1) * SECOND

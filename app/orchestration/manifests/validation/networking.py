@@ -5,12 +5,12 @@ Source: kubernetes/kubernetes, pkg/apis/networking/validation/validation.go.
 
 from __future__ import annotations
 
+from ipaddress import ip_address
 from typing import Any
 
-from app.orchestration.fields import label, one_of, port_name, subdomain
+from app.orchestration.fields import label, one_of, port_name, qualified_name, subdomain
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.errors import (
-    NOT_EMPTY,
     REQUIRED,
     Check,
     Document,
@@ -39,9 +39,29 @@ def _controller(value: Any, where: str) -> Any:
     return subdomain(domain, where)
 
 
+def _external_ip(value: Any, where: str) -> Any:
+    address = ip_address(values.address(value, where))
+    if address.is_unspecified:
+        raise invalid(where, value, f"may not be unspecified ({value})")
+    if address.is_loopback:
+        raise invalid(where, value, "may not be in the loopback range (127.0.0.0/8, ::1/128)")
+    if address.is_link_local:
+        raise invalid(where, value, "may not be in the link-local range (169.254.0.0/16, fe80::/10)")
+    return value
+
+
 RULES: Rules = {
-    "V1ServiceSpec": {"internalTrafficPolicy": NOT_EMPTY},
-    "V1ServicePort": {"appProtocol": NOT_EMPTY},
+    "V1ServiceSpec": {
+        "externalIPs": Rule(_external_ip),
+        "externalTrafficPolicy": Rule(one_of("Cluster", "Local")),
+        "internalTrafficPolicy": Rule(one_of("Cluster", "Local"), nullable=True),
+        "ipFamilies": Rule(one_of("IPv4", "IPv6")),
+        "ipFamilyPolicy": Rule(one_of("PreferDualStack", "RequireDualStack", "SingleStack"), nullable=True),
+        "loadBalancerClass": Rule(qualified_name, nullable=True),
+        "sessionAffinity": Rule(one_of("ClientIP", "None")),
+        "trafficDistribution": Rule(one_of("PreferClose", "PreferSameZone", "PreferSameNode"), nullable=True),
+    },
+    "V1ServicePort": {"appProtocol": Rule(qualified_name, nullable=True)},
     "V1IngressSpec": {"ingressClassName": Rule(subdomain, nullable=True)},
     "V1IngressTLS": {"hosts": Rule(values.host_pattern), "secretName": Rule(subdomain)},
     "V1IngressRule": {"host": Rule(_host)},
@@ -154,7 +174,20 @@ def _block(block: Document, where: str) -> Errors:
             yield invalid(path, written, "must be a strict subset of `cidr`")
 
 
+def _service(service: Document, where: str) -> Errors:
+    spec = service.get("spec", {})
+    seconds = spec.get("sessionAffinityConfig", {}).get("clientIP", {}).get("timeoutSeconds", 1)
+    if spec.get("sessionAffinity") == "ClientIP" and not 0 < seconds <= 86_400:
+        field = "spec.sessionAffinityConfig.clientIP.timeoutSeconds"
+        yield invalid(field, seconds, "must be greater than 0 and less than 86400")
+    for at, network in enumerate(spec.get("loadBalancerSourceRanges", ())):
+        values.cidr(network.strip(), f"spec.LoadBalancerSourceRanges[{at}]")
+    if name := service.get("metadata", {}).get("name"):
+        label(name, "metadata.name")
+
+
 CHECKS: dict[str, Check] = {
+    "V1Service": _service,
     "V1IngressSpec": _ingress,
     "V1HTTPIngressPath": _path,
     "V1IngressBackend": _backend,
