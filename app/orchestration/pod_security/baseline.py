@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.orchestration.pod_security.subject import Subject, Violation, at, named, plural, quoted
+from app.orchestration.pod_security.subject import Subject, Violation, at, inflect, named, quoted
 
 CAPABILITIES = (
     "AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT"
@@ -44,10 +44,10 @@ def app_armor(pod: Subject) -> Violation | None:
         and value not in ("", "runtime/default")
         and not value.startswith("localhost/")
     )
-    setters += [plural(annotations, "annotation")] if annotations else []
+    setters += [inflect(annotations, "annotation")] if annotations else []
     values = [*sorted(set(types)), *annotations]
     detail = f"{' and '.join(setters)} must not set AppArmor profile type to {quoted(values)}"
-    return Violation(plural(values, "forbidden AppArmor profile"), detail) if values else None
+    return Violation(inflect(values, "forbidden AppArmor profile"), detail) if values else None
 
 
 def added_capabilities(pod: Subject, allowed: list[str]) -> str:
@@ -80,7 +80,7 @@ def _uses(reason: str, values: dict[str, list[str]]) -> Violation | None:
     """Build a violation from the forbidden values of each container."""
     names = [name for name, own in values.items() if own]
     found = sorted({value for own in values.values() for value in own})
-    detail = f"{named(names)} {plural(names, 'uses', 'use')} {plural(found, reason)} {', '.join(found)}"
+    detail = f"{named(names)} {inflect(names, 'uses', 'use')} {inflect(found, reason)} {', '.join(found)}"
     return Violation(reason, detail) if names else None
 
 
@@ -157,7 +157,7 @@ def seccomp(pod: Subject) -> Violation | None:
         and not value.startswith("localhost/")
     )
     return (
-        Violation("seccompProfile", f"forbidden {plural(found, 'annotation')} {', '.join(found)}")
+        Violation("seccompProfile", f"forbidden {inflect(found, 'annotation')} {', '.join(found)}")
         if found
         else None
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from app.orchestration.pod_security import baseline
-from app.orchestration.pod_security.subject import Subject, Violation, named, plural, quoted
+from app.orchestration.pod_security.subject import Subject, Violation, inflect, named, quoted
 
 VOLUME_TYPES = (
     "configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret".split()
@@ -31,7 +31,7 @@ def volume_types(pod: Subject) -> Violation | None:
         if field not in ("name", *VOLUME_TYPES)
     }
     found = sorted(set(types.values()))
-    uses = f"{plural(types, 'uses', 'use')} {plural(found, 'restricted volume type')} {quoted(found)}"
+    uses = f"{inflect(types, 'uses', 'use')} {inflect(found, 'restricted volume type')} {quoted(found)}"
     return Violation("restricted volume types", f"{named(types, 'volume')} {uses}") if types else None
 
 

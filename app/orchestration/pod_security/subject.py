@@ -24,13 +24,13 @@ def quoted(values: Iterable[Any]) -> str:
     return ", ".join(f'"{value}"' for value in values)
 
 
-def plural(items: Collection[Any], one: str, many: str = "") -> str:
+def inflect(items: Collection[Any], one: str, many: str = "") -> str:
     return one if len(items) == 1 else many or f"{one}s"
 
 
 def named(names: Collection[str], noun: str = "container") -> str:
     """Return a phrase such as `containers "a", "b"`."""
-    return f"{plural(names, noun)} {quoted(names)}"
+    return f"{inflect(names, noun)} {quoted(names)}"
 
 
 class Subject(NamedTuple):
