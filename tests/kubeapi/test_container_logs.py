@@ -106,3 +106,11 @@ def test_exec(api, configured, argv, out, code):
     assert (
         "C_colour=red\nPASSWORD=" in run(environment_of(client, "default", "configured", ""), ["env"], "").out
     )
+
+
+def test_exec_without_a_websocket_reports_a_finished_pod_first(api):
+    start(api, "finished", "true")
+    eventually(
+        lambda: api.get(f"{CORE}/pods/finished")["status"]["phase"] == "Succeeded", "the pod has ended"
+    )
+    assert "is not running: Succeeded" in api.send("POST", f"{CORE}/pods/finished/exec?command=env").text

@@ -54,6 +54,7 @@ def test_script(script: str, seconds: float | None, code: int, output: str) -> N
     [
         "./server",
         "sleep $FROM_A_SECRET",
+        "export A=1; env",
         "if grep -q x /y; then exit 1; fi",
         "while [ 1 -lt 2 ]; do :; done",
         "a=xx; while [ 1 -lt 2 ]; do a=$a$a; done",

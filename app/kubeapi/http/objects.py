@@ -6,6 +6,7 @@ from flask import Response
 
 from app.kubeapi.client import Client
 from app.kubeapi.http import writing
+from app.kubeapi.http.exec import environment_of
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.listing import list_objects
 from app.kubeapi.http.logs import log
@@ -52,6 +53,8 @@ def serve_subresource(client: Client, request: KubeRequest, resource: Resource) 
         return log(client, request)
     if request.subresource == "exec":
         client.authorize_write()
+        # kubectl retries this way when the WebSocket is refused, and shows only the second error.
+        environment_of(client, request.namespace, request.name, request.query.get("container", ""))
         raise ApiError("BadRequest", "exec needs a WebSocket: kubectl 1.30 and later open one")
     if verb == "create":
         (writing.evict if request.subresource == "eviction" else writing.bind)(client, request, resource)

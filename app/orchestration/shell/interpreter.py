@@ -79,7 +79,7 @@ class Interpreter:
         self.unsupported = ""
         self._steps = steps
         self._guesses = self._nesting = self._conditions = self._background_us = 0
-        self._exit_on_error = False
+        self._exit_on_error = self._exports = False
         self._expander = Expander(self._variable, self._capture, self._charge)
 
     def run(self, argv: Sequence[str]) -> Iterator[Printed]:
@@ -219,10 +219,14 @@ class Interpreter:
         while rest and (match := _ASSIGNMENT.fullmatch(self._charge(rest[0]))):
             assigned[match[1]] = self._expander.text(match[2])
             del rest[0]
+        self._exports |= exported
         if exported or not rest:
             self.variables |= assigned
             return 0
         argv = [field for word in rest for field in self._expander.fields(word)]
+        name = program_name(argv[0]) if argv else ""
+        if (assigned and name in SHELLS) or ((assigned or self._exports) and name in ("env", "printenv")):
+            raise UnsupportedError(f'"{name}" with changed variables')
         code = self._builtin(argv) if argv else 0
         if code is not None:
             return code
