@@ -38,7 +38,7 @@ The challenge bar under the map: the goal, the remaining time and the progress.
     </div>
     <p class="goal">{won ? challenge.explanation : challenge.goal}</p>
     {#if !won && hintShownFor === challenge.id}<p class="hint">{challenge.hint}</p>{/if}
-    <p class="score" role="status">{isOver || app.playing ? (score?.sentence ?? '') : ui('challenge-begin')}</p>
+    <p class="score" role="status">{isOver || app.playing || !app.driver ? (score?.sentence ?? '') : ui('challenge-begin')}</p>
   </section>
 {/if}
 

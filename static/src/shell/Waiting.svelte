@@ -10,7 +10,7 @@ The placeholder for the panels until the run has loaded: a loading message or an
 </script>
 
 <p role="status" class:bad={app.failure !== null}>
-  {#if app.failure === null}{ui('run-loading')}{:else}{app.failure.replace(/(?<![.。])$/, '.')} <a href="/runs">{ui('all-runs')}</a>{/if}
+  {#if app.failure === null}{ui('run-loading')}{:else}{app.failure.replace(/(?<![.。])$/, /\p{Script=Han}/u.test(app.failure) ? '。' : '.')} <a href="/runs">{ui('all-runs')}</a>{/if}
 </p>
 
 <style>
