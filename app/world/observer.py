@@ -25,6 +25,7 @@ from app.orchestration.objects.meta import entity_fields, key_of
 from app.orchestration.objects.node import Node
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
+from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.rollback import rollback_problem
 from app.vocabulary.base import ClusterState, Command, Event, Fields, Refused
 from app.vocabulary.commands import SubmitManifest
@@ -59,10 +60,10 @@ class DryRunResult(Struct, frozen=True):
 def dry_run(store: ObjectStore, op: ApiWrite) -> DryRunResult:
     """Apply a write to `store`, which must be a copy, and return the result."""
     kind = op.request.kind
-    before = store.get(kind, op.key) or store.get(kind, op.key.rpartition("/")[2])
+    before = stored_or_default(store, kind, op.key) or store.get(kind, op.key.rpartition("/")[2])
     outcome = store.apply(0, Request("", 0, op))
     response = response_event("", 0, Completion(0, op, outcome.status, outcome.result))
-    after = store.get(kind, response.key or op.key)
+    after = stored_or_default(store, kind, response.key or op.key)
     states = (None if obj is None else entity_fields(obj) for obj in (before, after))
     return DryRunResult(kind, response.key or op.key, response, *states)
 
