@@ -36,7 +36,9 @@ def rejection(refused: Refused, resource: Resource, name: str) -> ApiError:
     if "unknown" in refused.fields:
         return ApiError("BadRequest", f"{undecodable}: strict decoding error: {refused.fields['unknown']}")
     if refused.code == "manifest-base64":
-        return ApiError("BadRequest", f"{undecodable}: illegal base64 data in {field}")
+        return ApiError(
+            "BadRequest", f"{undecodable}: {refused.fields.get('problem', 'illegal base64 data')}"
+        )
     details: dict[str, Any] = {"name": name, "group": resource.group, "kind": resource.kind}
     if field:
         lines = [

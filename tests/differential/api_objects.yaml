@@ -389,6 +389,14 @@
   kind: Service
   metadata: {name: alias}
   spec: {type: ExternalName, externalName: db.example.test}
+- apiVersion: v1
+  kind: Endpoints
+  metadata: {name: external}
+  subsets: [{addresses: [{ip: 192.0.2.1, hostname: db, nodeName: n1}], ports: [{port: 80, appProtocol: http}]}]
+- apiVersion: v1
+  kind: Node
+  metadata: {name: n1}
+  spec: {podCIDR: 192.0.2.0/24, taints: [{key: node.kubernetes.io/not-ready, value: a, effect: NoSchedule}]}
 # These two come last, because they affect the admission of later objects.
 - apiVersion: v1
   kind: LimitRange

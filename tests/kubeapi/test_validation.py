@@ -47,6 +47,11 @@ def test_a_response_lists_several_errors(api):
     ]
 
 
+def test_a_null_spec_is_validated_as_an_empty_one(api):
+    ingresses = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"
+    assert api.send("POST", ingresses, {"metadata": {"name": "null"}, "spec": None}).status_code == 422
+
+
 def test_a_new_manifest_is_validated_but_a_recorded_command_is_not():
     wrong = pod_with("wrong", imagePullPolicy="always")
     with pytest.raises(ManifestTextError) as raised:
@@ -81,6 +86,12 @@ def test_resizing_warns_unless_it_uses_the_subresource(api):
         response = api.send("PATCH", f"{CORE}/pods/sized{subresource}", patch, STRATEGIC)
         assert response.get_json()["spec"]["containers"][0]["resources"]["requests"] == {"cpu": cpu}
         assert ("Warning" in response.headers) == (not subresource)
+
+
+def test_a_priority_without_a_class_causes_a_warning(api):
+    manifest = pod("urgent")
+    manifest["spec"]["priority"] = 5
+    assert "PriorityClass" in api.send("POST", f"{CORE}/pods", manifest).headers["Warning"]
 
 
 def test_generated_names_end_in_five_characters(api):

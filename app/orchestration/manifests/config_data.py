@@ -15,6 +15,7 @@ PLACEHOLDER = re.compile(rf"{PLACEHOLDER_PREFIX}([0-9]{{1,12}})")
 DATA_BYTES_MAX = 1 << 20
 """Maximum total size of the values in one ConfigMap or Secret."""
 _KEY = re.compile(r"(?!\.$|\.\.)[-._a-zA-Z0-9]{1,253}")
+_NOT_BASE64 = re.compile(r"[^A-Za-z0-9+/=\r\n]")
 Content = dict[str, Any]
 
 
@@ -31,7 +32,11 @@ def decode_base64(value: Any, where: str) -> bytes:
     try:
         return base64.b64decode(value.replace("\n", "").replace("\r", ""), validate=True)
     except (ValueError, AttributeError):
-        raise ManifestError("manifest-base64", where) from None
+        text = value if isinstance(value, str) else ""
+        illegal = _NOT_BASE64.search(text)
+        byte = illegal.start() if illegal else len(text) - len(text) % 4
+        problem = f"illegal base64 data at input byte {byte}"
+        raise ManifestError("manifest-base64", where, problem=problem) from None
 
 
 def check_data_size(size: int) -> None:

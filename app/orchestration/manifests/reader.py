@@ -47,7 +47,9 @@ class ObjectReader:
         self.required: list[str] = []
         # As in Go, an empty string counts as omitted unless the field is optional.
         self.texts = {
-            name for name, one in modelled.items() if one.type is str and isinstance(one.default, str)
+            name
+            for name, one in modelled.items()
+            if one.type is str and str in (type(one.default), type(rules[name].default))
         }
         for name, one in rules.items():
             if name not in self.known or one in (IGNORED, UNSUPPORTED):

@@ -74,6 +74,7 @@ _WEBHOOK = _defaults(
 ) | _inside(clientConfig=_inside(service=_defaults(port=443)), rules=_defaults(scope="*"))
 
 STORED_KINDS: dict[str, dict[str, Rule]] = {
+    "Endpoints": _inside(subsets=_TRAFFIC),
     "NetworkPolicy.networking.k8s.io": {"spec": Rule(default={}, fields=_POLICY)},
     "IngressClass.networking.k8s.io": _inside(spec=_inside(parameters=_defaults(scope="Cluster"))),
     f"RoleBinding.{RBAC_GROUP}": _BINDING,

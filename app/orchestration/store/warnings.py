@@ -12,6 +12,9 @@ from app.orchestration.store.resize import is_resize
 from app.orchestration.store.tables import Tables
 
 IMAGE_WARNING = "a container has no image, which Kubernetes would reject"
+PRIORITY_WARNING = (
+    "Kubernetes rejects spec.priority without a PriorityClass: set spec.priorityClassName instead"
+)
 RESIZE_WARNING = (
     "Kubernetes rejects this update: it changes the resources of a pod only with --subresource=resize"
 )
@@ -37,6 +40,8 @@ def leniency_warnings(request: ApiRequest, old: KubeObject | None, new: KubeObje
     template = template_of(new) if request.verb in (APPLY, CREATE) else None
     if template and not all(one.image for one in (*template.spec.init_containers, *template.spec.containers)):
         return [IMAGE_WARNING]
-    if not request.full_validation or request.subresource or type(old) is not Pod or type(new) is not Pod:
+    if not request.full_validation or request.subresource or type(new) is not Pod:
         return []
+    if type(old) is not Pod:
+        return [PRIORITY_WARNING] if new.spec.priority and not new.spec.priority_class_name else []
     return [RESIZE_WARNING] if is_resize(old.spec, new.spec) else []

@@ -13,13 +13,21 @@ from typing import Any
 from app.orchestration.fields import ManifestError
 from app.orchestration.manifests.convert import convert
 from app.orchestration.manifests.strict import known_fields
-from app.orchestration.manifests.validation import access, containers, networking, pods, policies, storage
+from app.orchestration.manifests.validation import (
+    access,
+    containers,
+    networking,
+    nodes,
+    pods,
+    policies,
+    storage,
+)
 from app.orchestration.manifests.validation.errors import Check, Document, describe, invalid, required
 from app.orchestration.manifests.validation.values import any_quantity
 from app.orchestration.objects.rules import Rule
 
 ERRORS_MAX = 20
-_MODULES = (access, containers, networking, pods, policies, storage)
+_MODULES = (access, containers, networking, nodes, pods, policies, storage)
 RULES: dict[str, Mapping[str, Rule]] = {
     name: one for module in _MODULES for name, one in module.RULES.items()
 }
@@ -51,7 +59,7 @@ def _errors(written: Document) -> list[ManifestError]:
     kind = known_fields().kinds.get(f"{document.get('apiVersion')} {document.get('kind')}")
     errors: list[ManifestError] = []
     if kind is not None and document["kind"] != "CustomResourceDefinition":
-        _visit({"spec": {}, **document, "status": None}, kind.type, "", errors)
+        _visit({**document, "spec": document.get("spec") or {}, "status": None}, kind.type, "", errors)
     return errors
 
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import Any
 
 from app.orchestration.fields import one_of, subdomain
+from app.orchestration.manifests.config_data import decode_base64
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.errors import (
     REQUIRED,
@@ -65,7 +66,9 @@ RULES: Rules = {
     "V1AggregationRule": {"clusterRoleSelectors": REQUIRED},
     "V1ValidatingWebhook": _WEBHOOK,
     "V1MutatingWebhook": {**_WEBHOOK, "reinvocationPolicy": Rule(one_of("IfNeeded", "Never"), nullable=True)},
+    "V1MatchCondition": {"name": REQUIRED, "expression": REQUIRED},
     "AdmissionregistrationV1WebhookClientConfig": {
+        "caBundle": Rule(decode_base64),
         "url": Rule(values.matching("https://.+", "'https' is the only allowed URL scheme"), nullable=True),
     },
     "AdmissionregistrationV1ServiceReference": {

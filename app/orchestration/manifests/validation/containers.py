@@ -10,7 +10,6 @@ import re
 from app.orchestration.fields import INT32_MAX, one_of, qualified_name, subdomain
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.errors import (
-    NOT_EMPTY,
     REQUIRED,
     Check,
     Document,
@@ -53,7 +52,6 @@ RULES: Rules = {
         "image": REQUIRED,
         "imagePullPolicy": PULL_POLICY,
         "terminationMessagePolicy": Rule(one_of("File", "FallbackToLogsOnError")),
-        "restartPolicy": NOT_EMPTY,
     },
     "V1ResourceRequirements": dict.fromkeys(("limits", "requests"), Rule(values.container_resources)),
     "V1EnvVar": {"name": Rule(_VARIABLE, required=True)},

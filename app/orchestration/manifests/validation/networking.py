@@ -75,6 +75,7 @@ RULES: Rules = {
     "V1ServiceBackendPort": {"name": Rule(port_name)},
     "V1IngressClassSpec": {"controller": Rule(_controller, required=True)},
     "V1IngressClassParametersReference": {
+        "apiGroup": Rule(subdomain, nullable=True),
         "kind": _SEGMENT,
         "name": _SEGMENT,
         "scope": Rule(one_of("Cluster", "Namespace"), nullable=True),

@@ -40,7 +40,9 @@ RULES: Rules = {
     "V1PodSpec": {
         "dnsPolicy": Rule(one_of("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None")),
         "serviceAccountName": Rule(subdomain),
+        "serviceAccount": Rule(subdomain),
         "preemptionPolicy": NOT_EMPTY,
+        "runtimeClassName": NOT_EMPTY,
     },
     "V1PodOS": {"name": Rule(one_of("linux", "windows"), required=True)},
     "V1PodDNSConfig": {"nameservers": Rule(values.address), "searches": Rule(_search_domain)},
@@ -65,6 +67,8 @@ RULES: Rules = {
 
 def _pod_spec(spec: Document, where: str) -> Errors:
     for at, container in enumerate(spec.get("initContainers", ())):
+        if container.get("restartPolicy") == "":
+            yield invalid(f"{where}.initContainers[{at}].restartPolicy", "", "must not be empty")
         if container.get("restartPolicy") != "Always":
             for name in present(container, "lifecycle livenessProbe readinessProbe startupProbe"):
                 detail = "may not be set for init containers without restartPolicy=Always"

@@ -19,6 +19,7 @@ from app.orchestration.manifests.validation.errors import (
     Errors,
     Rules,
     duplicates,
+    forbidden,
     invalid,
     present,
     required,
@@ -69,8 +70,11 @@ RULES: Rules = {
     "V1GitRepoVolumeSource": _required("repository"),
     "V1ISCSIVolumeSource": _required("targetPortal iqn"),
     "V1ISCSIPersistentVolumeSource": _required("targetPortal iqn"),
-    "V1PersistentVolumeSpec": {"volumeMode": NOT_EMPTY},
-    "V1PersistentVolumeClaimSpec": {"volumeMode": NOT_EMPTY},
+    "V1PersistentVolumeSpec": {
+        "volumeMode": NOT_EMPTY,
+        "volumeAttributesClassName": Rule(subdomain, nullable=True),
+    },
+    "V1PersistentVolumeClaimSpec": {"volumeMode": NOT_EMPTY, "volumeAttributesClassName": Rule(subdomain)},
     "V1TypedObjectReference": _required("kind name"),
     "V1StorageClass": {"volumeBindingMode": NOT_EMPTY},
     "V1TopologySelectorTerm": _required("matchLabelExpressions"),
@@ -95,6 +99,17 @@ def _projected(volume: Document, where: str) -> Errors:
     for path, count in paths.items():
         if path and count > 1:
             yield invalid(where, path, "conflicting duplicate paths")
+
+
+def _projection(source: Document, where: str) -> Errors:
+    if len(source) > 1:
+        yield forbidden(where, "may not specify more than 1 volume type per source")
+
+
+def _csi(source: Document, where: str) -> Errors:
+    for name, reference in source.items():
+        if name.endswith("SecretRef") and not reference.get("name"):
+            yield required(f"{where}.{name}.name")
 
 
 def _volume_spec(spec: Document, where: str) -> Errors:
@@ -123,6 +138,9 @@ def _storage_class(storage_class: Document, where: str) -> Errors:
 CHECKS: dict[str, Check] = {
     "V1DownwardAPIVolumeFile": _downward_file,
     "V1ProjectedVolumeSource": _projected,
+    "V1VolumeProjection": _projection,
+    "V1CSIVolumeSource": _csi,
+    "V1CSIPersistentVolumeSource": _csi,
     "V1PersistentVolumeSpec": _volume_spec,
     "V1PersistentVolumeClaimSpec": _claim_spec,
     "V1TopologySelectorTerm": _topology_term,
