@@ -33,6 +33,7 @@ PLAIN_TEXT = {
     "delete", "manifest", "what", "text", "rows", "gpu_models", "propagation", "image", "container", "effect",
     "strategies", "thresholds", "target_thresholds", "labels", "taints", "extended", "expander", "verb", "object",
     "resource_version", "uid", "patch_type", "subresource", "manager", "field_validation", "objects",
+    "full_validation",
 }  # fmt: skip
 """Other text fields. A missing container or taint is only detected when the write commits, and is tested separately."""
 VALID: Fields = {
