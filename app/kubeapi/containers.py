@@ -61,7 +61,7 @@ def logged_run(pod: Document, container: str, previous: bool) -> Document:
 
 
 class ContainerLog:
-    """The log of one run of a container, which is read as the run goes on.
+    """The log of one run of a container, which is read while the container runs.
 
     A fully interpreted command logs only its output. Any other container also logs its start and end.
     run: its state, with virtual times.

@@ -27,7 +27,7 @@ class Record(NamedTuple):
 
 
 class Kafka(HistoryChecker):
-    """The messages sent to one key are unique. A message may take any time to appear, but not be passed over."""
+    """The messages sent to one key are unique. A message may take any time to appear, but must not be skipped."""
 
     name = "kafka"
     consistency = "ordered-log"

@@ -209,7 +209,7 @@ def _with_node_ports(store: Tables, spec: ServiceSpec) -> ServiceSpec:
 
 
 def _status(store: Tables, spec: ServiceSpec, status: ServiceStatus) -> ServiceStatus:
-    """Do what a cloud provider's controller does, so that clients which wait for an address can go on."""
+    """Do what a cloud provider's controller does, so that clients which wait for an address can continue."""
     if not spec.is_load_balancer:
         return ServiceStatus()
     requested = spec.load_balancer_ip if is_ip(spec.load_balancer_ip) else ""

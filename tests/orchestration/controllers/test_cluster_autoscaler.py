@@ -77,8 +77,8 @@ def test_unschedulable_pods_trigger_scale_up():
 @pytest.mark.parametrize(
     ("selector", "replicas", "cpu", "nodes"),
     [
-        pytest.param({}, 1, "1500m", 0, id="no room beside the daemon"),
-        pytest.param({}, 3, "900m", 3, id="one pod beside each daemon"),
+        pytest.param({}, 1, "1500m", 0, id="no capacity after the daemon"),
+        pytest.param({}, 3, "900m", 3, id="one pod with each daemon"),
         pytest.param({"tier": "other"}, 3, "900m", 2, id="the daemon runs elsewhere"),
     ],
 )
