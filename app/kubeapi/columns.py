@@ -112,13 +112,27 @@ def _pod_status(pod: Document) -> str:
     return str(reason)
 
 
+def _long_running(pod: Document) -> list[Document]:
+    """Return the statuses of a pod's containers and sidecars."""
+    status, sidecars = pod.get("status") or {}, _sidecars(pod)
+    init = [item for item in status.get("initContainerStatuses", ()) if item["name"] in sidecars]
+    return [*init, *status.get("containerStatuses", ())]
+
+
+def _sidecars(pod: Document) -> list[str]:
+    return [
+        one["name"] for one in pod["spec"].get("initContainers", ()) if one.get("restartPolicy") == "Always"
+    ]
+
+
 def _ready(pod: Document) -> str:
-    statuses = (pod.get("status") or {}).get("containerStatuses", ())
-    return f"{sum(1 for item in statuses if item.get('ready'))}/{len(pod['spec'].get('containers', ()))}"
+    total = len(pod["spec"].get("containers", ())) + len(_sidecars(pod))
+    return f"{sum(1 for item in _long_running(pod) if item.get('ready'))}/{total}"
 
 
 def _restarts(pod: Document) -> str:
-    statuses = (pod.get("status") or {}).get("containerStatuses", ())
+    initializing = _pod_status({**pod, "metadata": {}}).startswith("Init:")
+    statuses = pod["status"]["initContainerStatuses"] if initializing else _long_running(pod)
     ends = [item.get("lastState", {}).get("terminated", {}).get("finishedAt", "") for item in statuses]
     count = sum(int(item.get("restartCount", 0)) for item in statuses)
     return f"{count} ({since(max(ends))} ago)" if count and max(ends, default="") else str(count)
@@ -142,15 +156,11 @@ def _roles(node: Document) -> str:
 
 
 def _job_status(job: Document) -> str:
-    for condition in (job.get("status") or {}).get("conditions", ()):
-        if condition["status"] == "True" and condition["type"] in (
-            "Complete",
-            "Failed",
-            "Suspended",
-            "FailureTarget",
-        ):
-            return str(condition["type"])
-    return "Terminating" if job["metadata"].get("deletionTimestamp") else "Running"
+    conditions = (job.get("status") or {}).get("conditions", ())
+    states = [condition["type"] for condition in conditions if condition["status"] == "True"]
+    states += ["Terminating"] if job["metadata"].get("deletionTimestamp") else []
+    by_precedence = ("Complete", "Failed", "Terminating", "Suspended", "FailureTarget", "SuccessCriteriaMet")
+    return next((state for state in by_precedence if state in states), "Running")
 
 
 def _completions(job: Document) -> str:

@@ -12,6 +12,17 @@ SUBJECTS = [
 ]  # fmt: skip
 
 
+def pod_with_init(container, **status):
+    """Build a pod whose init container has restarted twice, and its main container once."""
+    return {
+        "spec": {"initContainers": [{"name": "init", **container}], "containers": [{"name": "main"}]},
+        "status": {
+            "initContainerStatuses": [{"name": "init", "restartCount": 2, **status}],
+            "containerStatuses": [{"name": "main", "restartCount": 1}],
+        },
+    }
+
+
 @pytest.mark.parametrize(
     ("kind", "obj", "expected"),
     [
@@ -39,6 +50,13 @@ SUBJECTS = [
         ("CertificateSigningRequest", {"spec": {"signerName": "s"}, "status": {"conditions": [{"type": "Approved"}]}},
          {"SignerName": "s", "Condition": "Approved"}),
         ("CertificateSigningRequest", {"spec": {"signerName": "s"}}, {"Condition": "Pending"}),
+        ("Job",
+         {"spec": {}, "status": {"conditions": [{"type": it, "status": "True"} for it in ("FailureTarget", "Failed")]}},
+         {"Status": "Failed"}),
+        ("Pod", pod_with_init({}, state={"waiting": {"reason": "CrashLoopBackOff"}}),
+         {"Ready": "0/1", "Status": "Init:CrashLoopBackOff", "Restarts": "2"}),
+        ("Pod", pod_with_init({}, state={"terminated": {"exitCode": 0}}), {"Ready": "0/1", "Restarts": "1"}),
+        ("Pod", pod_with_init({"restartPolicy": "Always"}, started=True, ready=True), {"Ready": "1/2", "Restarts": "3"}),
         ("Role", {}, {"Created At": CREATED}),
         ("ResourceClaim", {"status": {"allocation": {"x": 1}, "reservedFor": [{}]}}, {"State": "allocated,reserved"}),
         ("ResourceClaim", {}, {"State": "pending"}),

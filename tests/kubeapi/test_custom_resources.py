@@ -2,7 +2,7 @@
 
 import pytest
 
-from app.orchestration.patching import MERGE
+from app.orchestration.patching import MERGE, STRATEGIC
 from tests.differential.custom_resources import DEFINITIONS, TOY, TOYS, definition, differences, instance
 
 INTEGER = {"type": "integer"}
@@ -64,6 +64,11 @@ def test_unknown_fields_are_pruned_with_a_warning_and_rejected_in_a_manifest(api
     response = api.send("POST", TOYS, instance("Toy", "typo", spec={"sise": 1}))
     assert (response.json["spec"], "spec.sise" in warnings(response)) == ({}, True)
     assert api.submit(instance("Toy", "typo", spec={"sise": 1})) == ["refused"]
+
+
+def test_strategic_merge_patch_gives_a_warning(api):
+    api.ok("POST", TOYS, instance("Toy", "patched"))
+    assert "--type=merge" in warnings(api.send("PATCH", f"{TOYS}/patched", {"spec": {"size": 2}}, STRATEGIC))
 
 
 def test_every_problem_is_reported(api):

@@ -182,3 +182,18 @@ def test_speed_changes_do_not_shift_past_timestamps():
     assert clock.wall_us(4_000_000) == before
     assert clock.wall_us(20_000_000) == 1_010_000_000
     assert clock.wall_us(30_000_001) == 4_611_000_000
+
+
+def test_copy_of_a_job_gives_a_warning_and_its_template_is_immutable(api):
+    path, spec = (
+        "/apis/batch/v1/namespaces/default/jobs",
+        {"restartPolicy": "Never", "containers": [{"name": "main", "image": "x", "command": ["true"]}]},
+    )
+    job = api.ok("POST", path, {"metadata": {"name": "original"}, "spec": {"template": {"spec": spec}}})
+    copy = api.send("POST", path, {"metadata": {"name": "copy"}, "spec": job["spec"]})
+    assert "another Job's selector" in copy.headers["Warning"]
+    job["spec"]["template"]["spec"]["containers"][0]["image"] = "other"
+    del job["metadata"]["resourceVersion"]
+    message = api.send("PUT", f"{path}/original", job).json["message"]
+    assert "field is immutable" in message
+    assert '"extra"' not in message

@@ -121,7 +121,7 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         new = admit_service(store, old, new, validate=request.verb == APPLY or bool(request.full_validation))
         warnings += service_warnings(new)
     warnings += account_warnings(store, old, new)
-    warnings += leniency_warnings(request, old, new)
+    warnings += leniency_warnings(request, old, new, document)
     outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))
     if outcome.status != "ok":
         return outcome

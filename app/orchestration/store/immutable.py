@@ -13,7 +13,7 @@ import msgspec
 from msgspec.structs import replace
 
 from app.orchestration.manifests.extra import decode_extra
-from app.orchestration.manifests.render import to_document
+from app.orchestration.manifests.render import template_document, to_document
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import KubeObject, KubeStruct, plain
 from app.orchestration.objects.persistent_volume import PersistentVolume
@@ -116,7 +116,9 @@ def _field(value: Any, name: str) -> Any:
 def _same(field: str, old: Any, new: Any) -> str:
     if old == new:
         return ""
-    shown = msgspec.json.encode(plain(new)).decode()
+    shown = msgspec.json.encode(
+        template_document(new) if isinstance(new, KubeStruct) else plain(new)
+    ).decode()
     shown = shown if len(shown) <= 200 else shown[:200] + "..."
     return f"{field}: Invalid value: {shown}: {IMMUTABLE}"
 

@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from app.orchestration.commands import APPLY, CREATE, ApiRequest
 from app.orchestration.containers import command_warnings
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.pod import Pod, template_of
+from app.orchestration.objects.unstructured import KNOWN, Unstructured
+from app.orchestration.patching import STRATEGIC
 from app.orchestration.store.pod_security import namespace_warnings, template_warnings
 from app.orchestration.store.resize import is_resize
 from app.orchestration.store.tables import Tables
@@ -14,6 +18,10 @@ from app.orchestration.store.tables import Tables
 IMAGE_WARNING = "a container has no image, which Kubernetes would reject"
 PRIORITY_WARNING = (
     "Kubernetes rejects spec.priority without a PriorityClass: set spec.priorityClassName instead"
+)
+STRATEGIC_WARNING = "Kubernetes rejects strategic merge patches of custom resources: use --type=merge"
+SELECTOR_WARNING = (
+    "Kubernetes rejects a new Job with another Job's selector: remove it and the controller-uid labels"
 )
 RESIZE_WARNING = (
     "Kubernetes rejects this update: it changes the resources of a pod only with --subresource=resize"
@@ -35,8 +43,14 @@ def write_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> li
     return warnings + [warning for warning in command_warnings(template, in_job) if warning not in known]
 
 
-def leniency_warnings(request: ApiRequest, old: KubeObject | None, new: KubeObject) -> list[str]:
+def leniency_warnings(
+    request: ApiRequest, old: KubeObject | None, new: KubeObject, document: dict[str, Any]
+) -> list[str]:
     """Return warnings about a write that Synod accepts although Kubernetes would not."""
+    if request.patch_type == STRATEGIC and type(new) is Unstructured and new.KIND not in KNOWN:
+        return [STRATEGIC_WARNING]
+    if old is None and new.KIND == "Job" and document["spec"].get("selector"):
+        return [SELECTOR_WARNING]
     template = template_of(new) if request.verb in (APPLY, CREATE) else None
     if template and not all(one.image for one in (*template.spec.init_containers, *template.spec.containers)):
         return [IMAGE_WARNING]

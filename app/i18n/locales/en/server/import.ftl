@@ -12,7 +12,7 @@ import-skipped-old-revision = it belongs to an older revision
 import-skipped-terminating = it is being deleted
 import-skipped-volume = its claim is not in the dump
 import-skipped-kind = this kind is not simulated
-import-skipped-field = without { $field }
+import-skipped-field = only the field { $field }
 
 import-assumed-no-budgets = The cluster has no PodDisruptionBudgets, since the dump has none.
 import-assumed-missing-node = These nodes have pods but are not in the dump. They are added, full and cordoned: { $names }.

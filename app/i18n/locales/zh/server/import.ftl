@@ -12,7 +12,7 @@ import-skipped-old-revision = 属于旧的修订版本
 import-skipped-terminating = 正在被删除
 import-skipped-volume = 其申领不在导出文件中
 import-skipped-kind = 不模拟此类别
-import-skipped-field = 去掉了 { $field }
+import-skipped-field = 仅跳过字段 { $field }
 
 import-assumed-no-budgets = 导出文件中没有 PodDisruptionBudget，因此认为集群中也没有。
 import-assumed-missing-node = 以下节点上有 Pod，但不在导出文件中，已按满载且不可调度的状态添加：{ $names }。
