@@ -9,8 +9,9 @@ from collections.abc import Iterator
 from typing import Any, NamedTuple
 
 from app.kubeapi.client import Client
-from app.kubeapi.environment import Environment
+from app.kubeapi.environment import Environment, reads_variables
 from app.orchestration.container_command import command_of, predict
+from app.orchestration.kubelet.container import START_ERROR
 from app.orchestration.objects.pod import COMPUTATION, DURATION
 from app.orchestration.shell.interpreter import Interpreter
 from app.orchestration.shell.programs import FOREVER_US
@@ -75,8 +76,11 @@ class ContainerLog:
         self.started_us: int = self.run.get("startedAt", 0)
         self._environment = Environment(client, pod, self._container, self.started_us)
         prediction = predict(self._container)
-        self._narrated = prediction is None or bool(prediction.unknown)
-        self._lines = self._all_lines(pod["metadata"].get("annotations") or {})
+        started = self.run.get("reason") != START_ERROR
+        self._narrated = started and (prediction is None or bool(prediction.unknown))
+        if prediction is not None and reads_variables(command_line(self._container)):
+            _ = self._environment.variables  # Its warnings must be known before a followed log starts.
+        self._lines = self._all_lines(pod["metadata"].get("annotations") or {}) if started else iter(())
         self._next = next(self._lines, None)
         self.ended = False
 
@@ -125,7 +129,8 @@ class ContainerLog:
             or (len(command.argv) == 1 and prediction.duration_us is None)
         ):
             return
-        shell, line = Interpreter(dict(command.variables), STEPS_MAX), Line(0, "")
+        shell = Interpreter(dict(command.variables), STEPS_MAX, sh_is_bash=command.sh_is_bash)
+        line = Line(0, "")
         for at_us, output in shell.run(command.argv):
             text = self._environment.resolve(output, self.client.cache.clock.text(self.started_us + at_us))
             if self._environment.room < 0:

@@ -6,7 +6,8 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from app.kubeapi.containers import STEPS_MAX, command_line
-from app.kubeapi.environment import Environment
+from app.kubeapi.environment import Environment, reads_variables
+from app.orchestration.container_command import sh_is_bash
 from app.orchestration.shell import deferred
 from app.orchestration.shell.interpreter import SHELLS, Interpreter, program_name
 from app.orchestration.shell.programs import FOREVER_US, PROGRAMS, Result
@@ -34,7 +35,12 @@ def run(environment: Environment, argv: list[str], now: str) -> Output:
     if not argv:
         return Output("", "you must specify at least one command for the container\n", 1)
     shell = Interpreter(
-        environment.variables, STEPS_MAX, complete=True, external=lambda argv: _program(environment, argv)
+        environment.variables if reads_variables(" ".join(argv)) else {},
+        STEPS_MAX,
+        complete=True,
+        sh_is_bash=sh_is_bash(environment.container),
+        assume_files=False,
+        external=lambda argv: _program(environment, argv),
     )
     out = []
     try:

@@ -34,13 +34,15 @@ class ConfigProblems(Struct, frozen=True):
     """What a pod lacks, as the kubelet's messages.
 
     mounts: why volumes cannot be mounted.
-    containers: why a container's environment cannot be built, by container.
+    containers: why a container's configuration cannot be built, by container.
     assumed: missing Secrets that are taken to exist.
+    images: why an image name is invalid, by container.
     """
 
     mounts: tuple[str, ...] = ()
     containers: dict[str, str] = {}
     assumed: tuple[str, ...] = ()
+    images: dict[str, str] = {}
 
 
 def volume_sources(volume: Document) -> Iterator[tuple[str, str, Document]]:

@@ -22,6 +22,7 @@ STEPS_MAX = 5_000
 EXPANDED_MAX_CHARS = 8_192
 BASE_IMAGES = ("alpine", "busybox", "centos", "debian", "fedora", "ubuntu")
 """Images without an entrypoint, whose default command is a shell."""
+_SH_IS_BASH = ("almalinux", "amazonlinux", "centos", "fedora", "rockylinux", "ubi", "ubi-minimal")
 _REFERENCE = re.compile(r"\$\$|\$\(([-._a-zA-Z0-9]+)\)")
 
 
@@ -30,6 +31,7 @@ class Command(NamedTuple):
 
     argv: tuple[str, ...]
     variables: tuple[tuple[str, str], ...]
+    sh_is_bash: bool
 
 
 class Prediction(NamedTuple):
@@ -37,7 +39,7 @@ class Prediction(NamedTuple):
 
     duration_us: the run time of the interpreted parts, or None if they never end.
     unknown: what was not interpreted, as a phrase, or "".
-    assumed: programs that need files, and are taken to succeed.
+    assumed: programs and redirections that need files, and are taken to succeed.
     """
 
     duration_us: int | None
@@ -64,6 +66,11 @@ def image_name(image: str) -> str:
     return image.partition("@")[0].rpartition("/")[2].partition(":")[0]
 
 
+def sh_is_bash(container: Document) -> bool:
+    """Check whether the container's image is known to link `sh` to bash."""
+    return image_name(container.get("image", "")) in _SH_IS_BASH
+
+
 def command_of(container: Document) -> Command | None:
     """Return the command of a container's document, or None if the image's own entrypoint runs."""
     argv = [word or "" for word in (*container.get("command", ()), *container.get("args", ()))]
@@ -80,7 +87,16 @@ def command_of(container: Document) -> Command | None:
         name = item.get("name", "")
         literal = expand_references(item.get("value", ""), value_of)
         variables[name] = deferred.defer(deferred.VARIABLE, name) if item.get("valueFrom") else literal
-    return Command(tuple(expand_references(word, value_of) for word in argv), tuple(variables.items()))
+    expanded = tuple(expand_references(word, value_of) for word in argv)
+    return Command(expanded, tuple(variables.items()), sh_is_bash(container))
+
+
+def missing_executable(container: Document) -> str:
+    """Return the name of the container's executable if it is a whole command line, such as "sleep 60", or else ""."""
+    command = command_of(container)
+    name = "" if command is None else command.argv[0]
+    first, *others = name.split() or [""]
+    return name if others and (is_known(first) or not re.search(r"[/\\]", first)) else ""
 
 
 def _runs_arguments(image: str, first: str) -> bool:
@@ -102,7 +118,7 @@ def predict(container: Document) -> Prediction | None:
 
 @lru_cache(maxsize=256)
 def _interpret(command: Command) -> Prediction:
-    shell = Interpreter(dict(command.variables), STEPS_MAX, skip_endless=True)
+    shell = Interpreter(dict(command.variables), STEPS_MAX, sh_is_bash=command.sh_is_bash, skip_endless=True)
     for _ in shell.run(command.argv):
         pass
     if shell.unsupported:

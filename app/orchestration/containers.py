@@ -13,6 +13,7 @@ from app.orchestration.container_command import (
     Document,
     Prediction,
     image_name,
+    missing_executable,
     predict,
     unmodelled_fields,
 )
@@ -30,13 +31,17 @@ from app.orchestration.objects.pod import (
     PodTemplate,
 )
 from app.orchestration.objects.quantity import CPU, MEMORY, QuantityError, parse_quantity
+from app.orchestration.probes import probe_warnings, readiness_fails
 from app.orchestration.settings import KubeSettings
+from app.orchestration.shell.interpreter import REDIRECTION
+from app.orchestration.start_problems import root_image_warning
 from app.vocabulary.durations import duration_to_us
 
 BUILT_IN_IMAGES = ("", "task", "trace", "computation")
 """Images of the simulator's own pods, which every node has."""
 HELM_HOOK = "helm.sh/hook"
 """Annotation on a pod that Helm expects to finish."""
+START_ERROR_CODE, NOT_FOUND_CODE = 128, 127
 
 
 def parse_duration_us(text: str) -> int:
@@ -66,15 +71,17 @@ class Script(Struct, frozen=True, gc=False):
 
     duration_us: its run time, or None to run forever.
     fail_times: the number of failures before it succeeds, or None to always exit with `exit_code`.
-    ready_after_us: the delay before its readiness probe succeeds.
+    ready_after_us: the delay before its readiness probe succeeds, or None if it always fails.
     stop_us: its graceful shutdown time, or None if SIGTERM kills it immediately.
+    start_error: why the runtime cannot start it, or "".
     """
 
     duration_us: int | None
     exit_code: int
     fail_times: int | None
-    ready_after_us: int
+    ready_after_us: int | None
     stop_us: int | None
+    start_error: str = ""
 
     def exits_with(self, attempt: int) -> int:
         """Return the exit code of an attempt, numbered from 0."""
@@ -90,10 +97,15 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
         return annotation_for(pod, key, container.name, is_init)
 
     duration, code, times, stop = map(annotation, (DURATION, EXIT_CODE, FAIL_TIMES, STOP))
+    ready_after_us: int | None = _us(annotation(READY_AFTER), 0)
     if _is_imported_work(pod) and not is_init:
         default_us, default_code = None, 0  # A dump does not say when its pods and Jobs end.
     else:
         fields = unmodelled_fields(pod.spec)[1][container.name] if pod.spec.extra else {}
+        if (duration, code, times) == (None, None, None) and (failure := _start_failure(fields)):
+            return failure
+        if annotation(READY_AFTER) is None and readiness_fails(container, fields):
+            ready_after_us = None
         must_end = (
             pod.job is not None
             or HELM_HOOK in pod.metadata.annotations
@@ -109,9 +121,21 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
         default_us if duration is None else _us(duration, default_us or settings.task_us),
         default_code if code is None else min(_number(code), 255),
         None if times is None else _number(times),
-        _us(annotation(READY_AFTER), 0),
+        ready_after_us,
         None if stop is None else _us(stop, 0),
     )
+
+
+def _start_failure(fields: Document) -> Script | None:
+    """Return the script of a container whose executable cannot exist."""
+    if not (name := missing_executable(fields)):
+        return None
+    if not fields.get("command") and image_name(fields["image"]) not in BASE_IMAGES:
+        return Script(0, NOT_FOUND_CODE, None, 0, None)  # The image's entrypoint starts, and then fails.
+    problem = (
+        f"stat {name}: no such file or directory" if "/" in name else "executable file not found in $PATH"
+    )
+    return Script(0, START_ERROR_CODE, None, 0, None, f'exec: "{name}": {problem}')
 
 
 def _ends_by_default(
@@ -139,9 +163,10 @@ def _outcome(prediction: Prediction | None, unknown_us: int | None) -> tuple[int
 
 
 def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
-    """Return what Synod assumes about the containers whose run time is not annotated."""
+    """Return what Synod assumes about the containers' commands, probes and users, unless annotations decide."""
     pod, spec, warnings = Pod(template.metadata, template.spec), template.spec, []
-    documents, must_end = unmodelled_fields(spec)[1], in_job or HELM_HOOK in template.metadata.annotations
+    extra, documents = unmodelled_fields(spec)
+    must_end = in_job or HELM_HOOK in template.metadata.annotations
     for is_init, containers in ((True, spec.init_containers), (False, spec.containers)):
         for container in containers:
             duration, *failures = (
@@ -149,11 +174,20 @@ def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
             )
             fields = documents[container.name]
             ends = _ends_by_default(spec, container, fields, is_init, must_end or any(failures))
-            if duration is None and (assumption := _assumption(fields, ends)):
-                key = f"{DURATION}.{container.name}" if is_init else DURATION
-                warnings.append(
-                    f'container "{container.name}": {assumption}. The annotation {key} sets its run time'
+            found = []
+            if duration is None and not any(failures) and (name := missing_executable(fields)):
+                found.append(
+                    f'it fails to start because the executable "{name[:60]}" is not found.'
+                    ' Pass each argument separately, or use "sh -c"'
                 )
+            elif duration is None and (assumption := _assumption(fields, ends)):
+                key = f"{DURATION}.{container.name}" if is_init else DURATION
+                found.append(f"{assumption}. The annotation {key} sets its run time")
+            annotated = annotation_for(pod, READY_AFTER, container.name, is_init) is not None
+            alone = len(documents) == 1 and not spec.host_network
+            found += probe_warnings(container, fields, annotated, alone)
+            found += filter(None, [root_image_warning(extra, fields)])
+            warnings += [f'container "{container.name}": {text}' for text in found]
     return warnings
 
 
@@ -171,8 +205,11 @@ def _assumption(fields: Document, ends: bool) -> str:
         if prediction.exit_code and ends:
             behaviour = f"exits with code {prediction.exit_code} after the default run time"
         return f"Synod cannot interpret {prediction.unknown}, and assumes that the container {behaviour}"
-    names = ", ".join(f'"{name}"' for name in prediction.assumed)
-    return f"Synod does not run {names}, and assumes success" if names else ""
+    names = ", ".join(f'"{name}"' for name in prediction.assumed if name != REDIRECTION)
+    skipped = [f"run {names}"] if names else []
+    if REDIRECTION in prediction.assumed:
+        skipped.append("open files for redirections")
+    return f"Synod does not {' or '.join(skipped)}, and assumes success" if skipped else ""
 
 
 def _is_imported_work(pod: Pod) -> bool:

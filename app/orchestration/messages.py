@@ -20,7 +20,7 @@ class PodsAssigned(Message, frozen=True, tag="pods-assigned"):
     attempts: earlier failures of the pod's Job index, for pods with `sim/fail-times`.
     labels: the Node's labels, if a pending pod has a selector or affinity.
     taints: the Node's NoExecute taints.
-    config: the missing ConfigMaps and Secrets, by pod key.
+    config: the missing ConfigMaps and Secrets, and other reasons not to start containers, by pod key.
     """
 
     KIND = "kube"

@@ -2,8 +2,9 @@
 
 import pytest
 
+from app.kubeapi.cache import ObjectCache
 from app.kubeapi.client import Client
-from app.kubeapi.containers import logged_run
+from app.kubeapi.containers import ContainerLog, logged_run
 from app.kubeapi.errors import ApiError
 from app.kubeapi.exec_commands import run
 from app.kubeapi.http.exec import environment_of
@@ -53,14 +54,26 @@ def start(api, name, script, volumes=(), **fields):
     return response
 
 
+def service(name):
+    return {
+        "apiVersion": "v1",
+        "kind": "Service",
+        "metadata": {"name": name},
+        "spec": {"ports": [{"port": 5432}]},
+    }
+
+
 @pytest.fixture(scope="module")
 def configured(api):
-    """Start a pod, and then change its ConfigMap."""
+    """Start a pod, and then change its ConfigMap and label, and add a Service."""
     api.ok("POST", f"{CORE}/configmaps", config_map("settings", colour="red"))
     api.ok("POST", f"{CORE}/secrets", secret("login", password=PASSWORD))
+    api.ok("POST", f"{CORE}/services", service("my-db"))
     volume = {"name": "settings", "configMap": {"name": "settings"}}
     start(api, "configured", "echo $PASSWORD $(C_colour); sleep 1d; echo late", [volume], **SETTINGS)
     api.patch(f"{CORE}/configmaps/settings", {"data": {"colour": "blue"}})
+    api.ok("POST", f"{CORE}/services", service("late"))
+    api.patch(f"{CORE}/pods/configured", {"metadata": {"labels": {"app": "renamed"}}})
     return f"{CORE}/pods/configured"
 
 
@@ -97,11 +110,18 @@ def test_secret_values_reach_only_clients_that_may_write(api, configured):
         (["sh", "-c", "hostname; touch /x"], "configured\n", 127),
         (["sh", "-c", "while true; do :; done"], "", 2),
         (["sh"], "", 126),
+        (["sh", "-c", "echo a 2>/dev/null; echo x > /etc/settings/a"], "a\n", 2),
+        (["date"], "Sun Dec  6 16:30:55 UTC 2026\n", 0),
+        (
+            ["printenv", "KUBERNETES_SERVICE_PORT_HTTPS", "MY_DB_SERVICE_PORT", "LATE_SERVICE_PORT"],
+            "443\n5432\n",
+            1,
+        ),
     ],
 )
 def test_exec(api, configured, argv, out, code):
     client = Client(api.app.extensions["synod"].kubernetes.cluster(api.run), "", True)
-    output = run(environment_of(client, "default", "configured", ""), argv, "now")
+    output = run(environment_of(client, "default", "configured", ""), argv, "2026-12-06T16:30:55Z")
     assert (output.out, output.code) == (out, code)
     assert (
         "C_colour=red\nPASSWORD=" in run(environment_of(client, "default", "configured", ""), ["env"], "").out
@@ -114,3 +134,60 @@ def test_exec_without_a_websocket_reports_a_finished_pod_first(api):
         lambda: api.get(f"{CORE}/pods/finished")["status"]["phase"] == "Succeeded", "the pod has ended"
     )
     assert "is not running: Succeeded" in api.send("POST", f"{CORE}/pods/finished/exec?command=env").text
+
+
+def reloaded_client(api, without=""):
+    """Return a client whose cache has the current objects but no history, as after a restart."""
+    client = Client(api.app.extensions["synod"].kubernetes.cluster(api.run), "", True)
+    tables = {name: dict(table) for name, table in client.cache.tables.items() if name != without}
+    client.cache = ObjectCache({}, client.cache.clock)
+    client.cache.tables = tables
+    client.cache.version = client.cache._initial_version = client.cluster.cache.version
+    return client
+
+
+def test_log_has_no_warning_while_the_old_values_are_known(api, configured):
+    assert "Warning" not in api.send("GET", f"{configured}/log").headers
+
+
+@pytest.mark.parametrize(
+    ("without", "warning"),
+    [("", 'ConfigMap "settings" may have changed'), ("ConfigMap", 'ConfigMap "settings" was not found')],
+)
+def test_log_warns_about_values_that_are_not_known(api, configured, without, warning):
+    client = reloaded_client(api, without)
+    ContainerLog(client, "configured", "default", "", False).read()
+    assert [text[: len(warning)] for text in client.warnings] == [warning]
+
+
+@pytest.mark.parametrize(
+    ("argv", "warnings"), [(["env"], 1), (["sh", "-c", "echo $C_colour"], 1), (["hostname"], 0)]
+)
+def test_exec_warns_only_if_it_reads_variables(api, configured, argv, warnings):
+    client = reloaded_client(api)
+    run(environment_of(client, "default", "configured", ""), argv, "")
+    assert len(client.warnings) == warnings
+
+
+def test_container_that_cannot_start_has_an_empty_log(api):
+    start(api, "quoted", "", args=["sleep 3600"])
+    eventually(lambda: api.get(f"{CORE}/pods/quoted")["status"]["phase"] == "Failed", "the pod has failed")
+    (status,) = api.get(f"{CORE}/pods/quoted")["status"]["containerStatuses"]
+    assert status["state"]["terminated"]["reason"] == "StartError"
+    assert api.send("GET", f"{CORE}/pods/quoted/log").text == ""
+
+
+def test_pod_starts_once_its_image_name_is_corrected(api):
+    def main():
+        return api.get(f"{CORE}/pods/typo")["status"].get("containerStatuses", [{}])[0]
+
+    spec = {"containers": [{"name": "main", "image": "Nginx"}]}
+    api.ok(
+        "POST",
+        f"{CORE}/pods",
+        {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "typo"}, "spec": spec},
+    )
+    eventually(lambda: "InvalidImageName" in str(main()), "the kubelet has rejected the image")
+    api.patch(f"{CORE}/pods/typo", {"spec": {"containers": [{"name": "main", "image": "nginx"}]}})
+    eventually(lambda: main()["ready"], "the container is ready")
+    assert main()["image"] == "nginx"

@@ -29,12 +29,13 @@ from tests.orchestration.manifest_builders import make_object
         ("set -eu; false && true; echo a; false; echo b", 0, 1, "a\n"),
         ("""echo "$A  b" '$A' \\$A ${A}x $A # c""", 0, 0, "1  2  b $A $A 1 2x 1 2\n"),
         ("echo -n a; echo -e 'b\\tc'; printf '%s!\\n' d", 0, 0, "ab\tc\nd!\n"),
-        ("echo a > /tmp/x; echo b >&2; echo c 2>/dev/null", 0, 0, "b\nc\n"),
+        ("echo a > /dev/null; echo b >&2; echo c 2>/dev/null", 0, 0, "b\nc\n"),
         ("while true; do echo hi; sleep 10; done", None, 0, "hi\n"),
         ("while :\ndo\n sleep 1\ndone; exit 1", None, 0, ""),
         ("while true; do sleep 1; exit 2; done", 1, 2, ""),
         ("i=0; while [ $i -lt 3 ]; do echo $i; i=$((i+1)); sleep 1; done", 3, 0, "0\n1\n2\n"),
-        ("for i in $(seq 1 2) {5..6}; do echo $i; sleep $i; done", 14, 0, "1\n2\n5\n6\n"),
+        ("for i in $(seq 1 2); do echo $i; sleep $i; done", 3, 0, "1\n2\n"),
+        ("echo {1..3}; bash -c 'echo {1..3} $(echo {2..1})'", 0, 0, "{1..3}\n1 2 3 2 1\n"),
         ('if [ "$A" = x ]; then exit 1; elif true; then exit 2; else exit 3; fi', 0, 2, ""),
         ("trap : TERM INT; sleep infinity & wait", None, 0, ""),
         ("tail -f /dev/null", None, 0, ""),
@@ -53,6 +54,8 @@ def test_script(script: str, seconds: float | None, code: int, output: str) -> N
     "script",
     [
         "./server",
+        "bash -c 'echo {a,b}'",
+        "if echo a > /x; then exit 1; fi",
         "sleep $FROM_A_SECRET",
         "export A=1; env",
         "if grep -q x /y; then exit 1; fi",
@@ -119,6 +122,14 @@ def workload(kind: str, policy: str, container: dict[str, Any], **annotations: s
         (workload("Job", "Never", {"image": "nginx"}), "Succeeded", 0, ""),
         (workload("Job", "Never", {"command": ["perl"]}), "Succeeded", 0, 'cannot interpret "perl"'),
         (workload("Job", "Never", {"args": ["sh", "-c", "touch x; exit 1"]}), "Failed", 1, 'does not run "touch"'),
+        (workload("Job", "Never", {"args": ["sh", "-c", "echo a > /no/f"]}), "Succeeded", 0, "not open files"),
+        (workload("Job", "Never", {"args": ["sh", "-c", "true 2>>f </g"]}), "Succeeded", 0, "not open files"),
+        (workload("Job", "Never", {"args": ["sh", "-c", "echo a >/dev/null 2>&1"]}), "Succeeded", 0, ""),
+        (workload("Pod", "Never", {"args": ["sleep 3600"]}), "Failed", 128, '"sleep 3600" is not found'),
+        (workload("Pod", "Never", {"command": ["/bin/echo a/true"]}), "Failed", 128, "is not found"),
+        (workload("Pod", "Never", {"image": "nginx", "args": ["sleep 1"]}), "Failed", 127, "is not found"),
+        (workload("Pod", "Never", {"command": ["/my app/run"]}), "Succeeded", 0, "cannot interpret"),
+        (workload("Pod", "Never", {"args": ["sleep 3600"]}, duration="1s"), "Succeeded", 0, ""),
     ],
 )  # fmt: skip
 def test_pod_outcome(manifest: dict[str, Any], phase: str, code: int | None, warning: str) -> None:
@@ -157,3 +168,74 @@ def test_init_container_runs_its_command() -> None:
     assert pods(cluster)[0].status.phase == "Pending"
     cluster.run(20)
     assert pods(cluster)[0].ready
+
+
+def exec_probe(*command: str, **fields: int) -> dict[str, Any]:
+    return {"exec": {"command": list(command)}, **fields}
+
+
+HTTP = {"httpGet": {"port": 80}}
+
+
+@pytest.mark.parametrize(
+    ("container", "annotations", "ready", "warning"),
+    [
+        ({"readinessProbe": exec_probe("false")}, {}, False, ""),
+        ({"readinessProbe": exec_probe("false")}, {"ready_after": "1s"}, True, ""),
+        ({"readinessProbe": exec_probe("sh", "-c", "[ $T = 2h ]"), "env": [T_IS_ONE_HOUR]}, {}, False, ""),
+        ({"readinessProbe": exec_probe("sh", "-c", "[ $T = 1h ]"), "env": [T_IS_ONE_HOUR]}, {}, True, ""),
+        ({"readinessProbe": exec_probe("sleep", "2")}, {}, False, ""),
+        ({"readinessProbe": exec_probe("sleep", "2", timeoutSeconds=3)}, {}, True, ""),
+        ({"readinessProbe": exec_probe("cat /tmp/healthy")}, {}, False, ""),
+        ({"readinessProbe": exec_probe("cat", "/tmp/healthy")}, {}, True, "always succeeds"),
+        ({"readinessProbe": exec_probe("sh", "-c", "pg_isready || exit 1")}, {}, True, "always succeeds"),
+        ({"livenessProbe": exec_probe("cat", "/tmp/healthy")}, {}, True, "liveness probe depends on files"),
+        ({"livenessProbe": exec_probe("false")}, {}, True, "liveness probe cannot succeed"),
+        ({"startupProbe": exec_probe("sh", "-c", "exit 2")}, {}, True, "startup probe cannot succeed"),
+        ({"livenessProbe": exec_probe("true"), "readinessProbe": HTTP, "startupProbe": HTTP}, {}, True, ""),
+        ({"readinessProbe": {"tcpSocket": {"port": "web"}}}, {}, True, 'no port named "web"'),
+        ({"livenessProbe": {"tcpSocket": {"port": "web"}}, "ports": [{"name": "web", "containerPort": 80}]}, {}, True, ""),
+        ({"readinessProbe": HTTP, "command": ["sleep", "1d"]}, {}, True, "does not listen"),
+    ],
+)  # fmt: skip
+def test_probe(container: dict[str, Any], annotations: dict[str, str], ready: bool, warning: str) -> None:
+    cluster = cluster_of()
+    apply(cluster, workload("Pod", "Always", {"image": "nginx", **container}, **annotations))
+    cluster.run(30)
+    (pod,), (applied,) = pods(cluster), cluster.events_of(ObjectApplied)
+    assert (pod.status.phase, pod.ready) == ("Running", ready)
+    assert warning in applied.message
+    assert bool(warning) == bool(applied.message)
+
+
+@pytest.mark.parametrize(
+    ("image", "of_pod", "of_container", "reason", "warning"),
+    [
+        ("NGINX::x", {}, {}, "InvalidImageName", ""),
+        ("Nginx", {}, {}, "InvalidImageName", ""),
+        ("https://example.com/app", {}, {}, "InvalidImageName", ""),
+        ("app:${TAG}", {}, {}, "InvalidImageName", ""),
+        ("app@sha256:abc", {}, {}, "InvalidImageName", ""),
+        ("Registry.example:5000/a_b/c--d:V1.0@sha256:" + "0" * 64, {}, {}, "", ""),
+        ("app", {}, {"runAsNonRoot": True, "runAsUser": 0}, "CreateContainerConfigError", ""),
+        ("app", {"runAsNonRoot": True}, {"runAsUser": 0}, "CreateContainerConfigError", ""),
+        ("app", {"runAsNonRoot": True, "runAsUser": 0}, {"runAsUser": 1}, "", ""),
+        ("app", {"runAsNonRoot": True, "runAsUser": 0}, {"runAsNonRoot": False}, "", ""),
+        ("app", {"runAsNonRoot": True}, {}, "", ""),
+        ("nginx:1.27", {"runAsNonRoot": True}, {}, "", "its image runs as root"),
+    ],
+)
+def test_container_that_cannot_be_created(
+    image: str, of_pod: dict[str, Any], of_container: dict[str, Any], reason: str, warning: str
+) -> None:
+    cluster, manifest = (
+        cluster_of(),
+        workload("Pod", "Always", {"image": image, "securityContext": of_container}),
+    )
+    manifest["spec"]["securityContext"] = of_pod
+    apply(cluster, manifest)
+    cluster.run(20)
+    (main,), (applied,) = pods(cluster)[0].status.container_statuses, cluster.events_of(ObjectApplied)
+    assert (main.state.waiting.reason if main.state.waiting else "") == reason
+    assert warning in applied.message
+    assert bool(warning) == bool(applied.message)

@@ -33,6 +33,8 @@ def execute(client: Client, namespace: str, name: str, request: Request) -> Resp
     output = run(environment, request.args.getlist("command"), now)
     websocket = simple_websocket.Server(request.environ, subprotocols=PROTOCOLS)
     try:
+        for warning in client.warnings:  # The handshake cannot carry `Warning` headers.
+            websocket.send(ERROR + f"Warning: {warning}\n".encode())
         if output.out:
             websocket.send(OUT + output.out.encode())
         if output.error:

@@ -1,4 +1,4 @@
-"""Look up the ConfigMaps and Secrets of bound pods on behalf of their kubelets."""
+"""Find what keeps the containers of bound pods from starting, on behalf of their kubelets."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from app.orchestration.config_references import (
 )
 from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, key_of
 from app.orchestration.objects.pod import Pod
+from app.orchestration.start_problems import invalid_images, root_users
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.generated_secrets import assumes_secrets
 from app.vocabulary.ids import NodeId
@@ -21,7 +22,7 @@ Source = tuple[str, str]
 
 
 class PodConfig:
-    """An index of the bound, unfinished pods that need ConfigMaps or Secrets."""
+    """An index of the bound, unfinished pods that need ConfigMaps or Secrets, or have an error in their spec."""
 
     def __init__(self, store: ObjectStore) -> None:
         self.store = store
@@ -43,9 +44,10 @@ class PodConfig:
             self._add(new)
 
     def _add(self, pod: Pod) -> None:
-        if not pod.spec.extra or not pod.spec.node_name or pod.finished or self._is_from_import(pod):
+        if not pod.spec.node_name or pod.finished:
             return
-        if references := required_references(pod.spec):
+        references = required_references(pod.spec)
+        if (references or invalid_images(pod) or root_users(pod)) and not self._is_from_import(pod):
             self._references[pod.key] = references
             for source in _sources(pod, references):
                 self._users.setdefault(source, {})[pod.key] = pod.spec.node_name
@@ -85,7 +87,9 @@ class PodConfig:
             elif problem := problem_with(reference, namespace, None if obj is None else obj.content):
                 table = mounts if reference.volume else containers
                 table.setdefault(reference.volume or reference.container, problem)
-        return ConfigProblems(tuple(mounts.values()), containers, tuple(assumed))
+        return ConfigProblems(
+            tuple(mounts.values()), root_users(pod) | containers, tuple(assumed), invalid_images(pod)
+        )
 
 
 def _sources(pod: Pod, references: tuple[Reference, ...]) -> dict[Source, None]:

@@ -26,7 +26,7 @@ INIT, SIDECAR, MAIN = "init", "sidecar", "main"
 WAITING, RUNNING, TERMINATED = "waiting", "running", "terminated"
 ALWAYS, ON_FAILURE, NEVER = "Always", "OnFailure", "Never"
 CREATING, INITIALIZING, CRASH_LOOP = "ContainerCreating", "PodInitializing", "CrashLoopBackOff"
-CONFIG_ERROR = "CreateContainerConfigError"
+CONFIG_ERROR, INVALID_IMAGE, START_ERROR = "CreateContainerConfigError", "InvalidImageName", "StartError"
 COMPLETED, FAILED, OOM_KILLED = "Completed", "Error", "OOMKilled"
 SIGTERM_CODE, SIGKILL_CODE = 143, 137
 
@@ -181,6 +181,9 @@ class ContainerRun:
             return
         first_us = probe.initial_delay_seconds * SECOND
         period_us = max(1, probe.period_seconds) * SECOND
+        if after_us is None:
+            self.unhealthy_us = now_us + first_us
+            return
         tries = max(0, -(-(after_us - first_us) // period_us))
         if tries and first_us < after_us:
             self.unhealthy_us = now_us + first_us
@@ -208,6 +211,8 @@ class ContainerRun:
     def exit_status(self) -> tuple[int, str]:
         """Return the exit code and reason for a container that ran to its end."""
         code = self.script.exits_with(self.attempts + self.restarts)
+        if self.script.start_error:
+            return code, START_ERROR
         return code, FAILED if code else COMPLETED
 
     def wants_restart(self) -> bool:
@@ -262,7 +267,9 @@ class ContainerRun:
         self.ends_us = self.oom_us = self.piece = None
 
     def terminated(self) -> Terminated:
-        return Terminated(self.exit_code, self.reason, "", self.started_at, self.finished_at)
+        return Terminated(
+            self.exit_code, self.reason, self.script.start_error, self.started_at, self.finished_at
+        )
 
     def status(self) -> ContainerStatus:
         """Return the container's entry in the pod status."""

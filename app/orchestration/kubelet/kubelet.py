@@ -296,6 +296,8 @@ class Kubelet:
         for key in before | message.config:
             run, config = self.running.get(key), message.config.get(key, NO_PROBLEMS)
             if run is not None and run.config != config:
+                if run.config.images:
+                    run.update_images(next((pod for pod in message.pods if pod.key == key), run.pod))
                 run.set_config(config)
                 run.advance(at)
                 effects += self._sync_pod(at, run)

@@ -20,6 +20,7 @@ from app.orchestration.kubelet.container import (
     CREATING,
     INIT,
     INITIALIZING,
+    INVALID_IMAGE,
     MAIN,
     NEVER,
     OOM_KILLED,
@@ -66,7 +67,7 @@ class PodRun:
     changed: the status may have changed since it was last collected.
     desired: the requested spec, whereas `pod` has the allocated resources.
     resizing: the state of an in-place resize.
-    config: the ConfigMaps and Secrets that it lacks.
+    config: the ConfigMaps and Secrets that it lacks, and the errors in its spec.
     """
 
     def __init__(
@@ -193,7 +194,8 @@ class PodRun:
             return
         if run.unhealthy_us is not None and now_us >= run.unhealthy_us:
             run.unhealthy_us = None
-            self._note(WARNING, "Unhealthy", "Readiness probe failed: it does not answer yet")
+            cause = "its command failed" if run.script.ready_after_us is None else "it does not answer yet"
+            self._note(WARNING, "Unhealthy", f"Readiness probe failed: {cause}")
         if run.ready_us is not None and now_us >= run.ready_us:
             run.ready, run.ready_us, self.changed = True, None, True
         if run.stop_us is not None:
@@ -244,6 +246,13 @@ class PodRun:
                 text = f'Secret "{name}" does not exist. Synod assumes that a setup container created it'
                 self._note(WARNING, "SecretAssumed", text)
 
+    def update_images(self, latest: Pod) -> None:
+        """Take the latest image names for the containers that have not started."""
+        images = {one.name: one.image for one in (*latest.spec.init_containers, *latest.spec.containers)}
+        for run in self.runs:
+            if not run.created:
+                run.spec = replace(run.spec, image=images.get(run.name, run.spec.image))
+
     def _start_containers(self, at: Moment) -> None:
         """Start the containers that can start now. Volumes are mounted once, before the first one."""
         if self.config.mounts and not any(run.created or run.restart_at_us is not None for run in self.runs):
@@ -269,6 +278,12 @@ class PodRun:
         fresh = run.state == WAITING and run.restart_at_us is None
         if not fresh and run.restart_at_us is not None and now_us < run.restart_at_us:
             return
+        if problem := self.config.images.get(run.name):
+            if run.block(INVALID_IMAGE, problem):
+                self._note(WARNING, "InspectFailed", problem)
+                self._note(WARNING, "Failed", f"Error: {INVALID_IMAGE}")
+                self.changed = True
+            return
         ready_us, pull_started = self.images.ready_us(run.spec.image, now_us)
         if pull_started:
             self._note(NORMAL, "Pulling", f'Pulling image "{run.spec.image}"')
@@ -287,7 +302,10 @@ class PodRun:
         run.start(at)
         self.container_events.append(("started", run.name, run.restarts))
         self._note(NORMAL, "Created", "Container created")
-        self._note(NORMAL, "Started", "Container started")
+        if run.script.start_error:
+            self._note(WARNING, "Failed", f"Error: {run.script.start_error}")
+        else:
+            self._note(NORMAL, "Started", "Container started")
         self.changed = True
 
     def _note_pulled(self, run: ContainerRun, present: bool) -> None:

@@ -15,6 +15,8 @@ from app.orchestration.shell.words import NAME, Expander
 SHELLS = ("sh", "bash", "ash", "dash")
 CHARS_PER_STEP = 64
 NESTING_MAX = 3
+REDIRECTION = ">"
+"""Stands for any redirection to or from a file in `Interpreter.assumed`."""
 _ASSIGNMENT = re.compile(rf"({NAME.pattern})=(.*)", re.DOTALL)
 
 
@@ -55,10 +57,12 @@ class Interpreter:
 
     variables: the known values. With `complete`, all others are empty; otherwise they are deferred.
     external: handles a program before the built-in ones do, or returns None.
+    sh_is_bash: `sh` has the brace expansion of bash.
+    assume_files: redirections to and from files succeed. Otherwise they are unsupported.
     skip_endless: stop after the first pass through an endless loop.
     now_us, code: the run time, which is at least FOREVER_US if the command never ends, and the exit code.
     unknown: programs that the interpreter does not know. They take no time and succeed.
-    assumed: known programs that are taken to succeed.
+    assumed: known programs, and REDIRECTION, that are taken to succeed.
     unsupported: the construct at which the interpreter gave up, or "".
     """
 
@@ -68,18 +72,21 @@ class Interpreter:
         steps: int,
         *,
         complete: bool = False,
+        sh_is_bash: bool = False,
+        assume_files: bool = True,
         skip_endless: bool = False,
         external: Callable[[list[str]], Result | None] = lambda argv: None,
     ) -> None:
         self.variables, self.complete = dict(variables), complete
         self.skip_endless, self.external = skip_endless, external
+        self.sh_is_bash, self.assume_files = sh_is_bash, assume_files
         self.now_us = self.code = 0
         self.unknown: dict[str, None] = {}
         self.assumed: dict[str, None] = {}
         self.unsupported = ""
         self._steps = steps
         self._guesses = self._nesting = self._conditions = self._background_us = 0
-        self._exit_on_error = self._exports = False
+        self._exit_on_error = self._exports = self._bash = False
         self._expander = Expander(self._variable, self._capture, self._charge)
 
     def run(self, argv: Sequence[str]) -> Iterator[Printed]:
@@ -94,7 +101,7 @@ class Interpreter:
     def _charge(self, text: str) -> str:
         self._steps -= 1 + len(text) // CHARS_PER_STEP
         if self._steps < 0:
-            raise UnsupportedError("so many steps")
+            raise UnsupportedError("a script that exceeds the step limit")
         return text
 
     def _variable(self, name: str) -> str:
@@ -103,14 +110,14 @@ class Interpreter:
         return self.variables.get(name, "" if self.complete else defer(deferred.VARIABLE, name))
 
     def _capture(self, script: str) -> str:
-        return "".join(printed.text for printed in self._subshell(script, False))
+        return "".join(printed.text for printed in self._subshell(script, False, self._bash))
 
-    def _subshell(self, script: str, exit_on_error: bool) -> Steps:
+    def _subshell(self, script: str, exit_on_error: bool, bash: bool) -> Steps:
         if self._nesting == NESTING_MAX:
-            raise UnsupportedError("such deep nesting")
+            raise UnsupportedError(f"shells nested more than {NESTING_MAX} levels deep")
         self._steps -= len(self.variables) // CHARS_PER_STEP
-        saved = self.variables, self._exit_on_error, self._nesting
-        self.variables, self._exit_on_error = dict(self.variables), exit_on_error
+        saved = self.variables, self._exit_on_error, self._bash, self._nesting
+        self.variables, self._exit_on_error, self._bash = dict(self.variables), exit_on_error, bash
         self._nesting += 1
         try:
             return (yield from self._evaluate(syntax.parse(self._charge(script))))
@@ -119,7 +126,7 @@ class Interpreter:
         except _Break:
             raise UnsupportedError('"break" outside a loop') from None
         finally:
-            self.variables, self._exit_on_error, self._nesting = saved
+            self.variables, self._exit_on_error, self._bash, self._nesting = saved
 
     def _evaluate(self, node: Node) -> Steps:
         code = 0
@@ -136,6 +143,9 @@ class Interpreter:
             for _ in self._evaluate(node.command):
                 pass
             code = self.code
+        elif isinstance(node, syntax.Redirected):
+            self._open_file()
+            code = yield from self._evaluate(node.command)
         elif isinstance(node, syntax.Background):
             self._background(node.command)
         elif isinstance(node, syntax.If):
@@ -147,6 +157,12 @@ class Interpreter:
                 code = 0
         self.code = code
         return code
+
+    def _open_file(self) -> None:
+        if not self.assume_files:
+            raise UnsupportedError("a redirection to or from a file")
+        self.assumed[REDIRECTION] = None
+        self._guesses += 1
 
     def _condition(self, node: Node) -> Steps:
         """Evaluate a command whose failure does not trigger `set -e`."""
@@ -165,7 +181,7 @@ class Interpreter:
                 code = yield from self._condition(command)
                 continue
             code = yield from self._evaluate(command)
-            simple = isinstance(command, syntax.Simple | syntax.Silenced)
+            simple = isinstance(command, syntax.Simple | syntax.Silenced | syntax.Redirected)
             if code and simple and self._exit_on_error and not self._conditions:
                 raise _Exit
         return code
@@ -175,7 +191,7 @@ class Interpreter:
         start_us = self.now_us
         try:
             if any(self._evaluate(node)):
-                raise UnsupportedError("output from the background")
+                raise UnsupportedError("a background command that prints output")
         except _Forever:
             self.now_us = FOREVER_US
         except _Exit:
@@ -205,7 +221,7 @@ class Interpreter:
         return code
 
     def _for(self, node: syntax.For) -> Steps:
-        code, values = 0, [field for word in node.words for field in self._expander.fields(word)]
+        code, values = 0, [field for word in node.words for field in self._expander.fields(word, self._bash)]
         if any(map(is_deferred, values)) or any("*" in word for word in node.words):
             raise UnsupportedError("a loop over values that are not in the pod spec")
         for value in values:
@@ -223,7 +239,7 @@ class Interpreter:
         if exported or not rest:
             self.variables |= assigned
             return 0
-        argv = [field for word in rest for field in self._expander.fields(word)]
+        argv = [field for word in rest for field in self._expander.fields(word, self._bash)]
         name = program_name(argv[0]) if argv else ""
         if (assigned and name in SHELLS) or ((assigned or self._exports) and name in ("env", "printenv")):
             raise UnsupportedError(f'"{name}" with changed variables')
@@ -242,7 +258,7 @@ class Interpreter:
         match argv:
             case ["exit", *code]:
                 if code and not INTEGER.fullmatch(code[0]):
-                    raise UnsupportedError('this argument of "exit"')
+                    raise UnsupportedError('the argument of "exit"')
                 self.code = int(code[0]) % 256 if code else self.code
                 raise _Exit
             case ["break"]:
@@ -269,7 +285,8 @@ class Interpreter:
         options = "".join(arguments[: next((at for at, it in enumerate(arguments) if it[:1] != "-"), 0)])
         if name in SHELLS and "c" in options:
             script = next(argument for argument in arguments if argument[:1] != "-")
-            return (yield from self._subshell(script, "e" in options))
+            bash = name == "bash" or (name == "sh" and self.sh_is_bash)
+            return (yield from self._subshell(script, "e" in options, bash))
         result = self.external(argv) or (PROGRAMS[name](arguments) if name in PROGRAMS else None)
         if result is None:
             name = "a variable" if is_deferred(name) else name[:60]

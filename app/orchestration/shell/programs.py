@@ -71,10 +71,10 @@ def _sleep(arguments: list[str]) -> Result:
 
 def _seq(arguments: list[str]) -> Result:
     if not 1 <= len(arguments) <= 2 or not all(map(INTEGER.fullmatch, arguments)):
-        raise UnsupportedError('these arguments of "seq"')
+        raise UnsupportedError('the arguments of "seq"')
     first, last = map(int, ["1", *arguments][-2:])
     if last - first >= SEQUENCE_MAX:
-        raise UnsupportedError("such a long sequence")
+        raise UnsupportedError(f"a sequence of more than {SEQUENCE_MAX} numbers")
     return Result("".join(f"{number}\n" for number in range(first, last + 1)))
 
 
@@ -95,7 +95,7 @@ def _test(arguments: list[str]) -> Result:
         case [left, name, right] if name in _COMPARISONS and all(map(INTEGER.fullmatch, (left, right))):
             holds = _COMPARISONS[name](int(left), int(right))
         case _:
-            raise UnsupportedError('these arguments of "test"')
+            raise UnsupportedError('the arguments of "test"')
     return Result(code=int(not holds))
 
 

@@ -23,7 +23,8 @@ _REDIRECTION = re.compile(r"[0-9&]?>[>&]?|<")
 _SEPARATORS = (";", "\n", "&")
 _OPERATORS = (*_SEPARATORS, "&&", "||", "|", "")
 _RESERVED = ("do", "done", "then", "elif", "else", "fi", "case", "function", "select", "{", "}", "[[")
-_LOG_TARGETS = ("1", "2", "/dev/stdout", "/dev/stderr", "/proc/1/fd/1")
+_LOG_TARGETS = ("1", "2", "/dev/stdout", "/dev/stderr", "/proc/1/fd/1", "/proc/1/fd/2")
+_STREAMS = (*_LOG_TARGETS, "-", "0", "/dev/null", "/dev/stdin")
 
 
 class UnsupportedError(Exception):
@@ -38,6 +39,12 @@ class Simple(NamedTuple):
 
 class Silenced(NamedTuple):
     """A command whose output goes to a file or a pipe."""
+
+    command: Node
+
+
+class Redirected(NamedTuple):
+    """A command for which the shell opens a file."""
 
     command: Node
 
@@ -79,13 +86,13 @@ class For(NamedTuple):
     body: Node
 
 
-Node = Simple | Silenced | Not | Background | Sequence | AndOr | If | While | For
+Node = Simple | Silenced | Redirected | Not | Background | Sequence | AndOr | If | While | For
 
 
 def parse(script: str) -> Node:
     """Parse a script. Raises UnsupportedError."""
     if len(script) > SCRIPT_MAX_CHARS:
-        raise UnsupportedError("a script of this length")
+        raise UnsupportedError(f"a script of more than {SCRIPT_MAX_CHARS} characters")
     tokens, position = [], 0
     while position < len(script):
         match = _TOKEN.match(script, position)
@@ -130,7 +137,7 @@ class _Parser:
         """Parse commands up to, but not including, one of `ends`."""
         self.depth += 1
         if self.depth > DEPTH_MAX:
-            raise UnsupportedError("such deep nesting")
+            raise UnsupportedError(f"commands nested more than {DEPTH_MAX} levels deep")
         commands: list[Node] = []
         self.skip_newlines()
         while self.peek() not in ends:
@@ -162,17 +169,19 @@ class _Parser:
         if self.peek() in (*_OPERATORS, *_RESERVED):
             raise self.unexpected()
         compound = self.compound()
-        words, silenced = [], False
+        words, silenced, opens_file = [], False, False
         while self.peek() not in _OPERATORS:
             if _REDIRECTION.fullmatch(self.peek()):
-                operator, target = self.take(), self.take()
+                operator, target = self.take(), self.take().strip("\"'")
+                opens_file |= target not in _STREAMS
                 silenced |= operator[0] in "1&>" and target not in _LOG_TARGETS
             elif compound is None:
                 words.append(self.take())
             else:
                 raise self.unexpected()
         command = Simple(tuple(words)) if compound is None else compound
-        return Silenced(command) if silenced else command
+        command = Silenced(command) if silenced else command
+        return Redirected(command) if opens_file else command
 
     def compound(self) -> Node | None:
         if self.accept("if"):

@@ -15,6 +15,7 @@ _PART = re.compile(WORD_PART, re.DOTALL)
 _IN_QUOTES = re.compile(rf'\\[$`"\\\n]|{EXPANSION}')
 _EXPANSION = re.compile(EXPANSION)
 _RANGE = re.compile(r"\{([0-9]{1,9})\.\.([0-9]{1,9})\}")
+_BRACES = re.compile(r"\{[^{},]*(?:,|\.\.)")
 _ARITHMETIC = re.compile(r"\$?(\w+)(?:([-+*])\$?(\w+))?")
 
 
@@ -25,14 +26,18 @@ class Expander(NamedTuple):
     capture: Callable[[str], str]
     charge: Callable[[str], str]
 
-    def fields(self, word: str) -> list[str]:
+    def fields(self, word: str, bash: bool) -> list[str]:
         """Expand a word to arguments. Unquoted expansions are split at white space. Raises UnsupportedError."""
-        if match := _RANGE.fullmatch(word):
-            if not 0 <= int(match[2]) - int(match[1]) < SEQUENCE_MAX:
-                raise UnsupportedError("such a long sequence")
-            return [self.charge(str(number)) for number in range(int(match[1]), int(match[2]) + 1)]
+        if bash and (match := _RANGE.fullmatch(word)):
+            first_number, last_number = int(match[1]), int(match[2])
+            if abs(last_number - first_number) >= SEQUENCE_MAX:
+                raise UnsupportedError(f"a sequence of more than {SEQUENCE_MAX} numbers")
+            step = 1 if first_number <= last_number else -1
+            return [self.charge(str(number)) for number in range(first_number, last_number + step, step)]
         fields: list[list[str]] = [[]]
         for part in _PART.findall(word):
+            if bash and part[0] not in "'\"$`\\" and _BRACES.search(part):
+                raise UnsupportedError(f'the brace expansion "{word[:20]}"')
             text = self._part(part)
             if not _EXPANSION.fullmatch(part):
                 fields[-1].append(text)
@@ -73,6 +78,6 @@ class Expander(NamedTuple):
         terms = [match[1], match[3] or "0"] if match else []
         values = [(self.variable(term) or "0") if NAME.fullmatch(term) else term for term in terms]
         if match is None or not all(map(INTEGER.fullmatch, values)):
-            raise UnsupportedError("this arithmetic")
+            raise UnsupportedError(f'the arithmetic expression "{expression[:20]}"')
         left, right = map(int, values)
         return str({"-": left - right, "*": left * right}.get(match[2], left + right))
