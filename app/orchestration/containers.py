@@ -102,7 +102,8 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
         default_us, default_code = None, 0  # A dump does not say when its pods and Jobs end.
     else:
         fields = unmodelled_fields(pod.spec)[1][container.name] if pod.spec.extra else {}
-        if (duration, code, times) == (None, None, None) and (failure := _start_failure(fields)):
+        overridden = pod.imported or (duration, code, times) != (None, None, None)
+        if not overridden and (failure := _start_failure(fields)):
             return failure
         if annotation(READY_AFTER) is None and readiness_fails(container, fields):
             ready_after_us = None
