@@ -8,10 +8,10 @@ Takes a dump of a real cluster, and predicts a drain or the loss of a zone, or s
   import { useApp } from '../page/app.svelte';
   import { startRun } from '../page/new_run';
   import { FormSubmission } from '../page/submission.svelte';
-  import ImportProgress from '../shell/ImportProgress.svelte';
   import { readFileText } from '../wire/files';
   import { postJson } from '../wire/rest';
   import ClusterNotes from './ClusterNotes.svelte';
+  import ImportProgress from './ImportProgress.svelte';
   import { describePredictions } from './predictions';
 
   let { ondone }: { ondone: () => void } = $props();

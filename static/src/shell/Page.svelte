@@ -22,7 +22,7 @@ The root component. It opens the run in the URL, runs the animation loop and han
   import { keys } from '../page/keys.svelte';
   import { Lazy, preloadAll } from '../page/lazy.svelte';
   import Drop from './Drop.svelte';
-  import ImportProgress from './ImportProgress.svelte';
+  import ImportProgress from '../dialogs/ImportProgress.svelte';
   import Lesson from './Lesson.svelte';
   import Overview from './Overview.svelte';
   import Shell from './Shell.svelte';
