@@ -71,6 +71,27 @@ def test_strategic_merge_patch_gives_a_warning(api):
     assert "--type=merge" in warnings(api.send("PATCH", f"{TOYS}/patched", {"spec": {"size": 2}}, STRATEGIC))
 
 
+@pytest.mark.parametrize(
+    ("kind", "schema", "valid", "invalid"),
+    [
+        ("Null", {"type": "object", "properties": None, "nullable": None}, {}, 1),
+        (
+            "Size",
+            {"type": "string", "pattern": r"^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))([KMG]i)?$"},
+            "1.5Gi",
+            "G",
+        ),
+        ("Twice", {"type": "string", "enum": ["=", "=", "!="]}, "=", "<"),
+    ],
+)
+def test_schema_in_the_style_of_published_charts(api, kind, schema, valid, invalid):
+    path = define(api, kind, {"a": schema})
+    statuses = [
+        api.send("POST", path, instance(kind, "x", spec={"a": it})).status_code for it in (invalid, valid)
+    ]
+    assert statuses == [422, 201]
+
+
 def test_every_problem_is_reported(api):
     response = api.send("POST", TOYS, instance("Toy", "bad", spec={"size": 0, "even": 1}))
     assert [cause["field"] for cause in response.json["details"]["causes"]] == ["spec.even", "spec.size"]
@@ -106,6 +127,7 @@ def test_stricter_schema_applies_only_to_changed_values(api):
     [
         ("Cel", {"x-kubernetes-validations": [{"rule": "self == 'y'"}]}, "the CEL rules of spec.a"),
         ("Format", {"format": "duration"}, "the format of spec.a"),
+        ("Flag", {"pattern": "^(?i)(abort|warn)?$"}, "the pattern of spec.a"),
         ("Pattern", {"pattern": r"\Qy\E"}, "the pattern of spec.a"),
     ],
 )

@@ -58,9 +58,24 @@ def _is_omitted(schema: Document) -> bool:
 @lru_cache(maxsize=32)
 def _decode(text: bytes) -> Schema | str:
     try:
-        return msgspec.json.decode(text, type=Schema)
+        return msgspec.convert(_without_nulls(msgspec.json.decode(text)), Schema)
     except msgspec.ValidationError as error:
         return str(error)
+
+
+def _without_nulls(schema: Any) -> Any:
+    """Remove the keywords that are null, which Kubernetes reads as absent."""
+    if isinstance(schema, list):
+        return [_without_nulls(item) for item in schema]
+    if not isinstance(schema, dict):
+        return schema
+    found = {name: value for name, value in schema.items() if value is not None}
+    for name in ("items", "additionalProperties", "allOf", "anyOf", "oneOf", "not"):
+        if name in found:
+            found[name] = _without_nulls(found[name])
+    if isinstance(found.get("properties"), dict):
+        found["properties"] = {name: _without_nulls(child) for name, child in found["properties"].items()}
+    return found
 
 
 def _mapping(value: Any) -> Document:
