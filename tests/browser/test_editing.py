@@ -14,7 +14,11 @@ from tests.patience import eventually
 def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, new_run):
     run = new_run("datacenter")
     path = f"/k8s/{run}{APPS}/deployments"
-    server.request("POST", path, deployment("web", {**container(MODE="test"), "workingDir": "/srv"}))
+    created = server.request(
+        "POST", path, deployment("web", {**container(MODE="test"), "workingDir": "/srv"})
+    )
+    (expected,) = created["spec"]["template"]["spec"]["containers"]
+    del expected["workingDir"]
     manifest = json.dumps([config_map("notes", text="whole " * 50 + "end")])
     server.request(
         "POST",
@@ -40,4 +44,4 @@ def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, ne
     def containers():
         return server.request("GET", f"{path}/web")["spec"]["template"]["spec"]["containers"]
 
-    eventually(lambda: containers() == [container(MODE="test")], "only workingDir is removed")
+    eventually(lambda: containers() == [expected], "only workingDir is removed")

@@ -130,7 +130,7 @@ The replicated log at the cursor, as an HTML table with one row per slot and one
         <tr class:open={row.state === 'open'} class:lit={selectedSlot === String(row.slot)} aria-selected={selectedSlot === String(row.slot)}
           onclick={() => app.select('slot', String(row.slot))}>
           <th scope="row" class="slot"><button aria-label={ui('slot-title', { slot: row.slot })}>{row.slot}</button></th>
-          <td class="cmd" title="{row.command.verb} {row.command.rest}"><div><b>{row.command.verb}</b> {row.command.rest}{#each row.notes as note (note)}<small>{note}</small>{/each}</div></td>
+          <td class="cmd" title={[row.command.verb, row.command.rest, ...row.notes].join(' ')}><div><b>{row.command.verb}</b> {row.command.rest}{#each row.notes as note (note)}<small>{note}</small>{/each}</div></td>
           {#each row.cells as cell (cell.node)}
             <td class:lit={app.hover === cell.node}>
               <span class="c {cell.state}" class:bare={cell.state === 'none' && (cell.flight !== '' || cell.lost)}>
