@@ -30,6 +30,7 @@ The progress of importing a saved run or a cluster, with a cancel button.
 <style>
   .opening { position: fixed; z-index: 61; left: 50%; top: 64px; translate: -50%; width: min(480px, calc(100vw - 24px)); display: flex; flex-wrap: wrap; align-items: center; gap: 8px 12px; padding: 12px 16px; background: var(--raise); border: 1px solid var(--line); border-radius: var(--r-3); box-shadow: var(--shadow); }
   .inline { position: static; translate: none; width: auto; margin-top: 8px; box-shadow: none; }
+  :global(body:has(.opening.inline)) .opening:not(.inline) { display: none; }
   p { flex: 1 0 100%; }
   progress { flex: 1; min-width: 0; accent-color: var(--accent-ink); }
   span { min-width: 4ch; text-align: right; font-variant-numeric: tabular-nums; }
