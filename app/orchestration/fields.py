@@ -72,7 +72,7 @@ class ManifestError(Exception):
 def bad_value(where: str, value: Any, allowed: str | Expected, problem: str = "") -> ManifestError:
     """Return the error for an invalid value.
 
-    problem: the API server's own words, for Kubernetes clients. `{}` stands for the value.
+    problem: the message for Kubernetes clients. `{}` is replaced by the value.
     """
     shown = format_value(value)
     words = {"problem": problem.replace("{}", shown, 1)} if problem else {}

@@ -102,7 +102,7 @@ def _conflicts(records: list[Record]) -> Iterator[Anomaly]:
 
 
 def _unsent(sent: list[Record], polled: list[Record]) -> Iterator[Anomaly]:
-    """Yield the first poll of each message whose send failed or had not begun."""
+    """Yield the first poll of each message whose send failed or had not started."""
     sends: dict[tuple[str, Any], Record] = {}
     for record in sent:
         if sends.setdefault((record.key, hashable(record.message)), record) is not record:

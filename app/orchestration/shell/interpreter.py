@@ -16,7 +16,7 @@ SHELLS = ("sh", "bash", "ash", "dash")
 CHARS_PER_STEP = 64
 NESTING_MAX = 3
 REDIRECTION = ">"
-"""Stands for any redirection to or from a file in `Interpreter.assumed`."""
+"""Represents any redirection to or from a file in `Interpreter.assumed`."""
 _ASSIGNMENT = re.compile(rf"({NAME.pattern})=(.*)", re.DOTALL)
 
 
