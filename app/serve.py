@@ -15,7 +15,7 @@ import threading
 import webbrowser
 from collections.abc import Mapping
 from contextlib import suppress
-from typing import Any
+from typing import Any, Protocol
 
 import gevent
 from gevent.pywsgi import WSGIHandler, WSGIServer
@@ -97,6 +97,14 @@ class LimitedServer(WSGIServer):
             sock.sendall(server_full_response())
 
 
+class Guest(Protocol):
+    """Work that runs in the server and determines its exit status: the test of `synod test --open`."""
+
+    def start(self, synod: Any) -> None: ...
+
+    def exit_status(self) -> int: ...
+
+
 class StartError(Exception):
     """The server cannot start. The message says what to do."""
 
@@ -140,7 +148,7 @@ def main(open_page: bool = False, options: Mapping[str, str] | None = None) -> i
     return 0
 
 
-def serve(settings: Settings, open_page: bool = False) -> None:
+def serve(settings: Settings, open_page: bool = False, guest: Guest | None = None) -> None:
     """Listen, start the services and serve until SIGINT or SIGTERM. Raises: StartError and the services' errors."""
     from app import create_app
 
@@ -150,6 +158,8 @@ def serve(settings: Settings, open_page: bool = False) -> None:
     app = create_app(settings)
     synod = app.extensions["synod"]
     synod.start(students_url(settings, port) if settings.class_mode else url_of(settings.host, port))
+    if guest is not None:
+        guest.start(synod)
     server = LimitedServer(listener, app, log=None, error_log=sys.stderr, handler_class=NoDelayHandler)
     server.connections_max = connections_max
     server.start()
@@ -159,14 +169,11 @@ def serve(settings: Settings, open_page: bool = False) -> None:
         gevent.signal_handler(number, stopping.set)
     moved = _publish_port(settings, port)
     address = announce_class(synod, port) if settings.class_mode else announce(settings, port)
-    _warn_if_resuming(settings, synod.registry.meta(synod.registry.default)["scenario"])
+    if guest is None:
+        _warn_if_resuming(settings, synod.registry.meta(synod.registry.default)["scenario"])
     if open_page:
         gevent.spawn(webbrowser.open, address)
-    # Startup objects live forever: exclude them from garbage collection, and collect less often.
-    gc.collect()
-    gc.freeze()
-    gc.set_threshold(50_000, 50, 50)
-
+    _tune_garbage_collector()
     stopping.wait()
     _print(translate("error-stopping-now"))
     # Save the runs before closing connections, so that nothing is lost whatever clients do.
@@ -176,7 +183,14 @@ def serve(settings: Settings, open_page: bool = False) -> None:
         record_port(None)
     _print(shutdown_message(unrecorded))
     # Engine.IO's background tasks and open sockets may linger, and everything is already saved.
-    os._exit(0)
+    os._exit(0 if guest is None else guest.exit_status())
+
+
+def _tune_garbage_collector() -> None:
+    """Exclude the startup objects, which live forever, and collect less often."""
+    gc.collect()
+    gc.freeze()
+    gc.set_threshold(50_000, 50, 50)
 
 
 def _listen_for(settings: Settings) -> Any:

@@ -25,6 +25,7 @@ from app.checking.slots import Slots
 from app.checking.stale_reads import StaleReads
 from app.checking.terms import Terms
 from app.checking.verdict import INVALID, Verdict
+from app.checking.workloads import WorkloadCheck
 from app.vocabulary.base import Entry, Event
 
 Handler = Callable[[int, Any], list[Verdict]]
@@ -102,7 +103,7 @@ class Checker:
             slots,
             Safety(terms, slots),
         ]
-        parts += [Logs(slots), Recovery(), Sessions(), Reads(terms), StaleReads()]
+        parts += [Logs(slots), Recovery(), Sessions(), Reads(terms), StaleReads(), WorkloadCheck()]
         if check_progress:
             parts.append(self._progress)
         if histories is not None:

@@ -69,7 +69,7 @@ def _search(
             active.stop()
 
     def save_progress(current: Any) -> None:
-        _print_progress(current, final=False)
+        print_progress(current, final=False)
         search_records.save_progress(searches, stored, current, "running")
 
     version = core_version()
@@ -85,7 +85,7 @@ def _search(
             raise CliError(
                 translate("cli-worker-failed", error=str(error).strip().splitlines()[-1])
             ) from None
-        _print_progress(campaign, final=True)
+        print_progress(campaign, final=True)
     return stored, campaign, state
 
 
@@ -180,7 +180,7 @@ def worker_pool(workers: int | None) -> Iterator[Any]:
         pool.close()
 
 
-def _print_progress(campaign: Any, final: bool) -> None:
+def print_progress(campaign: Any, final: bool) -> None:
     """Print a progress line on stderr. On a terminal it replaces the previous one."""
     tally = campaign.tally
     line = translate(

@@ -44,6 +44,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "check-suite": "check:check_suite",
             "conformance": "conformance.command:conformance",
         },
+        "programs": {"test": "programs.command:test"},
         "teaching": {
             "class": "classes:serve_class",
             "class-results": "classes:export_results",
@@ -240,6 +241,10 @@ EXAMPLES = {
     "check": ("check history.edn --model cas-register",),
     "check-suite": ("check-suite histories/",),
     "conformance": ("conformance cases/",),
+    "test": (
+        "test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
+        "test -w lin-kv --bin ./node --nemesis partition,kill --seeds 1000",
+    ),
     "class": ("class --open", "class --url https://synod.example.edu"),
     "class-results": ("class-results --output results.csv",),
     "lesson": ("lesson list", "lesson show a-vote", "lesson check my-lesson.yaml"),

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from app.consensus import client, events, keys, log_events, state
+from app.consensus.external import spec as external
 from app.consensus.multipaxos import spec as multipaxos
 from app.consensus.multipaxos.settings import Settings
 from app.consensus.protocol import ProtocolSpec
@@ -17,6 +18,7 @@ _SPECS: tuple[ProtocolSpec, ...] = (
     multipaxos.SPEC,
     singledecree.SPEC,
     raft.SPEC,
+    external.SPEC,
 )
 PROTOCOLS: dict[str, ProtocolSpec] = {spec.name: spec for spec in _SPECS}
 

@@ -20,7 +20,9 @@ from app.consensus.state import SESSIONS_MAX, SessionTable
 from app.vocabulary.base import Changes, Command, Event, Message, Moment, Operation, Refused
 from app.vocabulary.effects import Effect
 from app.vocabulary.ids import Ballot, NodeId
-from app.vocabulary.replicated import Outcome, RandomSource, StateMachine, Value
+from app.vocabulary.replicated import Outcome, Process, RandomSource, StateMachine, Value
+
+STORAGE_MAX = 15
 
 
 class Replica(Protocol):
@@ -145,6 +147,19 @@ def accept_any_settings(settings: Any, members: tuple[NodeId, ...]) -> str:
     return ""
 
 
+class Companions(Struct, frozen=True):
+    """The nodes of a protocol that brings its own clients. A scenario has exactly these besides its storage nodes.
+
+    roles: node -> role.
+    build: (node, storage nodes, settings, rng) -> its process. The protocol's `view` covers these nodes too.
+    refusal: (command, its fault group or "", node -> process) -> why the protocol does not accept it, or None.
+    """
+
+    roles: Mapping[NodeId, str]
+    build: Callable[[NodeId, tuple[NodeId, ...], Any, RandomSource], Process]
+    refusal: Callable[[Command, str, Mapping[NodeId, Any]], Refused | None]
+
+
 class ProtocolSpec(Struct, frozen=True):
     """The description of a protocol: one entry of `PROTOCOLS`.
 
@@ -169,6 +184,8 @@ class ProtocolSpec(Struct, frozen=True):
     number_on: (disk) -> the number of the configuration in force according to the disk, or -1 for the initial one.
     switches: its planted bugs.
     controls: variants that look like bugs but are correct. A scenario's `switches` can name both kinds.
+    nodes_max: the maximum number of storage nodes.
+    fifo: a link without faults delivers messages in order.
     """
 
     name: str
@@ -195,6 +212,9 @@ class ProtocolSpec(Struct, frozen=True):
     switches: tuple[PlantedBug, ...] = ()
     controls: tuple[PlantedBug, ...] = ()
     instance: Callable[[tuple[str, ...]], SmallInstance] | None = None
+    nodes_max: int = STORAGE_MAX
+    fifo: bool = True
+    companions: Companions | None = None
 
     def tuned_like(self, other: ProtocolSpec, settings: Struct) -> Struct:
         """Convert another protocol's settings to this protocol's, keeping the fields that both have."""

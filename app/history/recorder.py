@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any
 
@@ -94,14 +94,26 @@ class RunRecorder:
         secrets: dict[str, str] | None = None,
     ) -> None:
         """Durably record a command with its Secret values, before it is acknowledged."""
-        text = msgspec.json.encode(command).decode()
-        row = {"run": self.run, "n": n, "id": id, "at_us": at_us, "seq": seq, "command": text}
-        row["secrets"] = msgspec.json.encode(secrets or {}).decode()
+        self.commands([(n, id, at_us, seq, command, secrets or {})])
+
+    def commands(self, rows: Sequence[tuple[int, str, int, int, dict[str, Any], dict[str, str]]]) -> None:
+        """Durably record several commands in one transaction. A row has the arguments of `command`."""
+        values = [
+            {"run": self.run, "n": n, "id": id, "at_us": at_us, "seq": seq}
+            | {
+                "command": msgspec.json.encode(command).decode(),
+                "secrets": msgspec.json.encode(secrets).decode(),
+            }
+            for n, id, at_us, seq, command, secrets in rows
+        ]
         with self._writing("command", self._durable) as connection:
             table = models.Command
-            existing = select(table.id).where(table.run == self.run, table.n == n)
-            if "command" not in self._in_doubt or connection.execute(existing).scalar_one_or_none() != id:
-                connection.execute(insert(table), row)
+            if "command" in self._in_doubt:
+                stored = select(table.n, table.id).where(table.run == self.run, table.n >= rows[0][0])
+                ids: dict[object, str] = dict(connection.execute(stored).tuples().all())
+                values = [row for row in values if ids.get(row["n"]) != row["id"]]
+            if values:
+                connection.execute(insert(table), values)
 
     def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
         """Durably record the end of the run's replay; see `finish_replay`."""

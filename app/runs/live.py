@@ -16,6 +16,7 @@ from app.checking.invariants import Checker
 from app.checking.verdict import Verdict
 from app.i18n import without_full_stop
 from app.orchestration.api.secrets import Sealed, SecretValues
+from app.runs.feed import REAL_TIME_SLICE_US, SLICE_US, Feed, FeedRecorder
 from app.runs.frames import Frames
 from app.runs.info import run_metadata
 from app.runs.intervals import Intervals
@@ -81,6 +82,9 @@ class LiveRun:
         self._turned_s = self._commanded_s = -math.inf
         self._intervals = Intervals()
         self._rebuild: Rebuild | None = None
+        self._feed: Feed | None = None
+        self._feed_recorder: FeedRecorder | None = None
+        self._on_feed_finished: Callable[[], None] = lambda: None
         self._monitor = InvariantMonitor(
             stored.run, self._journal, sink, slices.pause_on_violation, self._on_verdict
         )
@@ -125,7 +129,9 @@ class LiveRun:
     @property
     def idle(self) -> bool:
         """Whether it is paused or has failed, and has no work left."""
-        working = self.pace.playing or self._step or self._rebuild or self.director or self.waiting
+        working = (
+            self.pace.playing or self._step or self._rebuild or self.director or self._feed or self.waiting
+        )
         return bool(self.error) or not working
 
     @property
@@ -159,6 +165,25 @@ class LiveRun:
             "violations": self._monitor.violations,
             "viewers": self._sink.watched(self.run),
         }
+
+    def attach(self, create: Callable[[FeedRecorder], Feed], on_finished: Callable[[], None]) -> None:
+        """Let a feed advance this new run, and start it. The run pauses when the feed has finished."""
+        self._feed_recorder = FeedRecorder(self.run_state, self._responses, self._journal)
+        self._feed, self._on_feed_finished = create(self._feed_recorder), on_finished
+        self._run(1)
+
+    def _detach_feed(self) -> None:
+        feed, self._feed = self._feed, None
+        if feed is not None:
+            try:
+                feed.close()
+                self._flush()
+            finally:
+                self._on_feed_finished()
+
+    def _store_feed_commands(self) -> None:
+        if self._feed_recorder is not None:
+            self._feed_recorder.store()
 
     def touch(self) -> None:
         """Mark the run as watched, and resume it if it was paused for lack of viewers."""
@@ -232,7 +257,7 @@ class LiveRun:
         pace.changes += 1
         if speed is not None:
             assert SPEED_MIN <= speed <= SPEED_MAX, f"speed {speed} is validated by the caller"
-            pace.speed = speed
+            pace.speed = 1.0 if self._feed is not None and self._feed.real_time else speed
         if playing is not None:
             pace.playing = playing
             self._step.end()
@@ -252,6 +277,7 @@ class LiveRun:
             self._record(self._flush)
 
     def _flush(self) -> None:
+        self._store_feed_commands()
         self._journal.flush(self.run_state.digest, self.run_state.world.view, self._clock(), force=True)
 
     def _record(self, write: Callable[[], None]) -> None:
@@ -304,6 +330,7 @@ class LiveRun:
             self._fail(error)
 
     def _complete(self, state: str) -> None:
+        self._detach_feed()
         if self._unrecorded is not None:
             self._unrecorded.record()
         if self._rebuild is None:
@@ -342,6 +369,7 @@ class LiveRun:
                 self._retry_writes()
             self._busy = self._rebuild_slice() if self._rebuild else self._advance(now_s)
             self._check_world()
+            self._update_feed()
             self._pause_on_violation()
             if self.director is not None and self.ready:
                 self.director.update(now_s)
@@ -356,6 +384,13 @@ class LiveRun:
         except Exception as error:
             self._fail(error)
 
+    def _update_feed(self) -> None:
+        if self._feed is not None and self._feed.finished:
+            self._detach_feed()
+            self.set_pace(playing=False)
+        elif self._feed is not None and not (self.pace.playing or self._step):
+            self._feed.suspend()
+
     def _take_snapshot(self) -> None:
         """Take a snapshot from which the run can resume."""
         if not self.upgrading:
@@ -365,6 +400,8 @@ class LiveRun:
     def _advance(self, now_s: float) -> bool:
         world = self.run_state.world
         target_us = self.pace.target_us(world.now_us, now_s)
+        if self._feed is not None and self._feed.real_time and self.pace.playing:
+            target_us = world.now_us + REAL_TIME_SLICE_US + 1
         if self._step:
             return self._step_slice(target_us if self.pace.playing else None)
         if target_us <= world.now_us:
@@ -379,7 +416,7 @@ class LiveRun:
 
     def _step_slice(self, target_us: int | None) -> bool:
         """Advance until the step's condition is met, then pause."""
-        more = self._step.advance(self.run_state.world, self._lease, self._run, target_us)
+        more = self._step.advance(self._feed or self.run_state.world, self._lease, self._run, target_us)
         if self._step.found:
             self._step.end()
             self.pace.playing, self._leased_us = False, self.run_state.world.now_us
@@ -405,7 +442,11 @@ class LiveRun:
         return True
 
     def _run(self, until_us: int) -> None:
-        world, run_state = self.run_state.world, self.run_state
+        world, run_state, feed = self.run_state.world, self.run_state, self._feed
+        if feed is not None:
+            feed.advance(min(until_us, world.now_us + (REAL_TIME_SLICE_US if feed.real_time else SLICE_US)))
+            self._store_feed_commands()
+            return
         self._slices.measure(
             lambda max_entries: run_state.append(world.advance(until_us, max_entries)), run_state
         )
@@ -453,7 +494,7 @@ class LiveRun:
 
     def _pause_if_unwatched(self, now_s: float) -> None:
         """Pause the run if it has had no viewers for too long."""
-        if self.watched:
+        if self.watched or self._feed is not None:
             self.used_s = now_s
         elif self.pace.playing and self._rebuild is None and now_s - self.used_s > self._slices.unwatched_s:
             self.set_pace(playing=False)
@@ -471,6 +512,7 @@ class LiveRun:
         if self.director is not None:
             self.director.close()
         try:
+            self._detach_feed()
             self._journal.flush(self.run_state.digest, None, self._clock(), force=True)
             self._journal.end("failed", self.error)
         except Exception:

@@ -184,6 +184,10 @@ class StoredRun(Protocol):
     def owner(self) -> str: ...
 
 
+CommandRow = tuple[int, str, int, int, dict[str, Any], dict[str, str]]
+"""The arguments of `Journal.command`."""
+
+
 class Journal(Protocol):
     """Records one run's entries and commands.
 
@@ -204,6 +208,10 @@ class Journal(Protocol):
         secrets: dict[str, str] | None = None,
     ) -> None:
         """Durably record a command with its Secret values, before it is acknowledged."""
+        ...
+
+    def commands(self, rows: Sequence[CommandRow]) -> None:
+        """Durably record several commands at once."""
         ...
 
     def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:

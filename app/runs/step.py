@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from app.checking.verdict import Verdict
+from app.runs.feed import Feed
 from app.runs.ports import World
 from app.runs.until import Until
 from app.vocabulary.base import Entry
@@ -49,7 +50,11 @@ class Step:
         self._matches_entry = None
 
     def advance(
-        self, world: World, lease: Callable[[int], None], run: Callable[[int], None], target_us: int | None
+        self,
+        world: World | Feed,
+        lease: Callable[[int], None],
+        run: Callable[[int], None],
+        target_us: int | None,
     ) -> bool:
         """Advance one timestamp at a time, at most to `target_us`. Return whether more work is due immediately.
 

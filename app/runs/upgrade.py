@@ -43,6 +43,8 @@ class UpgradeJournal:
     def command(self, *arguments: Any, **options: Any) -> None:
         raise AssertionError("a run accepts no commands while it is rebuilt")
 
+    commands = command
+
     def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
         raise AssertionError("an unfinished replay is not upgraded")
 

@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 import msgspec
 
 from app.config import Settings
+from app.consensus.external import settings as external
 from app.experiments.scalability import Scalability
 from app.experiments.workers.client import Worker
 from app.history.archive import Archive, StoredCommand, StoredRun, utc_now
@@ -351,6 +352,7 @@ class Synod:
     def start_what_if(self, run: str, at_seq: int | None, count: int, horizon_us: int) -> Response:
         """Start what-if runs from an entry, or from the current state if at_seq is None. Raises RefusedError."""
         options = {"count": count, "horizon_us": horizon_us}
+        self._require_no_programs(run)
         if at_seq is None:
             return self.call_on_run(run, lambda live: self._start_what_if_now(live, options))
         stored, at_us, before = self._past(run, at_seq)
@@ -364,7 +366,13 @@ class Synod:
         If another simulation version recorded the original, its commands are replayed with the current one.
         Raises RefusedError or TooManyRunsError.
         """
+        self._require_no_programs(run)
         return self.replays.branch(*self._past(run, at_seq), at_seq)
+
+    def _require_no_programs(self, run: str) -> None:
+        """Raise RefusedError for a test of node programs, whose future only the programs can produce."""
+        if msgspec.json.decode(self.stored(run).scenario_text).get("protocol") == external.NAME:
+            raise RefusedError("run-needs-programs", 409, run=run)
 
     def _past(self, run: str, at_seq: int) -> tuple[StoredRun, int, list[StoredCommand]]:
         """Return the run, the time just after an entry, and the commands before that time. Raises RefusedError."""

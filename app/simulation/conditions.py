@@ -24,9 +24,11 @@ class NetworkConditions(Struct, frozen=True):
     delays: (zone, zone) -> delay quantiles in microseconds (see `Stream.delay_us`). Both orders must be present.
     default: the quantiles for all other pairs.
     rates, authentication: the initial values, which healing restores.
+    fifo: a link delivers messages in order, unless a fault reorders them.
     """
 
     delays: Mapping[tuple[str, str], tuple[int, ...]]
     default: tuple[int, ...]
     rates: FaultRates = FaultRates()
     authentication: bool = True
+    fifo: bool = True

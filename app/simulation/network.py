@@ -112,7 +112,7 @@ class Network:
             arrives_us, ends_us, fate, fate_seq = self._apply_faults(now_us, arrives_us, seq, link, message)
         elif arrives_us >= link.arrived_us:
             link.arrived_us = arrives_us
-        else:
+        elif self.conditions.fifo:
             arrives_us = ends_us = link.arrived_us
         self._sent = id_ = self._sent + 1
         link.sent = number = link.sent + 1
@@ -159,7 +159,7 @@ class Network:
         if (rates.reorder_ppm or impairment is not None) and self._is_reordered(impairment):
             # Later messages may overtake this one, and it does not delay them.
             arrives_us += self._delay.delay_us(link.delays)
-        elif arrives_us < link.arrived_us:
+        elif arrives_us < link.arrived_us and self.conditions.fifo:
             arrives_us = link.arrived_us
         else:
             link.arrived_us = arrives_us

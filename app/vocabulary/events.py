@@ -14,7 +14,7 @@ NETWORK_RATES = ("loss_ppm", "duplicate_ppm", "reorder_ppm")
 class MachineSpec(Event, frozen=True, tag="machine-spec"):
     """A node as the scenario defines it. Appears only inside `RunStarted`.
 
-    role: "storage", "compute", "client", "api" or "intruder".
+    role: "storage", "compute", "client", "api", "intruder" or "service".
     zone: "" for nodes outside all zones.
     cpu_milli, memory_mib, gpu: the capacity of a compute node, otherwise 0.
     spare: a storage node that is not a voter at first.

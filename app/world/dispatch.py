@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Any
 
 from app.consensus import PROTOCOLS
-from app.faults import ACTIONS
+from app.faults import ACTIONS, FAULTS, HEALER
 from app.faults.base import Action, not_storage, out_of_range, unknown_node
 from app.orchestration.api.admission import admit
 from app.orchestration.api.server import ApiServer
@@ -26,6 +26,10 @@ RATE_MAX = 1_000_000
 IMMEDIATE, REPLICATED, BACKGROUND = "immediate", "replicated", "background"
 
 _ACTIONS: dict[type[Command], Action] = {action.command: action for action in ACTIONS}
+_FAULT_GROUPS: dict[type[Command], str] = {
+    **{action.command: fault.group for fault in FAULTS for action in (fault.begin, fault.end) if action},
+    **{action.command: "healing" for action in HEALER.actions()},
+}
 _NODE_COMMANDS: tuple[type[Command], ...] = tuple(
     command for spec in PROTOCOLS.values() if not spec.replicates for command in spec.commands
 )
@@ -34,6 +38,10 @@ _NODE_COMMANDS: tuple[type[Command], ...] = tuple(
 
 def refusal(host: Host, command: Command) -> Refused | None:
     """Return why the command cannot be accepted now, or None."""
+    if (companions := host.rules.spec.companions) is not None:
+        processes = {node: host.machines[node].process for node in companions.roles}
+        if refused := companions.refusal(command, _FAULT_GROUPS.get(type(command), ""), processes):
+            return refused
     action = _ACTIONS.get(type(command))
     if action is not None:
         return action.check(host, command)
@@ -143,11 +151,15 @@ def _check_rate(host: Host, command: commands.SetRate) -> Refused | None:
 
 
 def _check_node_command(host: Host, command: Any) -> Refused | None:
-    node = command.node
-    refused = unknown_node(host, node) or not_storage(host, node) or _check_machine_up(host, node)
-    if refused is not None:
+    node, spec = command.node, host.rules.spec
+    named = "node" in command.__struct_fields__
+    if named and (
+        refused := unknown_node(host, node) or not_storage(host, node) or _check_machine_up(host, node)
+    ):
         return refused
-    refusal = getattr(host.machines[node].process, "refusal", None)
+    refusal = (
+        getattr(host.machines[node].process, "refusal", None) if type(command) in spec.commands else None
+    )
     if refusal is None:
         return Refused("not-of-this-protocol", {"node": node})
     result: Refused | None = refusal(command)

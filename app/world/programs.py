@@ -84,6 +84,8 @@ class Programs:
         role = machine.spec.role
         if role == "storage":
             return self._storage(machine)
+        if (companions := PROTOCOLS[self.scenario.protocol].companions) is not None:
+            return companions.build(machine.node, self.replicas, self.scenario.consensus, machine.rng)
         if role == "client":
             settings = self.scenario.clients
             return ClientMachine(

@@ -28,9 +28,8 @@ from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.errors import SynodError
 from app.vocabulary.events import MachineSpec
 
-ROLES = ("storage", "compute", "client", "api", "intruder")
+ROLES = ("storage", "compute", "client", "api", "intruder", "service")
 MACHINES_MAX = 5_000
-STORAGE_MAX = 15
 
 _NAME, _ZONE = r"^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$", r"^([a-z0-9]([-a-z0-9]{0,14}[a-z0-9])?)?$"
 Name = Annotated[str, Meta(pattern=_NAME)]
@@ -226,7 +225,8 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
             one, other = pair.zones
             delays[one, other] = delays[other, one] = pair.delay_us
         rates = FaultRates(network.loss_ppm, network.duplicate_ppm, network.reorder_ppm)
-        return NetworkConditions(delays, network.between_us, rates, network.authentication)
+        fifo = PROTOCOLS[self.protocol].fifo
+        return NetworkConditions(delays, network.between_us, rates, network.authentication, fifo)
 
     def rules(self, seed: int) -> Rules:
         """Return the settings that determine the fault model."""
@@ -341,11 +341,19 @@ def check(scenario: Scenario) -> Iterator[tuple[tuple[str | int, ...], str]]:
 
 def _check_storage(scenario: Scenario) -> Iterator[tuple[tuple[str | int, ...], str]]:
     storage, members = len(scenario.of_role("storage")), scenario.members()
-    if not 1 <= storage <= STORAGE_MAX:
-        yield ("machines",), translate("error-storage-count", count=storage, limit=STORAGE_MAX)
+    protocol = PROTOCOLS.get(scenario.protocol)
+    limit = (protocol or DEFAULT).nodes_max
+    if not 1 <= storage <= limit:
+        yield ("machines",), translate("error-storage-count", count=storage, limit=limit)
     elif not members:
         yield ("machines",), translate("error-only-spares")
-    protocol = PROTOCOLS.get(scenario.protocol)
+    if protocol is not None and protocol.companions is not None:
+        roles = protocol.companions.roles
+        if {one.node: one.role for one in scenario.machines if one.node not in members} != roles:
+            nodes = ", ".join(f"{node} ({role})" for node, role in roles.items())
+            yield ("machines",), translate("error-companions", protocol=protocol.name, nodes=nodes)
+    elif scenario.of_role("service"):
+        yield ("machines",), translate("error-service-role", protocol=scenario.protocol)
     problem = protocol.problem(scenario.consensus, members) if protocol is not None else ""
     if problem:
         yield ("consensus",), problem

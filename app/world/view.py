@@ -40,9 +40,10 @@ def machine_view(scenario: Scenario, machine: Machine) -> Changes:
     """Return the cluster state of one node, its process and its disk."""
     node, process = machine.node, machine.process
     changes: list[Change] = [("node", node, _node(machine))]
-    if machine.spec.role == "storage":
+    protocol = PROTOCOLS[scenario.protocol]
+    if machine.spec.role == "storage" or protocol.companions is not None:
         replica = process.replica if type(process) is StorageNode else process
-        changes += PROTOCOLS[scenario.protocol].view(node, replica, machine.disk.content)
+        changes += protocol.view(node, replica, machine.disk.content)
     elif type(process) is ClientMachine:
         changes += client_view(node, process)
     elif type(process) is Kubelet or type(process) is ApiServer:

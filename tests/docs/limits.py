@@ -3,6 +3,7 @@
 import app
 from app.checking.linearizability import jsonl
 from app.consensus import keys as store_keys
+from app.consensus import protocol
 from app.formats import text
 from app.history import run_file
 from app.orchestration import computation
@@ -18,7 +19,7 @@ from app.world import keys, registry, scenario
 
 LIMITS = {
     "Machines in a cluster": scenario.MACHINES_MAX,
-    "Storage nodes": scenario.STORAGE_MAX,
+    "Storage nodes": protocol.STORAGE_MAX,
     "Scenario file, bytes": loader.BYTES_MAX,
     "Documents in a manifest": DOCUMENTS_MAX,
     "Characters in a manifest": MANIFEST_MAX,

@@ -290,6 +290,8 @@ def events(operations: Iterable[Operation]) -> list[dict[str, Any]]:
         event = {"process": operation.process, "f": operation.f}
         if operation.key is not None:
             event["key"] = operation.key
+        if operation.final:
+            event["final?"] = True
         value = None if operation.f in ("read", "get") else operation.value
         timed_events.append((operation.invoked, {"type": "invoke", **event, "value": value}))
         if operation.returned is not None:

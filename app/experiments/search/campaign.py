@@ -80,6 +80,7 @@ class Campaign:
     name, switch: the scenario and bug names as requested.
     findings: the first findings, in seed order.
     coverage: how often each command met each machine state since the start or resumption; see `coverage`.
+    job: the name and the fixed arguments of the worker job that tries seeds.
     on_progress: a progress callback, called periodically with the campaign.
     """
 
@@ -97,8 +98,8 @@ class Campaign:
         self.findings: list[Finding] = []
         self.stopped = False
         self.coverage: Counter[str] = Counter()
-        self._scenario_text = msgspec.json.encode(to_plain(scenario)).decode()
-        self._name, self._switch = name, switch
+        scenario_text = msgspec.json.encode(to_plain(scenario)).decode()
+        self.job = "trials", {"scenario": scenario_text, "name": name, "switch": switch}
         self._on_progress = on_progress
         self._chunk = 1
         self._submitted_to = tally.next_seed
@@ -155,9 +156,9 @@ class Campaign:
             last = min(last, self._found_seed)
         while self._submitted_to < last and len(pending) < 2 * pool.size:
             count = min(self._chunk, last - self._submitted_to)
-            scenario_args = {"scenario": self._scenario_text, "name": self._name, "switch": self._switch}
+            job, arguments = self.job
             seed_args = {"first": self._submitted_to, "count": count, "until_found": self.until_found}
-            future = pool.submit("trials", **scenario_args, **seed_args, keep=FINDINGS_MAX)
+            future = pool.submit(job, **arguments, **seed_args, keep=FINDINGS_MAX)
             pending[future] = self._submitted_to
             self._submitted_to += count
 

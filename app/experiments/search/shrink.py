@@ -35,7 +35,7 @@ class Shrinker:
     def __init__(self, scenario: Scenario, finding: Finding, tests_max: int = TESTS_MAX) -> None:
         self._scenario, self._finding = scenario, finding
         self._tests_left = tests_max
-        self._slack_us = scenario.consensus.election_us_max
+        self._slack_us: int = getattr(scenario.consensus, "election_us_max", 0)
         self._tried: dict[tuple[Timed, ...], bool] = {}
         self.best: Finding = finding
 
@@ -53,7 +53,7 @@ class Shrinker:
             self._simplify()
         self._drop_overrides()
         self._round()
-        self._end_early()
+        self.end_early()
         return self.best
 
     def _reproduces(self, steps: Sequence[Timed]) -> bool:
@@ -62,7 +62,7 @@ class Shrinker:
         if key in self._tried or self._tests_left <= 0:
             return False
         self._tests_left -= 1
-        outcome = self._outcome(key, self._until_us(key))
+        outcome = self.outcome(key, self._until_us(key))
         violation = outcome.violation
         found = violation is not None and violation.check == self._finding.verdict.check
         self._tried[key] = found
@@ -80,7 +80,8 @@ class Shrinker:
         last_us = steps[-1].at_us if steps else 0
         return min(max(self.best.until_us, last_us) + self._slack_us, self._finding.until_us + self._slack_us)
 
-    def _outcome(self, steps: tuple[Timed, ...], until_us: int) -> Outcome:
+    def outcome(self, steps: tuple[Timed, ...], until_us: int) -> Outcome:
+        """Run a schedule."""
         return replay(self.best.overrides.apply(self._scenario), self._finding.seed, steps, until_us)
 
     def _drop_overrides(self) -> None:
@@ -144,7 +145,7 @@ class Shrinker:
                 if self._reproduces(steps):
                     break
 
-    def _end_early(self) -> None:
+    def end_early(self) -> None:
         """Shorten the run to the earliest end at which the violation is reported."""
         high_us = self._violation_time_us(self.best.until_us)
         low_us = self.best.steps[-1].at_us if self.best.steps else 0
@@ -157,7 +158,7 @@ class Shrinker:
 
     def _violation_time_us(self, until_us: int) -> int:
         """Return the run length needed for the violation, or `until_us + 1` if a run until `until_us` lacks it."""
-        outcome = self._outcome(self.best.steps, until_us)
+        outcome = self.outcome(self.best.steps, until_us)
         if outcome.violation is None or outcome.violation.check != self._finding.verdict.check:
             return until_us + 1
         self.best = replace(self.best, until_us=outcome.violated_us, verdict=outcome.violation)

@@ -27,6 +27,7 @@ from app.experiments.operations import check_operations
 from app.experiments.placement.balance import Balance
 from app.experiments.placement.explain import closest_pod, explain
 from app.experiments.placement.recorded_state import state_at
+from app.experiments.programs.search import trials_job
 from app.experiments.search.finding import from_plain, plain_steps, to_plain, try_seed
 from app.experiments.search.shrink import shrink
 from app.scenarios import scenario_from, with_size
@@ -239,6 +240,7 @@ JOBS: dict[str, Callable[..., Any]] = {
     "entries": entries,
     "measure": measure,
     "trials": trials,
+    "program_trials": trials_job,
     "shrunk": shrink_finding,
     "world_at": world_at,
     "continuations": continuations,

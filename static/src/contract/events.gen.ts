@@ -91,6 +91,10 @@ export const FIELDS: Record<string, readonly string[]> = {
   'pod-unschedulable': ['pod', 'message', 'attempt'],
   'prepare-deferred': ['node', 'ballot', 'holder', 'until_us', 'rest_us'],
   'prevote-started': ['node', 'round'],
+  'program-failed': ['node', 'problem', 'detail'],
+  'program-input': ['node', 'number', 'src', 'body'],
+  'program-logged': ['node', 'input', 'text'],
+  'program-ready': ['node'],
   'rate-changed': ['client', 'per_1000_s'],
   'read-as-is': ['node', 'client', 'number', 'key', 'index', 'silent_us'],
   'read-served': ['node', 'client', 'number', 'key', 'how', 'index'],
@@ -110,6 +114,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'submission-failed': ['node', 'operation', 'why', 'message', 'command'],
   'tasks-submitted': ['node', 'requests', 'job', 'count'],
   'term-followed': ['node', 'ballot'],
+  'test-phase-changed': ['phase', 'deterministic'],
   'timer-fired': ['node', 'name'],
   'trace-replay-started': ['node', 'requests', 'pods', 'gap_max_us', 'compress'],
   'uncordon-requested': ['node', 'requests', 'target'],
@@ -178,6 +183,7 @@ export const LANDMARKS: readonly string[] = [
   'pod-evicted',
   'pod-rejected',
   'prepare-deferred',
+  'program-failed',
   'replica-blank',
   'replica-invited',
   'replica-rejoined',
@@ -187,6 +193,7 @@ export const LANDMARKS: readonly string[] = [
   'state-received',
   'submission-failed',
   'tasks-submitted',
+  'test-phase-changed',
   'trace-replay-started',
   'uncordon-requested',
   'value-proposed',
@@ -908,6 +915,33 @@ export interface PrevoteStartedEvent {
   round: number;
 }
 
+/** A node's program broke the protocol, exited or hung, which ends the test. */
+export interface ProgramFailedEvent {
+  node: string;
+  problem: string;
+  detail: string;
+}
+
+/** A node's program received a message. */
+export interface ProgramInputEvent {
+  node: string;
+  number: number;
+  src: string;
+  body: string;
+}
+
+/** A node's program wrote to stderr. input: the `ProgramInput.number` that it received last. Both have one cause. */
+export interface ProgramLoggedEvent {
+  node: string;
+  input: number;
+  text: string;
+}
+
+/** A node's program responded to `init`, and to `topology` if the workload sends one. */
+export interface ProgramReadyEvent {
+  node: string;
+}
+
 /** A client node's request rate changed. */
 export interface RateChangedEvent {
   client: string;
@@ -1048,6 +1082,12 @@ export interface TasksSubmittedEvent {
 export interface TermFollowedEvent {
   node: string;
   ballot: readonly [round: number, node: string];
+}
+
+/** The test entered a phase: "running", "recovery" (after all faults are healed), "final-reads", and at last */
+export interface TestPhaseChangedEvent {
+  phase: string;
+  deterministic: boolean;
 }
 
 /** A timer fired and its handler returned effects. */
@@ -1244,6 +1284,10 @@ export interface EventFields {
   'pod-unschedulable': PodUnschedulableEvent;
   'prepare-deferred': PrepareDeferredEvent;
   'prevote-started': PrevoteStartedEvent;
+  'program-failed': ProgramFailedEvent;
+  'program-input': ProgramInputEvent;
+  'program-logged': ProgramLoggedEvent;
+  'program-ready': ProgramReadyEvent;
   'rate-changed': RateChangedEvent;
   'read-as-is': ReadAsIsEvent;
   'read-served': ReadServedEvent;
@@ -1263,6 +1307,7 @@ export interface EventFields {
   'submission-failed': SubmissionFailedEvent;
   'tasks-submitted': TasksSubmittedEvent;
   'term-followed': TermFollowedEvent;
+  'test-phase-changed': TestPhaseChangedEvent;
   'timer-fired': TimerFiredEvent;
   'trace-replay-started': TraceReplayStartedEvent;
   'uncordon-requested': UncordonRequestedEvent;
@@ -1532,6 +1577,15 @@ export interface HoldMessageCommand {
   message: number;
 }
 
+/** Make an idle client of the node `to` start an operation of the workload. */
+export interface InvokeOperationCommand {
+  type: 'invoke-operation';
+  to: string;
+  f: string;
+  value?: string;
+  final?: boolean;
+}
+
 /** Isolate one node from all others. */
 export interface IsolateNodeCommand {
   type: 'isolate-node';
@@ -1629,6 +1683,24 @@ export interface ReadRangeCommand {
   client: string;
   start?: string;
   end?: string;
+}
+
+/** Enter a failure of a node's operating system process. See `ProgramFailed`. */
+export interface RecordFailureCommand {
+  type: 'record-failure';
+  node: string;
+  problem: string;
+  detail?: string;
+}
+
+/** Enter the lines that a node's program printed. */
+export interface RecordOutputCommand {
+  type: 'record-output';
+  node: string;
+  input: number;
+  stdout?: readonly string[];
+  stderr?: readonly string[];
+  wake_us?: number | null;
 }
 
 /** Release a held message. */
@@ -1832,6 +1904,13 @@ export interface SetRateCommand {
   client?: string;
 }
 
+/** Move the test to its next phase. See `TestPhaseChanged`. */
+export interface SetTestPhaseCommand {
+  type: 'set-test-phase';
+  phase: 'running' | 'recovery' | 'final-reads' | 'ended' | 'aborted';
+  deterministic?: boolean;
+}
+
 /** Offset a node's wall clock by a constant of up to one day. */
 export interface SkewClockCommand {
   type: 'skew-clock';
@@ -1994,6 +2073,7 @@ export type Command =
   | HealNetworkCommand
   | HealPartitionCommand
   | HoldMessageCommand
+  | InvokeOperationCommand
   | IsolateNodeCommand
   | KillNodeCommand
   | LabelNodeCommand
@@ -2008,6 +2088,8 @@ export type Command =
   | ProposeValueCommand
   | PutKeyCommand
   | ReadRangeCommand
+  | RecordFailureCommand
+  | RecordOutputCommand
   | ReleaseMessageCommand
   | RemoveNodeCommand
   | RemoveNodePoolCommand
@@ -2033,6 +2115,7 @@ export type Command =
   | SetNetworkCommand
   | SetNodePoolCommand
   | SetRateCommand
+  | SetTestPhaseCommand
   | SkewClockCommand
   | SlowDiskCommand
   | SplitMajorityCommand
@@ -2086,6 +2169,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'heal-network': [],
   'heal-partition': ['partition'],
   'hold-message': ['message'],
+  'invoke-operation': ['to', 'f', 'value', 'final'],
   'isolate-node': ['node', 'way'],
   'kill-node': ['node'],
   'label-node': ['node', 'key', 'value'],
@@ -2100,6 +2184,8 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'propose-value': ['node', 'value'],
   'put-key': ['client', 'key', 'value'],
   'read-range': ['client', 'start', 'end'],
+  'record-failure': ['node', 'problem', 'detail'],
+  'record-output': ['node', 'input', 'stdout', 'stderr', 'wake_us'],
   'release-message': ['message'],
   'remove-node': ['node'],
   'remove-node-pool': ['pool'],
@@ -2125,6 +2211,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'set-network': ['loss_ppm', 'duplicate_ppm', 'reorder_ppm'],
   'set-node-pool': ['pool', 'max', 'min', 'cpu_milli', 'memory_mib', 'gpu', 'zone', 'labels', 'taints', 'boot_ms', 'priority', 'extended'],
   'set-rate': ['per_1000_s', 'client'],
+  'set-test-phase': ['phase', 'deterministic'],
   'skew-clock': ['node', 'offset_us'],
   'slow-disk': ['node', 'times'],
   'split-majority': ['leader'],

@@ -175,3 +175,14 @@ event-client-answered = { $node } responded{ OPTIONAL($key, before: ": ") }{ $st
 event-submission-failed = The store rejected a request: { $why }{ OPTIONAL($message, before: ": ") }
 event-result-returned = { $job } returned its result: { $answer }
 event-result-missing = { $job } finished without a result: { $why }
+event-program-input = { $node } received from { $src }: { $body }
+event-program-logged = { $node } logged: { $text }
+event-program-ready = The program on { $node } is ready
+event-program-failed = The program on { $node } failed
+event-test-phase-changed = { $phase ->
+    [running] The clients started to send requests
+    [recovery] The load ended, and all faults were healed
+    [final-reads] The final reads began
+    [ended] The test ended
+   *[aborted] The test was aborted
+  }

@@ -1,4 +1,7 @@
 value-no-op = no-op
+value-program = { $arg0 }
+value-request = { $arg1 } { $arg2 } on { $arg0 }
+value-final-request = final { $arg1 } on { $arg0 }
 value-restore = restore { $arg0 } imported objects
 value-put = put { $arg0 } = { $arg1 }
 value-get = get { $arg0 }

@@ -52,3 +52,34 @@ verdict-not-linearizable = { $key }: no ordering of the client operations explai
 verdict-linearizability-unknown = { $key }: the history has too many possible orderings to check
 verdict-nothing-decided = { $nodes } are connected but have decided nothing for { $waited_s } s
 verdict-clients-cut-off = { $clients } cannot reach the leader { $leader }, and have not been served for { $waited_s } s
+verdict-workload-valid = The { $workload } history has no anomalies
+verdict-workload-invalid = The { $workload } history has { $count ->
+    [one] an anomaly: { $anomaly }
+   *[other] { $count } anomalies. The first is: { $anomaly }
+  }
+verdict-workload-no-success = No operation succeeded, so the test shows nothing
+verdict-workload-never-served = No { $f } operation succeeded, so the test is incomplete
+verdict-workload-no-final-read = The final read failed on { $nodes }, so lost updates cannot be ruled out
+verdict-workload-inconclusive = The checker could not decide whether the { $workload } history is valid
+verdict-availability-too-low = Only { $succeeded } of { $invoked } operations succeeded, but { $required_ppm } were required
+verdict-program-not-json = { $node } printed a line that is not JSON. Write logs to stderr, and only messages to stdout. The line: { $detail }
+verdict-program-not-a-message = { $node } printed JSON that is not a message. A message has the strings src and dest, and the object body. { $detail }
+verdict-program-too-deep = { $node } printed JSON that is nested more than 100 levels deep: { $detail }
+verdict-program-unknown-source = { $node } sent a message whose src is neither a node nor a client. Use the node_id from init. The message: { $detail }
+verdict-program-unknown-destination = { $node } sent a message whose dest is not a node, a client or a service: { $detail }
+verdict-program-wrong-setup-response = { $node } sent a wrong response at startup. The expected fields, and the response: { $detail }
+verdict-program-wrong-reply-id = { $node } sent a response whose in_reply_to is not the msg_id of a request: { $detail }
+verdict-program-wrong-response = { $node } sent a response of the wrong shape to { $detail }
+verdict-program-no-response = { $node } did not respond to { $detail } in time. Check that it handles this message, and flushes stdout after each line
+verdict-program-no-newline = { $node } printed a message without a newline at the end: { $detail }
+verdict-program-silent = { $node } hangs, ignores a request or does not flush stdout. It has printed nothing since it received { $detail }
+verdict-program-hung = { $node } hangs: it did not finish handling a message within { $detail } s. In deterministic mode, a handler must not block, and the program must print idle and flush stdout
+verdict-program-exited = The program on { $node } exited with { $detail }
+verdict-program-closed-stdout = { $node } closed its stdout
+verdict-program-not-reading = { $node } has stopped reading its stdin
+verdict-program-line-too-long = { $node } printed a line longer than { $detail } bytes
+verdict-program-too-much-output = { $node } printed more than { $detail } lines or 50 MB in one second. Check for messages that are forwarded or retried in a loop
+verdict-program-mixed-modes = { $node } and n0 chose different modes. Either all nodes are deterministic or none is
+verdict-program-wrong-control = { $node } sent synod a message other than idle with a whole number or null as wake_us: { $detail }
+verdict-program-after-idle = { $node } printed a message after idle: { $detail }
+verdict-program-nondeterministic = The program is not deterministic: two runs with the same seed differ

@@ -90,3 +90,7 @@ command-replay-message = 重放消息 { $message }
 command-set-authentication = 设置消息认证：{ $on }
 command-set-nemesis = 每 1,000 s 注入 { $per_1000_s } 次随机故障
 command-api-request = 按 { $client } 的请求对 { NAME($kind) } { $name } 执行 { $verb }
+command-record-output = 记录 { $node } 的输出
+command-record-failure = 记录 { $node } 上程序的故障
+command-invoke-operation = 向 { $to } 发送 { $f }{ OPTIONAL($value, before: " ") }
+command-set-test-phase = 进入测试阶段 { $phase }

@@ -151,3 +151,14 @@ event-client-answered = { $node } 响应{ OPTIONAL($key, before: "：") }{ $stat
 event-submission-failed = 存储拒绝了一个请求：{ $why }{ OPTIONAL($message, before: "：") }
 event-result-returned = { $job } 返回了结果：{ $answer }
 event-result-missing = { $job } 已结束，但没有结果：{ $why }
+event-program-input = { $node } 收到来自 { $src } 的消息：{ $body }
+event-program-logged = { $node } 的日志：{ $text }
+event-program-ready = { $node } 上的程序已就绪
+event-program-failed = { $node } 上的程序出错
+event-test-phase-changed = { $phase ->
+    [running] 客户端开始发送请求
+    [recovery] 负载结束，所有故障已恢复
+    [final-reads] 开始最终读取
+    [ended] 测试结束
+   *[aborted] 测试已中止
+  }

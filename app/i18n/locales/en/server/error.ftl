@@ -400,6 +400,17 @@ error-one-of-role = machines may contain only one node with the role { $role } (
 error-storage-count = machines must contain 1 to { $limit } storage nodes (got { $count })
 error-scenario-objects = objects must not include Nodes or Secrets. List nodes under machines, and apply Secrets after the run has started
 error-only-spares = machines must contain at least one storage node that is not a spare
+error-companions = besides storage nodes that are not spares, the protocol { $protocol } needs exactly these machines: { $nodes }
+error-service-role = the protocol { $protocol } has no machines with the role service
+error-not-linearizable = no order of the operations on key { $key } explains their results and respects real time
+error-program-windows = synod test needs Linux or macOS. On Windows, run it in WSL.
+error-program-missing = Cannot start { $path }: there is no such file.
+error-program-directory = Cannot start { $path }: it is a directory.
+error-program-not-executable = Cannot start { $path }: it is not executable. Run chmod +x on it, or name its interpreter, as in --bin python3 node.py.
+error-program-format = Cannot start { $path }: it is not a program for this system. A script must begin with a line such as #!/usr/bin/env python3, without a byte order mark.
+error-program-interpreter = Cannot start { $path }: its interpreter does not exist. Its first line is { $line }
+error-program-crlf = Cannot start { $path }: its first line, { $line }, has a Windows line ending (CRLF). Save the file with LF line endings.
+error-program-start = Cannot start { $path }: { $problem }.
 error-quantiles = { $field } must list its quantiles in increasing order (got { $value })
 
 error-protocol-roles = The protocol { $protocol } cannot replace { $current }, whose nodes have different roles.

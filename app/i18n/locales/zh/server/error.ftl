@@ -406,6 +406,17 @@ error-one-of-role = machines 中角色为 { $role } 的节点只能有一个（�
 error-storage-count = machines 必须包含 1 到 { $limit } 个存储节点（实际为 { $count }）
 error-scenario-objects = objects 不能包含 Node 或 Secret。请在 machines 中定义节点，并在运行开始后再提交 Secret
 error-only-spares = machines 必须包含至少一个非备用的存储节点
+error-companions = 除非备用的存储节点外，协议 { $protocol } 需要且只能有这些机器：{ $nodes }
+error-service-role = 协议 { $protocol } 没有角色为 service 的机器
+error-not-linearizable = 键 { $key } 上的操作不存在既能解释其结果又符合实时顺序的排列
+error-program-windows = synod test 需要 Linux 或 macOS。在 Windows 上请在 WSL 中运行。
+error-program-missing = 无法启动 { $path }：文件不存在。
+error-program-directory = 无法启动 { $path }：这是一个目录。
+error-program-not-executable = 无法启动 { $path }：文件不可执行。请对它执行 chmod +x，或指定解释器，例如 --bin python3 node.py。
+error-program-format = 无法启动 { $path }：它不是本系统的程序。脚本的第一行必须类似 #!/usr/bin/env python3，且不能有字节顺序标记（BOM）。
+error-program-interpreter = 无法启动 { $path }：它的解释器不存在。其第一行为 { $line }
+error-program-crlf = 无法启动 { $path }：其第一行 { $line } 使用了 Windows 换行符（CRLF）。请以 LF 换行符保存文件。
+error-program-start = 无法启动 { $path }：{ $problem }。
 error-quantiles = { $field } 的分位数必须递增（实际为 { $value }）
 
 error-protocol-roles = 协议 { $protocol } 不能替换 { $current }：二者的节点角色不同。

@@ -1,0 +1,1 @@
+"""`synod test`: test a node program."""

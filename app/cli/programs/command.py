@@ -1,0 +1,33 @@
+"""The command `synod test`."""
+
+from __future__ import annotations
+
+import sys
+from typing import Any
+
+from app.cli.base import CliError, command
+from app.cli.interrupts import Interrupts
+from app.cli.programs.options import is_given, test_options
+from app.i18n import translate
+
+SINGLE_TEST_OPTIONS = ("seed", "commands", "real_time")
+
+
+@command("test")
+@test_options
+def test(**params: Any) -> None:
+    """Test a node program, and exit with the status of the verdict."""
+    from app.cli.programs.session import Session
+    from app.experiments.programs.processes import StartError
+    from app.world.scenario import ScenarioError
+
+    if sys.platform == "win32":
+        raise CliError(translate("error-program-windows"))
+    for name in SINGLE_TEST_OPTIONS if params["seeds"] else ():
+        if is_given(name):
+            raise CliError(translate("test-seeds-conflict", option="--" + name.replace("_", "-")))
+    try:
+        with Interrupts():
+            sys.exit(Session(params).run())
+    except (StartError, ScenarioError) as error:
+        raise CliError(str(error)) from None

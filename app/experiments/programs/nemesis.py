@@ -1,0 +1,107 @@
+"""The faults of `--nemesis`. Each kind starts and ends on its own schedule, and affects only the programs' nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Protocol
+
+from app.experiments.programs.options import TestOptions
+from app.faults.bridge import MakeBridge
+from app.faults.ring import MakeRing
+from app.simulation.randomness import Stream
+from app.vocabulary.base import Command
+from app.vocabulary.commands import HealNetwork, KillNode, Partition, PauseNode, RestartNode, ResumeNode
+from app.vocabulary.events import MessageSent
+from app.vocabulary.ids import MS, NodeId
+
+AIMED_PPM = 750_000
+"""The share of seeds that crash a node directly after it sends a certain type of message, instead of at random."""
+
+
+class Agenda(Protocol):
+    """Runs actions at virtual times, and submits their commands."""
+
+    def schedule(self, after_us: int, action: Callable[[], None]) -> None: ...
+
+    def submit(self, command: Command) -> bool: ...
+
+
+class Nemesis:
+    """Injects faults until the agenda is cleared.
+
+    A crash at a random time rarely hits the moment between sending a message and saving what it promises. So most
+    seeds choose message types, each equally likely however rare it is, and crash their senders for a short time.
+    """
+
+    def __init__(self, agenda: Agenda, options: TestOptions, rng: Stream) -> None:
+        self._agenda, self._rng, self._nodes = agenda, rng, options.nodes
+        self._interval_us = options.nemesis_interval_us
+        self._aimed = "kill" in options.nemeses and rng.chance_ppm(AIMED_PPM)
+        self._targeted: dict[object, bool] = {}
+        self._crashes_left = self._partitions = 0
+        actions = {"partition": self._partition, "kill": self._kill, "pause": self._pause}
+        for name in options.nemeses:
+            # Start early enough that a short test has a fault too.
+            first_us = rng.uniform_int(0, min(self._interval_us, options.time_limit_us // 3))
+            agenda.schedule(0 if name == "kill" and self._aimed else first_us, actions[name])
+
+    def _wait_us(self) -> int:
+        return self._rng.uniform_int(self._interval_us // 2, self._interval_us * 3 // 2)
+
+    def _inject(self, fault: Command, repair: Command, again: Callable[[], None]) -> None:
+        def end() -> None:
+            self._agenda.submit(repair)
+            self._agenda.schedule(self._wait_us(), again)
+
+        self._agenda.submit(fault)
+        self._agenda.schedule(self._wait_us(), end)
+
+    def _partition(self) -> None:
+        nodes = tuple(self._rng.shuffle(self._nodes))
+        sizes = (1, max(1, len(nodes) // 2), max(1, len(nodes) // 3))
+        choices: list[Command] = [
+            Partition((tuple(sorted(nodes[:n])), tuple(sorted(nodes[n:])))) for n in sizes
+        ]
+        # Messages can go around a bridge or a ring, so the first partition, which may be the only one, is complete.
+        if self._partitions:
+            choices += [MakeBridge(nodes[0])] * (len(nodes) >= 3) + [MakeRing()] * (len(nodes) >= 4)
+        self._partitions += 1
+        self._inject(self._rng.pick(choices), HealNetwork(), self._partition)
+
+    def _pause(self) -> None:
+        node = self._rng.pick(self._nodes)
+        self._inject(PauseNode(node), ResumeNode(node), self._pause)
+
+    def _kill(self) -> None:
+        if not self._aimed:
+            node = self._rng.pick(self._nodes)
+            self._inject(KillNode(node), RestartNode(node), self._kill)
+            return
+        self._crashes_left = self._rng.uniform_int(1, 3)
+        self._agenda.schedule(self._wait_us(), self._kill_unless_hit(self._crashes_left))
+
+    def _kill_unless_hit(self, armed: int) -> Callable[[], None]:
+        def action() -> None:
+            if self._crashes_left == armed:
+                self._crash(self._rng.pick(self._nodes))
+            self._kill()
+
+        return action
+
+    def on_sent(self, event: MessageSent) -> None:
+        """Crash the sender of a message if its type is targeted."""
+        if not self._crashes_left or event.src not in self._nodes:
+            return
+        if event.label not in self._targeted:
+            self._targeted[event.label] = self._rng.chance_ppm(250_000)
+        if self._targeted[event.label] and self._rng.chance_ppm(500_000):
+            self._crashes_left -= 1
+            self._agenda.schedule(0, lambda: self._crash(event.src))
+
+    def _crash(self, node: NodeId) -> None:
+        def restart() -> None:
+            self._agenda.submit(RestartNode(node))
+
+        if self._agenda.submit(KillNode(node)):
+            longest_us = self._rng.pick((MS, MS, 50 * MS, self._interval_us // 2))
+            self._agenda.schedule(self._rng.uniform_int(1, max(1, longest_us)), restart)

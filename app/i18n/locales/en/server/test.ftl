@@ -1,0 +1,46 @@
+### The output of `synod test`.
+
+test-verdict-valid = Valid
+test-verdict-invalid = Invalid
+test-verdict-unknown = Unknown
+test-verdict-error = Error
+test-aborted = The test was stopped before its end
+test-first-error = The first error response: { $body }
+test-operation = { $client } → { $node }: { $request } → { $response }{ OPTIONAL($ended, before: " at ") }
+test-outcome-ok = ok
+test-outcome-fail = failed
+test-outcome-info = outcome unknown
+test-more = and { $count } more
+test-steps = The requests and faults:
+test-label-operations = Operations
+test-label-availability = Availability
+test-label-latency = Latency
+test-label-stable-latency = Stable latency
+test-label-messages = Messages
+test-operations = { $count } ({ $ok } ok, { $failed } failed, { $unknown } unknown)
+test-messages = { $rate } per operation ({ $total } between nodes and services)
+test-reproduce = To reproduce it, run this command. Add --open to watch it.
+test-not-reproducible = The program ran in real time or is not deterministic, so the seed does not reproduce this run.
+test-output = The report, the history and the nodes' logs are in { $folder }
+test-view = To inspect this run, start synod --open, then run: synod runs open { $file }
+test-still-serving = The test has ended. The dashboard stays open until you press Ctrl-C.
+test-difference = The first difference, after { $node } received { $input }
+test-run-number = Run { $number }
+test-difference-hint = Use only the time, timers and random numbers that the node library provides, and no threads, files or UUIDs.
+test-not-repeated = The program is not deterministic: seed { $seed } failed during the search, but not when it was repeated. The failure: { $failure }
+test-seeds-valid = No anomalies in { $number } { $count ->
+    [one] seed
+   *[other] seeds
+  }
+test-seeds-unknown = No seed failed, but the verdict of { $count } of { $seeds } is unknown. Seed { $seed }: { $reason }
+test-seeds-need-determinism = --seeds needs a deterministic program, and this one runs in real time, where a seed does not reproduce a run. Use the node library that synod init writes, or leave out --seeds.
+test-seeds-conflict = --seeds cannot be combined with { $option }.
+test-shrinking = Seed { $seed } failed. Shrinking its { $count } requests and faults.
+test-shrink-progress = Schedules tried: { $tests }. Steps left: { $count }
+test-shrunk = Found with seed { $seed }. Shrinking reduced the number of steps from { $before } to { $after }.
+test-lag = Warning: Synod fell up to { $seconds } s behind real time, which delays messages. Lower --rate or --node-count, or use deterministic mode.
+test-few-clients = Warning: --concurrency { $clients } leaves some nodes without a client, so they were never read.
+test-one-node = Warning: a single node cannot be partitioned, so no partition was injected.
+test-bad-concurrency = Invalid --concurrency { $value }: expected 1 to { $limit } clients, as a number or a multiple of the nodes such as 2n.
+test-bad-availability = Invalid --availability { $value }: expected total, or a number from 0 to 1.
+test-cannot-write = Cannot write { $path }: { $problem }.

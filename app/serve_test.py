@@ -1,0 +1,100 @@
+"""The server process of `synod test --open`. Its only argument is the test as JSON; see `app.cli.programs.session`."""
+
+# ruff: noqa: I001
+from app import serve  # First, because it applies gevent's monkey patches.
+
+import os
+import sys
+import threading
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from app.cli.base import CliError
+from app.cli.programs import results
+from app.cli.programs.output import log_entry, print_report
+from app.cli.simulate import read_commands
+from app.config import SettingsError, read_settings
+from app.experiments.programs.options import TestOptions
+from app.experiments.programs.report import report
+from app.history.database import DatabaseError
+from app.i18n import translate
+from app.i18n.language import language_from_environment, set_locale, use_locale
+from app.server.program_test import LiveTest
+from app.server.run_file import save
+from app.server.service import Synod
+from app.vocabulary.errors import SynodError
+
+DATABASE_FILE = "synod.db"
+
+
+class Request(msgspec.Struct):
+    options: TestOptions
+    seed: int
+    commands: str | None
+    folder: str
+    log_flags: list[str]
+    as_json: bool
+    extra: dict[str, Any]
+
+
+class ServedTest:
+    """Prints the report when the test ends. The server then keeps running, so that the user can inspect the run."""
+
+    def __init__(self, request: Request, language: str) -> None:
+        self._request, self._language = request, language
+        self._finished = threading.Event()
+        self._status = 3
+
+    def start(self, synod: Synod) -> None:
+        request = self._request
+        script = None if request.commands is None else read_commands(request.commands)
+        listeners = [partial(log_entry, request.log_flags)] if request.log_flags else []
+        test = LiveTest(synod, request.options, request.seed, script, listeners, self._finished.set)
+        self._reporter = threading.Thread(target=self._report, args=(synod, test), daemon=True)
+        self._reporter.start()
+
+    def exit_status(self) -> int:
+        self._reporter.join()
+        return self._status
+
+    def _report(self, synod: Synod, test: LiveTest) -> None:
+        self._finished.wait()
+        request, folder = self._request, Path(self._request.folder)
+        with use_locale(self._language):
+            result = report(request.options, request.seed, test.driver, test.observer) | request.extra
+            try:
+                results.write_results(folder, request.options.nodes, test.observer, result)
+                text = save(synod.archive, synod.stored(test.run)).text
+                results.write_lines(folder / results.RUN_FILE, [text.rstrip()])
+                result["output"] = str(folder)
+            except (CliError, SynodError, OSError) as error:
+                result["warnings"].append(str(error))
+            self._status = print_report(result, request.as_json)
+            if synod.ready:
+                print(translate("test-still-serving"), file=sys.stderr, flush=True)
+
+
+def main(argument: str) -> int:
+    """Serve until Ctrl-C. Return only if the server or the programs cannot start."""
+    request, language = msgspec.json.decode(argument, type=Request), "en"
+    with suppress(ValueError):
+        set_locale(language := language_from_environment(os.environ))
+    database = Path(request.folder, DATABASE_FILE)
+    os.environ |= {
+        "SYNOD_DATABASE_URL": f"sqlite:///{database}",
+        "SYNOD_SCALABILITY": "0",
+        "SYNOD_CLASS_MODE": "0",
+    }
+    try:
+        serve.serve(read_settings().with_tokens(), True, ServedTest(request, language))
+    except (SettingsError, serve.StartError, DatabaseError, SynodError, CliError) as error:
+        print(error, file=sys.stderr)
+    return 2
+
+
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1]))

@@ -1,0 +1,59 @@
+"""Runs a test of node programs as a live run. Only `synod test --open` calls this; no route or socket event does."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from typing import Any
+
+from app.experiments.execute import Timed
+from app.experiments.programs.driver import Driver
+from app.experiments.programs.observer import Observer
+from app.experiments.programs.options import TestOptions
+from app.runs.feed import FeedRecorder
+from app.server.scenario_text import text_of
+from app.server.service import Synod
+from app.vocabulary.base import Entry
+from app.vocabulary.ids import SECOND
+from app.world.wire import decode_entry
+
+
+class LiveTest:
+    """A test that replaces the server's default run. Raises StartError.
+
+    listeners: called with each new entry.
+    on_finished: called once in the run loop, when the test has ended and is stored, or the run has failed or is closed.
+    """
+
+    def __init__(
+        self,
+        synod: Synod,
+        options: TestOptions,
+        seed: int,
+        script: Sequence[Timed] | None,
+        listeners: Sequence[Callable[[Entry], None]],
+        on_finished: Callable[[], None],
+    ) -> None:
+        self.observer = Observer()
+        registry, scenario = synod.registry, options.scenario()
+
+        def start() -> None:
+            unused, live = (
+                registry.live[registry.default],
+                registry.create(scenario.name, text_of(scenario), seed),
+            )
+            self.run = registry.default = live.run
+            if unused.stored.head_seq < 0:
+                registry.discard(unused.run)
+
+            def create(recorder: FeedRecorder) -> Driver:
+                world: Any = live.run_state.world
+                self.driver = Driver(world, options, recorder, script)
+                for wire in live.run_state.tail.after(-1) or ():
+                    self.observer.on_entry(decode_entry(wire))
+                live.run_state.followers += [self.driver.on_entry, self.observer.on_entry, *listeners]
+                return self.driver
+
+            live.attach(create, on_finished)
+
+        startup_s = options.node_count * options.settings.setup_timeout_us / SECOND
+        synod.call_in_loop(start, startup_s + synod.settings.api_timeout_s)
