@@ -12,9 +12,39 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
+from tests.browser.rig import ServerProcess
+from tests.patience import eventually
 
 GIF_FRAME = re.compile(rb"\x21\xf9\x04.{4}\x00\x2c", re.DOTALL)
 """The header of a GIF frame. Its first three bytes alone also occur by chance in a megabyte of image data."""
+PAUSED_AT_S = 8
+
+# Cancel from inside the page, because on a busy machine the export could finish before the test's next step.
+CANCEL_WHEN_RECORDING = """([recording, cancel]) => {
+    const observer = new MutationObserver(() => {
+        const form = document.querySelector(`progress[aria-label="${recording}"]`)?.closest('form');
+        if (!form) return;
+        observer.disconnect();
+        [...form.querySelectorAll('button')].find((button) => button.textContent === cancel).click();
+        window.cancelled = true;
+    });
+    observer.observe(document.body, {subtree: true, childList: true});
+}"""
+
+
+@pytest.fixture
+def run(server: ServerProcess) -> str:
+    """Return a run that is paused at a fixed virtual time, so that each export has the same content every time."""
+    run = str(server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 42})["run"])
+    server.set_playback(run, speed=100, until=f"{PAUSED_AT_S}s")
+
+    def is_paused() -> bool:
+        meta = server.request("GET", f"/api/v1/runs/{run}")
+        return meta["now_us"] == PAUSED_AT_S * 1_000_000 and not meta["playing"]
+
+    eventually(is_paused, "the run is paused")
+    server.set_playback(run, speed=1)
+    return run
 
 
 @pytest.mark.parametrize("view", ["ui-view-map", "ui-view-spacetime"])
@@ -40,7 +70,7 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str,
     ("part", "words"),
     [
         ("ui-keys-cluster", {"s1", text("name-leads"), text("name-accept")}),
-        ("ui-log-title", {text("ui-log-slot"), text("ui-log-command"), text("ui-state-chosen")}),
+        ("ui-log-title", {text("ui-log-slot"), text("ui-log-command"), text("ui-state-applied")}),
     ],
 )
 def test_svg_contains_text_and_paths(dashboard: Page, part: str, words: set[str], tmp_path: Path) -> None:
@@ -63,10 +93,9 @@ def test_video_and_gif_export_and_cancellation(dashboard: Page, tmp_path: Path) 
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
     duration = dashboard.get_by_role("spinbutton", name=text("ui-share-video"))
     duration.fill("100")
+    dashboard.evaluate(CANCEL_WHEN_RECORDING, [text("ui-share-video-recording"), text("ui-cancel")])
     dashboard.get_by_role("button", name=text("ui-share-video-save")).click()
-    expect(dashboard.get_by_role("progressbar", name=text("ui-share-video-recording"))).to_be_visible()
-    # The video is short, so on a busy machine a normal click could come after the export has finished.
-    dashboard.get_by_role("button", name=text("ui-cancel")).dispatch_event("click")
+    ui.wait_for("() => window.cancelled")
     duration.fill("1")
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-video-save")).click()
