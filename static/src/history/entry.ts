@@ -1,11 +1,11 @@
-import { FIELDS } from '../contract/events.gen';
+import { fieldNames } from './event_types';
 import type { Fields, Landmark, NamedEntry, WireEntry, WireEvent } from './types';
 
 /** Return an event's fields by name. The fields of an unknown tag (from a newer server) are named f0, f1, ... */
 export function fieldsOf(event: WireEvent): Fields {
-  const names: readonly string[] | undefined = (FIELDS as Record<string, readonly string[]>)[event[0]];
+  const names = fieldNames(event[0]);
   const fields: Record<string, unknown> = {};
-  for (let i = 1; i < event.length; i++) fields[names?.[i - 1] ?? `f${i - 1}`] = event[i];
+  for (let i = 1; i < event.length; i++) fields[names[i - 1] ?? `f${i - 1}`] = event[i];
   return fields;
 }
 

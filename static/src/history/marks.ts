@@ -1,6 +1,6 @@
 /** Key events (landmarks) and leadership changes (reigns): a summary of the log that is available without its entries. */
-import { LANDMARKS } from '../contract/events.gen';
 import { fieldsOf, landmarkOf } from './entry';
+import { declareEventTypes, isKeyEvent } from './event_types';
 import type { Keyframe, Landmark, LeaderChange, WireEntry } from './types';
 
 /** Placeholder for the leader before the dashboard connected. */
@@ -13,14 +13,14 @@ export const endsMessage = (entry: WireEntry): boolean => MESSAGE_ENDS.has(entry
 
 /** The event that reports the current leader, or that there is none. */
 const LEADERSHIP_TAG = 'leadership-tallied';
-const LANDMARK_TAGS: ReadonlySet<string> = new Set(LANDMARKS);
 const MARKS_MAX = 50_000;
 
 /** Append the landmarks and reigns among new entries. Each list keeps only its newest MARKS_MAX items. */
 export function collectMarks(newEntries: readonly WireEntry[], landmarks: Landmark[], leaderChanges: LeaderChange[]): void {
   for (const entry of newEntries) {
     const tag = entry[3][0];
-    if (LANDMARK_TAGS.has(tag)) landmarks.push(landmarkOf(entry));
+    if (entry[0] === 0) for (const [kind, , fields] of entry[4]) if (kind === 'run') declareEventTypes(fields);
+    if (isKeyEvent(tag)) landmarks.push(landmarkOf(entry));
     if (tag === LEADERSHIP_TAG) leaderChanges.push(leaderChangeOf(entry));
   }
   for (const marks of [landmarks, leaderChanges]) if (marks.length > MARKS_MAX) marks.splice(0, marks.length - MARKS_MAX);

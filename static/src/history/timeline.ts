@@ -1,5 +1,6 @@
 import { Checkpoints, type Checkpoint } from './checkpoints';
 import { PlayoutClock } from './clock';
+import { declareEventTypes } from './event_types';
 import { fetchRange, NO_SOURCE, PAGE_SIZE } from './fetch';
 import { EntryLog, type EntryRange } from './log';
 import { endsMessage, appendNewer, collectMarks, leaderChangesFromKeyframe } from './marks';
@@ -96,6 +97,7 @@ export class Timeline {
     if (!keyframe.gap || keyframe.seq < this.headSeq) this.#clear();
     if (meta !== null) this.#applyMeta(meta);
     if (keyframe.gap) this.gaps.push([Math.max(keyframe.gap[0], this.headSeq + 1), keyframe.seq]);
+    declareEventTypes(keyframe.view.run?.run);
     this.digest = keyframe.digest;
     this.headSeq = keyframe.seq;
     this.headUs = keyframe.at_us;

@@ -3,7 +3,7 @@
  *
  * It is built incrementally, and ranges may arrive in any order. A chunk holds CHUNK consecutive entries and the messages that they sent.
  */
-import { FIELDS } from '../../contract/events.gen';
+import { fieldNames } from '../../history/event_types';
 import type { WireEntry } from '../../history/types';
 import { messageStyle, type MessageStyle } from '../../model/message_styles';
 import { RangeTracker, type Range } from './range_tracker';
@@ -255,7 +255,7 @@ export class EntryIndex {
     const tag = event[0];
     let field = this.#placeField.get(tag);
     if (field === undefined) {
-      const names = FIELDS[tag] ?? [];
+      const names = fieldNames(tag);
       field = (PLACES.map((name) => names.indexOf(name)).find((at) => at >= 0) ?? -1) + 1;
       this.#placeField.set(tag, field);
     }

@@ -1,13 +1,12 @@
 import type { AppState } from '../../page/app.svelte';
 import type { Timeline } from '../../history/timeline';
-import { LANDMARKS } from '../../contract/events.gen';
+import { isKeyEvent } from '../../history/event_types';
 import { glyphOf } from '../events/scene';
 import { SHAPES } from './shapes';
 import type { Span, KnownTime, FetchPlan } from './window';
 import { planFetch } from './window';
 import { EntryIndex } from './entry_index';
 
-const MARKS: ReadonlySet<string> = new Set(LANDMARKS);
 const ENTRIES_PER_FRAME = 12_000;
 const RETRY_MS = 4000;
 
@@ -69,7 +68,7 @@ export class IndexLoader {
       }
       return role;
     };
-    return new EntryIndex(roleOf, (tag) => (MARKS.has(tag) ? SHAPES.indexOf(glyphOf(tag)) + 1 : 0));
+    return new EntryIndex(roleOf, (tag) => (isKeyEvent(tag) ? SHAPES.indexOf(glyphOf(tag)) + 1 : 0));
   }
 }
 
