@@ -76,6 +76,8 @@ def lay_out(root: Path, package: Path) -> None:
         else:
             shutil.copy(source, target)
     shutil.copy(root / "synod.py", package / "__init__.py")
+    for module in (root / "app" / "public").glob("*.py"):
+        shutil.copy(module, package)
     (package / "__main__.py").write_text(MAIN)
     (package / "py.typed").touch()
     for path in package.rglob("*.py"):

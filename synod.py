@@ -11,11 +11,12 @@
         print(entry.at_us, run.sentence(entry))
     print(run.picture["node"], run.verdicts)
 
-The names in `__all__` are the stable API. Everything else in the package may change.
+The names in `__all__` and in `synod.protocol` are the stable API. Everything else in the package may change.
 """
 
 from __future__ import annotations
 
+import os
 import sys
 from typing import TYPE_CHECKING, Any
 
@@ -30,6 +31,7 @@ if TYPE_CHECKING:
         Status,
         Verdict,
         commands,
+        load_plugin,
         scenarios,
     )
 
@@ -43,8 +45,13 @@ __all__ = [
     "Status",
     "Verdict",
     "commands",
+    "load_plugin",
     "scenarios",
 ]
+
+if not __package__:
+    # In a clone this is a single module. A search path makes `synod.protocol` importable, as in the installed package.
+    __path__ = [os.path.join(os.path.dirname(os.path.abspath(__file__)), "app", "public")]
 
 
 def __getattr__(name: str) -> Any:

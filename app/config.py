@@ -97,7 +97,7 @@ class Settings(BaseSettings):
         "", max_length=200, description="Dask scheduler for searches, tcp://HOST:PORT"
     )
     plugins: Names = Field(
-        (), description="custom scheduler plugins: .py files or entry points, comma-separated"
+        (), description="scheduler plugins and protocols: .py files or entry points, comma-separated"
     )
     lessons: str = Field("", description="directory of custom lessons (.yaml)")
     scalability: bool = Field(True, description="measure the scalability curve in the background")

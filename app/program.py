@@ -51,6 +51,8 @@ def _server_options(arguments: Sequence[str]) -> dict[str, Any] | None:
     parser.set_defaults(is_class=is_class)
     for name in CLASS_OPTIONS if is_class else SERVER_OPTIONS:
         parser.add_argument(f"--{name}")
+    if not is_class:
+        parser.add_argument("--plugin", action="append")
     parser.add_argument("--open", action="store_true")
     try:
         options, unknown = parser.parse_known_args(arguments)
@@ -68,6 +70,9 @@ def _serve(options: dict[str, Any]) -> int:
         if options.get(name) is not None:
             os.environ[variable] = options[name]
             overrides[variable] = f"--{name}"
+    if plugins := options.get("plugin"):
+        os.environ["SYNOD_PLUGINS"] = ",".join(filter(None, (os.environ.get("SYNOD_PLUGINS"), *plugins)))
+        overrides["SYNOD_PLUGINS"] = "--plugin"
     # This import applies gevent's monkey patches.
     from app import serve
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Sequence
 from typing import Any
 
@@ -26,6 +27,7 @@ __all__ = [
     "Status",
     "Verdict",
     "commands",
+    "load_plugin",
     "scenarios",
 ]
 
@@ -98,13 +100,13 @@ class Run:
         entries.
 
         Raises: Error, also if an earlier command turns out to name a missing object (time has still advanced).
-        RuntimeError if a bug in Synod stopped the run.
+        RuntimeError if a bug in Synod or in a plugin stopped the run.
         """
         until_us = self._world.now_us + _span_us(span)
         before = len(self.entries)
         finished = self._record(self._world.advance(until_us))
         if self._world.failure is not None:
-            raise RuntimeError(f"A bug in Synod stopped this run at {self.now_s} s:\n{self._world.failure}")
+            raise RuntimeError(f"An exception stopped this run at {self.now_s} s:\n{self._world.failure}")
         missing = [
             self._tracker.missing_target_message(result) for result in finished if result.reason == NOT_FOUND
         ]
@@ -171,6 +173,22 @@ class Run:
         self.verdicts += self._checker.on_entries(entries)
         self.entries += entries
         return self._tracker.add(entries)
+
+
+def load_plugin(name: str | os.PathLike[str]) -> None:
+    """Load a protocol or scheduler plugin from a .py file or an entry point, for all later runs in this process.
+
+    Loading an edited file again replaces its protocols; do not continue earlier runs of them.
+
+    Raises: Error.
+    """
+    from app.scenarios import ScenarioError
+    from app.scenarios.plugin_files import load_plugins
+
+    try:
+        load_plugins([os.fspath(name)])
+    except ScenarioError as error:
+        raise Error(str(error)) from None
 
 
 def scenarios() -> tuple[str, ...]:

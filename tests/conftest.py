@@ -14,6 +14,7 @@ from hypothesis import HealthCheck, settings
 from app.i18n.language import ENGLISH, use_locale
 from app.orchestration.scheduler.plugins import PLUGINS
 from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
+from app.world.plugin_protocols import unregister_all
 from tests.postgres.rig import postgres_server, postgres_url
 
 __all__ = ["postgres_server", "postgres_url"]
@@ -63,9 +64,10 @@ def restore_locale() -> Iterator[None]:
 
 @pytest.fixture(autouse=True)
 def restore_plugins() -> Iterator[None]:
-    """Unregister the scheduler plugins that a test loaded. `--plugin` changes the registry and the environment."""
+    """Unregister the plugins that a test loaded. `--plugin` changes the registry and the environment."""
     plugins, variable = dict(PLUGINS), os.environ.get(PLUGINS_VARIABLE)
     yield
+    unregister_all()
     PLUGINS.clear()
     PLUGINS.update(plugins)
     if variable is None:

@@ -160,6 +160,22 @@ def _parse_numbers(ctx: click.Context, param: click.Parameter, values: tuple[str
     return {key: int(text) for key, text in pairs.items()}
 
 
+@command("runs send")
+@click.argument("tag", metavar="TYPE")
+@click.argument("fields", nargs=-1, metavar="[KEY=VALUE]...", callback=_parse_pairs)
+@action_options
+def send_any(server: Server, tag: str, fields: dict[str, str], id: str | None) -> None:
+    """Submit a command by its type. A plugin's commands have no CLI command of their own."""
+    send(server, {**{name: _json_or_text(text) for name, text in fields.items()}, "type": tag}, id)
+
+
+def _json_or_text(text: str) -> Any:
+    try:
+        return json.loads(text, parse_constant=str)
+    except ValueError:
+        return text
+
+
 @command("fault partition")
 @click.argument("groups", nargs=-1, required=True)
 @click.option("--label", default="")

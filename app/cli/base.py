@@ -131,7 +131,7 @@ def command(path: str, **options: Any) -> Callable[[Callable[..., Any]], Command
 
 
 def load_settings() -> Settings:
-    """Return the server settings, and load the scheduler plugins that they name.
+    """Return the server settings, and load the plugins that they name.
 
     Under `flask` they come from the application. Under `synod` there is none, and they are read from the environment.
     """

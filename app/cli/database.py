@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
@@ -12,7 +13,7 @@ import click
 
 from app.cli import output
 from app.cli.base import CliError, command, load_settings
-from app.cli.options import json_option
+from app.cli.options import json_option, plugin_option
 from app.cli.output import counted, print_json, seconds
 from app.i18n import translate
 from app.i18n.columns import display_width, pad_left, pad_right
@@ -132,6 +133,7 @@ def _print_lines(runs: Sequence[StoredRun]) -> None:
 
 @command("runs verify", local=True)
 @click.argument("run")
+@plugin_option
 @json_option
 def verify(run: str, as_json: bool) -> None:
     """Replay a recorded run and compare the logs."""
@@ -141,10 +143,15 @@ def verify(run: str, as_json: bool) -> None:
     from app.history.reader import Reader
     from app.history.verification import compare
     from app.runs.engine import core_version
+    from app.world.scenario import unknown_protocol
 
     with open_archive() as (database, archive):
         stored = find_run(archive, run)
         assert archive is not None
+        if problem := unknown_protocol(json.loads(stored.scenario_text)):
+            raise CliError(
+                output.sentence(translate("refused-run-protocol-unknown", run=run, problem=problem))
+            )
         commands = [
             {"at_us": item.at_us, "command": item.command}
             for item in archive.commands(run)

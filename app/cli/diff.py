@@ -10,7 +10,7 @@ import click
 from app.cli.base import CliError, command
 from app.cli.compare import format_metric
 from app.cli.database import find_run, open_archive
-from app.cli.options import json_option
+from app.cli.options import json_option, plugin_option
 from app.cli.output import counted, print_json, print_row
 from app.i18n import span_text, translate
 
@@ -31,16 +31,21 @@ COLUMNS = (32, 14)
 @command("runs diff", local=True)
 @click.argument("one", metavar="RUN1")
 @click.argument("other", metavar="RUN2")
+@plugin_option
 @json_option
 def diff(one: str, other: str, as_json: bool) -> None:
     """Compare two recorded runs."""
     from app.history.reader import Reader
+    from app.scenarios import ScenarioError
     from app.server.difference import compare, describe_entry, recorded_protocol
 
     with open_archive() as (database, archive):
         runs = (_complete_run(archive, one), _complete_run(archive, other))
         reader = Reader(database)
-        result = compare(reader, runs)
+        try:
+            result = compare(reader, runs)
+        except ScenarioError as error:
+            raise CliError(str(error)) from None
         protocols = [recorded_protocol(reader, run.run) for run in runs]
     if result.same:
         if as_json:

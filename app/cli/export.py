@@ -15,7 +15,7 @@ import msgspec
 from app.cli import output
 from app.cli.base import CliError, command
 from app.cli.database import find_run, open_archive
-from app.cli.options import DURATION, combine
+from app.cli.options import DURATION, combine, plugin_option
 from app.cli.output import seconds, sentence, warn
 from app.history.exports import EXPORTS, check_export
 from app.i18n import translate, translate_code
@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 @click.option("--from", "from_us", type=DURATION, default="0s", show_default=True)
 @click.option("--to", "to_us", type=DURATION)
 @click.option("--include-secrets", is_flag=True)
+@plugin_option
 def export(run: str, from_us: int, to_us: int | None, include_secrets: bool, **files: str | None) -> None:
     """Write one file for each format option that is given."""
     from app.history.reader import Reader

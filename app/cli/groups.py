@@ -125,6 +125,7 @@ def root() -> Group:
 
     params: list[click.Parameter] = [
         *(click.Option([f"--{name}"], metavar=metavar) for name, (metavar, _) in SERVER_OPTIONS.items()),
+        click.Option(["--plugin"], metavar="FILE.py"),
         click.Option(["--open"], is_flag=True),
         click.Option(["--version"], is_flag=True, is_eager=True, expose_value=False, callback=_print_version),
     ]

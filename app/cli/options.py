@@ -80,14 +80,14 @@ def combine(*decorators: Decorator) -> Decorator:
 
 
 def _load_plugins(ctx: click.Context, param: click.Parameter, names: tuple[str, ...]) -> None:
-    """Load scheduler plugins, and add them to SYNOD_PLUGINS so that worker processes load them too."""
+    """Load plugins, and add them to SYNOD_PLUGINS so that worker processes load them too."""
     if not names or ctx.resilient_parsing:
         return
     from app.scenarios import ScenarioError
-    from app.scenarios.plugin_files import VARIABLE, load_plugins
+    from app.scenarios.plugin_files import VARIABLE, absolute, load_plugins
 
     load_settings()  # The plugins that SYNOD_PLUGINS already names come first.
-    names = tuple(os.path.abspath(name) if name.endswith(".py") else name for name in names)
+    names = tuple(map(absolute, names))
     try:
         load_plugins(names)
     except ScenarioError as error:

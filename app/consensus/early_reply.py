@@ -5,6 +5,8 @@ Effects are nested: `Persist` (a disk write) and `Emit` (an event) perform the e
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from app.vocabulary.effects import Effect, Emit, Persist, Send
 
 
@@ -21,7 +23,7 @@ def reply_before_persist(effects: list[Effect]) -> list[Effect]:
     return early + late
 
 
-def _replies(then: tuple[Effect, ...]) -> list[Effect]:
+def _replies(then: Sequence[Effect]) -> list[Effect]:
     replies: list[Effect] = []
     for effect in then:
         if isinstance(effect, Send):
@@ -31,7 +33,7 @@ def _replies(then: tuple[Effect, ...]) -> list[Effect]:
     return replies
 
 
-def _without_replies(then: tuple[Effect, ...]) -> tuple[Effect, ...]:
+def _without_replies(then: Sequence[Effect]) -> tuple[Effect, ...]:
     return tuple(
         Emit(effect.event, _without_replies(effect.then), effect.because)
         if isinstance(effect, Emit)

@@ -186,6 +186,7 @@ class ProtocolSpec(Struct, frozen=True):
     controls: variants that look like bugs but are correct. A scenario's `switches` can name both kinds.
     nodes_max: the maximum number of storage nodes.
     fifo: a link without faults delivers messages in order.
+    plugin: the absolute path or entry point name of the plugin that defines it, or "" if it is built in.
     """
 
     name: str
@@ -215,6 +216,7 @@ class ProtocolSpec(Struct, frozen=True):
     nodes_max: int = STORAGE_MAX
     fifo: bool = True
     companions: Companions | None = None
+    plugin: str = ""
 
     def tuned_like(self, other: ProtocolSpec, settings: Struct) -> Struct:
         """Convert another protocol's settings to this protocol's, keeping the fields that both have."""

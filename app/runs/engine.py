@@ -15,6 +15,7 @@ def core_version() -> str:
 
 def real_engine() -> Engine:
     """Create the engine backed by `app.world`."""
+    from app.consensus import PROTOCOLS
     from app.world.registry import decode_command
     from app.world.scenario import scenario_from
     from app.world.wire import Digest, encode_entry
@@ -23,4 +24,8 @@ def real_engine() -> Engine:
     def build(scenario_text: str, seed: int) -> World:
         return RealWorld(scenario_from(msgspec.json.decode(scenario_text)), seed)
 
-    return Engine(build, encode_entry, Digest, decode_command, core_version())
+    def uses_plugin(scenario_text: str) -> bool:
+        spec = PROTOCOLS.get(msgspec.json.decode(scenario_text).get("protocol"))
+        return spec is not None and bool(spec.plugin)
+
+    return Engine(build, encode_entry, Digest, decode_command, core_version(), uses_plugin)

@@ -49,6 +49,7 @@ class LiveRun:
 
     clock: returns monotonic seconds.
     used_s: when it was last watched or used.
+    check: record nothing until it has reproduced its log, even if the simulation version is the same.
     awaited: it was loaded on demand, and requests wait for its rebuild.
     """
 
@@ -60,15 +61,14 @@ class LiveRun:
         sink: Sink,
         clock: Callable[[], float],
         slices: Slices,
+        check: bool = False,
     ) -> None:
-        self.run = stored.run
-        self.stored = stored
-        self.error = ""
-        self.paused_unwatched = False
+        self.run, self.stored = stored.run, stored
+        self.error, self.paused_unwatched = "", False
         self.director: Director | None = None
         self.pace = Pace(stored.playing, stored.speed)
         self._archive, self._sink, self._clock, self._slices = archive, sink, clock, slices
-        self._journal: Journal = open_journal(stored, archive, engine.core_version)
+        self._journal: Journal = open_journal(stored, archive, engine.core_version, check)
         self._leased_us = stored.reached_us
         commands = archive.commands(stored.run)
         self._responses = ResponseCache(commands)
@@ -91,7 +91,7 @@ class LiveRun:
         self.run_state = RunState(engine, stored.scenario_text, stored.seed, self._handle_entry)
         self.frames = Frames(self.run, self.run_state, self.pace, sink)
         self._snapshots = Snapshots(self.run_state, self._monitor)
-        self._rebuild = restore(stored, commands, self.run_state, self._snapshots, engine, archive)
+        self._rebuild = restore(stored, commands, self.run_state, self._snapshots, engine, archive, check)
         self.pace.rebase(self.run_state.world.now_us, self._clock())
 
     # -- requests, called in the loop ---------------------------------------------------------------

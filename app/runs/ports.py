@@ -113,6 +113,7 @@ class Engine(Struct, frozen=True):
     digest: creates a digest, either for a new log or resuming from the result of `marks`.
     decode_command: converts an object with a `type` to a command; raises msgspec.ValidationError.
     core_version: the simulation version. With the same version, the same inputs produce the same log.
+    uses_plugin: (scenario as JSON text) -> whether its protocol is a plugin's, which can change within a version.
     """
 
     build: Callable[[str, int], World]
@@ -120,6 +121,7 @@ class Engine(Struct, frozen=True):
     digest: Callable[..., Digest]
     decode_command: Callable[[Any], Command]
     core_version: str
+    uses_plugin: Callable[[str], bool] = lambda scenario_text: False
 
 
 class StoredCommand(Protocol):

@@ -123,8 +123,8 @@ class RunRegistry:
     def open(self, run: str) -> LiveRun:
         """Return a run if it is live, or else start rebuilding it from its commands.
 
-        A run of another simulation version resumes if the rebuild reproduces its log. Otherwise it is closed again,
-        unchanged, and raises ReadOnlyRunError from then on.
+        A run of another simulation version or of a plugin's protocol resumes if the rebuild reproduces its log.
+        Otherwise it is closed again, unchanged, and raises ReadOnlyRunError from then on.
 
         Raises RunNotFoundError, ReadOnlyRunError or TooManyRunsError.
         """
@@ -135,6 +135,8 @@ class RunRegistry:
         if stored is None:
             raise RunNotFoundError(translate("error-run-not-found", run=repr(run)))
         other_version = stored.core_version != self.engine.core_version
+        if run in self._diverged and not other_version:
+            raise ReadOnlyRunError(translate("error-run-plugin-changed", run=run))
         if run in self._diverged or (other_version and self.archive.replay_plan(run)):
             raise ReadOnlyRunError(
                 translate(
@@ -148,7 +150,8 @@ class RunRegistry:
             raise ReadOnlyRunError(translate("error-run-failed", run=run))
         self._check(stored)
         self._ensure_capacity(stored.origin)
-        return self._start(stored)
+        check = self.engine.uses_plugin(stored.scenario_text) and stored.head_seq >= 0
+        return self._start(stored, check and not self.archive.replay_plan(run))
 
     def load(self, run: str) -> None:
         """Start resuming a run if it was unloaded. Raises ReadOnlyRunError or TooManyRunsError."""
@@ -229,7 +232,7 @@ class RunRegistry:
             self._choose_default(self.archive.latest())
 
     def _abandon_upgrade(self, run: LiveRun) -> None:
-        """Close a run of another simulation version that did not replay identically."""
+        """Close a run of another simulation version or of a plugin's protocol that did not replay identically."""
         log = logging.getLogger(__name__)
         del self.live[run.run]
         self._diverged.add(run.run)
@@ -302,8 +305,8 @@ class RunRegistry:
             run or new_run_id(), scenario, text, seed, self.engine.core_version, origin
         )
 
-    def _start(self, stored: StoredRun) -> LiveRun:
-        run = LiveRun(stored, self.engine, self.archive, self._sink, self._clock, self.slices)
+    def _start(self, stored: StoredRun, check: bool = False) -> LiveRun:
+        run = LiveRun(stored, self.engine, self.archive, self._sink, self._clock, self.slices, check)
         run.pace.changes = self._pace_changes.pop(stored.run, 0)
         self.live[stored.run] = run
         return run

@@ -21,20 +21,33 @@ def restore(
     snapshots: Snapshots,
     engine: Engine,
     archive: Archive,
+    check: bool,
 ) -> Rebuild | None:
-    """Start the simulation in `run_state`. Return what remains to be executed, or None for a new run."""
+    """Start the simulation in `run_state`. Return what remains to be executed, or None for a new run.
+
+    check: compare the log up to its last entry, even if the simulation version is the same.
+    """
     plan = archive.replay_plan(stored.run)
     if stored.head_seq < 0 and stored.reached_us == 0 and not commands and not plan:
         run_state.append(run_state.world.start())
         return None
     digests = archive.digests(stored.run)
+    head = {stored.head_seq: stored.digest} if stored.head_seq >= 0 else {}
     if stored.core_version != engine.core_version:
         # Only an execution from the start shows that this version reproduces the log.
-        head = {stored.head_seq: stored.digest} if stored.head_seq >= 0 else {}
         return Rebuild(run_state, engine, commands, digests | head, stored.reached_us, complete=True)
     accepted, progress = snapshots.restore(archive.snapshot(stored.run))
     if not plan:
-        return Rebuild(run_state, engine, commands[accepted:], digests, stored.reached_us, accepted=accepted)
+        digests = digests | head if check else digests
+        return Rebuild(
+            run_state,
+            engine,
+            commands[accepted:],
+            digests,
+            stored.reached_us,
+            accepted=accepted,
+            complete=check,
+        )
     if not isinstance(progress, Progress) or progress.run != stored.run:
         # There is no snapshot, or it belongs to the run whose first commands this one shares.
         progress = Progress(stored.run, {command.n: command.seq for command in commands[:accepted]})

@@ -1,4 +1,4 @@
-"""Resume a run of another simulation version, if this version reproduces its log."""
+"""Resume a run of another simulation version, or of a plugin's protocol, if the current code reproduces its log."""
 
 from __future__ import annotations
 
@@ -24,7 +24,10 @@ class UpgradeJournal:
     def commit(self) -> Journal:
         """Assign the run to this simulation version and return its real journal. Raises OSError."""
         stored = self._stored
-        self._archive.set_version(stored.run, self._core_version, stored.upgraded_from or stored.core_version)
+        if stored.core_version != self._core_version:
+            self._archive.set_version(
+                stored.run, self._core_version, stored.upgraded_from or stored.core_version
+            )
         journal = self._archive.open_journal(stored.run)
         for entry, wire in self._entries:
             journal.add(entry, wire)
@@ -66,8 +69,8 @@ class UpgradeJournal:
     def end(self, state: str, error: str = "") -> None: ...
 
 
-def open_journal(stored: StoredRun, archive: Archive, core_version: str) -> Journal:
-    """Return the journal with which a run starts under this simulation version."""
-    if stored.core_version == core_version:
+def open_journal(stored: StoredRun, archive: Archive, core_version: str, check: bool) -> Journal:
+    """Return the journal with which a run starts. check: it must reproduce its log, even if the version is the same."""
+    if stored.core_version == core_version and not check:
         return archive.open_journal(stored.run)
     return UpgradeJournal(stored, archive, core_version)

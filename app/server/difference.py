@@ -24,6 +24,7 @@ from app.server.errors import RefusedError
 from app.server.run_names import distinct_names
 from app.server.service import Synod
 from app.vocabulary.base import Entry
+from app.world.scenario import ScenarioError
 from app.world.wire import Digest, decode_entry
 
 
@@ -122,7 +123,10 @@ def compare(
 
 
 def _entries(wires: Iterable[bytes]) -> Iterator[Entry]:
-    return map(decode_entry, wires)
+    try:
+        yield from map(decode_entry, wires)
+    except msgspec.ValidationError:
+        raise ScenarioError(translate("error-plugin-events")) from None
 
 
 def describe_entry(entry: Entry | None, protocol: str = "") -> str:

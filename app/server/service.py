@@ -34,6 +34,7 @@ from app.runs.slices import Slices
 from app.runs.submission import Accepted, submit
 from app.runs.until import Until, parse_until
 from app.scenarios.pasted import read_manifest, with_manifests
+from app.scenarios.plugin_files import protocol_fingerprint
 from app.scenarios.yaml_text import ManifestTextError
 from app.server.challenges import Scores
 from app.server.class_attempts import AttemptRecorder
@@ -105,7 +106,8 @@ class Synod:
     def connect(self) -> None:
         """Migrate the database and create the archive, reader, registry and other services. Raises DatabaseError."""
         self.database.upgrade()
-        signer = SnapshotSigner(load_or_create_key(self.settings.snapshot_key), source_fingerprint())
+        code_version = source_fingerprint() + protocol_fingerprint()
+        signer = SnapshotSigner(load_or_create_key(self.settings.snapshot_key), code_version)
         self.reader = Reader(self.database)
         if self._engine is None:
             from app.runs.engine import real_engine
@@ -257,12 +259,17 @@ class Synod:
     def open_run(self, run: str, wait: bool = True) -> Response:
         """Resume a recorded run. Raises RunNotFoundError, ReadOnlyRunError or TooManyRunsError.
 
-        wait: wait for the check of a run from another simulation version, up to the API timeout.
+        wait: wait for the check of a run from another simulation version or a plugin, up to the API timeout.
         """
         until_s = time.monotonic() + (self.settings.api_timeout_s if wait else 0)
+
+        def resume() -> tuple[Response, bool]:
+            live = self.registry.open(run)
+            return live.meta(), live.upgrading
+
         while True:
-            meta = self.call_in_loop(lambda: self.registry.open(run).meta())
-            if meta["current_version"] == self.engine.core_version or time.monotonic() >= until_s:
+            meta, upgrading = self.call_in_loop(resume)
+            if not upgrading or time.monotonic() >= until_s:
                 return meta
             time.sleep(POLL_S)
 

@@ -11,6 +11,7 @@ from app.history.archive import StoredRun
 from app.history.verification import Verification, block_digests, compare, first_block_that_differs
 from app.server.errors import RefusedError
 from app.server.service import Synod
+from app.world.scenario import unknown_protocol
 
 
 def verify(synod: Synod, run: str) -> dict[str, Any]:
@@ -18,6 +19,8 @@ def verify(synod: Synod, run: str) -> dict[str, Any]:
     stored = synod.replays.require_finished(run)
     if stored.first_seq > 0:
         raise RefusedError("run-trimmed", 409, run=run)
+    if problem := unknown_protocol(msgspec.json.decode(stored.scenario_text)):
+        raise RefusedError("run-protocol-unknown", 409, run=run, problem=problem)
     result = _replay_and_compare(synod, stored)
     difference = result.first_difference
     return {

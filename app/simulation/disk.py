@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from msgspec import Struct
@@ -10,8 +10,8 @@ from msgspec import Struct
 from app.simulation.randomness import Stream
 from app.vocabulary.effects import Effect
 
-Writes = tuple[tuple[str, Any], ...]
-PendingWrite = tuple[Writes, tuple[Effect, ...], int]
+Writes = Sequence[tuple[str, Any]]
+PendingWrite = tuple[Writes, Sequence[Effect], int]
 """(writes, effects to perform once they are durable, seq of the cause)."""
 
 
@@ -82,7 +82,7 @@ class Disk:
         """Recompute `faulty` after a fault changed."""
         self.faulty = bool(self.failing or self.tearing or self.lying or self.cached or self.damaged)
 
-    def write(self, writes: Writes, then: tuple[Effect, ...], cause: int) -> None:
+    def write(self, writes: Writes, then: Sequence[Effect], cause: int) -> None:
         """Queue writes. They become durable, and `then` may be performed, when their fsync completes."""
         self.waiting.append((writes, then, cause))
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import Any
 
 from msgspec import Struct
@@ -34,8 +35,8 @@ class Persist(Effect, frozen=True):
     Writes reach the disk in order. Those requested during an fsync share the next one.
     """
 
-    writes: tuple[tuple[str, Any], ...]
-    then: tuple[Effect, ...] = ()
+    writes: Sequence[tuple[str, Any]]
+    then: Sequence[Effect] = ()
     because: int | None = None
 
 
@@ -75,7 +76,7 @@ class Emit(Effect, frozen=True):
     """Append an event to the log. It becomes the cause of the effects in `then`."""
 
     event: Event
-    then: tuple[Effect, ...] = ()
+    then: Sequence[Effect] = ()
     because: int | None = None
 
 

@@ -357,7 +357,7 @@ class NetworkChanged(Event, frozen=True, tag="network-changed"):
 
 
 class HandlerFailed(Event, frozen=True, tag="handler-failed"):
-    """A handler raised an exception, which is a bug in Synod. The run stops and keeps its log."""
+    """A handler raised an exception, which is a bug in Synod or in a plugin. The run stops and keeps its log."""
 
     LANDMARK = True
     node: NodeId

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.consensus import PROTOCOLS
+from app.consensus import PROTOCOLS, plugin
 from app.faults import ACTIONS, FAULTS, HEALER
 from app.faults.base import Action, not_storage, out_of_range, unknown_node
 from app.orchestration.api.admission import admit
@@ -51,7 +51,7 @@ def refusal(host: Host, command: Command) -> Refused | None:
         return _check_client_up(host, command.client) or keys.check(host, command)  # type: ignore[attr-defined]
     if isinstance(command, membership.Change):
         return membership.check(host, command)
-    if type(command) in _NODE_COMMANDS:
+    if _is_node_command(command):
         return _check_node_command(host, command)
     if isinstance(command, fleet.Change):
         return _check_fleet(host, command)
@@ -75,7 +75,7 @@ def perform(host: Host, command: Command, cause: int) -> None:
         _dispatch(host, command.client, command, cause)  # type: ignore[attr-defined]
     elif isinstance(command, membership.Change):
         membership.perform(host, command, cause)
-    elif type(command) in _NODE_COMMANDS:
+    elif _is_node_command(command):
         _dispatch(host, command.node, command, cause)  # type: ignore[attr-defined]
     elif isinstance(command, fleet.Change):
         fleet.perform(host, command, cause)
@@ -109,6 +109,10 @@ def api_process(host: Host) -> ApiServer | None:
 def api_server(host: Host) -> NodeId:
     """Return the node that serves the Kubernetes API, or ""."""
     return next((node for node, machine in host.machines.items() if machine.spec.role == "api"), "")
+
+
+def _is_node_command(command: Command) -> bool:
+    return type(command) in _NODE_COMMANDS or isinstance(command, plugin.Command)
 
 
 def _dispatch(host: Host, node: NodeId, command: Command, cause: int) -> None:

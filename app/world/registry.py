@@ -86,6 +86,11 @@ def _command_union() -> Any:
     return reduce(or_, COMMANDS.values())
 
 
+def clear_caches() -> None:
+    """Discard what was derived from `COMMANDS`, after a plugin has changed it."""
+    _command_union.cache_clear()
+
+
 def decode_command(plain: Any) -> Command:
     """Decode a command from an object with a `type`. Raises msgspec.ValidationError, which names the field.
 

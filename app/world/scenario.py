@@ -256,7 +256,7 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
                     flat[name] = value
                 elif type(value) is tuple and value and all(type(item) is str for item in value):
                     flat[name] = ", ".join(value)
-                elif name.endswith("_us"):
+                elif name.endswith("_us") and type(value) is tuple and value:
                     flat[f"{name}_min"], flat[f"{name}_max"] = value[0], value[-1]
         return flat
 
@@ -276,11 +276,18 @@ def _with_settings(protocol: ProtocolSpec) -> type[Scenario]:
     )
 
 
-SCENARIOS: dict[str, type[Scenario]] = {
-    name: _with_settings(protocol) for name, protocol in PROTOCOLS.items()
-}
+SCENARIOS: dict[str, type[Scenario]] = {}
 """Protocol name -> its scenario type."""
-globals().update({kind.__name__: kind for kind in SCENARIOS.values()})  # Pickle looks up classes by name.
+
+
+def add_scenario_type(protocol: ProtocolSpec) -> None:
+    """Create the scenario type for a protocol, and add it to `SCENARIOS`."""
+    kind = SCENARIOS[protocol.name] = _with_settings(protocol)
+    globals()[kind.__name__] = kind  # Pickle looks up classes by name.
+
+
+for _protocol in PROTOCOLS.values():
+    add_scenario_type(_protocol)
 
 
 def type_for(document: Any) -> type[Scenario]:
@@ -294,7 +301,8 @@ def unknown_protocol(document: Any) -> str:
     name = document.get("protocol") if isinstance(document, dict) else None
     if name is None or name in PROTOCOLS:
         return ""
-    return translate("error-choice", value=repr(name), field="protocol", choices=", ".join(PROTOCOLS))
+    problem = translate("error-choice", value=repr(name), field="protocol", choices=", ".join(PROTOCOLS))
+    return translate("error-plugin-protocol-unknown", problem=problem)
 
 
 def check(scenario: Scenario) -> Iterator[tuple[tuple[str | int, ...], str]]:

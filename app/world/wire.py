@@ -60,6 +60,12 @@ def field_names() -> dict[str, tuple[str, ...]]:
     return {tag: kind.__struct_fields__ for tag, kind in EVENTS.items()}
 
 
+def clear_caches() -> None:
+    """Discard what was derived from the registry of events, after a plugin has changed it."""
+    _decoder.cache_clear()
+    field_names.cache_clear()
+
+
 def entry_as_dict(entry: Sequence[Any]) -> dict[str, Any]:
     """Convert a decoded entry to its REST form. Unknown event fields are named by position."""
     seq, at_us, cause, (tag, *values), _changes = entry

@@ -28,6 +28,7 @@ from app.world.dispatch import api_process, perform, refusal
 from app.world.election_timers import ElectionTimers
 from app.world.host import Host
 from app.world.observer import DryRunResult, Observer
+from app.world.plugin_protocols import event_types
 from app.world.programs import Programs, composite_state
 from app.world.registry import parts_of
 from app.world.scenario import Scenario
@@ -104,6 +105,8 @@ class World:
         assert host.seq == 0, "a world starts once"
         scenario = self.scenario
         seq = host.emit(RunStarted(scenario.name, self.seed, scenario.specs(), scenario.constants()), None)
+        if events := event_types(scenario.protocol):
+            host.entries[0] = host.entries[0].with_change(("run", "run", {"events": events}))
         host.emit(self._observer.configurations.current.in_force(), seq)
         try:
             for machine in host.machines.values():
@@ -229,4 +232,6 @@ class World:
         state = view(self.scenario, self.seed, self._host, self._observer)
         if self._command_count:
             state["run"]["run"]["commands"] = self._command_count
+        if events := event_types(self.scenario.protocol):
+            state["run"]["run"]["events"] = events
         return state

@@ -170,7 +170,7 @@ def settings():
 
 def server_options():
     """Return the options that `synod` accepts without a command."""
-    return {f"--{name}" for name in (*SERVER_OPTIONS, "open", "version", "help")}
+    return {f"--{name}" for name in (*SERVER_OPTIONS, "plugin", "open", "version", "help")}
 
 
 @cache

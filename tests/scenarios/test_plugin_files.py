@@ -114,7 +114,7 @@ def test_plugin_error_is_reported_in_pod_explanation(folder, output, text):
     [
         ("x = (", "line 1: SyntaxError: '(' was never closed"),
         ("import nowhere", "line 1: ModuleNotFoundError: No module named 'nowhere'"),
-        ("x = 1", "defines no plugin. A plugin is a class with a name and a method such as filter or score."),
+        ("x = 1", "defines no plugin. A plugin is a class with a name and a method such as filter or score"),
         (
             "class A:\n    name = 'NodeName'",
             "a plugin named NodeName already exists; choose another name",

@@ -146,7 +146,7 @@ def test_changing_protocol_preserves_timings_and_sizes() -> None:
     [
         (
             "classroom:zab",
-            "Invalid scenario: protocol must be one of: multipaxos, singledecree, raft \\(got 'zab'\\).",
+            "Invalid scenario: protocol must be one of: multipaxos, singledecree, raft.* \\(got 'zab'\\).",
         ),
         ("classroom:singledecree", "cannot replace singledecree"),
         ("single-decree:raft", "cannot replace singledecree"),

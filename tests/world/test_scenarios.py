@@ -104,12 +104,14 @@ def change(old: str, new: str) -> str:
         ),
         pytest.param(
             change("protocol: multipaxos", "protocol: zab"),
-            f"x.yaml, line 4: protocol must be one of: {', '.join(PROTOCOLS)} (got 'zab').",
+            f"x.yaml, line 4: protocol must be one of: {', '.join(PROTOCOLS)} (got 'zab'). "
+            "If a plugin defines it, load the plugin with --plugin or SYNOD_PLUGINS.",
             id="protocol",
         ),
         pytest.param(
             change("protocol: multipaxos", "protocol: Singledecree"),
-            f"x.yaml, line 4: protocol must be one of: {', '.join(PROTOCOLS)} (got 'Singledecree').",
+            f"x.yaml, line 4: protocol must be one of: {', '.join(PROTOCOLS)} (got 'Singledecree'). "
+            "If a plugin defines it, load the plugin with --plugin or SYNOD_PLUGINS.",
             id="a protocol in capitals",
         ),
         pytest.param(

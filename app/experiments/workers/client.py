@@ -14,6 +14,7 @@ from typing import Any
 from app.experiments.workers import main
 from app.experiments.workers.main import read, write
 from app.i18n import translate_code
+from app.scenarios.plugin_files import child_environment
 from app.vocabulary.errors import SynodError
 
 ROOT = Path(__file__).parents[3]
@@ -87,6 +88,7 @@ class Worker:
             self._process = subprocess.Popen(
                 [sys.executable, "-m", main.__name__],
                 cwd=ROOT,
+                env=child_environment(os.environ),
                 stdin=subprocess.PIPE,
                 stdout=subprocess.PIPE,
                 **_process_options(),

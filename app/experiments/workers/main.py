@@ -86,14 +86,14 @@ def main() -> None:
     from app.experiments.workers.jobs import JOBS
     from app.scenarios.plugin_files import load_plugins_of
 
+    source, target = sys.stdin.buffer, sys.stdout.buffer
+    # Keep stray prints out of the message stream.
+    sys.stdout = sys.stderr
     load_plugins_of(os.environ)
     gc.collect()
     gc.freeze()
     # Runs leave few reference cycles behind, so collect rarely.
     gc.set_threshold(50_000, 50, 50)
-    source, target = sys.stdin.buffer, sys.stdout.buffer
-    # Keep stray prints out of the message stream.
-    sys.stdout = sys.stderr
     while (request := read(source)) is not None:
         try:
             returned = JOBS[request["job"]](**request["with"])

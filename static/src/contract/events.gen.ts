@@ -469,7 +469,7 @@ export interface FaultEndedEvent {
   nodes: readonly string[];
 }
 
-/** A handler raised an exception, which is a bug in Synod. The run stops and keeps its log. */
+/** A handler raised an exception, which is a bug in Synod or in a plugin. The run stops and keeps its log. */
 export interface HandlerFailedEvent {
   node: string;
   error: string;

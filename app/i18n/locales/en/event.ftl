@@ -36,7 +36,7 @@ event-nemesis-set = The nemesis injects { $per_1000_s } { $per_1000_s ->
    *[other] faults
   } per 1,000 s
 event-nemesis-acted = The nemesis injected a fault
-event-handler-failed = A bug in Synod stopped this run: { $node }: { $error }
+event-handler-failed = An exception stopped this run: { $node }: { $error }
 event-replica-started = { $node } recovered the log up to slot { $applied } from its disk
 event-replica-blank = { $node } has no acceptor identity on its disk; it cannot vote until it rejoins
 event-replica-rejoined = { $node } rejoined as a new acceptor (incarnation { $incarnation })

@@ -247,6 +247,7 @@ error-rebuild-moved = { $command } was entry { $recorded } originally but is ent
 error-rebuild-differs = The run differs from its recording between entries { $first } and { $last }.
 
 error-run-other-version = Run { $run } was recorded with simulation version { $recorded } (now { $current }). It can be viewed but not resumed.
+error-run-plugin-changed = Run { $run } was recorded with a plugin that has since changed. It can be viewed but not resumed.
 error-run-failed = Run { $run } stopped with an error. It can be viewed but not resumed.
 error-run-read-only = Run { $run } can be viewed but not resumed: { $reason }.
 error-too-many-runs = The server is full: it is already playing { $count ->
@@ -296,7 +297,15 @@ error-yaml-depth = { $source }, line { $line }: nested more than { $limit } leve
 error-duplicate-key-at = { $source }, line { $line }: duplicate key { $key }.
 error-unknown-field = { $source }, line { $line }: unknown field { $field }; see { $examples }.
 
-error-no-plugin = { $name } defines no plugin. A plugin is a class with a name and a method such as filter or score.
+error-no-plugin = { $name } defines no plugin. A plugin is a class with a name and a method such as filter or score, or a subclass of synod.protocol.Node.
+error-plugin-protocol-name = { $name } needs a name of lowercase letters, digits and hyphens, such as name = "two-phase".
+error-plugin-protocol-exists = A protocol named { $name } already exists. Choose another name.
+error-plugin-tag-exists = The tag { $tag } of { $name } is already in use. Rename the class, or give it another tag with tag="...".
+error-plugin-settings = { $name }.settings must be annotated with a subclass of synod.protocol.Settings.
+error-plugin-view = { $event } defines changes, so { $name } must define a view that computes the same state.
+error-plugin-file-name = { $name } has the same file name as the plugin { $other }. Rename one of them.
+error-plugin-events = The log contains unknown events. Load the plugin that recorded them with --plugin or SYNOD_PLUGINS.
+error-plugin-protocol-unknown = { $problem }. If a plugin defines it, load the plugin with --plugin or SYNOD_PLUGINS
 error-file-not-found = File { $path } not found.
 error-plugin-not-found = Plugin { $name } not found. Use the path of a .py file or an entry point in { $group } ({ $names }).
 

@@ -256,6 +256,7 @@ error-rebuild-moved = { $command }当初是第 { $recorded } 条记录，现在�
 error-rebuild-differs = 运行与记录在第 { $first } 到 { $last } 条之间出现差异。
 
 error-run-other-version = 运行 { $run } 由模拟版本 { $recorded } 记录（当前为 { $current }），可以查看，但不能恢复。
+error-run-plugin-changed = 记录运行 { $run } 所用的插件已被修改，该运行可以查看，但不能恢复。
 error-run-failed = 运行 { $run } 因错误而停止，可以查看，但不能恢复。
 error-run-read-only = 运行 { $run } 可以查看，但不能恢复：{ $reason }。
 error-too-many-runs = 服务器已满：已有 { $count } 个运行正在播放且有人观看。请在其中一个暂停后重试。你仍然可以阅读课程。
@@ -302,7 +303,15 @@ error-yaml-depth = { $source } 第 { $line } 行：嵌套超过了 { $limit } �
 error-duplicate-key-at = { $source } 第 { $line } 行：重复的键 { $key }。
 error-unknown-field = { $source } 第 { $line } 行：未知字段 { $field }，请参考{ $examples }。
 
-error-no-plugin = { $name } 中没有定义插件。插件是一个带有 name 以及 filter、score 等方法的类。
+error-no-plugin = { $name } 中没有定义插件。插件是一个带有 name 以及 filter、score 等方法的类，或 synod.protocol.Node 的子类。
+error-plugin-protocol-name = { $name } 需要一个由小写字母、数字和连字符组成的名称，例如 name = "two-phase"。
+error-plugin-protocol-exists = 已存在名为 { $name } 的协议。请换一个名称。
+error-plugin-tag-exists = { $name } 的标签 { $tag } 已被占用。请重命名该类，或用 tag="..." 指定其他标签。
+error-plugin-settings = { $name }.settings 的类型注解必须是 synod.protocol.Settings 的子类。
+error-plugin-view = { $event } 定义了 changes，因此 { $name } 必须定义能算出相同状态的 view。
+error-plugin-file-name = { $name } 与插件 { $other } 的文件名相同。请重命名其中一个。
+error-plugin-events = 日志中有未知事件。请用 --plugin 或 SYNOD_PLUGINS 加载记录这些事件的插件。
+error-plugin-protocol-unknown = { $problem }。如果它由插件定义，请用 --plugin 或 SYNOD_PLUGINS 加载该插件
 error-file-not-found = 找不到文件 { $path }。
 error-plugin-not-found = 找不到插件 { $name }。请使用 .py 文件的路径，或 { $group } 中的入口点（{ $names }）。
 
