@@ -24,8 +24,7 @@ from app.cli.groups import root
 from tests.browser.rig import ServerProcess
 from tests.docs.names import find_command, options_of
 from tests.docs.parts import ROOT
-from tests.docs.test_protocol_page import BLOCK
-from tests.docs.test_protocol_page import PAGE as PROTOCOL_TUTORIAL
+from tests.docs.test_protocol_page import BLOCK, write_tutorial_files
 from tests.patience import eventually
 
 STEP_S = 10
@@ -33,13 +32,14 @@ PAGES = [
     page
     for section in ("tutorials", "guides")
     for page in sorted((ROOT / "docs" / section).glob("*.md"))
-    if page != PROTOCOL_TUTORIAL and "```sh\n" in page.read_text("utf-8")
+    if "```sh\n" in page.read_text("utf-8")
 ]
 
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
-    process = ServerProcess(tmp_path_factory.mktemp("server"))
+    folder = tmp_path_factory.mktemp("server")
+    process = ServerProcess(folder, {"SYNOD_PLUGINS": str(write_tutorial_files(folder))})
     process.start()
     yield process
     process.stop()
@@ -63,6 +63,8 @@ class Shell:
         if program == "export":
             name, _, value = arguments[0].partition("=")
             self.environment[name] = value
+        elif program == "pytest":
+            pass  # test_protocol_page.py runs it.
         elif program == "kubectl":
             command = [str(Path(sys.executable).parent / program), *arguments]
             subprocess.run(command, env=self.environment, check=True)

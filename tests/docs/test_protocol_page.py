@@ -1,4 +1,7 @@
-"""Follow the protocol tutorial: write its files into a copy of the source, and run its commands."""
+"""The protocol tutorial's test passes, and a protocol can still be added to a copy of the source.
+
+`test_examples.py` runs the tutorial's `synod` commands.
+"""
 
 from __future__ import annotations
 
@@ -15,6 +18,7 @@ import pytest
 from tests.docs.parts import ROOT
 
 PAGE = ROOT / "docs/tutorials/write-a-protocol.md"
+IN_TREE = Path(__file__).with_name("in_tree_protocol.txt")
 BLOCK = re.compile(r"^```(\w+)(?: (\S+))?\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 COPIED = (
     "app",
@@ -26,10 +30,18 @@ COPIED = (
 PROGRAMS = {"synod": ("-m", "app.program"), "pytest": ("-m", "pytest", "-q", "-p", "no:cacheprovider")}
 
 
-def blocks() -> Iterator[tuple[str, str, str]]:
+def blocks(page: Path) -> Iterator[tuple[str, str, str]]:
     """Yield the language, file name and text of every code block."""
-    for match in BLOCK.finditer(PAGE.read_text("utf-8")):
+    for match in BLOCK.finditer(page.read_text("utf-8")):
         yield match[1], match[2] or "", match[3]
+
+
+def write_tutorial_files(folder: Path) -> Path:
+    """Save the tutorial's files in a directory, and return the path of its plugin."""
+    for language, name, text in blocks(PAGE):
+        if name and language != "sh":
+            (folder / name).write_text(text, "utf-8")
+    return folder / "two_phase.py"
 
 
 def changed(text: str, change: str) -> str:
@@ -47,7 +59,7 @@ def changed(text: str, change: str) -> str:
 
 @pytest.fixture(scope="module")
 def clone(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Return a copy of the source with the tutorial's changes applied."""
+    """Return a copy of the source with the protocol added."""
     folder = tmp_path_factory.mktemp("clone")
     for name in COPIED:
         source, target = ROOT / name, folder / name
@@ -56,7 +68,7 @@ def clone(tmp_path_factory: pytest.TempPathFactory) -> Path:
             shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__"))
         else:
             shutil.copy(source, target)
-    for language, name, text in blocks():
+    for language, name, text in blocks(IN_TREE):
         if not name:
             continue
         path = folder / name
@@ -65,20 +77,30 @@ def clone(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-COMMANDS = [line for language, _, text in blocks() if language == "sh" for line in text.splitlines()]
+COMMANDS = [line for language, _, text in blocks(IN_TREE) if language == "sh" for line in text.splitlines()]
 
 
-@pytest.mark.parametrize("line", COMMANDS)
-def test_tutorial_command_succeeds(clone: Path, line: str) -> None:
+def execute(line: str, folder: Path, source: Path) -> None:
     program, *words = line.split()
     environment = {name: value for name, value in os.environ.items() if not name.startswith("SYNOD_")}
-    environment |= {"PYTHONPATH": str(clone), "SYNOD_DATABASE_URL": f"sqlite:///{clone / 'synod.sqlite'}"}
+    environment |= {"PYTHONPATH": str(source), "SYNOD_DATABASE_URL": f"sqlite:///{folder / 'synod.sqlite'}"}
     done = subprocess.run(
         [sys.executable, *PROGRAMS[program], *words],
-        cwd=clone,
+        cwd=folder,
         env=environment,
         capture_output=True,
         text=True,
         check=False,
     )
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+def test_tutorial_test_passes(tmp_path: Path) -> None:
+    write_tutorial_files(tmp_path)
+    (line,) = [text for _, _, text in blocks(PAGE) if text.startswith("pytest")]
+    execute(line, tmp_path, ROOT)
+
+
+@pytest.mark.parametrize("line", COMMANDS)
+def test_in_tree_protocol_works(clone: Path, line: str) -> None:
+    execute(line, clone, clone)

@@ -13,6 +13,7 @@ import pytest
 
 from app.release import release
 from app.runs.engine import core_version
+from tests.docs.test_protocol_page import write_tutorial_files
 from tests.patience import PATIENCE_S, eventually
 
 ROOT = Path(__file__).parents[2]
@@ -156,3 +157,12 @@ def test_user_app_module_is_not_shadowed(installed, home):
         "import app, synod\nrun = synod.Run('classroom', seed=1)\nrun.advance('1s')\nprint(app.name, run.now_s)"
     )
     assert run(installed / "python", "script.py", cwd=home, env=environment(home)) == "mine 1.0\n"
+
+
+@pytest.mark.parametrize("installed", ["wheel"], indirect=True)
+def test_protocol_plugin_runs(installed, home):
+    write_tutorial_files(home)
+    arguments = (
+        "simulate two-phase.yaml --plugin two_phase.py --commands two-phase.jsonl --until-event outcome-saved"
+    )
+    run(installed / "synod", *arguments.split(), cwd=home, env=environment(home))
