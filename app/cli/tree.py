@@ -44,7 +44,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "check-suite": "check:check_suite",
             "conformance": "conformance.command:conformance",
         },
-        "programs": {"test": "programs.command:test"},
+        "programs": {"init": "programs.init:init", "test": "programs.command:test"},
         "teaching": {
             "class": "classes:serve_class",
             "class-results": "classes:export_results",
@@ -243,6 +243,7 @@ EXAMPLES = {
     "check": ("check history.edn --model cas-register",),
     "check-suite": ("check-suite histories/",),
     "conformance": ("conformance cases/",),
+    "init": ("init my-node", "init my-node --language javascript"),
     "test": (
         "test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
         "test -w lin-kv --bin ./node --nemesis partition,kill --seeds 1000",

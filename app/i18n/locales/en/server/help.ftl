@@ -158,6 +158,7 @@ help-compare = Compare scheduler profiles on the same workload.
 help-compare-protocols = Compare consensus protocols under the same faults.
 help-search = Search for fault schedules that violate an invariant.
 help-search-all = Regenerate the counterexample for every planted bug.
+help-init = Write a starter node and its library.
 help-test = Test a node program that speaks Maelstrom's protocol.
 help-check = Check a history for linearizability or anomalies.
 help-check-suite = Check a directory of histories against known verdicts.

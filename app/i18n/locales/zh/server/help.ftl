@@ -158,6 +158,7 @@ help-compare = 在相同工作负载下比较调度配置。
 help-compare-protocols = 在相同故障下比较共识协议。
 help-search = 搜索会违反不变式的故障序列。
 help-search-all = 为每个植入的缺陷重新生成反例。
+help-init = 生成入门节点程序及其所用的库。
 help-test = 测试使用 Maelstrom 协议的节点程序。
 help-check = 检查操作历史是否可线性化或存在异常。
 help-check-suite = 检查目录中的历史，并与已知结论比较。

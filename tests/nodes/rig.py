@@ -1,0 +1,45 @@
+"""Run the node programs in `programs/` with `synod test`."""
+
+from __future__ import annotations
+
+import json
+import shlex
+import shutil
+import sys
+from pathlib import Path
+
+from click.testing import CliRunner
+
+from app.cli.groups import root
+from app.cli.programs.init import LIBRARIES
+
+PROGRAMS = Path(__file__).parent / "programs"
+NODE_PATH = Path(__file__).parents[2] / ".build" / "node-path"
+
+
+def install(folder: Path) -> Path:
+    """Copy the libraries and the programs into one folder, as a user would have them."""
+    for source in (LIBRARIES, PROGRAMS):
+        shutil.copytree(source, folder, dirs_exist_ok=True, ignore=shutil.ignore_patterns("__pycache__"))
+    return folder
+
+
+def node_js() -> str:
+    """Return the Node.js that builds the front end, or else the system's."""
+    return str(Path(NODE_PATH.read_text().strip(), "node")) if NODE_PATH.exists() else "node"
+
+
+def command(folder: Path, program: str) -> list[str]:
+    """Return the command line for a file name and its arguments. Python starts faster without its packages."""
+    name, *arguments = program.split()
+    interpreter = [sys.executable, "-S"] if name.endswith(".py") else [node_js()]
+    return [*interpreter, str(folder / name), *arguments]
+
+
+def synod_test(folder: Path, program: str, options: str) -> tuple[int, dict]:
+    """Return the exit status and the report of a test."""
+    interpreter, *arguments = command(folder, program)
+    common = ["--json", "--output", str(folder / "results"), "--program-timeout", "300", "--bin", interpreter]
+    result = CliRunner().invoke(root(), ["test", *shlex.split(options), *common, "--", *arguments])
+    assert result.stdout, f"{result.output}{result.exception!r}"
+    return result.exit_code, json.loads(result.stdout)
