@@ -30,6 +30,8 @@ FILE_CHECK_INTERVAL_S = 0.5
 ASSUMPTION_MAX = 200
 VERDICTS_MAX = 1_000
 """The maximum number of verdicts between two flushes. A broken run can violate a check over and over."""
+CommandRow = tuple[int, str, int, int, dict[str, Any], dict[str, str]]
+"""The arguments of `RunRecorder.command`."""
 
 
 class RunRecorder:
@@ -94,10 +96,13 @@ class RunRecorder:
         secrets: dict[str, str] | None = None,
     ) -> None:
         """Durably record a command with its Secret values, before it is acknowledged."""
-        self.commands([(n, id, at_us, seq, command, secrets or {})])
+        self._insert_commands([(n, id, at_us, seq, command, secrets or {})], self._durable)
 
-    def commands(self, rows: Sequence[tuple[int, str, int, int, dict[str, Any], dict[str, str]]]) -> None:
-        """Durably record several commands in one transaction. A row has the arguments of `command`."""
+    def commands(self, rows: Sequence[CommandRow]) -> None:
+        """Record several commands in one transaction. They survive a crash of the server, but not a power failure."""
+        self._insert_commands(rows, self._relaxed)
+
+    def _insert_commands(self, rows: Sequence[CommandRow], engine: SqlEngine) -> None:
         values = [
             {"run": self.run, "n": n, "id": id, "at_us": at_us, "seq": seq}
             | {
@@ -106,7 +111,7 @@ class RunRecorder:
             }
             for n, id, at_us, seq, command, secrets in rows
         ]
-        with self._writing("command", self._durable) as connection:
+        with self._writing("command", engine) as connection:
             table = models.Command
             if "command" in self._in_doubt:
                 stored = select(table.n, table.id).where(table.run == self.run, table.n >= rows[0][0])

@@ -6,15 +6,17 @@ It is JSON, documented in docs/reference/files.md.
 from __future__ import annotations
 
 from itertools import pairwise
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any
 
 import msgspec
 from msgspec import Meta, Struct
 
 from app.formats.text import normalize_text
-from app.history.archive import StoredRun
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
+
+if TYPE_CHECKING:  # `synod test` writes files without loading SQLAlchemy.
+    from app.history.archive import StoredRun
 
 FORMAT = 1
 EXTENSION = ".synod"

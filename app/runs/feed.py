@@ -64,7 +64,7 @@ class FeedRecorder:
         self.append(entries)
 
     def store(self) -> None:
-        """Durably record the buffered commands. Raises OSError."""
+        """Record the buffered commands. Raises OSError."""
         if self._rows:
             self._journal.commands(self._rows)
             self._rows = []

@@ -213,7 +213,7 @@ class Journal(Protocol):
         ...
 
     def commands(self, rows: Sequence[CommandRow]) -> None:
-        """Durably record several commands at once."""
+        """Record several commands at once, without waiting for the disk."""
         ...
 
     def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
