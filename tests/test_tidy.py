@@ -158,10 +158,12 @@ def test_protocols_are_accessed_only_through_their_spec() -> None:
         f"app.consensus.{path.parent.name}" for path in (ROOT / "app/consensus").glob("*/__init__.py")
     )
     assert len(folders) >= 2
+    # `synod test` is the other half of the protocol `external`.
+    exempt = ("app/consensus/", "app/experiments/programs/", "app/cli/programs/")
     found = [
         f"{relative(path)}:{line} imports {name}"
         for path in python_files("app")
-        if not relative(path).startswith("app/consensus/")
+        if not relative(path).startswith(exempt)
         for line, name in imported_modules(ast.parse(path.read_text()))
         if name.startswith(folders)
     ]

@@ -36,9 +36,14 @@ def cluster_fields(server: Server, run_path: str, seq: int) -> list[tuple[str, s
         f"{name} ({' | '.join(','.join(group) for group in partition['groups'])})"
         for name, partition in state.get("partition", {}).items()
     ]
-    return [
+    consensus = [
         ("cli-field-leader", health.leader or translate("cli-no-leader")),
         ("cli-field-health", describe_health(health)),
+    ]
+    # Synod knows nothing about the leaders and quorums of node programs.
+    has_programs = state.get("run", {}).get("run", {}).get("constants", {}).get("protocol") == "external"
+    return [
+        *(() if has_programs else consensus),
         ("cli-field-nodes-down", nodes("down")),
         ("cli-field-nodes-paused", nodes("paused")),
         ("cli-field-faults", ", ".join(state.get("fault", {}))),

@@ -245,7 +245,7 @@ EXAMPLES = {
     "conformance": ("conformance cases/",),
     "init": ("init my-node", "init my-node --language javascript"),
     "test": (
-        "test -w broadcast --bin ./node --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
+        "test -w broadcast --bin ./node --time-limit 20 --nemesis partition",
         "test -w lin-kv --bin ./node --nemesis partition,kill --seeds 1000",
     ),
     "class": ("class --open", "class --url https://synod.example.edu"),

@@ -53,6 +53,10 @@ class LiveRun:
     awaited: it was loaded on demand, and requests wait for its rebuild.
     """
 
+    # Set by `attach`, which only a test of node programs calls.
+    _feed: Feed | None = None
+    _feed_recorder: FeedRecorder | None = None
+
     def __init__(
         self,
         stored: StoredRun,
@@ -82,9 +86,6 @@ class LiveRun:
         self._turned_s = self._commanded_s = -math.inf
         self._intervals = Intervals()
         self._rebuild: Rebuild | None = None
-        self._feed: Feed | None = None
-        self._feed_recorder: FeedRecorder | None = None
-        self._on_feed_finished: Callable[[], None] = lambda: None
         self._monitor = InvariantMonitor(
             stored.run, self._journal, sink, slices.pause_on_violation, self._on_verdict
         )

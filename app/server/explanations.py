@@ -16,6 +16,7 @@ from app.history.reader import EntryFilter
 from app.i18n import translate_code
 from app.runs.results import stored_run_label
 from app.server.errors import RefusedError
+from app.server.scenario_text import runs_programs
 from app.server.service import Synod
 
 Plain = dict[str, Any]
@@ -64,7 +65,10 @@ def operations(
     from_seq: None for WINDOW entries before `to_seq`.
     to_seq: None for the last entry.
     """
-    head_seq = synod.flush_run(run).head_seq
+    stored = synod.flush_run(run)
+    if runs_programs(stored.scenario_text):
+        raise RefusedError("run-has-own-checker", 409, run=run)
+    head_seq = stored.head_seq
     to_seq = head_seq if to_seq is None else min(to_seq, head_seq)
     from_seq = max(0, to_seq - WINDOW) if from_seq is None else from_seq
     entry_filter = EntryFilter(from_seq, to_seq, None, None, TAGS)

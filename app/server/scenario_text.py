@@ -12,6 +12,11 @@ def text_of(scenario: Scenario) -> str:
     return msgspec.json.encode(to_plain(scenario)).decode()
 
 
+def runs_programs(text: str) -> bool:
+    """Return whether a serialised scenario is a test of node programs."""
+    return bool(msgspec.json.decode(text).get("protocol") == "external")
+
+
 def scenario_text(name: str) -> str:
     """Load a scenario by built-in name or path and serialise it as JSON. Raises ScenarioError."""
     return text_of(load_scenario(name))

@@ -11,7 +11,6 @@ from typing import Any, TypeVar
 import msgspec
 
 from app.config import Settings
-from app.consensus.external import settings as external
 from app.experiments.scalability import Scalability
 from app.experiments.workers.client import Worker
 from app.history.archive import Archive, StoredCommand, StoredRun, utc_now
@@ -46,7 +45,7 @@ from app.server.offload import parse_in_thread
 from app.server.permissions import token_role, writes
 from app.server.processes import Processes
 from app.server.replays import POLL_S, OnProgress, Replays
-from app.server.scenario_text import scenario_text
+from app.server.scenario_text import runs_programs, scenario_text
 from app.server.scripts import Script, to_stored_commands
 from app.server.searches import SearchService
 from app.server.streaming.hub import Hub, Transport
@@ -378,7 +377,7 @@ class Synod:
 
     def _require_no_programs(self, run: str) -> None:
         """Raise RefusedError for a test of node programs, whose future only the programs can produce."""
-        if msgspec.json.decode(self.stored(run).scenario_text).get("protocol") == external.NAME:
+        if runs_programs(self.stored(run).scenario_text):
             raise RefusedError("run-needs-programs", 409, run=run)
 
     def _past(self, run: str, at_seq: int) -> tuple[StoredRun, int, list[StoredCommand]]:

@@ -33,13 +33,13 @@ PLAIN_TEXT = {
     "delete", "manifest", "what", "text", "rows", "gpu_models", "propagation", "image", "container", "effect",
     "strategies", "thresholds", "target_thresholds", "labels", "taints", "extended", "expander", "verb", "object",
     "resource_version", "uid", "patch_type", "subresource", "manager", "field_validation", "objects",
-    "full_validation",
+    "full_validation", "stdout", "stderr", "wake_us", "problem", "detail", "to", "f", "phase",
 }  # fmt: skip
 """Other text fields. A missing container or taint is only detected when the write commits, and is tested separately."""
 VALID: Fields = {
     "node": "c1", "src": "s1", "dst": "s2", "target": "s1", "claims": "s2", "client": "w1", "name": "web", "pool": "pool",
     "kind": "Deployment", "key": "k", "value": "v", "expected": "v", "field": "slot", "image": "web:2",
-    "effect": "NoSchedule", "verb": "delete",
+    "effect": "NoSchedule", "verb": "delete", "problem": "exited",
 }  # fmt: skip
 SPECIAL: dict[str, Fields] = {
     "forge-message": {"kind": "accept"},

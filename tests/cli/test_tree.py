@@ -15,7 +15,15 @@ from app.compat import COMMAND_ALIASES
 from app.world.registry import COMMANDS
 
 HAND_WRITTEN = {"partition", "set-nemesis", "submit-manifest", "replay-trace"}
-NOT_OFFERED = {"together", "api-request", "restore-objects"}
+NOT_OFFERED = {
+    "together",
+    "api-request",
+    "restore-objects",
+    "record-output",
+    "record-failure",
+    "invoke-operation",
+    "set-test-phase",
+}
 
 
 @pytest.fixture

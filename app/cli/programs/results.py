@@ -71,7 +71,7 @@ def run_file_text(run: LocalRun) -> str:
             seed=run.seed,
             until_us=world.now_us,
             behaviour=core_version(),
-            digests={**dict(run.digest.marks()[-100:]), run.entries - 1: run.digest.hex},
+            digests={run.entries - 1: run.digest.hex},
             commands=[TimedCommand(item.at_us, plain_command(item.command)) for item in run.commands],
             scenario=to_plain(world.scenario),
             cursor_us=run.observer.times_us[verdict.entries[-1]] if verdict else None,

@@ -189,6 +189,9 @@ class Processes:
         program = self._program
         if sys.platform == "win32":
             raise StartError(translate("error-program-windows"))
+        # `#!/usr/bin/env python3` with a carriage return does start, and then fails with a confusing message.
+        if (line := _first_line(program.arguments[0])).startswith("#!") and line.endswith("\r"):
+            raise StartError(translate("error-program-crlf", path=program.arguments[0], line=line.strip()))
         environment = {name: value for name, value in os.environ.items() if not name.startswith("SYNOD_")}
         environment[MARKER] = reaper().marker
         if not program.real_time:
@@ -221,14 +224,19 @@ class Processes:
         self._selector.close()
 
 
+def _first_line(path: str) -> str:
+    """Return the start of a file's first line, or "" if it is not a readable, regular file."""
+    if os.path.isfile(path):
+        with suppress(OSError), open(path, "rb") as file:
+            return file.readline(200).removesuffix(b"\n").decode(errors="replace")
+    return ""
+
+
 def _start_problem(path: str, error: OSError) -> str:
     if os.path.isdir(path):
         return translate("error-program-directory", path=path)
     if error.errno == errno.ENOENT and os.path.isfile(path):
-        with open(path, "rb") as file:
-            first_line = file.readline(200).removesuffix(b"\n").decode(errors="replace")
-        message = "error-program-crlf" if first_line.endswith("\r") else "error-program-interpreter"
-        return translate(message, path=path, line=first_line.strip())
+        return translate("error-program-interpreter", path=path, line=_first_line(path))
     messages = {
         errno.ENOENT: "error-program-missing",
         errno.EACCES: "error-program-not-executable",

@@ -18,6 +18,7 @@ from itertools import chain, count
 from typing import Any
 
 from app.checking.linearizability.history import INFO, OK
+from app.history.exports import program_history
 from app.history.exports.base import EntryDict
 from app.history.exports.client_calls import INVOKE, Call, CallEvent, call_events
 from app.history.exports.initial_state import InitialState
@@ -32,6 +33,10 @@ def edn(entries: Iterable[EntryDict], from_us: int = 0) -> Iterator[str]:
     if first is None:
         return
     complete = first["type"] == "run-started"
+    if complete and first["constants"].get("protocol") == "external":
+        # Always from the start: a later part alone would have false anomalies.
+        yield from program_history.lines(entries, _edn)
+        return
     events = call_events(chain([first], entries))
     if from_us > 0 or not complete:
         events = _with_initial_state(events, max(from_us, first["at_us"]), InitialState(complete))

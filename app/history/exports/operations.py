@@ -24,6 +24,8 @@ VALUES = {
 For `get-as-is`, `value` is the replica that responds. A range covers `key` up to but excluding `value`. A
 transaction has JSON objects, in which null deletes a key.
 """
+PROGRAM_VALUES = ("key", "value")
+"""The same for an operation of a node program: the node that receives it, and its value as JSON."""
 
 
 def rows(entries: Iterable[EntryDict]) -> Iterator[Row]:
@@ -32,10 +34,15 @@ def rows(entries: Iterable[EntryDict]) -> Iterator[Row]:
     for entry in entries:
         if entry["type"] == "operation-invoked":
             name, *arguments = entry["op"]
-            if name in VALUES:
+            if name in ("request", "final-request"):
+                name, arguments = arguments[1], [arguments[0], arguments[2]]
+                columns: tuple[str, ...] | None = PROGRAM_VALUES
+            else:
+                columns = VALUES.get(name)
+            if columns is not None:
                 row = dict.fromkeys(COLUMNS) | {part: entry[part] for part in COLUMNS[:3]}
                 row |= {"operation": name, "begun_us": entry["at_us"], "status": ""}
-                row |= dict(zip(VALUES[name], arguments, strict=False))
+                row |= dict(zip(columns, arguments, strict=False))
                 open_rows.begin((entry["session"], entry["number"]), row)
         elif entry["type"] == "operation-ended":
             open_rows.end(

@@ -1,0 +1,1 @@
+"""Tests of the simulation and the processes behind `synod test`."""
