@@ -13,6 +13,7 @@ import pytest
 
 from app import ROOT, create_app
 from app.consensus.external.settings import Settings
+from app.experiments.programs.local import LocalRun
 from app.experiments.programs.options import Program, TestOptions
 from app.server.program_test import LiveTest
 from app.vocabulary.ids import SECOND
@@ -84,6 +85,19 @@ def test_a_user_kills_restarts_and_pauses_a_live_test(app, real_time):
     assert real_time or logged["text"] == f"handling {json.loads(received['body'])['echo']}"
 
 
+def test_a_live_deterministic_test_equals_a_local_one(app):
+    program, finished = Program((sys.executable, "-S", NODE, "correct"), "."), threading.Event()
+    workload = Settings("echo", 3, setup_timeout_us=PATIENCE_S * SECOND)
+    options = TestOptions(
+        program, workload, 3, SECOND, 50_000, nemeses=("kill", "pause"), nemesis_interval_us=300_000
+    )
+    service = app.extensions["synod"]
+    test = LiveTest(service, options, 3, None, [], finished.set)
+    service.set_pace(test.run, True, 100.0, None)
+    assert finished.wait(PATIENCE_S)
+    assert service.stored(test.run).digest == LocalRun(options, 3).finish().digest.hex
+
+
 def test_a_saved_failure_replays_and_exports_without_the_program(app):
     _, report = run_test(
         "correct", "-w broadcast --node-count 3 --time-limit 3 --rate 10 --nemesis partition"
@@ -91,16 +105,16 @@ def test_a_saved_failure_replays_and_exports_without_the_program(app):
     client = app.test_client()
     path = open_file(client, Path(report["run_file"]).read_text())
     (verdict,) = client.get(f"{path}/verdicts").json["verdicts"]
-    assert (verdict["status"], verdict["sentence"]) == ("invalid", report["reason"])
-    proof = [entry for entry in events(client, path, "operation-ended") if entry["seq"] in verdict["entries"]]
+    assert (verdict["verdict"], verdict["sentence"]) == ("invalid", report["reason"])
+    proof = [entry for entry in events(client, path, "operation-ended") if entry["seq"] in verdict["proof"]]
     assert [entry["at_us"] for entry in proof] == [
         one["ended_us"] for one in report["anomalies"][0]["operations"]
     ]
     assert client.get(f"{path}/exports/operations.csv").text.count("\n") == report["operations"]["count"] + 1
     Path("history.edn").write_text(client.get(f"{path}/exports/jepsen.edn").text)
     assert synod("check", "history.edn", "--model", "set").exit_code == 1
-    assert client.post(f"{path}/branch", json={"at_seq": 50}).json["refused"]["code"] == "run-needs-programs"
-    assert client.get(f"{path}/operations").json["refused"]["code"] == "run-has-own-checker"
+    assert client.post(f"{path}/branch", json={"at_seq": 50}).json["error"]["code"] == "run-needs-programs"
+    assert client.get(f"{path}/operations").json["error"]["code"] == "run-has-own-checker"
 
 
 def test_open_prints_the_report_and_exits_with_the_verdict_when_stopped(tmp_path):

@@ -207,6 +207,20 @@ def test_a_kafka_client_resumes_at_the_committed_offset_and_commits_what_it_poll
     assert cluster.operation("n0", "poll", [["poll"]], msgs={})["offsets"] == {"a": 8, "b": 0}
 
 
+@pytest.mark.parametrize(
+    ("committed", "status"), [(0, "valid"), (10, "valid"), (20, "valid"), (21, "invalid")]
+)
+def test_a_committed_offset_must_not_skip_a_message_that_was_never_polled(committed, status):
+    cluster = Cluster("kafka")
+    for offset in (10, 20):
+        cluster.operation("n0", "send", [["send", "a", offset]], offset=offset)
+    cluster.operation("n0", "assign", ["a"], offsets={})
+    cluster.operation("n0", "poll", [["poll"]], msgs={"a": [[10, 10]]})
+    cluster.respond("n0")
+    cluster.operation("n1", "assign", ["a"], offsets={"a": committed})
+    assert cluster.verdict()[0] == status
+
+
 def test_a_client_that_times_out_is_replaced_and_its_late_response_ignored():
     cluster = Cluster(nodes=1)
     cluster.take(InvokeOperation("n0", "echo", "1"))

@@ -1,7 +1,8 @@
 """Append-only logs, as in Maelstrom's `kafka`: `send` a message to a key, and `poll` the keys last set by `assign`.
 
 A send is `[["send", key, message]]` and completes with `[offset, message]` in place of the message. A poll is
-`[["poll"]]` and completes as `[["poll", {key: [[offset, message], ...]}]]`. Offsets may be sparse.
+`[["poll"]]` and completes as `[["poll", {key: [[offset, message], ...]}]]`. Offsets may be sparse. An `assign` may
+complete with the committed offsets, as `{key: offset}`.
 """
 
 from __future__ import annotations
@@ -34,7 +35,7 @@ class Kafka(HistoryChecker):
     functions = (SEND, POLL, "assign", "crash")
     anomaly_names = (
         "inconsistent-offsets", "duplicate", "G1a", "unexpected", "lost-write", "poll-skip", "nonmonotonic-poll",
-        "nonmonotonic-send",
+        "nonmonotonic-send", "premature-commit",
     )  # fmt: skip
 
     def call(self, operation: Operation, semantics: Semantics) -> list[Record]:
@@ -66,6 +67,7 @@ class Kafka(HistoryChecker):
             *_unsent(sent, polled),
             *_lost(acknowledged, polled),
             *_out_of_order(operations, records, offsets),
+            *_premature_commits(operations, records, offsets),
         ]
         if not found and not polled:
             raise InconclusiveError(translate("error-kafka-no-poll"))
@@ -151,3 +153,28 @@ def _out_of_order(
                 known = offsets[record.key]
                 if (following := known[bisect_right(known, before.offset)]) != record.offset:
                     yield _anomaly("poll-skip", record, before, other=str(following))
+
+
+def _premature_commits(
+    operations: list[Operation], records: list[list[Record]], offsets: dict[str, list[int]]
+) -> Iterator[Anomaly]:
+    """Yield the committed offsets that would make a new client skip a message that no poll has returned."""
+    highest: dict[str, int] = {}
+    assigns = [
+        one for one in operations if one.f == "assign" and one.outcome == OK and type(one.result) is dict
+    ]
+    assigns.sort(key=lambda assign: assign.returned or 0, reverse=True)
+    for operation, batch in (*zip(operations, records, strict=True), (None, [])):
+        while assigns and (operation is None or (assigns[-1].returned or 0) < operation.invoked):
+            assign = assigns.pop()
+            for key, committed in assign.result.items():
+                known = offsets.get(str(key), [])
+                position = bisect_right(known, highest[key]) if key in highest else 0
+                if type(committed) is int and position < len(known) and known[position] < committed:
+                    record = Record(assign, str(key), committed, None)
+                    yield _anomaly("premature-commit", record, other=str(known[position]))
+        if operation is not None and operation.f == POLL:
+            if operation.outcome != OK:
+                return  # Its client may have received and committed anything.
+            for record in batch:
+                highest[record.key] = max(record.offset, highest.get(record.key, record.offset))

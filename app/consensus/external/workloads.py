@@ -128,7 +128,7 @@ def _on_assign(call: Call, body: Body) -> None:
     offsets = {key: 0 if call.final else call.offsets.get(key, committed.get(key, 0)) for key in call.value}
     call.offsets.clear()
     call.offsets.update({key: max(0, offset) for key, offset in offsets.items()})
-    call.result = call.value
+    call.result = committed
 
 
 _READ_NUMBER = _query("read", "value", int)

@@ -73,6 +73,7 @@ CASES: dict[str, list[tuple[list[dict], list[str]]]] = {
         (ABC + poll("0a 2b", 8) + poll("0a") + poll("5c"), ["poll-skip"]),
         (ABC + poll("0a 2b") + poll("2b"), ["nonmonotonic-poll"]),
         (send("a", 1) + send("b", 0) + poll("0b 1a"), ["nonmonotonic-send"]),
+        (ABC + poll("0a") + op("assign", ["k"], {"k": 5}, 8), ["premature-commit"]),
     ],
 }
 

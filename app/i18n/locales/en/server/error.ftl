@@ -55,6 +55,7 @@ error-id-duplicate = the ID { $value } was generated more than once
 error-kafka-value = { $value } is not the value of a { $f }. A send completes as [["send", key, [offset, message]]], and a poll as [["poll", a map from keys to lists of [offset, message]]]
 error-kafka-no-poll = No poll returned a message, so the logs cannot be checked.
 error-kafka-inconsistent-offsets = offset { $offset } of key { $key } holds both { $other } and { $value }
+error-kafka-premature-commit = the committed offset of key { $key } is { $offset }, but no poll had returned offset { $other }
 error-kafka-duplicate = { $value } is at offsets { $other } and { $offset } of key { $key }
 error-kafka-unexpected = { $value } was polled from key { $key }, but had not been sent
 error-kafka-g1a = { $value } was polled from key { $key }, but its send failed

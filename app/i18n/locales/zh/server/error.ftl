@@ -55,6 +55,7 @@ error-id-duplicate = ID { $value } 被生成了不止一次
 error-kafka-value = { $value } 不是 { $f } 操作的合法值。send 完成时应为 [["send", key, [offset, message]]]，poll 完成时应为 [["poll", 从键到 [offset, message] 列表的映射]]
 error-kafka-no-poll = 没有任何一次 poll 返回消息，无法检查日志。
 error-kafka-inconsistent-offsets = 键 { $key } 的偏移量 { $offset } 上同时有 { $other } 和 { $value }
+error-kafka-premature-commit = 键 { $key } 已提交的偏移量为 { $offset }，但还没有任何 poll 返回过偏移量 { $other }
 error-kafka-duplicate = { $value } 同时位于键 { $key } 的偏移量 { $other } 和 { $offset }
 error-kafka-unexpected = 从键 { $key } 拉取到了 { $value }，但它尚未被发送
 error-kafka-g1a = 从键 { $key } 拉取到了 { $value }，但它的发送已失败
