@@ -18,6 +18,7 @@ from app.runs.info import Origin
 from app.runs.live import LiveRun
 from app.runs.ports import Shared, StoredRun
 from app.scenarios import scenario_from
+from app.server.errors import RefusedError
 from app.server.processes import Processes
 from app.server.scripts import to_plain_commands
 
@@ -52,7 +53,11 @@ class WhatIfBatch:
         self.id = new_id()
         self.run, self.at_us, self.seq, self.before = run, at_us, seq, before
         self.count, self.horizon_us = count, horizon_us
-        self.stalled_us = stalled_after_us(scenario_from(msgspec.json.decode(run.scenario_text)))
+        scenario = scenario_from(msgspec.json.decode(run.scenario_text))
+        if not hasattr(scenario.consensus, "election_us_max"):
+            # Faults are timed, and stalls measured, in election timeouts.
+            raise RefusedError("what-if-protocol", 409, protocol=scenario.protocol)
+        self.stalled_us = stalled_after_us(scenario)
         self.snapshot = b""
         self.state, self.error = "running", ""
         self.outcomes: list[Plain] = []

@@ -156,6 +156,7 @@ refused-no-manifest = No manifest was submitted at entry { $seq } of run { $run 
 refused-seq-unknown = Run { $run } has no entry { $seq }; its last entry is { $last }
 refused-run-other-code = Run { $run } was recorded with a different simulation version and cannot be replayed here
 refused-run-protocol-unknown = Run { $run } cannot be replayed: { $problem }
+refused-what-if-protocol = What-if runs do not support the protocol { $protocol }
 refused-run-trimmed = The oldest entries of run { $run } were deleted to stay within SYNOD_RETAIN_BYTES, so it cannot be compared
 refused-picture-trimmed = The oldest entries of run { $run } were deleted to stay within SYNOD_RETAIN_BYTES, so its state at entry { $seq } is not available
 refused-pod-unknown = Pod "{ $pod }" not found in run { $run_label } at entry { $seq }{ OPTIONAL($closest, before: ". Closest match: ") }

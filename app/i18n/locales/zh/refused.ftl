@@ -159,6 +159,7 @@ refused-no-manifest = 运行 { $run } 在条目 { $seq } 处没有收到清单
 refused-seq-unknown = 运行 { $run } 没有条目 { $seq }；最后一个是 { $last }
 refused-run-other-code = 运行 { $run } 是用其他版本的代码录制的，无法在此重新执行
 refused-run-protocol-unknown = 无法重放运行 { $run }：{ $problem }
+refused-what-if-protocol = 推演不支持协议 { $protocol }
 refused-run-trimmed = 为了不超过 SYNOD_RETAIN_BYTES，运行 { $run } 最早的条目已被删除，因此无法比较
 refused-picture-trimmed = 为了不超过 SYNOD_RETAIN_BYTES，运行 { $run } 最早的条目已被删除：它在 { $seq } 处的状态已不可用
 refused-pod-unknown = 运行 { $run_label } 在条目 { $seq } 处找不到 Pod "{ $pod }"{ OPTIONAL($closest, before: "。最接近的是：") }
