@@ -115,7 +115,7 @@ class RunRecorder:
             table = models.Command
             if "command" in self._in_doubt:
                 stored = select(table.n, table.id).where(table.run == self.run, table.n >= rows[0][0])
-                ids: dict[object, str] = dict(connection.execute(stored).tuples().all())
+                ids: dict[object, str] = {row.n: row.id for row in connection.execute(stored)}
                 values = [row for row in values if ids.get(row["n"]) != row["id"]]
             if values:
                 connection.execute(insert(table), values)
