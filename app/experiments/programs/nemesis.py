@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable
 from typing import Protocol
 
@@ -16,6 +17,8 @@ from app.vocabulary.ids import MS, NodeId
 
 AIMED_PPM = 750_000
 """The share of seeds that crash a node directly after it sends a certain type of message, instead of at random."""
+FIRST_TYPES = 4
+"""The first interval targets one of the first message types that appear."""
 
 
 class Agenda(Protocol):
@@ -29,16 +32,21 @@ class Agenda(Protocol):
 class Nemesis:
     """Injects faults until the agenda is cleared.
 
-    A crash at a random time rarely hits the moment between sending a message and saving what it promises. So most
-    seeds choose message types, each equally likely however rare it is, and crash their senders for a short time.
+    A crash at a random time rarely hits the moment between sending a message and saving what it promises. So in most
+    seeds, each interval has two kinds of short crash: one of a busy node such as a leader, which starts a recovery,
+    and a few directly after one rare type of message such as a vote. More would erase the damage before clients see it.
+
+    _sent: message type -> how often the nodes have sent it, in order of first use.
+    _target: the position in `_sent` of the type to crash after. At first, that type has not been sent yet.
     """
 
     def __init__(self, agenda: Agenda, options: TestOptions, rng: Stream) -> None:
         self._agenda, self._rng, self._nodes = agenda, rng, options.nodes
-        self._interval_us = options.nemesis_interval_us
+        self._interval_us, self._time_limit_us = options.nemesis_interval_us, options.time_limit_us
         self._aimed = "kill" in options.nemeses and rng.chance_ppm(AIMED_PPM)
-        self._targeted: dict[object, bool] = {}
-        self._crashes_left = self._partitions = 0
+        self._sent: Counter[object] = Counter()
+        self._target = self._crashes_left = self._intervals = self._partitions = 0
+        self._crash_next_sender = False
         actions = {"partition": self._partition, "kill": self._kill, "pause": self._pause}
         for name in options.nemeses:
             # Start early enough that a short test has a fault too.
@@ -77,26 +85,31 @@ class Nemesis:
             node = self._rng.pick(self._nodes)
             self._inject(KillNode(node), RestartNode(node), self._kill)
             return
-        self._crashes_left = self._rng.uniform_int(1, 3)
-        self._agenda.schedule(self._wait_us(), self._kill_unless_hit(self._crashes_left))
+        if self._crash_next_sender:  # No node has sent anything for a whole interval.
+            self._crash(self._rng.pick(self._nodes))
+        self._crash_next_sender = self._intervals > 0
+        self._intervals += 1
+        self._target, self._crashes_left = self._pick_target(), self._rng.uniform_int(1, 3)
+        # The first target may never appear, and even a short test needs a crash.
+        self._agenda.schedule(min(self._wait_us(), max(MS, self._time_limit_us * 2 // 3)), self._kill)
 
-    def _kill_unless_hit(self, armed: int) -> Callable[[], None]:
-        def action() -> None:
-            if self._crashes_left == armed:
-                self._crash(self._rng.pick(self._nodes))
-            self._kill()
-
-        return action
+    def _pick_target(self) -> int:
+        """Return the position of a message type, usually a rare one."""
+        scores = [count * self._rng.uniform_int(1, 1_000) for count in self._sent.values()]
+        return scores.index(min(scores)) if scores else self._rng.uniform_int(0, FIRST_TYPES - 1)
 
     def on_sent(self, event: MessageSent) -> None:
-        """Crash the sender of a message if its type is targeted."""
-        if not self._crashes_left or event.src not in self._nodes:
+        """Count a message, and crash its sender if it is targeted."""
+        if not self._aimed or event.src not in self._nodes:
             return
-        if event.label not in self._targeted:
-            self._targeted[event.label] = self._rng.chance_ppm(250_000)
-        if self._targeted[event.label] and self._rng.chance_ppm(500_000):
+        self._sent[event.label] += 1
+        if self._crash_next_sender:
+            self._crash_next_sender = False
+        elif self._crashes_left and list(self._sent).index(event.label) == self._target:
             self._crashes_left -= 1
-            self._agenda.schedule(0, lambda: self._crash(event.src))
+        else:
+            return
+        self._agenda.schedule(0, lambda: self._crash(event.src))
 
     def _crash(self, node: NodeId) -> None:
         def restart() -> None:
