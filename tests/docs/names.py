@@ -53,6 +53,7 @@ def words(folder=""):
     kinds = (
         ".py",
         ".ts",
+        ".cjs",
         ".svelte",
         ".toml",
         ".ftl",

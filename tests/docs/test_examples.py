@@ -3,7 +3,7 @@
 Each page gets a new `intro` run in place of the server's default run. Runs stay paused and advance by `STEP_S`
 after every change, so the results do not depend on the speed of the machine. `RUN` and `BRANCH` are replaced with
 the IDs of the newest run and branch. A command must succeed unless its comment says "exits with status 1". Blocks marked
-`sh manual` are skipped.
+`sh manual` are skipped, and `synod test` tries only `TEST_SEEDS` seeds.
 """
 
 from __future__ import annotations
@@ -28,6 +28,7 @@ from tests.docs.test_protocol_page import BLOCK, write_tutorial_files
 from tests.patience import eventually
 
 STEP_S = 10
+TEST_SEEDS = 3
 PAGES = [
     page
     for section in ("tutorials", "guides")
@@ -54,11 +55,13 @@ class Shell:
             "SYNOD_SERVER": server.url,
             "SYNOD_DATABASE_URL": server.environment()["SYNOD_DATABASE_URL"],
             "HOME": os.getcwd(),
+            "PATH": os.pathsep.join([str(Path(sys.executable).parent), os.environ["PATH"]]),
         }
         self.default = self.run = self.branch = ""
 
     def execute(self, line: str) -> None:
         line = re.sub(r"\bBRANCH\b", self.branch, re.sub(r"\bRUN\b", self.run, line))
+        line = re.sub(r"^(synod test .*--seeds) \d+", rf"\1 {TEST_SEEDS} --workers 1", line)
         program, *arguments = shlex.split(line.replace("$PWD", os.getcwd()), comments=True)
         if program == "export":
             name, _, value = arguments[0].partition("=")

@@ -1,0 +1,47 @@
+"""The speed of `synod test` in deterministic mode: a five-node Python broadcast at rate 10. The target is 20.
+
+The figure is virtual time divided by wall time, including the start of the processes and the check. It counts only the
+time under load, not the idle 10 s before the final reads.
+"""
+
+from __future__ import annotations
+
+import sys
+import time
+from functools import partial
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from msgspec.structs import replace
+
+from app.consensus.external.settings import Settings
+from app.experiments.programs.local import LocalRun
+from app.experiments.programs.options import Program, TestOptions
+from app.vocabulary.ids import SECOND
+from tests.bench.measure import Row, rates
+from tests.nodes.rig import install
+
+LOAD_S = 20
+
+
+def run_test(options: TestOptions) -> int:
+    """Run one test, and return its virtual seconds under load."""
+    verdict = LocalRun(options, 1).finish().observer.verdict
+    assert verdict is not None
+    assert verdict.code == "workload-valid"
+    return LOAD_S
+
+
+def run() -> list[Row]:
+    """Measure with and without partitions."""
+    with TemporaryDirectory() as folder:
+        program = Program((sys.executable, "broadcast.py", "correct"), str(install(Path(folder))))
+        options = TestOptions(
+            program, Settings("broadcast", 5), time_limit_us=LOAD_S * SECOND, per_1000_s=10_000
+        )
+        cases = {"broadcast": options, "broadcast, partitions": replace(options, nemeses=("partition",))}
+        work = {name: partial(run_test, case) for name, case in cases.items()}
+        results = rates(work, clock=time.perf_counter)
+    return [
+        Row("programs", name, speed, "virtual s/s", speed, "real time") for name, speed in results.items()
+    ]
