@@ -77,9 +77,10 @@ def test_translations_use_the_same_arguments(language):
     assert wrong == []
 
 
-def test_protocol_overrides_replace_existing_messages():
+@pytest.mark.parametrize("protocol", ["raft", "external"])
+def test_protocol_overrides_replace_existing_messages(protocol):
     assert {
-        name for name in sections()["raft"] if not name.startswith("name-") and not has_message(name)
+        name for name in sections()[protocol] if not name.startswith("name-") and not has_message(name)
     } == set()
 
 

@@ -13,7 +13,7 @@ Says whose run is open, with one action such as "Make a copy".
 
   const app = useApp();
   const run = $derived(app.meta?.run ?? '');
-  const view = $derived(app.loaded && app.access !== null ? describeOwnership(app.access, run, wasCreatedHere(run)) : undefined);
+  const view = $derived(app.loaded && !app.isTest && app.access !== null ? describeOwnership(app.access, run, wasCreatedHere(run)) : undefined);
   const ACTIONS = {
     copy: () => branchHere(app, app.live && app.playing),
     watch: () => watchLecturer(app),

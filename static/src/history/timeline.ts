@@ -190,6 +190,11 @@ export class Timeline {
     return this.#log.at(seq) ?? (await this.source.entries(seq, seq))[0];
   }
 
+  /** Fetch entries without keeping them in memory. For a large range, the result may be only a prefix. */
+  readEntries(from: number, to: number): Promise<WireEntry[]> {
+    return this.source.entries(from, to);
+  }
+
   /** Load a range of entries, for panels that look back from the cursor. */
   async loadRange(from: number, to: number): Promise<void> {
     await this.#fetchRange(Math.max(0, from), Math.min(to, this.headSeq), () => true);

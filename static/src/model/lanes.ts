@@ -22,7 +22,7 @@ export interface Lanes {
 export const LANE_MIN = 15;
 const LANE_MAX = 72;
 /** Lane order, top to bottom. */
-const ORDER = ['client', 'storage', 'api', 'compute', 'intruder'];
+const ORDER = ['client', 'storage', 'service', 'api', 'compute', 'intruder'];
 
 export function lanesOf(nodes: ReadonlyMap<string, Fields>, height: number): Lanes {
   const singleLanes = [...nodes].map(([id, fields]): Lane & { zone: string } => ({

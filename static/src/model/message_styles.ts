@@ -1,7 +1,8 @@
 import { hasLeaders, nodesOf, type Entities } from './state';
+import { isTest } from './test_run';
 
 /** Message styles. Hue and shape identify the exchange; requests are solid and responses are hollow. */
-export type Family = 'prepare' | 'promise' | 'accept' | 'accepted' | 'heartbeat' | 'client' | 'kube' | 'nack';
+export type Family = 'prepare' | 'promise' | 'accept' | 'accepted' | 'heartbeat' | 'client' | 'kube' | 'nack' | 'program';
 export type Shape = 'triangle' | 'square' | 'dot' | 'pill' | 'hexagon' | 'bar';
 export type Hue = 'p1' | 'p2' | 'beat' | 'client' | 'kube' | 'bad';
 
@@ -39,6 +40,7 @@ const STYLES: Readonly<Record<string, MessageStyle>> = {
   'timeout-now': style('prepare', 'triangle', 'p1', false, 0.75),
   heartbeat: style('heartbeat', 'dot', 'beat', false, 1, true),
   'heartbeat-reply': style('heartbeat', 'dot', 'beat', true, 1, true),
+  program: style('program', 'square', 'p2', false, 0.8),
   nack: style('nack', 'bar', 'bad', false),
   'client-request': style('client', 'pill', 'client', false),
   'client-reply': style('client', 'pill', 'client', true),
@@ -70,6 +72,7 @@ export const LEGEND: readonly { family: Family; style: MessageStyle; label: stri
   { family: 'accept', style: STYLES.accept!, label: 'accept' },
   { family: 'accepted', style: STYLES.accepted!, label: 'accepted' },
   { family: 'heartbeat', style: STYLES.heartbeat!, label: 'heartbeat' },
+  { family: 'program', style: STYLES.program!, label: 'node-message' },
   { family: 'client', style: STYLES['client-request']!, label: 'client' },
   { family: 'kube', style: KUBE_REQUEST, label: 'kube' },
 ];
@@ -86,8 +89,9 @@ export const stepOf = (kind: string): Step | undefined => STEPS[kind];
 
 /** Return the message families that this cluster can send. */
 export function familiesOf(state: Entities): ReadonlySet<Family> {
+  if (isTest(state)) return new Set(['program', 'client']);
   const has = (role: string) => nodesOf(state, role).length > 0;
-  const absent = new Set<Family>();
+  const absent = new Set<Family>(['program']);
   if (!has('client')) absent.add('client');
   if (!has('api') && !has('compute')) absent.add('kube');
   if (!hasLeaders(state)) absent.add('heartbeat');

@@ -12,6 +12,7 @@ import { Toasts, type SendOptions } from './toasts.svelte';
 import { batch } from '../wire/batch';
 import { inLanguage } from '../model/questions';
 import { protocolOf } from '../model/state';
+import { hasEnded, isTest } from '../model/test_run';
 import { useProtocolTerms, ui, formatMessage } from '../i18n';
 import { parseRoute } from './address';
 export { appContext, provideApp, useApp } from './context';
@@ -123,18 +124,24 @@ export class AppState {
   /** The run is a read-only recording. */
   stored = $derived(this.embedded || this.meta?.state === 'stored');
 
+  /** The run is a test of node programs. It has one layout, and no consensus or Kubernetes views. */
+  isTest = $state(false);
+  /** The test has ended, so it can only be rewound. */
+  testEnded = $state(false);
+
   /** Why the run is stalled although it is not paused, or "". */
   stallReason = $derived(stallText(this.condition));
 
   /** Whether commands can be sent: the viewer is a connected driver at the live end. */
   canAct = $derived(
-    this.connection === 'connected' && this.canCreate && this.failure === null && !this.embedded && (this.branchBeforeCommand !== null || (this.driver && this.live && !this.stored && this.stallReason === '')),
+    this.connection === 'connected' && this.canCreate && this.failure === null && !this.embedded && !this.testEnded && (this.branchBeforeCommand !== null || (this.driver && this.live && !this.stored && this.stallReason === '')),
   );
 
   /** Why commands are disabled, or "". */
   disabledReason = $derived.by(() => {
     if (this.canAct || this.meta === null || this.connection === 'connecting') return '';
     if (this.isStudent && !this.driver && this.loaded && this.connection === 'connected') return ui('actions-disabled-not-yours');
+    if (this.testEnded) return formatMessage('refused', 'test-ended');
     if (this.stored) return ui('actions-disabled-in-recording');
     if (!this.live) return ui('actions-disabled-in-past');
     if (this.stallReason !== '') return this.stallReason;
@@ -232,7 +239,7 @@ export class AppState {
       // While connected, the attempt to branch has already shown its own error.
       return this.connection === 'connected' ? { ok: false, refused: { code: 'no-branch', fields: {}, sentence: ui('command-not-sent') } } : this.#refuse({ code: 'not-connected', fields: {} });
     }
-    if (this.stored) return this.#refuse({ code: 'recorded', fields: {}, sentence: this.disabledReason });
+    if (this.stored || this.testEnded) return this.#refuse({ code: 'recorded', fields: {}, sentence: this.disabledReason });
     if (!this.live) return this.#refuse({ code: 'cursor-in-past', fields: {} });
     if (this.#socket === null || this.connection !== 'connected') return this.#refuse({ code: 'not-connected', fields: {} });
     const { timeline } = this;
@@ -298,6 +305,8 @@ export class AppState {
     if (timeline.revision === this.#seenRevision && loaded === this.loaded) return;
     this.#seenRevision = timeline.revision;
     useProtocolTerms(protocolOf(timeline.state));
+    this.isTest ||= isTest(timeline.state);
+    this.testEnded = this.isTest && hasEnded(timeline.state, timeline.landmarks);
     this.tick++;
     ({ nowUs: this.nowUs, live: this.live, playing: this.playing, speed: this.speed } = timeline);
     // Panels that update at their own pace must all switch to the new state in the same frame.
@@ -338,7 +347,8 @@ export class AppState {
     this.group = new Set();
     this.caption = this.demo = this.moved = null;
     this.toasts.clearActions();
-    this.historyLoaded = false;
+    this.historyLoaded = this.testEnded = false;
+    this.isTest = isTest(timeline.state);
     this.condition = { rebuilding: null, waiting: '' };
     this.#versions = {};
     this.#kindsSeen.clear();

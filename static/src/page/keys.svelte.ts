@@ -11,6 +11,8 @@ export interface KeyBinding {
   run: (event: KeyboardEvent) => void;
   /** When the shortcut is active. The default is always. */
   when?: () => boolean;
+  /** The shortcut does not exist in a test of node programs. */
+  notInTests?: boolean;
   /** Takes priority over other bindings of the same key. */
   first?: boolean;
   /** The key's display name in the help dialog, if `key` is not readable. */
@@ -22,15 +24,20 @@ const ENABLED_KEY = 'synod-keys';
 const BUFFER_MAX_AGE_MS = 10_000;
 
 class Keys {
-  bindings = $state.raw<readonly KeyBinding[]>([]);
+  #all = $state.raw<readonly KeyBinding[]>([]);
+  inTest = $state(false);
   on = $state(localStore.get(ENABLED_KEY) !== 'off');
   #loading = true;
   #buffered: KeyboardEvent[] = [];
 
+  get bindings(): readonly KeyBinding[] {
+    return this.inTest ? this.#all.filter((binding) => !binding.notInTests) : this.#all;
+  }
+
   add(bindings: readonly KeyBinding[]): () => void {
-    this.bindings = [...this.bindings, ...bindings];
+    this.#all = [...this.#all, ...bindings];
     return () => {
-      this.bindings = this.bindings.filter((binding) => !bindings.includes(binding));
+      this.#all = this.#all.filter((binding) => !bindings.includes(binding));
     };
   }
 

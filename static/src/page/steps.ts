@@ -1,6 +1,6 @@
 import { LogScale } from '../geometry/log_scale';
 import type { StepUnit } from '../history/timeline';
-import { ui } from '../i18n';
+import { formatMessage, ui } from '../i18n';
 import type { AppState } from './app.svelte';
 
 /** Step forward or back. At the live end, a forward step advances the run. Elsewhere only this viewer's cursor moves. */
@@ -15,11 +15,17 @@ export function step(app: AppState, by: 1 | -1, unit: StepUnit): void {
   });
 }
 
-/** Return whether the run can only be replayed: it is embedded, stored or failed. */
-export const isRecorded = (app: AppState): boolean => app.embedded || (app.meta !== null && app.meta.state !== 'live');
+/** Return whether the run can only be replayed: it is embedded, stored or failed, or a test that has ended. */
+export const isRecorded = (app: AppState): boolean => app.embedded || app.testEnded || (app.meta !== null && app.meta.state !== 'live');
 
 /** Return why a student cannot play, pause or step the open run, or undefined. They can still replay its past. */
 export const paceLock = (app: AppState): string | undefined => (app.isStudent && !app.driver && app.live && !isRecorded(app) ? ui('actions-disabled-not-yours') : undefined);
+
+/** Return why the speed cannot be changed, or undefined. */
+export function speedLock(app: AppState): string | undefined {
+  const inRealTime = app.isTest && app.live && !isRecorded(app) && app.entity('test', 'test')?.deterministic === false;
+  return paceLock(app) ?? (inRealTime ? formatMessage('program', 'mode-real-time-about') : undefined);
+}
 
 /** Toggle playback: of the run itself, for everyone, when live, and of this viewer's replay otherwise. */
 export function playOrPause(app: AppState): void {
@@ -39,7 +45,8 @@ const SPEED_STEPS = [0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100];
 
 export function setSpeed(app: AppState, speed: number): void {
   const rounded = Number(Math.min(100, Math.max(0.05, speed)).toPrecision(2));
-  if (app.timeline.live && !isRecorded(app)) void app.pace({ speed: rounded });
+  if (app.isTest && speedLock(app) !== undefined) app.toasts.info(speedLock(app)!);
+  else if (app.timeline.live && !isRecorded(app)) void app.pace({ speed: rounded });
   else app.timeline.replay(app.timeline.replaying, rounded);
 }
 

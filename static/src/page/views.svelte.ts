@@ -16,6 +16,8 @@ export interface View {
   /** The heading of the group of tabs that starts with this view. */
   group?: string;
   component: Component | Lazy;
+  /** The component in a test of node programs. Without one, a test does not have this view. */
+  inTests?: Component | Lazy;
 }
 
 export type Region = 'panel' | 'side';
@@ -29,15 +31,20 @@ export function registerViews(region: Region, views: readonly View[]): void {
 
 export const viewsOf = (region: Region): readonly View[] => registry[region];
 
+/** Return the views that the open run has. */
+export const availableViews = (app: AppState, region: Region): readonly View[] => viewsOf(region).filter((view) => !app.isTest || view.inTests !== undefined);
+
+export const componentOf = (app: AppState, view: View): Component | Lazy => (app.isTest && view.inTests) || view.component;
+
 /** Return a region's current view, or its first view if the URL names an unknown one. */
 export function currentView(app: AppState, region: Region): View {
-  const views = viewsOf(region);
+  const views = availableViews(app, region);
   return views.find((view) => view.id === app[region]) ?? views[0]!;
 }
 
 /** Show a view and record it in the URL. From the overview, this opens all panels. */
 export function showView(app: AppState, region: Region, id: string): void {
-  const switchesLayout = app.layout === 'overview' && app.view === 'dash';
+  const switchesLayout = app.layout === 'overview' && app.view === 'dash' && !app.isTest;
   if (switchesLayout) setLayout(app, 'panels');
   app[region] = id;
   const defaultId = (of: Region) => viewsOf(of)[0]!.id;
@@ -50,7 +57,10 @@ export function viewKeys(app: AppState): KeyBinding[] {
     viewsOf(region).map((view, at) => ({
       key: (region === 'side' ? 'Shift+' : '') + (at + 1),
       shown: viewShortcut(region, view),
-      label: ui('key-view', { view: view.label }),
+      get label() {
+        return ui('key-view', { view: view.label });
+      },
+      notInTests: view.inTests === undefined,
       group: 'view' as const,
       run: () => showView(app, region, view.id),
     })),

@@ -12,6 +12,9 @@ import Header from './header/Header.svelte';
 import Inspector from './inspector/Inspector.svelte';
 import Log from './log/Log.svelte';
 import ClusterMap from './map/Map.svelte';
+import Inputs from './program/Inputs.svelte';
+import Result from './program/Result.svelte';
+import Statistics from './program/Statistics.svelte';
 import Properties from './properties/Properties.svelte';
 import Tasks from './tasks/Tasks.svelte';
 import Transport from './transport/Transport.svelte';
@@ -43,13 +46,20 @@ export const PANELS: Panels = {
   transport: Transport,
 };
 
+/** The panels in a test of node programs. */
+export const TEST_PANELS: Panels = { ...PANELS, tasks: undefined, log: Inputs, properties: Statistics };
+
 /** The metric charts, shown beside the main view once one is selected. */
 export const CURVES = new Lazy(() => import('./curves/Curves.svelte'));
+
+/** The views that a test of node programs has unchanged. */
+const TEST_VIEWS = ['map', 'spacetime', 'events', 'faults'];
 
 /** Define a view. Its label is the `view-<id>` message, looked up on access. */
 const view = (id: string, component: View['component'], group?: 'consensus' | 'kubernetes'): View => ({
   id,
   component,
+  inTests: id === 'checks' ? Result : TEST_VIEWS.includes(id) ? component : undefined,
   get label() {
     return ui(`view-${id}`);
   },

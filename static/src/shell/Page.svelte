@@ -97,7 +97,7 @@ The root component. It opens the run in the URL, runs the animation loop and han
     if (loaded) afterPaint(() => void preloadAll());
   });
 
-  const loading = $derived(app.failure === null && (!loaded || app.connection === 'connecting' || (app.view === 'present' && presenter.component === undefined)));
+  const loading = $derived(app.failure === null && (!loaded || app.connection === 'connecting' || (app.view === 'present' && !app.isTest && presenter.component === undefined)));
   $effect(() => {
     const isLoading = loading;
     // Wait until the components that bind keys are mounted.
@@ -115,15 +115,16 @@ The root component. It opens the run in the URL, runs the animation loop and han
 
   $effect(() => {
     document.documentElement.dataset.theme = app.theme;
-    document.documentElement.dataset.view = app.view;
+    document.documentElement.dataset.view = app.isTest ? 'dash' : app.view;
+    keys.inTest = app.isTest;
   });
 </script>
 
 <svelte:window onclick={blurClickedButton} onpopstate={onPopState} onkeydown={(event) => keys.handle(event)} />
 
-{#if app.view === 'present'}
+{#if app.view === 'present' && !app.isTest}
   {#if app.loaded}<LazyView of={presenter} />{:else}<Waiting />{/if}
-{:else if app.layout === 'overview'}
+{:else if app.layout === 'overview' && !app.isTest}
   {#if inLesson}<Lesson />{:else}<Overview />{/if}
 {:else}
   <Shell />

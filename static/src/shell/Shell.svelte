@@ -4,8 +4,9 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { CURVES, PANELS, SIDE_VIEWS } from '../panels';
+  import { CURVES, PANELS, SIDE_VIEWS, TEST_PANELS } from '../panels';
   import Violation from '../panels/checks/Violation.svelte';
+  import Verdict from '../panels/program/Verdict.svelte';
   import { mapKeys } from '../panels/map/keys';
   import { MapView } from '../panels/map/view.svelte';
   import { formatValue as written, ui } from '../i18n';
@@ -18,15 +19,20 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
   import Toasts from './Toasts.svelte';
   import Recording from './Recording.svelte';
   import Waiting from './Waiting.svelte';
-  import { showView, currentView } from '../page/views.svelte';
+  import { availableViews, componentOf, showView, currentView } from '../page/views.svelte';
 
   const app = useApp();
   /** In the compact layout, the side and bottom panels share one row of tabs. */
-  const TABS: { id: string; label: string; side?: string; panel: string }[] = [
-    ...SIDE_VIEWS.map(({ id, label }) => ({ id: `side-${id}`, label, side: id, panel: 'region-side' })),
-    { id: 'tasks', label: ui('tasks-title'), panel: 'panel-tasks' },
+  type Tab = { id: string; label: string; side?: string; panel: string; notInTests?: boolean };
+  const PANEL_TABS: Tab[] = [
+    { id: 'tasks', label: ui('tasks-title'), panel: 'panel-tasks', notInTests: true },
     { id: 'inspector', label: ui('inspector-title'), panel: 'panel-inspector' },
   ];
+  const tabs: Tab[] = $derived([
+    ...availableViews(app, 'side').map(({ id, label }) => ({ id: `side-${id}`, label, side: id, panel: 'region-side' })),
+    ...PANEL_TABS.filter(({ notInTests }) => !(notInTests && app.isTest)),
+  ]);
+  const panels = $derived(app.isTest ? TEST_PANELS : PANELS);
 
   let lowerPanel = $state<'side' | 'tasks' | 'inspector'>('side');
   const tab = $derived(lowerPanel === 'side' ? `side-${currentView(app, 'side').id}` : lowerPanel);
@@ -37,7 +43,7 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
   const sideView = $derived(currentView(app, 'side'));
   const lost = $derived(app.connection === 'lost');
 
-  function selectTab(next: (typeof TABS)[number]): void {
+  function selectTab(next: Tab): void {
     lowerPanel = next.side === undefined ? (next.id as 'tasks' | 'inspector') : 'side';
     if (next.side !== undefined) showView(app, 'side', next.side);
   }
@@ -45,11 +51,12 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
   /** Shortcuts for the selected machine work in every view, as the inspector's hints indicate. */
   const machineKeys = mapKeys(app, new MapView(app, false), () => undefined).filter((binding) => binding.key !== 'm');
   /** The task and inspector tabs continue the side views' shortcut numbering. */
-  const tabKeys = TABS.slice(SIDE_VIEWS.length).map((place, at) => ({
+  const tabKeys = PANEL_TABS.map((place, at) => ({
     key: `Shift+${SIDE_VIEWS.length + at + 1}`,
     shown: `Shift ${SIDE_VIEWS.length + at + 1}`,
     label: ui('key-view', { view: place.label }),
     group: 'view' as const,
+    notInTests: place.notInTests,
     run: () => {
       if (place.id === 'inspector') app.inspectorOpen = true;
       selectTab(place);
@@ -64,46 +71,54 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
     if (app.side !== lastSide) [lastSide, lowerPanel] = [app.side, 'side'];
   });
 
+  $effect(() => {
+    if (app.isTest && lowerPanel === 'tasks') lowerPanel = 'side';
+  });
+
   const recording = $derived(app.stored && app.loaded);
 
   function moveTab(event: KeyboardEvent): void {
     const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     if (by === 0) return;
-    const at = TABS.findIndex((candidate) => candidate.id === tab);
-    const next = TABS[(at + by + TABS.length) % TABS.length]!;
+    const at = tabs.findIndex((candidate) => candidate.id === tab);
+    const next = tabs[(at + by + tabs.length) % tabs.length]!;
     selectTab(next);
     document.getElementById(`tab-${next.id}`)?.focus();
   }
 </script>
 
-<div class="dash" class:lost class:banded={lost || app.stallReason !== '' || recording} class:wide-events={!app.inspectorOpen} data-tab={lowerPanel}>
+<div class="dash" class:test={app.isTest} class:lost class:banded={lost || app.stallReason !== '' || recording} class:wide-events={!app.inspectorOpen} data-tab={lowerPanel}>
   <header class="r-header"><h1 class="sr">Synod</h1><Header /></header>
   {#if lost}<Disconnected />{:else if app.stallReason !== ''}<p class="standstill" role="status"><Icon name="warning" size={14} />{app.stallReason}</p>{:else if recording}<Recording />{/if}
   <main>
     <section class="r-map" aria-label={mapView.region ?? mapView.label} id="region-panel">
       {#if app.loaded}
         <LazyView of={mapView.component} />
-        {#if curves.visible}<LazyView of={CURVES} />{/if}
-        <Violation />
+        {#if app.isTest}
+          <Verdict />
+        {:else}
+          {#if curves.visible}<LazyView of={CURVES} />{/if}
+          <Violation />
+        {/if}
         <Caption />
       {:else}
         <Waiting />
       {/if}
       <Toasts />
     </section>
-    <section class="r-tasks" aria-label={ui('tasks-title')} id="panel-tasks">{#if app.loaded && PANELS.tasks}<PANELS.tasks />{/if}</section>
-    <section class="r-log" aria-label={ui('log-title')}>{#if app.loaded && PANELS.log}<PANELS.log />{/if}</section>
+    {#if panels.tasks}<section class="r-tasks" aria-label={ui('tasks-title')} id="panel-tasks">{#if app.loaded}<panels.tasks />{/if}</section>{/if}
+    <section class="r-log" aria-label={ui('log-title')}>{#if app.loaded && panels.log}<panels.log />{/if}</section>
     <div class="r-tabs" role="tablist" aria-label={ui('more-panels')}>
-      {#each TABS as entry (entry.id)}
+      {#each tabs as entry (entry.id)}
         {@const { id, label, panel } = entry}
         <button role="tab" id="tab-{id}" aria-selected={tab === id} aria-controls={panel} tabindex={tab === id ? 0 : -1}
           onclick={() => selectTab(entry)} onkeydown={moveTab}>{label}{#if id === 'inspector' && app.selection}<small title={app.selection.id}>{written(app.selection.id)}</small>{/if}</button>
       {/each}
     </div>
-    <section class="r-events" aria-label={sideView.region ?? sideView.label} id="region-side">{#if app.loaded}<LazyView of={sideView.component} />{/if}</section>
+    <section class="r-events" aria-label={sideView.region ?? sideView.label} id="region-side">{#if app.loaded}<LazyView of={componentOf(app, sideView)} />{/if}</section>
     <section class="r-inspector" aria-label={ui('inspector-title')} id="panel-inspector">{#if app.loaded && PANELS.inspector}<PANELS.inspector />{/if}</section>
   </main>
-  <section class="r-properties" aria-label={ui('properties-title')}>{#if app.loaded && PANELS.properties}<PANELS.properties />{/if}</section>
+  <section class="r-properties" aria-label={ui('properties-title')}>{#if app.loaded && panels.properties}<panels.properties />{/if}</section>
   <footer class="r-transport">{#if app.loaded}<Transport />{/if}</footer>
 </div>
 
@@ -124,6 +139,12 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
   .r-transport { border-top: 1px solid var(--line); }
   .wide-events main { grid-template-areas: "map log log" "map events events" "tasks events events"; }
   .wide-events .r-inspector { display: none; }
+  /* A test has no tasks, and its messages need more space than a replicated log. */
+  @media (min-width: 1280px) and (min-height: 780px) {
+    .test { grid-template-rows: calc(52px * var(--zoom)) minmax(0, 1fr) calc(52px * var(--zoom)) calc(104px * var(--zoom)); }
+    .test main { grid-template: "map log log" minmax(0, 1fr) "map events inspector" minmax(0, 1fr) / minmax(0, 5fr) minmax(0, 3fr) calc(276px * var(--zoom)); }
+    .test.wide-events main { grid-template-areas: "map log log" "map events events"; }
+  }
   /* An empty task list keeps only its header. */
   @media (min-width: 1280px) and (min-height: 780px) {
     main:has(:global(.r-tasks > .blank)) { grid-template-rows: minmax(300px, 45%) minmax(0, 1fr) calc(36px * var(--zoom)); }
@@ -169,6 +190,9 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
     .r-map :global(.band .said) { display: block; }
     .r-tabs { overflow-x: auto; scrollbar-width: none; padding: 0 4px; }
     .r-tabs button { flex: none; }
+  }
+  @media (min-width: 1024px) and (max-width: 1279px), (min-width: 1024px) and (max-height: 779px) {
+    .test.dash main { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); grid-template-rows: minmax(0, 1fr) 36px minmax(0, 1fr); }
   }
   /* Hide shortcut hints on touch devices. */
   @media (pointer: coarse), (max-width: 700px) { .dash :global(:is(kbd, .hints)) { display: none; } }

@@ -4,7 +4,7 @@ The tabs of a region that several views share. Each view puts them at the start 
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
-  import { viewShortcut, showView, currentView, viewsOf, type Region } from '../page/views.svelte';
+  import { viewShortcut, showView, currentView, availableViews, type Region } from '../page/views.svelte';
   import { ui } from '../i18n';
 
   interface Props {
@@ -13,7 +13,7 @@ The tabs of a region that several views share. Each view puts them at the start 
 
   let { region }: Props = $props();
   const app = useApp();
-  const views = $derived(viewsOf(region));
+  const views = $derived(availableViews(app, region));
   const current = $derived(currentView(app, region));
   let root = $state<HTMLDivElement>();
 
@@ -39,7 +39,7 @@ The tabs of a region that several views share. Each view puts them at the start 
 <div class="views" role="tablist" aria-label={ui(`views-${region}`)} bind:this={root}>
   {#each views as view (view.id)}
     <button role="tab" id="view-{region}-{view.id}" aria-selected={view === current} aria-controls="region-{region}" tabindex={view === current ? 0 : -1}
-      data-group={view.group} title="{view.label} ({viewShortcut(region, view)})" onclick={() => showView(app, region, view.id)} onkeydown={onKeyDown}>{view.label}</button>
+      data-group={app.isTest ? undefined : view.group} title="{view.label} ({viewShortcut(region, view)})" onclick={() => showView(app, region, view.id)} onkeydown={onKeyDown}>{view.label}</button>
   {/each}
 </div>
 

@@ -245,6 +245,7 @@ ui-role-unknown = unknown
 ui-role-storage = storage
 ui-role-compute = compute
 ui-role-client = client
+ui-role-service = service
 ui-role-api = API server
 ui-role-intruder = intruder
 ui-role-in-zone = { $role }, zone { $zone }
@@ -671,6 +672,14 @@ ui-mark-leader-ready = { $node } elected
 ui-mark-leader-stepped-down = { $node } steps down
 ui-mark-message-refused = forgery rejected
 ui-mark-network-changed = network
+ui-mark-program-failed = { $node } failed
+ui-mark-test-phase-changed = { $phase ->
+    [running] load
+    [recovery] recovery
+    [final-reads] final reads
+    [ended] end
+   *[aborted] aborted
+  }
 ui-mark-job-completed = { $name } done
 ui-band-node-killed = { $node } down
 ui-band-node-paused = { $node } paused

@@ -236,6 +236,7 @@ ui-role-unknown = 未知
 ui-role-storage = 存储
 ui-role-compute = 计算
 ui-role-client = 客户端
+ui-role-service = 服务
 ui-role-api = API 服务器
 ui-role-intruder = 入侵者
 ui-role-in-zone = { NAME($role) }，可用区 { ZONE($zone) }
@@ -611,6 +612,14 @@ ui-mark-leader-ready = { $node } 当选
 ui-mark-leader-stepped-down = { $node } 卸任
 ui-mark-message-refused = 伪造，已拒绝
 ui-mark-network-changed = 网络状况
+ui-mark-program-failed = { $node } 出错
+ui-mark-test-phase-changed = { $phase ->
+    [running] 负载
+    [recovery] 恢复期
+    [final-reads] 最终读取
+    [ended] 结束
+   *[aborted] 中止
+  }
 ui-mark-job-completed = { $name } 完成
 ui-band-node-killed = { $node } 宕机
 ui-band-node-paused = { $node } 暂停

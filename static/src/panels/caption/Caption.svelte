@@ -30,7 +30,7 @@ The status line: any outage and its cause, then the latest key event, with keybo
   });
   const captionParts = $derived(mark === undefined ? [] : captionOf(mark));
   const status = $derived(currentStatus(app).line);
-  const reason = $derived(status === undefined ? reasonOfMark(mark) : '');
+  const reason = $derived(status === undefined && !app.isTest ? reasonOfMark(mark) : '');
 </script>
 
 {#if course.lesson !== null && !demoPlayer.running}
@@ -49,9 +49,9 @@ The status line: any outage and its cause, then the latest key event, with keybo
     {#if mark}<time>{seconds(mark.atUs, 2)}</time><span class="said"><Sentence of={captionParts} />{#if reason !== ''}<span class="why">{separator}{reason}</span>{/if}</span>{/if}
   </p>
   <ul class="hints" hidden={status !== undefined} aria-label={ui('hints')}>
-    {#if !app.stored}<li><kbd>K</kbd>{termName('kill')}</li>
+    {#if !app.stored && !app.testEnded}<li><kbd>K</kbd>{termName('kill')}</li>
     <li><kbd>R</kbd>{termName('restart')}</li>{/if}
-    {#if !app.stored && currentView(app, 'panel').id === 'map'}<li class="wide"><kbd>{termName('drag')}</kbd>{termName('cut-links')}</li>{/if}
+    {#if !app.stored && !app.testEnded && currentView(app, 'panel').id === 'map'}<li class="wide"><kbd>{termName('drag')}</kbd>{termName('cut-links')}</li>{/if}
     <li class="wide"><kbd>?</kbd>{termName('all-keys')}</li>
   </ul>
 </div>

@@ -3,7 +3,10 @@ import { codes } from '../../i18n';
 import { markOfStep, reasonOf, reasonOfVerdict } from './reason';
 
 describe('explanations', () => {
-  it.each(codes('verdict'))('the violation %s has an explanation', (code) => expect(reasonOfVerdict(code)).toMatch(/\.$/));
+  // A test of node programs has its own result panel, and no story.
+  const violations = codes('verdict').filter((code) => !/^(workload|availability|program)-/.test(code));
+
+  it.each(violations)('the violation %s has an explanation', (code) => expect(reasonOfVerdict(code)).toMatch(/\.$/));
 
   it.each([
     ['a command, by what it asks for', 'command-taken', { command: { type: 'restart-node', node: 's3' } }, 'It has only what is on its disk, and must still keep every promise that it made.'],

@@ -2,6 +2,7 @@
 import type { Fields, Landmark, NamedEntry } from '../../history/types';
 import { countText, messageParts, type Part } from '../../i18n';
 import { eventParts } from '../../i18n/faults';
+import { shorten } from '../../model/program_log';
 import { list, text } from '../../model/state';
 
 export interface EventRow {
@@ -96,9 +97,19 @@ export function eventRows(landmarks: readonly Landmark[], cursorSeq: number, fil
   return found;
 }
 
+const PROGRAM_TEXT_MAX = 200;
+
+/** Return an entry's fields, with a program's message named by its type and a program's text shortened. */
+function readableFields({ tag, fields }: NamedEntry): Fields {
+  if (tag === 'program-input') return { ...fields, body: shorten(text(fields.body), PROGRAM_TEXT_MAX) };
+  if (tag === 'program-logged') return { ...fields, text: shorten(text(fields.text), PROGRAM_TEXT_MAX) };
+  const [code, type] = list(fields.label);
+  return tag === 'message-sent' && code === 'program' && type !== '' ? { ...fields, kind: shorten(text(type), PROGRAM_TEXT_MAX) } : fields;
+}
+
 /** Format an entry of a causal chain or the raw log. */
 export function entryParts(entry: NamedEntry): readonly Part[] {
-  if (entry.tag !== 'command-taken') return eventParts(entry.tag, entry.fields);
+  if (entry.tag !== 'command-taken') return eventParts(entry.tag, readableFields(entry));
   const command = entry.fields.command as Fields | undefined;
   const commandParts = messageParts('command', text(command?.type), command ?? {});
   return [...messageParts('event', 'command-taken', entry.fields), { text: ': ', strong: false }, ...commandParts];
@@ -109,7 +120,7 @@ export function causeText(cause: NamedEntry): string {
   const parts =
     cause.tag === 'command-taken'
       ? messageParts('ui', 'because-command', { number: cause.fields.number })
-      : eventParts(cause.tag, cause.fields);
+      : eventParts(cause.tag, readableFields(cause));
   const sentence = parts.map((part) => part.text).join('');
   // Lower-case the first word to continue the sentence, unless it is a name.
   const joined = parts[0]?.strong === true ? sentence : sentence.charAt(0).toLowerCase() + sentence.slice(1);

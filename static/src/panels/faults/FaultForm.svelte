@@ -9,6 +9,7 @@ A fault's form, built from the fields that the server declares. Its values becom
   import { commandOf, fieldName, initialValues, isMachine, optionsOf, validateForm, unitOf, withField, type FaultInfo, type FormField, type Target } from './catalogue';
 
   import { LANE_MIN, lanesOf, type Lane } from '../../model/lanes';
+  import { otherSide } from '../../model/test_run';
   import { faultDescription, faultTitle } from '../../i18n/faults';
 
   interface Props {
@@ -35,7 +36,7 @@ A fault's form, built from the fields that the server declares. Its values becom
   const cluster = $derived((app.kind('node'), app.kind('message'), app.timeline.state));
   const nodes = $derived([...app.kind('node').keys()]);
   /** The choices: single machines, or groups by zone and role in a large cluster. */
-  const groups = $derived(lanesOf(app.kind('node'), GROUPS_MAX * LANE_MIN).lanes);
+  const groups = $derived(lanesOf(app.kind('node'), (app.isTest ? Infinity : GROUPS_MAX) * LANE_MIN).lanes);
 
   function set(field: FormField, value: unknown): void {
     values = field.kind === 'field' ? withField(fault, cluster, values, String(value)) : { ...values, [field.name]: value };
@@ -54,7 +55,7 @@ A fault's form, built from the fields that the server declares. Its values becom
     const firstSide = new Set((values[field.name] as string[][])[0]);
     const leaves = isOnFirstSide(field, group);
     for (const node of group.nodes) leaves ? firstSide.delete(node) : firstSide.add(node);
-    set(field, [nodes.filter((one) => firstSide.has(one)), nodes.filter((one) => !firstSide.has(one))]);
+    set(field, [nodes.filter((one) => firstSide.has(one)), otherSide(app.kind('node'), [...firstSide])]);
   }
 
   async function send(event: SubmitEvent): Promise<void> {

@@ -5,10 +5,9 @@ The fault palette: active faults with buttons to end them, available faults with
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
   import ViewTabs from '../../widgets/ViewTabs.svelte';
-  import { FAULTS } from '../../contract/faults.gen';
   import { instantText, ui } from '../../i18n';
   import { Throttle } from '../../model/throttle.svelte';
-  import { groupFaults, type FaultInfo } from './catalogue';
+  import { faultsOf, groupFaults } from './catalogue';
   import FaultForm from './FaultForm.svelte';
   import Nemesis from './Nemesis.svelte';
   import { palette } from './palette.svelte';
@@ -17,7 +16,7 @@ The fault palette: active faults with buttons to end them, available faults with
 
   const app = useApp();
   const throttle = new Throttle(app, 150);
-  const groups = groupFaults(FAULTS as readonly FaultInfo[]);
+  const groups = $derived((app.kind('run'), groupFaults(faultsOf(app.timeline.state))));
   const active = $derived((void throttle.stamp, activeFaults(app.timeline.state)));
   const open = $derived(palette.open?.target?.kind === 'message' ? null : palette.open);
 
@@ -50,7 +49,7 @@ The fault palette: active faults with buttons to end them, available faults with
     <ul>
       {#each active as one (one.key)}
         <li class="acting" onpointerenter={() => highlight(one, true)} onpointerleave={() => highlight(one, false)}>
-          <div>{#if one.about}{@const { kind, id } = one.about}<button class="about" onclick={() => app.select(kind, id)}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
+          <div>{#if one.about}{@const { kind, id } = one.about}<button class="about" onclick={() => app.select(kind, id)}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isTest}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
             <p>{[one.detail, one.sinceUs > 0 ? ui('since', { at: instantText(one.sinceUs) }) : ''].filter(Boolean).join(', ')}</p></div>
           <button class="btn" disabled={!app.canAct} aria-label={ui('end-of', { title: one.title })} onclick={() => end(one)}>{ui('fault-end')}</button>
         </li>
@@ -59,7 +58,7 @@ The fault palette: active faults with buttons to end them, available faults with
       {/each}
     </ul>
   </section>
-  <Nemesis />
+  {#if !app.isTest}<Nemesis />{/if}
   {#each groups as { group, faults } (group)}
     <section aria-label={ui(`fault-group-${group}`)}>
       <h3>{ui(`fault-group-${group}`)}</h3>
@@ -68,12 +67,12 @@ The fault palette: active faults with buttons to end them, available faults with
           <li class:open={open?.name === fault.name}>
             <button class="row" aria-expanded={open?.name === fault.name} onclick={() => toggle(fault.name)}>
               <i style:background="var(--{fault.band}, var(--bad))"></i><span>{faultTitle(fault.name)}</span>
-              {#if fault.model !== 'inside'}<span class="tag {fault.model === 'outside' ? 'out' : ''}" title={ui(`fault-${fault.model}-why`)}>{ui(`fault-${fault.model}`)}</span>{/if}
+              {#if fault.model !== 'inside' && !app.isTest}<span class="tag {fault.model === 'outside' ? 'out' : ''}" title={ui(`fault-${fault.model}-why`)}>{ui(`fault-${fault.model}`)}</span>{/if}
             </button>
             {#if open?.name === fault.name}
               <div class="body" {@attach scrollIntoView}>
                 {#key open}<FaultForm {fault} target={open.target} />{/key}
-                <p class="model">{ui(`fault-${fault.model}-why`)}</p>
+                {#if !app.isTest}<p class="model">{ui(`fault-${fault.model}-why`)}</p>{/if}
               </div>
             {/if}
           </li>

@@ -4,9 +4,8 @@ Actions on the selected message: hold, release, drop, duplicate, delay and edit.
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
-  import { FAULTS } from '../../contract/faults.gen';
   import { ui } from '../../i18n';
-  import { needsMoreInput, commandOf, appliesTo, initialValues, type FaultInfo, type Target } from './catalogue';
+  import { needsMoreInput, commandOf, appliesTo, faultsOf, initialValues, type FaultInfo, type Target } from './catalogue';
   import FaultForm from './FaultForm.svelte';
   import { hold, isEdit, openForm } from './menu';
   import { palette } from './palette.svelte';
@@ -23,7 +22,7 @@ Actions on the selected message: hold, release, drop, duplicate, delay and edit.
   const message = $derived(app.entity('message', id));
   const held = $derived(typeof message?.held_us === 'number');
   const authentic = $derived((app.kind('fault'), isAuthenticated(app.timeline.state)));
-  const faults = $derived((FAULTS as readonly FaultInfo[]).filter((fault) => appliesTo(fault, target) && fault.begin !== 'hold-message'));
+  const faults = $derived(faultsOf(app.timeline.state).filter((fault) => appliesTo(fault, target) && fault.begin !== 'hold-message'));
   const openFault = $derived(palette.open);
   const open = $derived(openFault?.target?.kind === 'message' && openFault.target.id === id ? openFault.name : null);
 

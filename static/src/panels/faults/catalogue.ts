@@ -1,6 +1,7 @@
 /** The faults as the server declares them: their begin and end commands, their forms, and whether they are within the fault model. */
 import { list, nodesOf, number, record, text, byName, type Entities, type Fields } from '../../model/state';
-import type { FaultInfo as Known, FormField } from '../../contract/faults.gen';
+import { isTest } from '../../model/test_run';
+import { FAULTS, type FaultInfo as Known, type FormField } from '../../contract/faults.gen';
 import type { Command } from '../../wire/socket';
 import { formatLabel, ui } from '../../i18n';
 
@@ -16,6 +17,23 @@ const MACHINE_KINDS: Readonly<Record<string, string>> = { node: '', 'any-node': 
 export const GROUPS = ['machines', 'network', 'links', 'messages', 'clocks', 'disks', 'intruder'] as const;
 
 export const isMachine = (field: FormField): boolean => field.kind in MACHINE_KINDS;
+
+/** The groups that a test of node programs supports. See `refusal` in app/consensus/external/spec.py. */
+const TEST_NODE_GROUPS = ['machines', 'disks'];
+const TEST_GROUPS = [...TEST_NODE_GROUPS, 'network', 'links', 'messages'];
+/** A test rejects the first two. `majority` refers to a leader, and `isolate` would also cut off the clients. */
+const NOT_IN_TESTS = ['edit-message', 'bit-rot', 'majority', 'isolate'];
+const NODES_MIN: Readonly<Record<string, number>> = { bridge: 3, ring: 4 };
+
+/** Return the faults that the run accepts. In a test, only the programs' nodes and disks can fail. */
+export function faultsOf(state: Entities): readonly FaultInfo[] {
+  if (!isTest(state)) return FAULTS;
+  const nodes = nodesOf(state, 'storage').length;
+  const onPrograms = (field: FormField): FormField => (field.kind === 'node' ? { ...field, kind: 'storage' } : field);
+  return FAULTS
+    .filter(({ name, group }) => TEST_GROUPS.includes(group) && !NOT_IN_TESTS.includes(name) && nodes >= (NODES_MIN[name] ?? 0))
+    .map((fault) => (TEST_NODE_GROUPS.includes(fault.group) ? { ...fault, form: fault.form.map(onPrograms) } : fault));
+}
 
 export interface Group {
   group: string;

@@ -1,18 +1,17 @@
 /** Context menu items for the faults that apply to a target, and for actions on a message. */
 import type { AppState } from '../../page/app.svelte';
 import { showView } from '../../page/views.svelte';
-import { FAULTS } from '../../contract/faults.gen';
 import type { Fields } from '../../history/types';
 import type { CommandResponse } from '../../wire/socket';
 import { ui } from '../../i18n';
 import type { MenuItem } from '../../widgets/ContextMenu.svelte';
-import { needsMoreInput, commandOf, appliesTo, initialValues, messageName, type FaultInfo, type Target } from './catalogue';
+import { needsMoreInput, commandOf, appliesTo, faultsOf, initialValues, messageName, type FaultInfo, type Target } from './catalogue';
 import { palette } from './palette.svelte';
 import { faultTitle } from '../../i18n/faults';
 
 /** Return the items for a target. A fault that needs more input opens its form, and the others apply immediately. */
 export function faultItems(app: AppState, target: Target, offered: ReadonlySet<string>): MenuItem[] {
-  return (FAULTS as readonly FaultInfo[])
+  return faultsOf(app.timeline.state)
     .filter((fault) => appliesTo(fault, target) && !offered.has(fault.begin))
     .map((fault) => {
       const needsForm = needsMoreInput(fault, target);

@@ -8,10 +8,10 @@ The header: the leader, health, rates and pending tasks, with the connection sta
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { setPresenterMode, toggleTheme } from '../../page/present';
-  import { LANGUAGES, termName, ui } from '../../i18n';
+  import { formatMessage, LANGUAGES, termName, ui } from '../../i18n';
   import Term from '../../i18n/Term.svelte';
   import { Throttle } from '../../model/throttle.svelte';
-  import { headerMetrics } from './metrics';
+  import { headerMetrics, testMetrics } from './metrics';
   import { progressText } from '../../model/roles';
   import { currentLoad, currentRates } from '../../model/shared.svelte';
   import { chooseLayout } from '../../page/layout';
@@ -25,6 +25,7 @@ The header: the leader, health, rates and pending tasks, with the connection sta
 
   const offline = $derived(app.connection === 'none');
   const metrics = $derived((void throttle.stamp, headerMetrics(app.timeline.state, currentLoad(app))));
+  const test = $derived((void throttle.stamp, testMetrics(app.timeline.state)));
   const rates = $derived(currentRates(app));
   const viewers = $derived.by(() => {
     void app.beat;
@@ -37,7 +38,12 @@ The header: the leader, health, rates and pending tasks, with the connection sta
     <svg width="24" height="24" viewBox="-12 -12 24 24" aria-hidden="true"><circle cy="-8.4" r="3.4" fill="var(--accent)" /><g fill="var(--ink-3)"><circle cx="8" cy="-2.6" r="2.6" /><circle cx="4.9" cy="6.8" r="2.6" /><circle cx="-4.9" cy="6.8" r="2.6" /><circle cx="-8" cy="-2.6" r="2.6" /></g></svg><span>Synod</span></a>
   <RunMenu />
   <Ownership />
-  {#if app.loaded}<dl class="stats">
+  {#if app.loaded && app.isTest}<dl class="stats">
+    <div data-stat="phase"><dt>{formatMessage('program', 'phase')}</dt><dd>{formatMessage('program', `phase-${test.phase}`)}</dd></div>
+    {#if test.mode !== 'unknown'}<div data-stat="mode" title={formatMessage('program', `mode-${test.mode}-about`)}><dt>{formatMessage('program', 'mode')}</dt><dd>{formatMessage('program', `mode-${test.mode}`)}</dd></div>{/if}
+    <div data-stat="nodes"><dt>{formatMessage('program', 'nodes-up')}</dt><dd>{test.up}<i>/{test.all}</i></dd></div>
+    <div data-stat="workload"><dt>{formatMessage('program', 'workload')}</dt><dd>{test.workload}</dd></div>
+  </dl>{:else if app.loaded}<dl class="stats">
     {#if metrics.leaderless}
       <div data-stat="decision"><dt>{ui('stat-decision')}</dt><dd>{metrics.leaderless.decided || ui('stat-undecided')}</dd></div>
       {#each metrics.leaderless.attempts as one (one.node)}<div class="attempt" data-stat="attempt-{one.node}"><dt>{one.node} {#if one.ballot[0] > 0}<span class="m">{one.ballot.join('.')}</span>{/if}</dt><dd>{progressText(one)}</dd></div>{/each}
@@ -57,13 +63,13 @@ The header: the leader, health, rates and pending tasks, with the connection sta
     {#if metrics.compute.all > 0}<button class="ib hide-s" aria-label={ui('submit-work')} title="{ui('submit-work')} (N)" onclick={() => dialogs.open('submit')}><Icon name="plus" /></button>{/if}
     <nav>
       <button class="ib hide-xs" disabled={offline} title="{ui('lessons')} (E)" onclick={() => dialogs.open('lessons')}>{ui('nav-learn')}</button>
-      <button class="ib hide-xs" title="{ui('present')} (F)" onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>
+      {#if !app.isTest}<button class="ib hide-xs" title="{ui('present')} (F)" onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>{/if}
       <button class="ib hide-xs" disabled={offline} title="{ui('runs')} (G)" onclick={() => dialogs.open('runs')}>{ui('runs')}</button>
       {#if app.access?.in_class}<button class="ib hide-xs" onclick={() => openClass(app)}>{ui('class')}</button>{/if}
-      <button class="ib labelled" onclick={() => chooseLayout(app, 'overview')}>{ui('nav-overview')}</button>
+      {#if !app.isTest}<button class="ib labelled" onclick={() => chooseLayout(app, 'overview')}>{ui('nav-overview')}</button>{/if}
       <button class="ib labelled hide-xs" disabled={offline} title={ui('share')} onclick={() => dialogs.open('share')}>{ui('nav-share')}</button>
     </nav>
-    <button class="ib only-xs" aria-label={ui('present')} onclick={() => setPresenterMode(app, true)}><Icon name="present" /></button>
+    {#if !app.isTest}<button class="ib only-xs" aria-label={ui('present')} onclick={() => setPresenterMode(app, true)}><Icon name="present" /></button>{/if}
     <button class="ib" aria-label={ui(app.theme === 'dark' ? 'theme-light' : 'theme-dark')} title="{ui(app.theme === 'dark' ? 'theme-light' : 'theme-dark')} (T)" onclick={() => toggleTheme(app)}><Icon name="theme" /></button>
     <button class="ib" lang={otherLanguage} aria-label={LANGUAGES[otherLanguage]} title={LANGUAGES[otherLanguage]} onclick={() => switchLanguage(otherLanguage)}>{otherLanguage === 'en' ? 'EN' : LANGUAGES[otherLanguage]}</button>
     <button class="ib" aria-label={ui('keys')} title="{ui('keys')} (?)" onclick={() => dialogs.open('keys')}>?</button>

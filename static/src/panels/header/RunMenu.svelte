@@ -34,7 +34,7 @@ The run menu: shows the current run, and can open another, create one, restart w
     open = !open;
     if (!open) return;
     seed = app.meta?.seed ?? 42;
-    [scenario, protocol] = [...(app.meta?.scenario ?? 'classroom').split(':'), ''] as [string, string];
+    [scenario, protocol] = [...((app.isTest ? undefined : app.meta?.scenario) ?? 'classroom').split(':'), ''] as [string, string];
     try {
       [runs, scenarios] = await Promise.all([fetchRuns(), fetchScenarios()]);
     } catch (error) {
@@ -102,7 +102,7 @@ The run menu: shows the current run, and can open another, create one, restart w
         </div>
         <p>{chosen?.about ?? ''}</p>
       </form>
-      {#if demoPlayer.demos.length > 0 && !app.stored}
+      {#if demoPlayer.demos.length > 0 && !app.stored && !app.isTest}
         <div class="acts wrap">
           <h3>{ui('demos')}</h3>
           {#each demoPlayer.demos as demo (demo.id)}<button class="btn" disabled={!app.driver} title={demo.about} onclick={() => (close(), demoPlayer.play(app, demo.id))}>{demo.title}</button>{/each}
@@ -113,7 +113,7 @@ The run menu: shows the current run, and can open another, create one, restart w
         <button class="btn" onclick={() => (close(), dialogs.open('lessons'))}>{ui('lessons')} <kbd>E</kbd></button>
         <button class="btn" onclick={() => (close(), dialogs.open('challenges'))}>{ui('challenges')}</button>
         <button class="btn" onclick={() => (close(), dialogs.open('runs'))}>{ui('all-runs')} <kbd>G</kbd></button>
-        <button class="btn" disabled={busy} onclick={() => (close(), restart(app))}>{ui('restart-same-seed')} <kbd>Shift R</kbd></button>
+        {#if !app.isTest}<button class="btn" disabled={busy} onclick={() => (close(), restart(app))}>{ui('restart-same-seed')} <kbd>Shift R</kbd></button>{/if}
         <button class="btn" onclick={() => (close(), dialogs.open('compare'))}>{ui('compare')} <kbd>C</kbd></button>
         <button class="btn" disabled={busy || !app.driver} onclick={verify}>{ui('verify')}</button>
       </div>

@@ -2,6 +2,7 @@
 import { hasLeaders, isUp, leaderOf, nodesOf, type Entities, type Leader } from '../../model/state';
 import { healthOf, type Health } from '../../model/health';
 import { attemptsOf, decisionOf, type Attempt } from '../../model/roles';
+import { testStatus, type TestStatus } from '../../model/test_run';
 import { ballotText } from '../../i18n';
 import { formatMetric } from '../../model/balance';
 import { loadOf, pendingCount } from '../../model/load';
@@ -24,6 +25,12 @@ function idleReason(state: Entities, { node, ready }: Leader, health: Health): I
   if (health.leader === node) return '';
   if (!isUp(state, node)) return 'paused';
   return ready || health.status === 'down' ? 'no-quorum' : 'unready';
+}
+
+/** Return a test's status and how many of its nodes are running. */
+export function testMetrics(state: Entities): TestStatus & { up: number; all: number } {
+  const nodes = nodesOf(state, 'storage');
+  return { ...testStatus(state), up: nodes.filter((node) => isUp(state, node)).length, all: nodes.length };
 }
 
 export function headerMetrics(cluster: Entities, load = loadOf(cluster)): HeaderMetrics {

@@ -9,6 +9,8 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   import Icon from '../../widgets/Icon.svelte';
   import { spanText, ui } from '../../i18n';
   import MessageActions from '../faults/MessageActions.svelte';
+  import InputDetails from '../program/InputDetails.svelte';
+  import { otherSide } from '../../model/test_run';
   import Cross from '../../widgets/Cross.svelte';
   import { Throttle } from '../../model/throttle.svelte';
   import { at, leaderOf, list, text } from '../../model/state';
@@ -70,10 +72,11 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
     return [...app.kind('partition')].find(([, fields]) => list(fields.groups).some((group) => list(group).length === 1 && list(group)[0] === selection.id))?.[0];
   });
 
+  const others = $derived(selection?.kind === 'node' ? otherSide(app.kind('node'), [selection.id]) : []);
+
   function isolate(): void {
     if (selection === null) return;
     if (isolatingPartition !== undefined) return void app.send({ type: 'heal-partition', partition: isolatingPartition });
-    const others = [...app.kind('node').keys()].filter((node) => node !== selection.id);
     void app.send({ type: 'partition', groups: [[selection.id], others], label: selection.id });
   }
 </script>
@@ -83,7 +86,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   <button class="ib" aria-label={ui('close-inspector')} onclick={() => (app.inspectorOpen = false)}><Icon name="cross" size={14} /></button>
 </div>
 {#if selection === null || subject === undefined}
-  <div class="insp"><p class="none">{selection === null ? ui('nothing-selected') : ui('selected-gone', { id: selection.id })}</p><KeyValue /><NetworkConditions /></div>
+  <div class="insp"><p class="none">{selection === null ? ui('nothing-selected') : ui('selected-gone', { id: selection.id })}</p>{#if app.isTest}<InputDetails />{:else}<KeyValue />{/if}<NetworkConditions /></div>
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="insp" tabindex="0" role="group" aria-label={ui('inspector-of', { id: subject.title })}>
@@ -91,6 +94,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
       {#if machine !== undefined}<NodeThumbnail node={selection.id} {role} state={subject.state} {leading} />{/if}
       <div><h3>{subject.title} <small>{subject.kind}</small></h3><p>{subject.summary}</p></div>
     </div>
+    {#if app.isTest}<InputDetails />{/if}
     <dl>
       {#each subject.rows as row (row.name)}
         <div class:chg={changed.has(row.name)}><dt>{row.name}</dt><dd>{#if changed.has(row.name)}<s>{changed.get(row.name)}</s> {/if}{row.value}</dd></div>
@@ -124,16 +128,18 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
       </table>
     {/if}
     {#if memberActions.length > 0}<div class="more">{#each memberActions as action (action.label)}<button class="link" disabled={!app.canAct} onclick={singleClick(() => app.send(action.command))}>{action.label}</button>{/each}</div>{/if}
-    {#if role === 'client'}<Rate client={selection.id} />{/if}
+    {#if role === 'client' && !app.isTest}<Rate client={selection.id} />{/if}
     {#if role === 'compute'}<div class="more"><button class="link" disabled={!app.canAct} onclick={singleClick(() => app.send({ type: cordoned ? 'uncordon-node' : 'cordon-node', node: selection.id }))}>{ui(cordoned ? 'action-uncordon' : 'action-cordon')}</button></div><EventList of="Node/{selection.id}" />{/if}
-    <KeyValue />
+    {#if !app.isTest}<KeyValue />{/if}
     {#if machine !== undefined}
       <div class="acts">
-        {#if subject.state === 'down'}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'restart-node', node: selection.id }))}>{ui('action-restart')} <kbd>R</kbd></button>
-        {:else}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'kill-node', node: selection.id }))}>{ui('action-kill')} <kbd>K</kbd></button>{/if}
-        {#if subject.state === 'paused'}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'resume-node', node: selection.id }))}>{ui('action-resume')} <kbd>P</kbd></button>
-        {:else}<button disabled={!app.canAct || subject.state === 'down'} onclick={singleClick(() => app.send({ type: 'pause-node', node: selection.id }))}>{ui('action-pause')} <kbd>P</kbd></button>{/if}
-        <button disabled={!app.canAct} onclick={singleClick(isolate)}>{ui(isolatingPartition === undefined ? 'action-isolate' : 'action-rejoin')} <kbd>I</kbd></button>
+        {#if !app.isTest || role === 'storage'}
+          {#if subject.state === 'down'}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'restart-node', node: selection.id }))}>{ui('action-restart')} <kbd>R</kbd></button>
+          {:else}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'kill-node', node: selection.id }))}>{ui('action-kill')} <kbd>K</kbd></button>{/if}
+          {#if subject.state === 'paused'}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'resume-node', node: selection.id }))}>{ui('action-resume')} <kbd>P</kbd></button>
+          {:else}<button disabled={!app.canAct || subject.state === 'down'} onclick={singleClick(() => app.send({ type: 'pause-node', node: selection.id }))}>{ui('action-pause')} <kbd>P</kbd></button>{/if}
+        {/if}
+        <button disabled={!app.canAct || others.length === 0} onclick={singleClick(isolate)}>{ui(isolatingPartition === undefined ? 'action-isolate' : 'action-rejoin')} <kbd>I</kbd></button>
       </div>
       {#if app.disabledReason !== ''}<p class="past">{app.disabledReason}</p>{/if}
     {/if}

@@ -7,6 +7,7 @@ import { attemptsOf, rolesOf, progressText, valueText } from '../../model/roles'
 import { at, hasLeaders, leaderOf, list, nodesOf, number, canReach, record, text, type Entities, type Fields } from '../../model/state';
 import { marksOf } from '../../model/health';
 import { podOf } from '../../model/objects';
+import { isTest } from '../../model/test_run';
 import type { FieldRow } from './changes';
 
 export interface Subject {
@@ -30,6 +31,7 @@ function roleOf(state: Entities, node: string, memory: Fields | undefined): stri
 }
 
 function storageRows(state: Entities, node: string, machine: Fields): FieldRow[] {
+  if (isTest(state)) return [];
   const memory = state.get('memory', node);
   const promised = row('promised', ballotText(machine.promised) === 'none' ? ui('none') : ui('promised-ballot', { ballot: machine.promised }));
   if (memory === undefined) return [promised];
@@ -86,7 +88,7 @@ function computeRows(state: Entities, node: string, machine: Fields): FieldRow[]
 function otherRows(state: Entities, node: string): FieldRow[] {
   const memory = state.get('memory', node) ?? {};
   return Object.entries(memory)
-    .filter(([, value]) => typeof value === 'number')
+    .filter(([name, value]) => typeof value === 'number' && !(name === 'rate' && isTest(state)))
     .map(([name, value]) => row(name, name === 'rate' ? ui('per-second', { rate: number(value) / 1000 }) : value));
 }
 
@@ -140,7 +142,7 @@ function messageSubject(state: Entities, id: string, nowUs: number): Subject | u
   if (message === undefined) return undefined;
   const left = number(message.arrives_us) - nowUs;
   return {
-    title: text(message.kind),
+    title: (isTest(state) && text(list(message.label)[1])) || text(message.kind),
     kind: ui('message-between', { src: message.src, dst: message.dst }),
     summary: typeof message.held_us === 'number' ? ui('message-held', { at: instantText(message.held_us) }) : left > 0 ? ui('message-arrives', { span: spanText(left) }) : ui('message-arriving'),
     rows: [
@@ -219,7 +221,7 @@ function inFlightText(state: Entities, src: string, dst: string): string {
     if (message.src !== src || message.dst !== dst) continue;
     if (newest === undefined || number(message.sent_us) > number(newest.sent_us)) newest = message;
   }
-  return newest === undefined ? termName(text(state.get('memory', src)?.role)) : ui('peer-sends', { kind: newest.kind });
+  return newest === undefined ? termName(text(state.get('memory', src)?.role)) : ui('peer-sends', { kind: (isTest(state) && list(newest.label)[1]) || newest.kind });
 }
 
 /** Return when `node` last handled a message from each peer, searching back from the cursor. */

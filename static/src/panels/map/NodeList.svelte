@@ -10,7 +10,7 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
   import { termName, ui } from '../../i18n';
   import { hold } from '../faults/menu';
   import { byName } from '../../model/state';
-  import { actionsFor, forge, perform } from './actions';
+  import { nodeActions, forge, perform } from './actions';
   import { roleOf } from './cluster';
   import { labelText, type MapView } from './view.svelte';
 
@@ -35,8 +35,9 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
     const shown = all.sort((a, b) => Number(a[1].held_us == null) - Number(b[1].held_us == null) || a[1].arrives_us - b[1].arrives_us).slice(0, MESSAGES_MAX);
     return { total: all.length, rows: shown.map(([id, message]) => ({ id, message, leftUs: Math.max(0, message.arrives_us - nowUs) })) };
   });
-  let src = $state('s1');
-  let dst = $state('s2');
+  const columns = $derived(app.isTest ? ['name', 'role', 'state', 'acts'] : ['name', 'role', 'zone', 'state', 'promised', 'log', 'tasks', 'acts']);
+  let src = $state(app.isTest ? 'n0' : 's1');
+  let dst = $state(app.isTest ? 'n1' : 's2');
   let oneWay = $state(false);
 </script>
 
@@ -46,17 +47,19 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
   {/if}
   <table>
     <caption>{ui('diagram-lanes')}</caption>
-    <thead><tr>{#each ['name', 'role', 'zone', 'state', 'promised', 'log', 'tasks', 'acts'] as column (column)}<th>{termName(column)}</th>{/each}</tr></thead>
+    <thead><tr>{#each columns as column (column)}<th>{termName(column)}</th>{/each}</tr></thead>
     <tbody>
       {#each nodes as node (node.id)}
         <tr class:on={app.group.has(node.id)}>
           <th scope="row"><button class="name" aria-pressed={app.group.has(node.id)} onclick={(event) => (event.shiftKey ? app.toggleSelected(node.id) : app.select('node', node.id))}>{node.id}</button></th>
-          <td>{roleOf(node)}</td><td>{node.zone}</td>
+          <td>{roleOf(node)}</td>{#if !app.isTest}<td>{node.zone}</td>{/if}
           <td class:bad={node.health === 'down' || node.cutOff}>{termName(node.health)}{node.cutOff ? `, ${termName('cut-off')}` : ''}</td>
-          <td class="m">{node.role === 'storage' ? node.promised : ''}</td>
-          <td class="m">{node.role === 'storage' && node.health !== 'down' ? `${node.chosen}${node.open ? `+${node.open}` : ''}` : ''}</td>
-          <td class="m">{node.role === 'compute' ? node.running : ''}</td>
-          <td class="acts">{#each actionsFor(node.health) as action (action.code)}<button class="btn" disabled={!app.canAct || !action.enabled} aria-label="{action.label} {node.id}" onclick={singleClick(() => perform(app, action.code, [node.id], view.layout))}>{action.label}</button>{/each}
+          {#if !app.isTest}
+            <td class="m">{node.role === 'storage' ? node.promised : ''}</td>
+            <td class="m">{node.role === 'storage' && node.health !== 'down' ? `${node.chosen}${node.open ? `+${node.open}` : ''}` : ''}</td>
+            <td class="m">{node.role === 'compute' ? node.running : ''}</td>
+          {/if}
+          <td class="acts">{#each nodeActions(node, view.layout) as action (action.code)}<button class="btn" disabled={!app.canAct || !action.enabled} aria-label="{action.label} {node.id}" onclick={singleClick(() => perform(app, action.code, [node.id], view.layout))}>{action.label}</button>{/each}
             {#if node.role === 'intruder'}<button class="btn" disabled={!app.canAct || node.health !== 'up'} onclick={() => forge(app)}>{ui('action-forge')}</button>{/if}</td>
         </tr>
       {/each}

@@ -2,7 +2,8 @@
 import type { AppState } from '../../page/app.svelte';
 import { plural, ui } from '../../i18n';
 import { leaderOf, nodesOf } from '../../model/state';
-import type { Health } from './cluster';
+import { otherSide } from '../../model/test_run';
+import type { Health, NodeView } from './cluster';
 import { isolation, strokeCommands, type Stroke } from './gestures';
 import type { Layout } from './layout';
 
@@ -22,6 +23,11 @@ export function actionsFor(health: Health): NodeAction[] {
     isPaused ? action('resume', 'P', true) : action('pause', 'P', !isDown),
     action('isolate', 'I', true),
   ];
+}
+
+/** Return a node's actions. In a test, the clients and the services cannot fail, and a single node has no peers to be isolated from. */
+export function nodeActions({ id, role, health, inTest }: NodeView, layout: Layout): NodeAction[] {
+  return actionsFor(health).filter(({ code }) => !inTest || (code === 'isolate' ? otherSide(layout.places, [id]).length > 0 : role === 'storage'));
 }
 
 const action = (code: NodeAction['code'], key: string, enabled: boolean): NodeAction => ({ code, key, enabled, label: ui(`action-${code}`) });

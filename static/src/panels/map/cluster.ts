@@ -4,6 +4,7 @@ import { roleLines, rolesOf } from '../../model/roles';
 import { byName, hasLeaders, leaderOf, list, number, type Entities } from '../../model/state';
 import { marksOf, type Mark } from '../../model/health';
 import { configurationsOf } from '../../model/quorums';
+import { isTest } from '../../model/test_run';
 import { ballotText, listText, termName, ui } from '../../i18n';
 import { podsOf } from '../../model/objects';
 
@@ -16,6 +17,8 @@ export interface NodeView {
   zone: string;
   health: Health;
   waiting: number;
+  /** Part of a test of node programs, where Synod knows nothing of a node's state. */
+  inTest: boolean;
   /** Separated from the larger side by a partition or by cut links. */
   cutOff: boolean;
   leader: boolean;
@@ -66,15 +69,15 @@ export function describeNode(view: NodeView): string {
   if (view.cutOff) parts.push(termName('cut-off'));
   if (view.lines.length > 0) parts.push(...view.lines.filter((line) => !view.roles.includes(line)));
   else if (view.spare && !view.learner) parts.push(ui('no-vote'));
-  else if (view.role === 'storage') parts.push(`${termName('promised')} ${view.promised}`);
-  if (view.role === 'storage' && view.health === 'up' && view.lines.length === 0) parts.push(ui('node-log', { chosen: view.chosen, open: view.open || '' }));
+  else if (view.role === 'storage' && !view.inTest) parts.push(`${termName('promised')} ${view.promised}`);
+  if (view.role === 'storage' && view.health === 'up' && view.lines.length === 0 && !view.inTest) parts.push(ui('node-log', { chosen: view.chosen, open: view.open || '' }));
   if (view.role === 'compute' && view.health !== 'down') parts.push(ui('node-runs', { running: view.running, cpu: percent(view.cpu), memory: percent(view.memory) }));
   if (view.waiting > 0) parts.push(ui('node-waits', { count: view.waiting }));
   return parts.join(', ');
 }
 
 export function roleOf(view: NodeView): string {
-  if (view.role !== 'storage' || view.health !== 'up') return view.role === 'api' ? ui('role-api') : termName(view.role);
+  if (view.role !== 'storage' || view.health !== 'up' || view.inTest) return view.role === 'api' ? ui('role-api') : termName(view.role);
   if (view.roles.length > 0) return listText(view.roles.map((part) => termName(part)));
   if (view.spare) return ui(view.learner ? 'mark-learner' : 'mark-spare');
   return termName(view.leader ? 'leader' : view.candidate ? 'candidate' : 'follower');
@@ -94,6 +97,7 @@ function nodeView(
     zone: node.zone,
     health: node.state,
     waiting: number(node.waiting),
+    inTest: isTest(state),
     cutOff: mark === 'cut',
     leader: id === leader,
     spare: leaderBased && node.role === 'storage' && !voters.has(id),
@@ -142,7 +146,7 @@ export function cutViews(state: Entities): CutView[] {
     const majority = groups.reduce((a, b) => (weight(b) > weight(a) ? b : a));
     for (const group of groups) {
       if (group === majority) continue;
-      const name = label !== '' && groups.length === 2 ? label : [...group].sort(byName).slice(0, 4).join(', ');
+      const name = label !== '' && groups.length === 2 ? label : [...group].sort(byName).slice(0, 4).join(', ') + (group.length > 4 ? ' …' : '');
       cuts.push({ id, minority: [...group], title: capitalize(ui('partition-cut-off', { label: name })) });
     }
   }

@@ -1,5 +1,6 @@
 /** Interprets clicks, drawn lines and lassos on the map. */
 import { intersection, distance, distanceToSegment, inRect, type Point, type Rect } from '../../geometry/plane';
+import { otherSide } from '../../model/test_run';
 import type { Command } from '../../wire/socket';
 import type { Layout, NodePlace } from './layout';
 import type { Flight } from './scene';
@@ -95,10 +96,9 @@ export function strokeCommands(layout: Layout, stroke: Stroke): Command[] {
 /** Return the command that partitions these nodes from all others. */
 export function isolation(layout: Layout, nodes: readonly string[]): Command {
   const inside = new Set(nodes);
-  const rest = [...layout.places.keys()].filter((id) => !inside.has(id));
   const zone = layout.zones.find((one) => one.nodes.length === nodes.length && one.nodes.every((id) => inside.has(id)));
   const label = zone !== undefined ? `zone ${zone.zone}` : nodes.length <= 4 ? nodes.join(', ') : `${nodes.length} nodes`;
-  return { type: 'partition', groups: [[...nodes], rest], label };
+  return { type: 'partition', groups: [[...nodes], otherSide(layout.places, nodes)], label };
 }
 
 export function nodesInLasso(layout: Layout, area: Rect): string[] {

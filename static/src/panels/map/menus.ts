@@ -7,7 +7,7 @@ import { activeFaults } from '../faults/scene';
 import { roleCommandTitle, roleCommandsOf } from '../inspector/role_commands';
 import { membershipActions } from '../inspector/membership';
 import { byName, canReach } from '../../model/state';
-import { actionsFor, forge, perform } from './actions';
+import { nodeActions, forge, perform } from './actions';
 import type { CutView, NodeView } from './cluster';
 import { describeNode } from './cluster';
 import { nodeItems } from '../../widgets/node_items';
@@ -22,7 +22,7 @@ const DEDICATED_FAULTS: ReadonlySet<string> = new Set(['kill-node', 'pause-node'
 
 export function nodeMenu(app: AppState, layout: Layout, node: NodeView): Menu {
   const nodes = app.group.has(node.id) && app.group.size > 1 ? [...app.group].sort(byName) : [node.id];
-  const items = actionsFor(node.health).map((action): MenuItem => ({
+  const items = nodeActions(node, layout).map((action): MenuItem => ({
     label: nodes.length > 1 ? ui('action-on-many', { act: action.label, count: nodes.length }) : action.label,
     key: action.key,
     disabled: !app.canAct || !action.enabled,

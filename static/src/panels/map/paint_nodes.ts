@@ -3,7 +3,7 @@ import { termName, ui } from '../../i18n';
 import type { NodeView } from './cluster';
 import type { Colours } from '../../widgets/colours';
 import { drawCrown } from './glyphs';
-import type { NodePlace } from './layout';
+import { RADIUS, type NodePlace } from './layout';
 
 export interface NodeMarks {
   selected: boolean;
@@ -28,7 +28,7 @@ export function paintNode(brush: Brush, place: NodePlace, view: NodeView, marks:
   if (marks.hover) paintHover(brush, place);
   if (marks.selected) paintSelection(brush, place);
   if (marks.highlighted) paintHighlight(brush, place);
-  if (place.shape === 'disc') paintDisc(brush, place, view);
+  if (place.shape === 'disc') paintDisc({ ...brush, unit: place.w / (2 * RADIUS) }, place, view);
   else if (place.shape === 'box') paintComputeBox(brush, place, view);
   else if (place.shape === 'square') paintSquareNode(brush, place, view);
   else paintPill(brush, place, view);
@@ -371,7 +371,7 @@ export function labelLines(view: NodeView, compact: boolean, shape: NodePlace['s
     if (shape !== 'disc') return waits;
     return [{ text: ui('node-paused', { node: view.id }), colour: 'ink-2', weight: 600, plain: true }, ...waits];
   }
-  if (shape !== 'disc') return [];
+  if (shape !== 'disc' || view.inTest) return [];
   if (view.lines.length > 0) {
     const short = (text: string) => (compact ? text.replace(/^(promised|term|ballot|saved|voted) /, '') : text);
     return view.lines.map(short).map((text, i): LabelLine => (i % 2 === 0 ? { text, colour: 'ink-2', weight: 500 } : { text, colour: 'ink-3', weight: 400 }));

@@ -77,12 +77,16 @@ function keyOf(scene: StaticScene, canvas: string): { key: string; loads: Map<st
   return { key: plain ? JSON.stringify(shown) : '', loads };
 }
 
+/** A larger mesh, as in a test with more than 15 nodes, would hide the messages. */
+const THIN_LINKS_ABOVE = 105;
+
 export function paintStatic(g: CanvasRenderingContext2D, colours: Colours, scene: StaticScene): void {
   const { layout } = scene;
   g.clearRect(0, 0, layout.width, layout.height);
   const hatched = new Set(scene.cuts.map((cut) => cut.boundary?.zone).filter((zone) => zone != null));
   for (const zone of layout.zones) paintZone(g, colours, layout, zone, hatched.has(zone.zone));
-  for (const link of linksOf(layout)) paintLink(g, colours, scene, link);
+  const links = linksOf(layout);
+  for (const link of links) paintLink(g, colours, scene, link, links.length > THIN_LINKS_ABOVE ? 0.4 : 1.4);
   paintFaultyLinks(g, colours, layout, scene.faults.links);
   for (const cut of scene.cuts) if (cut.boundary !== null) paintCutLine(g, colours, layout, cut.boundary);
   const brush = { g, colours, unit: layout.unit, compact: layout.compact, width: layout.width };
@@ -155,7 +159,7 @@ function hatch(g: CanvasRenderingContext2D, colours: Colours, zone: ZonePlace): 
   g.restore();
 }
 
-function paintLink(g: CanvasRenderingContext2D, colours: Colours, scene: StaticScene, link: Link): void {
+function paintLink(g: CanvasRenderingContext2D, colours: Colours, scene: StaticScene, link: Link, width: number): void {
   const { layout } = scene;
   const [a, b] = [layout.places.get(link.a)!, layout.places.get(link.b)!];
   const down = [link.a, link.b].some((id) => scene.nodes.get(id)?.health === 'down');
@@ -163,7 +167,7 @@ function paintLink(g: CanvasRenderingContext2D, colours: Colours, scene: StaticS
   const back = scene.isReachable(link.b, link.a);
   const touched = scene.hover === link.a || scene.hover === link.b;
   g.strokeStyle = touched ? colours['ink-3'] : colours.link;
-  g.lineWidth = 1.4 * layout.unit;
+  g.lineWidth = width * layout.unit;
   if (forward === back) return stroke(g, a, b, down || !forward, layout.unit);
   // Draw two lanes, and dot only the direction that is cut.
   const full = distance(a, b);

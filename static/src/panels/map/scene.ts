@@ -73,7 +73,7 @@ const STREAKS_ABOVE = 5;
 const GLOW_ABOVE = 20;
 const PLATES_MAX = 10;
 /** Label priority when space is short. Lower comes first. */
-const RANK: Readonly<Record<Family, number>> = { nack: 0, prepare: 1, promise: 1, accept: 2, accepted: 3, client: 4, kube: 5, heartbeat: 6 };
+const RANK: Readonly<Record<Family, number>> = { nack: 0, prepare: 1, promise: 1, accept: 2, program: 2, accepted: 3, client: 4, kube: 5, heartbeat: 6 };
 
 export function renderModeOf(speed: number, reducedMotion: boolean): RenderMode {
   if (reducedMotion) return 'counts';

@@ -10,6 +10,7 @@ The table equivalent of the diagram: the visible entries, each with its cause an
   import { countText, ui } from '../../i18n';
   import Sentence from '../../i18n/Sentence.svelte';
   import { entryParts } from '../events/scene';
+  import { isTestCommand } from '../../model/test_run';
   import { Throttle } from '../../model/throttle.svelte';
   import type { TimeAxis } from './axis.svelte';
   import { indexLoaderOf } from './index_loader.svelte';
@@ -34,7 +35,7 @@ The table equivalent of the diagram: the visible entries, each with its cause an
     void throttle.stamp;
     const { timeline } = app;
     const toUs = Math.min(axis.span.toUs, timeline.nowUs);
-    const all = timeline.between(axis.span.fromUs, toUs);
+    const all = timeline.between(axis.span.fromUs, toUs).filter(([, , , event]) => event[0] !== 'command-taken' || !isTestCommand(event[2]));
     return { total: all.length, rows: all.slice(-ROWS_MAX).map(toNamedEntry).reverse() };
   });
 </script>

@@ -21,7 +21,7 @@ On phones, shows the speed and a menu of the controls that do not fit.
   const speed = $derived((void app.tick, shownSpeed(app)));
   const items = $derived([
     ...transportMenuItems(app),
-    { label: ui('until-title'), run: () => dialogs.open('until') },
+    ...(app.isTest ? [] : [{ label: ui('until-title'), run: () => dialogs.open('until') }]),
     { label: ui('share'), run: () => dialogs.open('share') },
     ...extraItems,
   ]);

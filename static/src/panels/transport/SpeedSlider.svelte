@@ -6,10 +6,10 @@ The playback speed slider: 0.05x to 100x on a log scale. It also shows the actua
   import { speedText } from '../../geometry/time_text';
   import { useApp } from '../../page/app.svelte';
   import { termName, ui } from '../../i18n';
-  import { paceLock, stepSpeed, setSpeed, shownSpeed, SPEEDS } from '../../page/steps';
+  import { speedLock, stepSpeed, setSpeed, shownSpeed, SPEEDS } from '../../page/steps';
 
   const app = useApp();
-  const locked = $derived(paceLock(app));
+  const locked = $derived(speedLock(app));
   const TRACK = { from: 4, to: 88 };
   let dragValue = $state<number | null>(null);
   let sentMs = 0;
@@ -45,7 +45,7 @@ The playback speed slider: 0.05x to 100x on a log scale. It also shows the actua
   }
 </script>
 
-<div class="speed">
+<div class="speed" title={locked}>
   <b>{speedText(requested)}</b>
   <svg width="92" height="20" viewBox="0 0 92 20" role="slider" aria-disabled={locked !== undefined} tabindex="0" aria-label={ui('side-by-side-speed')} aria-valuemin={0.05} aria-valuemax={100} aria-valuenow={Number(requested.toPrecision(2))} aria-valuetext="{speedText(requested)}{actualSpeed === null ? '' : `, ${termName('really')} ${speedText(actualSpeed)}`}"
     onkeydown={key} onpointerdown={(event) => (event.currentTarget.setPointerCapture(event.pointerId), drag(event))}
@@ -63,6 +63,7 @@ The playback speed slider: 0.05x to 100x on a log scale. It also shows the actua
   .speed { width: 92px; flex: none; position: relative; }
   b { font: 700 var(--t-16) var(--font-data); }
   svg { touch-action: none; cursor: pointer; overflow: visible; border-radius: var(--r-1); }
+  svg[aria-disabled='true'] { opacity: .5; cursor: default; }
   small { display: flex; justify-content: space-between; color: var(--ink-3); font-size: 11px; position: relative; }
   small.true { color: var(--ink); font-weight: 600; white-space: nowrap; }
   .one { position: absolute; left: 34px; }

@@ -65,7 +65,7 @@ acts as a slider for keyboards and screen readers.
     // The loaded history can be as long as its placeholder, so compare its first entry too.
     const history = `${landmarks.length} ${leaderChanges.length} ${leaderChanges[0]?.seq}`;
     const due = live && playing && performance.now() - paintedMs < FOLLOW_MS ? '' : `${steps} ${history}`;
-    const state = [live, zoom, width, unit, app.branchBeforeCommand === null, hover, dragging, story.run, theme.version, pixelRatio()].join();
+    const state = [live, zoom, width, unit, app.branchBeforeCommand === null, hover, dragging, story.run, app.testEnded, theme.version, pixelRatio()].join();
     if (state === painted.slice(0, state.length) && (due === '' || painted === `${state}|${due}`)) return false;
     painted = `${state}|${due}`;
     paintedMs = performance.now();
@@ -75,11 +75,12 @@ acts as a slider for keyboards and screen readers.
   const spans = new FaultSpanCache();
 
   const isStoryShown = () => story.open && story.run === app.meta?.run;
-  const showsWholeStory = () => isStoryShown() && zoom === 1;
+  const fitsRun = () => isStoryShown() || app.testEnded;
+  const showsWholeRun = () => fitsRun() && zoom === 1;
 
-  /** Return the bar's time span. A story's whole run fits the bar, however short it is. */
+  /** Return the bar's time span. The whole of a story or a finished test fits the bar, however short it is. */
   function spanOf(): number {
-    return isStoryShown() ? Math.max(50_000, app.timeline.headUs * 1.06) / zoom : spanUs(app.timeline.speed, zoom);
+    return fitsRun() ? Math.max(50_000, app.timeline.headUs * 1.06) / zoom : spanUs(app.timeline.speed, zoom);
   }
 
   /** During a lesson, hide what comes after the cursor, because the lesson asks the reader to predict it. */
@@ -107,8 +108,9 @@ acts as a slider for keyboards and screen readers.
     const { timeline } = app;
     const span = spanOf();
     if (!needsRepaint(span)) return;
-    if (timeline.live) window = liveWindow(timeline.nowUs, span);
-    else if (dragging === null) window = showsWholeStory() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
+    if (app.testEnded && zoom === 1) window = { fromUs: 0, toUs: span };
+    else if (timeline.live) window = liveWindow(timeline.nowUs, span);
+    else if (dragging === null) window = showsWholeRun() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
     const scale = new TimeScale(window.fromUs, window.toUs, width);
     g.font = barFont(colours, unit, 600);
     const scene = barScene({

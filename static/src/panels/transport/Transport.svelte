@@ -38,7 +38,7 @@ The playback controls: play, step, speed, the time bar, the cursor's time and a 
     void app.tick;
     return app.timeline.loading;
   });
-  const stored = $derived(app.meta !== null && app.meta.state !== 'live');
+  const stored = $derived(app.testEnded || (app.meta !== null && app.meta.state !== 'live'));
   const status = $derived(stored ? 'recorded' : app.connection === 'lost' ? 'connection-lost' : app.stallReason !== '' ? 'run-stalled' : 'live');
   onMount(() => keys.add(transportKeys(app)));
 
@@ -64,18 +64,20 @@ The playback controls: play, step, speed, the time bar, the cursor's time and a 
     <div class="row sub">
       <label class="sel"><span class="sr">{ui('step-by')}</span>
         <select bind:value={app.stepUnit}>{#each UNITS as unit (unit)}<option value={unit}>{ui(`step-by-${unit}`)}</option>{/each}</select><Icon name="chevron" size={12} /></label>
-      <button class="until" disabled={!app.canAct} title="{ui('until-title')} (U)" onclick={() => dialogs.open('until')}>{ui('until')}</button>
+      {#if !app.isTest}<button class="until" disabled={!app.canAct} title="{ui('until-title')} (U)" onclick={() => dialogs.open('until')}>{ui('until')}</button>{/if}
     </div>
   </div>
   <SpeedSlider />
   <TimeBar />
-  <More extraItems={[{ label: ui('branch-here'), run: () => void branchHere(app) }, { label: ui('what-if-open'), run: openWhatIf }]} />
+  <More extraItems={app.isTest ? [] : [{ label: ui('branch-here'), run: () => void branchHere(app) }, { label: ui('what-if-open'), run: openWhatIf }]} />
   <div class="now">
     <div class="time"><b><span class="clock">{seconds(app.nowUs)}</span> <small>s</small></b></div>
     <p class="ago">{#if !app.live}{loading ? ui('loading') : ui('ago', { span: ago })}{/if}</p>
     <div class="row">
-      <button class="ib action" title="{ui('branch-here')} (B)" aria-label={ui('branch-here')} disabled={app.connection === 'none'} onclick={singleClick(() => branchHere(app))}><Icon name="branch" size={14} /></button>
-      <button class="ib action" title={ui('what-if-open')} aria-label={ui('what-if-open')} disabled={app.connection === 'none'} onclick={openWhatIf}><Icon name="fork" size={14} /></button>
+      {#if !app.isTest}
+        <button class="ib action" title="{ui('branch-here')} (B)" aria-label={ui('branch-here')} disabled={app.connection === 'none'} onclick={singleClick(() => branchHere(app))}><Icon name="branch" size={14} /></button>
+        <button class="ib action" title={ui('what-if-open')} aria-label={ui('what-if-open')} disabled={app.connection === 'none'} onclick={openWhatIf}><Icon name="fork" size={14} /></button>
+      {/if}
       {#if app.live}
         <span class="live" class:recorded={status !== 'live'}><i></i>{ui(status)} <kbd>L</kbd></span>
       {:else}

@@ -20,8 +20,8 @@ export function transportKeys(app: AppState): KeyBinding[] {
     { key: 'Home', label: 'key-begin', group: 'time', run: () => void app.seek(() => app.timeline.seekUs(0)) },
     { key: 'End', label: 'key-live', group: 'time', run: () => void app.seek(() => app.timeline.goLive()) },
     { key: 'l', label: 'key-live', group: 'time', run: () => void app.seek(() => app.timeline.goLive()) },
-    { key: 'b', label: 'key-branch', group: 'time', run: () => void branchHere(app), when: () => app.connection !== 'none' },
-    { key: 'Shift+R', label: 'key-restart-run', group: 'time', run: () => void restart(app) },
+    { key: 'b', label: 'key-branch', group: 'time', notInTests: true, run: () => void branchHere(app), when: () => app.connection !== 'none' },
+    { key: 'Shift+R', label: 'key-restart-run', group: 'time', notInTests: true, run: () => void restart(app) },
   ];
 }
 

@@ -107,10 +107,11 @@ function blocksOf(span: Span, scale: TimeScale, nowUs: number): Block[] {
   return parts;
 }
 
-const BAD = new Set(['node-killed', 'network-partitioned', 'link-cut', 'leader-stepped-down', 'handler-failed', 'message-refused', 'conflicting-accept-seen', 'fault-began']);
+const BAD = new Set(['node-killed', 'network-partitioned', 'link-cut', 'leader-stepped-down', 'handler-failed', 'message-refused', 'conflicting-accept-seen', 'fault-began', 'program-failed']);
 const WEIGHT: Readonly<Record<string, number>> = {
   'node-killed': 9, 'network-partitioned': 9, 'leader-ready': 8, 'link-cut': 8, 'partition-healed': 7, 'node-restarted': 7,
   'fault-began': 6, 'node-paused': 7, 'node-resumed': 6, 'campaign-started': 5, 'leader-elected': 4,
+  'program-failed': 9, 'test-phase-changed': 6,
 };
 
 /** Return a tick for each visible key event, and as many labels as fit: the most important first, then the latest. */

@@ -1,0 +1,33 @@
+# Messages that differ in a test of node programs. Each ID is `external-` followed by the ID that it overrides.
+
+external-name-storage = node
+external-event-message-delivered = { $dst } received a message from { $src }
+external-event-message-held = A message from { $src } is queued at { $dst }, which is paused
+external-event-message-dropped = A message from { $src } to { $dst } was lost ({ $reason })
+external-event-message-stopped = A message from { $src } to { $dst } is held in flight
+external-event-message-released = A message from { $src } to { $dst } was released
+external-event-message-moved = A message from { $src } to { $dst } was rescheduled ({ $reason })
+external-event-node-restarted = { $node } restarted as a new process
+external-event-configuration-in-force = The nodes are { $members }
+external-event-client-started = The clients started
+external-event-operation-invoked = { $session } started its operation { $number }
+external-event-operation-ended = { $session } finished its operation { $number }: { $status }
+external-fault-ring-sentence = Each node can reach only its two neighbours
+external-fault-bridge-sentence = The nodes are split in two; only { $node } can reach both sides
+external-ui-view-checks = Result
+external-ui-log-title = Received messages
+external-ui-properties-title = Statistics
+external-ui-diagram-lanes = Nodes
+external-ui-fault-group-machines = Nodes
+external-ui-every-machine = every node
+external-ui-role-storage = node
+external-ui-role-in-zone = { $role }
+external-ui-nothing-selected = Select a node or a message.
+external-ui-selected-gone = Message { $id } is not in flight at this moment.
+external-ui-chain-command = the test or a user sent this command
+external-ui-toast-restart-node = Restarted { $node }.
+external-ui-actions-disabled-in-past = You are viewing the past. Press L to return to live.
+external-ui-mark-network-partitioned = partition
+external-ui-mark-partition-healed = healed
+external-ui-share-file = The run file contains the programs' output, so it opens and replays without them.
+external-ui-share-too-long = The programs' output does not fit in a link. To show this test on another server, use the run file below.

@@ -1,0 +1,33 @@
+# Messages that differ in a test of node programs. Each ID is `external-` followed by the ID that it overrides.
+
+external-name-storage = 节点
+external-event-message-delivered = { $dst } 收到了 { $src } 的消息
+external-event-message-held = { $src } 的消息在已暂停的 { $dst } 上排队
+external-event-message-dropped = { $src } 发往 { $dst } 的消息丢失（{ NAME($reason) }）
+external-event-message-stopped = { $src } 发往 { $dst } 的消息在途中被扣留
+external-event-message-released = { $src } 发往 { $dst } 的消息已放行
+external-event-message-moved = { $src } 发往 { $dst } 的消息被重新安排（{ NAME($reason) }）
+external-event-node-restarted = { $node } 已作为新进程重启
+external-event-configuration-in-force = 节点为 { $members }
+external-event-client-started = 客户端已启动
+external-event-operation-invoked = { $session } 开始了第 { $number } 个操作
+external-event-operation-ended = { $session } 结束了第 { $number } 个操作：{ NAME($status) }
+external-fault-ring-sentence = 每个节点只能连通相邻的两个节点
+external-fault-bridge-sentence = 节点被分成两组，只有 { $node } 能连通两边
+external-ui-view-checks = 结果
+external-ui-log-title = 收到的消息
+external-ui-properties-title = 统计
+external-ui-diagram-lanes = 节点
+external-ui-fault-group-machines = 节点
+external-ui-every-machine = 所有节点
+external-ui-role-storage = 节点
+external-ui-role-in-zone = { $role }
+external-ui-nothing-selected = 请选择一个节点或一条消息。
+external-ui-selected-gone = 消息 { $id } 此刻不在传输中。
+external-ui-chain-command = 测试或用户发送了这条命令
+external-ui-toast-restart-node = 已重启 { $node }。
+external-ui-actions-disabled-in-past = 你正在查看过去。按 L 回到实时。
+external-ui-mark-network-partitioned = 分区
+external-ui-mark-partition-healed = 恢复
+external-ui-share-file = 运行文件包含程序的输出，因此不需要程序就能打开和重放。
+external-ui-share-too-long = 程序的输出太多，无法放入链接。要在其他服务器上查看本次测试，请使用下面的运行文件。

@@ -1,0 +1,51 @@
+<!--
+@component
+The banner with a test's verdict. It stays while the user rewinds.
+-->
+<script lang="ts">
+  import { useApp } from '../../page/app.svelte';
+  import { showView } from '../../page/views.svelte';
+  import Icon from '../../widgets/Icon.svelte';
+  import { goTo } from '../checks/state.svelte';
+  import { polledDataOf } from '../properties/polled_data.svelte';
+  import { programLogOf } from './log_loader.svelte';
+  import { programText } from './scene';
+  import { testVerdict, type TestVerdict } from './verdict';
+
+  const app = useApp();
+  const polled = polledDataOf(app);
+  const verdict = $derived(testVerdict(polled.verdicts));
+
+  /** Show the result panel, and move the cursor to the moment at which the problem became visible. */
+  async function showProblem({ seq, node }: TestVerdict): Promise<void> {
+    if (seq === null) return;
+    showView(app, 'side', 'checks');
+    await goTo(app, seq, node || programLogOf(app).operations.get(seq)?.node);
+    // On a narrow screen, the result is below the map.
+    if (matchMedia('(max-width: 1023px)').matches) document.getElementById('region-side')?.scrollIntoView({ block: 'center' });
+  }
+</script>
+
+{#if verdict !== undefined}
+  <div class="verdict {verdict.status}" role="alert">
+    <Icon name={verdict.status === 'valid' ? 'check' : 'warning'} size={16} />
+    <b>{programText(`status-${verdict.status}`)}</b>
+    <p>{verdict.summary}</p>
+    {#if verdict.seq !== null}<button data-off-slides onclick={() => showProblem(verdict)}>{programText(`show-${verdict.status}`)}</button>{/if}
+  </div>
+{/if}
+
+<style>
+  .verdict { flex: none; display: flex; gap: 10px; align-items: center; min-height: 44px; padding: 6px 12px 6px 16px; background: var(--surface-3); line-height: 18px; }
+  .valid { background: var(--client); color: var(--surface); }
+  .invalid, .error { background: var(--bad); color: var(--on-bad); }
+  b { flex: none; font-size: var(--t-16); }
+  p { flex: 1; min-width: 0; overflow: hidden; overflow-wrap: anywhere; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; line-clamp: 3; }
+  button { flex: none; min-height: 28px; padding: 0 10px; border: 1.5px solid currentColor; border-radius: var(--r-1); font-weight: 600; }
+  button:focus-visible { outline-color: currentColor; }
+  @media (max-width: 700px) {
+    .verdict { flex-wrap: wrap; gap: 2px 8px; }
+    b { flex: 1; }
+    p { order: 1; flex-basis: 100%; }
+  }
+</style>

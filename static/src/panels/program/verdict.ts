@@ -1,0 +1,73 @@
+/** Describes a test's verdict and the operations that prove it. */
+import { formatMessage, has } from '../../i18n';
+import { shorten, type ProgramLog } from '../../model/program_log';
+import { text } from '../../model/state';
+import type { VerdictRow } from '../properties/scene';
+import { programText } from './scene';
+
+export interface TestVerdict {
+  /** "error" if a program failed, as on the command line. */
+  status: 'valid' | 'invalid' | 'unknown' | 'error';
+  summary: string;
+  /** What the anomaly's name means, or "". */
+  explanation: string;
+  /** The entry at which the problem became visible, or null if there is no such moment. */
+  seq: number | null;
+  /** The program that failed, or "". */
+  node: string;
+  proof: readonly number[];
+}
+
+const CHECKS: ReadonlySet<string> = new Set(['workload', 'availability', 'node-program']);
+
+/** Return the test's verdict, which is the first one of its checks, wherever the cursor is. */
+export function testVerdict(verdicts: readonly VerdictRow[]): TestVerdict | undefined {
+  const [first] = verdicts.filter(({ check }) => CHECKS.has(check)).sort((a, b) => a.seq - b.seq);
+  if (first === undefined) return undefined;
+  const { check, verdict, code = '', fields = {} } = first;
+  const anomaly = text(fields.anomaly);
+  const status = check === 'node-program' ? 'error' : verdict === 'valid' || verdict === 'invalid' ? verdict : 'unknown';
+  const proof = anomaly === '' ? [] : first.proof;
+  return {
+    status,
+    summary: has('verdict', code) ? formatMessage('verdict', code, fields) : first.sentence,
+    explanation: explainAnomaly(anomaly),
+    seq: status === 'error' ? first.seq : (proof.at(-1) ?? null),
+    node: text(fields.node),
+    proof,
+  };
+}
+
+/** Explain an anomaly in a sentence. A cycle's suffix names the additional order that closes it. */
+export function explainAnomaly(anomaly: string): string {
+  const [, name = '', order] = /^(.*?)(?:-(realtime|process))?$/.exec(anomaly) ?? [];
+  if (!has('program', `anomaly-${name}`)) return '';
+  const explanation = programText(`anomaly-${name}`);
+  return order === undefined ? explanation : programText(`cycle-${order}`, { explanation });
+}
+
+export interface ProofRow {
+  seq: number;
+  atUs: number;
+  client: string;
+  node: string;
+  request: string;
+  result: string;
+}
+
+const VALUE_MAX = 600;
+
+/** Return the operations that these entries invoked or ended. Those that are not in the index are left out. */
+export function proofRows(log: ProgramLog, seqs: readonly number[]): ProofRow[] {
+  return seqs.flatMap((seq) => {
+    const operation = log.operations.get(seq);
+    if (operation === undefined) return [];
+    const { client, node, f, value, result, status, final, invokedUs, endedUs } = operation;
+    const call = value === 'null' ? f : `${f} ${shorten(value, VALUE_MAX)}`;
+    const outcome = programText(`outcome-${status === 'ok' ? 'ok' : status === 'failed' || status === 'refused' ? 'failed' : 'unknown'}`);
+    // A write returns its argument, which says nothing new.
+    const returned = status === 'ok' && result === value && f !== 'read' ? '' : shorten(result, VALUE_MAX);
+    const atUs = status === 'unknown' ? invokedUs : (endedUs ?? invokedUs);
+    return [{ seq, atUs, client, node, request: final ? programText('final', { request: call }) : call, result: `${outcome} ${returned}`.trim() }];
+  });
+}
