@@ -28,6 +28,9 @@ export function listText(names: readonly string[]): string {
   return names.slice(0, -1).join(punctuation('comma')) + punctuation('and') + names[names.length - 1]!;
 }
 
+/** Format the first four names for a short label: `n1, n2, n3, n4 …`. */
+export const firstNames = (names: readonly string[]): string => names.slice(0, 4).join(', ') + (names.length > 4 ? ' …' : '');
+
 /** The most items that a message lists by name. */
 const LISTED_MAX = 12;
 

@@ -28,7 +28,7 @@ The run menu: shows the current run, and can open another, create one, restart w
   const chosen = $derived(scenarios.find((one) => one.name === scenario));
   let busy = $state(false);
   const scenarioTitle = $derived(scenarioName(app.meta?.scenario ?? 'Synod'));
-  const title = $derived(app.meta?.name || (app.meta?.parent ? ui('run-branch-of', { scenario: scenarioTitle }) : scenarioTitle));
+  const title = $derived(app.meta?.name || (app.meta?.parent && !app.isTest ? ui('run-branch-of', { scenario: scenarioTitle }) : scenarioTitle));
 
   async function toggle(): Promise<void> {
     open = !open;

@@ -5,7 +5,7 @@ import { byName, hasLeaders, leaderOf, list, number, type Entities } from '../..
 import { marksOf, type Mark } from '../../model/health';
 import { configurationsOf } from '../../model/quorums';
 import { isTest } from '../../model/test_run';
-import { ballotText, listText, termName, ui } from '../../i18n';
+import { ballotText, firstNames, listText, termName, ui } from '../../i18n';
 import { podsOf } from '../../model/objects';
 
 export type Health = 'up' | 'down' | 'paused';
@@ -146,7 +146,7 @@ export function cutViews(state: Entities): CutView[] {
     const majority = groups.reduce((a, b) => (weight(b) > weight(a) ? b : a));
     for (const group of groups) {
       if (group === majority) continue;
-      const name = label !== '' && groups.length === 2 ? label : [...group].sort(byName).slice(0, 4).join(', ') + (group.length > 4 ? ' …' : '');
+      const name = label !== '' && groups.length === 2 ? label : firstNames([...group].sort(byName));
       cuts.push({ id, minority: [...group], title: capitalize(ui('partition-cut-off', { label: name })) });
     }
   }

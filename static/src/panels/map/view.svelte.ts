@@ -14,6 +14,8 @@ import { chipsOf, faultMarkersOf } from './faults';
 
 /** From this many machines, the static layer is throttled like the panels. */
 const LARGE = 300;
+/** In a test, `memory` changes with every operation, and the map shows nothing of it. */
+const TEST_KINDS = HEALTH_KINDS.filter((kind) => kind !== 'memory');
 
 /** The map's state for a timeline and a size. Used by the dashboard and presenter mode. */
 export class MapView {
@@ -42,7 +44,7 @@ export class MapView {
     const { app } = this;
     void app.timeline;
     if (this.large) void (this.throttle?.stamp ?? app.beat);
-    else for (const kind of ['Pod', ...HEALTH_KINDS]) app.kind(kind);
+    else for (const kind of app.isTest ? TEST_KINDS : ['Pod', ...HEALTH_KINDS]) app.kind(kind);
     return untrack(() => nodeViews(app.timeline.state));
   });
 

@@ -33,6 +33,7 @@ A test's verdict in full, with the operations that prove it. Each operation link
     <p>{programText(status.phase === 'aborted' ? 'no-verdict' : 'verdict-pending')}</p>
   {:else}
     <p class="summary">{verdict.summary}</p>
+    {#if verdict.detail !== ''}<p class="detail">{verdict.detail}</p>{/if}
     {#if verdict.explanation !== ''}<p>{verdict.explanation}</p>{/if}
     {#if verdict.proof.length > 0}
       <ol aria-label={programText('proof')}>
@@ -55,7 +56,8 @@ A test's verdict in full, with the operations that prove it. Each operation link
 <style>
   .scroll { padding-block: 4px 8px; }
   p { padding: 2px var(--s-4); color: var(--ink-2); overflow-wrap: anywhere; }
-  .summary { color: var(--ink); font-weight: 600; white-space: pre-wrap; }
+  .summary { color: var(--ink); font-weight: 600; }
+  .detail { font: 400 var(--t-12)/1.5 var(--font-data); white-space: pre-wrap; }
   .mode { color: var(--ink-3); font-size: var(--t-12); }
   li { padding: 4px var(--s-4); }
   li:hover, .current { background: var(--surface-2); }

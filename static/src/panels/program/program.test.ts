@@ -110,6 +110,11 @@ describe('verdict', () => {
     [row('node-program', 'invalid', 'program-closed-stdout', { node: 'n0' }), 'error', 9],
   ])('$code', (verdict, status, seq) => expect(testVerdict([verdict])).toMatchObject({ status, seq }));
 
+  it('separates the end of stderr from the summary', () => {
+    const verdict = testVerdict([row('node-program', 'invalid', 'program-exited', { node: 'n0', detail: 'status 1\na\nb' })]);
+    expect(verdict).toMatchObject({ summary: 'The program on n0 exited with status 1', detail: 'a\nb' });
+  });
+
   it.each([
     ['G1a', /^Aborted read/],
     ['G-single-realtime', /^Read skew.* in real time\.$/],

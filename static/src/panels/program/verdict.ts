@@ -9,6 +9,8 @@ export interface TestVerdict {
   /** "error" if a program failed, as on the command line. */
   status: 'valid' | 'invalid' | 'unknown' | 'error';
   summary: string;
+  /** The lines that follow the summary, such as the end of stderr. */
+  detail: string;
   /** What the anomaly's name means, or "". */
   explanation: string;
   /** The entry at which the problem became visible, or null if there is no such moment. */
@@ -28,9 +30,11 @@ export function testVerdict(verdicts: readonly VerdictRow[]): TestVerdict | unde
   const anomaly = text(fields.anomaly);
   const status = check === 'node-program' ? 'error' : verdict === 'valid' || verdict === 'invalid' ? verdict : 'unknown';
   const proof = anomaly === '' ? [] : first.proof;
+  const [summary = '', ...detail] = (has('verdict', code) ? formatMessage('verdict', code, fields) : first.sentence).split('\n');
   return {
     status,
-    summary: has('verdict', code) ? formatMessage('verdict', code, fields) : first.sentence,
+    summary,
+    detail: detail.join('\n'),
     explanation: explainAnomaly(anomaly),
     seq: status === 'error' ? first.seq : (proof.at(-1) ?? null),
     node: text(fields.node),

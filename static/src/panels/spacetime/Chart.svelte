@@ -74,12 +74,18 @@ the cursor, and hovering highlights an entry's causes and effects.
     }
     const g = surface.fit(topCanvas);
     if (g === null) return;
-    const flying = messageLayer.dense ? [] : flyingAt(index, view, endUs());
+    const flying = messageLayer.dense ? [] : flyingAt(index, view, endUs(), timeline.live ? timeline.cursorSeq : timeline.headSeq);
     const selected = app.selection?.kind === 'slot' ? slotHighlight(index, view, seqsOfSlot) : target !== null ? highlightOf(index, view, target, false) : null;
     paintOverlay(g, colours, {
       view, top: TOP, height, flying, styles: index.styles, nowUs: timeline.nowUs, live: timeline.live,
       highlight: hovered === null ? null : highlightOf(index, view, hovered, true), selection: selected, hoverX: pointer?.x ?? null,
     });
+  });
+
+  // A paused run has no ticks that would continue the loading.
+  $effect(() => {
+    void app.beat;
+    untrack(() => indexLoaderOf(app).unfinished && !app.playing && retryCount++);
   });
 
   const endUs = (): number => (app.timeline.live ? app.timeline.nowUs : app.timeline.headUs);

@@ -1,6 +1,6 @@
 /** Converts a run's key events into time ranges of faults. It relies only on the events that begin and end a fault, not on fault names. */
 import type { Fields, Landmark } from '../../history/types';
-import { has, type Section, ui, formatMessage } from '../../i18n';
+import { firstNames, has, type Section, ui, formatMessage } from '../../i18n';
 import { list, number, text } from '../../model/state';
 
 export interface Band {
@@ -110,7 +110,7 @@ function minority(fields: Fields): string[] {
 function partitionTitle(fields: Fields): string {
   const label = text(fields.label);
   const minor = minority(fields);
-  const name = label !== '' ? label : minor.slice(0, 4).join(', ');
+  const name = label !== '' ? label : firstNames(minor);
   return ui('band-network-partitioned', { name });
 }
 

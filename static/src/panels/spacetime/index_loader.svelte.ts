@@ -16,6 +16,8 @@ export class IndexLoader {
   /** What the visible range still lacks, for the diagram's status text. */
   missing: FetchPlan = { state: 'complete' };
   fetching = $state(false);
+  /** The last call of `fetchMissing` was skipped or found a gap, so it must be repeated even if nothing else changes. */
+  unfinished = false;
   #head = -1;
   #requestedMs = new Map<number, number>();
   #checkedMs = 0;
@@ -36,9 +38,11 @@ export class IndexLoader {
 
   /** Fetch the next missing range, at most four times a second. */
   fetchMissing(span: Span, nowMs: number): void {
+    this.unfinished = true;
     if (nowMs - this.#checkedMs < 250 || this.fetching || this.timeline.loading) return;
     this.#checkedMs = nowMs;
     this.missing = planFetch(span, this.index.covered(), this.#knownTimes());
+    this.unfinished = this.missing.state === 'fetch';
     if (this.missing.state !== 'fetch') return;
     const { from, to } = this.missing;
     if (nowMs - (this.#requestedMs.get(to) ?? -Infinity) < RETRY_MS) return;

@@ -82,9 +82,13 @@ export function arrowsWithin(index: EntryIndex, view: View, fromUs: number, toUs
   return arrows;
 }
 
-/** Return the arrows of messages in flight, drawn up to their current positions. */
-export function flyingAt(index: EntryIndex, view: View, nowUs: number): Arrow[] {
+/**
+ * Return the arrows of messages in flight, drawn up to their current positions. If entries between a message and `lastSeq` are not indexed,
+ * it may have arrived among them, so its arrow ends where it was due.
+ */
+export function flyingAt(index: EntryIndex, view: View, nowUs: number, lastSeq = -1): Arrow[] {
   const arrows: Arrow[] = [];
+  const beforeGaps = index.covered().filter(({ last }) => last < lastSeq);
   for (const position of index.open) {
     const chunk = index.chunkOf(position);
     if (chunk === undefined) continue;
@@ -95,7 +99,8 @@ export function flyingAt(index: EntryIndex, view: View, nowUs: number): Arrow[] 
     const whole = chunk.scheduledUs[i]! - chunk.sentUs[i]!;
     const share = whole <= 0 ? 1 : Math.min(1, (nowUs - chunk.sentUs[i]!) / whole);
     arrow.y1 = arrow.y0 + (arrow.y1 - arrow.y0) * share;
-    arrow.x1 = view.scale.toX(nowUs);
+    const range = beforeGaps.find(({ first, last }) => first <= chunk.sentSeq[i]! && chunk.sentSeq[i]! <= last);
+    arrow.x1 = view.scale.toX(range === undefined ? nowUs : Math.min(nowUs, Math.max(range.toUs, chunk.scheduledUs[i]!)));
     if (arrow.x1 >= 0) arrows.push(arrow);
   }
   return arrows;

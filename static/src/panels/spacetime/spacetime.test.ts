@@ -114,6 +114,12 @@ describe('the scene', () => {
     expect(countWithin(index, 0, 9 * S)).toBeGreaterThan(arrowsWithin(index, beats, 0, 9 * S).length);
   });
 
+  it('does not extend a message over entries that are not loaded', () => {
+    const rightEdge = (lastSeq: number) => Math.max(...flyingAt(index, view, 60 * S, lastSeq).map(({ x1 }) => x1));
+    expect(rightEdge(index.covered()[0]!.last)).toBe(view.scale.toX(60 * S));
+    expect(rightEdge(Infinity)).toBeLessThan(view.scale.toX(20 * S));
+  });
+
   it('draws in-flight messages up to their current position', () => {
     const [flight] = flyingAt(index, view, 9 * S);
     expect(flight).toBeDefined();
