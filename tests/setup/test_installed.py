@@ -166,3 +166,13 @@ def test_protocol_plugin_runs(installed, home):
         "simulate two-phase.yaml --plugin two_phase.py --commands two-phase.jsonl --until-event outcome-saved"
     )
     run(installed / "synod", *arguments.split(), cwd=home, env=environment(home))
+
+
+@pytest.mark.parametrize("installed", ["wheel"], indirect=True)
+def test_starter_node_passes_a_search(installed, home):
+    options = {"cwd": home, "env": environment(home)}
+    run(installed / "synod", "init", "--language", "javascript", **options)
+    assert "  synod test -w echo --bin ./node.py" in run(installed / "synod", "init", **options)
+    search = ["-w", "echo", "--node-count", "1", "--time-limit", "2", "--seeds", "2", "--workers", "1"]
+    output = run(installed / "synod", "test", *search, "--bin", installed / "python", "node.py", **options)
+    assert "No anomalies in 2 seeds" in output

@@ -4,15 +4,18 @@ const { Node } = require("./synod_node.cjs");
 const node = new Node();
 const variant = process.argv[2];
 let elements = new Set();
+let added = [];
 let recent = [];
 
 node.on("init", async () => {
-  elements = new Set(await node.disk.read("elements", []));
+  added = await node.disk.read("added", []);
+  elements = new Set(added);
 });
 node.on("add", async (request) => {
-  elements.add(request.element);
+  added.push(request.element);
+  if (variant !== "memory") await node.disk.write("added", added);
+  elements.add(request.element); // Only now, or a crash could undo what a client has read.
   recent.push(request.element);
-  if (variant !== "memory") await node.disk.write("elements", elements);
   node.reply(request);
 });
 node.on("read", (request) => node.reply(request, { value: elements }));
