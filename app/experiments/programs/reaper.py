@@ -14,8 +14,6 @@ import sys
 from contextlib import suppress
 from functools import cache
 
-import psutil
-
 MARKER = "SYNOD_TEST_ID"
 
 
@@ -64,6 +62,8 @@ def signal_group(group: int, name: str) -> None:
 
 
 def _main(marker: str) -> None:
+    import psutil  # Every worker imports this module, but only the reaper needs psutil.
+
     groups: set[int] = set()
     for number in map(int, sys.stdin):
         groups = groups | {number} if number > 0 else groups - {-number}
