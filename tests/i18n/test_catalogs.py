@@ -77,7 +77,7 @@ def test_translations_use_the_same_arguments(language):
     assert wrong == []
 
 
-@pytest.mark.parametrize("protocol", ["raft", "external"])
+@pytest.mark.parametrize("protocol", ["raft", "external", "plugin"])
 def test_protocol_overrides_replace_existing_messages(protocol):
     assert {
         name for name in sections()[protocol] if not name.startswith("name-") and not has_message(name)

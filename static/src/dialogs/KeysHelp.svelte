@@ -51,7 +51,7 @@ Lists all shortcuts by group, with a toggle to disable them.
       {/if}
     {/each}
   </div>
-  <div class="foot"><label><input type="checkbox" checked={keys.on} onchange={(event) => keys.setEnabled(event.currentTarget.checked)} />{ui('keys-switch')}</label>{#if !keys.inTest}<button class="btn" onclick={startTour}>{ui('tour-take')}</button>{/if}</div>
+  <div class="foot"><label><input type="checkbox" checked={keys.on} onchange={(event) => keys.setEnabled(event.currentTarget.checked)} />{ui('keys-switch')}</label>{#if !keys.inNeutral}<button class="btn" onclick={startTour}>{ui('tour-take')}</button>{/if}</div>
 </Dialog>
 
 <style>

@@ -1,3 +1,4 @@
+import { isPlugin } from './neutral';
 import { hasLeaders, nodesOf, type Entities } from './state';
 import { isTest } from './test_run';
 
@@ -90,6 +91,8 @@ export const stepOf = (kind: string): Step | undefined => STEPS[kind];
 /** Return the message families that this cluster can send. */
 export function familiesOf(state: Entities): ReadonlySet<Family> {
   if (isTest(state)) return new Set(['program', 'client']);
+  // The legend's names describe the built-in protocols.
+  if (isPlugin(state)) return new Set();
   const has = (role: string) => nodesOf(state, role).length > 0;
   const absent = new Set<Family>(['program']);
   if (!has('client')) absent.add('client');

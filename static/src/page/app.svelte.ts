@@ -11,7 +11,7 @@ import { stallText } from './stall';
 import { Toasts, type SendOptions } from './toasts.svelte';
 import { batch } from '../wire/batch';
 import { inLanguage } from '../model/questions';
-import { protocolOf } from '../model/state';
+import { isNeutral, termsOf } from '../model/neutral';
 import { hasEnded, isTest } from '../model/test_run';
 import { useProtocolTerms, ui, formatMessage } from '../i18n';
 import { parseRoute } from './address';
@@ -124,7 +124,9 @@ export class AppState {
   /** The run is a read-only recording. */
   stored = $derived(this.embedded || this.meta?.state === 'stored');
 
-  /** The run is a test of node programs. It has one layout, and no consensus or Kubernetes views. */
+  /** The run is a test or uses a plugin's protocol. It has one layout, and no consensus or Kubernetes views. */
+  isNeutral = $state(false);
+  /** The run is a test of node programs. */
   isTest = $state(false);
   /** The test has ended, so it can only be rewound. */
   testEnded = $state(false);
@@ -304,8 +306,9 @@ export class AppState {
     const loaded = timeline.ready && !this.#seekingToPosition && !this.#joining;
     if (timeline.revision === this.#seenRevision && loaded === this.loaded) return;
     this.#seenRevision = timeline.revision;
-    useProtocolTerms(protocolOf(timeline.state));
+    useProtocolTerms(termsOf(timeline.state));
     this.isTest ||= isTest(timeline.state);
+    this.isNeutral ||= isNeutral(timeline.state);
     this.testEnded = this.isTest && hasEnded(timeline.state, timeline.landmarks);
     this.tick++;
     ({ nowUs: this.nowUs, live: this.live, playing: this.playing, speed: this.speed } = timeline);
@@ -349,6 +352,7 @@ export class AppState {
     this.toasts.clearActions();
     this.historyLoaded = this.testEnded = false;
     this.isTest = isTest(timeline.state);
+    this.isNeutral = isNeutral(timeline.state);
     this.condition = { rebuilding: null, waiting: '' };
     this.#versions = {};
     this.#kindsSeen.clear();

@@ -13,6 +13,8 @@ export interface KeyBinding {
   when?: () => boolean;
   /** The shortcut does not exist in a test of node programs. */
   notInTests?: boolean;
+  /** Neither a test nor a run of a plugin's protocol has this shortcut. */
+  notInNeutral?: boolean;
   /** Takes priority over other bindings of the same key. */
   first?: boolean;
   /** The key's display name in the help dialog, if `key` is not readable. */
@@ -26,12 +28,13 @@ const BUFFER_MAX_AGE_MS = 10_000;
 class Keys {
   #all = $state.raw<readonly KeyBinding[]>([]);
   inTest = $state(false);
+  inNeutral = $state(false);
   on = $state(localStore.get(ENABLED_KEY) !== 'off');
   #loading = true;
   #buffered: KeyboardEvent[] = [];
 
   get bindings(): readonly KeyBinding[] {
-    return this.inTest ? this.#all.filter((binding) => !binding.notInTests) : this.#all;
+    return this.inNeutral ? this.#all.filter((binding) => !binding.notInNeutral && !(this.inTest && binding.notInTests)) : this.#all;
   }
 
   add(bindings: readonly KeyBinding[]): () => void {

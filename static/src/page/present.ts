@@ -24,9 +24,9 @@ function toggleChartPicker(app: AppState): void {
 /** Return the global shortcuts. Panels register their own. */
 export function pageKeys(app: AppState): KeyBinding[] {
   return [
-    { key: 'f', label: 'present', group: 'view', notInTests: true, run: () => setPresenterMode(app, app.view !== 'present') },
+    { key: 'f', label: 'present', group: 'view', notInNeutral: true, run: () => setPresenterMode(app, app.view !== 'present') },
     { key: 'Escape', label: 'leave-present', group: 'view', run: () => setPresenterMode(app, false), when: () => app.view === 'present' },
-    { key: 'y', label: 'charts-choose', group: 'view', notInTests: true, run: () => toggleChartPicker(app) },
+    { key: 'y', label: 'charts-choose', group: 'view', notInNeutral: true, run: () => toggleChartPicker(app) },
     { key: 't', label: 'key-theme', group: 'view', run: () => toggleTheme(app) },
     { key: 'z', label: 'undo', group: 'cluster', run: () => void app.toasts.undo() },
   ];

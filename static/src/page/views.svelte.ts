@@ -16,7 +16,9 @@ export interface View {
   /** The heading of the group of tabs that starts with this view. */
   group?: string;
   component: Component | Lazy;
-  /** The component in a test of node programs. Without one, a test does not have this view. */
+  /** The view says nothing about consensus or Kubernetes, so every run has it. */
+  neutral?: boolean;
+  /** The component that replaces this view in a test of node programs. */
   inTests?: Component | Lazy;
 }
 
@@ -31,8 +33,10 @@ export function registerViews(region: Region, views: readonly View[]): void {
 
 export const viewsOf = (region: Region): readonly View[] => registry[region];
 
+const hasView = (app: AppState, view: View): boolean => !app.isNeutral || view.neutral === true || (app.isTest && view.inTests !== undefined);
+
 /** Return the views that the open run has. */
-export const availableViews = (app: AppState, region: Region): readonly View[] => viewsOf(region).filter((view) => !app.isTest || view.inTests !== undefined);
+export const availableViews = (app: AppState, region: Region): readonly View[] => viewsOf(region).filter((view) => hasView(app, view));
 
 export const componentOf = (app: AppState, view: View): Component | Lazy => (app.isTest && view.inTests) || view.component;
 
@@ -44,7 +48,7 @@ export function currentView(app: AppState, region: Region): View {
 
 /** Show a view and record it in the URL. From the overview, this opens all panels. */
 export function showView(app: AppState, region: Region, id: string): void {
-  const switchesLayout = app.layout === 'overview' && app.view === 'dash' && !app.isTest;
+  const switchesLayout = app.layout === 'overview' && app.view === 'dash' && !app.isNeutral;
   if (switchesLayout) setLayout(app, 'panels');
   app[region] = id;
   const defaultId = (of: Region) => viewsOf(of)[0]!.id;
@@ -60,7 +64,9 @@ export function viewKeys(app: AppState): KeyBinding[] {
       get label() {
         return ui('key-view', { view: view.label });
       },
-      notInTests: view.inTests === undefined,
+      get notInNeutral() {
+        return !hasView(app, view);
+      },
       group: 'view' as const,
       run: () => showView(app, region, view.id),
     })),

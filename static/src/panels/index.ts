@@ -49,17 +49,21 @@ export const PANELS: Panels = {
 /** The panels in a test of node programs. */
 export const TEST_PANELS: Panels = { ...PANELS, tasks: undefined, log: Inputs, properties: Statistics };
 
+/** The panels in a run of a plugin's protocol. */
+export const PLUGIN_PANELS: Panels = { ...PANELS, tasks: undefined, log: undefined, properties: undefined };
+
 /** The metric charts, shown beside the main view once one is selected. */
 export const CURVES = new Lazy(() => import('./curves/Curves.svelte'));
 
-/** The views that a test of node programs has unchanged. */
-const TEST_VIEWS = ['map', 'spacetime', 'events', 'faults'];
+/** The views that every run has. */
+const NEUTRAL_VIEWS = ['map', 'spacetime', 'events', 'faults'];
 
 /** Define a view. Its label is the `view-<id>` message, looked up on access. */
 const view = (id: string, component: View['component'], group?: 'consensus' | 'kubernetes'): View => ({
   id,
   component,
-  inTests: id === 'checks' ? Result : TEST_VIEWS.includes(id) ? component : undefined,
+  neutral: NEUTRAL_VIEWS.includes(id),
+  inTests: id === 'checks' ? Result : undefined,
   get label() {
     return ui(`view-${id}`);
   },

@@ -111,8 +111,8 @@ A read-only view of one run with its caption and a time bar, for embedding in an
 <main class="embed">
   <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view.region ?? view.label}>
     {#if app.loaded && app.failure === null}
-      <LazyView of={params?.view === 'overview' && !app.isTest ? Cluster : view.component} />
-      {#if curves.visible && !app.isTest}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
+      <LazyView of={params?.view === 'overview' && !app.isNeutral ? Cluster : view.component} />
+      {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
       {#if behind}<div class="loading"><Waiting /></div>{/if}
     {:else}

@@ -97,7 +97,7 @@ The root component. It opens the run in the URL, runs the animation loop and han
     if (loaded) afterPaint(() => void preloadAll());
   });
 
-  const loading = $derived(app.failure === null && (!loaded || app.connection === 'connecting' || (app.view === 'present' && !app.isTest && presenter.component === undefined)));
+  const loading = $derived(app.failure === null && (!loaded || app.connection === 'connecting' || (app.view === 'present' && !app.isNeutral && presenter.component === undefined)));
   $effect(() => {
     const isLoading = loading;
     // Wait until the components that bind keys are mounted.
@@ -115,16 +115,17 @@ The root component. It opens the run in the URL, runs the animation loop and han
 
   $effect(() => {
     document.documentElement.dataset.theme = app.theme;
-    document.documentElement.dataset.view = app.isTest ? 'dash' : app.view;
+    document.documentElement.dataset.view = app.isNeutral ? 'dash' : app.view;
     keys.inTest = app.isTest;
+    keys.inNeutral = app.isNeutral;
   });
 </script>
 
 <svelte:window onclick={blurClickedButton} onpopstate={onPopState} onkeydown={(event) => keys.handle(event)} />
 
-{#if app.view === 'present' && !app.isTest}
+{#if app.view === 'present' && !app.isNeutral}
   {#if app.loaded}<LazyView of={presenter} />{:else}<Waiting />{/if}
-{:else if app.layout === 'overview' && !app.isTest}
+{:else if app.layout === 'overview' && !app.isNeutral}
   {#if inLesson}<Lesson />{:else}<Overview />{/if}
 {:else}
   <Shell />

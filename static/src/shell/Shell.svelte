@@ -4,7 +4,7 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { CURVES, PANELS, SIDE_VIEWS, TEST_PANELS } from '../panels';
+  import { CURVES, PANELS, PLUGIN_PANELS, SIDE_VIEWS, TEST_PANELS } from '../panels';
   import Violation from '../panels/checks/Violation.svelte';
   import Verdict from '../panels/program/Verdict.svelte';
   import { mapKeys } from '../panels/map/keys';
@@ -23,16 +23,16 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
 
   const app = useApp();
   /** In the compact layout, the side and bottom panels share one row of tabs. */
-  type Tab = { id: string; label: string; side?: string; panel: string; notInTests?: boolean };
+  type Tab = { id: string; label: string; side?: string; panel: string; notInNeutral?: boolean };
   const PANEL_TABS: Tab[] = [
-    { id: 'tasks', label: ui('tasks-title'), panel: 'panel-tasks', notInTests: true },
+    { id: 'tasks', label: ui('tasks-title'), panel: 'panel-tasks', notInNeutral: true },
     { id: 'inspector', label: ui('inspector-title'), panel: 'panel-inspector' },
   ];
   const tabs: Tab[] = $derived([
     ...availableViews(app, 'side').map(({ id, label }) => ({ id: `side-${id}`, label, side: id, panel: 'region-side' })),
-    ...PANEL_TABS.filter(({ notInTests }) => !(notInTests && app.isTest)),
+    ...PANEL_TABS.filter(({ notInNeutral }) => !(notInNeutral && app.isNeutral)),
   ]);
-  const panels = $derived(app.isTest ? TEST_PANELS : PANELS);
+  const panels = $derived(app.isTest ? TEST_PANELS : app.isNeutral ? PLUGIN_PANELS : PANELS);
 
   let lowerPanel = $state<'side' | 'tasks' | 'inspector'>('side');
   const tab = $derived(lowerPanel === 'side' ? `side-${currentView(app, 'side').id}` : lowerPanel);
@@ -56,7 +56,7 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
     shown: `Shift ${SIDE_VIEWS.length + at + 1}`,
     label: ui('key-view', { view: place.label }),
     group: 'view' as const,
-    notInTests: place.notInTests,
+    notInNeutral: place.notInNeutral,
     run: () => {
       if (place.id === 'inspector') app.inspectorOpen = true;
       selectTab(place);
@@ -72,7 +72,7 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
   });
 
   $effect(() => {
-    if (app.isTest && lowerPanel === 'tasks') lowerPanel = 'side';
+    if (app.isNeutral && lowerPanel === 'tasks') lowerPanel = 'side';
   });
 
   const recording = $derived(app.stored && app.loaded);
@@ -87,7 +87,7 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
   }
 </script>
 
-<div class="dash" class:test={app.isTest} class:lost class:banded={lost || app.stallReason !== '' || recording} class:wide-events={!app.inspectorOpen} data-tab={lowerPanel}>
+<div class="dash" class:test={app.isTest} class:plugin={panels === PLUGIN_PANELS} class:lost class:banded={lost || app.stallReason !== '' || recording} class:wide-events={!app.inspectorOpen} data-tab={lowerPanel}>
   <header class="r-header"><h1 class="sr">Synod</h1><Header /></header>
   {#if lost}<Disconnected />{:else if app.stallReason !== ''}<p class="standstill" role="status"><Icon name="warning" size={14} />{app.stallReason}</p>{:else if recording}<Recording />{/if}
   <main>
@@ -97,7 +97,7 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
         {#if app.isTest}
           <Verdict />
         {:else}
-          {#if curves.visible}<LazyView of={CURVES} />{/if}
+          {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} />{/if}
           <Violation />
         {/if}
         <Caption />
@@ -107,7 +107,7 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
       <Toasts />
     </section>
     {#if panels.tasks}<section class="r-tasks" aria-label={ui('tasks-title')} id="panel-tasks">{#if app.loaded}<panels.tasks />{/if}</section>{/if}
-    <section class="r-log" aria-label={ui('log-title')}>{#if app.loaded && panels.log}<panels.log />{/if}</section>
+    {#if panels.log}<section class="r-log" aria-label={ui('log-title')}>{#if app.loaded}<panels.log />{/if}</section>{/if}
     <div class="r-tabs" role="tablist" aria-label={ui('more-panels')}>
       {#each tabs as entry (entry.id)}
         {@const { id, label, panel } = entry}
@@ -118,7 +118,7 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
     <section class="r-events" aria-label={sideView.region ?? sideView.label} id="region-side">{#if app.loaded}<LazyView of={componentOf(app, sideView)} />{/if}</section>
     <section class="r-inspector" aria-label={ui('inspector-title')} id="panel-inspector">{#if app.loaded && PANELS.inspector}<PANELS.inspector />{/if}</section>
   </main>
-  <section class="r-properties" aria-label={ui('properties-title')}>{#if app.loaded && panels.properties}<panels.properties />{/if}</section>
+  {#if panels.properties}<section class="r-properties" aria-label={ui('properties-title')}>{#if app.loaded}<panels.properties />{/if}</section>{/if}
   <footer class="r-transport">{#if app.loaded}<Transport />{/if}</footer>
 </div>
 
@@ -193,6 +193,19 @@ The dashboard's grid of regions. It is designed for 1440 x 900 and switches to a
   }
   @media (min-width: 1024px) and (max-width: 1279px), (min-width: 1024px) and (max-height: 779px) {
     .test.dash main { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); grid-template-rows: minmax(0, 1fr) 36px minmax(0, 1fr); }
+  }
+  /* A plugin's protocol has no tasks, log or properties. */
+  @media (min-width: 1280px) and (min-height: 780px) {
+    .plugin { grid-template-rows: calc(52px * var(--zoom)) minmax(0, 1fr) calc(104px * var(--zoom)); }
+    .plugin main { grid-template: "map events inspector" minmax(0, 1fr) / minmax(0, 5fr) minmax(0, 3fr) calc(276px * var(--zoom)); }
+    .plugin.wide-events main { grid-template-areas: "map events events"; }
+  }
+  @media (min-width: 1024px) and (max-width: 1279px), (min-width: 1024px) and (max-height: 779px) {
+    .plugin { grid-template-rows: 48px minmax(0, 1fr) 100px; }
+    .plugin.dash main { grid-template-rows: 36px minmax(0, 1fr); grid-template-areas: "map tabs" "map panel"; }
+  }
+  @media (max-width: 1023px) {
+    .plugin.dash main { grid-template-rows: 480px 40px 360px; grid-template-areas: "map" "tabs" "panel"; }
   }
   /* Hide shortcut hints on touch devices. */
   @media (pointer: coarse), (max-width: 700px) { .dash :global(:is(kbd, .hints)) { display: none; } }

@@ -44,7 +44,7 @@ A short tour for the first visit to all panels. It is not modal: the page keeps 
   // Wait for the first render, because the tour measures the page.
   let hasStarted = false;
   $effect(() => {
-    if (hasStarted || !app.loaded || app.isTest || app.layout !== 'panels' || app.panel !== 'map') return;
+    if (hasStarted || !app.loaded || app.isNeutral || app.layout !== 'panels' || app.panel !== 'map') return;
     hasStarted = true;
     setTimeout(() => tour.startIfFirstVisit(), START_DELAY_MS);
   });
@@ -52,7 +52,7 @@ A short tour for the first visit to all panels. It is not modal: the page keeps 
   onMount(() => keys.add([{ key: 'Escape', label: 'tour-end', group: 'view', run: () => tour.end(), when: () => tour.stopIndex !== null }]));
 </script>
 
-{#if stop !== undefined && position !== null && regionRect !== null && app.view === 'dash' && app.layout === 'panels' && app.failure === null && !app.isTest}
+{#if stop !== undefined && position !== null && regionRect !== null && app.view === 'dash' && app.layout === 'panels' && app.failure === null && !app.isNeutral}
   <div class="frame" style:left="{regionRect.left}px" style:top="{regionRect.top}px" style:width="{regionRect.width}px" style:height="{regionRect.height}px"></div>
   <section class="card" aria-label={ui('tour')} style:left="{position.left}px" style:top="{position.top}px" bind:clientWidth={width} bind:clientHeight={height}>
     <p aria-live="polite">{ui(`tour-${stop.code}`)}</p>

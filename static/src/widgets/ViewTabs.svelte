@@ -39,7 +39,7 @@ The tabs of a region that several views share. Each view puts them at the start 
 <div class="views" role="tablist" aria-label={ui(`views-${region}`)} bind:this={root}>
   {#each views as view (view.id)}
     <button role="tab" id="view-{region}-{view.id}" aria-selected={view === current} aria-controls="region-{region}" tabindex={view === current ? 0 : -1}
-      data-group={app.isTest ? undefined : view.group} title="{view.label} ({viewShortcut(region, view)})" onclick={() => showView(app, region, view.id)} onkeydown={onKeyDown}>{view.label}</button>
+      data-group={app.isNeutral ? undefined : view.group} title="{view.label} ({viewShortcut(region, view)})" onclick={() => showView(app, region, view.id)} onkeydown={onKeyDown}>{view.label}</button>
   {/each}
 </div>
 

@@ -27,7 +27,7 @@ program-messages-about = 节点和服务之间的消息数除以操作数。
 program-per-operation = 条/操作
 
 program-inputs = 收到的消息
-program-with-stderr = 仅含 stderr
+program-with-stderr = 有 stderr 输出
 program-node-filter = 接收节点
 program-all-nodes = 所有节点
 program-earlier = 显示更早的消息

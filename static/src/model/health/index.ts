@@ -6,7 +6,7 @@
  */
 import { hasLeaders, isFullyConnected, memoizeByKinds, nodesOf, text, type Entities } from '../state';
 import { configurationsOf } from '../quorums';
-import { isTest } from '../test_run';
+import { isNeutral } from '../neutral';
 import { linksOf } from './links';
 import { Replicas } from './replicas';
 import { bitCount, fatalSets } from './tolerance';
@@ -69,11 +69,11 @@ function statusOf(state: Entities, health: Omit<Health, 'status'>, clients: numb
   return health.toleratesAtMost < members.length - Math.max(q1, q2) || health.cutOffClients.length > 0 ? 'reduced' : 'healthy';
 }
 
-/** A test of node programs has no members, because their protocol and its quorums are unknown. */
+/** A neutral run has no members, because its protocol and its quorums are unknown. */
 const NO_MEMBERS: Health = { status: 'healthy', leader: '', members: [], voters: [], needed: 0, problems: {}, tolerates: 0, toleratesAtMost: 0, fatal: [], degradedBy: [], cutOffClients: [] };
 
 export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS, (state) => {
-  if (isTest(state)) return NO_MEMBERS;
+  if (isNeutral(state)) return NO_MEMBERS;
   const replicas = new Replicas(state);
   const { members, q1, q2, links } = replicas;
   const reportedLeader = text(state.get('tally', 'leadership')?.leader);
@@ -99,20 +99,20 @@ export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS
 /** Return the failures that are safe, or minus the number of missing voters. */
 export const mayFail = ({ tolerates, toleratesAtMost }: Health): number => Math.min(toleratesAtMost, Math.max(0, tolerates));
 
-/** A machine's state in one word. "cut": it runs, and is connected to none of the voters or, in a test, to no other node. */
+/** A machine's state in one word. "cut": it runs, and is connected to none of the voters or, in a neutral run, to no other node. */
 export type Mark = '' | 'down' | 'paused' | 'cut';
 
 /** Return a function that gives the mark of any machine. */
 export function marksOf(cluster: Entities): (node: string) => Mark {
-  const inTest = isTest(cluster);
-  const voters = inTest ? nodesOf(cluster, 'storage') : healthOf(cluster).voters;
+  const neutral = isNeutral(cluster);
+  const voters = neutral ? nodesOf(cluster, 'storage') : healthOf(cluster).voters;
   const { connected } = linksOf(cluster);
   const nobodyIsCut = voters.length === 0 || (isFullyConnected(cluster) && cluster.kind('fault').size === 0 && !cluster.get('network', 'network')?.loss_ppm);
   return (node) => {
     const state = cluster.get('node', node)?.state;
     if (state === 'down' || state === 'paused') return state;
     if (nobodyIsCut) return '';
-    const peers = inTest && voters.length > 1 ? voters.filter((voter) => voter !== node) : voters;
+    const peers = neutral && voters.length > 1 ? voters.filter((voter) => voter !== node) : voters;
     return peers.some((peer) => connected(node, peer)) ? '' : 'cut';
   };
 }

@@ -30,7 +30,7 @@ The status line: any outage and its cause, then the latest key event, with keybo
   });
   const captionParts = $derived(mark === undefined ? [] : captionOf(mark));
   const status = $derived(currentStatus(app).line);
-  const reason = $derived(status === undefined && !app.isTest ? reasonOfMark(mark) : '');
+  const reason = $derived(status === undefined && !app.isNeutral ? reasonOfMark(mark) : '');
 </script>
 
 {#if course.lesson !== null && !demoPlayer.running}

@@ -49,7 +49,7 @@ The fault palette: active faults with buttons to end them, available faults with
     <ul>
       {#each active as one (one.key)}
         <li class="acting" onpointerenter={() => highlight(one, true)} onpointerleave={() => highlight(one, false)}>
-          <div>{#if one.about}{@const { kind, id } = one.about}<button class="about" onclick={() => app.select(kind, id)}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isTest}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
+          <div>{#if one.about}{@const { kind, id } = one.about}<button class="about" onclick={() => app.select(kind, id)}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isNeutral}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
             <p>{[one.detail, one.sinceUs > 0 ? ui('since', { at: instantText(one.sinceUs) }) : ''].filter(Boolean).join(', ')}</p></div>
           <button class="btn" disabled={!app.canAct} aria-label={ui('end-of', { title: one.title })} onclick={() => end(one)}>{ui('fault-end')}</button>
         </li>
@@ -67,12 +67,12 @@ The fault palette: active faults with buttons to end them, available faults with
           <li class:open={open?.name === fault.name}>
             <button class="row" aria-expanded={open?.name === fault.name} onclick={() => toggle(fault.name)}>
               <i style:background="var(--{fault.band}, var(--bad))"></i><span>{faultTitle(fault.name)}</span>
-              {#if fault.model !== 'inside' && !app.isTest}<span class="tag {fault.model === 'outside' ? 'out' : ''}" title={ui(`fault-${fault.model}-why`)}>{ui(`fault-${fault.model}`)}</span>{/if}
+              {#if fault.model !== 'inside' && !app.isNeutral}<span class="tag {fault.model === 'outside' ? 'out' : ''}" title={ui(`fault-${fault.model}-why`)}>{ui(`fault-${fault.model}`)}</span>{/if}
             </button>
             {#if open?.name === fault.name}
               <div class="body" {@attach scrollIntoView}>
                 {#key open}<FaultForm {fault} target={open.target} />{/key}
-                {#if !app.isTest}<p class="model">{ui(`fault-${fault.model}-why`)}</p>{/if}
+                {#if !app.isNeutral}<p class="model">{ui(`fault-${fault.model}-why`)}</p>{/if}
               </div>
             {/if}
           </li>

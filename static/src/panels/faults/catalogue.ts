@@ -1,5 +1,6 @@
 /** The faults as the server declares them: their begin and end commands, their forms, and whether they are within the fault model. */
 import { list, nodesOf, number, record, text, byName, type Entities, type Fields } from '../../model/state';
+import { isPlugin } from '../../model/neutral';
 import { isTest } from '../../model/test_run';
 import { FAULTS, type FaultInfo as Known, type FormField } from '../../contract/faults.gen';
 import type { Command } from '../../wire/socket';
@@ -27,6 +28,7 @@ const NODES_MIN: Readonly<Record<string, number>> = { bridge: 3, ring: 4 };
 
 /** Return the faults that the run accepts. In a test, only the programs' nodes and disks can fail. */
 export function faultsOf(state: Entities): readonly FaultInfo[] {
+  if (isPlugin(state)) return FAULTS.filter(({ name }) => name !== 'majority');
   if (!isTest(state)) return FAULTS;
   const nodes = nodesOf(state, 'storage').length;
   const onPrograms = (field: FormField): FormField => (field.kind === 'node' ? { ...field, kind: 'storage' } : field);

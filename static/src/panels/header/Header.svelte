@@ -43,6 +43,8 @@ The header: the leader, health, rates and pending tasks, with the connection sta
     {#if test.mode !== 'unknown'}<div data-stat="mode" title={formatMessage('program', `mode-${test.mode}-about`)}><dt>{formatMessage('program', 'mode')}</dt><dd>{formatMessage('program', `mode-${test.mode}`)}</dd></div>{/if}
     <div data-stat="nodes"><dt>{formatMessage('program', 'nodes-up')}</dt><dd>{test.up}<i>/{test.all}</i></dd></div>
     <div data-stat="workload"><dt>{formatMessage('program', 'workload')}</dt><dd>{test.workload}</dd></div>
+  </dl>{:else if app.loaded && app.isNeutral}<dl class="stats">
+    <div data-stat="nodes"><dt>{formatMessage('program', 'nodes-up')}</dt><dd>{test.up}<i>/{test.all}</i></dd></div>
   </dl>{:else if app.loaded}<dl class="stats">
     {#if metrics.leaderless}
       <div data-stat="decision"><dt>{ui('stat-decision')}</dt><dd>{metrics.leaderless.decided || ui('stat-undecided')}</dd></div>
@@ -63,13 +65,13 @@ The header: the leader, health, rates and pending tasks, with the connection sta
     {#if metrics.compute.all > 0}<button class="ib hide-s" aria-label={ui('submit-work')} title="{ui('submit-work')} (N)" onclick={() => dialogs.open('submit')}><Icon name="plus" /></button>{/if}
     <nav>
       <button class="ib hide-xs" disabled={offline} title="{ui('lessons')} (E)" onclick={() => dialogs.open('lessons')}>{ui('nav-learn')}</button>
-      {#if !app.isTest}<button class="ib hide-xs" title="{ui('present')} (F)" onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>{/if}
+      {#if !app.isNeutral}<button class="ib hide-xs" title="{ui('present')} (F)" onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>{/if}
       <button class="ib hide-xs" disabled={offline} title="{ui('runs')} (G)" onclick={() => dialogs.open('runs')}>{ui('runs')}</button>
       {#if app.access?.in_class}<button class="ib hide-xs" onclick={() => openClass(app)}>{ui('class')}</button>{/if}
-      {#if !app.isTest}<button class="ib labelled" onclick={() => chooseLayout(app, 'overview')}>{ui('nav-overview')}</button>{/if}
+      {#if !app.isNeutral}<button class="ib labelled" onclick={() => chooseLayout(app, 'overview')}>{ui('nav-overview')}</button>{/if}
       <button class="ib labelled hide-xs" disabled={offline} title={ui('share')} onclick={() => dialogs.open('share')}>{ui('nav-share')}</button>
     </nav>
-    {#if !app.isTest}<button class="ib only-xs" aria-label={ui('present')} onclick={() => setPresenterMode(app, true)}><Icon name="present" /></button>{/if}
+    {#if !app.isNeutral}<button class="ib only-xs" aria-label={ui('present')} onclick={() => setPresenterMode(app, true)}><Icon name="present" /></button>{/if}
     <button class="ib" aria-label={ui(app.theme === 'dark' ? 'theme-light' : 'theme-dark')} title="{ui(app.theme === 'dark' ? 'theme-light' : 'theme-dark')} (T)" onclick={() => toggleTheme(app)}><Icon name="theme" /></button>
     <button class="ib" lang={otherLanguage} aria-label={LANGUAGES[otherLanguage]} title={LANGUAGES[otherLanguage]} onclick={() => switchLanguage(otherLanguage)}>{otherLanguage === 'en' ? 'EN' : LANGUAGES[otherLanguage]}</button>
     <button class="ib" aria-label={ui('keys')} title="{ui('keys')} (?)" onclick={() => dialogs.open('keys')}>?</button>

@@ -102,7 +102,7 @@ The run menu: shows the current run, and can open another, create one, restart w
         </div>
         <p>{chosen?.about ?? ''}</p>
       </form>
-      {#if demoPlayer.demos.length > 0 && !app.stored && !app.isTest}
+      {#if demoPlayer.demos.length > 0 && !app.stored && !app.isNeutral}
         <div class="acts wrap">
           <h3>{ui('demos')}</h3>
           {#each demoPlayer.demos as demo (demo.id)}<button class="btn" disabled={!app.driver} title={demo.about} onclick={() => (close(), demoPlayer.play(app, demo.id))}>{demo.title}</button>{/each}

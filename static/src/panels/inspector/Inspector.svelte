@@ -59,7 +59,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
     const lastContact = lastContactTimes(selection.id, cursorSeq, (seq) => app.timeline.entry(seq));
     return peersOf(cluster, selection.id, lastContact, nowUs);
   });
-  const memberActions = $derived((void throttle.stamp, selection?.kind === 'node' ? membershipActions(app.timeline.state, selection.id) : []));
+  const memberActions = $derived((void throttle.stamp, selection?.kind === 'node' && !app.isNeutral ? membershipActions(app.timeline.state, selection.id) : []));
   const pods = $derived.by(() => {
     if (selection?.kind !== 'node' || role !== 'compute') return [];
     void app.kind('Pod');
@@ -86,7 +86,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   <button class="ib" aria-label={ui('close-inspector')} onclick={() => (app.inspectorOpen = false)}><Icon name="cross" size={14} /></button>
 </div>
 {#if selection === null || subject === undefined}
-  <div class="insp"><p class="none">{selection === null ? ui('nothing-selected') : ui('selected-gone', { id: selection.id })}</p>{#if app.isTest}<InputDetails />{:else}<KeyValue />{/if}<NetworkConditions /></div>
+  <div class="insp"><p class="none">{selection === null ? ui('nothing-selected') : ui('selected-gone', { id: selection.id })}</p>{#if app.isTest}<InputDetails />{:else if !app.isNeutral}<KeyValue />{/if}<NetworkConditions /></div>
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="insp" tabindex="0" role="group" aria-label={ui('inspector-of', { id: subject.title })}>
@@ -130,7 +130,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
     {#if memberActions.length > 0}<div class="more">{#each memberActions as action (action.label)}<button class="link" disabled={!app.canAct} onclick={singleClick(() => app.send(action.command))}>{action.label}</button>{/each}</div>{/if}
     {#if role === 'client' && !app.isTest}<Rate client={selection.id} />{/if}
     {#if role === 'compute'}<div class="more"><button class="link" disabled={!app.canAct} onclick={singleClick(() => app.send({ type: cordoned ? 'uncordon-node' : 'cordon-node', node: selection.id }))}>{ui(cordoned ? 'action-uncordon' : 'action-cordon')}</button></div><EventList of="Node/{selection.id}" />{/if}
-    {#if !app.isTest}<KeyValue />{/if}
+    {#if !app.isNeutral}<KeyValue />{/if}
     {#if machine !== undefined}
       <div class="acts">
         {#if !app.isTest || role === 'storage'}

@@ -7,6 +7,7 @@ import { attemptsOf, rolesOf, progressText, valueText } from '../../model/roles'
 import { at, hasLeaders, leaderOf, list, nodesOf, number, canReach, record, text, type Entities, type Fields } from '../../model/state';
 import { marksOf } from '../../model/health';
 import { podOf } from '../../model/objects';
+import { isNeutral } from '../../model/neutral';
 import { isTest } from '../../model/test_run';
 import type { FieldRow } from './changes';
 
@@ -31,7 +32,7 @@ function roleOf(state: Entities, node: string, memory: Fields | undefined): stri
 }
 
 function storageRows(state: Entities, node: string, machine: Fields): FieldRow[] {
-  if (isTest(state)) return [];
+  if (isNeutral(state)) return [];
   const memory = state.get('memory', node);
   const promised = row('promised', ballotText(machine.promised) === 'none' ? ui('none') : ui('promised-ballot', { ballot: machine.promised }));
   if (memory === undefined) return [promised];

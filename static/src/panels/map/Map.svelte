@@ -33,7 +33,7 @@ The cluster panel: the legend and the diagram, or the equivalent list view.
 
 <div class="ph">
   <ViewTabs region="panel" />
-  {#if !app.isTest}<button class="ib curve" aria-pressed={curves.pickerOpen} title="{ui('charts-choose')} (Y)" aria-label={ui('charts-choose')} onclick={chooseCurves}><Icon name="curve" /></button>{/if}
+  {#if !app.isNeutral}<button class="ib curve" aria-pressed={curves.pickerOpen} title="{ui('charts-choose')} (Y)" aria-label={ui('charts-choose')} onclick={chooseCurves}><Icon name="curve" /></button>{/if}
   <button class="ib" aria-pressed={asList} title="{ui('as-list')} (M)" aria-label={ui('map-list')} onclick={() => (asList = !asList)}><Icon name="list" /></button>
 </div>
 <div class="stage">
@@ -43,7 +43,7 @@ The cluster panel: the legend and the diagram, or the equivalent list view.
     <MapCanvas {view} />
   {/if}
   <!-- A demo would spoil an attempt. -->
-  {#if attempt.challenge === null && !app.isTest}<DemoBar />{/if}
+  {#if attempt.challenge === null && !app.isNeutral}<DemoBar />{/if}
 </div>
 <div class="legend-slot"><Legend {kinds} hidden={view.hidden} ontoggle={(family) => view.toggle(family)} /></div>
 

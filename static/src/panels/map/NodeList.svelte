@@ -9,7 +9,7 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
   import { singleClick } from '../../page/single_click';
   import { termName, ui } from '../../i18n';
   import { hold } from '../faults/menu';
-  import { byName } from '../../model/state';
+  import { byName, nodesOf } from '../../model/state';
   import { nodeActions, forge, perform } from './actions';
   import { roleOf } from './cluster';
   import { labelText, type MapView } from './view.svelte';
@@ -35,9 +35,10 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
     const shown = all.sort((a, b) => Number(a[1].held_us == null) - Number(b[1].held_us == null) || a[1].arrives_us - b[1].arrives_us).slice(0, MESSAGES_MAX);
     return { total: all.length, rows: shown.map(([id, message]) => ({ id, message, leftUs: Math.max(0, message.arrives_us - nowUs) })) };
   });
-  const columns = $derived(app.isTest ? ['name', 'role', 'state', 'acts'] : ['name', 'role', 'zone', 'state', 'promised', 'log', 'tasks', 'acts']);
-  let src = $state(app.isTest ? 'n0' : 's1');
-  let dst = $state(app.isTest ? 'n1' : 's2');
+  const columns = $derived(app.isNeutral ? ['name', 'role', 'state', 'acts'] : ['name', 'role', 'zone', 'state', 'promised', 'log', 'tasks', 'acts']);
+  const [first = 's1', second = 's2'] = app.isNeutral ? nodesOf(app.timeline.state, 'storage') : [];
+  let src = $state(first);
+  let dst = $state(second);
   let oneWay = $state(false);
 </script>
 
@@ -52,9 +53,9 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
       {#each nodes as node (node.id)}
         <tr class:on={app.group.has(node.id)}>
           <th scope="row"><button class="name" aria-pressed={app.group.has(node.id)} onclick={(event) => (event.shiftKey ? app.toggleSelected(node.id) : app.select('node', node.id))}>{node.id}</button></th>
-          <td>{roleOf(node)}</td>{#if !app.isTest}<td>{node.zone}</td>{/if}
+          <td>{roleOf(node)}</td>{#if !app.isNeutral}<td>{node.zone}</td>{/if}
           <td class:bad={node.health === 'down' || node.cutOff}>{termName(node.health)}{node.cutOff ? `, ${termName('cut-off')}` : ''}</td>
-          {#if !app.isTest}
+          {#if !app.isNeutral}
             <td class="m">{node.role === 'storage' ? node.promised : ''}</td>
             <td class="m">{node.role === 'storage' && node.health !== 'down' ? `${node.chosen}${node.open ? `+${node.open}` : ''}` : ''}</td>
             <td class="m">{node.role === 'compute' ? node.running : ''}</td>

@@ -4,6 +4,7 @@ import { roleLines, rolesOf } from '../../model/roles';
 import { byName, hasLeaders, leaderOf, list, number, type Entities } from '../../model/state';
 import { marksOf, type Mark } from '../../model/health';
 import { configurationsOf } from '../../model/quorums';
+import { isNeutral } from '../../model/neutral';
 import { isTest } from '../../model/test_run';
 import { ballotText, firstNames, listText, termName, ui } from '../../i18n';
 import { podsOf } from '../../model/objects';
@@ -17,8 +18,10 @@ export interface NodeView {
   zone: string;
   health: Health;
   waiting: number;
-  /** Part of a test of node programs, where Synod knows nothing of a node's state. */
+  /** Part of a test of node programs. */
   inTest: boolean;
+  /** Synod knows nothing of the node's protocol or state. */
+  neutral: boolean;
   /** Separated from the larger side by a partition or by cut links. */
   cutOff: boolean;
   leader: boolean;
@@ -69,15 +72,15 @@ export function describeNode(view: NodeView): string {
   if (view.cutOff) parts.push(termName('cut-off'));
   if (view.lines.length > 0) parts.push(...view.lines.filter((line) => !view.roles.includes(line)));
   else if (view.spare && !view.learner) parts.push(ui('no-vote'));
-  else if (view.role === 'storage' && !view.inTest) parts.push(`${termName('promised')} ${view.promised}`);
-  if (view.role === 'storage' && view.health === 'up' && view.lines.length === 0 && !view.inTest) parts.push(ui('node-log', { chosen: view.chosen, open: view.open || '' }));
+  else if (view.role === 'storage' && !view.neutral) parts.push(`${termName('promised')} ${view.promised}`);
+  if (view.role === 'storage' && view.health === 'up' && view.lines.length === 0 && !view.neutral) parts.push(ui('node-log', { chosen: view.chosen, open: view.open || '' }));
   if (view.role === 'compute' && view.health !== 'down') parts.push(ui('node-runs', { running: view.running, cpu: percent(view.cpu), memory: percent(view.memory) }));
   if (view.waiting > 0) parts.push(ui('node-waits', { count: view.waiting }));
   return parts.join(', ');
 }
 
 export function roleOf(view: NodeView): string {
-  if (view.role !== 'storage' || view.health !== 'up' || view.inTest) return view.role === 'api' ? ui('role-api') : termName(view.role);
+  if (view.role !== 'storage' || view.health !== 'up' || view.neutral) return view.role === 'api' ? ui('role-api') : termName(view.role);
   if (view.roles.length > 0) return listText(view.roles.map((part) => termName(part)));
   if (view.spare) return ui(view.learner ? 'mark-learner' : 'mark-spare');
   return termName(view.leader ? 'leader' : view.candidate ? 'candidate' : 'follower');
@@ -91,6 +94,7 @@ function nodeView(
   const memory = (state.get('memory', id) ?? {}) as Partial<StorageMemory> & Fields;
   const chosen = Math.max(number(memory.chosen), number(memory.applied));
   const load = loads.get(id);
+  const neutral = isNeutral(state);
   return {
     id,
     role: node.role,
@@ -98,14 +102,15 @@ function nodeView(
     health: node.state,
     waiting: number(node.waiting),
     inTest: isTest(state),
+    neutral,
     cutOff: mark === 'cut',
     leader: id === leader,
-    spare: leaderBased && node.role === 'storage' && !voters.has(id),
+    spare: leaderBased && !neutral && node.role === 'storage' && !voters.has(id),
     learner: state.get('learner', id) !== undefined,
     // Any machine in phase 1 is drawn as a candidate, whatever its protocol calls it.
     candidate: memory.role === 'candidate' || memory.phase === 'prepare',
-    roles: leaderBased ? [] : rolesOf(memory),
-    lines: leaderBased ? [] : roleLines(state, id),
+    roles: leaderBased || neutral ? [] : rolesOf(memory),
+    lines: leaderBased || neutral ? [] : roleLines(state, id),
     promised: ballotText(node.promised),
     applied: number(memory.applied),
     chosen,

@@ -1,6 +1,5 @@
 import type { Point, Rect } from '../../geometry/plane';
 import { byName } from '../../model/state';
-import { hasServices } from '../../model/test_run';
 import { placeTest } from './test_layout';
 
 export type Shape = 'disc' | 'box' | 'square' | 'pill';
@@ -61,9 +60,9 @@ const MIN_LABEL_WIDTH = 72;
 type Side = ZonePlace['side'];
 
 /** Lay out machines by zone: a on the left, b on top, c on the right, and further zones along the top. Clients and the API server go below. */
-export function layoutOf(machines: readonly Machine[], width: number, height: number): Layout {
+export function layoutOf(machines: readonly Machine[], width: number, height: number, onRing = false): Layout {
   const unit = Math.min(4.8, Math.max(0.9, Math.min(width / 760, height / REF.h)));
-  if (hasServices(machines)) return { width, height, unit, compact: width < 720, zones: [], places: placeTest(machines, width, height, unit) };
+  if (onRing) return { width, height, unit, compact: width < 720, zones: [], places: placeTest(machines, width, height, unit) };
   const scale = { x: width / REF.w, y: height / REF.h };
   const names = [...new Set(machines.filter((one) => one.zone !== '').map((one) => one.zone))].sort(byName);
   const places = new Map<string, NodePlace>();

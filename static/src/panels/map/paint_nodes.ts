@@ -371,7 +371,7 @@ export function labelLines(view: NodeView, compact: boolean, shape: NodePlace['s
     if (shape !== 'disc') return waits;
     return [{ text: ui('node-paused', { node: view.id }), colour: 'ink-2', weight: 600, plain: true }, ...waits];
   }
-  if (shape !== 'disc' || view.inTest) return [];
+  if (shape !== 'disc' || view.neutral) return [];
   if (view.lines.length > 0) {
     const short = (text: string) => (compact ? text.replace(/^(promised|term|ballot|saved|voted) /, '') : text);
     return view.lines.map(short).map((text, i): LabelLine => (i % 2 === 0 ? { text, colour: 'ink-2', weight: 500 } : { text, colour: 'ink-3', weight: 400 }));

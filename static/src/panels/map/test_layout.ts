@@ -1,4 +1,4 @@
-/** Lays out a test: the programs' nodes on a ring, with the clients on its left and the services on its right. */
+/** Lays out a neutral run: the nodes on a ring, with the clients on its left and the services on its right. */
 import { byName } from '../../model/state';
 import type { Machine, NodePlace } from './layout';
 

@@ -36,7 +36,7 @@ export class MapView {
 
   layout = $derived.by(() => {
     void this.#signature;
-    return layoutOf(untrack(() => this.#machines), this.width, this.height);
+    return layoutOf(untrack(() => this.#machines), this.width, this.height, this.app.isNeutral);
   });
   paths = $derived(new Paths(this.layout));
 

@@ -37,7 +37,7 @@ export class PolledData {
       this.#verdictCount = verdictCount;
       void this.#fetchVerdicts(run);
     }
-    if (!this.#complete && !this.app.isTest && nowMs - this.#scaleMs >= SCALE_MS) {
+    if (!this.#complete && !this.app.isNeutral && nowMs - this.#scaleMs >= SCALE_MS) {
       this.#scaleMs = nowMs;
       void this.#fetchScale();
     }

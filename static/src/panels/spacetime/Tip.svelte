@@ -73,7 +73,7 @@ The tooltip for an entry, a message and its outcome, or a fault.
   <div class="tip" role="tooltip" style:left="{left}px" style:top="{pointer.y + 16}px">
     <p><b>{band.title}</b></p>
     <p>{ui('band-lasted', { from: seconds(band.fromUs), span: duration(Math.min(band.toUs, app.timeline.headUs) - band.fromUs), open: band.toUs === Infinity ? 'yes' : '' })}</p>
-    {#if band.outside && !app.isTest}<p>{ui('band-outside')}</p>{/if}
+    {#if band.outside && !app.isNeutral}<p>{ui('band-outside')}</p>{/if}
   </div>
 {:else}
   <time class="at" style:left="{Math.min(Math.max(pointer.x, 40), width - 40)}px">{seconds(us, digits)}</time>

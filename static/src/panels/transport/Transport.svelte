@@ -69,14 +69,14 @@ The playback controls: play, step, speed, the time bar, the cursor's time and a 
   </div>
   <SpeedSlider />
   <TimeBar />
-  <More extraItems={app.isTest ? [] : [{ label: ui('branch-here'), run: () => void branchHere(app) }, { label: ui('what-if-open'), run: openWhatIf }]} />
+  <More extraItems={app.isTest ? [] : [{ label: ui('branch-here'), run: () => void branchHere(app) }, ...(app.isNeutral ? [] : [{ label: ui('what-if-open'), run: openWhatIf }])]} />
   <div class="now">
     <div class="time"><b><span class="clock">{seconds(app.nowUs)}</span> <small>s</small></b></div>
     <p class="ago">{#if !app.live}{loading ? ui('loading') : ui('ago', { span: ago })}{/if}</p>
     <div class="row">
       {#if !app.isTest}
         <button class="ib action" title="{ui('branch-here')} (B)" aria-label={ui('branch-here')} disabled={app.connection === 'none'} onclick={singleClick(() => branchHere(app))}><Icon name="branch" size={14} /></button>
-        <button class="ib action" title={ui('what-if-open')} aria-label={ui('what-if-open')} disabled={app.connection === 'none'} onclick={openWhatIf}><Icon name="fork" size={14} /></button>
+        {#if !app.isNeutral}<button class="ib action" title={ui('what-if-open')} aria-label={ui('what-if-open')} disabled={app.connection === 'none'} onclick={openWhatIf}><Icon name="fork" size={14} /></button>{/if}
       {/if}
       {#if app.live}
         <span class="live" class:recorded={status !== 'live'}><i></i>{ui(status)} <kbd>L</kbd></span>
