@@ -57,7 +57,7 @@ verdict-workload-invalid = The { $workload } history has { $count ->
     [one] an anomaly: { $anomaly }
    *[other] { $count } anomalies. The first is: { $anomaly }
   }
-verdict-workload-no-success = No operation succeeded, so the test shows nothing
+verdict-workload-no-success = No operation succeeded, so the test is inconclusive
 verdict-workload-never-served = No { $f } operation succeeded, so the test is incomplete
 verdict-workload-no-final-read = The final read failed on { $nodes }, so lost updates cannot be ruled out
 verdict-workload-inconclusive = The checker could not decide whether the { $workload } history is valid
