@@ -6,6 +6,7 @@ from app import serve  # First, because it applies gevent's monkey patches.
 import os
 import sys
 import threading
+import time
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
@@ -29,6 +30,7 @@ from app.server.service import Synod
 from app.vocabulary.errors import SynodError
 
 DATABASE_FILE = "synod.db"
+VIEWER_WAIT_S = 5.0
 
 
 class Request(msgspec.Struct):
@@ -61,7 +63,17 @@ class ServedTest:
         self._reporter.join()
         return self._status
 
+    def _play_when_watched(self, synod: Synod, run: str) -> None:
+        """Start the test once the browser shows it, or else after a while, unless the user has changed its playback."""
+        until_s = time.monotonic() + VIEWER_WAIT_S
+        while not (synod.hub.watched(run) or time.monotonic() > until_s or self._finished.wait(0.05)):
+            pass
+        with suppress(SynodError):
+            if not self._finished.is_set() and synod.meta(run)["pace_changes"] == 1:
+                synod.set_pace(run, True, None, None)
+
     def _report(self, synod: Synod, test: LiveTest) -> None:
+        self._play_when_watched(synod, test.run)
         self._finished.wait()
         request, folder = self._request, Path(self._request.folder)
         with use_locale(self._language):

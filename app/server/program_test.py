@@ -18,7 +18,7 @@ from app.world.wire import decode_entry
 
 
 class LiveTest:
-    """A test that replaces the server's default run. Raises StartError.
+    """A test that replaces the server's default run. It is paused at its start. Raises StartError.
 
     listeners: called with each new entry.
     on_finished: called once in the run loop, when the test has ended and is stored, or the run has failed or is closed.
@@ -54,6 +54,7 @@ class LiveTest:
                 return self.driver
 
             live.attach(create, on_finished)
+            live.set_pace(playing=False)
 
         startup_s = options.node_count * options.settings.setup_timeout_us / SECOND
         synod.call_in_loop(start, startup_s + synod.settings.api_timeout_s)

@@ -12,6 +12,7 @@ from typing import Any
 from app.history.archive import Archive, StoredRun
 from app.i18n import has_message, translate, translate_code, translate_or
 from app.runs.info import branched_at_us, title_of
+from app.server.scenario_text import runs_programs
 
 COMMAND_CHARS_MAX = 60
 
@@ -24,6 +25,8 @@ def default_name(archive: Archive, run: StoredRun) -> str:
     if title := title_of(run.origin):
         return title
     scenario = _scenario_title(run.scenario)
+    if runs_programs(run.scenario_text):
+        return scenario
     branched_us = branched_at_us(run.origin)
     first = archive.first_command(run.run, -1 if branched_us is None else branched_us)
     if first is not None:

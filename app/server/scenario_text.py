@@ -14,7 +14,7 @@ def text_of(scenario: Scenario) -> str:
 
 def runs_programs(text: str) -> bool:
     """Return whether a serialised scenario is a test of node programs."""
-    return bool(msgspec.json.decode(text).get("protocol") == "external")
+    return "external" in text and msgspec.json.decode(text).get("protocol") == "external"
 
 
 def scenario_text(name: str) -> str:

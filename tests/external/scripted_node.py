@@ -1,4 +1,4 @@
-"""An echo and broadcast node that misbehaves as its argument says. It uses the deterministic extension if offered."""
+"""An echo, broadcast and kafka node that misbehaves as its argument says. It uses the deterministic extension if offered."""
 
 import json
 import os
@@ -8,7 +8,7 @@ import threading
 
 behaviour = sys.argv[1]
 deterministic = "SYNOD_SEED" in os.environ
-me, peers, messages = "", [], []
+me, peers, messages, logs = "", [], [], {}
 
 
 def write(text):
@@ -55,13 +55,24 @@ def on_echo(src, body):
     actions.get(behaviour, lambda: send(src, ok))()
 
 
+def poll(key, offset):
+    records = list(enumerate(logs.get(key, ())))
+    return {"truncates": records[offset:3], "rereads": records}.get(behaviour, records[offset : offset + 2])
+
+
 def on_message(src, body):
     global me, peers
     kind = body["type"]
     ok = {"type": f"{kind}_ok", "in_reply_to": body.get("msg_id")}
     if kind == "init":
         me, peers = body["node_id"], body["node_ids"]
-        send(src, {"type": "ok"} if behaviour == "wrong-init" else ok)
+        wrong = {"wrong-init": {"type": "ok"}, "rejects-init": {"type": "error", "text": "no handler"}}
+        send(src, wrong.get(behaviour, ok))
+    elif kind == "send":
+        logs.setdefault(body["key"], []).append(body["msg"])
+        send(src, {**ok, "offset": len(logs[body["key"]]) - 1})
+    elif kind == "poll":
+        send(src, {**ok, "msgs": {key: poll(key, offset) for key, offset in body["offsets"].items()}})
     elif kind == "echo":
         on_echo(src, body)
     elif kind == "gossip":
@@ -69,7 +80,7 @@ def on_message(src, body):
     else:
         for peer in peers if kind == "broadcast" else ():
             send(peer, {"type": "gossip", "message": body["message"]})
-        send(src, {**ok, "messages": messages})
+        send(src, {**ok, "messages": messages, "offsets": {}})
 
 
 if behaviour == "has-children":

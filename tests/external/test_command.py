@@ -31,6 +31,7 @@ def in_empty_folder(tmp_path, monkeypatch):
         ("unknown-source", "unknown-source", '"src": "me"'),
         ("unknown-destination", "unknown-destination", "n99"),
         ("wrong-init", "wrong-setup-response", "init_ok"),
+        ("rejects-init", "setup-rejected", 'init: "no handler"'),
         ("no-reply-id", "wrong-reply-id", "in_reply_to"),
         ("wrong-type", "wrong-response", 'Expected "echo_ok"'),
         ("missing-field", "wrong-response", "required field `echo`"),
@@ -127,6 +128,23 @@ def test_usage_errors_name_the_option(options):
 def test_exit_status(behaviour, options, status, code):
     found, report = run_test(behaviour, options)
     assert (found, report["code"]) == (status, code)
+
+
+@pytest.mark.parametrize(("behaviour", "status", "seeds"), [("correct", 0, [5, 6, 7]), ("refuses", 3, [5])])
+def test_test_count_repeats_until_a_test_is_not_valid(behaviour, status, seeds):
+    result = synod(*arguments(behaviour, "--test-count 3 --seed 5 --json"))
+    assert result.exit_code == status
+    assert [json.loads(line)["seed"] for line in result.stdout.splitlines()] == seeds
+
+
+@pytest.mark.parametrize(
+    ("behaviour", "anomalies"),
+    [("correct", set()), ("truncates", {"unseen"}), ("rereads", {"nonmonotonic-poll"})],
+)
+def test_final_polls_read_every_log_to_its_end_and_then_stop(behaviour, anomalies):
+    _, report = run_test(behaviour, "-w kafka --rate 100")
+    assert {anomaly["name"] for anomaly in report["anomalies"]} == anomalies
+    assert report["operations"]["count"] < 150
 
 
 def test_statistics():

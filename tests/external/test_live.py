@@ -65,6 +65,7 @@ def test_a_user_kills_restarts_and_pauses_a_live_test(app, real_time):
         count = len(test.observer.logs.get("n0", ()))
         eventually(lambda: len(test.observer.logs.get("n0", ())) > count, "n0 handles a request")
 
+    client.post(f"{path}/pace", json={"playing": True})
     wait_for_logs()
     for kind in ("pause-node", "resume-node", "kill-node", "restart-node"):
         submit(kind)
@@ -104,6 +105,7 @@ def test_a_saved_failure_replays_and_exports_without_the_program(app):
     )
     client = app.test_client()
     path = open_file(client, Path(report["run_file"]).read_text())
+    assert client.get(f"{API}/runs").json["runs"][0]["default_name"] == "Broadcast"
     (verdict,) = client.get(f"{path}/verdicts").json["verdicts"]
     assert (verdict["verdict"], verdict["sentence"]) == ("invalid", report["reason"])
     proof = [entry for entry in events(client, path, "operation-ended") if entry["seq"] in verdict["proof"]]

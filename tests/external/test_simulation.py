@@ -181,6 +181,16 @@ def test_every_final_read_counts(response, expected):
     assert cluster.verdict() == expected
 
 
+def test_a_lost_element_with_an_unknown_outcome_is_shown_with_the_read_that_saw_it():
+    cluster = Cluster("broadcast")
+    cluster.operation("n0", "broadcast", 1, **ERROR, code=13)
+    cluster.operation("n0", "read", messages=[1])
+    cluster.operation("n1", "read", final=True, messages=[])
+    cluster.verdict()
+    (anomaly,) = cluster.observer.check.findings.anomalies
+    assert [operation.result for operation in anomaly.operations] == [None, [1], []]
+
+
 @pytest.mark.parametrize(
     "steps",
     [

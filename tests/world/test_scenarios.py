@@ -91,7 +91,8 @@ def change(old: str, new: str) -> str:
         ),
         pytest.param(
             change("role: intruder", "role: spy"),
-            "x.yaml, line 21: machines.14: role must be one of: storage, compute, client, api, intruder, service (got 'spy').",
+            "x.yaml, line 21: machines.14: role must be one of: storage, compute, client, api, intruder, "
+            "service (got 'spy').",
             id="unknown role",
         ),
         pytest.param(

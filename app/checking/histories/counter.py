@@ -55,7 +55,8 @@ class Counter(HistoryChecker):
             high = base + up[count] + sum(value for value in overlapping if value > 0)
             if not low <= read.result <= high:
                 in_bounds = False
-                description = translate("error-counter-range", value=read.result, low=low, high=high)
+                message = "error-counter-exact" if low == high else "error-counter-range"
+                description = translate(message, value=read.result, low=low, high=high)
                 yield Anomaly("out-of-bounds", description, (read,))
         if in_bounds:
             yield from _impossible_sums(operations, self.start(semantics), unknown, budget)

@@ -28,14 +28,16 @@ class Record(NamedTuple):
 
 
 class Kafka(HistoryChecker):
-    """The messages sent to one key are unique. A message may take any time to appear, but must not be skipped."""
+    """The messages sent to one key are unique. A message must not be skipped, but may take until the polls that are
+    marked as final to appear.
+    """
 
     name = "kafka"
     consistency = "ordered-log"
     functions = (SEND, POLL, "assign", "crash")
     anomaly_names = (
         "inconsistent-offsets", "duplicate", "G1a", "unexpected", "lost-write", "poll-skip", "nonmonotonic-poll",
-        "nonmonotonic-send", "premature-commit",
+        "nonmonotonic-send", "premature-commit", "unseen",
     )  # fmt: skip
 
     def call(self, operation: Operation, semantics: Semantics) -> list[Record]:
@@ -68,6 +70,7 @@ class Kafka(HistoryChecker):
             *_lost(acknowledged, polled),
             *_out_of_order(operations, records, offsets),
             *_premature_commits(operations, records, offsets),
+            *_unseen(operations, acknowledged, polled),
         ]
         if not found and not polled:
             raise InconclusiveError(translate("error-kafka-no-poll"))
@@ -133,6 +136,18 @@ def _lost(acknowledged: list[Record], polled: list[Record]) -> Iterator[Anomaly]
         later = highest.get(record.key)
         if later and later.offset > record.offset and (record.key, hashable(record.message)) not in seen:
             yield _anomaly("lost-write", record, later, other=str(later.offset))
+
+
+def _unseen(
+    operations: list[Operation], acknowledged: list[Record], polled: list[Record]
+) -> Iterator[Anomaly]:
+    """Yield the acknowledged messages after the last polled offset of their key, if a client finished its final polls."""
+    last_polls = {one.process: one for one in operations if one.final and one.f == POLL}
+    finished = [poll for poll in last_polls.values() if poll.outcome == OK]
+    highest = {record.key: record.offset for record in sorted(polled, key=lambda record: record.offset)}
+    for record in acknowledged if finished else ():
+        if record.key not in highest or record.offset > highest[record.key]:
+            yield _anomaly("unseen", record._replace(operation=finished[-1]), record)
 
 
 def _out_of_order(

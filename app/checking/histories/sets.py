@@ -54,10 +54,10 @@ class GrowingSet(HistoryChecker):
             if operation.f != "read" and operation.outcome != FAIL:
                 adds.setdefault(hashable(operation.value), []).append(operation)
         initial = {hashable(element): element for element in self.start(semantics)}
-        first_read: dict[Any, int] = {}
+        first_read: dict[Any, Operation] = {}
         for read in sorted(reads, key=_end):
             for element in read.result:
-                first_read.setdefault(hashable(element), _end(read))
+                first_read.setdefault(hashable(element), read)
         for read in reads:
             yield from _check_read(read, [hashable(element) for element in read.result], adds, initial)
         last = max(reads, key=lambda read: read.invoked)
@@ -70,18 +70,29 @@ class GrowingSet(HistoryChecker):
 
 
 def _losses(
-    read: Operation, adds: dict[Any, list[Operation]], initial: dict[Any, Any], first_read: dict[Any, int]
+    read: Operation,
+    adds: dict[Any, list[Operation]],
+    initial: dict[Any, Any],
+    first_read: dict[Any, Operation],
 ) -> Iterator[Anomaly]:
-    """Yield the elements that a final read lacks. first_read: when a read first returned each element."""
+    """Yield the elements that a final read lacks. first_read: the read that first returned each element."""
     elements = {hashable(element) for element in read.result}
     for element, original in initial.items():
         if element not in elements:
             yield Anomaly("lost", translate("error-set-initial-lost", value=repr(original)), (read,))
     for element, attempts in adds.items():
         acknowledged = [add for add in attempts if add.outcome == OK and _end(add) < read.invoked]
-        if element not in elements and (acknowledged or first_read.get(element, read.invoked) < read.invoked):
-            add = (acknowledged or attempts)[0]
-            yield Anomaly("lost", translate("error-set-lost", value=repr(add.value)), (add, read))
+        if element in elements:
+            continue
+        if acknowledged:
+            yield Anomaly(
+                "lost",
+                translate("error-set-lost", value=repr(acknowledged[0].value)),
+                (acknowledged[0], read),
+            )
+        elif element in first_read and _end(first_read[element]) < read.invoked:
+            description = translate("error-set-vanished", value=repr(attempts[0].value))
+            yield Anomaly("lost", description, (attempts[0], first_read[element], read))
 
 
 def _check_read(

@@ -7,10 +7,11 @@ from typing import Any
 
 from app.cli.base import CliError, command
 from app.cli.interrupts import Interrupts
+from app.cli.options import INTEGER_MAX
 from app.cli.programs.options import is_given, test_options
 from app.i18n import translate
 
-SINGLE_TEST_OPTIONS = ("seed", "commands", "real_time")
+SINGLE_TEST_OPTIONS = ("seed", "commands", "real_time", "test_count")
 
 
 @command("test")
@@ -26,8 +27,12 @@ def test(**params: Any) -> None:
     for name in SINGLE_TEST_OPTIONS if params["seeds"] else ():
         if is_given(name):
             raise CliError(translate("test-seeds-conflict", option="--" + name.replace("_", "-")))
+    if params["open_page"] and params["test_count"] > 1:
+        raise CliError(translate("test-count-conflict"))
     try:
         with Interrupts():
-            sys.exit(Session(params).run())
+            for number in range(params["test_count"]):
+                if status := Session({**params, "seed": (params["seed"] + number) % (INTEGER_MAX + 1)}).run():
+                    sys.exit(status)
     except (StartError, ScenarioError) as error:
         raise CliError(str(error)) from None

@@ -24,7 +24,7 @@ WORKLOADS = (
 )  # fmt: skip
 TOPOLOGIES = ("grid", "line", "total", "tree", "tree2", "tree3", "tree4")
 NEMESIS_ALIASES = {"crash": "kill"}
-NOT_REPEATED = ("seeds", "first_seed", "workers", "as_json", "open_page", "output", "arguments")
+NOT_REPEATED = ("test_count", "seeds", "first_seed", "workers", "as_json", "open_page", "output", "arguments")
 """The parameters that the command which reproduces a test leaves out."""
 
 test_options = combine(
@@ -58,6 +58,7 @@ test_options = combine(
     click.option("--key-count", type=click.IntRange(1, 1_000)),
     click.option("--max-txn-length", type=click.IntRange(1, 100), default=4, show_default=True),
     click.option("--max-writes-per-key", type=click.IntRange(1, 1_000_000)),
+    click.option("--test-count", type=click.IntRange(1, 10_000), default=1, show_default=True),
     click.option("--log-stderr", is_flag=True),
     click.option("--log-net-send", is_flag=True),
     click.option("--log-net-recv", is_flag=True),

@@ -69,7 +69,9 @@ def _anomaly(report: Plain) -> str:
     first = report["anomalies"][0]
     operations = first["operations"]
     lines = [f"{first['name']}{translate('list-colon')}{first['description']}"]
-    lines += [f"  {seconds(one['at_us']):>10}  {_operation(one)}" for one in operations[:OPERATIONS_MAX]]
+    for number, one in enumerate(operations[:OPERATIONS_MAX], 1):
+        name = f"T{number}  " if one["f"] == "txn" else ""
+        lines.append(f"  {name}{seconds(one['at_us']):>10}  {_operation(one)}")
     if len(operations) > OPERATIONS_MAX:
         lines.append("  " + translate("test-more", count=len(operations) - OPERATIONS_MAX))
     return "\n".join(lines)
@@ -77,7 +79,7 @@ def _anomaly(report: Plain) -> str:
 
 def _operation(operation: Plain) -> str:
     arguments = [_short(part) for part in (operation["key"], operation["value"]) if part is not None]
-    has_result = operation["f"] == "read" or operation["result"] != operation["value"]
+    has_result = operation["f"] in ("read", "txn") or operation["result"] != operation["value"]
     outcome = _short(operation["result"]) if operation["outcome"] == "ok" and has_result else ""
     return translate(
         "test-operation",

@@ -131,6 +131,8 @@ class ProgramNode:
         if not self._setup or (len(self._setup) == 1 and self._is_repeated_init(body)):
             return []
         request = self._setup[0]
+        if body.get("type") == "error":
+            raise ProtocolError("setup-rejected", f"{request['type']}: {to_json(body.get('text', body))}")
         expected = {"type": f"{request['type']}_ok", "in_reply_to": request["msg_id"]}
         if any(body.get(name) != value for name, value in expected.items()):
             raise ProtocolError("wrong-setup-response", f"{to_json(expected)}; {line}")

@@ -9,8 +9,6 @@ from functools import partial
 from heapq import heappop, heappush
 from typing import Any, Protocol
 
-import msgspec
-
 from app.consensus.client import OperationEnded, OperationInvoked
 from app.consensus.external.messages import (
     COMMANDS,
@@ -57,7 +55,7 @@ class Driver:
     script: operations and faults to use instead of generated ones. Their times count from the start of the load.
     steps: the accepted operations and faults, without those of the final phases.
     rejected: the steps of the script that the simulation rejected.
-    _open: client -> the node of its operation in progress, and whether that is a final read.
+    _open: client -> the node and the `f` of its operation in progress, and whether that is a final read.
     lag_s: the longest time for which Synod kept plain programs waiting.
     """
 
@@ -77,7 +75,7 @@ class Driver:
         self._nemesis: Nemesis | None = None
         self._final_reads = final_reads.FinalReads(options.settings.workload, self._take, self.schedule)
         self._ready: set[NodeId] = set()
-        self._open: dict[str, tuple[NodeId, bool]] = {}
+        self._open: dict[str, tuple[NodeId, str, bool]] = {}
         self._had_faults = self._failed = False
         self._anchor: tuple[float, int] | None = None
 
@@ -201,13 +199,13 @@ class Driver:
             self._failed = True
 
     def _on_invoked(self, event: OperationInvoked) -> None:
-        kind, node, f, value = map(str, event.op)
-        self._open[event.session] = node, kind == "final-request"
-        if f == "send":
-            self._final_reads.logs[msgspec.json.decode(value)[0][1]] = None
+        kind, node, f, _ = map(str, event.op)
+        self._open[event.session] = node, f, kind == "final-request"
 
     def _on_ended(self, event: OperationEnded) -> None:
-        node, final = self._open.pop(event.session)
+        node, f, final = self._open.pop(event.session)
+        if f == "send" and event.status == "ok":
+            self._final_reads.on_acknowledged(event.result)
         if final and node in self._final_reads.active:
             self.schedule(0, lambda: self._final_reads.on_ended(node, event))
         if self.phase == "draining":
@@ -245,7 +243,7 @@ class Driver:
     def _invoke(self) -> None:
         """Start an operation on a random node that has an idle client. If all are busy, the rate drops."""
         nodes, concurrency = self._options.nodes, self._options.settings.concurrency
-        busy = Counter(node for node, _ in self._open.values())
+        busy = Counter(node for node, _, _ in self._open.values())
         idle = [node for n, node in enumerate(nodes) if busy[node] < len(range(n, concurrency, len(nodes)))]
         if idle:
             node = self._rng.pick(idle)

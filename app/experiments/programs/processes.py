@@ -237,6 +237,8 @@ def _start_problem(path: str, error: OSError) -> str:
         return translate("error-program-directory", path=path)
     if error.errno == errno.ENOENT and os.path.isfile(path):
         return translate("error-program-interpreter", path=path, line=_first_line(path))
+    if error.errno == errno.ENOENT and " " in path:
+        return translate("error-program-with-arguments", path=path)
     messages = {
         errno.ENOENT: "error-program-missing",
         errno.EACCES: "error-program-not-executable",

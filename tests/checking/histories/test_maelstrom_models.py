@@ -74,6 +74,8 @@ CASES: dict[str, list[tuple[list[dict], list[str]]]] = {
         (ABC + poll("0a 2b") + poll("2b"), ["nonmonotonic-poll"]),
         (send("a", 1) + send("b", 0) + poll("0b 1a"), ["nonmonotonic-send"]),
         (ABC + poll("0a") + op("assign", ["k"], {"k": 5}, 8), ["premature-commit"]),
+        (ABC + poll("0a 2b") + op("poll", [["poll"]], [["poll", {}]], 9, final=True), ["unseen"]),
+        (ABC + poll("0a 2b") + op("poll", [["poll"]], None, 9, "info", final=True), []),
     ],
 }
 

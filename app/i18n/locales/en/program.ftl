@@ -66,6 +66,7 @@ program-anomaly-poll-skip = A client's polls skipped an offset that holds a mess
 program-anomaly-nonmonotonic-poll = A client's polls returned offsets that did not increase.
 program-anomaly-nonmonotonic-send = A client's later send received an offset that is not higher than that of an earlier one.
 program-anomaly-premature-commit = A committed offset is beyond a message that no poll had returned, so consumers would skip that message.
+program-anomaly-unseen = An acknowledged message was never returned, not even by the final polls.
 program-anomaly-G0 = Write cycle: transactions overwrote each other's writes, so none of them can have come first.
 program-anomaly-G1a = Aborted read: a read returned a value from an operation that failed.
 program-anomaly-G1b = Intermediate read: a transaction saw a value that another one overwrote before it committed.

@@ -68,6 +68,7 @@ verdict-program-too-deep = { $node } printed JSON that is nested more than 100 l
 verdict-program-unknown-source = { $node } sent a message whose src is neither a node nor a client. Use the node_id from init. The message: { $detail }
 verdict-program-unknown-destination = { $node } sent a message whose dest is not a node, a client or a service: { $detail }
 verdict-program-wrong-setup-response = { $node } sent a wrong response at startup. The expected fields, and the response: { $detail }
+verdict-program-setup-rejected = { $node } responded with an error to { $detail }
 verdict-program-wrong-reply-id = { $node } sent a response whose in_reply_to is not the msg_id of a request: { $detail }
 verdict-program-wrong-response = { $node } sent a response of the wrong shape to { $detail }
 verdict-program-no-response = { $node } did not respond to { $detail } in time. Check that it handles this message, and flushes stdout after each line

@@ -66,6 +66,7 @@ program-anomaly-poll-skip = 客户端的拉取跳过了一个存有消息的偏�
 program-anomaly-nonmonotonic-poll = 客户端拉取到的偏移量没有递增。
 program-anomaly-nonmonotonic-send = 客户端后一次发送得到的偏移量不大于前一次的。
 program-anomaly-premature-commit = 已提交的偏移量越过了一条还没有被拉取过的消息，因此消费者会跳过它。
+program-anomaly-unseen = 一条已确认的消息从未被返回，最终的拉取也没有返回它。
 program-anomaly-G0 = 写循环：多个事务互相覆盖对方的写入，因此哪个都不可能最先发生。
 program-anomaly-G1a = 中止读：读到了失败的操作所写的值。
 program-anomaly-G1b = 中间读：事务读到了另一个事务在提交前又覆盖掉的值。

@@ -52,6 +52,7 @@ verdict-program-too-deep = { $node } 输出的 JSON 嵌套超过 100 层：{ $de
 verdict-program-unknown-source = { $node } 发出的消息中，src 既不是节点也不是客户端。请使用 init 中的 node_id。该消息：{ $detail }
 verdict-program-unknown-destination = { $node } 发出的消息中，dest 不是节点、客户端或服务：{ $detail }
 verdict-program-wrong-setup-response = { $node } 启动时的响应有误。应有的字段和实际的响应：{ $detail }
+verdict-program-setup-rejected = { $node } 对以下请求返回了错误：{ $detail }
 verdict-program-wrong-reply-id = { $node } 的响应中，in_reply_to 不是任何请求的 msg_id：{ $detail }
 verdict-program-wrong-response = { $node } 的响应格式有误，对应的请求为 { $detail }
 verdict-program-no-response = { $node } 没有及时响应 { $detail }。请检查程序是否处理这条消息，并在每行之后刷新（flush）stdout

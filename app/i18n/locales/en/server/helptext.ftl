@@ -275,6 +275,7 @@ helptext-test--consistency-models = Isolation levels for the transaction workloa
 helptext-test--key-count = Keys in use at a time. Default: 1 for lin-kv, 4 for kafka, 10 for transactions.
 helptext-test--max-txn-length = Maximum number of reads and writes in a transaction.
 helptext-test--max-writes-per-key = Writes until a key is replaced. Default: 16 for transactions, 256 for kafka, and 60 operations for lin-kv.
+helptext-test--test-count = Repeat the test with consecutive seeds, and stop at the first that is not valid.
 helptext-test--log-stderr = Print the nodes' stderr.
 helptext-test--log-net-send = Print the messages that nodes send.
 helptext-test--log-net-recv = Print the messages that nodes receive.

@@ -35,6 +35,7 @@ test-seeds-valid = No anomalies in { $number } { $count ->
 test-seeds-unknown = No seed failed, but the verdict of { $count } of { $seeds } is unknown. Seed { $seed }: { $reason }
 test-seeds-need-determinism = --seeds needs a deterministic program, and this one runs in real time, where a seed does not reproduce a run. Use the node library that synod init writes, or leave out --seeds.
 test-seeds-conflict = --seeds cannot be combined with { $option }.
+test-count-conflict = --open shows one test, so it cannot be combined with --test-count.
 test-shrinking = Seed { $seed } failed. Shrinking its { $count } requests and faults.
 test-shrink-progress = Schedules tried: { $tests }. Steps left: { $count }
 test-shrunk = Found with seed { $seed }. Shrinking reduced the number of steps from { $before } to { $after }.

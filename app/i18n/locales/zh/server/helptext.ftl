@@ -275,6 +275,7 @@ helptext-test--consistency-models = 事务工作负载的隔离级别，以逗�
 helptext-test--key-count = 同时使用的键数。默认值：lin-kv 为 1，kafka 为 4，事务为 10。
 helptext-test--max-txn-length = 一个事务中读写操作的最大数量。
 helptext-test--max-writes-per-key = 一个键被替换前的写入次数。默认值：事务为 16，kafka 为 256，lin-kv 为 60 个操作。
+helptext-test--test-count = 用连续的种子重复测试，遇到第一个不是有效的结果即停止。
 helptext-test--log-stderr = 打印节点的 stderr。
 helptext-test--log-net-send = 打印节点发送的消息。
 helptext-test--log-net-recv = 打印节点收到的消息。

@@ -30,6 +30,7 @@ test-seeds-valid = { $number } 个种子均没有异常
 test-seeds-unknown = 没有种子失败，但 { $seeds } 个中有 { $count } 个无法判定。种子 { $seed }：{ $reason }
 test-seeds-need-determinism = --seeds 需要确定性程序，而此程序按实际时间运行，种子无法重现运行。请使用 synod init 生成的节点库，或去掉 --seeds。
 test-seeds-conflict = --seeds 不能与 { $option } 同时使用。
+test-count-conflict = --open 只显示一次测试，不能与 --test-count 同时使用。
 test-shrinking = 种子 { $seed } 失败。正在缩减它的 { $count } 个请求和故障。
 test-shrink-progress = 已尝试的调度：{ $tests }。剩余步骤：{ $count }
 test-shrunk = 由种子 { $seed } 发现。缩减后步骤数从 { $before } 降为 { $after }。
