@@ -13,7 +13,7 @@ from app.consensus.external.topology import neighbours
 from app.consensus.external.workloads import WORKLOADS
 from app.faults import FAULTS
 from app.simulation.randomness import stream
-from app.vocabulary.commands import KillNode, Partition, RestartNode
+from app.vocabulary.commands import KillNode, Partition, PauseNode, RestartNode, ResumeNode
 from app.vocabulary.events import MessageSent
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
@@ -107,6 +107,24 @@ def test_a_restarted_node_gets_init_and_topology_before_any_request():
     cluster.take(InvokeOperation("n0", "read"))
     assert [cluster.respond("n0")["type"] for _ in range(2)] == ["init", "topology"]
     assert [body["type"] for _, body in cluster.inputs["n0"]] == ["gossip", "read"]
+
+
+def test_a_pause_does_not_count_against_the_time_to_start():
+    cluster = Cluster()
+    for command in (KillNode, RestartNode, PauseNode):
+        cluster.take(command("n0"))
+    cluster.wait(20 * SECOND)
+    cluster.take(ResumeNode("n0"))
+    assert cluster.observer.verdict is None
+    cluster.wait(10 * SECOND)
+    assert cluster.observer.verdict.code == "program-no-response"
+
+
+def test_a_service_responds_to_the_client_of_a_forwarded_request():
+    cluster = Cluster("lin-kv")
+    cluster.take(InvokeOperation("n0", "write", "[0, 1]"))
+    cluster.send("n0", "lin-kv", cluster.inputs["n0"][0][1], src="c1")
+    assert cluster.verdict() == ("valid", "workload-valid")
 
 
 def test_a_node_may_forward_a_request_with_its_client_as_the_source():

@@ -9,6 +9,7 @@ from pathlib import Path
 import click
 
 from app.cli.base import CliError, command
+from app.cli.programs.options import program_words
 from app.i18n import translate
 
 LIBRARIES = Path(__file__).parent / "libraries"
@@ -58,8 +59,6 @@ LANGUAGES = {"python": (".py", PYTHON_STARTER), "javascript": (".cjs", JAVASCRIP
 @click.option("--update-library", is_flag=True)
 def init(folder: str, language: str, update_library: bool) -> None:
     """Write the files that are missing, and print the command that tests the node."""
-    from app.release import COMMAND
-
     extension, starter = LANGUAGES[language]
     library, program = Path(folder, f"synod_node{extension}"), Path(folder, f"node{extension}")
     try:
@@ -70,7 +69,16 @@ def init(folder: str, language: str, update_library: bool) -> None:
     except OSError as error:
         path = str(error.filename or folder)
         raise CliError(translate("test-cannot-write", path=path, problem=str(error.strerror))) from None
-    words = [COMMAND, "test", "-w", "echo", "--bin", os.path.join(".", program), "--time-limit", "10"]
+    words = [
+        *program_words(),
+        "test",
+        "-w",
+        "echo",
+        "--bin",
+        os.path.join(".", program),
+        "--time-limit",
+        "10",
+    ]
     click.echo(f"\n{translate('init-next')}\n  {shlex.join(words)}")
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import shlex
+import sys
 from typing import TYPE_CHECKING, Any
 
 import click
@@ -164,11 +165,16 @@ def is_given(name: str) -> bool:
     return click.get_current_context().get_parameter_source(name) is ParameterSource.COMMANDLINE
 
 
-def command_line(**overrides: Any) -> str:
-    """Return the current command, for a single test with these parameters changed."""
+def program_words() -> list[str]:
+    """Return how to start Synod again. Tests run outside a checkout, where `flask` does not find it."""
     from app.release import COMMAND
 
-    ctx, words = click.get_current_context(), [COMMAND, "test"]
+    return [sys.executable, sys.argv[0]] if sys.argv[0].endswith("synod.py") else [COMMAND]
+
+
+def command_line(**overrides: Any) -> str:
+    """Return the current command, for a single test with these parameters changed."""
+    ctx, words = click.get_current_context(), [*program_words(), "test"]
     for param in ctx.command.params:
         name = str(param.name)
         if name in overrides or (is_given(name) and name not in NOT_REPEATED):

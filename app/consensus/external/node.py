@@ -52,7 +52,7 @@ class ProgramNode:
                 {"type": "topology", "msg_id": 2, "topology": neighbours(settings.topology, nodes)}
             )
         self._held: list[tuple[Envelope, int]] = []
-        self._inputs = 0
+        self._inputs = self._setup_deadline_us = 0
         self._restarted = False
         self._causes: dict[int, int] = {}
         self._stored = {key: value for key, value in disk.items() if key != DAMAGED}
@@ -63,7 +63,9 @@ class ProgramNode:
 
     def on_timer(self, at: Moment, name: str) -> list[Effect]:
         if name == START:
-            return self._send_setup(at.cause)
+            return self._send_setup(at, at.cause)
+        if name == SETUP and at.now_us > self._setup_deadline_us:
+            return [self._wait_for_setup(at)]  # The node was paused.
         if name == SETUP:
             return [Emit(ProgramFailed(self.node, "no-response", self._setup[0]["type"]))]
         return [self._input(wire.SYNOD, WAKE_BODY, at.cause)]
@@ -92,7 +94,7 @@ class ProgramNode:
             )
         try:
             for line in command.stdout:
-                effects += self._route(line, cause)
+                effects += self._route(at, line, cause)
         except ProtocolError as error:
             return [*effects, Emit(ProgramFailed(self.node, error.problem, error.detail), because=cause)]
         wake_us = command.wake_us
@@ -104,16 +106,20 @@ class ProgramNode:
         self._causes.pop(self._inputs - CAUSES_MAX, None)
         return Emit(ProgramInput(self.node, self._inputs, src, body), because=cause)
 
-    def _send_setup(self, cause: int) -> list[Effect]:
+    def _send_setup(self, at: Moment, cause: int) -> list[Effect]:
         request = self._input(wire.SETUP_CLIENT, to_json(self._setup[0]), cause)
-        return [request, SetTimer(SETUP, self._settings.setup_timeout_us)]
+        return [request, self._wait_for_setup(at)]
 
-    def _route(self, line: str, cause: int) -> list[Effect]:
+    def _wait_for_setup(self, at: Moment) -> Effect:
+        self._setup_deadline_us = at.now_us + self._settings.setup_timeout_us
+        return SetTimer(SETUP, self._settings.setup_timeout_us)
+
+    def _route(self, at: Moment, line: str, cause: int) -> list[Effect]:
         """Return the effects of one line. Raises ProtocolError."""
         envelope, body = wire.parse_line(line)
         dest = envelope.dest
         if dest == wire.SETUP_CLIENT:
-            return self._on_setup_response(body, line, cause)
+            return self._on_setup_response(at, body, line, cause)
         # A node may forward a client's request unchanged, so that another node responds.
         if envelope.src not in self._nodes and not wire.is_client(envelope.src):
             raise ProtocolError("unknown-source", line)
@@ -127,7 +133,7 @@ class ProgramNode:
             return [self._use_disk(envelope, body, cause)]
         raise ProtocolError("unknown-destination", line)
 
-    def _on_setup_response(self, body: Body, line: str, cause: int) -> list[Effect]:
+    def _on_setup_response(self, at: Moment, body: Body, line: str, cause: int) -> list[Effect]:
         if not self._setup or (len(self._setup) == 1 and self._is_repeated_init(body)):
             return []
         request = self._setup[0]
@@ -138,7 +144,7 @@ class ProgramNode:
             raise ProtocolError("wrong-setup-response", f"{to_json(expected)}; {line}")
         del self._setup[0]
         if self._setup:
-            return self._send_setup(cause)
+            return self._send_setup(at, cause)
         held, self._held = self._held, []
         inputs = [self._input(message.src, message.body, seq) for message, seq in held]
         return [CancelTimer(SETUP), Emit(ProgramReady(self.node), because=cause), *inputs]

@@ -9,9 +9,11 @@ from bisect import bisect_right
 from typing import NamedTuple
 
 import msgspec
+from msgspec.structs import astuple
 
 from app.consensus.external import wire
-from app.consensus.external.messages import Envelope
+from app.consensus.external.messages import Envelope, ResponseEnvelope
+from app.consensus.external.settings import CLIENTS
 from app.consensus.external.wire import Body, to_json
 from app.vocabulary.base import Message, Moment
 from app.vocabulary.effects import Effect, Send
@@ -136,10 +138,14 @@ class Services:
         body = msgspec.json.decode(message.body)
         if message.dest in self._stores:
             store = self._stores[message.dest]
-            result = request_error(body) or store.handle(to_json(body["key"]), body, sender, at.now_us)
+            result = request_error(body) or store.handle(to_json(body["key"]), body, message.src, at.now_us)
         elif message.body_type == "ts":
             result = {"type": "ts_ok", "ts": self._timestamps}
             self._timestamps += 1
         else:
             result = wire.error(wire.NOT_SUPPORTED, "the only supported request is ts")
-        return [Send(sender, wire.response(message, body, result))]
+        # A node may have forwarded a client's request unchanged.
+        response = wire.response(message, body, result)
+        if wire.is_client(message.src):
+            return [Send(CLIENTS, ResponseEnvelope(*astuple(response)))]
+        return [Send(message.src, response)]
