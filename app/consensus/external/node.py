@@ -1,4 +1,4 @@
-"""The simulated node that stands for a program: it turns messages into inputs, and recorded output into messages."""
+"""The simulated node that represents a program: it turns messages into inputs, and recorded output into messages."""
 
 from __future__ import annotations
 

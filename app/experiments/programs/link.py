@@ -1,7 +1,7 @@
 """Connects the processes to the simulation: inputs go from log entries to stdin, and output returns as commands.
 
 A program chooses its mode with its first line. A plain program runs in real time. A deterministic one gets one input
-at a time while virtual time stands still, and ends its output with an `idle` message.
+at a time while virtual time is stopped, and ends its output with an `idle` message.
 """
 
 from __future__ import annotations

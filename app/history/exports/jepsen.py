@@ -33,7 +33,7 @@ def edn(entries: Iterable[EntryDict], from_us: int = 0) -> Iterator[str]:
     if first is None:
         return
     complete = first["type"] == "run-started"
-    if complete and first["constants"].get("protocol") == "external":
+    if complete and first.get("constants", {}).get("protocol") == "external":
         # Always from the start: a later part alone would have false anomalies.
         yield from program_history.lines(entries, _edn)
         return
