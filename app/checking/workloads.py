@@ -16,7 +16,8 @@ from msgspec.structs import replace
 from app.checking import linearizability
 from app.checking.histories import HISTORY_CHECKERS, Anomaly, InconclusiveError, anomalies
 from app.checking.histories.isolation import with_consistency
-from app.checking.linearizability.history import FAIL, INFO, OBSERVED_MISMATCH, OK, Operation, Semantics
+from app.checking.linearizability.history import INFO, OBSERVED_MISMATCH, OK, Operation, Semantics
+from app.checking.linearizability.recorder import OUTCOMES
 from app.checking.verdict import INVALID, UNKNOWN, VALID, Verdict
 from app.i18n import translate
 
@@ -35,7 +36,6 @@ MODELS = {
     "txn-list-append": "list-append",
 }
 """Workload -> the model of `synod check` that checks its history."""
-OUTCOMES = {"ok": OK, "failed": FAIL, "refused": FAIL}
 PROOF_MAX = 12
 
 

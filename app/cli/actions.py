@@ -165,7 +165,7 @@ def _parse_numbers(ctx: click.Context, param: click.Parameter, values: tuple[str
 @click.argument("fields", nargs=-1, metavar="[KEY=VALUE]...", callback=_parse_pairs)
 @action_options
 def send_any(server: Server, tag: str, fields: dict[str, str], id: str | None) -> None:
-    """Submit a command by its type. A plugin's commands have no CLI command of their own."""
+    """Submit a command by its type. Plugin commands have no dedicated CLI subcommand."""
     send(server, {**{name: _json_or_text(text) for name, text in fields.items()}, "type": tag}, id)
 
 

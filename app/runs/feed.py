@@ -26,7 +26,7 @@ class Feed(Protocol):
 
     @property
     def real_time(self) -> bool:
-        """Whether `advance` follows the clock by itself, so that the run's speed is 1."""
+        """Whether `advance` runs in real time, which fixes the run's speed at 1x."""
         ...
 
     @property

@@ -13,7 +13,6 @@ from app.vocabulary.ids import SECOND
 from app.world.scenario import Scenario, scenario_from
 
 NEMESES = ("partition", "kill", "pause")
-LATENCY_DISTRIBUTIONS = ("constant", "uniform", "exponential")
 QUANTILES = 64
 DELAY_US_MAX = 60 * SECOND
 

@@ -6,7 +6,7 @@ import json
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
-from app.checking.workloads import OUTCOMES
+from app.checking.linearizability.recorder import OUTCOMES
 from app.history.exports.base import EntryDict
 
 NESTED_FUNCTIONS = ("txn", "send", "poll")
