@@ -1,0 +1,34 @@
+"""`.prettierignore` exempts old front-end files from ESLint and Prettier. The list can only get shorter."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parent.parent
+LAST_COMMIT_WITHOUT_LINT = "f6273660"
+
+
+def exempt_files() -> list[str]:
+    lines = (ROOT / ".prettierignore").read_text().splitlines()
+    return [line.removeprefix("/") for line in lines if line and not line.startswith("#")]
+
+
+def test_every_exempt_file_exists() -> None:
+    missing = [name for name in exempt_files() if not (ROOT / name).is_file()]
+    assert not missing, f"remove these lines from .prettierignore: {missing}"
+
+
+def test_only_files_that_predate_the_linters_are_exempt() -> None:
+    listing = subprocess.run(
+        ["git", "ls-tree", "-r", "--name-only", LAST_COMMIT_WITHOUT_LINT],
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+    )
+    if listing.returncode:
+        pytest.skip(f"the Git history lacks commit {LAST_COMMIT_WITHOUT_LINT}")
+    added = sorted(set(exempt_files()) - set(listing.stdout.splitlines()))
+    assert not added, f"new files must pass `npm run lint`; remove them from .prettierignore: {added}"
