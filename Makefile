@@ -41,6 +41,10 @@ pictures: .venv/.installed-dev static/dist/manifest.json  ## Regenerate the scre
 bench: .venv/.installed-dev static/dist/manifest.json  ## Run the benchmarks; print a table and write .build/bench.json
 	@$(PY) -m tests.bench
 
+.PHONY: bench-release
+bench-release: .venv/.installed-dev  ## Compare the main benchmarks with the last release; fail if one is 20% worse
+	@$(PY) -m tests.bench.release
+
 DRAINS ?= 200
 .PHONY: differential
 differential: .venv/.installed-dev  ## Compare DRAINS=200 predictions with a real control plane (RECORD=1 updates the recorded cases)
@@ -56,9 +60,10 @@ search-all: .venv/.installed-dev  ## Regenerate the counterexample for every pla
 	@.venv/bin/flask search-all $(if $(SWITCH),--switch $(SWITCH))
 
 .PHONY: format
-format: .venv/.installed-dev  ## Format the Python code and apply lint fixes
+format: dev  ## Format the Python and front-end code, and apply lint fixes
 	@.venv/bin/ruff check --fix-only --quiet .
 	@.venv/bin/ruff format .
+	@./.ci/npm.sh run format
 
 .PHONY: build
 build: static/dist/manifest.json  ## Build the front end into static/dist

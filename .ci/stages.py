@@ -94,6 +94,7 @@ STAGES = [
         for platform in ("win32", "darwin")
     ),
     Stage("svelte-check", [".ci/npm.sh", "run", "check"], after=("front end",)),
+    Stage("lint", [".ci/npm.sh", "run", "lint"], after=("front end",)),
     Stage("vitest", [".ci/npm.sh", "run", "test"], after=("front end",)),
     Stage(
         "smoke",
