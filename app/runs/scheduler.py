@@ -20,6 +20,8 @@ With many runs, a round is longer, because finding the due ones takes longer too
 """
 DELAY_FACTOR, ROUND_MAX_S = 4, 0.05
 """After requests have delayed it, a round may take four times as long as they did, so that a flood stalls no run."""
+OVERLOADED_S = 0.25
+"""A run that has had a backlog for this long asks for more speed than the machine has. It never extends a round."""
 IN_USE_S = 2.0
 """A run without viewers counts as watched for this long after a request for it."""
 INSTALMENTS = 20
@@ -41,6 +43,7 @@ class Scheduler:
         self._timer = timer
         self._used_s: WeakKeyDictionary[LiveRun, float] = WeakKeyDictionary()
         self._debt_s: WeakKeyDictionary[LiveRun, float] = WeakKeyDictionary()
+        self._behind_since_s: dict[str, float] = {}
         self._floor_s = 0.0
         self._wanted_s = math.inf
 
@@ -50,9 +53,10 @@ class Scheduler:
         intervals = intervals_for(sum(run.pace.playing for run in runs))
         due_times = {run: run.due_s(intervals) for run in runs}
         self._serve(due_times, intervals, _shared_runs(runs, default), now_s)
-        backlogged = [self._position(run) for run, due_s in due_times.items() if due_s <= now_s]
+        backlogged = [run for run, due_s in due_times.items() if due_s <= now_s]
+        self._behind_since_s = {run.run: self._behind_since_s.get(run.run, now_s) for run in backlogged}
         if backlogged:
-            self._floor_s = max(self._floor_s, min(backlogged))
+            self._floor_s = max(self._floor_s, min(map(self._position, backlogged)))
         else:
             # Time that nobody else wanted is not held against a run.
             self._used_s.clear()
@@ -74,9 +78,13 @@ class Scheduler:
         heapq.heapify(queue)
         before_s = self._timer()
         recovery_s = DELAY_FACTOR * (before_s - self._wanted_s)
-        end_s = before_s + min(max(ROUND_S, ROUND_PER_RUN_S * len(due_times), recovery_s), ROUND_MAX_S)
+        normal_end_s = before_s + min(max(ROUND_S, ROUND_PER_RUN_S * len(due_times)), ROUND_MAX_S)
+        end_s = max(normal_end_s, before_s + min(recovery_s, ROUND_MAX_S))
         while queue and before_s < end_s:
-            _, position, name, run = heapq.heappop(queue)
+            can_wait, position, name, run = heapq.heappop(queue)
+            overloaded = now_s - self._behind_since_s.get(name, now_s) > OVERLOADED_S
+            if can_wait and overloaded and before_s >= normal_end_s:
+                continue
             run.turn(now_s, intervals)
             after_s = self._timer()
             position += self._charge(run, after_s - before_s) / _weight(run, shared, now_s)

@@ -157,3 +157,16 @@ def test_kubernetes_request_is_answered_without_waiting_for_a_frame(harness):
         harness.advance(0.01)
         times_us.add(run.run_state.world.now_us)
     assert len(times_us) == 5
+
+
+@pytest.mark.parametrize("requests_s", [0.001, 0.01, 0.1])
+def test_requests_wait_for_one_slice_of_a_run_that_is_too_fast_for_the_machine(requests_s):
+    loop = Loop()
+    fast, light = loop.add(10), loop.add(0.01)
+    loop.play(2, requests_s)
+    for _ in range(100):
+        started_s = loop.now_s
+        loop.scheduler.run_round(loop.runs, fast.run, loop.now_s)
+        assert loop.now_s - started_s <= 2 * SLICE_S
+        loop.now_s += requests_s
+    assert light.longest_wait_s <= requests_s + 2 * SLICE_S

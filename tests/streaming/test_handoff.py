@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import select
+import signal
 from collections.abc import Callable
 from types import SimpleNamespace
 from typing import Any
@@ -70,6 +72,26 @@ def test_slow_reader_does_not_block_others(sender: SenderProcess, join: Join) ->
         sender.flush()
     assert fast.read(len(expected)) == expected
     assert slow.read(len(expected)) == expected
+
+
+def test_backlog_is_passed_on_without_a_wait_per_message(monkeypatch: pytest.MonkeyPatch) -> None:
+    """In the server, each wait lasts a whole round of the run loop."""
+    waits, poller = [], select.poll()
+    counting = SimpleNamespace(register=poller.register, poll=lambda: waits.append(poller.poll()))
+    monkeypatch.setattr(select, "poll", lambda: counting)
+    sender, message, count = SenderProcess(), b"x" * 2_000, 5_000
+    try:
+        viewer = HandedViewer(sender, FrameEncoder())
+        sender._process.send_signal(signal.SIGSTOP)
+        for _ in range(count):
+            viewer.websocket.send(message)
+        sender._process.send_signal(signal.SIGCONT)
+        expected = message_frame(message, compressed=False) * count
+        with viewer.connection, viewer.client_socket:
+            assert viewer.read(len(expected)) == expected
+    finally:
+        sender.close()
+    assert 0 < len(waits) < count / 20
 
 
 def test_queued_packets_are_not_overtaken(sender: SenderProcess, join: Join) -> None:

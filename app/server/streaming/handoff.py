@@ -20,6 +20,8 @@ from app.server.streaming.websocket import close_frame
 ROOT = Path(__file__).parents[3]
 FD_PASSING_SUPPORTED = hasattr(socket, "send_fds") and hasattr(select, "poll")
 """Whether this platform can pass file descriptors between processes."""
+CONTROL_BUFFER_BYTES = 4 << 20
+"""Room for a burst, such as a keyframe for every viewer. The operating system may grant less."""
 
 
 class SenderProcess:
@@ -36,9 +38,11 @@ class SenderProcess:
                 [sys.executable, "-m", sender.__name__], cwd=ROOT, stdin=child_end.fileno(), process_group=0
             )
         parent_end.setblocking(False)
+        with suppress(OSError):
+            parent_end.setsockopt(socket.SOL_SOCKET, socket.SO_SNDBUF, CONTROL_BUFFER_BYTES)
         self._control = parent_end
         self._waiting: deque[tuple[bytes, int | None]] = deque()
-        self._wake = threading.Event()
+        self._wake, self._writing = threading.Event(), threading.Lock()
         self._connections: dict[int, Connection] = {}
         self._last_number = 0
         self._data = b""
@@ -78,18 +82,28 @@ class SenderProcess:
             self._abort()
 
     def _enqueue(self, message: bytes, descriptor: int | None = None) -> None:
-        if self.lost:
-            return
-        if not self._waiting:
-            try:
-                message = message[self._try_send(message, descriptor) :]
-            except OSError:
-                self._abort()
-                return
-            if not message:
-                return
-        self._waiting.append((message, descriptor))
-        self._wake.set()
+        if not self.lost:
+            self._waiting.append((message, descriptor))
+            self._drain()
+            if self._waiting:
+                self._wake.set()
+
+    def _drain(self) -> None:
+        """Write queued messages until the socket is full.
+
+        Waiting between two messages would cost a whole round of the run loop each, so a backlog would take seconds.
+        """
+        try:
+            with self._writing:
+                while self._waiting:
+                    message, descriptor = self._waiting[0]
+                    sent = self._try_send(message, descriptor)
+                    if sent < len(message):
+                        self._waiting[0] = (message[sent:], None if sent else descriptor)
+                        return
+                    self._waiting.popleft()
+        except OSError:
+            self._abort()
 
     def _try_send(self, message: bytes, descriptor: int | None) -> int:
         """Write without blocking and return the bytes written. A descriptor travels with the first bytes of its
@@ -112,17 +126,10 @@ class SenderProcess:
         poller.register(self._control, select.POLLOUT)
         while self._wake.wait() and not self.lost:
             self._wake.clear()
-            try:
-                while self._waiting:
+            while self._waiting:
+                with suppress(OSError):  # The next write reports it.
                     poller.poll()
-                    message, descriptor = self._waiting[0]
-                    rest = message[self._try_send(message, descriptor) :]
-                    if rest:
-                        self._waiting[0] = (rest, descriptor if rest == message else None)
-                    else:
-                        self._waiting.popleft()
-            except OSError:
-                self._abort()
+                self._drain()
 
     def _abort(self) -> None:
         self.lost = True
