@@ -6,7 +6,6 @@ from gevent import monkey
 monkey.patch_all()
 
 import errno
-import gc
 import os
 import signal
 import socket
@@ -173,7 +172,7 @@ def serve(settings: Settings, open_page: bool = False, guest: Guest | None = Non
         _warn_if_resuming(settings, synod.registry.meta(synod.registry.default)["scenario"])
     if open_page:
         gevent.spawn(webbrowser.open, address)
-    _tune_garbage_collector()
+    synod.watch_process()
     stopping.wait()
     _print(translate("error-stopping-now"))
     # Save the runs before closing connections, so that nothing is lost whatever clients do.
@@ -184,13 +183,6 @@ def serve(settings: Settings, open_page: bool = False, guest: Guest | None = Non
     _print(shutdown_message(unrecorded))
     # Engine.IO's background tasks and open sockets may linger, and everything is already saved.
     os._exit(0 if guest is None else guest.exit_status())
-
-
-def _tune_garbage_collector() -> None:
-    """Exclude the startup objects, which live forever, and collect less often."""
-    gc.collect()
-    gc.freeze()
-    gc.set_threshold(50_000, 50, 50)
 
 
 def _listen_for(settings: Settings) -> Any:

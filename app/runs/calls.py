@@ -5,8 +5,7 @@ from __future__ import annotations
 import threading
 from collections import deque
 from collections.abc import Callable
-from contextvars import copy_context
-from functools import partial
+from contextvars import Context, copy_context
 from typing import Any, Generic, TypeVar
 
 from app.i18n import translate
@@ -53,7 +52,7 @@ class Inbox:
     def __init__(self, wake: Callable[[], None], size: int = 1_000) -> None:
         self._wake = wake
         self._size = size
-        self._calls: deque[tuple[Callable[[], Any], PendingCall[Any]]] = deque()
+        self._calls: deque[tuple[Context, Callable[[], Any], PendingCall[Any]]] = deque()
 
     def submit(self, function: Callable[[], T]) -> PendingCall[T]:
         """Queue `function` to be called in the loop, in the caller's context, such as its locale.
@@ -63,7 +62,7 @@ class Inbox:
         if len(self._calls) >= self._size:
             raise QueueFullError(translate("error-busy", count=self._size))
         pending: PendingCall[T] = PendingCall()
-        self._calls.append((partial(copy_context().run, function), pending))
+        self._calls.append((copy_context(), function, pending))
         self._wake()
         return pending
 
@@ -71,9 +70,9 @@ class Inbox:
         """Execute all queued calls, and return whether there were any."""
         calls, had_calls = self._calls, bool(self._calls)
         while calls:
-            function, pending = calls.popleft()
+            context, function, pending = calls.popleft()
             try:
-                pending.resolve(function())
+                pending.resolve(context.run(function))
             except Exception as error:
                 pending.fail(error)
         return had_calls

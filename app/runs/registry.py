@@ -25,6 +25,7 @@ T = TypeVar("T")
 ALPHABET = "23456789abcdefghjkmnpqrstuvwxyz"
 CLOSE_TIMEOUT_S = 5.0
 """How long a stopping server keeps trying to flush its runs."""
+UNUSED_S = 30.0
 BUSY_SLEEP_S = 1e-6
 """Even a busy loop yields, so that sockets are served. gevent would round a longer sleep up to a millisecond."""
 
@@ -75,7 +76,7 @@ class RunRegistry:
         self._capacity, self._scheduler = Capacity(runs_max, unload_after_s), Scheduler()
         self._wake = threading.Event()
         self._inbox = Inbox(self._wake.set)
-        self._stopping = False
+        self.stopping = False
         self._diverged: set[str] = set()
         self._new_default: Callable[[], LiveRun] | None = None
         self._pace_changes: dict[str, int] = {}
@@ -336,7 +337,7 @@ class RunRegistry:
 
     def loop(self) -> None:
         """Run rounds, sleeping until work is due, until `stop` is called. Runs in its own greenlet or thread."""
-        while not self._stopping:
+        while not self.stopping:
             self.turn()
             self._wake.wait(max(BUSY_SLEEP_S, self._due_s - self._clock()))
             self._wake.clear()
@@ -364,9 +365,13 @@ class RunRegistry:
                 self._unload(unused[0])
                 self._unload_due_s = now_s
 
+    def is_unused(self) -> bool:
+        """Return whether no run has been watched or used for `UNUSED_S`."""
+        return all(self._clock() - run.used_s > UNUSED_S for run in self.live.values())
+
     def stop(self) -> None:
         """Ask the loop to exit. Call `close_all` after it has."""
-        self._stopping = True
+        self.stopping = True
         self._wake.set()
 
     def close_all(self, timeout_s: float = CLOSE_TIMEOUT_S) -> str:

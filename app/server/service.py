@@ -40,6 +40,7 @@ from app.server.class_attempts import AttemptRecorder
 from app.server.classroom import Classroom
 from app.server.comparisons import ComparisonService
 from app.server.errors import RefusedError
+from app.server.garbage import collect_garbage
 from app.server.kubernetes import Kubernetes
 from app.server.offload import parse_in_thread
 from app.server.permissions import token_role, writes
@@ -48,6 +49,7 @@ from app.server.replays import POLL_S, OnProgress, Replays
 from app.server.scenario_text import runs_programs, scenario_text
 from app.server.scripts import Script, to_stored_commands
 from app.server.searches import SearchService
+from app.server.stalls import StallMonitor
 from app.server.streaming.hub import Hub, Transport
 from app.server.what_if import WhatIfService
 from app.vocabulary.base import Command, Refused
@@ -87,6 +89,7 @@ class Synod:
         self.settings = settings
         self.hub = Hub(transport or NullTransport())
         self.slices = Slices(settings.unwatched_pause_s, pause_on_violation=settings.pause_on_violation)
+        self.stalls = StallMonitor()
         self.replays = Replays(self)
         self.classroom = Classroom(self)
         self.scores = Scores(self)
@@ -159,6 +162,11 @@ class Synod:
             if self.classroom.enabled:
                 self.attempts.start()
             self.ready = True
+
+    def watch_process(self) -> None:
+        """Start logging stalls and limiting garbage collection pauses. Only for a gevent process that serves Synod."""
+        self.stalls.start(self.registry)
+        threading.Thread(target=collect_garbage, args=(self.registry.is_unused,), daemon=True).start()
 
     def stop(self) -> str:
         """Stop the run loop permanently and flush all runs. Every caller blocks until that is done.

@@ -29,6 +29,7 @@ class SynodCollector(Collector):
         yield CounterMetricFamily("synod_entries", "Entries logged.", slices.entries)
         yield CounterMetricFamily("synod_frames", "Frames sent (once for all viewers).", hub.frames)
         yield CounterMetricFamily("synod_gaps", "Times frames were dropped for a slow viewer.", hub.gaps)
+        yield CounterMetricFamily("synod_stalls", "Stalls of the serving loop.", self._synod.stalls.count)
         yield GaugeMetricFamily("synod_viewers", "Viewers connected.", len(hub.viewers))
         yield GaugeMetricFamily("synod_runs_live", "Runs that are live.", len(live))
         waiting = sum(bool(run.waiting) for run in list(live.values()))

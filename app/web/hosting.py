@@ -78,7 +78,9 @@ def _serve_gunicorn(app: Flask, worker: Any) -> None:
     # exited.
     _start(app, HALT_STATUS, in_use=HALT_STATUS if worker.age == 1 else 1)
     _warn_if_open(app, [address[0] for address in worker.cfg.address if isinstance(address, tuple)])
-    if not uses_gevent:
+    if uses_gevent:
+        app.extensions["synod"].watch_process()
+    else:
         print(translate("error-gunicorn-threads", count=worker.cfg.threads), flush=True)
     _shut_down_on_sigterm(app)
 

@@ -1,0 +1,46 @@
+"""Keep garbage collection pauses short.
+
+Young generations are collected often enough to stay small. A full collection takes time in proportion to the whole
+heap and cannot be interrupted, so it waits until it is short, unnoticed or necessary.
+"""
+
+from __future__ import annotations
+
+import gc
+import sys
+import time
+from collections.abc import Callable
+
+THRESHOLDS = (20_000, 2, 2**31 - 1)
+"""Collect at most about 80,000 young objects at once, and never start a full collection automatically."""
+CHECK_INTERVAL_S = 5.0
+SHORT_PAUSE_S = 0.1
+URGENT_BLOCKS = 10_000_000
+"""About a gigabyte of small objects."""
+
+
+def is_collection_due(blocks: int, blocks_before: int, pause_s: float, unnoticed: bool) -> bool:
+    """Decide on a full collection.
+
+    blocks, blocks_before: the allocated memory blocks now and after the last one. pause_s: its expected duration.
+    """
+    if blocks < 1.25 * blocks_before:
+        return False
+    urgent = blocks >= 2 * blocks_before + URGENT_BLOCKS
+    return unnoticed or urgent or (pause_s <= SHORT_PAUSE_S and blocks >= 2 * blocks_before)
+
+
+def collect_garbage(is_unused: Callable[[], bool]) -> None:
+    """Take over the process's full collections. This never returns."""
+    started_s = time.thread_time()
+    gc.collect()
+    frozen = blocks_before = sys.getallocatedblocks()
+    block_s = (time.thread_time() - started_s) / frozen
+    gc.freeze()  # The objects of the startup live forever.
+    gc.set_threshold(*THRESHOLDS)
+    while True:
+        time.sleep(CHECK_INTERVAL_S)
+        blocks = sys.getallocatedblocks()
+        if is_collection_due(blocks, blocks_before, (blocks - frozen) * block_s, is_unused()):
+            gc.collect()
+            blocks_before = sys.getallocatedblocks()
