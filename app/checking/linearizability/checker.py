@@ -98,7 +98,9 @@ def _find_stuck(
     for at in ends:
         prefix_items = items_of(prefix(part, at, model, semantics), model, semantics)
         prefix_result = Search(model, model.start(semantics), prefix_items, BUDGET).run()
-        if prefix_result.linearizable is not True:
+        if prefix_result.linearizable is None:
+            return by_end[ends[-1]], search_result  # Only the whole history is known to be invalid.
+        if not prefix_result.linearizable:
             return by_end[at], prefix_result
     raise AssertionError("the whole history is a prefix, too")
 

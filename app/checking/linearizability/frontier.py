@@ -5,23 +5,36 @@ configurations are kept, so memory does not grow with the history.
 
 This set of configurations is the frontier. A call is an operation encoded as a tuple for the model, and it is pure if
 it never changes the state. Configurations are unpacked as (state, mask, used); see `Configuration`.
+
+Two reductions keep the frontier small. Neither changes a verdict:
+
+- A write that nothing observes is not tried in every position. When another write to its key is linearized, it is
+  marked as overwritten: it may have taken effect just before, so its completion needs no further step.
+- Of several keys, only those that the completing operation depends on are advanced (`LiveModel.relevant`).
 """
 
 from __future__ import annotations
 
 from abc import abstractmethod
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from app.checking.linearizability.models import ILLEGAL, Call, Model
 
 CONFIGURATIONS_MAX = 5_000
-"""The maximum number of configurations explored for one completion."""
+"""The maximum number of configurations of merged keys, and of those explored for one log entry."""
 INDETERMINATE_MAX = 1_000
 """The maximum number of tracked operations with an unknown outcome."""
 
 Configuration = tuple[Any, int, int]
-"""(state, bit mask of linearized open operations, bit mask of linearized operations with an unknown outcome)."""
+"""(state, mask, bit mask of linearized operations with an unknown outcome).
+
+The mask has two bits for each open operation. The lower is set if it is linearized, the higher if it is overwritten.
+"""
+Move = tuple[Call, int, int, int, int]
+"""A call that may be linearized next: (call, its bit in `mask` or 0, its bit in `used` or 0, the bit in `used` of the
+equal call that must come first or 0, the bits of the open writes that it overwrites).
+"""
 
 
 class TooManyStatesError(Exception):
@@ -34,6 +47,18 @@ class LiveModel(Model):
     @abstractmethod
     def observable(self, indeterminate: list[Call], open_: list[Call]) -> list[int]:
         """Return the indexes of the `indeterminate` calls that `open_` could observe, even indirectly. The rest can wait."""
+
+    @abstractmethod
+    def is_write(self, call: Call) -> bool:
+        """Return whether the call sets one key to a value, whatever the key held."""
+
+    @abstractmethod
+    def overwrites(self, call: Call, write: Call) -> bool:
+        """Return whether `call` replaces the value of `write` without reading it."""
+
+    def relevant(self, state: Any, target: Call, calls: list[Call]) -> Iterable[int]:
+        """Return the indexes of the `calls` to try next on the way to `target`. The others can be tried later."""
+        return range(len(calls))
 
 
 class Frontier:
@@ -70,8 +95,8 @@ class Frontier:
         """Record the invocation of an operation that will complete. `call` already includes its result."""
         bit = 1
         while self._bits & bit:
-            bit <<= 1
-        self._bits |= bit
+            bit <<= 2
+        self._bits |= bit | bit << 1
         self.open[operation] = (bit, call, self.model.is_pure(call))
 
     def begin_indeterminate(self, call: Call) -> None:
@@ -92,10 +117,10 @@ class Frontier:
         """Merge an independent frontier into this one, taking the product of their configurations.
 
         `call` and `state` convert its calls and states to this frontier's model, whose states are tuples that can
-        be concatenated. Raises TooManyStatesError.
+        be concatenated. If the product is too large, no configuration is kept.
         """
         if len(self.configurations) * len(other.configurations) > CONFIGURATIONS_MAX:
-            raise TooManyStatesError
+            self.configurations = []
         bits, indeterminate_count = self._bits.bit_length(), len(self.indeterminate)
         self.open |= {
             name: (bit << bits, call(original), self.model.is_pure(call(original)))
@@ -125,7 +150,7 @@ class Frontier:
             converted = call(original)
             if converted is not None:
                 project.open[name] = (bit, converted, pure)
-                project._bits |= bit
+                project._bits |= bit | bit << 1
         kept = [number for number, original in enumerate(self.indeterminate) if call(original) is not None]
         project.indeterminate = [
             converted for original in self.indeterminate if (converted := call(original)) is not None
@@ -140,14 +165,6 @@ class Frontier:
         )
         project.configurations = list(seen)
         return project
-
-    def restart(self, state: Any) -> None:
-        """Restart from `state`, treating all open operations as having an unknown outcome."""
-        calls = [*self.indeterminate, *(call for _, call, pure in self.open.values() if not pure)]
-        self.open, self.indeterminate, self._previous_identical, self._bits = {}, [], [], 0
-        self.configurations = [(state, 0, 0)]
-        for call in calls[-INDETERMINATE_MAX:]:
-            self.begin_indeterminate(call)
 
     def drop_linearized(self) -> None:
         """Drop the operations with an unknown outcome that every configuration has already linearized."""
@@ -164,32 +181,32 @@ class Frontier:
         self._previous_identical = [positions.get(self._previous_identical[number], -1) for number in kept]
         self.indeterminate = [self.indeterminate[number] for number in kept]
 
-    def end(self, operation: int) -> bool:
-        """Record a completion. Return False if no configuration allows it. Raises TooManyStatesError."""
-        bit, _, _ = self.open[operation]
-        observable = (
-            self.model.observable(self.indeterminate, [call for _, call, _ in self.open.values()])
-            if self.indeterminate
-            else []
-        )
+    def end(self, operation: int, budget: int) -> int:
+        """Record a completion, and return the rest of `budget`, which counts explored configurations.
+
+        If the completion is impossible, no configuration is left. Raises TooManyStatesError.
+        """
+        bit, target, _ = self.open[operation]
+        overwritten = bit << 1
+        moves: list[Move] = []
         seen: dict[tuple[Any, int], list[int]] = {}
         ready: dict[tuple[Any, int], list[int]] = {}
         work = list(self.configurations)
-        explored = 0
         while work:
-            explored += 1
-            if explored > CONFIGURATIONS_MAX:
+            budget -= 1
+            if budget < 0:
                 raise TooManyStatesError
             state, mask, used = work.pop()
             mask = self._linearize_pure(state, mask)
-            if mask & bit:
-                _add_configuration(ready, state, mask ^ bit, used)
-            elif _add_configuration(seen, state, mask, used):
-                self._expand(state, mask, used, observable, work)
+            if mask & (bit | overwritten):
+                _add_configuration(ready, state, mask & ~(bit | overwritten), used)
+            if not mask & bit and _add_configuration(seen, state, mask, used):
+                moves = moves or self._moves(bit)
+                work += self._successors(state, mask, used, target, moves)
         del self.open[operation]
-        self._bits ^= bit
+        self._bits ^= bit | overwritten
         self.configurations = [(state, mask, used) for (state, mask), uses in ready.items() for used in uses]
-        return bool(ready)
+        return budget
 
     def _linearize_pure(self, state: Any, mask: int) -> int:
         """Linearize the open pure calls that are legal in this state."""
@@ -199,23 +216,42 @@ class Frontier:
                 mask |= bit
         return mask
 
-    def _expand(
-        self, state: Any, mask: int, used: int, observable: list[int], work: list[Configuration]
-    ) -> None:
-        """Add to `work` a successor for every operation that can be linearized next."""
-        step = self.model.step
-        for number in observable:
-            previous = self._previous_identical[number]
-            if used >> number & 1 or not (previous < 0 or used >> previous & 1):
-                continue
-            after = step(state, self.indeterminate[number])
-            if after is not ILLEGAL and after != state:
-                work.append((after, mask, used | 1 << number))
-        for bit, call, _ in self.open.values():
-            if not mask & bit:
-                after = step(state, call)
-                if after is not ILLEGAL:
-                    work.append((after, mask | bit, used))
+    def _moves(self, target_bit: int) -> list[Move]:
+        """Return the calls that may have to be linearized for the operation with this bit to complete."""
+        model, open_ = self.model, self.open.values()
+        if len(open_) == 1 and not self.indeterminate:
+            return [(call, bit, 0, 0, 0) for bit, call, _ in open_]
+        writes = {bit: call for bit, call, _ in open_ if model.is_write(call)}
+        required = [(call, bit, 0, 0) for bit, call, _ in open_ if bit == target_bit or bit not in writes]
+        optional = [(call, bit, 0, 0) for bit, call in writes.items() if bit != target_bit]
+        calls = [*self.indeterminate, *[move[0] for move in optional]]
+        for number in model.observable(calls, [call for _, call, _ in open_]) if calls else ():
+            if number >= len(self.indeterminate):
+                required.append(optional[number - len(self.indeterminate)])
+            else:
+                previous = self._previous_identical[number]
+                required.append((calls[number], 0, 1 << number, 0 if previous < 0 else 1 << previous))
+        return [
+            (*move, sum([bit for bit, write in writes.items() if model.overwrites(move[0], write)]))
+            for move in required
+        ]
+
+    def _successors(
+        self, state: Any, mask: int, used: int, target: Call, moves: list[Move]
+    ) -> list[Configuration]:
+        """Return the configurations that one more call leads to."""
+        model = self.model
+        pending = [move for move in moves if not (mask & move[1] or used & move[2])]
+        successors: list[Configuration] = []
+        for number in model.relevant(state, target, [move[0] for move in pending]):
+            call, bit, used_bit, previous_bit, overwrites = pending[number]
+            after = ILLEGAL if previous_bit & ~used else model.step(state, call)
+            if after is not ILLEGAL:
+                next_mask = (mask | bit) & ~(bit << 1)
+                next_mask |= (overwrites & ~next_mask) << 1
+                if next_mask != mask or after != state:
+                    successors.append((after, next_mask, used | used_bit))
+        return successors
 
 
 def _pack_bits(bits: int, positions: list[int]) -> int:

@@ -7,17 +7,19 @@ identified by `index`, the log position of their invocation.
 from __future__ import annotations
 
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 
 from app.checking.linearizability.frontier import Frontier, TooManyStatesError
 from app.checking.linearizability.history import Operation
+from app.checking.linearizability.models import Call
 from app.checking.linearizability.multi_key import (
     MULTI_KEY,
     MULTI_KEY_FUNCTIONS,
     merge_frontiers,
     split_frontier,
+    written_by,
 )
-from app.checking.linearizability.one_key import ANY, ONE_KEY, STORE_SEMANTICS
+from app.checking.linearizability.one_key import ANY, ONE_KEY, STORE_SEMANTICS, UNTRACKED
 
 RECENT_MAX = 128
 """The number of recent operations kept per key, for counterexamples."""
@@ -30,11 +32,10 @@ class KeyHistory:
     waiting: (is a completion, operation) in log order, from the first invocation whose outcome is pending.
     open: the operations in progress.
     settled: operations with a known outcome that have not been fully checked.
-    closed: a limit was exceeded, and checking has stopped.
-    lost_track: the verdict UNKNOWN has been reported, and is not repeated.
+    unprobed: an open operation while which early checks are too expensive, or -1.
     """
 
-    __slots__ = ("closed", "frontier", "lost_track", "names", "open", "recent", "settled", "waiting")
+    __slots__ = ("frontier", "names", "open", "recent", "settled", "unprobed", "waiting")
 
     def __init__(self, *names: str) -> None:
         self.names = names
@@ -43,34 +44,56 @@ class KeyHistory:
         self.open: dict[int, Operation] = {}
         self.settled: dict[int, Operation] = {}
         self.recent: deque[Operation] = deque(maxlen=RECENT_MAX)
-        self.lost_track = self.closed = False
+        self.unprobed = -1
 
-    def restart(self, ready: Iterable[tuple[bool, int]]) -> None:
-        """Restart from an unknown state. `ready` holds the events about to be checked. Raises TooManyStatesError."""
+    def restart(self, untracked: Container[str]) -> list[str]:
+        """Continue from an unknown state, in a way that accepts every linearizable continuation.
+
+        An open operation may have taken effect already, so its result says nothing about the states from now on. It
+        is treated as having an unknown outcome.
+
+        Args:
+            untracked: the keys that are no longer checked.
+
+        Returns:
+            The keys that cannot be checked from now on, because too many writes to them may still take effect.
+        """
         model = self.frontier.model
-        self.frontier.restart(ANY if model is ONE_KEY else tuple([(name, ANY) for name in self.names]))
-        for is_end, index in ready:
-            operation = self.settled.get(index)
-            if operation is not None and operation.returned is None and not is_end:
-                call = model.call(operation, STORE_SEMANTICS)
-                if call is not None:
-                    self.frontier.begin_indeterminate(call)
-        self.waiting = deque((False, index) for index in self.open)
-        self.settled = {}
+        operations = [*self.open.values(), *[item for item in self.settled.values() if item.returned is None]]
+        calls = [
+            call
+            for operation in operations
+            if (call := model.call(operation, STORE_SEMANTICS)) is not None and not model.is_pure(call)
+        ]
+        calls = [*self.frontier.indeterminate, *calls]
+        self.open, self.settled, self.waiting = {}, {}, deque()
+        self.recent = deque([item for item in self.recent if item.returned is None], RECENT_MAX)
+        self._forget_state([name for name in self.names if name in untracked])
+        try:
+            for call in calls:
+                self.frontier.begin_indeterminate(call)
+        except TooManyStatesError:
+            written = self._written_by(calls)
+            self._forget_state([name for name in self.names if name in untracked or name in written])
+            return [name for name in self.names if name in written and name not in untracked]
+        return []
 
-    def close(self) -> None:
-        """Stop checking this history."""
-        self.__init__(*self.names)  # type: ignore[misc]
-        self.closed = self.lost_track = True
+    def _written_by(self, calls: list[Call]) -> Container[str]:
+        if self.frontier.model is ONE_KEY:
+            return self.names
+        return {name for call in calls for name in written_by(call)}
 
-    @property
-    def display_name(self) -> str:
-        """The key names, for display."""
-        return ", ".join(self.names)
+    def _forget_state(self, untracked: list[str]) -> None:
+        model = self.frontier.model
+        values = tuple([(name, UNTRACKED if name in untracked else ANY) for name in self.names])
+        self.frontier = Frontier(model, values[0][1] if model is ONE_KEY else values)
 
 
 def merge_keys(keys: dict[str, KeyHistory], names: Iterable[str]) -> KeyHistory:
-    """Merge the histories of these keys and return the result. It is silently closed if it has too many states."""
+    """Merge the histories of these keys and return the result.
+
+    If there are too many states, its frontier has no configurations, and the caller must restart it.
+    """
     parts = list(dict.fromkeys([keys[name] for name in names]))
     if len(parts) == 1 and parts[0].frontier.model is MULTI_KEY:
         return parts[0]
@@ -78,8 +101,6 @@ def merge_keys(keys: dict[str, KeyHistory], names: Iterable[str]) -> KeyHistory:
     for part in parts:
         merged.open |= part.open
         merged.settled |= part.settled
-        merged.lost_track |= part.lost_track
-        merged.closed |= part.closed
     settled = merged.settled
     waiting = [item for part in parts for item in part.waiting]
     merged.waiting.extend(
@@ -88,29 +109,26 @@ def merge_keys(keys: dict[str, KeyHistory], names: Iterable[str]) -> KeyHistory:
     merged.recent.extend(
         sorted([item for part in parts for item in part.recent], key=lambda operation: operation.invoked)
     )
-    try:
-        merged.frontier = merge_frontiers({part.names[0]: part.frontier for part in parts})
-    except TooManyStatesError:
-        merged.closed = True
+    merged.frontier = merge_frontiers({part.names[0]: part.frontier for part in parts})
     keys.update(dict.fromkeys(merged.names, merged))
     return merged
 
 
-def split_keys(keys: dict[str, KeyHistory], merged: KeyHistory) -> bool:
-    """Split a merged history by key if its keys are independent again. Return whether it was split."""
+def split_keys(keys: dict[str, KeyHistory], merged: KeyHistory) -> list[KeyHistory]:
+    """Split a merged history by key if its keys are independent again. Return the parts, if any."""
     if any(
         operation.f in MULTI_KEY_FUNCTIONS for operation in (*merged.open.values(), *merged.settled.values())
     ):
-        return False
+        return []
     frontiers = split_frontier(merged.frontier)
     if frontiers is None:
-        return False
+        return []
     last_multi_key_seq = max(
         [item.returned or item.invoked for item in merged.recent if item.f in MULTI_KEY_FUNCTIONS], default=-1
     )
     for name, frontier in frontiers.items():
         key = keys[name] = KeyHistory(name)
-        key.frontier, key.lost_track = frontier, merged.lost_track
+        key.frontier = frontier
         key.open = {index: item for index, item in merged.open.items() if item.key == name}
         key.settled = {index: item for index, item in merged.settled.items() if item.key == name}
         key.waiting.extend([item for item in merged.waiting if item[1] in key.open or item[1] in key.settled])
@@ -118,4 +136,4 @@ def split_keys(keys: dict[str, KeyHistory], merged: KeyHistory) -> bool:
         key.recent.extend(
             [item for item in merged.recent if item.key == name and item.invoked > last_multi_key_seq]
         )
-    return True
+    return [keys[name] for name in frontiers]

@@ -14,7 +14,7 @@ from app.checking.linearizability.frontier import Frontier, LiveModel
 from app.checking.linearizability.history import FAIL, OK, Operation, Semantics
 from app.checking.linearizability.models import ILLEGAL, Call
 from app.checking.linearizability.models.register import READ, WRITE
-from app.checking.linearizability.one_key import ANY, IMPOSSIBLE, ONE_KEY
+from app.checking.linearizability.one_key import ANY, IMPOSSIBLE, ONE_KEY, UNTRACKED
 
 MULTI_KEY_FUNCTIONS = ("range", "txn")
 """Operations that touch several keys at once."""
@@ -66,17 +66,36 @@ class MultiKeyModel(LiveModel):
                 return ILLEGAL if after is ILLEGAL else state
             values[key] = after
             return tuple(values.items())
-        seen = dict(call[1])
-        if call[0] == OBSERVE and call[2] is not None:
-            seen |= {key: "" for key in values if key not in seen and within(key, call[2])}
-        for key, value in seen.items():
-            current = values.get(key, "")
-            if value == IMPOSSIBLE or current not in (value, ANY):
-                return ILLEGAL
-            values[key] = value
+        learned = _expected_by(call, values)
+        if not all(_matches(values.get(key, ""), value) for key, value in learned.items()):
+            return ILLEGAL
         if call[0] == TXN:
-            values.update(call[2])
-        return tuple(sorted(values.items()))
+            learned.update(call[2])
+        return tuple(
+            [(key, value if value == UNTRACKED else learned.get(key, value)) for key, value in state]
+        )
+
+    def is_write(self, call: Call) -> bool:
+        return call[0] == SINGLE and ONE_KEY.is_write(call[2])
+
+    def overwrites(self, call: Call, write: Call) -> bool:
+        key = write[1]
+        if call[0] == TXN:
+            return key in dict(call[2]) and key not in dict(call[1])
+        return self.is_write(call) and bool(call[1] == key)
+
+    def relevant(self, state: Any, target: Call, calls: list[Call]) -> Iterable[int]:
+        """Return a stubborn set (Valmari, 1989): calls on other keys commute with these, and cannot enable them."""
+        values = dict(state)
+        keys = _depends_on(target, values, set())
+        remaining = {number: _keys_of(call, values) for number, call in enumerate(calls)}
+        found: list[int] = []
+        while linked := [number for number, own in remaining.items() if own & keys]:
+            for number in linked:
+                del remaining[number]
+                keys |= _depends_on(calls[number], values, keys)
+            found += linked
+        return found
 
     def is_pure(self, call: Call) -> bool:
         return call[0] == OBSERVE or (call[0] == SINGLE and ONE_KEY.is_pure(call[2]))
@@ -129,6 +148,39 @@ def touched_by(operation: Operation, known: Iterable[str]) -> list[str]:
     return sorted({*operation.value[0], *operation.value[1]})
 
 
+def written_by(call: Call) -> list[str]:
+    """Return the keys that a call which is not pure may change."""
+    return [call[1]] if call[0] == SINGLE else [key for key, _ in call[2]]
+
+
+def _expected_by(call: Call, keys: Iterable[str]) -> dict[str, Any]:
+    """Return the values that a multi-key call requires. A range requires that the `keys` it did not find are empty."""
+    expected = dict(call[1])
+    if call[0] == OBSERVE and call[2] is not None:
+        expected |= {key: "" for key in keys if key not in expected and within(key, call[2])}
+    return expected
+
+
+def _matches(current: Any, expected: Any) -> bool:
+    return expected != IMPOSSIBLE and current in (expected, ANY, UNTRACKED)
+
+
+def _keys_of(call: Call, keys: Iterable[str]) -> set[str]:
+    """Return the keys that a call reads or writes."""
+    if call[0] == SINGLE:
+        return {call[1]}
+    return {*_expected_by(call, keys), *(written_by(call) if call[0] == TXN else ())}
+
+
+def _depends_on(call: Call, values: Mapping[str, Any], preferred: set[str]) -> set[str]:
+    """Return all keys of a legal call. For an illegal one, return one key that must change first."""
+    if call[0] != SINGLE:
+        expected = _expected_by(call, values).items()
+        if wrong := [key for key, value in expected if not _matches(values.get(key, ""), value)]:
+            return {next((key for key in wrong if key in preferred), wrong[0])}
+    return _keys_of(call, values)
+
+
 def _pairs(values: Mapping[str, Any]) -> Pairs:
     return tuple(sorted(values.items()))
 
@@ -165,7 +217,7 @@ MULTI_KEY = MultiKeyModel()
 
 
 def merge_frontiers(frontiers: Mapping[str, Frontier]) -> Frontier:
-    """Return the product of independent frontiers. Raises TooManyStatesError.
+    """Return the product of independent frontiers. It has no configurations if there would be too many.
 
     `frontiers` is indexed by key. The name of a multi-key frontier is ignored.
     """

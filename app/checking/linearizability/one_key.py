@@ -19,6 +19,8 @@ APPEND = 4
 """An append to an unknown previous value. If the previous value is known, it is a compare-and-set instead."""
 ANY: Any = ("any",)
 """The unknown state. The first call determines the actual one."""
+UNTRACKED: Any = ("untracked",)
+"""The state of a key that is no longer checked. It matches every value, and no write changes it."""
 IMPOSSIBLE = ("never", "legal")  # Matches no state. Encodes a result that contradicts its own operation.
 STORE_SEMANTICS = Semantics(init="")
 
@@ -65,6 +67,12 @@ class LiveRegister(CasRegister, LiveModel):
         return not any(
             _contains(call[1], part) for call in kept if call[0] in (READ, CAS) for part in dropped_values
         )
+
+    def is_write(self, call: Call) -> bool:
+        return bool(call[0] == WRITE)
+
+    def overwrites(self, call: Call, write: Call) -> bool:
+        return bool(call[0] == WRITE)
 
     def observable(self, indeterminate: list[Call], open_: list[Call]) -> list[int]:
         """Return the indexes of the `indeterminate` calls that write a value, or part of one, that may be observed.

@@ -13,26 +13,11 @@ from app.checking.linearizability.history import FAIL, INFO, OK, Operation, Sema
 from app.checking.linearizability.live import LiveHistory
 from app.checking.linearizability.one_key import ONE_KEY, STORE_SEMANTICS
 from app.checking.linearizability.recorder import OperationRecorder
-from app.checking.verdict import INVALID, UNKNOWN, VALID, Verdict
+from app.checking.verdict import INVALID, UNKNOWN, VALID
 from app.consensus.client import OperationEnded, OperationInvoked
 from app.vocabulary.base import Entry, Event, Label
 from app.vocabulary.events import NodeKilled
-
-
-def invoked(session: str, number: int, *op: str) -> OperationInvoked:
-    return OperationInvoked("w1", session, number, tuple(op), 1, 1)
-
-
-def ended(session: str, number: int, status: str = "ok", result: Any = None) -> OperationEnded:
-    return OperationEnded("w1", session, number, status, result, 5, 1, 0, 0, 0)
-
-
-def check_events(*events: Event, history: LiveHistory | None = None, finish: bool = True) -> list[Verdict]:
-    history = history or LiveHistory()
-    found: list[Verdict] = []
-    for seq, event in enumerate(events):
-        found += history.on_entry(Entry(seq, seq, None, event))
-    return found + (history.finish(len(events)) if finish else [])
+from tests.support.store_histories import check_events, ended, invoked
 
 
 def put(session: str, number: int, value: str, status: str = "ok") -> list[Event]:

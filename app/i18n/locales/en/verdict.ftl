@@ -49,7 +49,18 @@ verdict-stale-read = { $node } served a read of { $key } as of slot { $index } a
 verdict-read-went-back = { $client } read { $key } as of slot { $slot } after it had already seen slot { $before }
 verdict-not-as-it-was = { $client } read a value of { $key } that differs from its value after slot { $slot }{ OPTIONAL($value, before: ": ") }
 verdict-not-linearizable = { $key }: no ordering of the client operations explains { $operation } of { $session }
-verdict-linearizability-unknown = { $key }: the history has too many possible orderings to check
+verdict-linearizability-unknown = { $key }: some operations were not checked, because they have too many possible orderings
+verdict-linearizability-overdue = { $key }: the result of an operation was not checked, because too many later operations waited for it
+verdict-linearizability-stopped = { $key }: checking has stopped, because too many writes have an unknown outcome
+verdict-not-checked = The check "{ $check }" is incomplete: it remembers only the last { $limit } { $what ->
+    [slots] log positions
+    [ballots] elections
+    [entries] log entries
+    [sessions] client sessions
+    [keys] keys
+    [versions] versions of a key
+   *[operations] operations
+}
 verdict-nothing-decided = { $nodes } are connected but have decided nothing for { $waited_s } s
 verdict-clients-cut-off = { $clients } cannot reach the leader { $leader }, and have not been served for { $waited_s } s
 verdict-workload-valid = The { $workload } history has no anomalies

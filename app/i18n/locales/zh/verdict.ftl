@@ -36,7 +36,18 @@ verdict-stale-read = 槽位 { $slot } 的写入已确认，{ $node } 却返回�
 verdict-read-went-back = { $client } 先看到截至槽位 { $before } 的数据，之后得到的 { $key } 却只截至槽位 { $slot }
 verdict-not-as-it-was = { $client } 得到的 { $key } 与槽位 { $slot } 之后的实际值不同{ OPTIONAL($value, before: "：") }
 verdict-not-linearizable = { $key }：客户端操作的任何顺序都无法解释 { $session } 的 { $operation }
-verdict-linearizability-unknown = { $key }：可能的顺序太多，无法检查其历史
+verdict-linearizability-unknown = { $key }：可能的顺序太多，部分操作未经检查
+verdict-linearizability-overdue = { $key }：等待某个操作的后续操作太多，该操作的结果未经检查
+verdict-linearizability-stopped = { $key }：结果未知的写入太多，已停止检查
+verdict-not-checked = 检查“{ $check }”不完整：它只保留最近 { $limit } { $what ->
+    [slots] 个日志位置
+    [ballots] 次选举
+    [entries] 条日志
+    [sessions] 个客户端会话
+    [keys] 个键
+    [versions] 个版本（每个键）
+   *[operations] 个操作
+}
 verdict-nothing-decided = { $nodes } 彼此连通，却已有 { $waited_s } s 没有产生决议
 verdict-clients-cut-off = { $clients } 无法连接领导者 { NAME($leader) }，已有 { $waited_s } s 得不到服务
 verdict-workload-valid = { $workload } 的历史没有异常
