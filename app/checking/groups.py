@@ -12,8 +12,6 @@ from typing import Any
 from app.checking.verdict import Verdict
 from app.vocabulary.ids import NodeId
 
-KEEP_GROUPS = 256
-
 
 class Group:
     """A configuration: its members (node -> incarnation), quorum sizes and first slot."""
@@ -27,7 +25,7 @@ class Group:
 
 
 class Groups:
-    """The last `KEEP_GROUPS` configurations of a run, and each node's current incarnation.
+    """The configurations of a run, and each node's current incarnation.
 
     If the log has no configuration events, a quorum is a majority of the non-spare storage nodes.
     """
@@ -59,7 +57,6 @@ class Groups:
     def _on_chosen(self, seq: int, event: Any) -> list[Verdict]:
         members = dict(zip(event.members, event.incarnations, strict=True))
         self.groups.append(Group(members, event.q1, event.q2, event.from_slot))
-        del self.groups[:-KEEP_GROUPS]
         return []
 
     def _on_rejoined(self, seq: int, event: Any) -> list[Verdict]:

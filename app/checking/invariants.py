@@ -1,7 +1,7 @@
 """Online checking of the consensus invariants. Votes are recounted from the log, and no node's claim is trusted.
 
 `CHECKS` lists each rule with its source. State is bounded to the last `KEEP_SLOTS` slots, and an entry takes about
-a microsecond.
+a microsecond. A check that needs state which it no longer has reports UNKNOWN, once.
 
 A log entry is an event with its position (`seq`) and virtual time (`at_us`). `Checker` passes each event to the rule
 groups that have a handler for its tag (type name).
@@ -24,7 +24,7 @@ from app.checking.sessions import Sessions
 from app.checking.slots import Slots
 from app.checking.stale_reads import StaleReads
 from app.checking.terms import Terms
-from app.checking.verdict import INVALID, Verdict
+from app.checking.verdict import INVALID, NOT_CHECKED, Verdict
 from app.checking.workloads import WorkloadCheck
 from app.vocabulary.base import Entry, Event
 
@@ -110,6 +110,7 @@ class Checker:
             parts.append(histories)
         self._parts = tuple(parts)
         self._by_type: dict[type, tuple[Handler, ...] | None] = {}
+        self._incomplete: set[str] = set()
         self.violations = 0
 
     def on_entries(self, entries: Iterable[Entry]) -> list[Verdict]:
@@ -153,8 +154,16 @@ class Checker:
 
     def _record(self, violations: Sequence[Verdict]) -> list[Verdict]:
         """Attribute verdicts to faults outside the fault model, and count the unexplained violations."""
-        verdicts = self.assumptions.explain(violations)
+        verdicts = self.assumptions.explain([item for item in violations if not self._is_repeated(item)])
         self.violations += sum(
             1 for verdict in verdicts if verdict.status == INVALID and not verdict.assumption
         )
         return verdicts
+
+    def _is_repeated(self, verdict: Verdict) -> bool:
+        """Return whether the verdict says again that its check skipped an entry."""
+        if verdict.code != NOT_CHECKED:
+            return False
+        repeated = verdict.check in self._incomplete
+        self._incomplete.add(verdict.check)
+        return repeated

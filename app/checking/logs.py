@@ -12,12 +12,10 @@ from typing import Any
 
 from app.checking.slots import Slots
 from app.checking.terms import TORN
-from app.checking.verdict import INVALID, Verdict
+from app.checking.verdict import INVALID, Verdict, not_checked
 from app.vocabulary.ids import NodeId
 
 KEEP_ENTRIES = 4096
-SLOTS_MAX = 256
-"""The maximum number of entries checked at an election."""
 
 
 class LogEntry:
@@ -35,6 +33,8 @@ class Logs:
     _on_disk: server -> index -> (term, mark) of the last `KEEP_ENTRIES` entries on its disk. The mark is None if no event
     reported the entry.
     _entries: (index, term) -> the entry.
+    _forgotten: server -> the highest index that was dropped from `_on_disk` for lack of space.
+    _forgotten_index: the highest index that was dropped from `_entries`.
     _leading: server -> seq of its election.
     _snapshots: server -> the last index in the snapshot it started from.
     """
@@ -43,6 +43,8 @@ class Logs:
         self._slots = slots
         self._on_disk: dict[NodeId, dict[int, tuple[int, int | None]]] = {}
         self._entries: dict[tuple[int, int], LogEntry] = {}
+        self._forgotten: dict[NodeId, int] = {}
+        self._forgotten_index = 0
         self._leading: dict[NodeId, int] = {}
         self._snapshots: dict[NodeId, int] = {}
         self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {"run-started": self._on_run_started}
@@ -70,11 +72,17 @@ class Logs:
         on_disk.pop(index, None)
         on_disk[index] = (term, mark)
         if len(on_disk) > KEEP_ENTRIES:
-            del on_disk[next(iter(on_disk))]
+            oldest = next(iter(on_disk))
+            del on_disk[oldest]
+            self._forgotten[event.node] = max(oldest, self._forgotten.get(event.node, 0))
         before = on_disk.get(index - 1, (None, 0))[0]
+        if index <= self._forgotten_index and (index, term) not in self._entries:
+            return [not_checked("log-matching", seq, "entries", KEEP_ENTRIES)]
         entry = self._entries.setdefault((index, term), LogEntry(mark, before, seq))
         if len(self._entries) > KEEP_ENTRIES:
-            del self._entries[next(iter(self._entries))]
+            oldest_entry = next(iter(self._entries))
+            del self._entries[oldest_entry]
+            self._forgotten_index = max(oldest_entry[0], self._forgotten_index)
         if entry.before is None:
             entry.before = before
         if entry.mark == mark and before in (None, entry.before):
@@ -102,6 +110,13 @@ class Logs:
             known = self._entries[index, term].mark
         return known == mark
 
+    def _may_have(self, node: NodeId, index: int) -> bool:
+        """Return whether the server's entry at this index, or its mark, has been forgotten."""
+        entry = self._on_disk.get(node, {}).get(index)
+        if entry is None:
+            return index <= self._forgotten.get(node, 0)
+        return entry[1] is None and index <= self._forgotten_index
+
     def _on_cut(self, seq: int, event: Any) -> list[Verdict]:
         """Check that a leader never truncates its log and that no server removes a committed entry."""
         on_disk = self._on_disk.get(event.node, {})
@@ -117,7 +132,7 @@ class Logs:
                 return [Verdict("append-only", INVALID, seq, proof, "committed-entry-dropped", lost)]
         since = self._leading.get(event.node)
         if since is None:
-            return []
+            return self._slots.report_forgotten("append-only", seq, event.first)
         fields: dict[str, str | int] = {"node": event.node, "slot": event.first}
         return [Verdict("append-only", INVALID, seq, (since, seq), "leader-cut-its-log", fields)]
 
@@ -133,13 +148,14 @@ class Logs:
         node = event.node
         self._leading[node] = seq
         slots = self._slots
-        first = slots.applied_of(node) + 1
-        for number in range(first, min(slots.highest, first + SLOTS_MAX) + 1):
-            slot = slots.find(number)
-            if slot is None or slot.chosen is None or slot.chosen[1] >= event.ballot:
+        applied = slots.applied_of(node)
+        for number, slot in slots.chosen_after(applied):
+            if slot.chosen is None or slot.chosen[1] >= event.ballot:
                 continue
             mark, _, proof = slot.chosen
             if not self._has(node, number, mark):
+                if self._may_have(node, number):
+                    return [not_checked("leader-completeness", seq, "entries", KEEP_ENTRIES)]
                 fields: dict[str, str | int] = {
                     "node": node,
                     "slot": number,
@@ -147,7 +163,7 @@ class Logs:
                 }
                 code = "leader-lacks-an-entry"
                 return [Verdict("leader-completeness", INVALID, seq, (*proof, seq), code, fields)]
-        return []
+        return slots.report_forgotten("leader-completeness", seq, applied + 1)
 
     def _on_started(self, seq: int, event: Any) -> list[Verdict]:
         self._snapshots[event.node] = event.applied
@@ -159,4 +175,5 @@ class Logs:
 
     def _on_blank(self, seq: int, event: Any) -> list[Verdict]:
         self._on_disk.pop(event.node, None)
+        self._forgotten.pop(event.node, None)
         return []

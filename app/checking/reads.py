@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from app.checking.terms import Terms
-from app.checking.verdict import INVALID, Verdict
+from app.checking.verdict import INVALID, Verdict, not_checked
 
 KEEP = 8192
 
@@ -29,6 +29,7 @@ class Reads:
 
     def __init__(self, terms: Terms) -> None:
         self._terms = terms
+        self._is_complete = True
         self._invoked: dict[OperationId, int] = {}
         self._written: dict[OperationId, dict[str, tuple[int, int]]] = {}
         self._acknowledged: dict[str, tuple[int, int, int]] = {}
@@ -46,19 +47,19 @@ class Reads:
             written = self._written.setdefault((event.client, event.number), {})
             written[event.key] = (event.slot, seq)
             if len(self._written) > KEEP:
-                del self._written[next(iter(self._written))]
+                self._drop_oldest(self._written)
         return []
 
     def _on_invoked(self, seq: int, event: Any) -> list[Verdict]:
         if event.op[0] in ("get", "range"):
             self._invoked[(event.session, event.number)] = seq
             if len(self._invoked) > KEEP:
-                del self._invoked[next(iter(self._invoked))]
+                self._drop_oldest(self._invoked)
             acknowledged = self._latest_acknowledged(event.op)
             if acknowledged is not None:
                 self._open_reads[(event.session, event.number)] = (*acknowledged, seq)
                 if len(self._open_reads) > KEEP:
-                    del self._open_reads[next(iter(self._open_reads))]
+                    self._drop_oldest(self._open_reads)
         return []
 
     def _latest_acknowledged(self, op: Sequence[Any]) -> tuple[int, int, int] | None:
@@ -83,11 +84,16 @@ class Reads:
                 self._acknowledged.pop(key, None)
                 self._acknowledged[key] = (slot, written_seq, seq)
                 if len(self._acknowledged) > KEEP:
-                    del self._acknowledged[next(iter(self._acknowledged))]
+                    self._drop_oldest(self._acknowledged)
         return []
 
     def _on_served(self, seq: int, event: Any) -> list[Verdict]:
-        return self._check_fresh(seq, event) or self._check_confirmed(seq, event)
+        verdicts = self._check_fresh(seq, event) or self._check_confirmed(seq, event)
+        return verdicts or ([] if self._is_complete else [not_checked("reads", seq, "operations", KEEP)])
+
+    def _drop_oldest(self, records: dict[Any, Any]) -> None:
+        del records[next(iter(records))]
+        self._is_complete = False
 
     def _check_confirmed(self, seq: int, event: Any) -> list[Verdict]:
         """Report a ReadIndex read that began after a newer leader was ready, even if its value happens to be current.

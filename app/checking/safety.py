@@ -18,9 +18,6 @@ from app.checking.terms import Terms
 from app.checking.verdict import INVALID, Verdict
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 
-SLOTS_MAX = 256
-"""The maximum number of slots checked at an election."""
-
 
 class Safety:
     """Reads the state of `Terms` and `Slots`, so it must run after them.
@@ -128,10 +125,9 @@ class Safety:
     def _on_elected(self, seq: int, event: Any) -> list[Verdict]:
         """Check that the quorum reports every chosen slot that the leader has not applied, as a vote or as applied."""
         slots, groups = self._slots, self._groups
-        first = slots.applied_of(event.node) + 1
-        for number in range(first, min(slots.highest, first + SLOTS_MAX) + 1):
-            slot = slots.find(number)
-            if slot is None or slot.chosen is None or slot.chosen[1] >= event.ballot:
+        applied = slots.applied_of(event.node)
+        for number, slot in slots.chosen_after(applied):
+            if slot.chosen is None or slot.chosen[1] >= event.ballot:
                 continue
             group = groups.at(number)
             mark, ballot, proof = slot.chosen
@@ -148,7 +144,7 @@ class Safety:
                         "leader-completeness", INVALID, seq, (*proof, seq), "chosen-slot-not-heard-of", fields
                     )
                 ]
-        return []
+        return slots.report_forgotten("leader-completeness", seq, applied + 1)
 
     def _reports(self, node: NodeId, number: int, slot: Slot, mark: int, chosen: Ballot) -> bool:
         if self._slots.applied_of(node) >= number:

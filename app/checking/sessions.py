@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from app.checking.verdict import INVALID, Verdict
+from app.checking.verdict import INVALID, Verdict, forget_oldest
 
 KEEP_SESSIONS = 32_768
 """More than the replicas keep, because bugs appear in the sessions that they have evicted."""
@@ -44,9 +44,7 @@ class Sessions:
             keys = (*written, event.key)  # A transaction writes several keys.
         self._written.pop(session, None)
         self._written[session] = (event.number, event.slot, seq, keys)
-        if len(self._written) > KEEP_SESSIONS:
-            del self._written[next(iter(self._written))]
-        return []
+        return forget_oldest(self._written, KEEP_SESSIONS, "exactly-once", seq, "sessions")
 
     def _on_ended(self, seq: int, event: Any) -> list[Verdict]:
         session = event.session
@@ -56,6 +54,4 @@ class Sessions:
             return [Verdict("exactly-once", INVALID, seq, (before[1], seq), "ended-twice", fields)]
         self._ended.pop(session, None)
         self._ended[session] = (event.number, seq)
-        if len(self._ended) > KEEP_SESSIONS:
-            del self._ended[next(iter(self._ended))]
-        return []
+        return forget_oldest(self._ended, KEEP_SESSIONS, "exactly-once", seq, "sessions")

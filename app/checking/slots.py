@@ -6,17 +6,19 @@ simulation's event log. `q2` is the phase-2 quorum size. A label is an operation
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Any, NamedTuple
 
 from app.checking.terms import TORN, Terms
-from app.checking.verdict import INVALID, Verdict
+from app.checking.verdict import INVALID, Verdict, not_checked
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 
 KEEP_SLOTS = 2048
 KEEP_LABELS = 20_000
 CLIENT_CODES = ("get", "put", "cas", "del", "append", "range", "txn")
 """The operations that only clients propose, and whose validity can therefore be checked against invocations."""
+VOTE_CHECKS = ("agreement", "one-value-per-ballot", "validity", "votes", "votes-safe")
+"""The checks that skip a vote in a slot which is no longer remembered."""
 
 
 NEVER = (ZERO, 0)
@@ -52,6 +54,8 @@ class Slots:
 
     opened_by: the seq of the most recent vote that was the first to count in its ballot and slot.
     _digests: slot -> (digest, node, seq) of the first report of the state after that slot.
+    _digests_kept_near: the replicas' applied slots when `_digests` was last pruned. Digests near them were kept.
+    _dropped_unchosen: whether a slot was dropped from `_slots` before a value was chosen in it.
     """
 
     def __init__(self, terms: Terms) -> None:
@@ -62,6 +66,9 @@ class Slots:
         self._applied: dict[NodeId, int] = {}
         self._torn_votes: dict[tuple[int, Ballot], list[tuple[int, TornVote]]] = {}
         self._digests: dict[int, tuple[int, NodeId, int]] = {}
+        self._digests_kept_near: list[int] = []
+        self._digests_max = 2 * KEEP_SLOTS
+        self._dropped_unchosen = False
         self._invoked: dict[tuple[str | int, ...], None] = {}
         self._has_all_invocations = True
         self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {
@@ -84,7 +91,8 @@ class Slots:
             slot = self._slots[number] = Slot()
             if number > self._highest:
                 for old in range(max(1, self._highest - KEEP_SLOTS + 1), number - KEEP_SLOTS + 1):
-                    self._slots.pop(old, None)
+                    dropped = self._slots.pop(old, None)
+                    self._dropped_unchosen |= dropped is None or dropped.chosen is None
                 self._highest = number
         return slot
 
@@ -96,6 +104,17 @@ class Slots:
     def highest(self) -> int:
         """The highest slot with a vote."""
         return self._highest
+
+    def chosen_after(self, applied: int) -> Iterator[tuple[int, Slot]]:
+        """Yield the number and record of each remembered slot after `applied` in which a value is chosen."""
+        for number in range(max(applied, self._highest - KEEP_SLOTS) + 1, self._highest + 1):
+            slot = self._slots.get(number)
+            if slot is not None and slot.chosen is not None:
+                yield number, slot
+
+    def report_forgotten(self, check: str, seq: int, number: int) -> list[Verdict]:
+        """Return UNKNOWN if the slot is too old to check, and otherwise no verdict."""
+        return [not_checked(check, seq, "slots", KEEP_SLOTS)] if number <= self._highest - KEEP_SLOTS else []
 
     def applied_of(self, node: NodeId) -> int:
         """Return the replica's last applied slot."""
@@ -112,7 +131,7 @@ class Slots:
     def _on_vote(self, seq: int, event: Any) -> list[Verdict]:
         slot = self._slots.get(event.slot) or self._slot(event.slot)
         if slot is None:
-            return []
+            return [item for check in VOTE_CHECKS for item in self.report_forgotten(check, seq, event.slot)]
         node, ballot = event.node, event.ballot
         verdicts: list[Verdict] = []
         promise, promise_seq = self._terms.promised.get(node, NEVER)
@@ -204,7 +223,7 @@ class Slots:
     def _on_chosen(self, seq: int, event: Any) -> list[Verdict]:
         slot = self._slot(event.slot)
         if slot is None:
-            return []
+            return self.report_forgotten("quorums", seq, event.slot)
         mark, voters, seqs = slot.ballots.get(event.ballot, (event.mark, [], []))
         confirmed = [voter for voter in dict.fromkeys(event.voters) if voter in voters]
         needed = self._terms.groups.at(event.slot).q2
@@ -227,6 +246,7 @@ class Slots:
     # Validity
 
     def _on_invoked(self, seq: int, event: Any) -> list[Verdict]:
+        self._invoked.pop(tuple(event.op), None)
         self._invoked[tuple(event.op)] = None
         if len(self._invoked) > KEEP_LABELS:
             del self._invoked[next(iter(self._invoked))]
@@ -239,15 +259,16 @@ class Slots:
         for label in event.value:
             code = label[0]
             if code in CLIENT_CODES:
-                proposed = not self._has_all_invocations or tuple(label) in self._invoked
+                proposed = tuple(label) in self._invoked
+                unknown = [] if proposed or self._has_all_invocations else [_labels_forgotten(seq)]
             elif code == "leader-started":
-                elected = self._terms.elected
-                proposed = len(elected) > 1000 or any(str(ballot) == label[1] for ballot in elected)
+                proposed = any(str(ballot) == label[1] for ballot in reversed(self._terms.elected))
+                unknown = [] if proposed else self._terms.report_forgotten("validity", seq, 0)
             else:
                 continue
             if not proposed:
                 fields = {"slot": event.slot, "node": event.node, "operation": " ".join(map(str, label))}
-                verdicts.append(Verdict("validity", INVALID, seq, (seq,), "never-proposed", fields))
+                verdicts += unknown or [Verdict("validity", INVALID, seq, (seq,), "never-proposed", fields)]
         return verdicts
 
     # Applying
@@ -268,6 +289,8 @@ class Slots:
             fields = {"node": node, "slot": event.slot_from, "before": before}
             verdicts.append(Verdict("applied", INVALID, seq, (seq,), "applied-with-a-gap", fields))
         self._applied[node] = event.slot_to
+        if self._dropped_unchosen:
+            verdicts += self.report_forgotten("applied", seq, event.slot_from)
         for number in range(max(event.slot_from, self._highest - KEEP_SLOTS + 1), event.slot_to + 1):
             slot = self._slots.get(number)
             if slot is None or slot.chosen is None:
@@ -281,11 +304,26 @@ class Slots:
             return []
         other = self._digests.get(slot)
         if other is None:
+            forgotten = not self._kept_digest(slot)
             self._digests[slot] = (digest, node, seq)
-            if len(self._digests) > KEEP_SLOTS:
-                del self._digests[next(iter(self._digests))]
-            return []
+            if len(self._digests) > self._digests_max:
+                self._prune_digests()
+            return [not_checked("equal-states", seq, "slots", KEEP_SLOTS)] if forgotten else []
         if other[0] == digest:
             return []
         fields: dict[str, str | int] = {"slot": slot, "node": node, "other": other[1]}
         return [Verdict("equal-states", INVALID, seq, (other[2], seq), "states-differ", fields)]
+
+    def _kept_digest(self, slot: int) -> bool:
+        near = self._digests_kept_near
+        return not near or slot > near[-1] or any(abs(slot - applied) <= KEEP_SLOTS for applied in near)
+
+    def _prune_digests(self) -> None:
+        """Keep the digests near each replica's position, so that one that returns after a long time is still compared."""
+        self._digests_kept_near = sorted(self._applied.values())
+        self._digests = {slot: first for slot, first in self._digests.items() if self._kept_digest(slot)}
+        self._digests_max = len(self._digests) + KEEP_SLOTS
+
+
+def _labels_forgotten(seq: int) -> Verdict:
+    return not_checked("validity", seq, "operations", KEEP_LABELS)

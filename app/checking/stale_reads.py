@@ -9,7 +9,7 @@ from collections import deque
 from collections.abc import Callable
 from typing import Any
 
-from app.checking.verdict import INVALID, Verdict
+from app.checking.verdict import INVALID, Verdict, forget_oldest, not_checked
 from app.vocabulary.ids import NodeId
 
 KEEP = 8192
@@ -61,9 +61,7 @@ class StaleReads:
         if event.op[0] == "get-as-is":
             seen = self._seen.get(event.client, (0, seq))
             self._open_reads[(event.session, event.number)] = (seen, str(event.op[1]))
-            if len(self._open_reads) > KEEP:
-                del self._open_reads[next(iter(self._open_reads))]
-        return []
+        return forget_oldest(self._open_reads, KEEP, CHECK, seq, "operations")
 
     def _on_ended(self, seq: int, event: Any) -> list[Verdict]:
         if not self._open_reads:
@@ -88,7 +86,14 @@ class StaleReads:
             expected = next(
                 (version for version in reversed(versions) if version[0] <= int(fields["slot"])), None
             )
-        if expected is None or expected[1] == value:
+        if expected is None:
+            what, limit = (
+                ("keys", KEEP)
+                if versions is None or len(versions) < VERSIONS_MAX
+                else ("versions", VERSIONS_MAX)
+            )
+            return [not_checked(CHECK, seq, what, limit)]
+        if expected[1] == value:
             return []
         fields |= {"value": "" if value is None else str(value)}
         return [Verdict(CHECK, INVALID, seq, (expected[2], seq), "not-as-it-was", fields)]

@@ -7,16 +7,14 @@ and phase-2 quorum sizes `q1` and `q2`. A `seq` is an event's position in the si
 
 from __future__ import annotations
 
-from collections import deque
 from collections.abc import Callable, Iterable
 from typing import Any
 
 from app.checking.groups import Group, Groups
-from app.checking.verdict import INVALID, Verdict
+from app.checking.verdict import INVALID, Verdict, not_checked
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 
 KEEP_BALLOTS = 1024
-KEEP_PROPOSED = 64
 TORN = "torn"
 """The `DiskChanged.reason` of a torn write."""
 NEVER_US = 1 << 62
@@ -65,8 +63,9 @@ class Terms:
     another candidate, and each later leader commits an already chosen entry again.
     promised: acceptor -> (highest persisted promise, seq).
     elected: ballot -> seq of its election, for the last `KEEP_BALLOTS` ballots.
+    _forgotten_round: the highest round among the ballots that were dropped from `elected`.
     _promisers: ballot -> node -> the incarnation that promised it.
-    _proposed: Raft only: recently proposed configurations, with their numbers. Raft allows a server to use one as
+    _proposed: Raft only: the proposed configurations, with their numbers. Raft allows a server to use one as
     soon as it is in its log (Ongaro's dissertation, 4.1), so their majorities count too.
     now_us: the time of the current entry.
     due_us: the earliest step-down deadline. See `overdue`.
@@ -78,8 +77,9 @@ class Terms:
         self._rounds: dict[int, tuple[Ballot, int]] = {}
         self.promised: dict[NodeId, tuple[Ballot, int]] = {}
         self.elected: dict[Ballot, int] = {}
+        self._forgotten_round = -1
         self._promisers: dict[Ballot, dict[NodeId, int]] = {}
-        self._proposed: deque[tuple[int, Group]] = deque(maxlen=KEEP_PROPOSED)
+        self._proposed: list[tuple[int, Group]] = []
         self._chosen_number = 0
         self._ready: dict[Ballot, tuple[NodeId, int]] = {}
         self._leading: dict[NodeId, ActiveLeader] = {}
@@ -114,6 +114,10 @@ class Terms:
     def floor(self, ballot: Ballot) -> Ballot:
         """Return the lowest promise that rules out votes in ballots below `ballot`."""
         return Ballot(ballot.round, "") if self.uses_terms else ballot
+
+    def report_forgotten(self, check: str, seq: int, round_: int) -> list[Verdict]:
+        """Return UNKNOWN if an election in this round may have been forgotten, and otherwise no verdict."""
+        return [not_checked(check, seq, "ballots", KEEP_BALLOTS)] if round_ <= self._forgotten_round else []
 
     def uncommitted_groups(self) -> list[Group]:
         """Return the configurations that a Raft leader may be using before they are committed."""
@@ -168,12 +172,14 @@ class Terms:
                 Verdict("one-leader", INVALID, seq, (before, seq), "ballot-elected-twice", duplicate_fields)
             ]
         verdicts = self._check_round(seq, event) if self.uses_terms else []
+        verdicts = verdicts or self.report_forgotten("one-leader", seq, ballot.round)
         self.elected[ballot] = seq
         self._promisers[ballot] = self._incarnations(event.promised_by)
         if len(self.elected) > KEEP_BALLOTS:
             oldest = next(iter(self.elected))
             del self.elected[oldest]
             self._promisers.pop(oldest, None)
+            self._forgotten_round = max(self._forgotten_round, oldest.round)
         promises = {node: self.promised.get(node, (ZERO, 0)) for node in event.promised_by}
         confirmed = {
             node: since
@@ -223,7 +229,7 @@ class Terms:
             return []  # In Raft, storing an entry of a term implies being in that term.
         promisers = self._promisers.get(event.ballot)
         if promisers is None:
-            return []
+            return self.report_forgotten("quorums", seq, event.ballot.round)
         group = self.groups.at(event.slot)
         if (
             sum([promisers.get(node, -1) >= incarnation for node, incarnation in group.members.items()])

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from msgspec import Struct
 
 VALID = "valid"
@@ -10,6 +12,7 @@ STALLED = "stalled"
 INVALID = "invalid"
 STATUSES = (VALID, UNKNOWN, STALLED, INVALID)
 """From best to worst."""
+NOT_CHECKED = "not-checked"
 
 
 class Verdict(Struct, frozen=True):
@@ -30,6 +33,19 @@ class Verdict(Struct, frozen=True):
     code: str
     fields: dict[str, str | int]
     assumption: str = ""
+
+
+def not_checked(check: str, seq: int, what: str, limit: int) -> Verdict:
+    """Return the verdict for an entry that a check skipped, because it keeps only the last `limit` of `what`."""
+    return Verdict(check, UNKNOWN, seq, (seq,), NOT_CHECKED, {"check": check, "what": what, "limit": limit})
+
+
+def forget_oldest(records: dict[Any, Any], limit: int, check: str, seq: int, what: str) -> list[Verdict]:
+    """Drop the oldest record if there are more than `limit`, and then report that the check is incomplete."""
+    if len(records) <= limit:
+        return []
+    del records[next(iter(records))]
+    return [not_checked(check, seq, what, limit)]
 
 
 def worst(statuses: list[str]) -> str:

@@ -264,15 +264,16 @@ def test_every_verdict_has_a_message(format_verdict: Callable[[Verdict], str]) -
         assert "{" not in format_verdict(verdict), check
 
 
-def test_memory_is_bounded_and_old_slots_are_ignored() -> None:
+def test_memory_is_bounded_and_old_slots_are_reported_as_skipped() -> None:
     slots = Slots(Terms(Groups()))
     check_vote = slots.handlers["vote-cast"]
     for slot in range(1, 5_000):
         for node in ("s1", "s2"):
             assert check_vote(slot, vote(node, ONE, slot, slot)) == []
     assert len(slots._slots) == KEEP_SLOTS
-    # Slot 1 has been evicted, so a late vote in it is ignored.
-    assert check_vote(9_999, vote("s3", ONE, 8, 1)) == []
+    # Slot 1 has been evicted, so a late vote in it cannot be checked.
+    skipped = check_vote(9_999, vote("s3", ONE, 8, 1))
+    assert ("agreement", UNKNOWN) in [(verdict.check, verdict.status) for verdict in skipped]
 
 
 @pytest.mark.parametrize(

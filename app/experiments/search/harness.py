@@ -9,7 +9,7 @@ from typing import Protocol
 
 from app.checking.invariants import Checker, RuleGroup
 from app.checking.linearizability.live import LiveHistory
-from app.checking.verdict import INVALID, Verdict
+from app.checking.verdict import INVALID, UNKNOWN, Verdict
 from app.experiments.execute import Timed
 from app.experiments.search.coverage import coverage_key
 from app.experiments.search.group import Group
@@ -57,6 +57,7 @@ class Harness:
 
     steps: the accepted commands with their times. Replaying them reproduces the log.
     violations: the violations found, in order.
+    unknown: the verdicts of checks that reached a limit and skipped something.
     violated: a violation was found that no broken assumption explains, or the simulation has failed.
     violated_us: the shortest run length that includes the first such violation, or None.
     watches: the active triggers.
@@ -74,6 +75,7 @@ class Harness:
         self._history_checker = history_checker
         self.steps: list[Timed] = []
         self.violations: list[Verdict] = []
+        self.unknown: list[Verdict] = []
         self.violated = world.failure is not None
         self.violated_us: int | None = None
         self.watches: list[Watch] = []
@@ -195,6 +197,7 @@ class Harness:
     def _record_verdicts(self, verdicts: Sequence[Verdict], until_us: int) -> None:
         invalid = [verdict for verdict in verdicts if verdict.status == INVALID]
         self.violations += invalid
+        self.unknown += [verdict for verdict in verdicts if verdict.status == UNKNOWN]
         if any(not verdict.assumption for verdict in invalid):
             self.violated = True
             if self.violated_us is None:

@@ -37,6 +37,7 @@ class Outcome(Struct, frozen=True):
     violated_us: the shortest run length that includes the violation; `until_us` if there is none.
     longest_us: the longest time without a decision.
     coverage: see `Harness.coverage`.
+    unknown: see `Harness.unknown`.
     """
 
     seed: int
@@ -48,6 +49,7 @@ class Outcome(Struct, frozen=True):
     decided: int
     longest_us: int
     coverage: dict[str, int]
+    unknown: tuple[Verdict, ...] = ()
 
     @property
     def violation(self) -> Verdict | None:
@@ -142,6 +144,7 @@ def _finish(harness: Harness, seed: int) -> Outcome:
         progress.decided,
         progress.longest_stall_us(harness.now_us),
         dict(harness.coverage),
+        tuple(harness.unknown),
     )
     harness.close()
     return outcome
