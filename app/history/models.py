@@ -199,6 +199,7 @@ class Search(Base):
     scenario_text: the scenario with the bug planted.
     state: running, done, stopped or failed.
     wall_ms: the real time spent searching, excluding interruptions.
+    first_incomplete: JSON, a `campaign.IncompleteSeed` or null.
     """
 
     __tablename__ = "search"
@@ -220,6 +221,8 @@ class Search(Base):
     entries: Mapped[int] = mapped_column(BigInteger, default=0)
     virtual_us: Mapped[int] = mapped_column(BigInteger, default=0)
     wall_ms: Mapped[int] = mapped_column(BigInteger, default=0)
+    incomplete: Mapped[int] = mapped_column(BigInteger, default=0)
+    first_incomplete: Mapped[str] = mapped_column(Text, default="null")
 
 
 class Finding(Base):

@@ -16,7 +16,7 @@ from app.history.models import Finding, Search
 
 ALPHABET = "23456789abcdefghjkmnpqrstuvwxyz"
 SEARCHES_KEPT = 200
-COUNTERS = ("next_seed", "seeds_done", "violations", "entries", "virtual_us", "wall_ms")
+COUNTERS = ("next_seed", "seeds_done", "violations", "entries", "virtual_us", "wall_ms", "incomplete")
 
 
 class StoredSearch(msgspec.Struct, frozen=True):
@@ -39,6 +39,8 @@ class StoredSearch(msgspec.Struct, frozen=True):
     entries: int
     virtual_us: int
     wall_ms: int
+    incomplete: int
+    first_incomplete: str
 
 
 class StoredFinding(msgspec.Struct, frozen=True):
@@ -117,12 +119,16 @@ class Searches:
         return None if row is None else StoredSearch(*row)
 
     @with_retry(BACKGROUND_RETRY_S)
-    def save(self, search: str, state: str, error: str = "", **counters: int) -> None:
+    def save(
+        self, search: str, state: str, error: str = "", first_incomplete: str = "null", **counters: int
+    ) -> None:
         """Save a search's progress. counters: any of `COUNTERS`."""
         assert set(counters) <= set(COUNTERS), f"{sorted(counters)} are not all counters of a search"
         with self._engine.begin() as connection:
             query = update(Search).where(Search.search == search)
-            connection.execute(query.values(state=state, error=error, **counters))
+            connection.execute(
+                query.values(state=state, error=error, first_incomplete=first_incomplete, **counters)
+            )
 
     @with_retry(REQUEST_RETRY_S)
     def mark_stopped(self) -> None:

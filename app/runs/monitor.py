@@ -11,13 +11,13 @@ from app.runs.ports import Journal, Sink
 from app.vocabulary.base import Entry
 
 SENT_VERDICTS_MAX = 20
-"""The maximum number of verdicts per check that are sent to viewers. Later ones are only recorded."""
+"""The maximum number of verdicts per check and status that are sent to viewers. Later ones are only recorded."""
 
 
 class InvariantMonitor:
     """Passes every entry to the checkers, records their verdicts, notifies viewers, and decides when to pause.
 
-    pause_on_violation: pause the run if a check's first verdict is a violation.
+    pause_on_violation: pause the run at each check's first violation.
     listener: called with each new verdict.
     """
 
@@ -76,8 +76,9 @@ class InvariantMonitor:
         return stop
 
     def _handle_verdict(self, verdict: Verdict, rebuilding: bool) -> None:
-        count = self._verdict_counts.get(verdict.check, 0)
-        self._verdict_counts[verdict.check] = count + 1
+        kind = f"{verdict.check} {verdict.status}"
+        count = self._verdict_counts.get(kind, 0)
+        self._verdict_counts[kind] = count + 1
         if rebuilding:
             return
         self._listener(verdict)

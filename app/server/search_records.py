@@ -7,11 +7,12 @@ from typing import Any
 
 import msgspec
 
-from app.experiments.search.campaign import FINDINGS_MAX, Campaign, Tally
+from app.experiments.search.campaign import FINDINGS_MAX, Campaign, IncompleteSeed, Tally
 from app.experiments.search.finding import describe_steps, from_plain, plain_steps
 from app.experiments.search.finding import to_plain as finding_to_plain
 from app.experiments.workers.pool import WorkerPool
 from app.history.searches import Searches, StoredFinding, StoredSearch
+from app.i18n import translate_code
 from app.scenarios import Scenario, scenario_from
 from app.server.scenario_text import text_of
 
@@ -47,6 +48,8 @@ def campaign_of(stored: StoredSearch, on_progress: Callable[[Campaign], None]) -
         stored.virtual_us,
         stored.entries,
         stored.wall_ms / 1_000,
+        stored.incomplete,
+        _first_incomplete(stored),
     )
     scenario = scenario_from(msgspec.json.decode(stored.scenario_text))
     return Campaign(scenario, tally, stored.until_found, stored.scenario, stored.switch, on_progress)
@@ -79,6 +82,8 @@ def save_progress(
         stored.search,
         state,
         error,
+        msgspec.json.encode(tally.first_incomplete).decode(),
+        incomplete=tally.incomplete,
         next_seed=tally.next_seed,
         seeds_done=tally.seeds_done,
         violations=tally.violations,
@@ -86,6 +91,22 @@ def save_progress(
         virtual_us=tally.virtual_us,
         wall_ms=int(tally.wall_s * 1_000),
     )
+
+
+def _first_incomplete(stored: StoredSearch) -> IncompleteSeed | None:
+    found: IncompleteSeed | None = msgspec.json.decode(stored.first_incomplete, type=IncompleteSeed | None)
+    return found
+
+
+def incomplete_summary(count: int, first: IncompleteSeed | None) -> Plain:
+    """Format the seeds that were not checked completely: their number, and what was skipped in the first."""
+    if first is None:
+        return {"incomplete": count, "first_incomplete": None}
+    verdict = first.verdict
+    message = translate_code("verdict", verdict.code, verdict.fields)
+    details = {"seed": first.seed, "check": verdict.check, "code": verdict.code, "message": message}
+    # A seed beyond `next_seed` is stored immediately but not yet counted.
+    return {"incomplete": max(count, 1), "first_incomplete": details}
 
 
 def finding_summary(stored: StoredFinding) -> Plain:
@@ -143,6 +164,7 @@ def report(searches: Searches, search: str) -> Plain:
         "seeds_done": stored.seeds_done,
         # Findings beyond `next_seed` are stored immediately but not yet counted.
         "violations": max(stored.violations, len(findings)),
+        **incomplete_summary(stored.incomplete, _first_incomplete(stored)),
         "seeds_per_s": round(rate, 2),
         "virtual_h": round(stored.virtual_us / 3_600_000_000, 4),
         "left_s": round(remaining / rate, 1) if rate and running else 0.0,

@@ -4,11 +4,16 @@ from __future__ import annotations
 
 import json
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
-from app.checking.verdict import INVALID
+from app.checking.linearizability import frontier
+from app.checking.verdict import INVALID, UNKNOWN
+from app.runs.monitor import InvariantMonitor
+from app.vocabulary.base import Entry
 from tests.runs.conftest import RegistryHarness
+from tests.support.store_histories import ended, invoked
 
 BUG = "accept-quorum-too-small"
 
@@ -73,3 +78,17 @@ def test_verdicts_are_not_repeated_after_reopening(harness: RegistryHarness) -> 
     assert len(harness.sink.verdicts) == count
     assert reopened.meta()["violations"] == run.meta()["violations"]
     assert not reopened.meta()["playing"]
+
+
+def test_violation_pauses_the_run_although_the_check_gave_up_before(monkeypatch):
+    monkeypatch.setattr(frontier, "INDETERMINATE_MAX", 0)
+    verdicts = []
+    monitor = InvariantMonitor("run", Mock(), Mock(), True, verdicts.append)
+    events = [invoked("s", 1, "put", "a", "x"), ended("s", 1, "unknown")]
+    events += [invoked("s", 2, "get", "b"), ended("s", 2, "ok", "never written")]
+    pauses = []
+    for seq, event in enumerate(events):
+        monitor.check_entry(Entry(seq, seq, None, event), rebuilding=False)
+        pauses.append(monitor.pop_pause_request())
+    assert [verdict.status for verdict in verdicts] == [UNKNOWN, INVALID]
+    assert pauses == [False, False, False, True]

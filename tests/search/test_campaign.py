@@ -64,6 +64,7 @@ def fake_trials(broken: set[int]) -> Callable[..., Any]:
             "violations": len(found),
             "virtual_us": 1_000_000 * len(seeds),
             "entries": 10 * len(seeds),
+            "incomplete": 0,
             "found": [{**plain, "seed": seed} for seed in found][: job["keep"]],
             "wall_s": 0.001,
             "reached": {"leader kill-node": 1},
@@ -264,3 +265,26 @@ def test_search_runs_on_a_pool_share(broken: set[int]) -> None:
     search = campaign(300)
     search.run(LimitedPool(InProcessPool(4), 3))
     assert (search.tally.seeds_done, search.tally.violations) == (300, 1)
+
+
+@pytest.mark.slow
+def test_incomplete_seed_is_reported_and_survives_a_resume(tmp_path: Path) -> None:
+    """This seed has 16 concurrent operations, transactions among them, and 16 with an unknown outcome."""
+    database = Database(f"sqlite:///{tmp_path / 'searches.sqlite'}")
+    database.upgrade()
+    searches = Searches(database)
+    seeds = {"seeds": 2, "first_seed": 1592, "until_found": False}
+    stored = search_records.begin(
+        searches, load_scenario("datacenter"), name="datacenter", switch="", core_version="v1", **seeds
+    )
+    for _ in range(2):
+        resumed = search_records.campaign_of(searches.get(stored.search), lambda campaign: None)
+        search_records.run_campaign(searches, stored, resumed, InProcessPool())
+        report = search_records.report(searches, stored.search)
+        assert (report["seeds_done"], report["violations"], report["incomplete"]) == (2, 0, 1)
+        assert (report["first_incomplete"]["seed"], report["first_incomplete"]["check"]) == (
+            1592,
+            "linearizability",
+        )
+        assert "some operations were not checked" in report["first_incomplete"]["message"]
+    database.dispose()

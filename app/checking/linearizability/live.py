@@ -18,7 +18,6 @@ from app.checking.linearizability.frontier import CONFIGURATIONS_MAX, Frontier, 
 from app.checking.linearizability.history import FAIL, INFO, Operation, Semantics
 from app.checking.linearizability.live_key import KeyHistory, merge_keys, split_keys
 from app.checking.linearizability.multi_key import (
-    MULTI_KEY,
     MULTI_KEY_FUNCTIONS,
     MultiKeyModel,
     touched_by,

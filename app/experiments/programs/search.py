@@ -34,6 +34,7 @@ def trials_job(options: str, first: int, count: int, until_found: bool, keep: in
         "violations": 0,
         "virtual_us": 0,
         "entries": 0,
+        "incomplete": 0,
         "found": [],
         "reached": {},
     }
@@ -47,6 +48,7 @@ def trials_job(options: str, first: int, count: int, until_found: bool, keep: in
         if verdict.status != INVALID and seed % REPEAT_EVERY == 0 and run.first_difference():
             verdict = NONDETERMINISTIC
         if verdict.status == UNKNOWN:
+            total["incomplete"] += 1
             total["reached"][str(seed)] = 1
         elif verdict.status == INVALID:
             total["violations"] += 1

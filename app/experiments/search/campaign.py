@@ -16,6 +16,7 @@ import msgspec
 from msgspec import Struct
 from msgspec.structs import replace
 
+from app.checking.verdict import Verdict
 from app.experiments.search.finding import Finding, from_plain
 from app.experiments.workers.client import WorkerError
 from app.experiments.workers.pool import WorkerPool
@@ -30,12 +31,20 @@ CHUNK_SEEDS_MAX = 200
 REPORT_INTERVAL_S = 0.5
 
 
+class IncompleteSeed(Struct, frozen=True):
+    """A seed without a violation in which a check reached a limit. `verdict` says what it skipped."""
+
+    seed: int
+    verdict: Verdict
+
+
 class Tally(Struct):
     """The progress of a campaign.
 
     next_seed: where it resumes. All lower seeds are done, and some higher ones may be.
     seeds_done, violations: the seeds tried, and those that found a violation.
     wall_s: the real time spent, excluding interruptions.
+    incomplete, first_incomplete: the number of seeds that were not checked completely, and the lowest of them.
     """
 
     first_seed: int
@@ -46,6 +55,8 @@ class Tally(Struct):
     virtual_us: int = 0
     entries: int = 0
     wall_s: float = 0.0
+    incomplete: int = 0
+    first_incomplete: IncompleteSeed | None = None
 
     @property
     def seeds_per_s(self) -> float:
@@ -71,6 +82,7 @@ class BatchTotals(NamedTuple):
     violations: int
     virtual_us: int
     entries: int
+    incomplete: int
 
 
 class Campaign:
@@ -119,6 +131,7 @@ class Campaign:
             violations=tally.violations - sum(totals.violations for totals in out_of_order),
             virtual_us=tally.virtual_us - sum(totals.virtual_us for totals in out_of_order),
             entries=tally.entries - sum(totals.entries for totals in out_of_order),
+            incomplete=tally.incomplete - sum(totals.incomplete for totals in out_of_order),
         )
 
     @property
@@ -179,6 +192,10 @@ class Campaign:
             raise
         self.coverage.update(result["reached"])
         self._count(first, BatchTotals(*(result[name] for name in BatchTotals._fields)))
+        incomplete = msgspec.convert(result.get("first_incomplete"), IncompleteSeed | None)
+        known = self.tally.first_incomplete
+        if incomplete is not None and (known is None or incomplete.seed < known.seed):
+            self.tally.first_incomplete = incomplete
         found = [from_plain(plain) for plain in result["found"]]
         if found:
             seed = found[0].seed
@@ -195,6 +212,7 @@ class Campaign:
         tally.violations += totals.violations
         tally.virtual_us += totals.virtual_us
         tally.entries += totals.entries
+        tally.incomplete += totals.incomplete
         self._out_of_order[first] = totals
         while tally.next_seed in self._out_of_order:
             tally.next_seed += self._out_of_order.pop(tally.next_seed).tried

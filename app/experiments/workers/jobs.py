@@ -146,7 +146,7 @@ def trials(
     """
     decoded = scenario_from(msgspec.json.decode(scenario))
     started_s = time.perf_counter()
-    total = {"tried": 0, "violations": 0, "virtual_us": 0, "entries": 0}
+    total: Plain = {"tried": 0, "violations": 0, "virtual_us": 0, "entries": 0, "incomplete": 0}
     found: list[Plain] = []
     coverage: Counter[str] = Counter()
     for seed in range(first, first + count):
@@ -155,6 +155,11 @@ def trials(
         total["tried"] += 1
         total["virtual_us"] += outcome.until_us
         total["entries"] += outcome.entries
+        if finding is None and outcome.unknown:
+            total["incomplete"] += 1
+            total.setdefault(
+                "first_incomplete", {"seed": seed, "verdict": msgspec.to_builtins(outcome.unknown[0])}
+            )
         if finding is not None:
             total["violations"] += 1
             if len(found) < keep:

@@ -63,8 +63,22 @@ class FindingRow(BaseModel):
     command: str
 
 
+class IncompleteSeedModel(BaseModel):
+    """A seed in which a check reached a limit. `message` says what it skipped."""
+
+    seed: int
+    check: str
+    code: str
+    message: str
+
+
 class SearchModel(BaseModel):
-    """A search. virtual_h: virtual hours simulated. left_s: estimated seconds remaining."""
+    """A search.
+
+    incomplete: the number of seeds without a violation that were not checked completely.
+    virtual_h: virtual hours simulated.
+    left_s: estimated seconds remaining.
+    """
 
     search: str
     state: State
@@ -75,6 +89,8 @@ class SearchModel(BaseModel):
     until_found: bool
     seeds_done: int
     violations: int
+    incomplete: int
+    first_incomplete: IncompleteSeedModel | None
     seeds_per_s: float
     virtual_h: float
     left_s: float

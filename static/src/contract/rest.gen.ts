@@ -447,6 +447,14 @@ export interface FuturesWish {
   horizon_s?: number;
 }
 
+/** A seed in which a check reached a limit. `message` says what it skipped. */
+export interface IncompleteSeedModel {
+  check: string;
+  code: string;
+  message: string;
+  seed: number;
+}
+
 /** An invariant from the literature and how it is covered. check: check names, or file names if state is `test`. */
 export interface InvariantModel {
   check: readonly string[];
@@ -1070,12 +1078,20 @@ export interface SearchList {
   workers_max: number;
 }
 
-/** A search. virtual_h: virtual hours simulated. left_s: estimated seconds remaining. */
+/**
+ * A search.
+ *
+ * incomplete: the number of seeds without a violation that were not checked completely.
+ * virtual_h: virtual hours simulated.
+ * left_s: estimated seconds remaining.
+ */
 export interface SearchModel {
   created_at: string;
   error: string;
   findings: readonly FindingRow[];
+  first_incomplete: IncompleteSeedModel | null;
   first_seed: number;
+  incomplete: number;
   left_s: number;
   scenario: string;
   search: string;

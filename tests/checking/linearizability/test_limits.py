@@ -93,7 +93,9 @@ def test_one_wrong_read_is_one_violation(histories):
         events = random_log(rng, 20, 5, faulty=False, keys="ab")
         at = rng.randrange(len(events))
         verdicts = check_events(*events[:at], *wrong, *events[at:])
-        assert [verdict.fields["session"] for verdict in verdicts if verdict.status == INVALID] == ["wrong"], number
+        assert [verdict.fields["session"] for verdict in verdicts if verdict.status == INVALID] == [
+            "wrong"
+        ], number
 
 
 def test_violation_after_giving_up_is_found(monkeypatch):

@@ -1223,6 +1223,11 @@ ui-search-counts = { $done } of { $of } { $of ->
    *[other] seeds
   }, { $violations }
 ui-search-clean = No violation.
+ui-search-incomplete = { $count } { $count ->
+    [one] seed was
+   *[other] seeds were
+  } not checked completely. Seed { $seed }: { $message }
+ui-unit-violations-incomplete = found, partly checked
 ui-search-correct = Search { $seeds } { $seeds ->
     [one] seed
    *[other] seeds

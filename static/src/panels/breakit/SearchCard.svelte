@@ -18,7 +18,7 @@ One search: its progress, its findings and a Stop button.
   const app = useApp();
   const FINDINGS_MAX = 5;
   const name = $derived(breakIt.switches.find((one) => one.id === search.switch)?.sentence ?? (search.switch || ui('the-correct-protocol')));
-  const clean = $derived(search.state === 'done' && search.violations === 0);
+  const clean = $derived(search.state === 'done' && search.violations === 0 && !search.incomplete);
 </script>
 
 <article aria-label={name} class:found={search.violations > 0} {@attach (card) => breakIt.revealNewSearch(search.search, card)}>
@@ -27,6 +27,9 @@ One search: its progress, its findings and a Stop button.
   <p role="status" class="figures">{countsText(search)}</p>
   <p>{progressText(search)}</p>
   {#if search.error}<p class="bad">{search.error}</p>{/if}
+  {#if search.first_incomplete}
+    <p class="incomplete"><Icon name="warning" size={14} /> {ui('search-incomplete', { count: search.incomplete, seed: String(search.first_incomplete.seed), message: search.first_incomplete.message })}</p>
+  {/if}
   {#if clean}<p class="clean"><Icon name="check" size={14} /> {ui('search-clean')}</p>{/if}
   {#if search.findings.length > 0}
     <ul>
@@ -52,7 +55,8 @@ One search: its progress, its findings and a Stop button.
   p { font-variant-numeric: tabular-nums; }
   .figures { color: var(--ink-2); }
   .bad { color: var(--bad); }
-  .clean { display: flex; gap: 4px; color: var(--ink-2); }
+  .incomplete :global(.i) { flex: none; margin-top: 2px; }
+  .clean, .incomplete { display: flex; gap: 4px; color: var(--ink-2); }
   li button { display: flex; flex-direction: column; width: 100%; text-align: left; padding: 4px 8px; margin: 2px -8px; width: calc(100% + 16px); border-radius: var(--r-1); color: var(--ink); }
   li button:hover:not(:disabled) { background: var(--surface-2); }
   li span { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }

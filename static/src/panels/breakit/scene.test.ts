@@ -5,7 +5,7 @@ import { seekToEndOfInstant } from './seek';
 import { sortOutcomes, countsText, outcomeText, remainingText, filterBugs, progressText, buildStory, type StoryInput } from './scene';
 
 const SEARCH: Search = {
-  search: 'x', state: 'running', scenario: 'search', switch: 'b', seeds: 10_000, seeds_done: 1_240, violations: 1, seeds_per_s: 311.6, virtual_h: 14.23, left_s: 28.1, findings: [], error: '',
+  search: 'x', state: 'running', scenario: 'search', switch: 'b', seeds: 10_000, seeds_done: 1_240, violations: 1, incomplete: 0, first_incomplete: null, seeds_per_s: 311.6, virtual_h: 14.23, left_s: 28.1, findings: [], error: '',
 };
 
 describe('progress', () => {

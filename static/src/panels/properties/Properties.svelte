@@ -72,6 +72,8 @@ The seven property tiles. Each shows its value at the cursor, and its definition
 
   function definition(tile: Tile): string {
     const description = formatMessage('property', tile.code);
+    // The tile's own line is cut off, or hidden on small screens.
+    if (tile.code === 'consistency' && tile.sign === 'warn' && !asList) return `${description} ${tile.line}`;
     return tile.code === 'scalability' && tile.chart.kind === 'line' ? `${description} ${ui('measured', { curve: curveText(polled.scale) })}` : description;
   }
 

@@ -162,6 +162,12 @@ describe('tiles', () => {
     expect(read({ node: five, tally }, log).performance!.value).toBe('0');
   });
 
+  it('consistency: says what a checker skipped, and shows no tick', () => {
+    const skipped = { ...verdict('unknown', 7), sentence: 'k1: some operations were not checked' };
+    expect(read({}, [], { verdicts: [skipped] }).consistency).toMatchObject({ value: '0', unit: 'found, partly checked', sign: 'warn', line: skipped.sentence, chart: { kind: 'none' } });
+    expect(read({}, [], { verdicts: [skipped, verdict('invalid', 9)] }).consistency).toMatchObject({ sign: 'bad', line: 'Two values.' });
+  });
+
   it('consistency: a difference between replicas is a violation without any checker', () => {
     const log = [entry(1, 'value-applied', 's1', 5, 5, 1), entry(1, 'value-applied', 's2', 5, 5, 2)];
     const { consistency } = read({}, log);

@@ -143,22 +143,22 @@ export function violations({ stats, verdicts }: Pick<TileInput, 'stats' | 'verdi
 
 function consistency({ stats, verdicts }: TileInput): Tile {
   const broken = violations({ stats, verdicts }).length;
-  const proven = verdicts.find((row) => row.verdict === 'invalid');
-  const unknownCount = verdicts.filter((row) => row.verdict === 'unknown').length;
+  const skipped = verdicts.find((row) => row.verdict === 'unknown');
+  const worst = verdicts.find((row) => row.verdict === 'invalid') ?? (broken > 0 ? undefined : skipped);
   const equal = stats.equalAt;
   const line =
-    proven !== undefined
-      ? proven.sentence
+    worst !== undefined
+      ? worst.sentence
       : equal === undefined
         ? ui(hasEnoughData(stats) ? 'nothing-applied' : 'metric-loading')
         : ui(equal.equal ? 'replicas-equal' : 'replicas-differ', { slot: equal.slot, replicas: equal.replicas });
   return {
     code: 'consistency',
-    sign: broken > 0 ? 'bad' : unknownCount > 0 ? 'warn' : 'ok',
+    sign: broken > 0 ? 'bad' : skipped ? 'warn' : 'ok',
     value: countText(broken),
-    unit: broken === 1 ? ui('unit-violation') : ui('unit-violations'),
+    unit: broken === 1 ? ui('unit-violation') : broken === 0 && skipped ? ui('unit-violations-incomplete') : ui('unit-violations'),
     line,
-    chart: broken > 0 ? NONE : { kind: 'tick' },
+    chart: broken > 0 || skipped ? NONE : { kind: 'tick' },
   };
 }
 
