@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import math
+import os
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from contextvars import ContextVar
 from functools import wraps
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
@@ -12,7 +15,7 @@ from typing import Any, ParamSpec, TypeVar
 import gevent
 from gevent.local import local
 from gevent.monkey import is_module_patched
-from sqlalchemy import Connection, Engine, create_engine, event, make_url
+from sqlalchemy import URL, Connection, Engine, create_engine, event, make_url
 from sqlalchemy.engine import ExceptionContext
 from sqlalchemy.exc import DatabaseError as Unusable
 from sqlalchemy.exc import DataError, IntegrityError, InterfaceError, ProgrammingError, SQLAlchemyError
@@ -33,7 +36,8 @@ POSTGRES_TIMEOUTS = {
     "keepalives_idle": 5,
     "keepalives_interval": 2,
 }
-"""Detect an unresponsive PostgreSQL server within seconds instead of a quarter of an hour."""
+"""Detect an unresponsive PostgreSQL server within seconds instead of a quarter of an hour. The URL may override these."""
+POSTGRES_OPTIONS = "-c synchronous_commit=on -c timezone=UTC"
 
 
 INCREMENTAL_VACUUM = 2
@@ -188,6 +192,19 @@ def query_timeout() -> Iterator[None]:
         _timeouts.set = before
 
 
+_retry_limit_s: ContextVar[float] = ContextVar("retry_limit_s", default=math.inf)
+
+
+@contextmanager
+def limited_retries() -> Iterator[None]:
+    """Retry background work in this block only as long as a request, because a user is waiting for it."""
+    token = _retry_limit_s.set(REQUEST_RETRY_S)
+    try:
+        yield
+    finally:
+        _retry_limit_s.reset(token)
+
+
 def call_with_retry(
     work: Callable[[], T], only_transient: bool = False, timeout_s: float = REQUEST_RETRY_S
 ) -> T:
@@ -195,7 +212,7 @@ def call_with_retry(
 
     Raises DatabaseUnavailableError after `timeout_s`, and whatever else `work` raises.
     """
-    until_s = time.monotonic() + timeout_s
+    until_s = time.monotonic() + min(timeout_s, _retry_limit_s.get())
     while True:
         try:
             return work()
@@ -221,16 +238,24 @@ def with_retry(timeout_s: float) -> Callable[[Callable[P, T]], Callable[P, T]]:
 def _engine(url: str, durable: bool) -> Engine:
     parsed = make_url(url)
     if parsed.get_backend_name() != "sqlite":
-        options = "-c synchronous_commit=on -c timezone=UTC"
         try:
-            engine = create_engine(
-                parsed, pool_pre_ping=True, connect_args={"options": options, **POSTGRES_TIMEOUTS}
-            )
+            engine = create_engine(parsed, pool_pre_ping=True, connect_args=_postgres_arguments(parsed))
         except ModuleNotFoundError:
             raise DatabaseError(translate("error-postgres-missing")) from None
         event.listen(engine, "handle_error", _on_error)
         return engine
     return _sqlite_engine(url, durable)
+
+
+def _postgres_arguments(url: URL) -> dict[str, Any]:
+    """Merge our connection parameters with those of the URL, which SQLAlchemy would otherwise replace."""
+    given = url.normalized_query.get("options") or (os.environ.get("PGOPTIONS", ""),)
+    # PostgreSQL uses the last value of a setting, so the user's options cannot turn off durability.
+    return {**_not_in(url, POSTGRES_TIMEOUTS), "options": " ".join([*given, POSTGRES_OPTIONS]).strip()}
+
+
+def _not_in(url: URL, defaults: dict[str, Any]) -> dict[str, Any]:
+    return {name: value for name, value in defaults.items() if name not in url.query}
 
 
 def _sqlite_engine(url: str, durable: bool) -> Engine:
@@ -242,7 +267,8 @@ def _sqlite_engine(url: str, durable: bool) -> Engine:
             raise DatabaseError(
                 translate("error-database-folder", path=parsed.database, problem=error.strerror)
             ) from error
-    engine = create_engine(parsed, connect_args={"timeout": LOCK_TIMEOUT_S, "check_same_thread": False})
+    arguments = {**_not_in(parsed, {"timeout": LOCK_TIMEOUT_S}), "check_same_thread": False}
+    engine = create_engine(parsed, connect_args=arguments)
     event.listen(engine, "handle_error", _on_error)
 
     if (path := file_of(url)) is not None:
