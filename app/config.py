@@ -148,6 +148,13 @@ class Settings(BaseSettings):
             url = "postgresql://" + url.removeprefix("postgres://")
         if url and not url.startswith(("sqlite:///", "postgresql://", "postgresql+psycopg://")):
             raise ValueError(translate("error-setting-database"))
+        if url.startswith("postgresql"):
+            from sqlalchemy import make_url
+
+            try:
+                make_url(url)
+            except ValueError:
+                raise ValueError(translate("error-setting-database")) from None
         return url
 
     @field_validator("dask_scheduler")

@@ -14,6 +14,7 @@ from app.i18n import translate
 from app.orchestration.scheduler.framework import Code, Status
 from app.runs.results import NOT_FOUND, CommandResult, ResultTracker, local_run_label, rejection_message
 from app.vocabulary.base import ClusterState, Entry, Refused
+from app.world.targets import is_already_removed
 from app.world.wire import Digest
 from app.world.world import World
 
@@ -68,6 +69,7 @@ class Run:
         self._digest = Digest()
         self._world = World(chosen, seed)
         self._tracker = ResultTracker(self._world)
+        self._ignoring_not_found: set[int] = set()
         self._record(self._world.start())
 
     @property
@@ -108,16 +110,21 @@ class Run:
         if self._world.failure is not None:
             raise RuntimeError(f"An exception stopped this run at {self.now_s} s:\n{self._world.failure}")
         missing = [
-            self._tracker.missing_target_message(result) for result in finished if result.reason == NOT_FOUND
+            self._tracker.missing_target_message(result)
+            for result in finished
+            if result.reason == NOT_FOUND
+            and not (result.seq in self._ignoring_not_found and self._tracker.needs_object(result))
         ]
         if missing:
             raise Error(" ".join(f"{message}." for message in missing))
         return self.entries[before:]
 
-    def do(self, command: str, **fields: Any) -> list[Entry]:
+    def do(self, command: str, *, ignore_not_found: bool = False, **fields: Any) -> list[Entry]:
         """Apply a command now and return its entries: `do("kill-node", node="s1")`. See `synod.commands()`.
 
         A manifest may be YAML or JSON. A Kubernetes write commits during `advance`; `results` has its status.
+
+        With `ignore_not_found`, changing or deleting a missing Kubernetes object raises no error, here or in `advance`.
 
         Raises: Error, if the command is rejected or names a missing node or object. Nothing has changed in that
         case.
@@ -133,7 +140,7 @@ class Run:
             raise Error(translate("error-script-command", command=repr(command)))
         try:
             plain = with_manifests({"type": name, **fields}, read_manifest_unless_recorded)
-            taken = self._world.take(decode_command(plain), check_target=True)
+            taken = self._world.take(decode_command(plain), check_target=not ignore_not_found)
         except ManifestTextError as error:
             taken = error.refused
         except msgspec.ValidationError as error:
@@ -142,7 +149,11 @@ class Run:
                 translate("error-script-fields", command=name, problem=str(error), fields=allowed)
             ) from None
         if isinstance(taken, Refused):
+            if ignore_not_found and is_already_removed(name, taken):
+                return []
             raise Error(f"{name}: {rejection_message(taken, local_run_label(self._world))}.")
+        if ignore_not_found:
+            self._ignoring_not_found.update(entry.seq for entry in taken)
         self._record(taken)
         return taken
 

@@ -15,10 +15,12 @@ from typing import Any
 import msgspec
 
 from app.cli.base import CliError
+from app.cli.failures import FAILURE_STATUS, describe_failure, is_machine_failure
 from app.cli.programs import results
 from app.cli.programs.output import log_entry, print_report
 from app.cli.simulate import read_commands
 from app.config import SettingsError, read_settings
+from app.experiments.execute import SimulationFailedError
 from app.experiments.programs.options import TestOptions
 from app.experiments.programs.report import report
 from app.history.database import DatabaseError
@@ -49,7 +51,7 @@ class ServedTest:
     def __init__(self, request: Request, language: str) -> None:
         self._request, self._language = request, language
         self._finished = threading.Event()
-        self._status = 3
+        self._status = FAILURE_STATUS
 
     def start(self, synod: Synod) -> None:
         request = self._request
@@ -75,19 +77,31 @@ class ServedTest:
     def _report(self, synod: Synod, test: LiveTest) -> None:
         self._play_when_watched(synod, test.run)
         self._finished.wait()
-        request, folder = self._request, Path(self._request.folder)
         with use_locale(self._language):
-            result = report(request.options, request.seed, test.driver, test.observer) | request.extra
             try:
-                results.write_results(folder, request.options.nodes, test.observer, result)
-                text = save(synod.archive, synod.stored(test.run)).text
-                results.write_lines(folder / results.RUN_FILE, [text.rstrip()])
-                result["output"] = str(folder)
-            except (CliError, SynodError, OSError) as error:
-                result["warnings"].append(str(error))
-            self._status = print_report(result, request.as_json)
+                self._status = self._print_report(synod, test)
+            except Exception as error:
+                print(describe_failure(error), file=sys.stderr, flush=True)
             if synod.ready:
                 print(translate("test-still-serving"), file=sys.stderr, flush=True)
+
+    def _print_report(self, synod: Synod, test: LiveTest) -> int:
+        """Save and print the report, and return the exit status. Raises SimulationFailedError."""
+        request, folder = self._request, Path(self._request.folder)
+        if (live := synod.registry.live.get(test.run)) is not None and live.error:
+            raise SimulationFailedError(live.error)
+        result = report(request.options, request.seed, test.driver, test.observer) | request.extra
+        failed = False
+        try:
+            results.write_results(folder, request.options.nodes, test.observer, result)
+            text = save(synod.archive, synod.stored(test.run)).text
+            results.write_lines(folder / results.RUN_FILE, [text.rstrip()])
+            result["output"] = str(folder)
+        except (CliError, SynodError, OSError) as error:
+            result["warnings"].append(str(error))
+            failed = is_machine_failure(error)
+        status = print_report(result, request.as_json)
+        return FAILURE_STATUS if failed else status
 
 
 def main(argument: str) -> int:
@@ -105,7 +119,10 @@ def main(argument: str) -> int:
         serve.serve(read_settings().with_tokens(), True, ServedTest(request, language))
     except (SettingsError, serve.StartError, DatabaseError, SynodError, CliError) as error:
         print(error, file=sys.stderr)
-    return 2
+        return FAILURE_STATUS if is_machine_failure(error) else CliError.exit_code
+    except Exception as error:
+        print(describe_failure(error), file=sys.stderr)
+    return FAILURE_STATUS
 
 
 if __name__ == "__main__":

@@ -20,7 +20,14 @@ from app.cli.base import CliError, Command, command
 from app.cli.client import Server, server_options
 from app.cli.key_value import OPERATION_TAGS, OperationWatcher, format_result
 from app.cli.last_import import imported_run
-from app.cli.options import Decorator, Rate, RenamedChoice, combine, force_json_option
+from app.cli.options import (
+    Decorator,
+    Rate,
+    RenamedChoice,
+    combine,
+    force_json_option,
+    ignore_not_found_option,
+)
 from app.cli.output import is_readable, print_result, sentence, warn
 from app.i18n import translate
 
@@ -38,27 +45,42 @@ def _table() -> dict[str, Any]:
     return table
 
 
-def submit(server: Server, run_path: str, fields: dict[str, Any], id: str | None = None) -> Any:
-    """Submit a command, print its position in the log, and return the server's response."""
-    body = {"id": id or os.urandom(16).hex(), "command": fields}
+def submit(
+    server: Server,
+    run_path: str,
+    fields: dict[str, Any],
+    id: str | None = None,
+    ignore_not_found: bool = False,
+) -> Any:
+    """Submit a command, print its position in the log (null if it was ignored), and return the server's response."""
+    body: dict[str, Any] = {"id": id or os.urandom(16).hex(), "command": fields}
+    if ignore_not_found:  # Older servers reject the field.
+        body["ignore_not_found"] = True
     accepted = server.request("POST", f"{run_path}/commands", json=body)
     # On a terminal, the line that `report_result` prints is enough.
-    print_result({"at_us": accepted["at_us"], "seq": accepted["seq"]})
+    print_result(
+        {"at_us": None, "seq": None}
+        if "ignored" in accepted
+        else {"at_us": accepted["at_us"], "seq": accepted["seq"]}
+    )
     return accepted
 
 
-def report_result(server: Server, run_path: str, accepted: dict[str, Any], wait_s: float) -> dict[str, Any]:
-    """Wait up to `wait_s` for a pending command, then print its result on stderr and return it."""
+def wait_for_result(server: Server, run_path: str, accepted: dict[str, Any], wait_s: float) -> dict[str, Any]:
+    """Wait up to `wait_s` for a pending command, and return its result."""
     result, deadline_s = accepted, time.monotonic() + wait_s
     while result.get("status") == "pending":
         result = server.request("GET", f"{run_path}/commands/{accepted['seq']}")
         if result["status"] != "pending" or result["paused"] or time.monotonic() >= deadline_s:
             break
         time.sleep(POLL_S)
-    # Older servers report no result.
+    return result
+
+
+def report_result(result: dict[str, Any]) -> None:
+    """Print a command's result on stderr. Older servers report none."""
     if "status" in result:
         warn(sentence(result["sentence"]))
-    return result
 
 
 def _wait_for_operation(server: Server, run_path: str, client: str, seq: int) -> dict[str, Any] | None:
@@ -79,16 +101,31 @@ def _imported_run_for(fields: dict[str, Any]) -> str | None:
     return imported_run(None if fields["type"] == "drain-node" else fields["node"])
 
 
-def send(server: Server, fields: dict[str, Any], id: str | None = None) -> None:
+def send(
+    server: Server, fields: dict[str, Any], id: str | None = None, ignore_not_found: bool = False
+) -> None:
     """Submit a command and report its result. Exit with status 2 if its target is missing, 1 for other failures."""
     run_path = server.run_path(announce=False, preferred=_imported_run_for(fields))
-    accepted = submit(server, run_path, fields, id)
+    accepted = submit(server, run_path, fields, id, ignore_not_found)
+    if "ignored" in accepted:
+        warn(
+            translate(
+                "cli-ignored-not-found",
+                command=fields["type"],
+                problem=sentence(accepted["ignored"]["sentence"]),
+            )
+        )
+        return
     if fields["type"] in OPERATION_TAGS and is_readable():
         ended = _wait_for_operation(server, run_path, fields["client"], accepted["seq"])
         if ended is not None:
             click.echo(format_result(fields, ended))
             return
-    result = report_result(server, run_path, accepted, COMMIT_WAIT_S)
+    result = wait_for_result(server, run_path, accepted, COMMIT_WAIT_S)
+    if ignore_not_found and result.get("reason") == "NotFound" and fields["type"] in _table()["need_object"]:
+        warn(translate("cli-ignored-not-found", command=fields["type"], problem=sentence(result["message"])))
+        return
+    report_result(result)
     if result.get("status") in ("failed", "unknown"):
         sys.exit(CliError.exit_code if result["reason"] == "NotFound" else 1)
 
@@ -100,10 +137,11 @@ def build_action(path: str, tag: str) -> Command:
     """Build the command that submits `tag`. Required fields become arguments, and the others options."""
     fields = _table()["commands"][tag]
 
-    def submit_action(server: Server, id: str | None, **values: Any) -> None:
-        send(server, {"type": tag, **values}, id)
+    def submit_action(server: Server, id: str | None, ignore_not_found: bool = False, **values: Any) -> None:
+        send(server, {"type": tag, **values}, id, ignore_not_found)
 
-    parameters = combine(*(_parameter(tag, field) for field in fields))
+    optional = [ignore_not_found_option] if tag in _table()["need_object"] else []
+    parameters = combine(*(_parameter(tag, field) for field in fields), *optional)
     # A negative number looks like an option.
     signed = any(field["type"] == "int" for field in fields[:2])
     declare = command(path, context_settings={"ignore_unknown_options": signed})
@@ -163,10 +201,18 @@ def _parse_numbers(ctx: click.Context, param: click.Parameter, values: tuple[str
 @command("runs send")
 @click.argument("tag", metavar="TYPE")
 @click.argument("fields", nargs=-1, metavar="[KEY=VALUE]...", callback=_parse_pairs)
+@ignore_not_found_option
 @action_options
-def send_any(server: Server, tag: str, fields: dict[str, str], id: str | None) -> None:
+def send_any(
+    server: Server, tag: str, fields: dict[str, str], id: str | None, ignore_not_found: bool
+) -> None:
     """Submit a command by its type. Plugin commands have no dedicated CLI subcommand."""
-    send(server, {**{name: _json_or_text(text) for name, text in fields.items()}, "type": tag}, id)
+    send(
+        server,
+        {**{name: _json_or_text(text) for name, text in fields.items()}, "type": tag},
+        id,
+        ignore_not_found,
+    )
 
 
 def _json_or_text(text: str) -> Any:

@@ -9,7 +9,7 @@ from typing import Any
 
 import click
 
-from app.cli.actions import report_result, submit
+from app.cli.actions import report_result, submit, wait_for_result
 from app.cli.base import command, read_text
 from app.cli.client import Server, server_options
 from app.cli.options import force_json_option
@@ -34,7 +34,8 @@ def apply(server: Server, file: str) -> None:
     for outcome in _outcomes(server, f"{run_path}/manifests/{accepted['seq']}"):
         warn(outcome["sentence"])
         rejected = rejected or outcome.get("did") == "refused"
-    result = report_result(server, run_path, accepted, wait_s=0)
+    result = wait_for_result(server, run_path, accepted, wait_s=0)
+    report_result(result)
     if rejected or result.get("status") in ("failed", "unknown"):
         sys.exit(1)
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 import contextlib
 import os
 import signal
-import sys
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING, Any
 
 import click
 
 from app.cli import click_messages, help
+from app.cli.failures import reporting_failures
 from app.cli.output import sentence, warn
 from app.compat import OPTION_ALIASES
 from app.i18n import translate
@@ -22,8 +22,8 @@ if TYPE_CHECKING:
 
     from app.config import Settings
 
-SIGNAL_STATUS = 128
-"""A process ended by signal n has exit status 128 + n."""
+DATABASE_URL = "synod.database_url"
+"""The key in `click.Context.meta` of the value of --database."""
 
 
 class CliError(click.ClickException):
@@ -75,19 +75,14 @@ class Command(click.Command):
             yield
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
-        with self.user_language(), _usage_errors(ctx):
+        with self.user_language(), reporting_failures(ctx), _usage_errors(ctx):
             return super().parse_args(ctx, args)
 
     def invoke(self, ctx: click.Context) -> Any:
-        with self.user_language(), _usage_errors(ctx):
-            try:
-                if self.local:
-                    load_settings()
-                return super().invoke(ctx)
-            except KeyboardInterrupt as interrupt:
-                warn(translate("cli-interrupted", command=ctx.command_path))
-                # The shell's convention: 130 for Ctrl-C, 143 for SIGTERM.
-                sys.exit(SIGNAL_STATUS + getattr(interrupt, "number", signal.SIGINT))
+        with self.user_language(), reporting_failures(ctx), _usage_errors(ctx):
+            if self.local:
+                load_settings()
+            return super().invoke(ctx)
 
     def get_help(self, ctx: click.Context) -> str:
         with self.user_language():
@@ -140,18 +135,29 @@ def load_settings() -> Settings:
     from app.scenarios.plugin_files import load_plugins
 
     ctx = click.get_current_context()
-    if ctx.obj is not None:
-        ctx.meta["settings"] = ctx.obj.load_app().extensions["synod"].settings
-    elif "settings" not in ctx.meta:
-        try:
-            ctx.meta["settings"] = read_settings()
-            load_plugins(ctx.meta["settings"].plugins)
-        except SettingsError as error:
-            raise CliError(str(error)) from None
-        except ScenarioError as error:
-            raise CliError(f"SYNOD_PLUGINS: {error}") from None
-    settings: Settings = ctx.meta["settings"]
+    url = ctx.meta.get(DATABASE_URL)
+    try:
+        if ctx.obj is not None:
+            settings: Settings = ctx.obj.load_app().extensions["synod"].settings
+        elif "settings" in ctx.meta:
+            settings = ctx.meta["settings"]
+        else:
+            settings = ctx.meta["settings"] = read_settings(**({"database_url": url} if url else {}))
+            load_plugins(settings.plugins)
+        if url:
+            return settings.model_copy(update={"database_url": read_settings(database_url=url).database_url})
+    except SettingsError as error:
+        raise CliError(naming_database_option(str(error))) from None
+    except ScenarioError as error:
+        raise CliError(f"SYNOD_PLUGINS: {error}") from None
     return settings
+
+
+def naming_database_option(message: str) -> str:
+    """Make a message about SYNOD_DATABASE_URL refer to --database, if that option was given."""
+    if DATABASE_URL not in click.get_current_context().meta:
+        return message
+    return message.replace("SYNOD_DATABASE_URL=", "--database ").replace("SYNOD_DATABASE_URL", "--database")
 
 
 def read_text(path: str, bytes_max: int | None = None) -> str:

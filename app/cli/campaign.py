@@ -13,8 +13,9 @@ from typing import Any
 import click
 from click.core import ParameterSource
 
-from app.cli.base import SIGNAL_STATUS, CliError, load_settings
+from app.cli.base import DATABASE_URL, CliError, load_settings
 from app.cli.database import open_database
+from app.cli.failures import RESUME_COMMAND, SIGNAL_STATUS, FailureError
 from app.cli.interrupts import Interrupts
 from app.cli.output import counted, warn
 from app.i18n import translate
@@ -58,7 +59,6 @@ def _search(
     searches: Any, scenario: Any, params: dict[str, Any], resumed: Any, pool: Any, interrupts: Interrupts
 ) -> tuple[Any, Any, str]:
     """Return the stored search, its campaign and its final state. Once it is stored, a signal stops it cleanly."""
-    from app.experiments.workers.client import WorkerError
     from app.runs.engine import core_version
     from app.server import search_records
 
@@ -72,19 +72,16 @@ def _search(
         print_progress(current, final=False)
         search_records.save_progress(searches, stored, current, "running")
 
-    version = core_version()
+    version, meta = core_version(), click.get_current_context().meta
     with interrupts.graceful(stop):
         stored = resumed or search_records.begin(searches, scenario, **params, core_version=version)
         campaign = search_records.campaign_of(stored, save_progress)
         running.append(campaign)
         if interrupts.number:
             campaign.stop()
-        try:
-            state = search_records.run_campaign(searches, stored, campaign, pool)
-        except WorkerError as error:
-            raise CliError(
-                translate("cli-worker-failed", error=str(error).strip().splitlines()[-1])
-            ) from None
+        meta[RESUME_COMMAND] = _resume_command(params)
+        state = search_records.run_campaign(searches, stored, campaign, pool)
+        del meta[RESUME_COMMAND]
         print_progress(campaign, final=True)
     return stored, campaign, state
 
@@ -112,9 +109,15 @@ def _search_options(params: dict[str, Any]) -> str:
 
 
 def _resume_command(params: dict[str, Any]) -> str:
+    from sqlalchemy import make_url
+
     from app.release import COMMAND
 
-    return f"{COMMAND} search {_search_options(params)} --resume"
+    url = click.get_current_context().meta.get(DATABASE_URL)
+    if url and make_url(url).password:
+        url = make_url(url).render_as_string(hide_password=True)
+    database = f" --database {shlex.quote(url)}" if url else ""
+    return f"{COMMAND} search {_search_options(params)}{database} --resume"
 
 
 def _find_resumable(searches: Any, scenario: Any, params: dict[str, Any]) -> Any:
@@ -168,10 +171,12 @@ def _shrink_first(searches: Any, stored: Any, pool: Any) -> None:
 @contextmanager
 def worker_pool(workers: int | None) -> Iterator[Any]:
     """Yield the Dask cluster of SYNOD_DASK_SCHEDULER, or a pool of local processes (by default, one per CPU)."""
-    from app.experiments.workers.pool import WorkerPoolError, create_pool
+    from app.experiments.workers.pool import SchedulerUnreachableError, WorkerPoolError, create_pool
 
     try:
         pool = create_pool(load_settings().dask_scheduler, workers or os.cpu_count() or 1)
+    except SchedulerUnreachableError as error:
+        raise FailureError(str(error)) from None
     except WorkerPoolError as error:
         raise CliError(str(error)) from None
     try:

@@ -33,10 +33,12 @@ def _score(file: str) -> bool:
     """Replay a saved attempt, print its score, and return whether it won."""
     from msgspec import ValidationError
 
+    from app.experiments.execute import SimulationFailedError
     from app.history.run_file import RunFileError, read
     from app.runs.engine import core_version
     from app.scenarios import ScenarioError, scenario_from
     from app.teaching.challenges.attempt import attempt_of
+    from app.teaching.challenges.replay import Replays
     from app.teaching.challenges.score import WON, score
     from app.teaching.challenges.summary import describe_score, with_version_note
     from app.world.registry import decode_command
@@ -52,7 +54,10 @@ def _score(file: str) -> bool:
     attempt = attempt_of(scenario, saved.seed, commands, saved.behaviour, core_version())
     if attempt is None:
         raise CliError(translate("cli-not-an-attempt", file=file))
-    result = score(attempt.challenge, commands, saved.until_us, attempt.modified)
+    replays = Replays(1)
+    result = score(attempt.challenge, commands, saved.until_us, attempt.modified, replays)
+    if failure := replays.failure():
+        raise SimulationFailedError(failure)
     click.echo(
         f"{attempt.challenge.id}: {with_version_note(describe_score(result), attempt.version, core_version())}"
     )

@@ -9,7 +9,7 @@ import click
 
 from app.cli.base import CliError, command, load_settings
 from app.cli.database import open_archive
-from app.cli.options import combine
+from app.cli.options import combine, database_option
 from app.cli.tree import CLASS_OPTIONS
 from app.i18n import translate
 
@@ -25,6 +25,7 @@ def serve_class(**_options: Any) -> None:
 @command("class-results")
 @click.option("--output", type=click.Path(dir_okay=False, path_type=Path), metavar="FILE")
 @click.option("--number", type=click.IntRange(1, 10**9), metavar="NUMBER")
+@database_option
 def export_results(output: Path | None, number: int | None) -> None:
     """Write the results of a class as CSV."""
     from app.history.classes import Classes

@@ -11,6 +11,7 @@ from urllib.parse import quote, unquote, urlsplit
 import click
 
 from app.cli.base import CliError
+from app.cli.failures import FailureError
 from app.cli.options import combine
 from app.cli.output import sentence, warn
 from app.i18n import run_label, translate
@@ -22,10 +23,12 @@ if TYPE_CHECKING:
 
 TIMEOUT_S = 60.0
 REDIRECTS_MAX = 5
+FAILURE_CODES = ("run-failed", "run-waits", "run-not-ready")
+"""Rejections with status 409 that come from an internal error, a lost database or a restart, not from the request."""
 
 
 class RejectedError(CliError):
-    """The server responded with an error."""
+    """The server rejected a request."""
 
 
 class Server:
@@ -46,7 +49,7 @@ class Server:
 
         With `msgpack_type`, request MessagePack instead and decode it as that type.
         `content` is passed to urllib3: `json` for a body, `fields` for a query or a multipart form.
-        Raises RejectedError with the server's message, or CliError if no Synod server responds.
+        Raises RejectedError with the server's message, or FailureError if the server fails or does not respond.
         """
         from urllib3 import Retry
         from urllib3.exceptions import HTTPError
@@ -61,12 +64,12 @@ class Server:
                     method, url, headers=headers, timeout=self.timeout_s, retries=retries, **content
                 )
             if response.status >= 300:
-                raise RejectedError(self._error_message(response))
+                raise self._error(response)
             decoded = _decode_msgpack(response.data, msgpack_type) if msgpack_type else response.json()
         except (HTTPError, ValueError) as error:
             from app.release import START
 
-            raise CliError(
+            raise FailureError(
                 translate("cli-no-server", url=self.url, reason=_reason(error), start=START)
             ) from None
         if self._announce_default:
@@ -106,14 +109,21 @@ class Server:
     def _default_label(self) -> str:
         return run_label(*self._default_run) if self._default_run else ""
 
-    def _error_message(self, response: BaseHTTPResponse) -> str:
+    def _error(self, response: BaseHTTPResponse) -> RejectedError | FailureError:
         try:
             body = response.json()
         except ValueError:
             body = None
         error = (body.get("error") or body.get("refused")) if isinstance(body, dict) else None
-        if not isinstance(error, dict) or "sentence" not in error:
-            return translate("cli-http-error", status=f"{response.status} {response.reason}")
+        if isinstance(error, dict) and "sentence" in error:
+            message, code = self._error_message(error), str(error.get("code", ""))
+        else:
+            message, code = translate("cli-http-error", status=f"{response.status} {response.reason}"), ""
+        if response.status >= 500 or code in FAILURE_CODES:
+            return FailureError(message)
+        return RejectedError(message)
+
+    def _error_message(self, error: dict[str, Any]) -> str:
         text, fields = sentence(str(error["sentence"])), error.get("fields") or {}
         label = fields.get("run_label", "" if "run" in fields else self._default_label())
         return text if label in text else translate("cli-in-run", run=label, message=text)

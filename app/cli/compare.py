@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import sys
 from typing import Any
 
 import click
@@ -133,7 +132,6 @@ def _simulate_profiles(
     scenario: Any, seed: int, until_us: int, commands: list[Any], profiles: list[Any]
 ) -> list[dict[str, Any]]:
     """Simulate the profiles in parallel, one process each, and return their results."""
-    from app.experiments.workers.client import WorkerError
     from app.experiments.workers.pool import LocalPool
     from app.scenarios.library import with_profile
     from app.server.scenario_text import text_of
@@ -151,9 +149,6 @@ def _simulate_profiles(
             del result["frozen"]
             results.append({"profile": profile.name, **result})
         return results
-    except WorkerError as error:
-        warn(str(error))
-        sys.exit(1)
     finally:
         pool.close()
 

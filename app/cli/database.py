@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from app.cli import output
-from app.cli.base import CliError, command, load_settings
-from app.cli.options import json_option, plugin_option
+from app.cli.base import CliError, command, load_settings, naming_database_option
+from app.cli.failures import FailureError
+from app.cli.options import database_option, json_option, plugin_option
 from app.cli.output import counted, print_json, seconds
 from app.i18n import translate
 from app.i18n.columns import display_width, pad_left, pad_right
@@ -21,6 +22,7 @@ from app.i18n.columns import display_width, pad_left, pad_right
 if TYPE_CHECKING:
     from app.history.archive import Archive, StoredRun
     from app.history.database import Database
+    from app.history.verification import Verification
 
 NO_RETENTION_LIMIT = 1 << 62
 COLUMNS = ("run", "scenario", "seed", "state", "entries", "time", "created")
@@ -40,15 +42,16 @@ RUN_FIELDS = (
 @contextmanager
 def open_database() -> Iterator[Database]:
     """Open the configured database, creating or upgrading it if necessary."""
-    from app.history.database import Database, DatabaseError
+    from app.history.database import Database, DatabaseError, limited_retries
 
     try:
         database = Database(load_settings().database)
         database.upgrade()
     except DatabaseError as error:
-        raise CliError(str(error)) from None
+        raise CliError(naming_database_option(str(error))) from None
     try:
-        yield database
+        with limited_retries():
+            yield database
     finally:
         database.dispose()
 
@@ -81,6 +84,7 @@ def find_run(archive: Archive | None, run: str) -> StoredRun:
 
 
 @command("db-upgrade")
+@database_option
 def db_upgrade() -> None:
     """Apply pending migrations."""
     with open_database() as database:
@@ -90,6 +94,7 @@ def db_upgrade() -> None:
 
 
 @command("runs list")
+@database_option
 @json_option
 def list_runs(as_json: bool) -> None:
     """Print the recorded runs, newest first."""
@@ -134,6 +139,7 @@ def _print_lines(runs: Sequence[StoredRun]) -> None:
 @command("runs verify", local=True)
 @click.argument("run")
 @plugin_option
+@database_option
 @json_option
 def verify(run: str, as_json: bool) -> None:
     """Replay a recorded run and compare the logs."""
@@ -163,10 +169,18 @@ def verify(run: str, as_json: bool) -> None:
         recorded = islice(Reader(database).wire_entries(run, first_seq), stored.head_seq + 1 - first_seq)
         result = compare(recorded, islice(replayed, first_seq, stored.head_seq + 1), first_seq)
         result = replace(result, elsewhere=stored.core_version != core_version())
+    _print_verification(result, as_json)
+    if not result.identical:
+        sys.exit(1)
+
+
+def _print_verification(result: Verification, as_json: bool) -> None:
+    """Print the verdict. Raises FailureError if the replay differs only because it hit an internal error."""
+    replayed = result.first_difference.executed if result.first_difference else None
+    if replayed is not None and replayed[3][0] == "handler-failed":
+        raise FailureError(translate("cli-internal-error", error=replayed[3][2], file=""))
     if as_json:
         difference = None if result.first_difference is None else {"seq": result.first_difference.seq}
         print_json({"identical": result.identical, "entries": result.entries, "first_difference": difference})
     else:
         click.echo(result.sentence)
-    if not result.identical:
-        sys.exit(1)

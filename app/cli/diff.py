@@ -10,7 +10,7 @@ import click
 from app.cli.base import CliError, command
 from app.cli.compare import format_metric
 from app.cli.database import find_run, open_archive
-from app.cli.options import json_option, plugin_option
+from app.cli.options import database_option, json_option, plugin_option
 from app.cli.output import counted, print_json, print_row
 from app.i18n import span_text, translate
 
@@ -32,6 +32,7 @@ COLUMNS = (32, 14)
 @click.argument("one", metavar="RUN1")
 @click.argument("other", metavar="RUN2")
 @plugin_option
+@database_option
 @json_option
 def diff(one: str, other: str, as_json: bool) -> None:
     """Compare two recorded runs."""

@@ -11,7 +11,7 @@ import click
 
 from app.cli.base import CliError, command, load_settings
 from app.cli.client import Server, server_options
-from app.cli.options import INTEGER_MAX, SEQ, json_option, plugin_option, run_options
+from app.cli.options import INTEGER_MAX, SEQ, ignore_not_found_option, json_option, plugin_option, run_options
 from app.cli.output import print_json, sentence, warn
 from app.cli.simulate import command_problems, read_commands, rejected_command
 from app.i18n import span_text, translate, translate_code
@@ -27,6 +27,7 @@ NODES_PRINTED_MAX = 20
 @click.option("--scenario")
 @run_options
 @click.option("--profile")
+@ignore_not_found_option
 @plugin_option
 @json_option
 @server_options
@@ -71,10 +72,16 @@ def _read_inputs(name: str, profile: str | None, script: str | None) -> tuple[An
 
 
 def _explain_locally(
-    key: str, name: str, seed: int, until: int, script: str | None, profile: str | None
+    key: str,
+    name: str,
+    seed: int,
+    until: int,
+    script: str | None,
+    profile: str | None,
+    ignore_not_found: bool,
 ) -> dict[str, Any]:
     """Simulate a scenario, and return the same explanation as the REST API."""
-    from app.experiments.execute import CommandRejectedError, SimulationFailedError, execute
+    from app.experiments.execute import CommandRejectedError, execute
     from app.experiments.placement.explain import closest_pod, explain
     from app.runs.results import ResultTracker
     from app.server.explanations import with_messages
@@ -84,13 +91,11 @@ def _explain_locally(
     world = World(scenario, seed)
     tracker = ResultTracker(world)
     try:
-        for entries in execute(world, commands, until):
+        for entries in execute(world, commands, until, ignore_not_found=ignore_not_found):
             tracker.add(entries)
     except CommandRejectedError as error:
         raise rejected_command(error, world) from None
-    except SimulationFailedError as error:
-        raise CliError(translate("cli-simulation-crashed", error=str(error).splitlines()[-1])) from None
-    problems, target_missing = command_problems(tracker, world)
+    problems, target_missing = command_problems(tracker, world, ignore_not_found)
     for problem in problems:
         warn(problem)
     if target_missing:

@@ -15,7 +15,7 @@ import msgspec
 from app.cli import output
 from app.cli.base import CliError, command
 from app.cli.database import find_run, open_archive
-from app.cli.options import DURATION, combine, plugin_option
+from app.cli.options import DURATION, combine, database_option, plugin_option
 from app.cli.output import seconds, sentence, warn
 from app.history.exports import EXPORTS, check_export
 from app.i18n import translate, translate_code
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
 @click.option("--to", "to_us", type=DURATION)
 @click.option("--include-secrets", is_flag=True)
 @plugin_option
+@database_option
 def export(run: str, from_us: int, to_us: int | None, include_secrets: bool, **files: str | None) -> None:
     """Write one file for each format option that is given."""
     from app.history.reader import Reader
@@ -112,7 +113,9 @@ def _write(file: str, chunks: Iterable[str], mode: int = 0o666) -> None:
         size = temporary.stat().st_size
         temporary.replace(file)
     except OSError as error:
-        raise CliError(translate("cli-cannot-write", file=file, reason=error.strerror)) from None
+        raise CliError(
+            translate("cli-cannot-write", file=file, reason=error.strerror or str(error))
+        ) from None
     finally:
         temporary.unlink(missing_ok=True)
     if output.is_terminal():

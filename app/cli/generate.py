@@ -8,6 +8,8 @@ from typing import Any
 import msgspec
 
 from app.cli.tree import walk
+from app.orchestration.api.requests import NEED_OBJECT
+from app.orchestration.commands import RemoveNode
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.unstructured import KNOWN
 from app.world.registry import COMMANDS
@@ -24,8 +26,9 @@ TYPE_NAMES: dict[Any, str] = {
 
 
 def actions_json() -> str:
-    """Return the Kubernetes kinds, and the fields of each simulation command in the command tree."""
+    """Return the Kubernetes kinds, the commands that need an existing object, and the fields of each command."""
     kinds = sorted({*KINDS, *KNOWN, *(table.partition(".")[0] for table in KNOWN)})
+    need_object = sorted(tag for tag, kind in COMMANDS.items() if kind in (*NEED_OBJECT, RemoveNode))
     commands = [
         f"  {json.dumps(tag)}: {json.dumps(list(map(_field, msgspec.structs.fields(COMMANDS[tag]))))}"
         for _, tag in walk()
@@ -35,6 +38,7 @@ def actions_json() -> str:
         [
             '{"generated_by": "python -m app.generate",',
             f' "kinds": {json.dumps(kinds)},',
+            f' "need_object": {json.dumps(need_object)},',
             ' "commands": {',
             ",\n".join(commands),
             "}}\n",

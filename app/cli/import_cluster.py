@@ -35,7 +35,7 @@ def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
         raise in_files(paths, error.message) from None
     job = wait_for_import(server, job)
     if job["state"] != "done":
-        raise in_files(paths, job["sentence"] or translate("cli-open-stopped"))
+        raise in_files(paths, job["sentence"])
     created = job["cluster"]
     run, counts = created["run"], created["counts"]
     remember_import(run, nodes)

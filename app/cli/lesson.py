@@ -62,6 +62,7 @@ def _load(files: tuple[str, ...]) -> tuple[list[LessonFile], list[str]]:
 
 def _play(loaded: LessonFile, show: bool) -> str:
     """Play a lesson. Return the error message if it fails; otherwise print its text or a summary and return ""."""
+    from app.experiments.execute import SimulationFailedError
     from app.teaching.lessons.recorder import record_lesson
     from app.teaching.lessons.transcript import transcript
     from app.teaching.script.errors import ScriptError
@@ -69,6 +70,9 @@ def _play(loaded: LessonFile, show: bool) -> str:
     try:
         played = record_lesson(loaded)
     except ScriptError as error:
+        cause = error.arguments.get("error")
+        if isinstance(cause, ScriptError) and cause.message_id == "script-simulation-failed":
+            raise SimulationFailedError(cause.arguments["error"]) from None
         return error.sentence
     if show:
         click.echo("\n".join(transcript(loaded.lesson, played)))

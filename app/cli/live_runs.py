@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
-from pathlib import Path
 from typing import Any
 
 import click
@@ -70,7 +69,7 @@ def new(server: Server, scenario: str, seed: int) -> None:
     from app.scenarios.loader import SUFFIXES
 
     body: dict[str, Any] = {"seed": seed}
-    if Path(scenario).suffix.lower() in SUFFIXES:
+    if scenario.lower().endswith(tuple(SUFFIXES)):
         body["scenario_yaml"] = read_text(scenario)
     else:
         body["scenario"] = scenario

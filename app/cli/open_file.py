@@ -11,6 +11,7 @@ import click
 
 from app.cli.base import CliError, command, read_text
 from app.cli.client import RejectedError, Server, server_options
+from app.cli.failures import FailureError
 from app.cli.live_runs import print_warnings
 from app.cli.options import force_json_option
 from app.cli.output import print_result, sentence, warn
@@ -51,7 +52,7 @@ def open_file(server: Server, file: str) -> None:
 def _open(server: Server, text: str) -> None:
     result = wait_for_import(server, server.request("POST", "/openings", json={"file": text}))
     if result["state"] != "done":
-        raise RejectedError(result["sentence"] or translate("cli-open-stopped"))
+        raise RejectedError(result["sentence"])
     summary = {name: result[name] for name in RESULT_FIELDS if name in result and result[name] != []}
     print_result(summary, lambda opened: translate("cli-run-started", run=opened["run"]))
     warn(translate("cli-in-run", run=result["run"], message=sentence(result["sentence"])))
@@ -72,4 +73,6 @@ def wait_for_import(server: Server, job: dict[str, Any]) -> dict[str, Any]:
     except KeyboardInterrupt:
         server.request("DELETE", path)
         raise
+    if job["state"] != "done" and not job["sentence"]:
+        raise FailureError(translate("cli-open-stopped"))
     return job

@@ -9,7 +9,7 @@ from typing import Any
 
 import click
 
-from app.cli.base import CliError, load_settings
+from app.cli.base import DATABASE_URL, CliError, load_settings
 from app.compat import CHOICE_ALIASES
 from app.i18n import translate
 from app.vocabulary.durations import duration_to_us
@@ -99,11 +99,24 @@ def _force_json(ctx: click.Context, param: click.Parameter, wanted: bool) -> Non
     ctx.meta["force_json"] = wanted
 
 
+def _select_database(ctx: click.Context, param: click.Parameter, url: str | None) -> None:
+    if url == "":  # Probably an unset shell variable. Do not fall back to another database.
+        problem = translate("cli-wrong-form", value="''", form=translate("error-setting-database"))
+        raise click.BadParameter(problem, ctx, param)
+    if url is not None:
+        ctx.meta[DATABASE_URL] = url
+
+
+database_option = click.option(
+    "--database", metavar="URL", is_eager=True, expose_value=False, callback=_select_database
+)
+"""For commands that open the database. It is eager, because --plugin reads the settings."""
 json_option = click.option("--json", "as_json", is_flag=True)
 force_json_option = click.option(
     "--json", "force_json", is_flag=True, expose_value=False, callback=_force_json
 )
 """For commands that print with `output.print_result`."""
+ignore_not_found_option = click.option("--ignore-not-found", is_flag=True)
 seed_option = click.option("--seed", type=SEED, default=42, show_default=True)
 plugin_option = click.option(
     "--plugin", "plugins", metavar="FILE.py", multiple=True, expose_value=False, callback=_load_plugins

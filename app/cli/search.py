@@ -11,7 +11,7 @@ import click
 from app.cli.base import CliError, command
 from app.cli.campaign import run_campaign
 from app.cli.interrupts import Interrupts
-from app.cli.options import SEED, json_option
+from app.cli.options import SEED, database_option, json_option
 from app.cli.output import counted, print_json, sentence
 from app.i18n import translate
 
@@ -32,6 +32,7 @@ workers_option = click.option("--workers", type=click.IntRange(1, 256))
 @click.option("--shrink", "shrinking", is_flag=True)
 @click.option("--resume", is_flag=True)
 @click.option("--list-bugs", is_flag=True)
+@database_option
 @json_option
 def search(
     scenario: str,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 import time
+from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
 import click
@@ -12,7 +13,8 @@ import msgspec
 from app.cli import output
 from app.cli.base import CliError, command, read_text
 from app.cli.cluster_health import describe_health
-from app.cli.options import json_option, simulation_options
+from app.cli.failures import FAILURE_STATUS
+from app.cli.options import ignore_not_found_option, json_option, simulation_options
 from app.cli.output import print_json, seconds, sentence, warn
 from app.i18n import translate, translate_code
 from app.i18n.columns import pad_left
@@ -21,6 +23,7 @@ if TYPE_CHECKING:
     from app.experiments.execute import CommandRejectedError, Summary
     from app.runs.results import ResultTracker
     from app.runs.until import Until
+    from app.vocabulary.base import Entry
     from app.world.world import World
 
 TIME_FIELDS = {
@@ -35,6 +38,7 @@ TIME_FIELDS = {
 @click.argument("scenario")
 @simulation_options("2s")
 @click.option("--until-event", metavar="EVENT")
+@ignore_not_found_option
 @json_option
 def simulate(
     scenario: str,
@@ -46,6 +50,7 @@ def simulate(
     compress: int,
     limit: int | None,
     until_event: str | None,
+    ignore_not_found: bool,
     as_json: bool,
 ) -> None:
     """Simulate a scenario and print a report."""
@@ -65,42 +70,40 @@ def simulate(
         raise CliError(str(error)) from None
     if stop is not None and stop.at_us is not None:
         until, stop = min(until, stop.at_us), None
-    report, problems, target_missing = _run(loaded, seed, until, commands, stop)
+    report, problems, target_missing = _run(loaded, seed, until, commands, stop, ignore_not_found)
     event_missed = stop is not None and not report["happened"]
     if event_missed:
         problems.append(translate("cli-event-missed", event=until_event, seconds=f"{report['virtual_s']:g}"))
     _print_report(report, as_json)
     for problem in problems:
         warn(problem)
-    if report["violations"] or event_missed:
-        sys.exit(1)
-    if target_missing:
-        sys.exit(CliError.exit_code)
+    failed = report["violations"] or event_missed
+    if failed or target_missing:
+        sys.exit(1 if failed else CliError.exit_code)
 
 
 def _run(
-    scenario: Any, seed: int, until_us: int, commands: list[Any], stop: Until | None
+    scenario: Any, seed: int, until_us: int, commands: list[Any], stop: Until | None, ignore_not_found: bool
 ) -> tuple[dict[str, Any], list[str], bool]:
     """Return the report, the messages for stderr, and whether a command named a missing object."""
     from app.checking.health import assess
-    from app.experiments.execute import CommandRejectedError, SimulationFailedError, Summary
+    from app.experiments.execute import CommandRejectedError, SimulationFailedError, Summary, execute
     from app.runs.results import ResultTracker
     from app.world.world import World
 
     world, summary = World(scenario, seed), Summary()
     tracker, started_s = ResultTracker(world), time.perf_counter()
+    batches = execute(world, commands, until_us, stop is not None, ignore_not_found)
     try:
-        happened = _advance(world, summary, tracker, commands, until_us, stop)
+        happened = _consume(batches, summary, tracker, stop)
     except CommandRejectedError as error:
         raise rejected_command(error, world) from None
     except SimulationFailedError as error:
-        warn(
-            translate(
-                "cli-simulation-crashed-at", scenario=scenario.name, seed=str(seed), seq=str(summary.entries)
-            )
-        )
+        where = {"scenario": scenario.name, "seed": str(seed), "seq": str(summary.entries)}
+        warn(translate("cli-simulation-crashed-at", **where))
+        # The author of a plugin needs the traceback.
         warn(str(error))
-        sys.exit(1)
+        sys.exit(FAILURE_STATUS)
     report = {
         "scenario": scenario.name,
         "seed": seed,
@@ -117,7 +120,7 @@ def _run(
     report["health"] = assess(world.view())
     if stop is not None:
         report["happened"] = happened
-    problems, target_missing = command_problems(tracker, world)
+    problems, target_missing = command_problems(tracker, world, ignore_not_found)
     return report, _verdict_messages(summary, scenario.protocol) + problems, target_missing
 
 
@@ -138,28 +141,27 @@ def rejected_command(error: CommandRejectedError, world: World) -> CliError:
     )
 
 
-def command_problems(tracker: ResultTracker, world: World) -> tuple[list[str], bool]:
+def command_problems(tracker: ResultTracker, world: World, ignore_not_found: bool) -> tuple[list[str], bool]:
     """Return a message for each write that failed or has no result, and whether any named a missing object."""
     from app.runs.results import local_run_label
 
     problems = [(result, tracker.missing_target_message(result)) for result in tracker.problems()]
+    if ignore_not_found:
+        problems = [
+            (result, missing)
+            for result, missing in problems
+            if not (missing and tracker.needs_object(result))
+        ]
     label = local_run_label(world)
     messages = [sentence(missing or result.describe(label)) for result, missing in problems]
     return messages, any(missing for _, missing in problems)
 
 
-def _advance(
-    world: World,
-    summary: Summary,
-    tracker: ResultTracker,
-    commands: list[Any],
-    until_us: int,
-    stop: Until | None,
+def _consume(
+    batches: Iterable[list[Entry]], summary: Summary, tracker: ResultTracker, stop: Until | None
 ) -> bool:
-    """Simulate until `until_us` or until the stop condition is met. Return whether it was met."""
-    from app.experiments.execute import execute
-
-    for entries in execute(world, commands, until_us, by_instant=stop is not None):
+    """Read a simulation's entries to its end or until the stop condition is met. Return whether it was met."""
+    for entries in batches:
         known_verdicts = len(summary.verdicts)
         summary.add_entries(entries)
         tracker.add(entries)

@@ -13,6 +13,7 @@ from app.scenarios.library import Workload
 from app.vocabulary.base import Command, Entry, Refused
 from app.world.registry import decode_command
 from app.world.scenario import Scenario
+from app.world.targets import is_already_removed
 from app.world.wire import Digest
 from app.world.world import World
 
@@ -42,11 +43,16 @@ class SimulationFailedError(Exception):
 
 
 def execute(
-    world: World, commands: Iterable[Timed], until_us: int, by_instant: bool = False
+    world: World,
+    commands: Iterable[Timed],
+    until_us: int,
+    by_instant: bool = False,
+    ignore_not_found: bool = False,
 ) -> Iterator[list[Entry]]:
     """Yield a simulation's entries in batches, from its start to `until_us`.
 
     by_instant: yield one timestamp per batch, so that the caller can stop the simulation exactly there.
+    ignore_not_found: skip a command that removes a missing node.
     Raises CommandRejectedError or SimulationFailedError.
     """
     yield world.start()
@@ -56,6 +62,8 @@ def execute(
         yield from _advance(world, timed.at_us, by_instant)
         result = world.take(timed.command)
         if isinstance(result, Refused):
+            if ignore_not_found and is_already_removed(timed.command.__struct_config__.tag, result):
+                continue
             raise CommandRejectedError(timed, result)
         yield result
     yield from _advance(world, until_us, by_instant)

@@ -15,6 +15,7 @@ from app.vocabulary.commands import Together
 from app.vocabulary.events import CommandTaken
 from app.world.dispatch import IMMEDIATE, REPLICATED, completion_of
 from app.world.registry import decode_command, parts_of
+from app.world.targets import needs_object
 from app.world.world import World
 
 PENDING, SUBMITTED = "pending", "submitted"
@@ -131,6 +132,10 @@ class ResultTracker:
         if refused := self._world.missing_target(command):
             return f"{result.command}: {rejection_message(refused, label)}"
         return result.describe(label) if result.status == FAILED else ""
+
+    def needs_object(self, result: CommandResult) -> bool:
+        """Return whether the command acts on an existing object, which is what `ignore_not_found` applies to."""
+        return needs_object(self._commands[result.seq])
 
     def _update(self) -> list[CommandResult]:
         # Every command since the oldest pending one is a boundary, so that no response is attributed to another.

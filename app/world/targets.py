@@ -11,7 +11,7 @@ from itertools import groupby
 
 from app.orchestration.api.requests import request_of
 from app.orchestration.client_operations import ApiWrite
-from app.orchestration.commands import CREATE, PUT, READ, ApiRequest
+from app.orchestration.commands import CREATE, PUT, READ, ApiRequest, RemoveNode
 from app.orchestration.objects import object_key
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.node_pool import NodePool
@@ -27,12 +27,23 @@ LISTED_MAX = 12
 _NUMBERED = re.compile(r"(.*?)([1-9]\d*|0)")
 
 
+def needs_object(command: Command) -> bool:
+    """Return whether a command changes or deletes an object, and so fails if the object does not exist."""
+    request = request_of(command)
+    return request is not None and request.verb != READ and not _may_create(request)
+
+
+def is_already_removed(tag: object, refused: Refused) -> bool:
+    """Return whether `remove-node` was rejected for a missing machine. Unlike a Kubernetes write, it cannot be logged."""
+    return tag == RemoveNode.__struct_config__.tag and refused.code == "unknown-node"
+
+
 def missing_target(
     host: Host, store: ObjectStore, settings: KubeSettings, command: Command
 ) -> Refused | None:
     """Return a rejection if `command` needs an object that is neither committed nor being created."""
     request = request_of(command)
-    if request is None or request.verb == READ or _may_create(request):
+    if request is None or not needs_object(command):
         return None
     kind, key = request.kind, object_key(request.kind, request.namespace, request.name)
     known = dict.fromkeys([*_expected(host, store, settings, kind), *store.objects.get(kind, ())])

@@ -152,7 +152,6 @@ def test_simulate_a_trace(cli: Any, tmp_path: Path) -> None:
         pytest.param(("verify", "none"), "Run 'none' not found", id="verify no run"),
         pytest.param(("verify",), "RUN", id="verify nothing"),
         pytest.param(("kill", "s1", "--server", "nonsense"), "nonsense", id="invalid URL"),
-        pytest.param(("kill", "s1", "--server", "http://NOBODY"), "make run", id="no server"),
         pytest.param(("kill",), "NODE", id="kill without a node"),
         pytest.param(("rate", "fast"), "fast", id="rate is not a number"),
         pytest.param(("partition",), "GROUPS", id="no groups"),

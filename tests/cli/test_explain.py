@@ -105,11 +105,10 @@ def test_invalid_input_with_a_scenario(local: list[str], args: list[str], messag
         pytest.param([], "Missing argument", id="no pod"),
         pytest.param(["p", "--scenario", "none"], "Scenario 'none' not found.", id="no such scenario"),
         pytest.param(["p", "--server", "nowhere"], "is not a valid URL", id="no address"),
-        pytest.param(["p", "--server", "http://NOBODY"], "Cannot reach a Synod server", id="no server"),
         pytest.param(["p", "--seq", "-1"], "-1", id="negative seq"),
     ],
 )
-def test_invalid_input(args: list[str], message: str, closed_address: str) -> None:
-    result = CliRunner().invoke(explain, [argument.replace("NOBODY", closed_address) for argument in args])
+def test_invalid_input(args: list[str], message: str) -> None:
+    result = CliRunner().invoke(explain, args)
     assert result.exit_code == 2
     assert message in result.output

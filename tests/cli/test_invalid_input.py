@@ -47,9 +47,9 @@ def bad_files(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def assert_one_line_error(result: Result, message: str) -> None:
+def assert_one_line_error(result: Result, message: str, status: int = 2) -> None:
     assert result.exception is None or isinstance(result.exception, SystemExit), result.exception
-    assert (result.exit_code, result.stdout) == (2, "")
+    assert (result.exit_code, result.stdout) == (status, "")
     assert len(result.stderr.strip().splitlines()) == 1, result.stderr
     assert message in result.stderr
     assert result.stderr.rstrip().endswith(".")
@@ -207,20 +207,21 @@ def http(status: str, body: bytes) -> bytes:
 def test_response_from_another_kind_of_server(
     cli: Any, other_server: Any, response: bytes, message: str
 ) -> None:
-    assert_one_line_error(cli("show-run", "--server", other_server(response)), message)
+    status = 4 if "Cannot reach" in message or "500" in message else 2
+    assert_one_line_error(cli("show-run", "--server", other_server(response)), message, status)
 
 
 def test_redirect_is_followed(cli: Any, other_server: Any, closed_address: str) -> None:
     url = other_server(http(f"307 Moved\r\nLocation: http://{closed_address}/", b""))
-    assert_one_line_error(cli("show-run", "--server", url), "(connection refused)")
+    assert_one_line_error(cli("show-run", "--server", url), "(connection refused)", 4)
 
 
 def test_proxy_variables_are_honoured(cli: Any, other_server: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("http_proxy", other_server(http("502 From the proxy", b"")))
     monkeypatch.setenv("no_proxy", "")
-    assert_one_line_error(cli("show-run", "--server", CLOSED_ADDRESS), "502 From the proxy")
+    assert_one_line_error(cli("show-run", "--server", CLOSED_ADDRESS), "502 From the proxy", 4)
     monkeypatch.setenv("no_proxy", "127.0.0.1")
-    assert_one_line_error(cli("show-run", "--server", CLOSED_ADDRESS), "(connection refused)")
+    assert_one_line_error(cli("show-run", "--server", CLOSED_ADDRESS), "(connection refused)", 4)
 
 
 @pytest.mark.parametrize(

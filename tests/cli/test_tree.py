@@ -32,7 +32,7 @@ def sent(monkeypatch: pytest.MonkeyPatch) -> Any:
 
     def run(line: str) -> dict[str, Any]:
         commands: list[dict[str, Any]] = []
-        monkeypatch.setattr(actions, "send", lambda server, fields, id: commands.append(fields))
+        monkeypatch.setattr(actions, "send", lambda server, fields, *_: commands.append(fields))
         result = CliRunner().invoke(root(), line.split())
         assert result.exit_code == 0, result.output
         return commands[0]

@@ -9,6 +9,7 @@ from typing import Any
 import click
 
 from app.cli.base import CliError, command
+from app.cli.failures import FailureError
 from app.cli.options import json_option, plugin_option
 from app.cli.output import print_json
 from app.i18n import translate
@@ -43,6 +44,10 @@ def conformance(paths: tuple[str, ...], as_json: bool) -> None:
         for verdict in verdicts:
             if verdict.outcome == UNSUPPORTED:
                 click.echo(f"{translate('cli-conformance-unsupported')}: {verdict.case.id}: {verdict.why}")
+    if raised := next((verdict for verdict in verdicts if verdict.exception), None):
+        raise FailureError(
+            translate("cli-internal-error", error=f"{raised.case.id}: {raised.exception}", file="")
+        )
     if result["disagree"]:
         sys.exit(DISAGREE_STATUS)
 

@@ -24,6 +24,7 @@ class CaseResult(Struct, frozen=True):
     actual: Result | None = None
     why: str = ""
     ignored_fields: tuple[str, ...] = ()
+    exception: str = ""
 
 
 def evaluate_case(case: Case, adapters: Mapping[Key, Adapter]) -> CaseResult:
@@ -42,7 +43,8 @@ def evaluate_case(case: Case, adapters: Mapping[Key, Adapter]) -> CaseResult:
     except CaseFormatError as problem:
         return CaseResult(case, UNSUPPORTED, why=str(problem))
     except Exception as problem:
-        return CaseResult(case, DISAGREE, {"raised": f"{type(problem).__name__}: {problem}"})
+        exception = f"{type(problem).__name__}: {problem}"
+        return CaseResult(case, DISAGREE, {"raised": exception}, exception=exception)
     is_match = any(agrees(case.expected, answer, case.has_version_note) for answer in answers)
     return CaseResult(case, AGREE if is_match else DISAGREE, actual, ignored_fields=ignored_fields(case))
 

@@ -89,9 +89,10 @@ def _check_list(case: Case, name: str) -> None:
         where = f"{name}[{number}]"
         if not isinstance(raw, dict):
             raise CaseFormatError(f"{where} is {format_value(raw)}; expected an object")
+        for part in ("metadata", "spec", "status"):
+            if not isinstance(raw.get(part) or {}, dict):
+                raise CaseFormatError(f"{where}.{part} is {format_value(raw[part])}; expected an object")
         metadata = raw.get("metadata") or {}
-        if not isinstance(metadata, dict):
-            raise CaseFormatError(f"{where}.metadata is {format_value(metadata)}; expected an object")
         if name in NAMED_LISTS and not isinstance(metadata.get("name"), str | None):
             raise CaseFormatError(
                 f"{where}.metadata.name is {format_value(metadata['name'])}; expected a string"

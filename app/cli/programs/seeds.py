@@ -19,7 +19,6 @@ from app.experiments.programs.search import NONDETERMINISTIC, SLOW_FAILURES, Pro
 from app.experiments.search.campaign import Campaign, Tally
 from app.experiments.search.finding import Finding
 from app.experiments.search.shrink import Shrinker
-from app.experiments.workers.client import WorkerError
 from app.experiments.workers.pool import LocalPool
 from app.i18n import translate
 
@@ -49,11 +48,8 @@ def search(options: TestOptions, first_seed: int, seeds: int, workers: int | Non
 
     campaign = Campaign(options.scenario(), Tally(first_seed, seeds, first_seed), True, "", "", on_progress)
     campaign.job = "program_trials", {"options": msgspec.json.encode(options).decode()}
-    try:
-        with closing(LocalPool(workers or os.cpu_count() or 1)) as pool:
-            campaign.run(pool)
-    except WorkerError as error:
-        raise CliError(translate("cli-worker-failed", error=str(error).strip().splitlines()[-1])) from None
+    with closing(LocalPool(workers or os.cpu_count() or 1)) as pool:
+        campaign.run(pool)
     print_progress(campaign, final=True)
     return campaign
 

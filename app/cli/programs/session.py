@@ -13,6 +13,7 @@ import msgspec
 from msgspec.structs import replace
 
 from app.cli.base import CliError
+from app.cli.failures import is_machine_failure
 from app.cli.output import warn
 from app.cli.programs import results, seeds
 from app.cli.programs.options import command_line, read_options
@@ -118,6 +119,9 @@ class Session:
             self._save(run, result)
         except (CliError, RunNotSavedError) as error:
             result["warnings"].append(str(error))
+            if is_machine_failure(error):
+                print_report(result, self._params["as_json"])
+                raise
         return result
 
     def _check_determinism(self, run: LocalRun, result: Plain) -> None:

@@ -206,6 +206,8 @@ class Harness:
     def _record_failure(self, last: Entry, after_us: int) -> None:
         """Record an exception in a handler as a violation. It comes from a real or a planted bug."""
         reason = (self.world.failure or "").strip().splitlines()[-1][:200]
+        if "MemoryError" in reason.partition(":")[0]:
+            raise MemoryError  # This depends on the machine, not on the seed.
         fields: dict[str, str | int] = {"problem": reason}
         verdict = Verdict("no-crash", INVALID, last.seq, (last.seq,), "handler-failed", fields, assumption="")
         self._record_verdicts([verdict], last.at_us + after_us)

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import logging
 import threading
+import traceback
 from collections import deque
 from concurrent.futures import CancelledError, Future, ThreadPoolExecutor
 from functools import partial
 from queue import LifoQueue
 from typing import Any, Protocol
 
-from app.experiments.workers.client import Worker
+from app.experiments.workers.client import Worker, WorkerError
 from app.experiments.workers.main import collect_result
 from app.i18n import translate
 
@@ -130,16 +132,40 @@ class DaskPool:
             self._client: Any = client(address, timeout=self.CONNECT_TIMEOUT_S, set_as_default=False)
         except (OSError, TimeoutError, ValueError) as error:
             reason = str(error).strip().splitlines()[0] if str(error).strip() else type(error).__name__
-            raise WorkerPoolError(
+            raise SchedulerUnreachableError(
                 translate("error-dask-unreachable", address=repr(address), problem=reason)
             ) from None
+        # Dask would log a traceback for each failure that `submit` reports.
+        logging.getLogger("distributed.client").setLevel(logging.CRITICAL)
+        self._address = address
         self.size = max(1, sum(self._client.ncores().values()))
         self._executor: Any = self._client.get_executor(pure=False)
 
     def submit(self, job: str, **arguments: Any) -> Future[Any]:
-        """Submit a job to the cluster."""
-        future: Future[Any] = self._executor.submit(run_job, job, arguments)
-        return future
+        """Submit a job to the cluster. Like a local job, it fails with WorkerError whatever the cause."""
+        promise: Future[Any] = Future()
+        try:
+            future = self._executor.submit(run_job, job, arguments)
+        except Exception as error:
+            promise.set_exception(self._worker_error(error))
+            return promise
+        promise.add_done_callback(lambda _: promise.cancelled() and future.cancel())
+        future.add_done_callback(partial(self._done, promise))
+        return promise
+
+    def _done(self, promise: Future[Any], future: Future[Any]) -> None:
+        if not promise.set_running_or_notify_cancel():
+            return
+        if error := CancelledError() if future.cancelled() else future.exception():
+            promise.set_exception(self._worker_error(error))
+        else:
+            promise.set_result(future.result())
+
+    def _worker_error(self, error: BaseException) -> WorkerError:
+        # Dask cancels every job when it loses the scheduler.
+        if isinstance(error, CancelledError) or self._client.status != "running":
+            return WorkerError(translate("error-dask-lost", address=repr(self._address)))
+        return WorkerError("".join(traceback.format_exception(error)))
 
     def close(self) -> None:
         """Disconnect from the cluster, which keeps running."""
@@ -149,6 +175,10 @@ class DaskPool:
 
 class WorkerPoolError(Exception):
     """The worker pool could not be created."""
+
+
+class SchedulerUnreachableError(WorkerPoolError):
+    """The Dask scheduler does not respond."""
 
 
 def run_job(job: str, arguments: dict[str, Any]) -> Any:

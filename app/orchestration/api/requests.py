@@ -255,3 +255,5 @@ _TRANSLATIONS: dict[type[Command], Callable[[Any, int], Translation]] = {
     commands.SetNodePool: _pool,
     commands.SetClusterAutoscaler: _flags,
 }
+NEED_OBJECT = tuple(kind for kind, make in _TRANSLATIONS.items() if make not in (_descheduler, _pool, _flags))
+"""The commands that change or delete an existing object."""

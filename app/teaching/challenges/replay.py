@@ -92,6 +92,10 @@ class Replays:
         self._recent.remove(furthest)
         return furthest
 
+    def failure(self) -> str | None:
+        """Return the traceback of the internal error that stopped the most recent replay, if any."""
+        return self._recent[-1].world.failure if self._recent else None
+
     def put(self, replay: Replay) -> None:
         self._recent.append(replay)
         if len(self._recent) > self._size:

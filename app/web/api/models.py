@@ -149,10 +149,14 @@ class RunList(BaseModel):
 
 
 class NewCommand(Strict):
-    """id: an idempotency key; a retry with the same ID is applied only once. command: an object with a `type`."""
+    """id: an idempotency key; a retry with the same ID is applied only once. command: an object with a `type`.
+
+    ignore_not_found: accept the command even if the Kubernetes object that it changes or deletes is missing.
+    """
 
     id: str = Field(min_length=1, max_length=64, pattern=COMMAND_ID)
     command: dict[str, Any]
+    ignore_not_found: bool = False
 
 
 class TakenModel(BaseModel):
@@ -179,6 +183,12 @@ class RefusedModel(BaseModel):
     """The command was rejected and changed nothing."""
 
     refused: RefusedBody
+
+
+class IgnoredModel(BaseModel):
+    """With `ignore_not_found`, the node to remove does not exist. Nothing was logged."""
+
+    ignored: RefusedBody
 
 
 class PaceWish(Strict):

@@ -22,6 +22,7 @@ from app.web.access import driver_only, run_readers, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import (
     BranchWish,
+    IgnoredModel,
     NewCommand,
     NewRun,
     PaceWish,
@@ -35,6 +36,7 @@ from app.web.api.models import (
     Verification,
 )
 from app.web.api.replay_models import BranchedRun
+from app.world.targets import is_already_removed
 
 
 class OpenQuery(Query):
@@ -114,17 +116,19 @@ def actions_api(synod: Synod) -> Any:
     """Create the blueprint for commands, playback and verification."""
     api = blueprint("acts", "Commands, playback and verification.")
 
-    @api.post("/runs/<run>/commands", responses={201: TakenModel, 409: RefusedModel})
+    @api.post("/runs/<run>/commands", responses={200: IgnoredModel, 201: TakenModel, 409: RefusedModel})
     @driver_only
     def take_command(path: RunPath, body: NewCommand) -> Response:
         """Apply a command at the current virtual time. A retry with the same ID gets the same response."""
         try:
-            result = synod.command(path.run, body.id, body.command)
+            result = synod.command(path.run, body.id, body.command, check_target=not body.ignore_not_found)
         except RefusedError as error:
             if error.status != 409:
                 raise
             result = error.refused
         if isinstance(result, Refused):
+            if body.ignore_not_found and is_already_removed(body.command.get("type"), result):
+                return jsonify(ignored=refused_dict(result))
             return make_response(jsonify(refused=refused_dict(result)), 409)
         return make_response(jsonify(result.plain()), 201)
 

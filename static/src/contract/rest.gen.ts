@@ -447,6 +447,11 @@ export interface FuturesWish {
   horizon_s?: number;
 }
 
+/** With `ignore_not_found`, the node to remove does not exist. Nothing was logged. */
+export interface IgnoredModel {
+  ignored: RefusedBody;
+}
+
 /** A seed in which a check reached a limit. `message` says what it skipped. */
 export interface IncompleteSeedModel {
   check: string;
@@ -611,10 +616,15 @@ export interface ManifestText {
   manifest: string;
 }
 
-/** id: an idempotency key; a retry with the same ID is applied only once. command: an object with a `type`. */
+/**
+ * id: an idempotency key; a retry with the same ID is applied only once. command: an object with a `type`.
+ *
+ * ignore_not_found: accept the command even if the Kubernetes object that it changes or deletes is missing.
+ */
 export interface NewCommand {
   command: Readonly<Record<string, unknown>>;
   id: string;
+  ignore_not_found?: boolean;
 }
 
 /**

@@ -147,6 +147,7 @@ error-not-searchable = The scenario uses { $protocol }. The search supports: { $
 
 error-dask-missing = SYNOD_DASK_SCHEDULER is set, but Dask is not installed. Install Synod with the `dask` extra.
 error-dask-unreachable = Cannot reach the Dask scheduler at SYNOD_DASK_SCHEDULER { $address }: { $problem }.
+error-dask-lost = lost the connection to the Dask scheduler at { $address }
 
 error-yes-or-no = yes or no
 error-between = between { $low } and { $high }

@@ -159,6 +159,7 @@ error-not-searchable = 该场景使用的是 { $protocol }。搜索支持：{ $s
 
 error-dask-missing = 已设置 SYNOD_DASK_SCHEDULER，但没有安装 Dask。请在安装 Synod 时加上 `dask` 附加依赖。
 error-dask-unreachable = 无法连接 SYNOD_DASK_SCHEDULER { $address } 处的 Dask 调度器：{ $problem }。
+error-dask-lost = 与 { $address } 处的 Dask 调度器的连接已断开
 
 error-yes-or-no = yes 或 no
 error-between = { $low } 到 { $high } 之间的数
