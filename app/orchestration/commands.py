@@ -229,6 +229,7 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     field_validation: what unknown fields cause: Strict (an error), Warn or Ignore.
     full_validation: also validate the fields that the simulation does not use. The Kubernetes endpoint sets it;
         requests in older runs lack it, so they replay as recorded.
+    accepted: set only by replays.
     """
 
     verb: str
@@ -248,6 +249,7 @@ class ApiRequest(Command, frozen=True, tag="api-request"):
     manager: str = ""
     field_validation: str = "Warn"
     full_validation: bool | UnsetType = UNSET
+    accepted: shared.Acceptance | UnsetType = UNSET
 
 
 class RestoreObjects(Command, frozen=True, tag="restore-objects"):

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from msgspec import UNSET, Struct, UnsetType
+
 from app.vocabulary.base import Command
 from app.vocabulary.ids import NodeId
 
@@ -201,14 +203,46 @@ class SubmitTasks(Command, frozen=True, tag="submit-tasks"):
     priority: int = 0
 
 
+class Acceptance(Struct, frozen=True):
+    """Marks a write that an earlier execution accepted, so that a replay does not validate it again.
+
+    version: the simulation version that accepted it.
+    confirmed: the store's response was recorded. Otherwise the rules that this version already had still apply.
+    failed_objects: the objects of a manifest that were rejected, numbered from 1.
+    """
+
+    version: int
+    confirmed: bool = True
+    failed_objects: tuple[int, ...] = ()
+
+    @property
+    def predates_schemas(self) -> bool:
+        """Whether that version ignored the schemas of custom resources, and left them out of its commands."""
+        return self.version < 6
+
+
+def without_acceptance(command: dict[str, Any]) -> dict[str, Any]:
+    """Remove the `Acceptance` from a command that is not trusted, so that it is validated in full."""
+
+    def unmarked(part: Any) -> Any:
+        is_write = isinstance(part, dict) and part.get("type") in ("submit-manifest", "api-request")
+        return {name: value for name, value in part.items() if name != "accepted"} if is_write else part
+
+    if command.get("type") == "together" and isinstance(command.get("commands"), list | tuple):
+        return {**command, "commands": [unmarked(part) for part in command["commands"]]}
+    return dict(unmarked(command))
+
+
 class SubmitManifest(Command, frozen=True, tag="submit-manifest"):
     """Apply objects of any kind through the API server.
 
     manifest: a list of documents as JSON text. The web and command-line layers convert YAML with
     `app.scenarios.yaml_text`.
+    accepted: set only by replays.
     """
 
     manifest: str
+    accepted: Acceptance | UnsetType = UNSET
 
 
 class SubmitComputation(Command, frozen=True, tag="submit-computation"):

@@ -130,7 +130,9 @@ def check(host: Host, command: Change) -> Refused | None:
 def check_manifest_nodes(host: Host, command: SubmitManifest | ApiRequest) -> Refused | None:
     """Check that each Node which a manifest or request may create is a compute machine, or can get one."""
     if isinstance(command, SubmitManifest):
-        names = [obj.key for obj in objects_of_text(command.manifest) if type(obj) is Node]
+        names = [
+            obj.key for obj in objects_of_text(command.manifest, bool(command.accepted)) if type(obj) is Node
+        ]
     elif command.kind != Node.KIND:
         return None
     elif command.verb == CREATE:

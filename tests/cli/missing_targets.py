@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, get_origin
 
 import msgspec
 
@@ -33,13 +33,13 @@ PLAIN_TEXT = {
     "delete", "manifest", "what", "text", "rows", "gpu_models", "propagation", "image", "container", "effect",
     "strategies", "thresholds", "target_thresholds", "labels", "taints", "extended", "expander", "verb", "object",
     "resource_version", "uid", "patch_type", "subresource", "manager", "field_validation", "objects",
-    "full_validation", "stdout", "stderr", "wake_us", "problem", "detail", "to", "f", "phase",
+    "full_validation", "accepted", "stdout", "stderr", "wake_us", "problem", "detail", "to", "f", "phase",
 }  # fmt: skip
 """Other text fields. A missing container or taint is only detected when the write commits, and is tested separately."""
 VALID: Fields = {
     "node": "c1", "src": "s1", "dst": "s2", "target": "s1", "claims": "s2", "client": "w1", "name": "web", "pool": "pool",
     "kind": "Deployment", "key": "k", "value": "v", "expected": "v", "field": "slot", "image": "web:2",
-    "effect": "NoSchedule", "verb": "delete", "problem": "exited",
+    "effect": "NoSchedule", "verb": "delete", "problem": "exited", "f": "read", "phase": "running",
 }  # fmt: skip
 SPECIAL: dict[str, Fields] = {
     "forge-message": {"kind": "accept"},
@@ -60,13 +60,20 @@ def unclassified_fields() -> list[str]:
     ]
 
 
+def _sample(hint: Any) -> Any:
+    return {str: "x", bool: True, tuple: [], dict: {}}.get(get_origin(hint) or hint, 1_000)
+
+
+def valid_command(tag: str) -> Fields:
+    """Return a well-formed command of a type."""
+    fields = msgspec.structs.fields(COMMANDS[tag])
+    required = {one.name: VALID.get(one.name, _sample(one.type)) for one in fields if one.required}
+    return {"type": tag, **required, **SPECIAL.get(tag, {})}
+
+
 def cases() -> Iterator[tuple[str, Fields]]:
     """Yield (test ID, command)."""
     for tag, kind in COMMANDS.items():
-        fields = msgspec.structs.fields(kind)
-        valid = {one.name: VALID.get(one.name, 1_000) for one in fields if one.required} | SPECIAL.get(
-            tag, {}
-        )
-        for field in fields:
+        for field in msgspec.structs.fields(kind):
             if field.name in REFERENCES and (tag, field.name) not in NOT_REFERENCES:
-                yield f"{tag}.{field.name}", {"type": tag, **valid, field.name: REFERENCES[field.name]}
+                yield f"{tag}.{field.name}", {**valid_command(tag), field.name: REFERENCES[field.name]}

@@ -74,7 +74,7 @@ def _tasks(command: SubmitTasks) -> Refused | None:
 
 
 def _manifest(command: SubmitManifest) -> Refused | None:
-    objects_of_text(command.manifest)
+    objects_of_text(command.manifest, bool(command.accepted))
     return None
 
 

@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 
 import msgspec
-from msgspec import Struct
+from msgspec import UNSET, Struct, UnsetType
 from msgspec.structs import replace
 
 from app.orchestration.api.writes import write_operation
@@ -27,6 +27,7 @@ from app.orchestration.settings import KubeSettings
 from app.orchestration.store.responses import qualified_kind
 from app.orchestration.store.service_accounts import account_key
 from app.vocabulary.base import Operation
+from app.vocabulary.commands import Acceptance
 from app.vocabulary.effects import Effect, Emit
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import Completion
@@ -69,15 +70,20 @@ class Step(Struct, frozen=True):
 
 
 def steps_of(
-    manifest: str, settings: KubeSettings, new_uid: Callable[[], str], request_number: int = 0
+    manifest: str,
+    settings: KubeSettings,
+    new_uid: Callable[[], str],
+    request_number: int = 0,
+    accepted: Acceptance | UnsetType = UNSET,
 ) -> list[Step]:
     """Translate a manifest into writes. An object that has only a `generateName` is always created."""
     steps = []
-    for number, (obj, document) in enumerate(read_manifest_text(manifest), 1):
+    for number, (obj, document) in enumerate(read_manifest_text(manifest, bool(accepted)), 1):
         metadata = obj.metadata
         request = ApiRequest(
             APPLY if metadata.name else CREATE, obj.KIND, metadata.name, metadata.namespace,
             object=msgspec.json.encode(document).decode(), manager=MANAGER,
+            accepted=UNSET if accepted and number in accepted.failed_objects else accepted,
         )  # fmt: skip
         uid = "" if type(obj) is Node else new_uid()
         title = () if metadata.name else (CREATE, obj.KIND, metadata.generate_name)

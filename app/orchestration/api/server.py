@@ -159,7 +159,7 @@ class ApiServer:
 
     def _manifest(self, at: Moment, command: SubmitManifest) -> list[Effect]:
         """Apply a manifest, creating or updating each object. Objects without a name are always created."""
-        steps = steps_of(command.manifest, self.settings, self._new_uid, self.requests)
+        steps = steps_of(command.manifest, self.settings, self._new_uid, self.requests, command.accepted)
         objs = [step.obj for step in steps]
         kinds = [t.KIND.partition(".")[0] for t in objs]
         names = tuple(

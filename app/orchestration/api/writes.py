@@ -76,8 +76,8 @@ def _check_create(request: ApiRequest) -> None:
     if request.kind == Event.KIND:
         read_note(request.object, request.client)
         return
-    obj = read_object(drop_unknown_fields(document, request.field_validation)[0])
-    if request.full_validation:
+    obj = read_object(drop_unknown_fields(document, request.field_validation)[0], bool(request.accepted))
+    if request.full_validation and not request.accepted:
         validate(document)
     if request.kind != obj.KIND:
         raise bad_value("kind", obj.KIND, request.kind)

@@ -9,7 +9,7 @@ Source: kubernetes.io, API reference; validation and defaults of each kind (pkg/
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, NamedTuple
 
 import msgspec
@@ -44,7 +44,7 @@ class Parsed(NamedTuple):
 
 
 @lru_cache(maxsize=1)
-def read_manifest_text(manifest: str) -> tuple[Parsed, ...]:
+def read_manifest_text(manifest: str, accepted: bool = False, /) -> tuple[Parsed, ...]:
     """Read the JSON text of a `SubmitManifest`. Raises ManifestError.
 
     The edge, admission and the API server read the same text in turn, so the last result is cached.
@@ -55,10 +55,10 @@ def read_manifest_text(manifest: str) -> tuple[Parsed, ...]:
         documents = msgspec.json.decode(manifest)
     except (msgspec.DecodeError, RecursionError):
         raise ManifestError("manifest-not-json", "manifest") from None
-    return _read_all(documents)
+    return _read_all(documents, accepted=accepted)
 
 
-def _read_all(documents: Any, full_validation: bool = False) -> tuple[Parsed, ...]:
+def _read_all(documents: Any, full_validation: bool = False, accepted: bool = False) -> tuple[Parsed, ...]:
     """Read one parsed document or a list of them. Raises ManifestError."""
     if isinstance(documents, dict):
         documents = [documents]
@@ -74,17 +74,17 @@ def _read_all(documents: Any, full_validation: bool = False) -> tuple[Parsed, ..
         raise bad_value(
             "manifest", f"{len(found)} documents", expected("at-most-documents", count=DOCUMENTS_MAX)
         )
-    return tuple(_parsed(document, prefix, full_validation) for document, prefix in found)
+    return tuple(_parsed(document, prefix, full_validation, accepted) for document, prefix in found)
 
 
-def objects_of_text(manifest: str) -> tuple[KubeObject, ...]:
+def objects_of_text(manifest: str, accepted: bool = False) -> tuple[KubeObject, ...]:
     """Return the objects of a manifest's JSON text. Raises ManifestError."""
-    return tuple(parsed.object for parsed in read_manifest_text(manifest))
+    return tuple(parsed.object for parsed in read_manifest_text(manifest, accepted))
 
 
 def validate_manifest_text(manifest: str) -> None:
     """Raise ManifestError unless a new manifest can be read and passes the rules of `validation`."""
-    for parsed in read_manifest_text(manifest):
+    for parsed in read_manifest_text(manifest, False):
         validate(parsed.document, needs_images=False)
 
 
@@ -110,9 +110,9 @@ def _each(documents: list[Any]) -> Iterator[tuple[Any, str]]:
             yield document, prefix
 
 
-def _parsed(document: Any, prefix: str, full_validation: bool) -> Parsed:
+def _parsed(document: Any, prefix: str, full_validation: bool, accepted: bool) -> Parsed:
     try:
-        obj = read_object(document)
+        obj = read_object(document, accepted)
         if full_validation:
             validate(document, needs_images=False)
         return Parsed(obj, document)
@@ -122,7 +122,9 @@ def _parsed(document: Any, prefix: str, full_validation: bool) -> Parsed:
         raise ManifestError(error.refused.code, prefix + where, **fields) from None
 
 
-def read_changed(old: KubeObject, current: Document, document: Document) -> KubeObject:
+def read_changed(
+    old: KubeObject, current: Document, document: Document, accepted: bool = False
+) -> KubeObject:
     """Read a new version of a stored object, whose document is `current`. Raises ManifestError.
 
     If only the metadata changed, the rest is not validated again: the cluster may have written fields that clients may not.
@@ -134,7 +136,7 @@ def read_changed(old: KubeObject, current: Document, document: Document) -> Kube
     if changed:
         # An imported Node may offer more kinds of resources than a manifest may.
         return read_object(
-            _without(document, ("status",)) if old.imported and "status" in ignored else document
+            _without(document, ("status",)) if old.imported and "status" in ignored else document, accepted
         )
     metadata = read_metadata(old, client_fields(document)["metadata"])
     if type(old) is not Unstructured and pod_annotations(old.metadata.annotations) != pod_annotations(
@@ -150,8 +152,11 @@ def _without(document: Document, names: tuple[str, ...]) -> Document:
     return {name: value for name, value in document.items() if name not in names}
 
 
-def read_object(written: Any) -> KubeObject:
-    """Validate one document, apply defaults and return its object, with every field retained. Raises ManifestError."""
+def read_object(written: Any, accepted: bool = False) -> KubeObject:
+    """Validate one document, apply defaults and return its object, with every field retained. Raises ManifestError.
+
+    accepted: an earlier execution stored it, so skip the rules that the simulation does not rely on.
+    """
     if not isinstance(written, dict):
         raise bad_value("manifest", written, expected("object-apiversion-kind-metadata"))
     for field in ("apiVersion", "kind"):
@@ -163,7 +168,7 @@ def read_object(written: Any) -> KubeObject:
     reader = READERS.get((version, kind))
     if reader is None and (is_storable(version, kind) or f"{version} {kind}" in known_fields().kinds):
         # An unsupported kind is rejected later by the store, so that the rest of the manifest still applies.
-        reader = read_unstructured
+        reader = partial(read_unstructured, accepted=accepted)
     if reader is None:
         allowed = ", ".join(f"{kind} ({version})" for version, kind in READERS)
         kind, version = text(kind, "kind"), text(version, "apiVersion")

@@ -45,11 +45,11 @@ def check_data_size(size: int) -> None:
         raise ManifestError("manifest-too-large", "data", size=size, high=DATA_BYTES_MAX)
 
 
-def _values(content: Content, field: str) -> dict[str, str]:
+def _values(content: Content, field: str, accepted: bool) -> dict[str, str]:
     """Return a map of values. Its types are already checked, and a null value is empty."""
     values = {key: value or "" for key, value in content.get(field, {}).items()}
     for key in values:
-        if not _KEY.fullmatch(key):
+        if not accepted and not _KEY.fullmatch(key):
             raise bad_value(f"{field}[{key[:60]}]", key, expected("key-letters-digits"))
     return values
 
@@ -59,23 +59,24 @@ def _with_maps(content: Content, **maps: dict[str, str]) -> Content:
     return {name: value for name, value in {**content, **maps}.items() if name not in maps or value}
 
 
-def _config_map(content: Content) -> Content:
-    data, binary = _values(content, "data"), _values(content, "binaryData")
+def _config_map(content: Content, accepted: bool) -> Content:
+    data, binary = _values(content, "data", accepted), _values(content, "binaryData", accepted)
     decoded = [decode_base64(value, f"binaryData[{key}]") for key, value in binary.items()]
-    check_data_size(sum(len(value.encode()) for value in data.values()) + sum(map(len, decoded)))
+    if not accepted:
+        check_data_size(sum(len(value.encode()) for value in data.values()) + sum(map(len, decoded)))
     return _with_maps(content, data=data, binaryData=binary)
 
 
-def _secret(content: Content) -> Content:
+def _secret(content: Content, accepted: bool) -> Content:
     """Merge `stringData` into `data`. A placeholder stands for the same bytes in both."""
-    data, size = _values(content, "data"), 0
+    data, size = _values(content, "data", accepted), 0
     for key, value in data.items():
         size += 0 if PLACEHOLDER.fullmatch(value) else len(decode_base64(value, f"data[{key}]"))
-    for key, value in _values(content, "stringData").items():
+    for key, value in _values(content, "stringData", accepted).items():
         data[key] = value if PLACEHOLDER.fullmatch(value) else base64.b64encode(value.encode()).decode()
         size += len(value.encode())
     check_data_size(size)
     return _with_maps({**content, "type": content.get("type") or "Opaque"}, data=data, stringData={})
 
 
-CONTENT_READERS: dict[str, Callable[[Content], Content]] = {"ConfigMap": _config_map, "Secret": _secret}
+CONTENT_READERS: dict[str, Callable[[Content, bool], Content]] = {"ConfigMap": _config_map, "Secret": _secret}

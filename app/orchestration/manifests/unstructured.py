@@ -75,7 +75,7 @@ def _check_definition(content: dict[str, Any]) -> None:
         raise bad_value("spec", ..., expected("object-group-names-list")) from None
 
 
-def read_unstructured(document: dict[str, Any]) -> Unstructured:
+def read_unstructured(document: dict[str, Any], accepted: bool = False) -> Unstructured:
     """Read an object of an unmodelled kind (see `is_storable`)."""
     version, kind = document["apiVersion"], document["kind"]
     group, table = version.rpartition("/")[0], table_of(version, kind)
@@ -90,7 +90,7 @@ def read_unstructured(document: dict[str, Any]) -> Unstructured:
     }
     if table in CONTENT_READERS:
         check_fields(document)
-        content = CONTENT_READERS[table](content)
+        content = CONTENT_READERS[table](content, accepted)
     content = with_defaults(STORED_KINDS.get(table, {}), content)
     if table == DEFINITION:
         _check_definition(content)

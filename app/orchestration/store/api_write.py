@@ -110,15 +110,17 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         # Admission has checked every field of a manifest or a dedicated command.
         document, unknown = drop_unknown_fields(document, request.field_validation, current)
         warnings += unknown
-    new = read_object(document) if old is None or current is None else read_changed(old, current, document)
+    accepted = bool(request.accepted)
+    new = _read_document(old, current, document, accepted)
     if request.kind != new.KIND:
         raise bad_value("kind", new.KIND, request.kind)
     new = _validated(store, op, new, document, current)
-    warnings += admit_definition(store, old, new, document)
+    warnings += [] if accepted else admit_definition(store, old, new, document)
     if type(new) is Pod and (old is None or new.spec is not old.spec):  # type: ignore[attr-defined]
         new = replace(new, spec=with_default_toleration(new.spec, op.toleration_us))
     if type(new) is Service:
-        new = admit_service(store, old, new, validate=request.verb == APPLY or bool(request.full_validation))
+        is_validated = request.verb == APPLY or bool(request.full_validation)
+        new = admit_service(store, old, new, validate=is_validated and not accepted)
         warnings += service_warnings(new)
     warnings += account_warnings(store, old, new)
     warnings += leniency_warnings(request, old, new, document)
@@ -127,6 +129,14 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         return outcome
     warnings += [] if request.subresource else write_warnings(store, old, new)
     return replace(outcome, result={**outcome.result, "warnings": warnings}) if warnings else outcome
+
+
+def _read_document(
+    old: KubeObject | None, current: dict[str, Any] | None, document: dict[str, Any], accepted: bool
+) -> KubeObject:
+    if old is None or current is None:
+        return read_object(document, accepted)
+    return read_changed(old, current, document, accepted)
 
 
 def _write_pod_status(store: ObjectStore, old: Pod, new: Pod) -> Outcome:
@@ -145,7 +155,7 @@ def _validated(
     """Apply the rules that the requests of older runs did not pass. Admission has validated a creation already."""
     if not op.request.full_validation:
         return new
-    if op.request.verb != CREATE:
+    if op.request.verb != CREATE and not op.request.accepted:
         validate(document, current)
     return new if new.metadata.name else _with_generated_name(store, new, op.uid)
 
@@ -185,9 +195,10 @@ def _put(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) ->
 
 def _store(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None, new: KubeObject) -> Outcome:
     """Hand the object to admission and storage, which controllers' writes also pass."""
+    accepted = op.request.accepted or None
     if old is None:
         obj = replace(new, metadata=replace(new.metadata, uid=op.uid))
-        return objects.create(store, slot, CreateObject(obj, op.at_us))
+        return objects.create(store, slot, CreateObject(obj, op.at_us), accepted)
     scoped = resolve_scope(store, new)
     if isinstance(scoped, Outcome):
         return scoped
@@ -204,7 +215,7 @@ def _store(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None, 
         whole = restore_server_fields(old, whole, op.at_us)
     elif type(whole) is Service and type(new) is Service:
         whole = replace(whole, status=new.status)
-    return objects.store_update(store, old, whole, op.at_us)
+    return objects.store_update(store, old, whole, op.at_us, accepted)
 
 
 def _act(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) -> Outcome:

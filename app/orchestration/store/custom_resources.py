@@ -75,6 +75,8 @@ def admit_custom_resource(
     version = next((it for it in definition.versions_of(spec or {}) if it.get("name") == number), None)
     if spec is None or version is None or request.verb not in (APPLY, CREATE, PATCH, UPDATE):
         return document, []
+    if request.accepted and request.accepted.predates_schemas:
+        return document, []
     if request.subresource == "status" and not definition.has_status(spec, version):
         raise ApiError("NotFound", "the CustomResourceDefinition does not enable the status subresource")
     if not request.subresource and definition.has_status(spec, version):
@@ -85,6 +87,8 @@ def admit_custom_resource(
         return document, [_NO_SCHEMA]
     pruner = Pruner()
     pruned = pruner.apply(document, schema)
+    if request.accepted:
+        return pruned, []
     unknown = [path for path in pruner.unknown if not _is_unchanged(path, document, current)]
     warnings = _unknown_fields(request, unknown)
     found = [it for it in problems(pruned, schema) if not _is_unchanged(it.path, pruned, current)]

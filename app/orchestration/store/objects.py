@@ -48,6 +48,7 @@ from app.orchestration.store.responses import (
 from app.orchestration.store.storage import admit_storage, expansion_error
 from app.orchestration.store.tables import Tables
 from app.vocabulary.base import Event
+from app.vocabulary.commands import Acceptance
 from app.vocabulary.replicated import Outcome
 
 if TYPE_CHECKING:
@@ -66,7 +67,7 @@ _GENERATIONS = frozenset(
 """Kinds that track metadata.generation."""
 
 
-def create(store: ObjectStore, slot: int, op: CreateObject) -> Outcome:
+def create(store: ObjectStore, slot: int, op: CreateObject, accepted: Acceptance | None = None) -> Outcome:
     """Create an object. Repeating a creation with the same UID is idempotent."""
     obj = resolve_scope(store, op.object)
     if type(obj) is Outcome:
@@ -80,20 +81,20 @@ def create(store: ObjectStore, slot: int, op: CreateObject) -> Outcome:
         if existing.metadata.uid == obj.metadata.uid:
             return Outcome("ok", write_result(existing, "created"))
         return already_exists(obj)
-    return _create_new(store, slot, obj, op)
+    return _create_new(store, slot, obj, op, accepted)
 
 
-def _create_new(store: ObjectStore, slot: int, obj: KubeObject, op: CreateObject) -> Outcome:
-    refused = namespace_error(store, obj) or _orphan_error(store, obj) or _limit_error(store, obj)
-    refused = refused or pod_security_error(store, None, obj)
-    if refused is None and type(obj) is PriorityClass:
-        refused = priority_class_error(store, obj)
-    if refused is not None:
+def _create_new(
+    store: ObjectStore, slot: int, obj: KubeObject, op: CreateObject, accepted: Acceptance | None
+) -> Outcome:
+    confirmed = accepted is not None and accepted.confirmed
+    if (refused := _create_error(store, obj, accepted)) is not None:
         return _failed_create(store, obj, refused, op.at_us)
     limited = apply_limit_ranges(store, obj)
-    if type(limited) is Outcome:
-        return _failed_create(store, obj, limited, op.at_us)
-    assert isinstance(limited, KubeObject)
+    if isinstance(limited, Outcome):
+        if not confirmed:
+            return _failed_create(store, obj, limited, op.at_us)
+        limited = obj
     metadata = limited.metadata
     obj = replace(
         limited,
@@ -115,7 +116,7 @@ def _create_new(store: ObjectStore, slot: int, obj: KubeObject, op: CreateObject
     else:
         obj = admit_storage(store, obj)
     full, events = charge(store, obj)
-    if full is not None:
+    if full is not None and not confirmed:
         return _failed_create(store, obj, full, op.at_us)
     events.append(store.put(obj))
     if type(obj) is Job:
@@ -123,6 +124,14 @@ def _create_new(store: ObjectStore, slot: int, obj: KubeObject, op: CreateObject
             store.mutate(Tables.set_inputs, obj.key, op.inputs)
         events.append(JobStarted(obj.key, obj.spec.completions or 0, obj.spec.parallelism))
     return Outcome("ok", write_result(obj, "created"), tuple(events))
+
+
+def _create_error(store: ObjectStore, obj: KubeObject, accepted: Acceptance | None) -> Outcome | None:
+    refused = namespace_error(store, obj) or _orphan_error(store, obj) or _limit_error(store, obj)
+    refused = refused or (None if accepted else pod_security_error(store, None, obj))
+    if refused is None and type(obj) is PriorityClass and not (accepted and accepted.confirmed):
+        return priority_class_error(store, obj)
+    return refused
 
 
 def _free_name(store: ObjectStore, kind: str, metadata: ObjectMeta) -> str:
@@ -219,7 +228,9 @@ def with_server_fields(old: Any, new: KubeObject) -> KubeObject:
     return replace(new, metadata=metadata, **({"status": old.status} if hasattr(old, "status") else {}))
 
 
-def store_update(store: ObjectStore, old: KubeObject, new: KubeObject, at_us: int) -> Outcome:
+def store_update(
+    store: ObjectStore, old: KubeObject, new: KubeObject, at_us: int, accepted: Acceptance | None = None
+) -> Outcome:
     """Validate and store an update. An update that changes nothing is not stored."""
     if type(new) is Pod and type(old) is Pod:
         admitted = _readmit_pod(store, old, new)
@@ -227,29 +238,34 @@ def store_update(store: ObjectStore, old: KubeObject, new: KubeObject, at_us: in
             return admitted
         assert type(admitted) is Pod
         new = admitted
-    why = forbidden_change(old, new)
-    if why:
-        return invalid(new, why)
-    if type(new) is PriorityClass:
-        refused = priority_class_error(store, new)
-        if refused is not None:
-            return refused
-    if type(new) is PersistentVolumeClaim and type(old) is PersistentVolumeClaim:
-        refused = expansion_error(store, old, new)
-        if refused is not None:
-            return refused
+    # The versions that did not record their responses had no rules for updates of unmodelled kinds.
+    is_exempt = accepted is not None and (accepted.confirmed or type(new) is Unstructured)
+    if not is_exempt and (refused := _update_error(store, old, new)) is not None:
+        return refused
     if new == old:
         return Outcome("ok", write_result(old))
-    if (violation := pod_security_error(store, old, new)) is not None:
+    if accepted is None and (violation := pod_security_error(store, old, new)) is not None:
         return violation
     if first_generation(new) and _spec_fields(store, new) != _spec_fields(store, old):
         new = replace(new, metadata=replace(new.metadata, generation=old.metadata.generation + 1))
     charged, events = _charge_update(store, old, new)
     if isinstance(charged, Outcome):
-        return charged
+        if not is_exempt:
+            return charged
+        charged = new
     events.append(store.put(charged))
     result = write_result(new, "configured")
     return Outcome("ok", result, (*events, *remove_if_finalized(store, store.get(new.KIND, new.key), at_us)))
+
+
+def _update_error(store: ObjectStore, old: KubeObject, new: KubeObject) -> Outcome | None:
+    if why := forbidden_change(old, new):
+        return invalid(new, why)
+    if type(new) is PriorityClass:
+        return priority_class_error(store, new)
+    if type(new) is PersistentVolumeClaim and type(old) is PersistentVolumeClaim:
+        return expansion_error(store, old, new)
+    return None
 
 
 def _charge_update(

@@ -1369,6 +1369,7 @@ export interface ApiRequestCommand {
   manager?: string;
   field_validation?: string;
   full_validation?: boolean;
+  accepted?: { version: number; confirmed: boolean; failed_objects: readonly number[] };
 }
 
 /** Append `value` to a key through a client. The response is the new value. */
@@ -1952,6 +1953,7 @@ export interface SubmitComputationCommand {
 export interface SubmitManifestCommand {
   type: 'submit-manifest';
   manifest: string;
+  accepted?: { version: number; confirmed: boolean; failed_objects: readonly number[] };
 }
 
 /** Submit a Job of `count` identical tasks through the API server. */
@@ -2139,7 +2141,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'add-learner': ['node'],
   'add-node': ['node', 'zone', 'cpu_milli', 'memory_mib', 'gpu', 'labels', 'extended'],
   'add-replica': ['node', 'quorum1', 'quorum2'],
-  'api-request': ['verb', 'kind', 'name', 'namespace', 'client', 'object', 'resource_version', 'uid', 'propagation', 'grace_seconds', 'force', 'node', 'patch_type', 'subresource', 'manager', 'field_validation', 'full_validation'],
+  'api-request': ['verb', 'kind', 'name', 'namespace', 'client', 'object', 'resource_version', 'uid', 'propagation', 'grace_seconds', 'force', 'node', 'patch_type', 'subresource', 'manager', 'field_validation', 'full_validation', 'accepted'],
   'append-key': ['client', 'key', 'value'],
   'compare-and-set': ['client', 'key', 'expected', 'value'],
   'cordon-node': ['node'],
@@ -2217,7 +2219,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'split-majority': ['leader'],
   'step-clock': ['node', 'by_us'],
   'submit-computation': ['what', 'pieces', 'size', 'text', 'name'],
-  'submit-manifest': ['manifest'],
+  'submit-manifest': ['manifest', 'accepted'],
   'submit-tasks': ['count', 'name', 'cpu_milli', 'memory_mib', 'duration_ms', 'priority'],
   'taint-node': ['node', 'key', 'effect', 'value'],
   'tamper-on-link': ['tamper_ppm', 'src', 'dst', 'both'],
