@@ -1,4 +1,4 @@
-"""Server CPU time for applying 100 objects, as a ratio of an earlier release measured in the same run."""
+"""Server CPU time for applying 100 objects."""
 
 from __future__ import annotations
 
@@ -7,15 +7,13 @@ import json
 import statistics
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack
 from typing import Any
 
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.patching import STRATEGIC
 from tests.bench.measure import ROUNDS, Row
-from tests.bench.release import RELEASE, idle_server, released_checkout
-from tests.browser.rig import ROOT, ServerProcess
+from tests.bench.servers import idle_server
+from tests.browser.rig import ServerProcess
 from tests.soak.kube.transport import Endpoint
 
 APPLICATIONS = 25
@@ -85,6 +83,9 @@ def kubectl_apply(endpoint: Endpoint, version: int) -> None:
         assert response.ok, response
 
 
+METHODS: dict[str, Apply] = {"submit-manifest": submit_manifest, "kubectl apply": kubectl_apply}
+
+
 def cpu_ms(server: ServerProcess) -> float:
     """Return the CPU time of all threads of the server so far (Linux only)."""
     assert server.process is not None
@@ -117,19 +118,12 @@ def _play_for(server: ServerProcess, run: str, seconds: int) -> None:
 
 
 def run() -> list[Row]:
-    """Return the medians of several rounds, after one to warm up. Needs the release in the Git history."""
+    """Return the medians of several rounds, after one to warm up."""
     rows = []
-    with ExitStack() as stack:
-        release = released_checkout(stack)
-        if release is None:
-            return []
-        servers = idle_server(stack, ROOT), idle_server(stack, release)
-        # Both work at the same time, so that other load on the machine affects them alike.
-        pool = stack.enter_context(ThreadPoolExecutor(2))
-        for name, apply in (("submit-manifest", submit_manifest), ("kubectl apply", kubectl_apply)):
-            rounds = [list(pool.map(measure, servers, (apply, apply))) for _ in range(1 + ROUNDS)][1:]
+    with idle_server() as server:
+        for name, apply in METHODS.items():
+            rounds = [measure(server, apply) for _ in range(1 + ROUNDS)][1:]
             for step, what in enumerate(("new", "changed")):
-                median_ms = statistics.median(now[step] for now, _ in rounds)
-                ratio = statistics.median(now[step] / then[step] for now, then in rounds)
-                rows.append(Row("applying", f"{name}, 100 {what}", median_ms, "ms of CPU", ratio, RELEASE))
+                median_ms = statistics.median(times_ms[step] for times_ms in rounds)
+                rows.append(Row("applying", f"{name}, 100 {what}", median_ms, "ms of CPU"))
     return rows

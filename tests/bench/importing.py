@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import threading
 import time
-from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple
 
@@ -12,7 +11,7 @@ import psutil
 import urllib3
 
 from tests.bench.measure import Row
-from tests.bench.release import RELEASE, idle_server, released_checkout
+from tests.bench.servers import idle_server
 from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import PATIENCE_S
 from tests.scenarios.small_clusters import as_text, deployment, item, node
@@ -70,8 +69,8 @@ def _all_ready(server: ServerProcess, run: str, count: int) -> bool:
 
 
 def measure(checkout: Path, nodes: int, pods: int) -> Cost:
-    with ExitStack() as stack:
-        server, done, text = idle_server(stack, checkout), threading.Event(), dump(nodes, pods)
+    with idle_server(checkout) as server:
+        done, text = threading.Event(), dump(nodes, pods)
         samples: list[tuple[float, float]] = []
         observer = threading.Thread(target=_observe, args=(server, done, samples), daemon=True)
         before_s = _cpu_s(server)
@@ -88,16 +87,12 @@ def measure(checkout: Path, nodes: int, pods: int) -> Cost:
 
 
 def run() -> list[Row]:
-    """Import 1,200 pods here and in the release, and then 10,000 pods, which the release rejects."""
-    with ExitStack() as stack:
-        release = released_checkout(stack)
-        then = None if release is None else measure(release, 100, 1_200)
+    """Import a small and a large cluster."""
     rows = []
     for nodes, pods in ((100, 1_200), (500, 10_000)):
         cost, what = measure(ROOT, nodes, pods), f"{nodes} nodes, {pods:,} pods"
-        ratio = cost.cpu_s / then.cpu_s if then and not rows else None
         rows += [
-            Row("importing", what, cost.cpu_s, "s of CPU", ratio, RELEASE if ratio else ""),
+            Row("importing", what, cost.cpu_s, "s of CPU"),
             Row("importing", f"{what}, peak memory", cost.memory_mb, "MB"),
             Row("importing", f"{what}, longest delay for others", cost.delay_ms, "ms"),
         ]

@@ -1,0 +1,160 @@
+"""The measurements of `make bench-release`.
+
+They use only the command line and the server's API, which every release keeps, so both checkouts get the same work.
+"""
+
+from __future__ import annotations
+
+import json
+import os
+import random
+import resource
+import shlex
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from functools import partial
+from pathlib import Path
+
+from app import ROOT
+from tests.bench import applying, frames, importing
+from tests.bench.release import Cost, Probe
+from tests.bench.servers import idle_server
+from tests.nodes.rig import install
+
+TIMER = """
+import os, sys
+from app.program import main
+
+def cpu_s(arguments):
+    before = sum(os.times()[:4])
+    try:
+        status = main(arguments)
+    except SystemExit as end:
+        status = end.code
+    assert not status, f"exit status {status}"
+    return sum(os.times()[:4]) - before
+
+separator = sys.argv.index("THEN")
+cpu_s(sys.argv[1:separator])
+print(cpu_s(sys.argv[separator + 1:]))
+"""
+"""Runs a short command to load the code, then prints the CPU time of a long one, including its child processes."""
+HISTORY_OPERATIONS = 60_000
+VIEWERS = 500
+
+
+def run_python(checkout: Path, folder: Path, *arguments: str) -> str:
+    """Run Python in a checkout, with default settings and a new database, and return the last line of its output."""
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith("SYNOD_")}
+    environment = inherited | {"SYNOD_DATABASE_URL": f"sqlite:///{folder / 'synod.sqlite'}"}
+    done = subprocess.run(
+        [sys.executable, *arguments], cwd=checkout, env=environment, capture_output=True, text=True
+    )
+    assert done.returncode == 0, f"{checkout}: {done.stderr}"
+    return done.stdout.splitlines()[-1]
+
+
+def command(what: str, line: str, short: str, long: str, checkout: Path) -> dict[str, Cost]:
+    """Measure a command. In `line`, {size} stands for `short` or `long`, and {folder} for a temporary directory."""
+    with tempfile.TemporaryDirectory() as name:
+        folder = install(Path(name))
+        if line.startswith("check"):
+            for size in (short, long):
+                (folder / f"{size}.jsonl").write_text("".join(register_history(int(size))))
+        paths = {
+            "folder": shlex.quote(name),
+            "root": shlex.quote(str(ROOT)),
+            "python": shlex.quote(sys.executable),
+        }
+        first, second = (shlex.split(line.format(size=size, **paths)) for size in (short, long))
+        return {
+            what: Cost(float(run_python(checkout, folder, "-c", TIMER, *first, "THEN", *second)), "s CPU")
+        }
+
+
+def register_history(operations: int) -> Iterator[str]:
+    """Yield the lines of a linearizable history, in which groups of five reads and writes overlap."""
+    rng, value = random.Random(1), None
+    for _ in range(operations // 5):
+        group = [(process, rng.choice(("read", "write")), rng.randrange(10)) for process in range(5)]
+        for process, f, written in group:
+            event = {"process": process, "type": "invoke", "f": f, "value": written if f == "write" else None}
+            yield json.dumps(event) + "\n"
+        for process, f, written in rng.sample(group, 5):
+            value = written if f == "write" else value
+            yield json.dumps({"process": process, "type": "ok", "f": f, "value": value}) + "\n"
+
+
+def help_time(checkout: Path) -> dict[str, Cost]:
+    """Measure the mean of five runs of `synod --help`."""
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    for _ in range(5):
+        run_python(checkout, checkout, "-m", "synod", "--help")
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return {"synod --help": Cost((sum(after[:2]) - sum(before[:2])) / 5 * 1_000, "ms CPU")}
+
+
+def kubernetes(checkout: Path) -> dict[str, Cost]:
+    """Measure a server's startup, and then both ways to apply objects."""
+    with idle_server(checkout) as server:
+        costs = {
+            "server: startup": Cost(frames.cpu_s(server), "s CPU"),
+            "server: memory when idle": Cost(frames.memory_b(server) / 1e6, "MB"),
+        }
+        for name, apply in applying.METHODS.items():
+            costs[f"{name}: 100 new, then changed"] = Cost(
+                sum(applying.measure(server, apply)) / 1_000, "s CPU"
+            )
+    return costs
+
+
+def cluster_import(checkout: Path) -> dict[str, Cost]:
+    cost = importing.measure(checkout, 100, 1_200)
+    return {
+        "import 1,200 pods": Cost(cost.cpu_s, "s CPU"),
+        "import 1,200 pods: peak memory": Cost(cost.memory_mb, "MB"),
+    }
+
+
+def viewers(checkout: Path) -> dict[str, Cost]:
+    """Measure the latency for many viewers, and the speed of another run that plays as fast as it can."""
+    with idle_server(checkout) as server:
+        busy = server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 2})["run"]
+        server.set_playback(busy, playing=True, speed=100)
+        virtual_s, cpu_s = frames.virtual_s(server, busy), frames.cpu_s(server)
+        while (played_s := frames.virtual_s(server, busy) - virtual_s) < 200:
+            time.sleep(0.5)
+        live_ms = (frames.cpu_s(server) - cpu_s) / played_s * 1_000
+        p99_s = frames.measure(server, busy, VIEWERS).p99_s()
+    return {
+        "live run: one virtual second": Cost(live_ms, "ms CPU"),
+        f"{VIEWERS} viewers: click to frame, p99": Cost(p99_s * 1_000, "ms", resolution=50),
+    }
+
+
+SIMULATE = "simulate {} --until {{size}}"
+WORKLOAD = "datacenter --commands {root}/app/scenarios/workloads/services.jsonl"
+TEST = "test -w broadcast --time-limit {size} --output {folder}/results --bin {python} -- {folder}/broadcast.py correct"
+PROBES: dict[str, Probe] = {
+    "help": help_time,
+    "paxos": partial(command, "simulate classroom, 10 min", SIMULATE.format("classroom"), "1s", "10m"),
+    "raft": partial(command, "simulate raft, 10 min", SIMULATE.format("raft"), "1s", "10m"),
+    "workload": partial(
+        command, "simulate datacenter with services, 5 min", SIMULATE.format(WORKLOAD), "1s", "5m"
+    ),
+    "search": partial(command, "search 100 seeds", "search --workers 1 --seeds {size}", "1", "100"),
+    "check": partial(
+        command,
+        f"check {HISTORY_OPERATIONS:,} operations",
+        "check {folder}/{size}.jsonl --model register",
+        "5",
+        str(HISTORY_OPERATIONS),
+    ),
+    "programs": partial(command, "test a broadcast program, 20 s", TEST, "2", "20"),
+    "applying": kubernetes,
+    "importing": cluster_import,
+    "frames": viewers,
+}
