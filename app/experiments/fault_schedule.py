@@ -138,7 +138,7 @@ class ScheduleMetrics:
                 self._first_us = self._since_us if self._first_us < 0 else self._first_us
 
     def metrics(self, until_us: int) -> dict[str, int]:
-        """Return the metrics. `_milli` values are thousandths. leaderless_us: counted from the first leader on."""
+        """Return the metrics. `_milli` values are thousandths. `leaderless_us` counts from the first leader on."""
         led_us = self._led_us + (until_us - self._since_us if self._since_us >= 0 else 0)
         decided = self._summary.decided
         return {

@@ -5,7 +5,7 @@ A typical loop (`tests/faults/test_nemesis.py`):
     nemesis = Nemesis(seed)
     while ...:
         entries += world.advance(world.now_us + nemesis.wait_us())
-        command = nemesis.draw(world.ground())
+        command = nemesis.draw(world.fault_context())
         if command is not None:
             entries += world.take(command)
 

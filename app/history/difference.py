@@ -45,7 +45,11 @@ class Side(Struct):
 def common_prefix(
     one: Iterable[bytes], other: Iterable[bytes], on_common: Callable[[bytes], object] = lambda wire: None
 ) -> tuple[int, bool]:
-    """Return (length of the common prefix, whether it covers all of one log). same: called with each common entry."""
+    """Return (length of the common prefix, whether it covers all of one log).
+
+    Args:
+        on_common: Called with each common entry.
+    """
     count = 0
     for left, right in zip(one, other, strict=False):
         if left != right:

@@ -61,7 +61,7 @@ class StoredChunk(msgspec.Struct, frozen=True):
 class Reader:
     """Reads recorded runs. Entries that a recorder has not flushed are not visible.
 
-    In the server process, pass a stint from `throttle` to long reads so that they yield to other greenlets.
+    In the server process, pass a budget from `throttle` to long reads so that they yield to other greenlets.
     """
 
     def __init__(self, database: Database) -> None:
@@ -69,8 +69,10 @@ class Reader:
         self.throttle = QueryThrottle()
 
     def wire_entries(self, run: str, from_seq: int = 0, budget: QueryBudget | None = None) -> Iterator[bytes]:
-        """Yield all recorded wire entries from `from_seq` on. stint: yields between batches; its time limit is
-        ignored.
+        """Yield all recorded wire entries from `from_seq` on.
+
+        Args:
+            budget: Yields between batches; its time limit is ignored.
         """
         from_seq = self._start_seq(run, EntryFilter(from_seq))
         for chunk in self._chunks(run, from_seq):
@@ -84,7 +86,11 @@ class Reader:
     def entries_between(
         self, run: str, from_us: int = 0, to_us: int | None = None, budget: QueryBudget | None = None
     ) -> Iterator[list[Any]]:
-        """Yield the decoded entries of an inclusive range of virtual time. stint: as for `wire_entries`."""
+        """Yield the decoded entries of an inclusive range of virtual time.
+
+        Args:
+            budget: As for `wire_entries`.
+        """
         for wire in self.wire_entries(run, self._start_seq(run, EntryFilter(from_us=from_us)), budget):
             entry = _WIRE.decode(wire)
             if to_us is not None and entry[1] > to_us:
@@ -115,8 +121,9 @@ class Reader:
     ) -> tuple[list[list[Any]], int | None]:
         """Return up to `limit` entries, and the seq to continue from or None at the end.
 
-        budget: yields between batches. At its time limit, the entries found so far are returned, even if there are
-        none.
+        Args:
+            budget: Yields between batches. At its time limit, the entries found so far are returned, even if there are
+                none.
         """
         found: list[list[Any]] = []
         first_seq = self._start_seq(run, entry_filter)
@@ -179,7 +186,8 @@ class Reader:
     ) -> tuple[list[list[Any]], int | None]:
         """Return key events in order as `[seq, at_us, tag, {fields}]`, and the next `after_seq` or None at the end.
 
-        budget: as for `entries`.
+        Args:
+            budget: As for `entries`.
         """
         columns = (Landmark.seq, Landmark.at_us, Landmark.kind, Landmark.fields)
         query = select(*columns).order_by(Landmark.seq)

@@ -75,7 +75,12 @@ def table(
     with_columns: bool = True,
     api: str = "v1",
 ) -> Document:
-    """Build a `Table`. include: what each row carries (Metadata, Object or None). head: add the column definitions."""
+    """Build a `Table`.
+
+    Args:
+        include: What each row carries (Metadata, Object or None).
+        with_columns: Add the column definitions.
+    """
     columns = columns_of(resource)
     sources = map(_core_event, documents) if resource.group == "events.k8s.io" else documents
     return {

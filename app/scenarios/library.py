@@ -36,7 +36,11 @@ US_MAX = 1 << 53
 
 
 class Profile(Struct, frozen=True):
-    """A KubeSchedulerConfiguration document. foreign: the unknown plugins that were removed from it."""
+    """A KubeSchedulerConfiguration document.
+
+    Attributes:
+        unknown_plugins: The unknown plugins that were removed from it.
+    """
 
     name: str
     about: str

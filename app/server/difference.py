@@ -94,7 +94,12 @@ def compare(
     budget: QueryBudget | None = None,
     names: tuple[str, str] | None = None,
 ) -> RunDifference:
-    """Compare two runs with untrimmed logs. stint: yields between batches. names: used in the summary."""
+    """Compare two runs with untrimmed logs.
+
+    Args:
+        budget: Yields between batches.
+        names: Used in the summary.
+    """
     one, other = runs
     names = names or (one.run, other.run)
     until_us = min(run.head_us for run in runs)

@@ -27,7 +27,11 @@ def export_chunks(
     to_us: int | None = None,
     budget: QueryBudget | None = None,
 ) -> Iterator[str]:
-    """Return the exported file as an iterator of chunks. stint: yields between batches."""
+    """Return the exported file as an iterator of chunks.
+
+    Args:
+        budget: Yields between batches.
+    """
     export, run = EXPORTS[name], stored.run
     write = export.writers[extension]
     if export.history_types:

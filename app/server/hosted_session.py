@@ -13,12 +13,16 @@ from app.world.wire import decode_entry
 
 
 class HostedSession:
-    """phones, desks: participant and presenter connections, by socket ID. said: the presenter's caption.
+    """An audience session, with its connections and the run that it follows.
 
-    sent_states: the participant state last sent to each phone.
-    past: the state that the presenter is showing, if it is not the live one.
-    number: the sequence number of the latest update. deserted_s: when the last presenter disconnected.
-    run, seq: the run that it follows, and the last entry that it has seen.
+    Attributes:
+        phones, presenters: Participant and presenter connections, by socket ID.
+        caption: The presenter's caption.
+        sent_states: The participant state last sent to each phone.
+        past: The state that the presenter is showing, if it is not the live one.
+        number: The sequence number of the latest update.
+        unattended_since_s: When the last presenter disconnected.
+        run, seq: The run that it follows, and the last entry that it has seen.
     """
 
     def __init__(self, session: AudienceSession, run: str = "", seq: int = -1) -> None:

@@ -26,7 +26,7 @@ Plain = dict[str, Any]
 
 
 class CreateRun(Protocol):
-    """Creates a run from known commands and returns its metadata. shared: another run with the same log prefix."""
+    """Creates a run from known commands and returns its metadata. `shared` is another run with the same log prefix."""
 
     def __call__(
         self,
@@ -109,9 +109,11 @@ class WhatIfService:
         live: LiveRun | None,
         options: Plain,
     ) -> Plain:
-        """Start what-if runs from `at_us`. fan: `{count, horizon_us}`.
+        """Start what-if runs from `at_us`.
 
-        live: the run, if it is currently at that time (then this is called in the run loop); otherwise None.
+        Args:
+            options: `{count, horizon_us}`.
+            live: The run, if it is currently at that time (then this is called in the run loop); otherwise None.
         """
         commands = to_plain_commands(before)
         batch = WhatIfBatch(run, at_us, seq, commands, options["count"], options["horizon_us"])

@@ -21,7 +21,11 @@ CHOICES = "any_of"
 
 
 def agrees(expected: dict[str, Any], actual: dict[str, Any], has_version_note: bool) -> bool:
-    """Check that `actual` has every expected value. noted: also accept the older release's values."""
+    """Check that `actual` has every expected value.
+
+    Args:
+        has_version_note: Also accept the older release's values.
+    """
     if all(
         _field_matches(key, value, actual)
         for key, value in expected.items()

@@ -17,7 +17,12 @@ AGREE, DISAGREE, UNSUPPORTED = "agree", "disagree", "unsupported"
 
 
 class CaseResult(Struct, frozen=True):
-    """The result of one case. why: the reason that it is unsupported. passed_over: its ignored fields."""
+    """The result of one case.
+
+    Attributes:
+        why: The reason that it is unsupported.
+        ignored_fields: Its ignored fields.
+    """
 
     case: Case
     outcome: str

@@ -21,8 +21,10 @@ EXPORTS = {
 
 
 def check_export(name: str, state: dict[str, Any]) -> Refused | None:
-    """Return why an export is unavailable or the run is too large for its target tool, or None. picture: a recent
-    state.
+    """Return why an export is unavailable or the run is too large for its target tool, or None.
+
+    Args:
+        state: A recent state.
     """
     if not EXPORTS[name].is_available:
         return Refused("export-unbuilt", {})

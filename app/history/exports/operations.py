@@ -29,7 +29,7 @@ PROGRAM_VALUES = ("key", "value")
 
 
 def rows(entries: Iterable[EntryDict]) -> Iterator[Row]:
-    """Yield the operations in invocation order. status: as the client received it, or "" without a response."""
+    """Yield the operations in invocation order. `status` is as the client received it, or "" without a response."""
     open_rows = OpenRows()
     for entry in entries:
         if entry["type"] == "operation-invoked":

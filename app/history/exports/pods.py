@@ -17,7 +17,7 @@ FINISHED = ("Succeeded", "Failed")
 def rows(entries: Iterable[EntryDict]) -> Iterator[Row]:
     """Yield a row for every pod stored in these entries, oldest first. Pods created earlier may have incomplete rows.
 
-    phase: the last phase. reason: why it was deleted, or why it is unscheduled.
+    `phase` is its last phase, and `reason` says why it was deleted or is unscheduled.
     """
     pods = OpenRows()
     for entry in entries:

@@ -109,10 +109,12 @@ PRESENTER_EVENTS: dict[str, type[msgspec.Struct] | None] = {
 
 
 class Guest:
-    """A connection. It has no permissions before `enter` or `host`. drives: it may open a session.
+    """A connection. It has no permissions before `enter` or `host`.
 
-    hosted, person: its session and participant. A presenter console has a session but no participant.
-    sent, acknowledged: the numbers of the last update sent and the last one acknowledged.
+    Attributes:
+        is_driver: It may open a session.
+        hosted, person: Its session and participant. A presenter console has a session but no participant.
+        sent, acknowledged: The numbers of the last update sent and the last one acknowledged.
     """
 
     __slots__ = ("acknowledged", "address", "behind", "hosted", "is_driver", "person", "sent", "sid")

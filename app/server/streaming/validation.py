@@ -31,7 +31,11 @@ class ErrorFormatter(Protocol):
 
 
 class EventDispatcher(Generic[T]):
-    """Dispatches a namespace's valid events to handlers. there: the connected clients, by socket ID."""
+    """Dispatches a namespace's valid events to handlers.
+
+    Attributes:
+        clients: The connected clients, by socket ID.
+    """
 
     def __init__(
         self, server: Server, namespace: str, backend: ErrorFormatter, events_per_second: int

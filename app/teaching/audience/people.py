@@ -16,9 +16,13 @@ JOINERS = "\u200c\u200d"
 class Person:
     """An audience member.
 
-    key: a secret that the phone presents when it reconnects. id: the public identifier.
-    connections: the number of open connections. away_s: when the last one closed, or None while connected.
-    machine: the node that this person controls. right, asked: correct answers and total answers.
+    Attributes:
+        key: A secret that the phone presents when it reconnects.
+        id: The public identifier.
+        connections: The number of open connections.
+        disconnected_s: When the last one closed, or None while connected.
+        machine: The node that this person controls.
+        correct, answered: Correct answers and total answers.
     """
 
     __slots__ = (

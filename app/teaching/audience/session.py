@@ -36,9 +36,13 @@ ACTIONS: dict[str, Callable[[str], Command]] = {
 class AudienceSession:
     """One presenter's audience session.
 
-    people: the members by phone key. banned: keys that may not rejoin.
-    paused: voting and actions are disabled. parts: members may control nodes.
-    past: the presenter is showing an earlier time. changes: a counter of the changes that viewers can see.
+    Attributes:
+        people: The members by phone key.
+        banned: Keys that may not rejoin.
+        paused: Voting and actions are disabled.
+        control_enabled: Members may control nodes.
+        past: The presenter is showing an earlier time.
+        changes: A counter of the changes that viewers can see.
     """
 
     def __init__(self, code: str) -> None:

@@ -28,7 +28,12 @@ LISTED_MAX = 12
 
 
 class AudienceView:
-    """marks: the latest key events, oldest first. changes: a counter of the changes to this object."""
+    """The part of a run that the audience sees.
+
+    Attributes:
+        key_events: The latest key events, oldest first.
+        changes: A counter of the changes to this object.
+    """
 
     def __init__(self, state: ClusterState) -> None:
         constants = state.get("run", {}).get("run", {}).get("constants", {})

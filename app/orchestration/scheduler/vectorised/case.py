@@ -29,13 +29,14 @@ CACHED_ROWS_MAX = 1_024
 class Case:
     """The cached state for one class of equivalent pods.
 
-    table: shared by all pods with the same requests.
-    hard, self_match: the hard spread constraints, and whether each matches the pod itself.
-    cells: the scores that are normalised across nodes, including spreading.
-    ties: inter-pod affinity.
-    row_templates: score row templates, by the plugins that vary between nodes.
-    nominated_by_priority: by priority, the filter results of nodes with nominated pods.
-    barred: existing pods have caused rejections.
+    Attributes:
+        table: Shared by all pods with the same requests.
+        hard, self_match: The hard spread constraints, and whether each matches the pod itself.
+        cells: The scores that are normalised across nodes, including spreading.
+        affinity: Inter-pod affinity.
+        row_templates: Score row templates, by the plugins that vary between nodes.
+        nominated_by_priority: By priority, the filter results of nodes with nominated pods.
+        has_had_limits: Existing pods have caused rejections.
     """
 
     def __init__(self, table: Table, cells: Cells) -> None:
@@ -81,12 +82,13 @@ class Case:
 class NodeScores:
     """One cycle's results for every node.
 
-    totals: negative where the pod does not fit.
-    view: the cells rejected because of existing pods, if any.
-    nominated: rejections caused by nominated pods.
-    columns: (raw, normalised) scores by cell.
-    ties: InterPodAffinity scores by node.
-    only: the only node evaluated, or None for all.
+    Attributes:
+        totals: Negative where the pod does not fit.
+        view: The cells rejected because of existing pods, if any.
+        nominated: Rejections caused by nominated pods.
+        columns: (raw, normalised) scores by cell.
+        affinity_scores: InterPodAffinity scores by node.
+        only: The only node evaluated, or None for all.
     """
 
     def __init__(self, case: Case, nominated: NominatedNodes, only: int | None = None) -> None:
