@@ -11,10 +11,12 @@ from typing import Any
 
 from app.cli.tree import CLASS_OPTIONS, COMPLETION_VARIABLE, SERVER_OPTIONS
 from app.compat import FLASK_COMMANDS
+from app.gc_threshold import collect_less_often
 
 
 def main(arguments: Sequence[str]) -> int:
     """Run the program and return its exit status."""
+    collect_less_often()
     _write_utf8_when_redirected()
     try:
         if COMPLETION_VARIABLE not in os.environ and (options := _server_options(arguments)) is not None:

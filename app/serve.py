@@ -5,6 +5,10 @@ from gevent import monkey
 
 monkey.patch_all()
 
+from app.gc_threshold import collect_less_often
+
+collect_less_often()
+
 import errno
 import os
 import signal

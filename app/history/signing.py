@@ -12,6 +12,7 @@ import os
 import platform
 import secrets
 import tempfile
+from functools import cache
 from pathlib import Path
 
 import zstandard
@@ -49,6 +50,7 @@ class SnapshotSigner:
         return signed.digest()
 
 
+@cache
 def source_fingerprint() -> str:
     """Return a fingerprint of the running source code and Python version."""
     app = Path(__file__).parent.parent

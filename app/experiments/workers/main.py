@@ -18,6 +18,8 @@ from typing import Any, BinaryIO
 
 import msgspec
 
+from app.gc_threshold import collect_less_often
+
 LENGTH = struct.Struct(">I")
 NICE = 5
 """At this priority, a worker still gets a quarter of a CPU when competing with a busy process."""
@@ -83,6 +85,7 @@ def main() -> None:
     # Leave Ctrl-C to the parent, which stops this process by closing its stdin.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     exit_when_closed(sys.stdin.fileno())
+    collect_less_often()
     from app.experiments.workers.jobs import JOBS
     from app.scenarios.plugin_files import load_plugins_of
 
@@ -92,8 +95,6 @@ def main() -> None:
     load_plugins_of(os.environ)
     gc.collect()
     gc.freeze()
-    # Runs leave few reference cycles behind, so collect rarely.
-    gc.set_threshold(50_000, 50, 50)
     while (request := read(source)) is not None:
         try:
             returned = JOBS[request["job"]](**request["with"])
