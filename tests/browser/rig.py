@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.patience import PATIENCE_S, eventually
+from tests.support.ports import reserve_port
 
 ROOT = Path(__file__).parent.parent.parent
 
@@ -50,7 +51,7 @@ class ServerProcess:
         self.checkout = checkout
         self.folder = folder
         self.log = folder / "server.log"
-        self.port = free_port()
+        self.port = reserve_port()
         self.url = f"http://127.0.0.1:{self.port}"
         self.extra = extra or {}
         self.command = [word.format(port=self.port) for word in command]
@@ -153,9 +154,3 @@ class ServerProcess:
             if any(tag == kind for _, _, tag, _ in key_events):
                 return
             seen = key_events[-1][0]
-
-
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])

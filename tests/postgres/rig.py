@@ -18,6 +18,8 @@ from uuid import uuid4
 
 import psycopg
 import pytest
+
+from tests.support.ports import reserve_port
 from filelock import FileLock
 
 INSTALL_HINT = (
@@ -62,17 +64,11 @@ def as_postgres(*command: str | Path) -> None:
     assert result.returncode == 0, f"{' '.join(arguments)} failed:\n{result.stdout}"
 
 
-def free_port() -> int:
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return int(probe.getsockname()[1])
-
-
 def start(bin_dir: Path) -> Server:
     folder = Path(tempfile.mkdtemp(prefix="synod-postgres-"))
     if os.geteuid() == 0:
         shutil.chown(folder, "postgres")
-    data, port = folder / "data", free_port()
+    data, port = folder / "data", reserve_port()
     as_postgres(
         bin_dir / "initdb", "-D", data, "-U", "postgres", "-A", "trust", "-E", "UTF8", "--no-locale", "-N"
     )

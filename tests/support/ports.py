@@ -1,0 +1,19 @@
+"""Ports for the servers that tests start."""
+
+from __future__ import annotations
+
+import atexit
+import socket
+
+
+def reserve_port() -> int:
+    """Bind port 0 and return the port, which stays bound until this process exits.
+
+    The system assigns a bound port to no other socket, not even while its server restarts. A server can still listen
+    on it, because both sockets set SO_REUSEADDR and this one never listens.
+    """
+    reservation = socket.socket()
+    atexit.register(reservation.close)
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    reservation.bind(("127.0.0.1", 0))
+    return int(reservation.getsockname()[1])
