@@ -77,6 +77,7 @@ lock: .build/node-path  ## Regenerate the lock files (UPGRADE=--upgrade selects 
 	export UV_CUSTOM_COMPILE_COMMAND="make lock"; \
 	$$compile $(UPGRADE) --extra postgres pyproject.toml -o requirements.txt; \
 	$$compile $(UPGRADE) --all-extras --group dev -c requirements.txt pyproject.toml -o requirements-dev.txt; \
+	$$compile $(UPGRADE) --group client -o requirements-client.txt; \
 	$$compile $(UPGRADE) --group node -o requirements-node.txt; \
 	$$compile $(UPGRADE) --group uv -o requirements-uv.txt
 	@VERBOSE=1 ./.ci/npm.sh install --package-lock-only

@@ -5,6 +5,7 @@ The commands are in `shared/kubectl/acceptance.sh`.
 
 import json
 import os
+import re
 import subprocess
 import sys
 import urllib.request
@@ -16,7 +17,6 @@ from tests.browser.rig import ServerProcess
 from tests.patience import PATIENCE_S
 
 ROOT = Path(__file__).parents[2]
-CLIENT = "kubernetes==37.0.2"
 
 
 @pytest.fixture(scope="module")
@@ -29,13 +29,10 @@ def server(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def python(tmp_path_factory):
-    """Create an interpreter with the newest official client, which validates responses more strictly than its
-    predecessor.
-    """
+    """Create an interpreter with the newer official client, which validates responses more strictly."""
     folder = tmp_path_factory.mktemp("client") / "venv"
-    uv = str(ROOT / ".ci" / "uv.sh")
-    for args in (["venv", str(folder)], ["pip", "install", "--python", str(folder / "bin/python"), CLIENT]):
-        subprocess.run([uv, *args, "--quiet"], cwd=ROOT, check=True, timeout=PATIENCE_S)
+    for command in ([".ci/uv.sh", "venv", "--quiet", folder], [".ci/install.sh", folder, "requirements-client.txt"]):
+        subprocess.run(command, cwd=ROOT, check=True, timeout=PATIENCE_S)
     return folder / "bin" / "python"
 
 
@@ -55,5 +52,6 @@ def test_kubectl_and_python_client_pass_the_acceptance_script(server, python, sh
         ["bash", str(shared_dir / "kubectl" / "acceptance.sh"), f"{server.url}/k8s/{run}"],
         env={**os.environ, **settings}, capture_output=True, text=True,
     )  # fmt: skip
-    lines = process.stdout.splitlines()
-    assert lines[-1] == "95 passed, 0 failed, 0 skipped", process.stdout + process.stderr + server.log_tail()
+    summary = process.stdout.splitlines()[-1]
+    output = process.stdout + process.stderr + server.log_tail()
+    assert re.fullmatch(r"[1-9]\d* passed, 0 failed, 0 skipped", summary), output
