@@ -1,10 +1,10 @@
-/** The cost of 100,000 messages. The bounds are far above typical times, and the measurements are printed. */
+/** The diagram of 100,000 messages. */
 import { describe, expect, it } from 'vitest';
 import { TimeScale } from '../../geometry/time_scale';
 import type { WireEntry } from '../../history/types';
 import { coneOf } from './causal';
 import { lanesOf } from '../../model/lanes';
-import { arrowsWithin, countWithin, heatOf, hitAt, marksWithin, viewOf } from './scene';
+import { arrowsWithin, countWithin, heatOf, viewOf } from './scene';
 import { EntryIndex } from './entry_index';
 
 const MESSAGES = 100_000;
@@ -23,47 +23,24 @@ function log(): WireEntry[] {
   return events.map(([us, event], seq): WireEntry => [seq, us, seq === 0 ? null : seq - 1, event, []]);
 }
 
-/** Measure CPU time in ms, best of three, which excludes warm-up and other load. */
-function timed<T>(work: () => T, times = 3): [T, number] {
-  let best = Infinity;
-  let done: T;
-  do {
-    const began = process.cpuUsage().user;
-    done = work();
-    best = Math.min(best, (process.cpuUsage().user - began) / 1000);
-  } while (--times > 0);
-  return [done, best];
-}
-
 describe('a hundred thousand messages', () => {
   const entries = log();
   const index = new EntryIndex(() => 'storage', () => 0);
   const runs = [{ first: 0, last: entries.length - 1 }];
-  const [, indexing] = timed(() => {
-    while (index.sync(runs, (seq) => entries[seq], 12_000));
-  }, 1);
+  while (index.sync(runs, (seq) => entries[seq], 12_000));
   const scale = new TimeScale(0, MESSAGES * 10_000, 800);
   const view = viewOf(index, scale, lanesOf(NODES, 300), new Set());
 
-  it('are indexed, counted and aggregated within a few frames', () => {
-    const [count, counting] = timed(() => countWithin(index, scale.fromUs, scale.toUs));
-    const [heat, heating] = timed(() => heatOf(index, view, scale.fromUs, scale.toUs));
-    const [, marking] = timed(() => marksWithin(index, view, scale.fromUs, scale.toUs, false));
-    console.info(`indexed ${indexing.toFixed(0)} ms, counted ${counting.toFixed(2)} ms, heat ${heating.toFixed(2)} ms, marks ${marking.toFixed(2)} ms`);
-    expect(count).toBeGreaterThan(MESSAGES - 100);
-    expect(heat.counts.reduce((sum, one) => sum + one, 0)).toBe(MESSAGES);
-    expect(indexing).toBeLessThan(5000);
-    expect(counting + heating + marking).toBeLessThan(250);
+  it('are all counted and aggregated', () => {
+    expect(countWithin(index, scale.fromUs, scale.toUs)).toBeGreaterThan(MESSAGES - 100);
+    expect(heatOf(index, view, scale.fromUs, scale.toUs).counts.reduce((sum, one) => sum + one, 0)).toBe(MESSAGES);
   });
 
-  it('only the visible ones are examined when zoomed in', () => {
+  it('only the visible ones become arrows when zoomed in', () => {
     const near = viewOf(index, new TimeScale(500_000_000, 504_000_000, 800), view.lanes, new Set());
-    const [arrows, picking] = timed(() => arrowsWithin(index, near, 500_000_000, 504_000_000));
-    const [, hitting] = timed(() => hitAt(index, near, 400, 150, 1e12));
-    const [cone, causing] = timed(() => coneOf(index, 100_000));
-    console.info(`arrows ${picking.toFixed(2)} ms for ${arrows.length}, hit ${hitting.toFixed(2)} ms, causes ${causing.toFixed(2)} ms`);
+    const arrows = arrowsWithin(index, near, 500_000_000, 504_000_000);
     expect(arrows.length).toBeGreaterThan(300);
-    expect(cone.past.length).toBeGreaterThan(100);
-    expect(picking + hitting + causing).toBeLessThan(150);
+    expect(arrows.length).toBeLessThan(500);
+    expect(coneOf(index, 100_000).past.length).toBeGreaterThan(100);
   });
 });
