@@ -77,16 +77,17 @@ def dedicated_server(tmp_path: Path) -> Iterator[ServerProcess]:
 def new_run(server: ServerProcess) -> Iterator[NewRun]:
     """Return a function that starts a run and returns its ID. The run is paused after the test.
 
-    The run is fast-forwarded until its first leader can commit, and then plays at 1x.
+    The run is fast-forwarded until its first leader can commit, and then stays paused unless `speed` is given.
+    A playing run keeps the browser busy, and makes a test depend on timing.
     """
     started: list[str] = []
 
-    def start(scenario: str = "classroom", seed: int = 42) -> str:
+    def start(scenario: str = "classroom", seed: int = 42, speed: float | None = None) -> str:
         run = str(server.request("POST", "/api/v1/runs", {"scenario": scenario, "seed": seed})["run"])
         started.append(run)
         if scenario not in LEADERLESS:
             server.advance_to(run, "leader-ready")
-            server.set_playback(run, playing=True)
+        server.set_playback(run, playing=speed is not None, speed=speed or 1)
         return run
 
     yield start
@@ -96,7 +97,7 @@ def new_run(server: ServerProcess) -> Iterator[NewRun]:
 
 @pytest.fixture
 def run(request: pytest.FixtureRequest, new_run: NewRun) -> str:
-    """Start a run and return its ID. `@pytest.mark.run(scenario=..., seed=...)` overrides classroom and 42."""
+    """Start a run and return its ID. `@pytest.mark.run(scenario=..., seed=..., speed=...)` configures it."""
     marker = request.node.get_closest_marker("run")
     return new_run(**(marker.kwargs if marker else {}))
 

@@ -42,6 +42,7 @@ def enter(page: Page, name: str, code: str = "") -> None:
     expect(page.get_by_role("button", name=text("audience-leave"))).to_be_visible()
 
 
+@pytest.mark.run(speed=1)
 def test_two_phones_predict_the_next_leader(dashboard: Page, phone: Phone, shot: Shot) -> None:
     old = Dashboard(dashboard).wait_leader()
     dashboard.keyboard.press("f")

@@ -64,10 +64,10 @@ def test_cluster_scales_with_the_load_and_shows_why(
     shot(dashboard, "grown")
 
 
+@pytest.mark.run(speed=20)
 def test_pools_flags_and_strategies(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.set_speed(20)
     nodes = open_view(ui, text("ui-view-nodes"))
     pools = nodes.get_by_role("region", name=text("ui-pools"))
     form = dashboard.get_by_role("dialog")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
@@ -13,11 +14,11 @@ ELECTION_S_MAX = 15.0
 GRACE_S = 6
 
 
+@pytest.mark.run(speed=5)
 def test_a_killed_leader_is_replaced(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     first = ui.wait_leader()
     assert ui.event(keywords("event-leader-ready", node=..., ballot=...))[0] <= ELECTION_S_MAX
-    ui.set_speed(5)
 
     ui.select(first)
     dashboard.keyboard.press("k")
@@ -60,6 +61,7 @@ WATCH_HEADER = """() => {
 STORAGE = ("s1", "s2", "s3", "s4", "s5")
 
 
+@pytest.mark.run(speed=1)
 def test_only_the_majority_decides(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     old = ui.wait_leader()
@@ -103,6 +105,7 @@ def test_only_the_majority_decides(dashboard: Page, shot: Shot) -> None:
     expect(ui.property("consistency", pattern("ui-replicas-equal", slot=NUMBER))).to_be_visible()
 
 
+@pytest.mark.run(speed=5)
 def test_no_pod_is_evicted_after_a_quorum_outage(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()
@@ -135,6 +138,7 @@ def test_no_pod_is_evicted_after_a_quorum_outage(dashboard: Page) -> None:
     assert ui.events(keywords("event-pod-evicted", pod=..., node=...)) == []
 
 
+@pytest.mark.run(speed=1)
 def test_forged_prepare_is_rejected_and_counted(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
@@ -19,12 +20,12 @@ spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
 """
 
 
+@pytest.mark.run(speed=10)
 def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     dashboard: Page, server: ServerProcess, run: str
 ) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.set_speed(10)
     for manifest in (json.dumps(WEB[0]), BUDGET):
         send_command(server, run, type="submit-manifest", manifest=manifest)
     workloads = open_view(ui, text("ui-view-workloads"))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
@@ -10,6 +11,7 @@ from tests.browser.messages import text
 from tests.browser.rig import ServerProcess
 
 
+@pytest.mark.run(speed=1)
 def test_charts_are_shown_in_every_view_and_in_side_by_side_runs(
     dashboard: Page, server: ServerProcess, run: str, shot: Shot
 ) -> None:

@@ -12,7 +12,7 @@ from tests.patience import eventually
 
 
 def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, new_run):
-    run = new_run("datacenter")
+    run = new_run("datacenter", speed=1)
     path = f"/k8s/{run}{APPS}/deployments"
     created = server.request(
         "POST", path, deployment("web", {**container(MODE="test"), "workingDir": "/srv"})

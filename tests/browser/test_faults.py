@@ -98,7 +98,6 @@ def test_message_can_be_held_edited_and_released_on_the_map(dashboard: Page, sho
     ui = Dashboard(dashboard)
     ui.wait_leader()
     panel = side_panel(dashboard, text("ui-view-faults"))
-    ui.pause()
     while not hover_over_a_message(ui):
         dashboard.keyboard.press("ArrowRight")
     dashboard.mouse.down()
@@ -118,12 +117,11 @@ def test_message_can_be_held_edited_and_released_on_the_map(dashboard: Page, sho
 def test_message_can_be_held_and_released_in_the_list(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.pause()
     ui.open_list()
     in_flight = dashboard.get_by_role("button", name=re.compile(f"^{text('ui-action-hold')}: "))
     while in_flight.count() == 0:
         dashboard.keyboard.press("ArrowRight")
-    # Dispatch the click directly: the last frames before the pause may move the rows under a real pointer.
+    # Dispatch the click directly: the frames of the last step may move the rows under a real pointer.
     in_flight.first.dispatch_event("click")
     held = dashboard.get_by_role("button", name=re.compile(f"^{text('ui-action-release')}: "))
     expect(held).to_have_count(1)
@@ -135,7 +133,6 @@ def test_message_can_be_held_and_released_in_the_list(dashboard: Page) -> None:
 def test_axe_finds_nothing_in_the_side_views(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.pause()
     problems = []
     for theme in ("dark", "light"):
         expect(dashboard.locator("html")).to_have_attribute("data-theme", theme)

@@ -21,6 +21,7 @@ def fill_disks(server, run):
     send(server, run, *({"type": "fill-disk", "node": node} for node in ("s1", "s2", "s3")))
 
 
+@pytest.mark.run(speed=5)
 def test_full_disks_are_an_outage_until_they_are_healed(dashboard, server, run):
     ui = Dashboard(dashboard)
     ui.wait_leader()
@@ -54,6 +55,7 @@ def test_full_disks_are_an_outage_until_they_are_healed(dashboard, server, run):
     expect(dashboard.locator(".band .health")).to_have_count(0)
 
 
+@pytest.mark.run(speed=1)
 def test_panels_agree_on_who_is_cut_off(dashboard, server, run):
     ui = Dashboard(dashboard)
     ui.wait_leader()
@@ -69,6 +71,7 @@ def test_panels_agree_on_who_is_cut_off(dashboard, server, run):
     expect(dashboard.locator("[data-stat=compute]")).to_contain_text(f"2 {text('name-cut-off')}")
 
 
+@pytest.mark.run(speed=5)
 def test_header_and_tile_show_the_same_latency(dashboard):
     ui = Dashboard(dashboard)
     ui.wait_leader()
@@ -84,6 +87,7 @@ def test_header_and_tile_show_the_same_latency(dashboard):
 
 
 @pytest.mark.parametrize(("lang", "theme"), [("en", "dark"), ("zh", "light")])
+@pytest.mark.run(speed=1)
 def test_an_outage_is_readable_on_a_laptop_a_phone_and_a_projector(page, server, run, shot, lang, theme):
     down = pattern("ui-health-down", locale=lang, span=..., quorum="")
     fill_disks(server, run)

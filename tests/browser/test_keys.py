@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, pattern, text
 
 
+@pytest.mark.run(speed=1)
 def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
@@ -42,6 +44,7 @@ def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
     expect(ui.inspector).to_contain_text(text("ui-nothing-selected"))
 
 
+@pytest.mark.run(speed=1)
 def test_view_and_playback_shortcuts(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()

@@ -10,7 +10,7 @@ from tests.browser.messages import keywords, text
 from tests.browser.test_faults import active_faults, side_panel
 
 
-@pytest.mark.run(scenario="spares")
+@pytest.mark.run(scenario="spares", speed=5)
 def test_spare_node_can_be_added_and_removed_as_a_voter(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
@@ -49,8 +49,6 @@ def test_playback_bar_opens_what_if_runs(dashboard: Page) -> None:
 def test_fault_description_is_the_same_everywhere(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    # Otherwise the leader steps down within seconds, and that replaces the caption.
-    ui.pause()
     panel = side_panel(dashboard, text("ui-view-faults"))
     panel.get_by_role("button", name=text("fault-link-delay"), exact=True).click()
     form = panel.get_by_role("form", name=text("fault-link-delay"))

@@ -74,11 +74,11 @@ def web_is_ready(replicas: int) -> re.Pattern[str]:
     return re.compile("|".join(one.pattern for one in row))
 
 
+@pytest.mark.run(speed=5)
 def test_bound_pod_shows_its_scores(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
     ui.submit_tasks("words", count=3, seconds=3000)
-    ui.set_speed(5)
     ui.pods("words")
     ui.expect_running("words", tasks=3, running=3)
     placed = ui.pods("words")
@@ -103,10 +103,10 @@ def test_bound_pod_shows_its_scores(dashboard: Page, shot: Shot) -> None:
     expect(explanation_panel.get_by_role("heading", name=pod)).to_be_visible()
 
 
+@pytest.mark.run(speed=5)
 def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, run: str, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.set_speed(5)
     send_command(
         server,
         run,
@@ -142,11 +142,11 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
     ).to_be_visible()
 
 
+@pytest.mark.run(speed=5)
 def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
     ui.submit_tasks("words", count=12, seconds=3000)
-    ui.set_speed(5)
     expect(ui.task_counts).to_contain_text(re.compile(f"^12 *{text('name-run')}"))
     # Twelve equal tasks over six equal nodes: two each.
     expect(ui.header.locator("[data-stat=balance] dd")).to_have_text("1.00\n·\n1.00", use_inner_text=True)
@@ -196,12 +196,12 @@ def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Sh
     expect(ui.tasks.locator(":focus")).to_have_count(1)
 
 
+@pytest.mark.run(speed=10)
 def test_load_scales_a_deployment_and_shows_why(
     dashboard: Page, server: ServerProcess, run: str, shot: Shot
 ) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.set_speed(10)
     send_command(server, run, type="submit-manifest", manifest=json.dumps(WEB))
     workloads = open_view(ui, text("ui-view-workloads"))
     row = workloads.get_by_role("button", name=web_is_ready(2))
@@ -235,7 +235,6 @@ def test_load_scales_a_deployment_and_shows_why(
 def test_two_profiles_are_compared_and_a_side_opens_as_a_run(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.pause()
     before = dashboard.url
     dashboard.keyboard.press("c")
     dialog = dashboard.get_by_role("dialog", name=text("ui-compare-title"))
@@ -269,12 +268,12 @@ def test_two_profiles_are_compared_and_a_side_opens_as_a_run(dashboard: Page, sh
 
 @REDUCED_MOTION
 @pytest.mark.parametrize("theme", ["dark", "light"])
+@pytest.mark.run(speed=5)
 def test_axe_finds_nothing_in_nodes_workloads_and_why(
     dashboard: Page, server: ServerProcess, run: str, theme: str, shot: Shot
 ) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    server.request("POST", f"/api/v1/runs/{run}/pace", {"speed": 5})
     send_command(server, run, type="submit-manifest", manifest=json.dumps(WEB))
     send_command(server, run, type="cordon-node", node="c2")
     expect(ui.task_counts).to_contain_text(re.compile(f"^2 *{text('name-run')}"))

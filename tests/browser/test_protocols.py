@@ -11,7 +11,7 @@ from tests.browser.messages import keywords, pattern, text
 from tests.browser.rig import ServerProcess
 
 
-@pytest.mark.run(scenario="classroom:raft")
+@pytest.mark.run(scenario="classroom:raft", speed=1)
 def test_raft_terminology(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_event(keywords("event-leader-ready", protocol="raft", node=..., ballot=...))

@@ -9,7 +9,7 @@ from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, text
 
-pytestmark = pytest.mark.run(scenario="single-decree")
+pytestmark = pytest.mark.run(scenario="single-decree", speed=2)
 
 
 def test_a_value_is_proposed_and_followed(dashboard: Page, shot: Shot) -> None:

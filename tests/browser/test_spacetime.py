@@ -79,6 +79,7 @@ def test_selected_views_are_stored_in_the_url(dashboard: Page) -> None:
     expect(ui.events_panel).to_be_visible()
 
 
+@pytest.mark.run(speed=2)
 def test_the_diagram_zooms_and_moves_the_cursor(diagram: Dashboard, shot: Shot) -> None:
     ui, page = diagram, diagram.page
     ui.wait_for(MESSAGES + " > 100")
@@ -126,6 +127,7 @@ def test_the_diagram_zooms_and_moves_the_cursor(diagram: Dashboard, shot: Shot) 
     expect(ui.transport).not_to_contain_text(pattern("ui-ago", span=...))
 
 
+@pytest.mark.run(speed=2)
 def test_operations_are_shown_as_bars_and_as_a_table(diagram: Dashboard, shot: Shot) -> None:
     ui, page = diagram, diagram.page
     page.keyboard.press("3")
@@ -153,6 +155,7 @@ def test_operations_are_shown_as_bars_and_as_a_table(diagram: Dashboard, shot: S
 
 
 @REDUCED_MOTION
+@pytest.mark.run(speed=2)
 def test_axe_finds_nothing_in_the_views(diagram: Dashboard) -> None:
     page = diagram.page
     diagram.wait_until(diagram.now_s() + 2)

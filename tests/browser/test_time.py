@@ -24,11 +24,11 @@ def head_s(ui: Dashboard) -> float:
     return float(ui.page.evaluate(HEAD_S))
 
 
+@pytest.mark.run(speed=5)
 def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()
     elected_s = ui.wait_event(keywords("event-leader-ready", node=..., ballot=...))
-    ui.set_speed(5)
     ui.submit_tasks("later", count=6, seconds=3000)
     ui.expect_running("later", tasks=6, running=6)
     ui.select("s1")
@@ -88,7 +88,6 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
 def test_steps_move_by_entry_and_message(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.pause()
     for _ in range(3):
         shown = ui.clock.inner_text()
         # Two messages can fall within the same displayed millisecond.

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
@@ -42,6 +43,7 @@ def paste_manifest(page: Page, manifest: str) -> None:
     page.keyboard.insert_text(manifest)
 
 
+@pytest.mark.run(speed=5)
 def test_a_pasted_manifest_completes_while_nodes_die(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()
@@ -78,6 +80,7 @@ def test_a_pasted_manifest_completes_while_nodes_die(dashboard: Page, shot: Shot
     shot(dashboard, "job-done")
 
 
+@pytest.mark.run(speed=10)
 def test_computation_returns_its_result(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
@@ -87,7 +90,6 @@ def test_computation_returns_its_result(dashboard: Page) -> None:
     dialog.get_by_label(text("ui-primes-up-to")).fill("100000")
     dialog.get_by_role("button", name=text("ui-compute")).click()
     expect(dialog).to_be_hidden()
-    ui.set_speed(10)
     # There are 9,592 primes up to 100,000.
     expect(ui.tasks.get_by_role("progressbar")).to_have_attribute("aria-valuetext", re.compile("9,?592"))
     assert re.search("9,?592", ui.event(keywords("event-result-returned", job=..., answer=...))[1])
