@@ -127,8 +127,7 @@ def test_stricter_schema_applies_only_to_changed_values(api):
     [
         ("Cel", {"x-kubernetes-validations": [{"rule": "self == 'y'"}]}, "the CEL rules of spec.a"),
         ("Format", {"format": "duration"}, "the format of spec.a"),
-        ("Flag", {"pattern": "^(?i)(abort|warn)?$"}, "the pattern of spec.a"),
-        ("Pattern", {"pattern": r"\Qy\E"}, "the pattern of spec.a"),
+        ("Pattern", {"pattern": "(?!x)"}, "the pattern of spec.a"),
     ],
 )
 def test_unchecked_constraint_gives_a_warning(api, kind, schema, warning):

@@ -11,7 +11,7 @@ import msgspec
 from msgspec import UNSET
 
 from app.orchestration.custom.schema import Pruner, Schema
-from app.orchestration.custom.validation import TYPES, problems
+from app.orchestration.custom.validation import TYPES, Validator
 from app.orchestration.fields import format_value
 
 Document = dict[str, Any]
@@ -126,6 +126,7 @@ def _version_causes(versions: list[Document]) -> Iterator[Cause]:
         yield "spec.versions", "Invalid value: must contain unique version names"
     if sum(version.get("storage") is True for version in versions) != 1:
         yield "spec.versions", "Invalid value: must have exactly one version marked as storage version"
+    defaults = _Defaults()
     for at, version in enumerate(versions):
         where = f"spec.versions[{at}]"
         if not _LABEL.fullmatch(str(version.get("name") or "")):
@@ -142,10 +143,23 @@ def _version_causes(versions: list[Document]) -> Iterator[Cause]:
             if isinstance(schema, str):
                 yield where, f"Invalid value: {schema}"
             else:
-                yield from _schema_causes(schema, where, root=True)
+                yield from _schema_causes(schema, where, defaults, root=True)
 
 
-def _schema_causes(schema: Schema, where: str, root: bool = False) -> Iterator[Cause]:
+class _Defaults:
+    """Checks the defaults of one definition, which share a budget."""
+
+    def __init__(self) -> None:
+        self._pruner, self._validator = Pruner(), Validator()
+
+    def is_invalid(self, schema: Schema) -> bool:
+        """Return whether a schema's default is known not to match it. Raises ManifestError."""
+        self._pruner.unknown.clear()
+        value = self._pruner.apply(schema.default, schema, ("default",))
+        return bool(self._pruner.unknown or self._validator.problems(value, schema))
+
+
+def _schema_causes(schema: Schema, where: str, defaults: _Defaults, root: bool = False) -> Iterator[Cause]:
     """Yield the reasons why a schema is not structural."""
     if not schema.type and not (schema.int_or_string or schema.preserve_unknown):
         yield f"{where}.type", "Required value: must not be empty"
@@ -161,15 +175,13 @@ def _schema_causes(schema: Schema, where: str, root: bool = False) -> Iterator[C
     yield from ((f"{where}.{name}", f"Forbidden: {why}") for name, why in forbidden.items() if why)
     if schema.type == "array" and schema.items is None:
         yield f"{where}.items", "Required value: must be specified"
-    if schema.default is not None:
-        pruner = Pruner()
-        if problems(pruner.apply(schema.default, schema, ("default",)), schema) or pruner.unknown:
-            yield f"{where}.default", f"Invalid value: {format_value(schema.default)}: must match the schema"
+    if schema.default is not None and defaults.is_invalid(schema):
+        yield f"{where}.default", f"Invalid value: {format_value(schema.default)}: must match the schema"
     for name, child in schema.properties.items():
-        yield from _schema_causes(child, f"{where}.properties[{name}]")
+        yield from _schema_causes(child, f"{where}.properties[{name}]", defaults)
     for name, part in (("items", schema.items), ("additionalProperties", schema.additional_properties)):
         if isinstance(part, Schema):
-            yield from _schema_causes(part, f"{where}.{name}")
+            yield from _schema_causes(part, f"{where}.{name}", defaults)
 
 
 def _unsupported(value: Any, allowed: tuple[str, ...]) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import cached_property
 from typing import Any
 
 import msgspec
@@ -17,7 +18,7 @@ IDENTITY = ("apiVersion", "kind", "metadata")
 """Fields that a resource has whether or not its schema lists them."""
 
 
-class Schema(Struct, rename="camel", eq=False):
+class Schema(Struct, rename="camel", eq=False, dict=True):
     """The keywords of `openAPIV3Schema` that affect which objects are valid."""
 
     type: str = ""
@@ -54,6 +55,11 @@ class Schema(Struct, rename="camel", eq=False):
     list_keys: list[str] = field(default_factory=list, name="x-kubernetes-list-map-keys")
     rules: list[Any] = field(default_factory=list, name="x-kubernetes-validations")
 
+    @cached_property
+    def defaulted(self) -> dict[str, Schema]:
+        """The properties that have a default."""
+        return {name: child for name, child in self.properties.items() if child.default is not None}
+
     def child(self, name: str) -> Schema | None:
         """Return the schema of a field or map value, if there is one."""
         others = self.additional_properties
@@ -85,9 +91,7 @@ class Pruner:
 
     def _object(self, value: dict[str, Any], schema: Schema, path: Path) -> dict[str, Any]:
         defaults = {
-            name: self._default(child)
-            for name, child in schema.properties.items()
-            if child.default is not None and name not in value
+            name: self._default(child) for name, child in schema.defaulted.items() if name not in value
         }
         found = {}
         for name, item in (value | defaults).items():

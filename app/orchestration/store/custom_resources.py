@@ -11,7 +11,7 @@ from app.orchestration.commands import APPLY, CREATE, PATCH, UPDATE, ApiRequest
 from app.orchestration.custom import definition
 from app.orchestration.custom.definition import Cause
 from app.orchestration.custom.schema import Path, Pruner, Schema, format_path, walk
-from app.orchestration.custom.validation import problems, unchecked
+from app.orchestration.custom.validation import Validator
 from app.orchestration.fields import ManifestError, format_value
 from app.orchestration.manifests.strict import STRICT, WARN, WARNINGS_MAX
 from app.orchestration.objects.meta import KubeObject
@@ -91,9 +91,10 @@ def admit_custom_resource(
         return pruned, []
     unknown = [path for path in pruner.unknown if not _is_unchanged(path, document, current)]
     warnings = _unknown_fields(request, unknown)
-    found = [it for it in problems(pruned, schema) if not _is_unchanged(it.path, pruned, current)]
+    validator = Validator()
+    found = validator.problems(pruned, schema, lambda path: _is_unchanged(path, pruned, current))
     reject_invalid(request.kind, request.name, [(problem.field, problem.message) for problem in found])
-    return pruned, [*warnings, *_limitations(request, pruned, schema, current)]
+    return pruned, [*warnings, *_unchecked(validator), *_limitations(request, pruned, schema, current)]
 
 
 def _is_unchanged(path: Path, document: Any, current: Any) -> bool:
@@ -116,12 +117,14 @@ def _unknown_fields(request: ApiRequest, paths: list[Path]) -> list[str]:
     return warnings if request.field_validation == WARN else []
 
 
+def _unchecked(validator: Validator) -> Iterator[str]:
+    if skipped := list(islice(validator.unchecked, 4)):
+        yield f"not checked: {', '.join(skipped[:3])}{' and more' * (len(skipped) > 3)}"
+
+
 def _limitations(
     request: ApiRequest, document: Document, schema: Schema, current: Document | None
 ) -> Iterator[str]:
-    skipped = list(islice(unchecked(document, schema), 4))
-    if skipped:
-        yield f"not checked: {', '.join(skipped[:3])}{' and more' * (len(skipped) > 3)}"
     if current is not None and request.patch_type == patching.APPLY:
         lists = (path for path, _, rules in walk(document, schema) if rules.list_type in ("map", "set"))
         if (path := next(lists, None)) is not None:
