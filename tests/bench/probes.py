@@ -20,6 +20,7 @@ from pathlib import Path
 
 from app import ROOT
 from tests.bench import applying, frames, importing
+from tests.bench.measure import percentile
 from tests.bench.release import Cost, Probe
 from tests.bench.servers import idle_server
 from tests.nodes.rig import install
@@ -128,7 +129,8 @@ def viewers(checkout: Path) -> dict[str, Cost]:
         while (played_s := frames.virtual_s(server, busy) - virtual_s) < 200:
             time.sleep(0.5)
         live_ms = (frames.cpu_s(server) - cpu_s) / played_s * 1_000
-        p99_s = frames.measure(server, busy, VIEWERS).p99_s()
+        latencies_s = frames.measure(server, busy, VIEWERS).latencies_s
+    p99_s = percentile([frames.LATE_S if one is None else one for one in latencies_s], 0.99)
     return {
         "live run: one virtual second": Cost(live_ms, "ms CPU"),
         f"{VIEWERS} viewers: click to frame, p99": Cost(p99_s * 1_000, "ms", resolution=50),
@@ -140,12 +142,12 @@ WORKLOAD = "datacenter --commands {root}/app/scenarios/workloads/services.jsonl"
 TEST = "test -w broadcast --time-limit {size} --output {folder}/results --bin {python} -- {folder}/broadcast.py correct"
 PROBES: dict[str, Probe] = {
     "help": help_time,
-    "paxos": partial(command, "simulate classroom, 10 min", SIMULATE.format("classroom"), "1s", "10m"),
-    "raft": partial(command, "simulate raft, 10 min", SIMULATE.format("raft"), "1s", "10m"),
+    "paxos": partial(command, "simulate classroom, 5 min", SIMULATE.format("classroom"), "1s", "5m"),
+    "raft": partial(command, "simulate raft, 5 min", SIMULATE.format("raft"), "1s", "5m"),
     "workload": partial(
         command, "simulate datacenter with services, 5 min", SIMULATE.format(WORKLOAD), "1s", "5m"
     ),
-    "search": partial(command, "search 100 seeds", "search --workers 1 --seeds {size}", "1", "100"),
+    "search": partial(command, "search 60 seeds", "search --workers 1 --seeds {size}", "1", "60"),
     "check": partial(
         command,
         f"check {HISTORY_OPERATIONS:,} operations",

@@ -5,7 +5,8 @@ from __future__ import annotations
 import selectors
 import threading
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from typing import Protocol
 
 SLOW, SILENT = 3, 7
@@ -36,11 +37,22 @@ def watch(watchers: Sequence[Reader], stop: threading.Event, slow_s: float) -> N
         slow_at = time.perf_counter()
         while not stop.is_set():
             for key, _ in quick.select(0.05):
-                key.data.read()
+                with _until_disconnected(quick, key):
+                    key.data.read()
             if time.perf_counter() >= slow_at:
                 slow_at += slow_s
                 for key, _ in slow.select(0):
-                    key.data.read_slowly()
+                    with _until_disconnected(slow, key):
+                        key.data.read_slowly()
+
+
+@contextmanager
+def _until_disconnected(selector: selectors.BaseSelector, key: selectors.SelectorKey) -> Iterator[None]:
+    """Stop reading from a client that the server has dropped, and keep the others going."""
+    try:
+        yield
+    except ConnectionError:
+        selector.unregister(key.fd)
 
 
 def watch_all(watchers: Sequence[Reader], stop: threading.Event) -> None:

@@ -6,13 +6,14 @@ import ast
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
-from functools import cache
 
 import pytest
 
 from app import ROOT
 
 Definition = ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef
+RELEVANT = ast.Module | ast.Attribute | Definition
+Modules = Mapping[str, list[ast.AST]]
 Classes = Mapping[str, list[ast.ClassDef]]
 
 DESCRIBED = re.compile(
@@ -22,11 +23,16 @@ DESCRIBED = re.compile(
 CALLED = re.compile(r"\w\.([a-z_][a-z0-9_]*)\(")
 
 
-@cache
-def modules() -> dict[str, list[ast.AST]]:
-    """Return all syntax nodes of each module."""
+@pytest.fixture(scope="module")
+def modules() -> Modules:
+    """Return the definitions and attribute accesses of each module."""
     paths = sorted([*(ROOT / "app").rglob("*.py"), ROOT / "synod.py"])
-    return {path.relative_to(ROOT).as_posix(): list(ast.walk(ast.parse(path.read_text()))) for path in paths}
+    return {
+        path.relative_to(ROOT).as_posix(): [
+            node for node in ast.walk(ast.parse(path.read_text("utf-8"))) if isinstance(node, RELEVANT)
+        ]
+        for path in paths
+    }
 
 
 def members(node: Definition, classes: Classes, seen: tuple[ast.AST, ...] = ()) -> Iterator[str]:
@@ -59,26 +65,26 @@ def unknown_names(node: Definition, classes: Classes) -> list[str]:
     return [name for name in described if name.lstrip("_") not in known]
 
 
-def test_described_parameters_and_attributes_exist() -> None:
+def test_described_parameters_and_attributes_exist(modules: Modules) -> None:
     classes = defaultdict(list)
-    for node in (node for nodes in modules().values() for node in nodes if isinstance(node, ast.ClassDef)):
+    for node in (node for nodes in modules.values() for node in nodes if isinstance(node, ast.ClassDef)):
         classes[node.name].append(node)
     wrong = [
         f"{path}:{node.lineno} {node.name}: {', '.join(names)}"
-        for path, nodes in modules().items()
+        for path, nodes in modules.items()
         for node in nodes
         if isinstance(node, Definition) and (names := unknown_names(node, classes))
     ]
     assert not wrong, "docstrings describe names that do not exist:\n" + "\n".join(wrong)
 
 
-def test_methods_called_in_examples_exist() -> None:
-    nodes = [node for nodes in modules().values() for node in nodes]
+def test_methods_called_in_examples_exist(modules: Modules) -> None:
+    nodes = [node for nodes in modules.values() for node in nodes]
     known = {node.name for node in nodes if isinstance(node, Definition)}
     known |= {node.attr for node in nodes if isinstance(node, ast.Attribute)}
     wrong = [
         f"{path}: {name}()"
-        for path, nodes in modules().items()
+        for path, nodes in modules.items()
         for node in nodes
         if isinstance(node, ast.Module | Definition)
         for name in CALLED.findall(ast.get_docstring(node) or "")

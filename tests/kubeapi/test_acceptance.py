@@ -31,7 +31,10 @@ def server(tmp_path_factory):
 def python(tmp_path_factory):
     """Create an interpreter with the newer official client, which validates responses more strictly."""
     folder = tmp_path_factory.mktemp("client") / "venv"
-    for command in ([".ci/uv.sh", "venv", "--quiet", folder], [".ci/install.sh", folder, "requirements-client.txt"]):
+    for command in (
+        [".ci/uv.sh", "venv", "--quiet", folder],
+        [".ci/install.sh", folder, "requirements-client.txt"],
+    ):
         subprocess.run(command, cwd=ROOT, check=True, timeout=PATIENCE_S)
     return folder / "bin" / "python"
 
