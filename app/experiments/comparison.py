@@ -33,7 +33,11 @@ MEANS = (
 
 
 class Side(Struct):
-    """The simulation of one profile. submitted: the number of workload commands submitted so far."""
+    """The simulation of one profile.
+
+    Attributes:
+        submitted: The number of workload commands submitted so far.
+    """
 
     world: World
     balance: Balance

@@ -23,7 +23,11 @@ SLOTS_KEPT = 10_000
 
 
 class Timed(msgspec.Struct, frozen=True):
-    """A command and its submission time. where: its source location, for error messages."""
+    """A command and its submission time.
+
+    Attributes:
+        where: Its source location, for error messages.
+    """
 
     at_us: int
     command: Command

@@ -49,7 +49,11 @@ def object_of(table: str, fields: Fields) -> KubeObject:
 
 
 class StoredObject:
-    """One immutable version of an object. path: `namespace/name`, by which lists are sorted."""
+    """One immutable version of an object.
+
+    Attributes:
+        path: `namespace/name`, by which lists are sorted.
+    """
 
     __slots__ = ("_content", "_documents", "_lines", "fields", "key", "namespace", "path", "table", "version")
 

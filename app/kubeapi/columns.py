@@ -16,7 +16,12 @@ NONE, UNKNOWN, UNSET = "<none>", "<unknown>", "<unset>"
 
 
 class Column(NamedTuple):
-    """A table column. kind: its type, such as integer, string or date. priority: 1 shows it only with `-o wide`."""
+    """A table column.
+
+    Attributes:
+        kind: Its type, such as integer, string or date.
+        priority: 1 shows it only with `-o wide`.
+    """
 
     name: str
     cell: Callable[[Document], Any]

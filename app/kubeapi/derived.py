@@ -18,7 +18,11 @@ _WITH_DEFAULTS = ("ConfigMap", "ServiceAccount", Service.KIND, ENDPOINTS)
 
 
 class Update(NamedTuple):
-    """A new version of an object, or its deletion. content: computes a large object's content when it is first read."""
+    """A new version of an object, or its deletion.
+
+    Attributes:
+        content: Computes a large object's content when it is first read.
+    """
 
     table: str
     key: str
@@ -44,7 +48,11 @@ class DerivedObjects:
         self._mirrors: dict[str, list[str]] = {}
 
     def updates(self, table: str, key: str, fields: Fields | None, version: int) -> Iterator[Update]:
-        """Yield the updates that follow from one change in the store. version: the store's revision, if known."""
+        """Yield the updates that follow from one change in the store.
+
+        Args:
+            version: The store's revision, if known.
+        """
         if table in _WITH_DEFAULTS:
             (self._stored.discard if fields is None else self._stored.add)((table, key))
         yield from self._with_endpoints(table, key, fields, version)

@@ -34,7 +34,11 @@ _TYPE_NAME = re.compile(r"([A-Z][a-z]+(?=V\d))?(V\d+(?:alpha\d+|beta\d+)?)(.+)")
 
 
 def index(resources: Iterable[Resource], prefix: str) -> dict[str, Any]:
-    """Return the index of each group's schema URL. prefix: the path prefix of the request."""
+    """Return the index of each group's schema URL.
+
+    Args:
+        prefix: The path prefix of the request.
+    """
     paths = {}
     for group, version in dict.fromkeys((resource.group, resource.version) for resource in resources):
         path = f"apis/{group}/{version}" if group else f"api/{version}"

@@ -58,7 +58,11 @@ ALWAYS_EMPTY = {"CSIDriver": False, "CSIStorageCapacity": True, "VolumeAttachmen
 
 
 class Subresource(Struct, frozen=True):
-    """A subresource. group, version, kind: those of its request and response bodies."""
+    """A subresource.
+
+    Attributes:
+        group, version, kind: Those of its request and response bodies.
+    """
 
     name: str
     group: str

@@ -42,7 +42,13 @@ _FIELDS = {
 
 
 def parse_selectors(labels: str, fields: str, resource: str) -> Predicate:
-    """Parse a label selector and a field selector into one predicate. resource: its qualified name. Raises ApiError."""
+    """Parse a label selector and a field selector into one predicate.
+
+    Args:
+        resource: Its qualified name.
+
+    Raises ApiError.
+    """
     predicates = [*_label_predicates(labels), *_field_predicates(fields, resource)]
     return lambda document: all(predicate(document) for predicate in predicates)
 

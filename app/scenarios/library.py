@@ -49,7 +49,11 @@ class Profile(Struct, frozen=True):
 
 
 class Workload(Struct, frozen=True):
-    """Commands `{at_us, command}` in time order. where: the source location of each."""
+    """Commands `{at_us, command}` in time order.
+
+    Attributes:
+        where: The source location of each.
+    """
 
     name: str
     about: str

@@ -101,7 +101,11 @@ class ProgramInput(Event, frozen=True, tag="program-input"):
 
 
 class ProgramLogged(Event, frozen=True, tag="program-logged"):
-    """A node's program wrote to stderr. input: the `ProgramInput.number` that it received last. Both have one cause."""
+    """A node's program wrote to stderr.
+
+    Attributes:
+        input: The `ProgramInput.number` that it received last. Both have one cause.
+    """
 
     node: NodeId
     input: int

@@ -9,7 +9,11 @@ DRAIN, LOSE_ZONE = "drain", "lose-zone"
 
 
 class Move(Struct, frozen=True):
-    """A pod that is replaced on another node. preempted: it had to make room for a pod of higher priority."""
+    """A pod that is replaced on another node.
+
+    Attributes:
+        preempted: It had to make room for a pod of higher priority.
+    """
 
     pod: str
     workload: str
@@ -19,7 +23,11 @@ class Move(Struct, frozen=True):
 
 
 class Problem(Struct, frozen=True):
-    """A pod that does not end up running elsewhere. budgets: the PodDisruptionBudgets that block its eviction."""
+    """A pod that does not end up running elsewhere.
+
+    Attributes:
+        budgets: The PodDisruptionBudgets that block its eviction.
+    """
 
     pod: str
     workload: str
@@ -29,7 +37,11 @@ class Problem(Struct, frozen=True):
 
 
 class Outage(Struct, frozen=True):
-    """A workload that loses all its ready replicas. recovers: it has ready replicas again in the end."""
+    """A workload that loses all its ready replicas.
+
+    Attributes:
+        recovers: It has ready replicas again in the end.
+    """
 
     workload: str
     replicas: int

@@ -190,8 +190,10 @@ class Balance:
         return dict(ranked[:TYPICAL_SHAPES_MAX])
 
     def fragmentation_ppm(self, pods: Mapping[Shape, int]) -> dict[str, int]:
-        """Return the fragmentation by resource. pods: counts by shape. The value is NONE without pods or free
-        capacity.
+        """Return the fragmentation by resource. The value is NONE without pods or free capacity.
+
+        Args:
+            pods: Counts by shape.
         """
         number = sum(pods.values())
         nodes = [(node, [node.free(resource) for resource in SHARES]) for node in self._running().values()]
@@ -335,7 +337,11 @@ class Balance:
 
 
 def shape_of(spec: Any) -> Shape:
-    """Return a pod's total resource requests as the scheduler counts them. spec: in its logged form."""
+    """Return a pod's total resource requests as the scheduler counts them.
+
+    Args:
+        spec: In its logged form.
+    """
     return tuple(sorted(requests_of(msgspec.convert(spec, PodSpec)).items()))
 
 

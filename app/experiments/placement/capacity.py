@@ -32,7 +32,11 @@ class NodeCapacity(Struct):
     cards: list[int] | None = None
 
     def claim(self, key: str, shape: Shape, gpu_index: int) -> None:
-        """Add a pod's requests. gpu_index: the GPU that holds its fractional share."""
+        """Add a pod's requests.
+
+        Args:
+            gpu_index: The GPU that holds its fractional share.
+        """
         self.pods += 1
         self._add_requests(shape, 1)
         for resource, amount in shape:

@@ -41,7 +41,10 @@ def closest_pod(cluster_state: ClusterState, key: str) -> str:
 
 
 def explain(cluster_state: ClusterState, configuration: Any, key: str) -> Plain:
-    """Explain a pod's placement. configuration: the scenario's KubeSchedulerConfiguration document.
+    """Explain a pod's placement.
+
+    Args:
+        configuration: The scenario's KubeSchedulerConfiguration document.
 
     Raises KeyError if the cluster state has no such pod.
     """

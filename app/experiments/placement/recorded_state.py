@@ -34,7 +34,11 @@ def state_at(view: bytes, wires: Iterable[bytes]) -> ClusterState:
 
 
 class Cluster(Struct, frozen=True):
-    """The inputs of a scheduling decision. pods: all pods, by key."""
+    """The inputs of a scheduling decision.
+
+    Attributes:
+        pods: All pods, by key.
+    """
 
     snapshot: Snapshot
     nominator: Nominator

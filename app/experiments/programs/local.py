@@ -16,9 +16,11 @@ from app.world.world import World
 
 
 class LocalRun:
-    """One test. script: see `Driver`.
+    """One test.
 
-    commands, digest: with the scenario and the seed, what a `.synod` file needs.
+    Attributes:
+        script: See `Driver`.
+        commands, digest: With the scenario and the seed, what a `.synod` file needs.
     """
 
     def __init__(self, options: TestOptions, seed: int, script: Sequence[Timed] | None = None) -> None:

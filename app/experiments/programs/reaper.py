@@ -18,7 +18,11 @@ MARKER = "SYNOD_TEST_ID"
 
 
 class Reaper:
-    """The handle on the reaper process. marker: the value of `MARKER` for this process's programs."""
+    """The handle on the reaper process.
+
+    Attributes:
+        marker: The value of `MARKER` for this process's programs.
+    """
 
     def __init__(self) -> None:
         self.marker = os.urandom(8).hex()

@@ -27,7 +27,11 @@ SLOW_FAILURES = ("program-hung", "program-no-newline", "program-no-response", "p
 
 
 def trials_job(options: str, first: int, count: int, until_found: bool, keep: int) -> dict[str, Any]:
-    """Try seeds, like the job `trials`. `reached` has the seeds with an unknown verdict. options: JSON text."""
+    """Try seeds, like the job `trials`. `reached` has the seeds with an unknown verdict.
+
+    Args:
+        options: JSON text.
+    """
     decoded, started_s = msgspec.json.decode(options, type=TestOptions), time.perf_counter()
     total: dict[str, Any] = {
         "tried": 0,

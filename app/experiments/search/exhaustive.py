@@ -29,7 +29,12 @@ def reachable_states(instance: SmallInstance) -> Iterator[Any]:
 
 
 class Exploration(NamedTuple):
-    """The result of an exploration. states: the number reached. violations: those with two decided values."""
+    """The result of an exploration.
+
+    Attributes:
+        states: The number reached.
+        violations: Those with two decided values.
+    """
 
     instance: str
     states: int

@@ -88,7 +88,11 @@ def switches_of(protocol: str) -> tuple[PlantedBug, ...]:
 
 
 def try_seed(scenario: Scenario, seed: int, name: str, switch: str) -> tuple[Outcome, Finding | None]:
-    """Try one seed of a `plant_bug` scenario. name, switch: as requested, for the finding."""
+    """Try one seed of a `plant_bug` scenario.
+
+    Args:
+        name, switch: As requested, for the finding.
+    """
     outcome = trial(scenario, seed)
     verdict = outcome.violation
     if verdict is None:

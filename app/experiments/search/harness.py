@@ -87,7 +87,11 @@ class Harness:
 
     @classmethod
     def new(cls, scenario: Scenario, seed: int, history_checker: HistoryChecker | None = None) -> Harness:
-        """Create and start a simulation. history_checker: defaults to checking the client history incrementally."""
+        """Create and start a simulation.
+
+        Args:
+            history_checker: Defaults to checking the client history incrementally.
+        """
         history_checker = history_checker or LiveHistory()
         harness = cls(
             World(scenario, seed, terse=True), Checker(history_checker, check_progress=False), history_checker

@@ -72,7 +72,11 @@ def entries(
 
 
 def replay_wire_entries(scenario: str, seed: int, commands: list[Plain], until_us: int) -> Iterator[bytes]:
-    """Replay a run and yield its wire entries. scenario: as stored. commands: `{at_us, command}` in order.
+    """Replay a run and yield its wire entries.
+
+    Args:
+        scenario: As stored.
+        commands: `{at_us, command}` in order.
 
     The entries end early if the run cannot continue, since one version may reject a command that another accepted.
     """
@@ -170,7 +174,11 @@ def trials(
 
 
 def shrink_finding(scenario: str, finding: Plain) -> Plain:
-    """Shrink a finding. scenario: with the bug planted."""
+    """Shrink a finding.
+
+    Args:
+        scenario: With the bug planted.
+    """
     decoded = scenario_from(msgspec.json.decode(scenario))
     return to_plain(shrink(decoded, from_plain(finding)))
 

@@ -17,7 +17,11 @@ from app.i18n import translate
 
 
 class WorkerPool(Protocol):
-    """A pool of workers. size: the number of concurrent jobs."""
+    """A pool of workers.
+
+    Attributes:
+        size: The number of concurrent jobs.
+    """
 
     size: int
 

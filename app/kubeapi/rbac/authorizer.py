@@ -96,7 +96,11 @@ def impersonated(name: str, groups: Sequence[str]) -> User:
 
 
 class Authorizer:
-    """The permissions of one user. caveats: why a denial may be wrong, for the response."""
+    """The permissions of one user.
+
+    Attributes:
+        caveats: Why a denial may be wrong, for the response.
+    """
 
     def __init__(self, cache: ObjectCache, user: User) -> None:
         self._cache, self.user = cache, user

@@ -28,7 +28,11 @@ def with_generated_selector(job: Document) -> Document:
 
 
 def with_stored_labels(job: Document, current: Document, stored: dict[str, str]) -> Document:
-    """Undo `with_generated_selector` in the template of an updated Job. stored: the template's own labels."""
+    """Undo `with_generated_selector` in the template of an updated Job.
+
+    Args:
+        stored: The template's own labels.
+    """
     labels, shown = _template_labels(job), _template_labels(current)
     unchanged = [name for name in JOB_LABELS if labels.get(name) == shown[name]]
     if not unchanged:

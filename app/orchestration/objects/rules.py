@@ -74,7 +74,11 @@ def unsupported(names: str) -> dict[str, Rule]:
 
 
 class Declaration(NamedTuple):
-    """A modelled field. type: without its rule, and without None if it is optional."""
+    """A modelled field.
+
+    Attributes:
+        type: Without its rule, and without None if it is optional.
+    """
 
     attribute: str
     type: Any
@@ -110,7 +114,11 @@ def rules_of(struct: Any, overrides: Mapping[str, Rule]) -> dict[str, Rule]:
 
 
 def with_defaults(rules: Mapping[str, Rule], value: Any, owner: Any = None) -> Any:
-    """Return unmodelled fields with their defaults filled in. owner: the struct that they belong to."""
+    """Return unmodelled fields with their defaults filled in.
+
+    Args:
+        owner: The struct that they belong to.
+    """
     if isinstance(value, list):
         return [with_defaults(rules, item) for item in value]
     if not isinstance(value, dict):

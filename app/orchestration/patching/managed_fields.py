@@ -12,7 +12,11 @@ _MERGED_UPDATES = "ancient-changes"
 
 
 class Manager(NamedTuple):
-    """The identity of a managedFields entry. operation: Apply or Update."""
+    """The identity of a managedFields entry.
+
+    Attributes:
+        operation: Apply or Update.
+    """
 
     name: str
     operation: str

@@ -59,7 +59,11 @@ _PORTS_TO_START_AT = 200
 
 
 def admit_service(store: Tables, old: KubeObject | None, new: Service, validate: bool) -> Service:
-    """Return a new or changed Service as it is stored. Raises ApiError. validate: false for a request of an older run."""
+    """Return a new or changed Service as it is stored. Raises ApiError.
+
+    Args:
+        validate: False for a request of an older run.
+    """
     if type(old) is not Service:
         if stored_or_default(store, new.KIND, new.key) is not None:
             return new  # The store reports that it exists.

@@ -41,7 +41,11 @@ def attempt_scenario(challenge: Challenge, version: str) -> Scenario:
 def attempt_of(
     scenario: Scenario, seed: int, commands: Sequence[Plain], version: str, current_version: str
 ) -> Attempt | None:
-    """Return the attempt that a run is, or None. version: the simulation version that the run was recorded with."""
+    """Return the attempt that a run is, or None.
+
+    Args:
+        version: The simulation version that the run was recorded with.
+    """
     label = LABEL_PATTERN.fullmatch(scenario.about)
     if label is None or label[1] not in builtin_challenges():
         found = challenge_of(scenario, seed, commands)
