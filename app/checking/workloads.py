@@ -40,7 +40,11 @@ PROOF_MAX = 12
 
 
 class Findings(Struct, frozen=True):
-    """The result of checking a history. reason: why it is inconclusive, or ""."""
+    """The result of checking a history.
+
+    Attributes:
+        reason: Why it is inconclusive, or "".
+    """
 
     anomalies: tuple[Anomaly, ...] = ()
     reason: str = ""

@@ -17,7 +17,11 @@ LEVEL = 3
 
 
 class Packed(msgspec.Struct, array_like=True, gc=False):
-    """The columns of a chunk. causes: 0 for none, otherwise how many entries back (an entry never causes itself)."""
+    """The columns of a chunk.
+
+    Attributes:
+        causes: 0 for none, otherwise how many entries back (an entry never causes itself).
+    """
 
     first_seq: int
     first_us: int

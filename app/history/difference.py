@@ -60,7 +60,11 @@ def common_prefix(
 
 
 def summarize_side(entries: Iterable[Entry], from_seq: int, until_us: int) -> Side:
-    """Summarise a run from `from_seq` until `until_us`. entries: the log from entry 0."""
+    """Summarise a run from `from_seq` until `until_us`.
+
+    Args:
+        entries: The log from entry 0.
+    """
     properties = Properties()
     summary = Side(None, [], {}, {}, {}, [(0, "")], 0, 0)
     for entry in entries:

@@ -29,7 +29,11 @@ class Segment(Struct, frozen=True):
     last_seq: int
 
     def condition(self, table: Any, seq: Any) -> Any:
-        """Return the condition for a table's rows in this segment. seq: the table's sequence number column."""
+        """Return the condition for a table's rows in this segment.
+
+        Args:
+            seq: The table's sequence number column.
+        """
         same_run = table.run == self.run
         return same_run if self.last_seq == MAX_SEQ else same_run & (seq <= self.last_seq)
 
@@ -140,7 +144,11 @@ class UnusedRange(Struct, frozen=True):
 
 
 def unused_ranges(connection: Connection, owner: str, ignoring: str = "") -> list[UnusedRange]:
-    """Return the ranges stored under `owner` that neither it nor a branch uses. ignoring: a run that does not count."""
+    """Return the ranges stored under `owner` that neither it nor a branch uses.
+
+    Args:
+        ignoring: A run that does not count.
+    """
     columns = select(Run.run, Run.parent, Run.forked_at_seq, Run.first_seq, Run.state)
     level = [(row, MAX_SEQ) for row in connection.execute(columns.where(Run.run == owner))]
     used: list[tuple[int, int]] = []

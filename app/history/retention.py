@@ -28,9 +28,11 @@ RESERVE_PERCENT = 5
 
 
 class _Candidate(NamedTuple):
-    """A run that may lose data. idle_entries: how many entries follow its last command.
+    """A run that may lose data.
 
-    kept: it has a name or belongs to a student of the current class, so it is trimmed last and never deleted.
+    Attributes:
+        idle_entries: How many entries follow its last command.
+        kept: It has a name or belongs to a student of the current class, so it is trimmed last and never deleted.
     """
 
     run: str

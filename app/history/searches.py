@@ -44,7 +44,11 @@ class StoredSearch(msgspec.Struct, frozen=True):
 
 
 class StoredFinding(msgspec.Struct, frozen=True):
-    """A row of the `finding` table; see `models.Finding`. shrunk: None if it has not been shrunk."""
+    """A row of the `finding` table; see `models.Finding`.
+
+    Attributes:
+        shrunk: None if it has not been shrunk.
+    """
 
     finding: str
     search: str
@@ -122,7 +126,11 @@ class Searches:
     def save(
         self, search: str, state: str, error: str = "", first_incomplete: str = "null", **counters: int
     ) -> None:
-        """Save a search's progress. counters: any of `COUNTERS`."""
+        """Save a search's progress.
+
+        Args:
+            counters: Any of `COUNTERS`.
+        """
         assert set(counters) <= set(COUNTERS), f"{sorted(counters)} are not all counters of a search"
         with self._engine.begin() as connection:
             query = update(Search).where(Search.search == search)

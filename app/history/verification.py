@@ -22,7 +22,11 @@ class Difference(msgspec.Struct, frozen=True):
 
 
 class Verification(msgspec.Struct, frozen=True):
-    """The result of a comparison. elsewhere: the run was recorded by another simulation version."""
+    """The result of a comparison.
+
+    Attributes:
+        elsewhere: The run was recorded by another simulation version.
+    """
 
     identical: bool
     entries: int

@@ -11,7 +11,11 @@ MAX_BACKOFF_S = 2.0
 
 
 class Outage:
-    """Exponential backoff. problem: the error message, or "" if there is no outage."""
+    """Exponential backoff.
+
+    Attributes:
+        problem: The error message, or "" if there is no outage.
+    """
 
     def __init__(self, run: str) -> None:
         self.problem = ""

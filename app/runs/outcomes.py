@@ -33,7 +33,11 @@ class Outcome(Struct, frozen=True):
 
 
 class Result(Struct, frozen=True):
-    """The API server's response to one write. number: of the object in its manifest, or 0."""
+    """The API server's response to one write.
+
+    Attributes:
+        number: Of the object in its manifest, or 0.
+    """
 
     status: str
     number: int = 0
@@ -84,7 +88,11 @@ class WriteLog:
             self._unattributed_seq = seq
 
     def results(self, seqs: Sequence[int]) -> dict[int, list[Result]]:
-        """Group the results by command. seqs: of all commands, ascending; the parts of `together` count as one."""
+        """Group the results by command.
+
+        Args:
+            seqs: Of all commands, ascending; the parts of `together` count as one.
+        """
         found: dict[int, list[Result]] = {}
         for seq, result in self._results:
             if index := bisect_right(seqs, seq):
@@ -96,7 +104,11 @@ class WriteLog:
         return self._api_started_seq > seq
 
     def outcomes(self, commands: Sequence[StoredCommand], first_seq: int = 0) -> dict[int, Outcome]:
-        """Return the known outcomes of the writes by command number. first_seq: where the log begins."""
+        """Return the known outcomes of the writes by command number.
+
+        Args:
+            first_seq: Where the log begins.
+        """
         results = self.results([item.seq for item in commands])
         found = {
             item.n: self._outcome(item, results.get(item.seq, []))

@@ -23,7 +23,11 @@ MESSAGE_TAGS = frozenset(
 
 
 class Step:
-    """A step, active from `begin` to `end`. found: its condition has been met."""
+    """A step, active from `begin` to `end`.
+
+    Attributes:
+        found: Its condition has been met.
+    """
 
     def __init__(self) -> None:
         self.found = False

@@ -14,7 +14,11 @@ from app.vocabulary.base import Command, Refused
 
 
 class Accepted(Struct, frozen=True):
-    """A run accepted a command as entry `seq` at `at_us`. status: at that moment; see `CommandResult`."""
+    """A run accepted a command as entry `seq` at `at_us`.
+
+    Attributes:
+        status: At that moment; see `CommandResult`.
+    """
 
     seq: int
     at_us: int
@@ -30,7 +34,11 @@ class Accepted(Struct, frozen=True):
 def submit(
     live: LiveRun, id: str, command: Command, check_target: bool
 ) -> Accepted | Refused | UnrecordedCommand:
-    """Submit a command. Called in the loop. check_target: see `World.take`."""
+    """Submit a command. Called in the loop.
+
+    Args:
+        check_target: See `World.take`.
+    """
     response, label = live.submit(id, command, check_target), stored_run_label(live.stored)
     if isinstance(response, UnrecordedCommand):
         return response

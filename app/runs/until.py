@@ -29,9 +29,12 @@ class UntilError(SynodError):
 
 
 class Until:
-    """A stop condition. at_us: a time, or None. matches_entry, matches_verdict: predicates that end the wait.
+    """A stop condition.
 
-    leader: the machine that must become leader, or "".
+    Attributes:
+        at_us: A time, or None.
+        matches_entry, matches_verdict: Predicates that end the wait.
+        leader: The machine that must become leader, or "".
     """
 
     def __init__(

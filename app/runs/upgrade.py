@@ -70,7 +70,11 @@ class UpgradeJournal:
 
 
 def open_journal(stored: StoredRun, archive: Archive, core_version: str, check: bool) -> Journal:
-    """Return the journal with which a run starts. check: it must reproduce its log, even if the version is the same."""
+    """Return the journal with which a run starts.
+
+    Args:
+        check: It must reproduce its log, even if the version is the same.
+    """
     if stored.core_version == core_version and not check:
         return archive.open_journal(stored.run)
     return UpgradeJournal(stored, archive, core_version)

@@ -72,7 +72,11 @@ def _best(attempts: Sequence[StoredAttempt]) -> BestAttempt:
 
 
 def results_csv(results: Sequence[StudentResults], lesson_folder: str) -> str:
-    """Format results with one row per student. lesson_folder: the directory of custom lessons, or ""."""
+    """Format results with one row per student.
+
+    Args:
+        lesson_folder: The directory of custom lessons, or "".
+    """
     started = sorted({lesson for student in results for lesson in student.lessons})
     lessons = list(dict.fromkeys([*known_lessons(lesson_folder)[0], *started]))
     columns = ["number", "name", "joined_at", "lessons_finished", "challenges_won"]

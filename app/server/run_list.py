@@ -12,7 +12,11 @@ SHARED_RUNS_MAX = 100
 
 
 def visible_runs(synod: Synod, student: str, owner: str | None) -> dict[str, Any]:
-    """Return `{runs, default}`. student: the caller, or "". owner: list only this student's sandboxes.
+    """Return `{runs, default}`.
+
+    Args:
+        student: The caller, or "".
+        owner: List only this student's sandboxes.
 
     In a class, sandboxes are listed only for their owner or on request, so they never displace the lecturer's runs.
     """

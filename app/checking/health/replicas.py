@@ -84,7 +84,11 @@ class Replicas:
         return sum(1 << self._nodes.index(node) for node in nodes)
 
     def topology(self, leader: NodeId) -> Topology:
-        """Return the input of the quorum arithmetic. leader: a member that can commit, or ""."""
+        """Return the input of the quorum arithmetic.
+
+        Args:
+            leader: A member that can commit, or "".
+        """
         links = self.links
 
         def reliable(one: NodeId, other: NodeId) -> bool:

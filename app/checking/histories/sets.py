@@ -75,7 +75,11 @@ def _losses(
     initial: dict[Any, Any],
     first_read: dict[Any, Operation],
 ) -> Iterator[Anomaly]:
-    """Yield the elements that a final read lacks. first_read: the read that first returned each element."""
+    """Yield the elements that a final read lacks.
+
+    Args:
+        first_read: The read that first returned each element.
+    """
     elements = {hashable(element) for element in read.result}
     for element, original in initial.items():
         if element not in elements:

@@ -56,7 +56,12 @@ class Ask(msgspec.Struct):
 
 
 class SetRules(msgspec.Struct):
-    """Change session settings. paused: nobody may vote or act. parts: participants may control machines."""
+    """Change session settings.
+
+    Attributes:
+        paused: Nobody may vote or act.
+        parts: Participants may control machines.
+    """
 
     paused: bool | None = None
     parts: bool | None = None

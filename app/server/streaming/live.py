@@ -36,7 +36,11 @@ class Ack(msgspec.Struct):
 
 
 class SubmitCommand(msgspec.Struct):
-    """Submit a command. id: its idempotency key."""
+    """Submit a command.
+
+    Attributes:
+        id: Its idempotency key.
+    """
 
     run: str
     id: str
