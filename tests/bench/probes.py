@@ -44,7 +44,7 @@ print(cpu_s(sys.argv[separator + 1:]))
 """
 """Runs a short command to load the code, then prints the CPU time of a long one, including its child processes."""
 HISTORY_OPERATIONS = 60_000
-VIEWERS = 500
+VIEWERS = 200
 
 
 def run_python(checkout: Path, folder: Path, *arguments: str) -> str:

@@ -56,12 +56,7 @@ class Ask(msgspec.Struct):
 
 
 class SetRules(msgspec.Struct):
-    """Change session settings.
-
-    Attributes:
-        paused: Nobody may vote or act.
-        parts: Participants may control machines.
-    """
+    """Change session settings. paused: nobody may vote or act. parts: participants may control machines."""
 
     paused: bool | None = None
     parts: bool | None = None

@@ -36,11 +36,7 @@ class Ack(msgspec.Struct):
 
 
 class SubmitCommand(msgspec.Struct):
-    """Submit a command.
-
-    Attributes:
-        id: Its idempotency key.
-    """
+    """Submit a command. id: its idempotency key."""
 
     run: str
     id: str
