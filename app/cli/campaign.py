@@ -93,6 +93,8 @@ def _report(campaign: Any, state: str, record: dict[str, Any]) -> dict[str, Any]
     return {
         "seeds": tally.seeds_done,
         "violations": tally.violations,
+        "incomplete": record["incomplete"],
+        "first_incomplete": record["first_incomplete"],
         "findings": record["findings"],
         "seeds_per_s": tally.seeds_per_s,
         "virtual_h": tally.virtual_h,

@@ -93,6 +93,7 @@ def _print_bugs(as_json: bool) -> None:
 
 def _try_seed(scenario: Any, name: str, bug: str, seed: int, shrinking: bool) -> dict[str, Any]:
     """Simulate one seed in this process, and return a report with its full fault schedule."""
+    from app.experiments.search.campaign import IncompleteSeed, incomplete_summary
     from app.experiments.search.finding import try_seed
     from app.experiments.search.shrink import shrink
 
@@ -106,9 +107,11 @@ def _try_seed(scenario: Any, name: str, bug: str, seed: int, shrinking: bool) ->
             finding = shrink(scenario, finding)
         shrunk = len(finding.steps) if shrinking else None
         findings = [{**_finding_json(finding), "steps": steps, "shrunk": shrunk}]
+    incomplete = IncompleteSeed(seed, outcome.unknown[0]) if outcome.unknown and not findings else None
     return {
         "seeds": 1,
         "violations": len(findings),
+        **incomplete_summary(0, incomplete),
         "findings": findings,
         "seeds_per_s": rate,
         "entries": outcome.entries,
@@ -158,6 +161,9 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
     click.echo(
         translate("cli-search-summary", tried=tried, violations=violations, rate=f"{report['seeds_per_s']:,}")
     )
+    if first := report.get("first_incomplete"):
+        details = {"seed": str(first["seed"]), "message": first["message"]}
+        click.echo(translate("ui-search-incomplete", count=report["incomplete"], **details))
     # Coverage counts pairs of a target's state and a fault, such as "candidate kill-node".
     if coverage := report.get("reached"):
         rarest = ", ".join(f"{pair} ({count})" for pair, count in coverage["seldom"].items())

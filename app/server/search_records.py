@@ -7,12 +7,11 @@ from typing import Any
 
 import msgspec
 
-from app.experiments.search.campaign import FINDINGS_MAX, Campaign, IncompleteSeed, Tally
+from app.experiments.search.campaign import FINDINGS_MAX, Campaign, IncompleteSeed, Tally, incomplete_summary
 from app.experiments.search.finding import describe_steps, from_plain, plain_steps
 from app.experiments.search.finding import to_plain as finding_to_plain
 from app.experiments.workers.pool import WorkerPool
 from app.history.searches import Searches, StoredFinding, StoredSearch
-from app.i18n import translate_code
 from app.scenarios import Scenario, scenario_from
 from app.server.scenario_text import text_of
 
@@ -96,17 +95,6 @@ def save_progress(
 def _first_incomplete(stored: StoredSearch) -> IncompleteSeed | None:
     found: IncompleteSeed | None = msgspec.json.decode(stored.first_incomplete, type=IncompleteSeed | None)
     return found
-
-
-def incomplete_summary(count: int, first: IncompleteSeed | None) -> Plain:
-    """Format the seeds that were not checked completely: their number, and what was skipped in the first."""
-    if first is None:
-        return {"incomplete": count, "first_incomplete": None}
-    verdict = first.verdict
-    message = translate_code("verdict", verdict.code, verdict.fields)
-    details = {"seed": first.seed, "check": verdict.check, "code": verdict.code, "message": message}
-    # A seed beyond `next_seed` is stored immediately but not yet counted.
-    return {"incomplete": max(count, 1), "first_incomplete": details}
 
 
 def finding_summary(stored: StoredFinding) -> Plain:

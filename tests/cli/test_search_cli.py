@@ -119,15 +119,32 @@ def test_invalid_input_prints_one_line(cli: Any, arguments: list[str], message: 
     assert len(result.stderr.strip().splitlines()) == 1
 
 
+@pytest.mark.slow
+def test_incomplete_check_is_reported_instead_of_a_violation(cli: Any) -> None:  # noqa: F811
+    result = cli("search", "--scenario", "datacenter", "--seed", "1592")
+    assert result.exit_code == 0
+    assert "0 violations" in result.output
+    assert "1 seed was not checked completely. Seed 1592: k0, " in result.output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "search", ["datacenter:raft --seed 659", "datacenter --bug campaigns-without-asking --seed 1897"]
+)
+def test_highly_concurrent_seed_is_linearizable(cli: Any, search: str) -> None:  # noqa: F811
+    report = json.loads(cli("search", "--scenario", *search.split(), "--json").stdout)
+    assert (report["violations"], report["incomplete"]) == (0, 0)
+
+
 def test_search_all_rejects_an_unknown_bug(cli: Any) -> None:  # noqa: F811
     result = cli("search-all", "--switch", "nonsense", "--dry-run")
     assert (result.exit_code, "nonsense" in result.stderr) == (2, True)
 
 
 def start(
-    database: Path, *arguments: str, program: tuple[str, ...] = ("-m", "flask")
+    database: Path, *arguments: str, program: tuple[str, ...] = ("-m", "synod")
 ) -> subprocess.Popen[str]:
-    """Start a `flask` command in a subprocess."""
+    """Start a command in a subprocess."""
     return subprocess.Popen(
         [sys.executable, *program, *arguments],
         cwd=ROOT,
@@ -168,7 +185,7 @@ def test_ctrl_c_saves_progress_for_resume(tmp_path: Path) -> None:
 
 
 INTERRUPTED = """
-import importlib, os, signal, sys
+import importlib, os, runpy, signal, sys
 signal.signal(signal.SIGINT, signal.default_int_handler)  # background jobs of a shell inherit SIG_IGN
 place = importlib.import_module(sys.argv[1])
 *holders, name = sys.argv[2].split(".")
@@ -180,9 +197,8 @@ def interrupted(*args, **kwargs):
     os.kill(os.getpid(), signal.SIGINT)
     return original(*args, **kwargs)
 setattr(place, name, interrupted)
-sys.argv[:3] = ["flask"]
-from flask.cli import main
-main()
+program, sys.argv[:3] = "flask" if sys.argv[2] == "create_app" else "synod", [""]
+runpy.run_module(program, run_name="__main__")
 """
 
 

@@ -11,7 +11,7 @@ from app.checking.linearizability.recorder import OperationRecorder
 from app.checking.linearizability.store import check_store
 from app.checking.verdict import VALID, Verdict
 
-BUDGET = 200_000
+BUDGET = 1_000_000
 
 
 class BatchHistory:

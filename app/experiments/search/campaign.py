@@ -20,6 +20,7 @@ from app.checking.verdict import Verdict
 from app.experiments.search.finding import Finding, from_plain
 from app.experiments.workers.client import WorkerError
 from app.experiments.workers.pool import WorkerPool
+from app.i18n import translate_code
 from app.vocabulary.ids import SECOND
 from app.world.scenario import Scenario, to_plain
 
@@ -36,6 +37,17 @@ class IncompleteSeed(Struct, frozen=True):
 
     seed: int
     verdict: Verdict
+
+
+def incomplete_summary(count: int, first: IncompleteSeed | None) -> dict[str, Any]:
+    """Format the seeds that were not checked completely: their number, and what was skipped in the first."""
+    if first is None:
+        return {"incomplete": count, "first_incomplete": None}
+    verdict = first.verdict
+    message = translate_code("verdict", verdict.code, verdict.fields)
+    details = {"seed": first.seed, "check": verdict.check, "code": verdict.code, "message": message}
+    # A seed beyond `next_seed` is stored immediately but not yet counted.
+    return {"incomplete": max(count, 1), "first_incomplete": details}
 
 
 class Tally(Struct):
