@@ -8,7 +8,6 @@ from __future__ import annotations
 import json
 import os
 import shutil
-import socket
 import subprocess
 import tempfile
 from collections.abc import Iterator
@@ -18,9 +17,9 @@ from uuid import uuid4
 
 import psycopg
 import pytest
+from filelock import FileLock
 
 from tests.support.ports import reserve_port
-from filelock import FileLock
 
 INSTALL_HINT = (
     "PostgreSQL is not installed: apt install postgresql (make test installs it if it has permission)"
@@ -116,17 +115,13 @@ def release(bin_dir: Path, state_file: Path) -> None:
 
 
 @pytest.fixture(scope="session")
-def postgres_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+def postgres_server(common_directory: Path) -> Iterator[Server]:
     bin_dir = binaries()
     if bin_dir is None:
         if os.environ.get("CI"):
             pytest.fail(INSTALL_HINT)
         pytest.skip(INSTALL_HINT)
-    # Under xdist each worker has its own base directory, and their parent is shared.
-    single_process = "PYTEST_XDIST_WORKER" not in os.environ
-    base = tmp_path_factory.getbasetemp()
-    common = base if single_process else base.parent
-    state_file, lock = common / "postgres.json", FileLock(common / "postgres.lock")
+    state_file, lock = common_directory / "postgres.json", FileLock(common_directory / "postgres.lock")
     with lock:
         server = acquire(bin_dir, state_file)
     yield server

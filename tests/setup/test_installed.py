@@ -1,4 +1,4 @@
-"""Synod works without a checkout when installed from a wheel, an sdist or a git URL."""
+"""Synod works without a checkout when installed from a wheel, which is built from the sdist, or from a git URL."""
 
 import json
 import os
@@ -10,6 +10,7 @@ import urllib.request
 from pathlib import Path
 
 import pytest
+from filelock import FileLock
 
 from app.release import release
 from app.runs.engine import core_version
@@ -18,6 +19,8 @@ from tests.patience import PATIENCE_S, eventually
 
 ROOT = Path(__file__).parents[2]
 UV = ROOT / ".ci" / "uv.sh"
+
+pytestmark = pytest.mark.slow
 
 
 def run(*command, **options):
@@ -32,32 +35,40 @@ def run(*command, **options):
     return done.stdout
 
 
-@pytest.fixture(scope="module")
-def built(tmp_path_factory):
-    """Build an sdist from the checkout and a wheel from that sdist. Return their directory."""
-    folder = tmp_path_factory.mktemp("built")
-    run(UV, "build", "--quiet", "--out-dir", folder)
-    return folder
-
-
-@pytest.fixture(scope="module", params=["wheel", "sdist", "git"])
-def installed(request, tmp_path_factory):
-    """Install Synod into an empty virtual environment and return its `bin` directory."""
-    if request.param == "git":
+def install(folder, source):
+    if source == "git":
         # Older pip releases require a host in the URL.
-        source = f"synod @ git+file://localhost{ROOT}"
+        requirement = f"synod @ git+file://localhost{ROOT}"
     else:
-        (source,) = request.getfixturevalue("built").glob(
-            {"wheel": "*.whl", "sdist": "*.tar.gz"}[request.param]
-        )
-    folder = tmp_path_factory.mktemp("installed")
+        # This builds the sdist, and the wheel from the sdist, as installing the sdist would.
+        run(UV, "build", "--quiet", "--out-dir", folder)
+        (requirement,) = folder.glob("*.whl")
     # Pin the locked versions, so that a new release of a dependency cannot fail this test.
     pins = folder / "pins.txt"
     pins.write_text("\n".join(re.findall(r"^[\w.-]+==[^\\]+", (ROOT / "requirements.txt").read_text(), re.M)))
     run(UV, "venv", "--quiet", folder / "venv")
-    python = folder / "venv/bin/python"
-    run(UV, "pip", "install", "--quiet", "--python", python, "--constraints", pins, source)
-    return python.parent
+    run(
+        UV,
+        "pip",
+        "install",
+        "--quiet",
+        "--python",
+        folder / "venv/bin/python",
+        "--constraints",
+        pins,
+        requirement,
+    )
+
+
+@pytest.fixture(params=["wheel", "git"])
+def installed(request, common_directory):
+    """Install Synod into an empty virtual environment, once for all workers, and return its `bin` directory."""
+    folder = common_directory / f"installed-{request.param}"
+    with FileLock(folder.with_suffix(".lock")):
+        if not folder.exists():
+            folder.mkdir()
+            install(folder, request.param)
+    return folder / "venv/bin"
 
 
 @pytest.fixture
