@@ -6,9 +6,13 @@ PATIENCE_S = 300
 
 
 def eventually(check, what):
-    """Poll `check` until it returns a truthy value, and return that value."""
-    until_s = monotonic() + PATIENCE_S
+    """Poll `check` until it returns a truthy value, and return that value.
+
+    The interval grows with the wait, so that polling does not take the CPU from the work that it waits for.
+    """
+    started_s = monotonic()
     while not (found := check()):
-        assert monotonic() < until_s, f"after {PATIENCE_S} s, timed out waiting for: {what}"
-        sleep(0.02)
+        waited_s = monotonic() - started_s
+        assert waited_s < PATIENCE_S, f"after {PATIENCE_S} s, timed out waiting for: {what}"
+        sleep(min(0.01 + waited_s / 8, 0.25))
     return found
