@@ -2,7 +2,8 @@
 # Install the system packages for the browser and database tests, or list them if apt cannot be used.
 set -euo pipefail
 missing=()
-command -v chromium >/dev/null || missing+=(chromium)
+# The tests prefer the headless shell, and also accept the full browser.
+command -v chromium-headless-shell >/dev/null || command -v chromium >/dev/null || missing+=(chromium-headless-shell)
 ls /usr/share/fonts/truetype/dejavu/DejaVuSans.ttf >/dev/null 2>&1 || missing+=(fonts-dejavu-core)
 ls /usr/lib/*/libatomic.so.1 >/dev/null 2>&1 || missing+=(libatomic1)
 ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || command -v initdb >/dev/null || missing+=(postgresql)

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import io
 import json
-import shutil
 import sys
 import tempfile
 import uuid
@@ -20,7 +19,7 @@ from PIL import Image
 from playwright.sync_api import Browser, Page, ViewportSize, expect, sync_playwright
 
 from app.consensus.multipaxos.broken import forgets_promise
-from tests.browser.conftest import FLAGS, INSTALL_HINT
+from tests.browser.conftest import FLAGS, INSTALL_HINT, find_chromium
 from tests.browser.messages import text
 from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import PATIENCE_S, eventually
@@ -185,7 +184,7 @@ def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
 
 
 def main() -> int:
-    chromium = shutil.which("chromium")
+    chromium = find_chromium()
     if chromium is None:
         print(INSTALL_HINT, file=sys.stderr)
         return 2

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-import shutil
 import tempfile
 import time
 from pathlib import Path
@@ -14,7 +13,7 @@ from playwright.sync_api import Browser, Page, sync_playwright
 
 from app.cli.client import Server
 from tests.bench.measure import Row, percentile
-from tests.browser.conftest import FLAGS
+from tests.browser.conftest import FLAGS, find_chromium
 from tests.browser.messages import text
 from tests.browser.rig import ServerProcess
 
@@ -106,7 +105,7 @@ def memory_use(browser: Browser, server: ServerProcess) -> list[Row]:
 def run() -> list[Row]:
     """Measure the main thread's CPU time per frame, which does not depend on other load."""
     data = Path(__file__).parents[3] / "shared" / "data"
-    chromium = shutil.which("chromium")
+    chromium = find_chromium()
     if chromium is None:
         return []
     rows: list[Row] = []

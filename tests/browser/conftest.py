@@ -25,7 +25,7 @@ from tests.browser.rig import ServerProcess
 from tests.patience import PATIENCE_S
 
 ARTEFACTS = Path(__file__).parent / "artefacts"
-INSTALL_HINT = "Chromium is not installed: apt install chromium (make test installs it if it has permission)"
+INSTALL_HINT = "Chromium is not installed: apt install chromium-headless-shell (make test installs it if it has permission)"
 # Disable background networking, the GPU and first-run dialogs.
 FLAGS = (
     "--no-sandbox --disable-gpu --disable-quic --no-first-run "
@@ -36,6 +36,22 @@ RETURNING_VISITOR = (
     " localStorage.setItem('synod-tour', 'seen'); localStorage['synod-layout'] ??= 'panels'; }"
 )
 """A script for a visitor who has seen the tour and prefers all panels. `?view=overview` opens the default view."""
+FEWER_FRAMES = """{
+    let waiting = new Map(), last = 0;
+    const nextFrame = requestAnimationFrame.bind(window);
+    const run = (ms) => {
+        const due = waiting;
+        waiting = new Map();
+        for (const callback of due.values()) try { callback(ms); } catch (error) { reportError(error); }
+    };
+    window.requestAnimationFrame = (callback) => {
+        if (waiting.size === 0) setTimeout(() => nextFrame(run), 35);
+        waiting.set(++last, callback);
+        return last;
+    };
+    window.cancelAnimationFrame = (id) => waiting.has(id) && waiting.set(id, () => {});
+}"""
+"""A script that limits pages to about 20 frames per second. Without a GPU, drawing is most of a test's CPU time."""
 LEADERLESS = ("single-decree",)
 expect.set_options(timeout=1_000 * PATIENCE_S)
 
@@ -43,9 +59,14 @@ Shot = Callable[[Page, str], Path]
 NewRun = Callable[..., str]
 
 
+def find_chromium() -> str | None:
+    """Prefer the headless shell. The full browser also draws its own window, which doubles the cost of a page."""
+    return shutil.which("chromium-headless-shell") or shutil.which("chromium")
+
+
 @pytest.fixture(scope="session")
 def browser_type_launch_args(browser_type_launch_args: dict[str, Any]) -> dict[str, Any]:
-    chromium = shutil.which("chromium")
+    chromium = find_chromium()
     if chromium is None:
         if os.environ.get("CI"):
             pytest.fail(INSTALL_HINT)
@@ -110,6 +131,7 @@ class Tab:
         context = browser.new_context()
         context.set_default_timeout(1_000 * PATIENCE_S)
         context.add_init_script(RETURNING_VISITOR)
+        context.add_init_script(FEWER_FRAMES)
         self.page = context.new_page()
         self.page.on("console", self._on_console)
         self.page.on("pageerror", lambda error: self.errors.append(f"uncaught: {error}"))
