@@ -34,6 +34,10 @@ class LiveRegister(CasRegister, LiveModel):
     name = "live-register"
     functions = ("read", "write", "cas", "delete", "append")
 
+    def __reduce__(self) -> str:
+        """Unpickle as `ONE_KEY` itself, which is recognised by identity."""
+        return "ONE_KEY"
+
     def start(self, semantics: Semantics) -> Hashable:
         return ANY if semantics.init is None else super().start(semantics)
 
