@@ -1,4 +1,4 @@
-"""Backward compatibility, checked with the databases, API surfaces and three scripts in `shared/compat`."""
+"""Backward compatibility, checked with the databases, API surfaces and scripts in `shared/compat`."""
 
 import gzip
 import os
@@ -7,6 +7,8 @@ import sys
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
+
+import pytest
 
 from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import eventually
@@ -33,7 +35,7 @@ def releases(shared_dir: Path):
 
 def all_rebuilt(server):
     """Return whether no run is being rebuilt from its commands, as the latest one is after startup."""
-    return not any(run.get("rebuilding") for run in server.request("GET", "/api/v1/runs")["runs"])
+    return server.request("GET", "/readyz")["rebuilding"] == 0
 
 
 def test_released_interfaces_still_exist(shared_dir, tmp_path):
@@ -43,12 +45,13 @@ def test_released_interfaces_still_exist(shared_dir, tmp_path):
 
 
 @contextmanager
-def serving(release: Path, folder: Path):
+def serving(release: Path, folder: Path, class_mode: bool = False):
     """Run a server on a copy of the release's database, with its lessons."""
     folder.mkdir()
     (folder / "synod.sqlite").write_bytes(gzip.decompress((release / "synod.sqlite.gz").read_bytes()))
     lessons = release / "lessons"
-    server = ServerProcess(folder, {"SYNOD_LESSONS": str(lessons)} if lessons.is_dir() else {})
+    extra = {"SYNOD_LESSONS": str(lessons)} if lessons.is_dir() else {}
+    server = ServerProcess(folder, extra | ({"SYNOD_CLASS_MODE": "1"} if class_mode else {}))
     server.start()
     try:
         eventually(partial(all_rebuilt, server), "the latest run has been rebuilt")
@@ -72,4 +75,14 @@ def test_files_saved_by_a_release_still_work(shared_dir, tmp_path):
     for release in with_files:
         with serving(release, tmp_path / release.name) as url:
             status, output = run_check(tmp_path, shared_dir / "compat/files.py", url, release)
+        assert status == 0, output
+
+
+@pytest.mark.slow
+def test_class_of_a_release_still_works(shared_dir, tmp_path):
+    with_class = [release for release in releases(shared_dir) if (release / "class.json").exists()]
+    assert with_class
+    for release in with_class:
+        with serving(release, tmp_path / release.name, class_mode=True) as url:
+            status, output = run_check(tmp_path, shared_dir / "compat/classes.py", url, release)
         assert status == 0, output

@@ -217,6 +217,13 @@ class Archive:
             for n, id, at_us, seq, text, secrets in rows
         ]
 
+    def last_command_seq(self, run: str) -> int:
+        """Return the entry of a run's last command, or -1."""
+        query = select(Command.seq).where(Command.run == run).order_by(Command.n.desc()).limit(1)
+        with self.database.reading() as connection:
+            seq = connection.execute(query).scalar()
+        return -1 if seq is None else seq
+
     def first_command(self, run: str, after_us: int) -> tuple[int, dict[str, Any]] | None:
         """Return the time and content of a run's first command after `after_us`, without Secret values, or None."""
         query = select(Command.at_us, Command.command).where(Command.run == run, Command.at_us > after_us)

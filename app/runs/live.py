@@ -24,6 +24,7 @@ from app.runs.monitor import InvariantMonitor
 from app.runs.outage import Outage
 from app.runs.pace import SPEED_MAX, SPEED_MIN, Pace
 from app.runs.ports import Archive, Director, Engine, Journal, Sink, StoredRun
+from app.runs.position import promised_seq, stored_position
 from app.runs.rebuild import DivergenceError, Rebuild
 from app.runs.replay import Replay
 from app.runs.responses import CommandAccepted, ResponseCache, UnrecordedCommand
@@ -51,6 +52,7 @@ class LiveRun:
     used_s: when it was last watched or used.
     check: record nothing until it has reproduced its log, even if the simulation version is the same.
     awaited: it was loaded on demand, and requests wait for its rebuild.
+    diverged: its rebuild did not reproduce the stored log, which is left as it was.
     """
 
     # Set by `attach`, which only a test of node programs calls.
@@ -75,6 +77,8 @@ class LiveRun:
         self._journal: Journal = open_journal(stored, archive, engine.core_version, check)
         self._leased_us = stored.reached_us
         commands = archive.commands(stored.run)
+        self._stored_seq = stored.head_seq
+        self._position = stored_position(stored, promised_seq(stored, commands[-1].seq if commands else -1))
         self._responses = ResponseCache(commands)
         self.secrets = SecretValues(Sealed(one.command, one.secrets) for one in commands)
         self._unrecorded: UnrecordedCommand | None = None
@@ -82,7 +86,7 @@ class LiveRun:
         self._sent_condition: dict[str, Any] = {}
         self._step = Step()
         self.used_s = clock()
-        self.awaited = self._busy = False
+        self.awaited = self.diverged = self._busy = False
         self._turned_s = self._commanded_s = -math.inf
         self._intervals = Intervals()
         self._rebuild: Rebuild | None = None
@@ -92,7 +96,7 @@ class LiveRun:
         self.run_state = RunState(engine, stored.scenario_text, stored.seed, self._handle_entry)
         self.frames = Frames(self.run, self.run_state, self.pace, sink)
         self._snapshots = Snapshots(self.run_state, self._monitor)
-        self._rebuild = restore(stored, commands, self.run_state, self._snapshots, engine, archive, check)
+        self._rebuild = restore(stored, commands, self.run_state, self._snapshots, engine, archive)
         self.pace.rebase(self.run_state.world.now_us, self._clock())
 
     # -- requests, called in the loop ---------------------------------------------------------------
@@ -111,6 +115,12 @@ class LiveRun:
     def replaying(self) -> bool:
         """Whether its commands are being executed for the first time."""
         return isinstance(self._rebuild, Replay)
+
+    @property
+    def has_whole_log(self) -> bool:
+        """Whether its stored log can be read. A rebuild that has entries to add would expose a growing part of it."""
+        known_seq = max(self._position["head_seq"], self.run_state.tail.head_seq)
+        return self._rebuild is None or (not self.replaying and 0 <= known_seq <= self._stored_seq)
 
     @property
     def upgrading(self) -> bool:
@@ -152,18 +162,21 @@ class LiveRun:
         return self._monitor.checker
 
     def meta(self) -> dict[str, Any]:
-        """Return the run's metadata for the API."""
-        return {
-            **run_metadata(self.stored),
+        """Return the run's metadata for the API. During a rebuild, only `rebuilding` shows the progress."""
+        position = {
             "head_seq": self.run_state.tail.head_seq,
             "now_us": self.run_state.world.now_us,
+            "digest": self.run_state.digest,
+            "violations": self._monitor.violations,
+        }
+        return {
+            **run_metadata(self.stored),
+            **(position if self._rebuild is None else self._position | {"now_us": self._rebuild.reached_us}),
             "reached_us": self._leased_us,
             **self.pace.meta(),
             "state": "failed" if self.error else "live",
-            "digest": self.run_state.digest,
             **self.condition(),
             "error": self.error,
-            "violations": self._monitor.violations,
             "viewers": self._sink.watched(self.run),
         }
 
@@ -270,7 +283,7 @@ class LiveRun:
         if self._rebuild is None:
             # Viewers have seen nothing later, so a paused run resumes exactly here after a restart.
             self._leased_us = now_us
-            self._record(lambda: self._journal.pace(pace.playing, pace.speed, now_us))
+        self._record(lambda: self._journal.pace(pace.playing, pace.speed, self._leased_us))
 
     def flush(self) -> None:
         """Write all buffered entries to the database."""
@@ -508,15 +521,25 @@ class LiveRun:
             if isinstance(error, DivergenceError | SimulationFailedError)
             else traceback.format_exc()
         )
+        self.diverged = self.upgrading or self._is_divergence(error)
         self.pace.playing = False
         self._rebuild = None
         if self.director is not None:
             self.director.close()
         try:
             self._detach_feed()
-            self._journal.flush(self.run_state.digest, None, self._clock(), force=True)
-            self._journal.end("failed", self.error)
+            if self.diverged:
+                self._journal.end("stored")
+            else:
+                self._journal.flush(self.run_state.digest, None, self._clock(), force=True)
+                self._journal.end("failed", self.error)
         except Exception:
             self.error += "\nIts recording could not be completed:\n" + traceback.format_exc()
-        if not self.upgrading:
+        if not self.diverged:
             self._sink.stopped(self.run, self.error)
+
+    def _is_divergence(self, error: Exception) -> bool:
+        """Check whether an error arose in a part of the run that an earlier execution completed."""
+        if self._rebuild is None or self.replaying or self._stored_seq < 0:
+            return False
+        return isinstance(error, DivergenceError) or self.run_state.tail.head_seq <= self._stored_seq

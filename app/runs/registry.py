@@ -16,6 +16,7 @@ from app.runs.capacity import Capacity, is_recording
 from app.runs.info import parent_of, run_metadata
 from app.runs.live import HOUSEKEEPING_S, LiveRun
 from app.runs.ports import Archive, Engine, Shared, Sink, StoredRun
+from app.runs.position import promised_seq, stored_position
 from app.runs.scheduler import Scheduler
 from app.runs.slices import Slices
 from app.vocabulary.errors import SynodError
@@ -124,8 +125,8 @@ class RunRegistry:
     def open(self, run: str) -> LiveRun:
         """Return a run if it is live, or else start rebuilding it from its commands.
 
-        A run of another simulation version or of a plugin's protocol resumes if the rebuild reproduces its log.
-        Otherwise it is closed again, unchanged, and raises ReadOnlyRunError from then on.
+        It resumes if the rebuild reproduces its log. Otherwise it is closed again, unchanged, and raises
+        ReadOnlyRunError from then on.
 
         Raises RunNotFoundError, ReadOnlyRunError or TooManyRunsError.
         """
@@ -137,7 +138,9 @@ class RunRegistry:
             raise RunNotFoundError(translate("error-run-not-found", run=repr(run)))
         other_version = stored.core_version != self.engine.core_version
         if run in self._diverged and not other_version:
-            raise ReadOnlyRunError(translate("error-run-plugin-changed", run=run))
+            if self.engine.uses_plugin(stored.scenario_text):
+                raise ReadOnlyRunError(translate("error-run-plugin-changed", run=run))
+            raise ReadOnlyRunError(translate("error-run-diverged", run=run))
         if run in self._diverged or (other_version and self.archive.replay_plan(run)):
             raise ReadOnlyRunError(
                 translate(
@@ -225,15 +228,17 @@ class RunRegistry:
         self.close(run.run, "unloaded")
 
     def discard(self, run: str) -> None:
-        """Delete a run whose replay the user stopped."""
-        self.archive.delete(run)
+        """Delete a run, if it still exists, without recording anything more of it."""
+        if self.archive.get(run) is not None:
+            self.archive.delete(run)
+        self._diverged.discard(run)
         if self.live.pop(run, None) is not None:
             self._sink.stopped(run, translate("error-run-not-found", run=repr(run)))
         if run == self.default:
             self._choose_default(self.archive.latest())
 
-    def _abandon_upgrade(self, run: LiveRun) -> None:
-        """Close a run of another simulation version or of a plugin's protocol that did not replay identically."""
+    def _close_diverged(self, run: LiveRun) -> None:
+        """Close a run that did not replay identically."""
         log = logging.getLogger(__name__)
         del self.live[run.run]
         self._diverged.add(run.run)
@@ -270,9 +275,11 @@ class RunRegistry:
         return [self.meta_of(stored) for stored in listed]
 
     def meta(self, run: str) -> dict[str, Any]:
-        """Return a run's metadata. Raises RunNotFoundError."""
+        """Return a run's metadata. Its position is stored first, so that it survives a crash. Raises RunNotFoundError."""
         if run in self.live:
             self.live[run].touch()
+            if self.live[run].ready:
+                self.live[run].flush()
             return self.live[run].meta()
         stored = self.archive.get(run)
         if stored is None:
@@ -282,24 +289,34 @@ class RunRegistry:
     def meta_of(self, stored: StoredRun) -> dict[str, Any]:
         """Return a run's metadata, with the same fields whether it is live or stored."""
         if stored.run in self.live:
-            return self.live[stored.run].meta()
+            return self._listed_meta(self.live[stored.run], stored)
         return {
             **run_metadata(stored),
-            "head_seq": stored.head_seq,
-            "now_us": stored.reached_us if is_recording(stored.origin) else stored.head_us,
+            **stored_position(stored, promised_seq(stored) if self.may_resume(stored) else stored.head_seq),
             "reached_us": stored.reached_us,
             "playing": False,
             "speed": stored.speed,
             "true_speed": 0.0,
             "pace_changes": 0,
             "state": "failed" if stored.state == "failed" else "stored",
-            "digest": stored.digest,
             "rebuilding": None,
             "waiting": "",
             "error": stored.error,
-            "violations": stored.violations,
             "viewers": self._sink.watched(stored.run),
         }
+
+    def _listed_meta(self, live: LiveRun, stored: StoredRun) -> dict[str, Any]:
+        """Describe a live run by entries that survive a crash, without a write for every playing run in a list."""
+        if live.ready and live.pace.playing and stored.head_seq >= 0:
+            return live.meta() | {"head_seq": stored.head_seq, "digest": stored.digest}
+        if live.ready:
+            live.flush()
+        return live.meta()
+
+    def may_resume(self, stored: StoredRun) -> bool:
+        """Return whether this code is expected to reproduce a stored run."""
+        is_current = stored.core_version == self.engine.core_version
+        return is_current and stored.state != "failed" and stored.run not in self._diverged
 
     def _create_stored(self, scenario: str, text: str, seed: int, origin: str, run: str = "") -> StoredRun:
         return self.archive.create(
@@ -348,8 +365,8 @@ class RunRegistry:
         now_s, runs = self._clock(), list(self.live.values())
         due_s = self._scheduler.run_round(runs, self.default, now_s)
         for run in runs:
-            if run.error and run.upgrading:
-                self._abandon_upgrade(run)
+            if run.diverged:
+                self._close_diverged(run)
                 due_s = now_s
         if now_s >= self._unload_due_s:
             self._unload_unused(now_s)

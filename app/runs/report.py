@@ -35,6 +35,7 @@ class ReplayReport(Struct, frozen=True):
     cursor_us: the time to show first.
     omitted_secrets: Secrets whose values the source lacks, as `namespace/name`.
     truncated_objects: objects of which an earlier release recorded only a part.
+    removed_fields: values that this version cannot store, as `Kind name: path`.
     """
 
     identical: bool | None = None
@@ -45,11 +46,14 @@ class ReplayReport(Struct, frozen=True):
     not_reapplied: tuple[NotReapplied, ...] = ()
     omitted_secrets: tuple[str, ...] = ()
     truncated_objects: tuple[str, ...] = ()
+    removed_fields: tuple[str, ...] = ()
 
     @property
     def warnings(self) -> int:
         """The number of commands and objects that did not carry over completely."""
-        return len(self.not_reapplied) + len(self.omitted_secrets) + len(self.truncated_objects)
+        return sum(
+            map(len, (self.not_reapplied, self.omitted_secrets, self.truncated_objects, self.removed_fields))
+        )
 
 
 class ReplayPlan(Struct, frozen=True):

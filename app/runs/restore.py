@@ -21,12 +21,8 @@ def restore(
     snapshots: Snapshots,
     engine: Engine,
     archive: Archive,
-    check: bool,
 ) -> Rebuild | None:
-    """Start the simulation in `run_state`. Return what remains to be executed, or None for a new run.
-
-    check: compare the log up to its last entry, even if the simulation version is the same.
-    """
+    """Start the simulation in `run_state`. Return what remains to be executed, or None for a new run."""
     plan = archive.replay_plan(stored.run)
     if stored.head_seq < 0 and stored.reached_us == 0 and not commands and not plan:
         run_state.append(run_state.world.start())
@@ -38,15 +34,9 @@ def restore(
         return Rebuild(run_state, engine, commands, digests | head, stored.reached_us, complete=True)
     accepted, progress = snapshots.restore(archive.snapshot(stored.run))
     if not plan:
-        digests = digests | head if check else digests
+        pending = commands[accepted:]
         return Rebuild(
-            run_state,
-            engine,
-            commands[accepted:],
-            digests,
-            stored.reached_us,
-            accepted=accepted,
-            complete=check,
+            run_state, engine, pending, digests | head, stored.reached_us, accepted=accepted, complete=True
         )
     if not isinstance(progress, Progress) or progress.run != stored.run:
         # There is no snapshot, or it belongs to the run whose first commands this one shares.

@@ -11,7 +11,7 @@ from app.i18n.language import ENGLISH, current_locale
 from app.runs.info import Origin
 from app.runs.live import LiveRun
 from app.runs.responses import CommandAccepted
-from app.server.errors import RefusedError
+from app.server.errors import RunNotReadyError
 from app.server.permissions import writes
 from app.server.scenario_text import text_of
 from app.server.service import Synod
@@ -60,7 +60,7 @@ def start_demo(synod: Synod, run: str, demo_id: str) -> dict[str, Any]:
     def start() -> dict[str, Any]:
         live = previous = synod.touch_live(run)
         if not live.ready:
-            raise RefusedError("run-not-ready", 409, run=run)
+            raise RunNotReadyError(run)
         if not file.demo.can_play_on(live.run_state.world.view()):
             seed = file.demo.cluster.seed if file.demo.cluster else live.stored.seed
             live = synod.registry.create(name, scenario_text, seed, demo_origin(file).serialize())

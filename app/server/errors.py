@@ -8,6 +8,9 @@ from app.i18n import format_rejection, translate, translate_code
 from app.vocabulary.base import Refused
 from app.vocabulary.errors import SynodError
 
+RETRY_AFTER_S = 1
+"""When a client should repeat a request that found its run not ready."""
+
 
 class RefusedError(SynodError):
     """A rejected request. code and fields select and fill in a `refused-*` message."""
@@ -20,6 +23,13 @@ class RefusedError(SynodError):
     @property
     def fields(self) -> dict[str, Any]:
         return dict(self.refused.fields)
+
+
+class RunNotReadyError(RefusedError):
+    """The answer depends on a rebuild that has not finished. Nothing has changed, and the request can be repeated."""
+
+    def __init__(self, run: str) -> None:
+        super().__init__("run-not-ready", 409, run=run)
 
 
 def refused_dict(refused: Refused) -> dict[str, Any]:

@@ -20,7 +20,7 @@ from app.orchestration.api.secrets import Sealed, SecretValues
 from app.orchestration.commands import ApiRequest
 from app.orchestration.status import ApiError
 from app.runs.live import LiveRun
-from app.server.errors import RefusedError
+from app.server.errors import RETRY_AFTER_S, RefusedError, RunNotReadyError
 from app.server.offload import parse_in_thread
 from app.vocabulary.base import Entry, Refused
 from app.vocabulary.commands import SubmitManifest
@@ -162,8 +162,10 @@ class Kubernetes:
             self._synod.load(run)
         try:
             return self._synod.call_in_loop(lambda: self._live_cluster(run)) or self._stored_cluster(
-                self._synod.stored(run)
+                self._synod.flush_run(run)
             )
+        except RunNotReadyError as error:
+            raise ApiError("ServiceUnavailable", str(error), {"retryAfterSeconds": RETRY_AFTER_S}) from None
         except RefusedError as error:
             raise ApiError("NotFound" if error.status == 404 else "ServiceUnavailable", str(error)) from None
 
@@ -194,7 +196,7 @@ class Kubernetes:
         live.touch()
         if run not in self._live:
             if not live.ready:
-                raise RefusedError("run-not-ready", run=run)
+                raise RunNotReadyError(run)
             self._live[run] = LiveCluster(self._synod, live, ClockAnchors(self._synod.database).of(run))
             for key in [key for key in self._stored if key[0] == run]:
                 self._stored.pop(key).cache.end("the run was resumed")

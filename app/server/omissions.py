@@ -11,6 +11,8 @@ from app.history.archive import StoredCommand
 from app.kubeapi.legacy import MIGRATED
 from app.orchestration.api.secrets import secret_names
 from app.orchestration.manifests.config_data import PLACEHOLDER, is_secret
+from app.runs.acceptance import FIELD
+from app.vocabulary.commands import Acceptance
 
 Plain = dict[str, Any]
 TRUNCATED = "sim/whole"
@@ -42,15 +44,32 @@ def truncated_objects(commands: Iterable[StoredCommand]) -> tuple[str, ...]:
     """Return `Kind namespace/name` of each object whose last write was recorded in part."""
     names: set[str] = set()
     for stored in commands:
-        for document in _documents(
-            stored.command, "" if stored.command.get("manager") == MIGRATED else TRUNCATED
-        ):
-            name = f"{document.get('kind')} {_name(document)}"
-            if TRUNCATED in _mapping(_mapping(document, "metadata"), "annotations"):
-                names.add(name)
-            else:
-                names.discard(name)
+        for part in _parts(stored.command):
+            is_old = FIELD in part and _predates_schemas(part[FIELD])
+            for document in _documents(part, "" if is_old or part.get("manager") == MIGRATED else TRUNCATED):
+                name = f"{document.get('kind')} {_name(document)}"
+                annotations = _mapping(_mapping(document, "metadata"), "annotations")
+                if TRUNCATED in annotations or (is_old and _lacks_schema(document)):
+                    names.add(name)
+                else:
+                    names.discard(name)
     return tuple(sorted(names))
+
+
+def _predates_schemas(mark: Any) -> bool:
+    try:
+        return msgspec.convert(mark, Acceptance).predates_schemas
+    except msgspec.ValidationError:
+        return False
+
+
+def _lacks_schema(document: Plain) -> bool:
+    """Check for a CustomResourceDefinition without any schema."""
+    versions = _mapping(document, "spec").get("versions")
+    return document.get("kind") == "CustomResourceDefinition" and not any(
+        isinstance(version, dict) and _mapping(version, "schema").get("openAPIV3Schema")
+        for version in (versions if isinstance(versions, list) else ())
+    )
 
 
 def _is_blank(document: Plain) -> bool:
@@ -72,8 +91,12 @@ def _mapping(document: Plain, field: str) -> Plain:
     return value if isinstance(value, dict) else {}
 
 
+def _parts(command: Plain) -> list[Plain]:
+    return list(command["commands"]) if command.get("type") == "together" else [command]
+
+
 def _texts(command: Plain) -> Iterator[str]:
-    for part in command["commands"] if command.get("type") == "together" else [command]:
+    for part in _parts(command):
         yield from (part[field] for field in ("manifest", "object") if isinstance(part.get(field), str))
 
 

@@ -12,7 +12,7 @@ from app.kubeapi.ports import SecretValues
 from app.orchestration.status import ApiError
 from app.scenarios.pasted import read_manifest
 from app.scenarios.yaml_text import ManifestTextError
-from app.server.errors import RefusedError
+from app.server.errors import RefusedError, RunNotReadyError
 from app.server.kubernetes import LiveCluster
 from app.server.offload import parse_in_thread
 from app.vocabulary.base import Fields, Refused
@@ -65,7 +65,7 @@ def _client(synod: Synod, run: str, may_write: bool) -> Client:
     try:
         return Client(synod.kubernetes.cluster(run, may_write), "", may_write)
     except ApiError:
-        raise RefusedError("run-not-ready", 409, run=run) from None
+        raise RunNotReadyError(run) from None
 
 
 def _document(

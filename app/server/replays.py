@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable
+from itertools import islice
 from typing import TYPE_CHECKING, Any, TypeVar
 
 import msgspec
@@ -12,11 +13,18 @@ from app.history.archive import StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.i18n import translate, translate_code
 from app.runs.info import Origin
-from app.runs.registry import new_run_id
+from app.runs.registry import ReadOnlyRunError, new_run_id
 from app.runs.report import NotReapplied, ReplayPlan, ReplayReport
 from app.server.errors import RefusedError, refused_dict
 from app.server.permissions import writes
-from app.server.scripts import Script, as_replay, stored_outcomes, to_plain_commands, to_stored_commands
+from app.server.scripts import (
+    Script,
+    adapted,
+    as_replay,
+    stored_outcomes,
+    to_plain_commands,
+    to_stored_commands,
+)
 from app.vocabulary.base import Refused
 from app.vocabulary.errors import SynodError
 
@@ -58,7 +66,16 @@ class Replays:
 
         Raises TooManyRunsError, ScenarioError, RefusedError or ReplayStoppedError.
         """
-        run, registry = run or new_run_id(), self._synod.registry
+        run = run or new_run_id()
+        meta = self._execute_once(script, run, on_progress)
+        if script.version is None or not self.report(run).not_reapplied:
+            return meta
+        # The simulation version is the same, but the commands had other effects.
+        self._discard(run)
+        return self._execute_once(adapted(script), run, on_progress)
+
+    def _execute_once(self, script: Script, run: str, on_progress: OnProgress) -> Plain:
+        registry = self._synod.registry
 
         def create() -> bool:
             # A request that timed out may still have created it.
@@ -84,13 +101,55 @@ class Replays:
             at_us,
             origin,
             clock=synod.kubernetes.clock_anchors(run, at_us),
+            version=stored.core_version,
         )
         other_version = stored.core_version != synod.engine.core_version
         if not other_version and not synod.archive.replay_plan(run):
-            return self.start(msgspec.structs.replace(script, shared=(run, at_seq)))
+            exact = Origin(origin.code, origin.fields | {"head_seq": at_seq})
+            if meta := self._branch_exactly(
+                msgspec.structs.replace(script, origin=exact, shared=(run, at_seq))
+            ):
+                return meta
         outcomes = stored_outcomes(synod.reader, stored, synod.archive.commands(run))
         plan = ReplayPlan({}, outcomes, ReplayReport(other_version=other_version))
-        return self.execute(as_replay(script, plan, synod.engine.decode_command))
+        return self.execute(adapted(as_replay(script, plan, synod.engine.decode_command)))
+
+    @writes
+    def _branch_exactly(self, script: Script) -> Plain | None:
+        """Create a branch with its parent's log. Return None, and leave nothing, if this code does not reproduce that."""
+        assert script.shared is not None
+        parent, last_seq = script.shared
+        live = self._synod.registry.live.get(parent)
+        if live is not None and live.ready:
+            return self.start(script)
+        run = new_run_id()
+        try:
+            meta = self._execute_once(script, run, lambda ppm: True)
+            if self._has_same_entries(run, parent, last_seq):
+                return meta
+        except ReadOnlyRunError:
+            pass
+        except RefusedError as error:
+            if error.code != "run-failed":
+                raise
+        self._discard(run)
+        return None
+
+    def _has_same_entries(self, run: str, parent: str, last_seq: int) -> bool:
+        """Compare a branch's own entries with its parent's. Its rebuild has checked those that they share."""
+        stored, reader = self._synod.flush_run(run), self._synod.reader
+        shared_seq = -1 if stored.forked_at_seq is None else stored.forked_at_seq
+        first_seq = max(shared_seq + 1, self._synod.stored(parent).first_seq)
+        digests = self._synod.engine.digest(), self._synod.engine.digest()
+        for name, digest in zip((run, parent), digests, strict=True):
+            wires = reader.wire_entries(name, first_seq, reader.throttle.begin())
+            for wire in islice(wires, last_seq + 1 - first_seq):
+                digest.add(wire)
+        return digests[0].hex == digests[1].hex
+
+    def _discard(self, run: str) -> None:
+        synod = self._synod
+        self._retry(lambda: synod.call_in_loop(lambda: synod.registry.discard(run)))
 
     def wait(self, run: str, on_progress: OnProgress) -> Plain:
         """Wait for the replay of an existing run, and return its metadata. Raises like `execute`."""
@@ -101,9 +160,9 @@ class Replays:
             if not on_progress(
                 0 if progress is None else ALL_PPM * progress["at_us"] // max(1, progress["reached_us"])
             ):
-                self._retry(lambda: synod.call_in_loop(lambda: registry.discard(run)))
+                self._discard(run)
                 raise ReplayStoppedError
-            if progress is None and synod.archive.replay_report(run):
+            if progress is None and (meta["state"] == "live" or synod.archive.replay_report(run)):
                 return meta
             if meta["state"] == "failed":
                 raise RefusedError("run-failed", 409, run=run)
@@ -118,14 +177,6 @@ class Replays:
         """Return the report of a run; an empty one if the run is not a replay or has not finished it."""
         text = self._synod.archive.replay_report(run)
         return msgspec.json.decode(text, type=ReplayReport) if text else ReplayReport()
-
-    def require_finished(self, run: str) -> StoredRun:
-        """Return the run with its log flushed. Raises RefusedError if its commands have no seqs yet."""
-        pending = self._synod.archive.replay_plan(run)
-        stored = self._synod.flush_run(run)
-        if pending and stored.state != "failed" and stored.core_version == self._synod.engine.core_version:
-            raise RefusedError("run-not-ready", 409, run=run)
-        return stored
 
     def _create(self, script: Script, run: str) -> Plain:
         plan = "" if script.plan is None else msgspec.json.encode(script.plan).decode()
@@ -156,6 +207,9 @@ def report_fields(report: ReplayReport) -> Plain:
     for code, names in (("secrets", report.omitted_secrets), ("truncated", report.truncated_objects)):
         if names:
             warnings.append(translate_code("replay", code, {"names": format_names(names)}))
+    warnings += [
+        translate_code("replay", "removed-field", {"field": field}) for field in report.removed_fields
+    ]
     return {
         "identical": report.identical,
         "sentence": _summary(report),
@@ -163,6 +217,7 @@ def report_fields(report: ReplayReport) -> Plain:
         "not_reapplied": commands,
         "omitted_secrets": list(report.omitted_secrets),
         "truncated_objects": list(report.truncated_objects),
+        "removed_fields": list(report.removed_fields),
         "warnings": warnings,
     }
 
@@ -194,12 +249,13 @@ def _summary(report: ReplayReport) -> str:
         text = translate(
             "error-replay-range", first=format(report.entries, ","), last=format(report.differs_by, ",")
         )
-        note = translate("error-other-version") if report.other_version else ""
+        note = translate("error-other-version" if report.other_version else "error-other-build")
         parts.append(text + note)
     counts = {
         "command-count": len({item.number for item in report.not_reapplied}),
         "secret-count": len(report.omitted_secrets),
         "truncated-count": len(report.truncated_objects),
+        "removed-count": len(report.removed_fields),
     }
     parts += [translate_code("replay", code, {"count": count}) for code, count in counts.items() if count]
     return translate_code("replay", "separator").join(parts)

@@ -10,7 +10,7 @@ from msgspec.structs import asdict
 from app.history.reader import EntryFilter
 from app.runs.outcomes import UNKNOWN
 from app.runs.results import CommandResult, result_of, stored_run_label
-from app.server.errors import RefusedError
+from app.server.errors import RefusedError, RunNotReadyError
 from app.server.scripts import read_write_log
 from app.server.service import Synod
 from app.world.targets import summarize_names
@@ -20,12 +20,14 @@ from app.world.wire import entry_as_dict
 def command_result(synod: Synod, run: str, seq: int) -> dict[str, Any]:
     """Return the current result of the command at entry `seq`. Raises RefusedError."""
 
-    def read_open_commands() -> set[int] | None:
+    def read_open_commands() -> tuple[set[int] | None, bool]:
         live = synod.registry.live.get(run)
-        return live.run_state.world.open_commands() if live is not None and live.ready else None
+        if live is None:
+            return None, False
+        return live.run_state.world.open_commands() if live.ready else None, live.rebuilding
 
     # In this order, the log that is read below has the response to every request that is no longer open.
-    open_seqs = synod.call_in_loop(read_open_commands)
+    open_seqs, rebuilding = synod.call_in_loop(read_open_commands)
     stored = synod.flush_run(run)
     commands, label = synod.archive.commands(run), stored_run_label(stored)
     found = next((item for item in commands if item.seq == seq), None)
@@ -40,6 +42,8 @@ def command_result(synod: Synod, run: str, seq: int) -> dict[str, Any]:
         result = result_of(seq, command, log.results([seq, end]).get(seq, []), is_open, lost)
     except ValidationError:
         result = CommandResult(seq, str(found.command.get("type")), UNKNOWN)
+    if result.status == UNKNOWN and rebuilding:
+        raise RunNotReadyError(run)
     paused = not synod.meta(run)["playing"]
     return {**asdict(result), "run": run, "paused": paused, "sentence": result.describe(label, paused)}
 

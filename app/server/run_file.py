@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from typing import Any, NamedTuple
 
 import msgspec
@@ -18,16 +17,13 @@ from app.runs.outcomes import UNKNOWN, Outcome
 from app.runs.ports import Engine
 from app.runs.report import ReplayPlan, ReplayReport
 from app.scenarios import scenario_from
-from app.server.errors import RefusedError
 from app.server.offload import parse_in_thread
 from app.server.omissions import omitted_secrets
 from app.server.replays import report_fields
 from app.server.scenario_text import text_of
-from app.server.scripts import Script, as_replay, stored_outcomes, to_stored_commands
+from app.server.scripts import Script, adapted, as_replay, stored_outcomes, to_stored_commands
 from app.server.service import Synod
 
-REBUILD_POLL_S = 0.05
-"""The interval for polling whether a new run's log is complete."""
 SCENARIO_NAME_MAX = 200
 """The width of the database column. A longer name, such as a path, keeps its end."""
 
@@ -80,25 +76,7 @@ def save_with_secrets(archive: Archive, stored: StoredRun) -> str:
 
 def run_file_text(synod: Synod, run: str, cursor_us: int | None = None, include_secrets: bool = False) -> str:
     """Return the text of a run's file, up to the current time. Raises RefusedError or RunFileError."""
-    return save(synod.archive, _wait_for_log(synod, run), cursor_us, include_secrets).text
-
-
-def _wait_for_log(synod: Synod, run: str) -> StoredRun:
-    """Return the stored run, after waiting for the first execution of its commands to finish."""
-    until_s = time.monotonic() + synod.settings.api_timeout_s
-    while synod.call_in_loop(lambda: _is_log_incomplete(synod, run)):
-        if time.monotonic() > until_s:
-            raise RefusedError("run-not-ready", 409, run=run)
-        time.sleep(REBUILD_POLL_S)
-    return synod.replays.require_finished(run)
-
-
-def _is_log_incomplete(synod: Synod, run: str) -> bool:
-    """Check whether a run is still producing its log. A resumed run already has all of it; a new branch does not."""
-    live, stored = synod.registry.live.get(run), synod.archive.get(run)
-    if live is None or stored is None or not live.rebuilding:
-        return False
-    return live.run_state.tail.head_seq >= stored.head_seq or stored.head_seq == stored.forked_at_seq
+    return save(synod.archive, synod.flush_run(run), cursor_us, include_secrets).text
 
 
 def parse_script(text: str, engine: Engine) -> Script:
@@ -116,6 +94,7 @@ def parse_script(text: str, engine: Engine) -> Script:
         Origin("file", {"run": file.run, "behaviour": file.behaviour}),
         name=file.run_name,
         clock=file.clock,
+        version=file.behaviour,
     )
     outcomes = {
         n: Outcome(item.outcome, item.failed_objects)
@@ -125,6 +104,7 @@ def parse_script(text: str, engine: Engine) -> Script:
     report = ReplayReport(other_version=file.behaviour != engine.core_version, cursor_us=file.cursor_us)
     plan = ReplayPlan(file.digests, outcomes, report)
     script = parse_in_thread(lambda: as_replay(script, plan, engine.decode_command), len(text))
+    script = adapted(script) if report.other_version else script
     assert script.plan is not None
     if not report.other_version and (unknown := script.plan.report.not_reapplied):
         problem = unknown[0].fields["problem"]

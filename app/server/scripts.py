@@ -11,12 +11,14 @@ from msgspec.structs import replace
 from app.history.archive import StoredCommand, StoredRun
 from app.history.clock_anchors import Anchor
 from app.history.reader import EntryFilter, Reader
+from app.runs.acceptance import mark_accepted, version_number
 from app.runs.info import Origin
 from app.runs.outcomes import OUTCOME_TAGS, Outcome, WriteLog, is_write
 from app.runs.ports import Shared
 from app.runs.preconditions import adapt
 from app.runs.replay import rejected
 from app.runs.report import NotReapplied, ReplayPlan, ReplayReport
+from app.server.offload import parse_in_thread
 from app.server.omissions import omitted_secrets, truncated_objects
 from app.vocabulary.base import Command, Refused
 from app.world.wire import entry_as_dict
@@ -35,6 +37,7 @@ class Script(msgspec.Struct, frozen=True):
     name: what the user calls the run.
     plan: None if every command is known to be accepted as entry `seq`; otherwise the run is a replay.
     clock: the anchors of the original run, so that objects keep their timestamps.
+    version: the simulation version that executed the commands before, until they have been `adapted`.
     """
 
     scenario: str
@@ -47,6 +50,7 @@ class Script(msgspec.Struct, frozen=True):
     name: str = ""
     plan: ReplayPlan | None = None
     clock: Sequence[Anchor] = ()
+    version: str | None = None
 
 
 def to_stored_commands(commands: Iterable[Plain]) -> list[StoredCommand]:
@@ -75,9 +79,6 @@ def to_plain_commands(commands: Iterable[StoredCommand]) -> list[Plain]:
 def as_replay(script: Script, plan: ReplayPlan, decode: Callable[[Any], Command]) -> Script:
     """Prepare the commands of an earlier execution for a replay, and report what is known to be missing."""
     commands, unknown = _decodable(script.commands, decode)
-    if plan.report.other_version:
-        adapted = adapt(commands, plan.outcomes or {})
-        commands = [replace(item, command=command) for item, command in zip(commands, adapted, strict=True)]
     report: ReplayReport = replace(
         plan.report,
         not_reapplied=tuple(unknown),
@@ -86,6 +87,28 @@ def as_replay(script: Script, plan: ReplayPlan, decode: Callable[[Any], Command]
     )
     commands = [replace(item, seq=UNASSIGNED) for item in commands]
     return replace(script, commands=commands, plan=replace(plan, report=report))
+
+
+def adapted(script: Script) -> Script:
+    """Prepare a replay for code that behaves differently, so that its writes keep their original outcomes."""
+    assert script.plan is not None, "it is the result of `as_replay`"
+    plan, version, outcomes = script.plan, version_number(script.version or ""), script.plan.outcomes or {}
+    removed: list[str] = []
+
+    def adapt_all() -> tuple[list[StoredCommand], tuple[str, ...]]:
+        commands = [
+            replace(item, command=mark_accepted(command, outcomes.get(item.n, Outcome()), version, removed))
+            for item, command in zip(script.commands, adapt(script.commands, outcomes), strict=True)
+        ]
+        return commands, truncated_objects(commands)
+
+    commands, truncated = parse_in_thread(adapt_all, _text_size(script.commands))
+    report = replace(plan.report, truncated_objects=truncated, removed_fields=tuple(dict.fromkeys(removed)))
+    return replace(script, commands=commands, plan=replace(plan, report=report), version=None)
+
+
+def _text_size(commands: Iterable[StoredCommand]) -> int:
+    return sum(len(msgspec.json.encode(item.command)) for item in commands)
 
 
 def _decodable(

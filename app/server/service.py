@@ -26,7 +26,8 @@ from app.runs.calls import CallTimeoutError, QueueFullError
 from app.runs.info import Origin
 from app.runs.live import LiveRun
 from app.runs.ports import Engine, Shared
-from app.runs.registry import RunNotFoundError, RunRegistry
+from app.runs.position import promised_seq
+from app.runs.registry import ReadOnlyRunError, RunNotFoundError, RunRegistry, TooManyRunsError
 from app.runs.report import ReplayPlan
 from app.runs.responses import CommandAccepted, UnrecordedCommand
 from app.runs.slices import Slices
@@ -39,7 +40,7 @@ from app.server.challenges import Scores
 from app.server.class_attempts import AttemptRecorder
 from app.server.classroom import Classroom
 from app.server.comparisons import ComparisonService
-from app.server.errors import RefusedError
+from app.server.errors import RefusedError, RunNotReadyError
 from app.server.garbage import collect_garbage
 from app.server.kubernetes import Kubernetes
 from app.server.offload import parse_in_thread
@@ -53,6 +54,7 @@ from app.server.stalls import StallMonitor
 from app.server.streaming.hub import Hub, Transport
 from app.server.what_if import WhatIfService
 from app.vocabulary.base import Command, Refused
+from app.vocabulary.commands import without_acceptance
 from app.vocabulary.errors import SynodError
 
 T = TypeVar("T")
@@ -100,6 +102,8 @@ class Synod:
         self._started = False
         self._unrecorded = ""
         self.ready = False
+        self.rebuild_wait_s = settings.api_timeout_s
+        """How long a request waits for a rebuild before it is rejected with RunNotReadyError."""
         self.address = ""
         """The address that the server listens on, if known."""
 
@@ -224,12 +228,16 @@ class Synod:
             live = self._live(run)
             return [] if live.awaited else [function(live)]
 
-        until_s = time.monotonic() + self.settings.api_timeout_s
-        while not (results := self.call_in_loop(attempt)):
-            if time.monotonic() > until_s:
-                raise RefusedError("run-not-ready", 409, run=run)
+        return self._wait_for_rebuild(run, lambda: self.call_in_loop(attempt))[0]
+
+    def _wait_for_rebuild(self, run: str, attempt: Callable[[], T]) -> T:
+        """Repeat `attempt` until its result is true. Raises RunNotReadyError."""
+        until_s = time.monotonic() + self.rebuild_wait_s
+        while not (result := attempt()):
+            if time.monotonic() >= until_s:
+                raise RunNotReadyError(run)
             time.sleep(POLL_S)
-        return results[0]
+        return result
 
     def load(self, run: str) -> None:
         """Resume a run if it was unloaded and the server has room for it. Otherwise it can still be read."""
@@ -268,7 +276,7 @@ class Synod:
 
         wait: wait for the check of a run from another simulation version or a plugin, up to the API timeout.
         """
-        until_s = time.monotonic() + (self.settings.api_timeout_s if wait else 0)
+        until_s = time.monotonic() + (self.rebuild_wait_s if wait else 0)
 
         def resume() -> tuple[Response, bool]:
             live = self.registry.open(run)
@@ -293,7 +301,7 @@ class Synod:
         If the database becomes unavailable during the write, this waits for it, up to the API timeout.
         """
         try:
-            command = self.engine.decode_command(with_manifests(request, _read_manifest))
+            command = self.engine.decode_command(with_manifests(without_acceptance(request), _read_manifest))
         except ManifestTextError as error:
             return error.refused
         except (msgspec.ValidationError, ValueError, RecursionError) as error:
@@ -377,7 +385,7 @@ class Synod:
     def branch(self, run: str, at_seq: int) -> Response:
         """Create a run that branches from this one at an entry, paused there.
 
-        If another simulation version recorded the original, its commands are replayed with the current one.
+        If this code does not reproduce the original, its commands are replayed.
         Raises RefusedError or TooManyRunsError.
         """
         self._require_no_programs(run)
@@ -390,7 +398,7 @@ class Synod:
 
     def _past(self, run: str, at_seq: int) -> tuple[StoredRun, int, list[StoredCommand]]:
         """Return the run, the time just after an entry, and the commands before that time. Raises RefusedError."""
-        stored = self.replays.require_finished(run)
+        stored = self.flush_run(run)
         if not stored.first_seq <= at_seq <= stored.head_seq:
             raise RefusedError("seq-unknown", 404, run=run, seq=at_seq, last=stored.head_seq)
         entry = msgspec.msgpack.decode(next(self.reader.wire_entries(run, at_seq)))
@@ -401,7 +409,7 @@ class Synod:
     def _start_what_if_now(self, live: LiveRun, options: Response) -> Response:
         run = live.run
         if not live.ready:
-            raise RefusedError("run-not-ready", 409, run=run)
+            raise RunNotReadyError(run)
         now_us, head_seq = live.run_state.world.now_us, live.run_state.tail.head_seq
         before = self.archive.commands(run)
         return self.what_if.start(live.stored, now_us, head_seq, before, live, options)
@@ -415,26 +423,51 @@ class Synod:
 
         def change(live: LiveRun) -> Response:
             live.touch()
+            if live.rebuilding and stop_condition is not None:
+                raise RunNotReadyError(run)
             if isinstance(stop_condition, Until):
                 stop_condition.check(
                     live.run_state.world.now_us, live.run_state.world.scenario.of_role("storage")
                 )
             live.set_pace(playing, speed, stop_condition)
-            return live.meta()
+            return self.registry.meta(run)
 
         return self.call_on_run(run, change)
 
     def flush_run(self, run: str) -> StoredRun:
-        """Flush a run's log to the database and return the stored run. Raises RefusedError."""
+        """Return a run once its whole log is in the database. Call this before reading a log. Raises RefusedError."""
 
-        def flush() -> None:
+        def flush() -> bool | None:
             live = self.registry.live.get(run)
-            if live is not None:
-                live.touch()
+            if live is None:
+                return None
+            live.touch()
+            if live.has_whole_log:
                 live.flush()
+            return live.has_whole_log
 
-        self.call_in_loop(flush)
+        def attempt() -> bool:
+            is_whole = self.call_in_loop(flush)
+            return not self._resume_if_unfinished(self.stored(run)) if is_whole is None else is_whole
+
+        self._wait_for_rebuild(run, attempt)
         return self.stored(run)
+
+    def _resume_if_unfinished(self, stored: StoredRun) -> bool:
+        """Resume a run that was closed before its log was whole, and return whether it is one."""
+        run, archive = stored.run, self.archive
+        if not self.registry.may_resume(stored):
+            return False
+        if stored.head_seq >= promised_seq(stored, archive.last_command_seq(run)) and not archive.replay_plan(
+            run
+        ):
+            return False
+        try:
+            with suppress(TooManyRunsError):
+                self.call_in_loop(lambda: self.registry.full_of_replays() or self.registry.open(run))
+        except ReadOnlyRunError:
+            return False
+        return True
 
     def touch_live(self, run: str) -> LiveRun:
         """Return a live run and mark it as watched. Called in the run loop. Raises RefusedError."""

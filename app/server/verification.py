@@ -16,7 +16,7 @@ from app.world.scenario import unknown_protocol
 
 def verify(synod: Synod, run: str) -> dict[str, Any]:
     """Replay a run and compare every log entry. Raises RefusedError or WorkerError."""
-    stored = synod.replays.require_finished(run)
+    stored = synod.flush_run(run)
     if stored.first_seq > 0:
         raise RefusedError("run-trimmed", 409, run=run)
     if problem := unknown_protocol(msgspec.json.decode(stored.scenario_text)):

@@ -17,7 +17,7 @@ from werkzeug.exceptions import HTTPException
 from app.experiments.workers.client import WorkerError
 from app.history.ownership import creator
 from app.i18n import has_message, translate, translate_code
-from app.server.errors import with_operator_hint
+from app.server.errors import RETRY_AFTER_S, with_operator_hint
 from app.server.permissions import read_only
 from app.vocabulary.errors import SynodError
 
@@ -39,7 +39,14 @@ class ErrorModel(BaseModel):
 def error_response(status: int, code: str, message: str, fields: dict[str, Any] | None = None) -> Response:
     """Build an error response."""
     body = {"error": {"code": code, "sentence": message, "fields": fields or {}}}
-    return make_response(json.jsonify(body), status)
+    return with_retry_after(make_response(json.jsonify(body), status), code)
+
+
+def with_retry_after(response: Response, code: str) -> Response:
+    """Tell the client when to repeat the request, if the error with this code ends by itself."""
+    if code == "run-not-ready":
+        response.headers["Retry-After"] = str(RETRY_AFTER_S)
+    return response
 
 
 def on_validation_error(error: ValidationError) -> Response:

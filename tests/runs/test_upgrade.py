@@ -10,6 +10,7 @@ import msgspec
 import pytest
 
 from app.history.reader import Reader
+from app.history.signing import SnapshotSigner
 from app.runs.live import LiveRun
 from app.runs.registry import ReadOnlyRunError
 from app.vocabulary.commands import KillNode
@@ -95,3 +96,49 @@ def test_diverging_default_run_is_replaced(
     different.registry.open_default("classroom", lambda _: different.text, 1)
     different.advance(0.1)
     assert list(different.registry.live) == [different.registry.default] != [old.run]
+
+
+def another_build(harness: RegistryHarness, url: str) -> RegistryHarness:
+    """Return a server with the same simulation version, other results, and no use for the stored snapshots."""
+    engine = msgspec.structs.replace(
+        harness.engine, build=lambda text, seed: harness.engine.build(text, seed + 1)
+    )
+    return RegistryHarness(url, SnapshotSigner(b"our key", "other sources"), engine=engine)
+
+
+def test_run_that_diverges_within_its_version_becomes_read_only(
+    harness: RegistryHarness, old: LiveRun, url: str
+) -> None:
+    harness.registry.close(old.run)
+    before, other = harness.archive.get(old.run), another_build(harness, url)
+    other.registry.open(old.run)
+    other.advance(0.1)
+    assert (other.archive.get(old.run), other.sink.stops, other.sink.closes) == (before, [], [old.run])
+    with pytest.raises(ReadOnlyRunError, match="no longer replays"):
+        other.registry.open(old.run)
+    other.database.dispose()
+
+
+@pytest.mark.parametrize("last_request", ["get", "list", "command"])
+def test_position_does_not_go_back_after_a_crash(
+    harness: RegistryHarness, url: str, last_request: str
+) -> None:
+    run = harness.new()
+    harness.advance(4.5)
+    assert harness.archive.get(run.run).head_seq < run.run_state.tail.head_seq
+    if last_request == "command":
+        accepted = run.submit("kill", KillNode("s1"))
+        seen = [{"head_seq": accepted.seq, "now_us": accepted.at_us}]
+    else:
+        seen = [harness.registry.meta(run.run)] if last_request == "get" else harness.registry.metas()
+    restarted = RegistryHarness(url)
+    restarted.registry.resume_runs(restarted.archive.recover())
+    while restarted.registry.live[run.run].rebuilding:
+        seen.append(restarted.registry.meta(run.run))
+        restarted.registry.turn()
+    during = {(meta["head_seq"], meta["now_us"]) for meta in seen[1:]}
+    seen.append(restarted.registry.meta(run.run))
+    restarted.database.dispose()
+    assert len(during) == 1
+    for field in ("head_seq", "now_us"):
+        assert [meta[field] for meta in seen] == sorted(meta[field] for meta in seen)

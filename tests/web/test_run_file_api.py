@@ -68,7 +68,10 @@ def test_diverging_import_reports_the_range(client: FlaskClient, run: str) -> No
     first = min(file["digests"], key=int)
     imported = opened(client, {**file, "digests": {**file["digests"], first: "0" * 32}}).get_json()
     assert not imported["identical"]
-    assert imported["sentence"] == f"different: the replay diverges between entries 0 and {int(first):,}"
+    assert imported["sentence"] == (
+        f"different: the replay diverges between entries 0 and {int(first):,}; it was recorded by another build of this"
+        " simulation version or with another plugin, or it was edited"
+    )
     older = opened(client, {**file, "behaviour": "b0", "seed": file["seed"] + 1}).get_json()
     assert older["sentence"].endswith("; it was recorded with a different simulation version")
 

@@ -49,7 +49,11 @@ def kubernetes(server: Callable[[], Server], role: RoleOf) -> Blueprint:
 
     @api.errorhandler(ApiError)
     def handle_api_error(error: ApiError) -> Response:
-        return json_response(error.body(), error.code)
+        response = json_response(error.body(), error.code)
+        if "retryAfterSeconds" in error.details:
+            # Kubernetes clients repeat the request by themselves.
+            response.headers["Retry-After"] = str(error.details["retryAfterSeconds"])
+        return response
 
     @api.errorhandler(SynodError)
     def handle_synod_error(error: SynodError) -> Response:

@@ -11,6 +11,7 @@ from app.teaching.script.conditions import compile_conditions
 from app.teaching.script.conditions.base import Result
 from app.teaching.script.scene import Scene
 from app.vocabulary.base import Entry, Refused
+from app.vocabulary.commands import without_acceptance
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
 from app.world.world import World
@@ -70,7 +71,7 @@ class Replay:
                 can_win = challenge.ends_early and world.now_us > challenge.begins_us
                 self._met = can_win and bool(self.goal.evaluate(world.now_us)[0])
             if item is not None:
-                entries = world.take(decode_command(item["command"]))
+                entries = world.take(decode_command(without_acceptance(item["command"])))
                 self.goal.add(() if isinstance(entries, Refused) else entries)
                 self._applied.append(item)
         return None

@@ -29,7 +29,8 @@ class ReplayReportModel(BaseModel):
     cursor_us: the time to show first, if the file names one.
     omitted_secrets: Secrets without values, as `namespace/name`.
     truncated_objects: objects of which an earlier release recorded only a part.
-    warnings: the three lists as messages.
+    removed_fields: values that were accepted originally but cannot be stored now, as `Kind name: path`.
+    warnings: the four lists as messages.
     """
 
     identical: bool | None
@@ -38,8 +39,9 @@ class ReplayReportModel(BaseModel):
     not_reapplied: list[NotReappliedModel]
     omitted_secrets: list[str]
     truncated_objects: list[str]
+    removed_fields: list[str]
     warnings: list[str]
 
 
 class BranchedRun(RunMeta, ReplayReportModel):
-    """The new run. The report is empty unless the original was recorded by another simulation version."""
+    """The new run. The report is empty unless the original had to be replayed because it does not run identically."""

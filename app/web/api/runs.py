@@ -36,6 +36,7 @@ from app.web.api.models import (
     Verification,
 )
 from app.web.api.replay_models import BranchedRun
+from app.web.errors import with_retry_after
 from app.world.targets import is_already_removed
 
 
@@ -129,7 +130,7 @@ def actions_api(synod: Synod) -> Any:
         if isinstance(result, Refused):
             if body.ignore_not_found and is_already_removed(body.command.get("type"), result):
                 return jsonify(ignored=refused_dict(result))
-            return make_response(jsonify(refused=refused_dict(result)), 409)
+            return with_retry_after(make_response(jsonify(refused=refused_dict(result)), 409), result.code)
         return make_response(jsonify(result.plain()), 201)
 
     @api.post("/runs/<run>/pace", responses={200: RunMeta})

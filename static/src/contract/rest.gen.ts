@@ -75,7 +75,7 @@ export interface BranchWish {
   at_seq: number;
 }
 
-/** The new run. The report is empty unless the original was recorded by another simulation version. */
+/** The new run. The report is empty unless the original had to be replayed because it does not run identically. */
 export interface BranchedRun {
   core_version: string;
   created_at: string;
@@ -96,6 +96,7 @@ export interface BranchedRun {
   playing: boolean;
   reached_us: number;
   rebuilding: Rebuilding | null;
+  removed_fields: readonly string[];
   replay_warnings: number;
   run: string;
   scenario: string;
@@ -762,6 +763,7 @@ export interface OpenedRun {
   playing: boolean;
   reached_us: number;
   rebuilding: Rebuilding | null;
+  removed_fields: readonly string[];
   replay_warnings: number;
   run: string;
   scenario: string;
@@ -796,6 +798,7 @@ export interface OpeningAnswer {
   opened: number;
   opening: string;
   reached_ppm: number;
+  removed_fields: readonly string[];
   reports: Readonly<Record<string, ReplayReportModel>>;
   run: string;
   runs: number;
@@ -944,13 +947,15 @@ export interface RefusedModel {
  * cursor_us: the time to show first, if the file names one.
  * omitted_secrets: Secrets without values, as `namespace/name`.
  * truncated_objects: objects of which an earlier release recorded only a part.
- * warnings: the three lists as messages.
+ * removed_fields: values that were accepted originally but cannot be stored now, as `Kind name: path`.
+ * warnings: the four lists as messages.
  */
 export interface ReplayReportModel {
   cursor_us: number | null;
   identical: boolean | null;
   not_reapplied: readonly NotReappliedModel[];
   omitted_secrets: readonly string[];
+  removed_fields: readonly string[];
   sentence: string;
   truncated_objects: readonly string[];
   warnings: readonly string[];

@@ -13,6 +13,21 @@ function server(answers: Record<string, () => Response>): string[] {
 }
 
 describe('the REST client', () => {
+  it('waits with a read until the run is rebuilt, and reports it for a write', async () => {
+    vi.useFakeTimers();
+    let refusals = 2;
+    const notReady = () => Response.json({ error: { code: 'run-not-ready', sentence: 'Not yet' } }, { status: 409 });
+    server({
+      '/api/v1/runs/r/landmarks': () => (refusals-- > 0 ? notReady() : Response.json({ landmarks: [] })),
+      '/api/v1/runs/r/pace': notReady,
+    });
+    const landmarks = fetchLandmarks('r');
+    await vi.runAllTimersAsync();
+    vi.useRealTimers();
+    expect(await landmarks).toEqual([]);
+    await expect(postJson('/runs/r/pace')).rejects.toThrow('Not yet');
+  });
+
   it('fetches encoded history as a keyframe and pages of entries', async () => {
     const keyframe = { seq: 5, at_us: 9, digest: 'd', view: { node: {} } };
     const requests = server({

@@ -33,7 +33,21 @@ function throwNoResponse(): never {
 
 const readBody = <T>(reading: Promise<unknown>): Promise<T> => reading.catch(throwNoResponse) as Promise<T>;
 
+const REBUILD_POLL_MS = 1000;
+
+/** Send a request. A read waits for as long as its run is being rebuilt. */
 async function request(path: string, init: RequestInit = {}): Promise<Response> {
+  for (;;) {
+    try {
+      return await requestOnce(path, init);
+    } catch (error) {
+      if (!(error instanceof RequestError) || error.code !== 'run-not-ready' || init.method !== undefined) throw error;
+    }
+    await new Promise((resolve) => setTimeout(resolve, REBUILD_POLL_MS));
+  }
+}
+
+async function requestOnce(path: string, init: RequestInit): Promise<Response> {
   if (isOffline()) throw new RequestError(0, 'no-server', ui('no-server'));
   const headers = new Headers(init.headers);
   // Request messages in the page's language, which may differ from the browser's.

@@ -19,5 +19,10 @@ replay-truncated-count = { $count } { $count ->
     [one] object
    *[other] objects
   } truncated
+replay-removed-field = This version cannot store a value that was accepted originally, and left it out: { $field }
+replay-removed-count = { $count } { $count ->
+    [one] value
+   *[other] values
+  } left out
 replay-separator = ;{ " " }
 replay-server-stopping = The server is stopping. The run continues after the restart

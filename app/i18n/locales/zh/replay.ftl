@@ -10,5 +10,7 @@ replay-truncated = 早期版本只记录了以下对象的部分内容：{ $name
 replay-command-count = { $count } 条命令未能重新应用
 replay-secret-count = { $count } 个 Secret 缺少值
 replay-truncated-count = { $count } 个对象被截断
+replay-removed-field = 当前版本无法存储一个原本被接受的值，已将其省略：{ $field }
+replay-removed-count = { $count } 个值被省略
 replay-separator = ；
 replay-server-stopping = 服务器正在停止。重启后该运行会继续

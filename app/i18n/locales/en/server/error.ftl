@@ -237,6 +237,7 @@ error-identical = identical, { $count } { $count ->
    *[other] entries
   }
 error-other-version = ; it was recorded with a different simulation version
+error-other-build = ; it was recorded by another build of this simulation version or with another plugin, or it was edited
 error-replay-short = different: the recording continues with entry { $seq }, where the replay ends
 error-replay-long = different: the recording lacks entry { $seq } ({ $type } at { $time } us)
 error-replay-entries = recorded { $recorded } at { $recorded_at } us, replayed { $replayed } at { $replayed_at } us
@@ -253,6 +254,7 @@ error-rebuild-differs = The run differs from its recording between entries { $fi
 
 error-run-other-version = Run { $run } was recorded with simulation version { $recorded } (now { $current }). It can be viewed but not resumed.
 error-run-plugin-changed = Run { $run } was recorded with a plugin that has since changed. It can be viewed but not resumed.
+error-run-diverged = Run { $run } no longer replays as it was recorded. It can be viewed but not resumed. To continue it, branch it.
 error-run-failed = Run { $run } stopped with an error. It can be viewed but not resumed.
 error-run-read-only = Run { $run } can be viewed but not resumed: { $reason }.
 error-too-many-runs = The server is full: it is already playing { $count ->

@@ -246,6 +246,7 @@ error-database-foreign-table = 其中的表 { $table } 属于其他程序
 
 error-identical = 一致，共 { $count } 条记录
 error-other-version = ；它由不同的模拟版本记录
+error-other-build = ；它由同一模拟版本的其他构建或其他插件记录，或者被编辑过
 error-replay-short = 不一致：重放已结束，而记录中还有第 { $seq } 条
 error-replay-long = 不一致：记录中缺少第 { $seq } 条（{ $time } us 的 { $type }）
 error-replay-entries = 记录为 { $recorded_at } us 的 { $recorded }，重放为 { $replayed_at } us 的 { $replayed }
@@ -262,6 +263,7 @@ error-rebuild-differs = 运行与记录在第 { $first } 到 { $last } 条之间
 
 error-run-other-version = 运行 { $run } 由模拟版本 { $recorded } 记录（当前为 { $current }），可以查看，但不能恢复。
 error-run-plugin-changed = 记录运行 { $run } 所用的插件已被修改，该运行可以查看，但不能恢复。
+error-run-diverged = 运行 { $run } 的重放结果已与记录不一致，可以查看，但不能恢复。如需继续，请创建分支。
 error-run-failed = 运行 { $run } 因错误而停止，可以查看，但不能恢复。
 error-run-read-only = 运行 { $run } 可以查看，但不能恢复：{ $reason }。
 error-too-many-runs = 服务器已满：已有 { $count } 个运行正在播放且有人观看。请在其中一个暂停后重试。你仍然可以阅读课程。
