@@ -94,13 +94,20 @@ def _explain(error: Mapping[str, Any]) -> str:
     return text[:1].lower() + text[1:]
 
 
+_SURROGATE = re.compile(rb"\\u[dD][89a-fA-F]|\xed[\xa0-\xbf]")
+
+
 class ShallowJson(DefaultJSONProvider):
-    """A JSON provider that treats input nested beyond Python's recursion limit as malformed."""
+    """A JSON provider that treats lone surrogates, and nesting beyond Python's recursion limit, as malformed."""
 
     def loads(self, s: str | bytes, **options: Any) -> Any:
         """Parse JSON. Raises ValueError."""
         try:
-            return super().loads(s, **options)
+            value = super().loads(s, **options)
+            if _SURROGATE.search(s.encode(errors="surrogatepass") if isinstance(s, str) else s):
+                # Only a pair can be encoded. UnicodeEncodeError is a ValueError.
+                self.dumps(value, ensure_ascii=False).encode()
+            return value
         except RecursionError:
             raise ValueError(translate("error-too-deep")) from None
 
