@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import os
+import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, unquote, urlsplit
@@ -23,12 +24,17 @@ if TYPE_CHECKING:
 
 TIMEOUT_S = 60.0
 REDIRECTS_MAX = 5
-FAILURE_CODES = ("run-failed", "run-waits", "run-not-ready")
-"""Rejections with status 409 that come from an internal error, a lost database or a restart, not from the request."""
+REBUILD_POLL_S = 0.25
+FAILURE_CODES = ("run-failed", "run-waits")
+"""Rejections with status 409 that come from an internal error or a lost database, not from the request."""
 
 
 class RejectedError(CliError):
     """The server rejected a request."""
+
+
+class NotReadyError(FailureError):
+    """The run is being rebuilt. The request changed nothing."""
 
 
 class Server:
@@ -42,7 +48,7 @@ class Server:
         self.timeout_s: float | None = TIMEOUT_S
         self._token = token
         self._default_run: tuple[str, str] | None = None
-        self._announce_default = False
+        self._announce_default = self._announced_wait = False
 
     def request(self, method: str, path: str, msgpack_type: Any = None, **content: Any) -> Any:
         """Send a request and return the decoded JSON response.
@@ -50,7 +56,30 @@ class Server:
         With `msgpack_type`, request MessagePack instead and decode it as that type.
         `content` is passed to urllib3: `json` for a body, `fields` for a query or a multipart form.
         Raises RejectedError with the server's message, or FailureError if the server fails or does not respond.
+        While the run is being rebuilt, the request is repeated for up to `timeout_s`.
         """
+        started_s = time.monotonic()
+        while True:
+            try:
+                return self._request_once(method, path, msgpack_type, content)
+            except NotReadyError:
+                if self.timeout_s is not None and time.monotonic() - started_s >= self.timeout_s:
+                    raise
+            self._wait()
+
+    def rebuilt_run(self, path: str) -> Any:
+        """Return the description of a run, once it is no longer being rebuilt."""
+        while (meta := self.request("GET", path)).get("rebuilding"):
+            self._wait()
+        return meta
+
+    def _wait(self) -> None:
+        if not self._announced_wait:
+            self._announced_wait = True
+            warn(translate("cli-waiting-for-rebuild"))
+        time.sleep(REBUILD_POLL_S)
+
+    def _request_once(self, method: str, path: str, msgpack_type: Any, content: dict[str, Any]) -> Any:
         from urllib3 import Retry
         from urllib3.exceptions import HTTPError
 
@@ -119,6 +148,8 @@ class Server:
             message, code = self._error_message(error), str(error.get("code", ""))
         else:
             message, code = translate("cli-http-error", status=f"{response.status} {response.reason}"), ""
+        if code == "run-not-ready":
+            return NotReadyError(message)
         if response.status >= 500 or code in FAILURE_CODES:
             return FailureError(message)
         return RejectedError(message)

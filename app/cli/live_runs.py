@@ -35,7 +35,7 @@ def format_run(meta: dict[str, Any], cluster: Iterable[tuple[str, str]] = ()) ->
         ("cli-field-violations", f"{meta['violations']:,}"),
     ]
     if rebuilding := meta.get("rebuilding"):
-        # The counters describe only the part of the log that has been replayed so far.
+        # A replay's counters are known only when it has finished.
         progress = [("cli-field-time", translate("cli-rebuilding", time=seconds(rebuilding["reached_us"])))]
     return format_fields(
         [
@@ -161,7 +161,8 @@ def branch(server: Server, at: int | None, of: str | None) -> None:
     # A run of another simulation version is replayed before the server responds.
     server.run, server.timeout_s = of or server.run, None
     path = server.run_path()
-    meta = server.request("GET", path)
+    # After a crash, the end of the log is known only when the run has been rebuilt.
+    meta = server.rebuilt_run(path)
     seq = meta["head_seq"]
     if at is not None:
         if at > meta["now_us"]:

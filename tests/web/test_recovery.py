@@ -5,12 +5,13 @@ from __future__ import annotations
 import json
 import threading
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
 import pytest
 from werkzeug.routing import Rule
+from werkzeug.serving import make_server
 
 from app import create_app
 from app.runs.info import Origin
@@ -266,3 +267,25 @@ def test_branch_that_was_unloaded_unfinished_is_completed_for_a_reader(
         server.client.get(f"{API}/runs/{run}/{entries}").get_json() for run in (branch, server.run)
     )
     assert found == expected
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("arguments", ["runs branch", "node kill s1", "runs playback --step entry"])
+def test_command_line_waits_for_the_rebuild(
+    tmp_path: Path, servers: list[Server], monkeypatch: pytest.MonkeyPatch, arguments: str
+) -> None:
+    servers.append(first := Server(tmp_path))
+    first.synod.stop()
+    with ExitStack() as held:
+        held.enter_context(held_rebuild())
+        servers.append(server := Server(tmp_path, first.run))
+        # The rebuild continues only when the command says that it waits.
+        monkeypatch.setattr("app.cli.client.warn", lambda _message: held.close())
+        http = make_server("127.0.0.1", 0, server.app, threaded=True)
+        threading.Thread(target=http.serve_forever, args=(0.01,), daemon=True).start()
+        options = ["--server", f"http://127.0.0.1:{http.port}", "--run", server.run]
+        result = server.app.test_cli_runner().invoke(args=[*arguments.split(), *options])
+        http.shutdown()
+        assert (result.exit_code, server.meta()["rebuilding"]) == (0, None), result.output
+    printed = json.loads(result.stdout)
+    assert printed.get("now_us", printed.get("at_us")) >= UNTIL_US

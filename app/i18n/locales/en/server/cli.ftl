@@ -106,6 +106,7 @@ cli-field-faults = Active faults:
 cli-field-partitions = Partitions:
 cli-field-cut-links = Cut links:
 cli-no-leader = none
+cli-waiting-for-rebuild = The run is being rebuilt. Waiting for it...
 cli-rebuilding = { $time } (still rebuilding up to this point)
 cli-field-error = Error:
 cli-state-playing = playing

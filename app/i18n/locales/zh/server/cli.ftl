@@ -74,6 +74,7 @@ cli-field-faults = 当前故障：
 cli-field-partitions = 网络分区：
 cli-field-cut-links = 切断的链路：
 cli-no-leader = 无
+cli-waiting-for-rebuild = 运行正在重建，等待中……
 cli-rebuilding = { $time }（仍在重建到此时刻）
 cli-field-error = 错误：
 cli-state-playing = 播放中
