@@ -12,6 +12,7 @@ from app.history.clock_anchors import ClockAnchors
 from app.history.reader import Reader
 from app.history.run_file import FORMAT, RunFile, RunFileError, TimedCommand, encode, read, sample_digests
 from app.i18n import translate
+from app.runs.acceptance import version_number
 from app.runs.info import Origin
 from app.runs.outcomes import UNKNOWN, Outcome
 from app.runs.ports import Engine
@@ -23,6 +24,7 @@ from app.server.replays import report_fields
 from app.server.scenario_text import text_of
 from app.server.scripts import Script, adapted, as_replay, stored_outcomes, to_stored_commands
 from app.server.service import Synod
+from app.vocabulary.commands import Acceptance
 
 SCENARIO_NAME_MAX = 200
 """The width of the database column. A longer name, such as a path, keeps its end."""
@@ -104,7 +106,9 @@ def parse_script(text: str, engine: Engine) -> Script:
     report = ReplayReport(other_version=file.behaviour != engine.core_version, cursor_us=file.cursor_us)
     plan = ReplayPlan(file.digests, outcomes, report)
     script = parse_in_thread(lambda: as_replay(script, plan, engine.decode_command), len(text))
-    script = adapted(script) if report.other_version else script
+    if report.other_version and Acceptance(version_number(file.behaviour)).predates_schemas:
+        # A newer file may replay identically, so it is adapted only if its commands turn out to have other effects.
+        script = adapted(script)
     assert script.plan is not None
     if not report.other_version and (unknown := script.plan.report.not_reapplied):
         problem = unknown[0].fields["problem"]
