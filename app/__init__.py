@@ -73,7 +73,7 @@ def _add_web(app: Any, synod: Any, settings: Settings) -> None:
 
     from app.i18n.titles import set_title_source
     from app.kubeapi.http import kubernetes
-    from app.web import access, errors
+    from app.web import access, errors, student_quotas
     from app.web.api.registry import APIS
     from app.web.health import health
     from app.web.language import select_locale
@@ -87,6 +87,7 @@ def _add_web(app: Any, synod: Any, settings: Settings) -> None:
     app.before_request(select_locale)
     access.install(app)
     app.before_request(_limit_json_size)
+    student_quotas.install(app, synod)
     for api in APIS:
         app.register_api(api(synod))
     # The default index page lists a single entry, and uses a script that our content security policy blocks.

@@ -74,6 +74,9 @@ class Settings(BaseSettings):
     class_mode: bool = Field(False, description="serve a class, whose students join with a link")
     class_url: str = Field("", max_length=200, description="the server's URL in the join link of a class")
     students_max: int = Field(500, ge=1, le=10_000, description="maximum number of students in a class")
+    student_runs_max: int = Field(
+        30, ge=2, le=500, description="maximum number of runs that one student keeps"
+    )
     allowed_hosts: Names = Field((), description="additional host names of the server, comma-separated")
     embed_origins: Names = Field((), description="origins that may embed runs, comma-separated")
     proxies: Names = Field(

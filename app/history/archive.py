@@ -189,6 +189,16 @@ class Archive:
         with self.database.reading() as connection:
             return connection.execute(query).first() is not None
 
+    def new_owner(self) -> str:
+        """Return the student who would own a run that is created now, or ""."""
+        return creator.get().student
+
+    def count(self, owner: str) -> int:
+        """Return the number of a student's runs."""
+        query = select(func.count()).select_from(Run).where(Run.owner == owner, Run.state != GONE)
+        with self.database.reading() as connection:
+            return connection.execute(query).scalar_one()
+
     def latest(self) -> StoredRun | None:
         """Return the most recently opened run that has not failed and is neither a sandbox nor a lesson recording."""
         shared = (Run.owner == "") & ~Run.origin.startswith(LESSON_ORIGIN)

@@ -12,7 +12,7 @@ from typing import Any, TypeVar
 
 from app.i18n import translate, without_full_stop
 from app.runs.calls import Inbox, PendingCall
-from app.runs.capacity import Capacity, is_recording
+from app.runs.capacity import STUDENT_LIVE_MAX, Capacity, is_recording
 from app.runs.info import parent_of, run_metadata
 from app.runs.live import HOUSEKEEPING_S, LiveRun
 from app.runs.ports import Archive, Engine, Shared, Sink, StoredRun
@@ -37,6 +37,20 @@ class TooManyRunsError(SynodError):
     code, status = "too-many-runs", 409
 
 
+class SandboxQuotaError(SynodError):
+    """A student has as many runs as one may keep."""
+
+    code, status = "student-runs-max", 409
+
+    def __init__(self, student: str, most: int) -> None:
+        super().__init__(translate("refused-student-runs-max", most=most))
+        self._fields = {"student": student, "most": most}
+
+    @property
+    def fields(self) -> dict[str, Any]:
+        return self._fields
+
+
 class RunNotFoundError(SynodError):
     """There is no run with this ID."""
 
@@ -58,6 +72,7 @@ class RunRegistry:
     """The live runs by ID. Every method below `call_in_loop` must be called in the loop.
 
     runs_max, unload_after_s: see `Capacity`.
+    sandboxes_max: how many runs one student may keep.
     """
 
     def __init__(
@@ -68,8 +83,10 @@ class RunRegistry:
         slices: Slices,
         runs_max: int = 100,
         unload_after_s: float = 300.0,
+        sandboxes_max: int = 30,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
+        self._sandboxes_max = sandboxes_max
         self.engine, self.archive, self.slices = engine, archive, slices
         self.live: dict[str, LiveRun] = {}
         self.default = ""
@@ -93,7 +110,7 @@ class RunRegistry:
         Raises TooManyRunsError, or a validation error for the scenario.
         """
         self.engine.build(scenario_text, seed)
-        self._ensure_capacity(origin)
+        self._make_room_for_new(origin)
         return self._start(self._create_stored(scenario, scenario_text, seed, origin))
 
     def create_scripted(
@@ -118,7 +135,7 @@ class RunRegistry:
         Raises TooManyRunsError, or a validation error for the scenario.
         """
         self.engine.build(scenario_text, seed)
-        self._ensure_capacity(origin)
+        self._make_room_for_new(origin)
         stored = self._create_stored(scenario, scenario_text, seed, origin, run)
         return self._start(self.archive.store_commands(stored.run, commands, reached_us, shared, name, plan))
 
@@ -153,7 +170,7 @@ class RunRegistry:
         if stored.state == "failed":
             raise ReadOnlyRunError(translate("error-run-failed", run=run))
         self._check(stored)
-        self._ensure_capacity(stored.origin)
+        self._ensure_capacity(stored.origin, stored.owner)
         check = self.engine.uses_plugin(stored.scenario_text) and stored.head_seq >= 0
         return self._start(stored, check and not self.archive.replay_plan(run))
 
@@ -232,8 +249,10 @@ class RunRegistry:
         if self.archive.get(run) is not None:
             self.archive.delete(run)
         self._diverged.discard(run)
-        if self.live.pop(run, None) is not None:
-            self._sink.stopped(run, translate("error-run-not-found", run=repr(run)))
+        live = self.live.pop(run, None)
+        if live is not None and live.director is not None:
+            live.director.close()
+        self._sink.stopped(run, translate("error-run-not-found", run=repr(run)))
         if run == self.default:
             self._choose_default(self.archive.latest())
 
@@ -329,26 +348,44 @@ class RunRegistry:
         self.live[stored.run] = run
         return run
 
-    def full_of_replays(self) -> bool:
-        """Return whether starting another run would interrupt a replay."""
+    def full_of_replays(self, owner: str) -> bool:
+        """Return whether starting another run of `owner` would interrupt a replay."""
         runs = self.live.values()
-        if not self._capacity.is_full(runs, self.default):
+        if not self._capacity.is_full(runs, self.default, owner):
             return False
-        unloadable = self._capacity.unloadable(runs, self.default)
+        unloadable = self._capacity.unloadable(runs, self.default, owner)
         return bool(unloadable) and unloadable[0].replaying
 
-    def _ensure_capacity(self, origin: str) -> None:
-        """Unload runs to make room for one with this origin. Raises TooManyRunsError if that is impossible."""
+    def require_sandbox_quota(self, student: str, count: int) -> None:
+        """Raise SandboxQuotaError unless a student may create `count` more runs. May be called outside the loop."""
+        if count and self.archive.count(student) + count > self._sandboxes_max:
+            raise SandboxQuotaError(student, self._sandboxes_max)
+
+    def _make_room_for_new(self, origin: str) -> None:
+        if owner := self.archive.new_owner():
+            self.require_sandbox_quota(owner, 1)
+        self._ensure_capacity(origin, owner)
+
+    def _ensure_capacity(self, origin: str, owner: str) -> None:
+        """Unload runs to make room for one with this origin and owner. Raises TooManyRunsError if that is impossible."""
         if is_recording(origin):
             return
         capacity, runs = self._capacity, self.live.values()
-        for run in capacity.over_memory(runs, self.default):
+        for run in capacity.over_memory(runs, self.default, owner):
             self._unload(run)
-        while capacity.is_full(runs, self.default):
-            unloadable = capacity.unloadable(runs, self.default)
-            if not unloadable:
+        while capacity.is_full(runs, self.default, owner):
+            if unloadable := capacity.unloadable(runs, self.default, owner):
+                self._unload(unloadable[0])
+            elif capacity.is_at_student_limit(runs, owner):
+                raise TooManyRunsError(translate("refused-student-playing-max", most=STUDENT_LIVE_MAX))
+            else:
                 raise TooManyRunsError(translate("error-too-many-runs", count=capacity.runs_max))
-            self._unload(unloadable[0])
+
+    def retire(self, run: str) -> None:
+        """Pause and unload a run if it is live. Raises OSError."""
+        if run in self.live:
+            self.live[run].set_pace(playing=False)
+            self._unload(self.live[run])
 
     # -- the loop -----------------------------------------------------------------------------------
 

@@ -6,6 +6,7 @@ import hashlib
 import hmac
 import secrets
 import threading
+from functools import partial
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
@@ -16,6 +17,7 @@ from app.i18n import translate
 from app.runs.info import code_of
 from app.runs.registry import new_run_id
 from app.server.errors import RefusedError
+from app.server.permissions import writes
 from app.server.scenario_text import scenario_text
 from app.teaching.lessons import known_lessons
 
@@ -70,11 +72,19 @@ class Classroom:
         return created
 
     def renew(self) -> None:
-        """Start a new class with a new join code. The previous students lose their access; their data is kept."""
+        """Start a new class with a new join code. The previous students lose their access, and their work stops.
+
+        Their data is kept, except for unfinished imports.
+        """
         with self._lock:
             self._current = self._create(self.current.number + 1, self.current.lecturer_token)
             self._students = {}
-        self._synod.call_in_loop(self._synod.hub.dismiss_students)
+        synod = self._synod
+        synod.call_in_loop(synod.hub.dismiss_students)
+        synod.quotas.stop_all()
+        for live in list(synod.registry.live.values()):
+            if live.stored.owner and live.stored.owner not in self._students:
+                synod.call_in_loop(partial(synod.registry.retire, live.run))
 
     # -- students -----------------------------------------------------------------------------------
 
@@ -187,6 +197,16 @@ class Classroom:
                 return home
             text = scenario_text(settings.scenario)
             return str(self._synod.create_run(settings.scenario, text, settings.seed)["run"])
+
+    @writes
+    def delete_sandbox(self, run: str) -> None:
+        """Delete a student's run. The results of challenges are kept. Raises RefusedError."""
+        if not self._synod.stored(run).owner:
+            raise RefusedError("not-a-sandbox", 409, run=run)
+        if run == self.projected:
+            self.project("")
+        self._synod.call_in_loop(lambda: self._synod.registry.discard(run))
+        self._owners.pop(run, None)
 
     # -- the projector ------------------------------------------------------------------------------
 

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-import threading
 from typing import Any
 
 import msgspec
 
 from app.experiments.disruption import Question
-from app.experiments.workers.client import Worker
 from app.i18n.language import current_locale
 from app.runs.info import Origin
 from app.scenarios import ScenarioError, load_scenario
 from app.scenarios.cluster_import import BATCH_US, ImportedCluster, read_cluster
 from app.scenarios.cluster_import.dump import Dump
-from app.server.errors import RefusedError
 from app.server.offload import parse_in_thread
 from app.server.replays import ALL_PPM, OnProgress
 from app.server.scenario_text import text_of
@@ -24,8 +21,6 @@ from app.world.registry import plain_command
 
 THREAD_CHARS_MAX = 200_000
 """Up to this size, reading a dump takes less time than starting a process."""
-WORKERS_MAX = 2
-_WORKERS = threading.BoundedSemaphore(WORKERS_MAX)
 SETTLE_US = SECOND
 """The time after the last batch by which all objects are stored and their controllers have written a status."""
 RESTORED_PPM = 950_000
@@ -91,14 +86,8 @@ class ClusterService:
         )
 
     def _run_job(self, job: str, text: str, **arguments: Any) -> Any:
-        if not _WORKERS.acquire(timeout=self._synod.settings.api_timeout_s):
-            raise RefusedError("server-busy", 503)
-        worker = Worker()
-        try:
+        with self._synod.processes.private_worker(self._synod.settings.api_timeout_s) as worker:
             response = worker.call(job, text=text, language=current_locale(), **arguments)
-        finally:
-            worker.close()
-            _WORKERS.release()
         if "rejected" in response:
             raise ScenarioError(response["rejected"])
         return response["result"]

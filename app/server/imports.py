@@ -31,6 +31,7 @@ from app.vocabulary.errors import SynodError
 
 DATABASE_BYTES_MAX = 200_000_000
 RUNNING_MAX = 4
+"""Concurrent imports, not counting those of students, who each have their own quota."""
 FINISHED_MAX = 100
 """The number of finished imports whose results are kept."""
 Step = Callable[[OnProgress], str]
@@ -134,8 +135,8 @@ class ImportService:
         return found
 
     def _begin(self, id: str, steps: Mapping[str, Step], resources: ExitStack) -> RunImport:
-        running = [candidate for candidate in self._imports.values() if candidate.state == "running"]
-        if len(running) >= RUNNING_MAX:
+        running = [name for name, other in self._imports.items() if other.state == "running"]
+        if not creator.get().student and sum(not self._students[name] for name in running) >= RUNNING_MAX:
             resources.close()
             raise RefusedError("too-many-openings", 409, most=RUNNING_MAX)
         for old in [name for name, candidate in self._imports.items() if candidate.state != "running"][
@@ -145,7 +146,8 @@ class ImportService:
         opening = RunImport(id, len(steps))
         self._imports[opening.opening] = opening
         self._students[id] = creator.get().student
-        # The context has the caller's language, and the student who will own the runs.
+        resources.callback(self._synod.quotas.hold())
+        # The context has the caller's language, and the student who will own the runs, with their job.
         work = partial(self._replay_all, opening, steps, resources)
         threading.Thread(target=copy_context().run, args=(work,), daemon=True).start()
         return opening
@@ -158,6 +160,8 @@ class ImportService:
                 for number, (run, step) in enumerate(steps.items()):
                     try:
                         self._replay_one(opening, number, step)
+                    except ReplayStoppedError:
+                        raise
                     except SynodError as problem:
                         opening.error = opening.error or problem.sentence
                         opening.left_out |= {run: problem.sentence} if run else {}

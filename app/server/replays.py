@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable
+from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -17,6 +18,7 @@ from app.runs.registry import ReadOnlyRunError, new_run_id
 from app.runs.report import NotReapplied, ReplayPlan, ReplayReport
 from app.server.errors import RefusedError, refused_dict
 from app.server.permissions import writes
+from app.server.quotas import current_job
 from app.server.scripts import (
     Script,
     adapted,
@@ -39,8 +41,11 @@ POLL_S = 0.02
 ALL_PPM = 1_000_000
 
 
-class ReplayStoppedError(Exception):
-    """The user stopped a replay, and its run was deleted."""
+class ReplayStoppedError(RefusedError):
+    """A user stopped a job. If it was a replay, its run was deleted."""
+
+    def __init__(self) -> None:
+        super().__init__("job-stopped", 409)
 
 
 class ServerStoppingError(SynodError):
@@ -64,30 +69,30 @@ class Replays:
     def execute(self, script: Script, run: str = "", on_progress: OnProgress = lambda ppm: True) -> Plain:
         """Create the run and wait for its replay. Return its metadata.
 
+        If commands had other effects than originally, the replay is repeated with their adapted form.
         Raises TooManyRunsError, ScenarioError, RefusedError or ReplayStoppedError.
         """
         run = run or new_run_id()
         meta = self._execute_once(script, run, on_progress)
         if script.version is None or not self.report(run).not_reapplied:
             return meta
-        # The simulation version is the same, but the commands had other effects.
         self._discard(run)
         return self._execute_once(adapted(script), run, on_progress)
 
     def _execute_once(self, script: Script, run: str, on_progress: OnProgress) -> Plain:
-        registry = self._synod.registry
+        registry, goes_on = self._synod.registry, _for_current_job(run, on_progress)
 
         def create() -> bool:
             # A request that timed out may still have created it.
             return run in registry.live or (
-                not registry.full_of_replays() and bool(self._create(script, run))
+                not registry.full_of_replays(registry.archive.new_owner()) and bool(self._create(script, run))
             )
 
-        while not self._retry(lambda: self._synod.call_in_loop(create)):
-            if not on_progress(0):
-                raise ReplayStoppedError
+        while goes_on(0):
+            if self._retry(lambda: self._synod.call_in_loop(create)):
+                return self.wait(run, on_progress)
             time.sleep(POLL_S)
-        return self.wait(run, on_progress)
+        raise ReplayStoppedError
 
     def branch(self, stored: StoredRun, at_us: int, before: list[StoredCommand], at_seq: int) -> Plain:
         """Create a run from the commands that another run accepted before `at_us`. at_seq: its last entry by then."""
@@ -153,9 +158,9 @@ class Replays:
 
     def wait(self, run: str, on_progress: OnProgress) -> Plain:
         """Wait for the replay of an existing run, and return its metadata. Raises like `execute`."""
-        synod, registry = self._synod, self._synod.registry
+        synod, on_progress = self._synod, _for_current_job(run, on_progress)
         while True:
-            meta = self._retry(lambda: synod.meta(run))
+            meta = self._retry(lambda: self._meta(run))
             progress = meta["rebuilding"]
             if not on_progress(
                 0 if progress is None else ALL_PPM * progress["at_us"] // max(1, progress["reached_us"])
@@ -168,10 +173,18 @@ class Replays:
                 raise RefusedError("run-failed", 409, run=run)
             if meta["state"] == "stored":
                 # It was closed to make room for another run.
-                self._retry(
-                    lambda: synod.call_in_loop(lambda: registry.full_of_replays() or registry.open(run))
-                )
+                self._retry(partial(self._reopen, run, meta["owner"]))
             time.sleep(POLL_S)
+
+    def _meta(self, run: str) -> Plain:
+        try:
+            return self._synod.meta(run)
+        except RefusedError as error:
+            raise ReplayStoppedError if error.code == "run-unknown" else error from None
+
+    def _reopen(self, run: str, owner: str) -> None:
+        registry = self._synod.registry
+        self._synod.call_in_loop(lambda: registry.full_of_replays(owner) or registry.open(run))
 
     def report(self, run: str) -> ReplayReport:
         """Return the report of a run; an empty one if the run is not a replay or has not finished it."""
@@ -198,6 +211,19 @@ class Replays:
                     raise
             time.sleep(POLL_S)
         raise ServerStoppingError(translate_code("replay", "server-stopping"))
+
+
+def _for_current_job(run: str, on_progress: OnProgress) -> OnProgress:
+    """Also report progress to the student's job, if there is one, and stop with it."""
+    job = current_job.get()
+    if job is None:
+        return on_progress
+
+    def report(ppm: int) -> bool:
+        job.run, job.reached_ppm = run, ppm
+        return on_progress(ppm) and not job.stopped
+
+    return report
 
 
 def report_fields(report: ReplayReport) -> Plain:

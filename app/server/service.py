@@ -46,6 +46,7 @@ from app.server.kubernetes import Kubernetes
 from app.server.offload import parse_in_thread
 from app.server.permissions import token_role, writes
 from app.server.processes import Processes
+from app.server.quotas import Quotas
 from app.server.replays import POLL_S, OnProgress, Replays
 from app.server.scenario_text import runs_programs, scenario_text
 from app.server.scripts import Script, to_stored_commands
@@ -94,6 +95,7 @@ class Synod:
         self.stalls = StallMonitor()
         self.replays = Replays(self)
         self.classroom = Classroom(self)
+        self.quotas = Quotas(self)
         self.scores = Scores(self)
         self.attempts = AttemptRecorder(self)
         self._engine = engine
@@ -129,7 +131,7 @@ class Synod:
         self.what_if = WhatIfService(processes, self.record)
         self.comparisons = ComparisonService(Comparisons(self.database), version, processes, self.record)
         self.kubernetes = Kubernetes(self)
-        limits = self.settings.runs_max, self.settings.unload_after_s
+        limits = self.settings.runs_max, self.settings.unload_after_s, self.settings.student_runs_max
         self.registry = RunRegistry(self.engine, self.archive, self.hub, self.slices, *limits)
 
     def start(self, address: str = "") -> None:
@@ -464,7 +466,9 @@ class Synod:
             return False
         try:
             with suppress(TooManyRunsError):
-                self.call_in_loop(lambda: self.registry.full_of_replays() or self.registry.open(run))
+                self.call_in_loop(
+                    lambda: self.registry.full_of_replays(stored.owner) or self.registry.open(run)
+                )
         except ReadOnlyRunError:
             return False
         return True

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from itertools import islice
 from typing import Any
 
 import msgspec
 
+from app.experiments.workers.client import Worker
 from app.history.archive import StoredRun
+from app.history.ownership import creator
 from app.history.verification import Verification, block_digests, compare, first_block_that_differs
 from app.server.errors import RefusedError
 from app.server.service import Synod
@@ -21,7 +24,15 @@ def verify(synod: Synod, run: str) -> dict[str, Any]:
         raise RefusedError("run-trimmed", 409, run=run)
     if problem := unknown_protocol(msgspec.json.decode(stored.scenario_text)):
         raise RefusedError("run-protocol-unknown", 409, run=run, problem=problem)
-    result = _replay_and_compare(synod, stored)
+    # A student's replay may take as long as their run, so it must not occupy the lecturer's worker.
+    is_student = creator.get().student
+    own = (
+        synod.processes.private_worker(synod.settings.api_timeout_s)
+        if is_student
+        else nullcontext(synod.worker)
+    )
+    with own as worker:
+        result = _replay_and_compare(synod, worker, stored)
     difference = result.first_difference
     return {
         "identical": result.identical,
@@ -31,7 +42,7 @@ def verify(synod: Synod, run: str) -> dict[str, Any]:
     }
 
 
-def _replay_and_compare(synod: Synod, stored: StoredRun) -> Verification:
+def _replay_and_compare(synod: Synod, worker: Worker, stored: StoredRun) -> Verification:
     commands = [
         {"at_us": command.at_us, "command": command.command}
         for command in synod.archive.commands(stored.run)
@@ -44,12 +55,12 @@ def _replay_and_compare(synod: Synod, stored: StoredRun) -> Verification:
         synod.reader.wire_entries(stored.run, 0, synod.reader.throttle.begin()), stored.head_seq + 1
     )
     recorded = block_digests(upto, synod.engine.digest())
-    executed = synod.worker.call("digests", **common, until_us=until_us, seqs=sorted(recorded))
+    executed = worker.call("digests", **common, until_us=until_us, seqs=sorted(recorded))
     block = first_block_that_differs(recorded, executed["digests"])
     if block is None:
         return Verification(True, stored.head_seq + 1, None)
     first_seq, last_seq = block
-    replayed = synod.worker.call("entries", **common, until_us=until_us, from_seq=first_seq, to_seq=last_seq)
+    replayed = worker.call("entries", **common, until_us=until_us, from_seq=first_seq, to_seq=last_seq)
     stored_entries = islice(synod.reader.wire_entries(stored.run, first_seq), last_seq - first_seq + 1)
     result = compare(stored_entries, replayed, first_seq)
     other_version = stored.core_version != synod.engine.core_version

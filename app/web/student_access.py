@@ -27,7 +27,8 @@ class Grant(Enum):
 
 _API_ROUTES = {
     Grant.READ: """
-        GET /challenges, GET /checks, GET /class, GET /comparisons, GET /comparisons/<comparison>, GET /demos,
+        GET /challenges, GET /checks, GET /class, GET /class/jobs,
+        GET /comparisons, GET /comparisons/<comparison>, GET /demos,
         GET /exports, GET /findings/<finding>, GET /lessons, GET /lessons/<lesson>, GET /profiles, GET /runs,
         GET /scalability, GET /scenarios, GET /searches, GET /searches/<search>, GET /switches, GET /traces,
         GET /workloads, POST /clusters/targets, POST /texts,
@@ -43,13 +44,13 @@ _API_ROUTES = {
         POST /challenges/<challenge>/open, POST /clusters, POST /files, POST /openings/cluster,
         POST /findings/<finding>/open, POST /openings, GET /openings/<opening>, DELETE /openings/<opening>,
         POST /runs, POST /storms, POST /trace, POST /traces/<switch>/open,
-        POST /class/name, POST /class/progress, POST /class/sandbox
+        POST /class/name, POST /class/progress, POST /class/sandbox, DELETE /class/jobs/<job>
     """,
     Grant.COPY: "POST /runs/<run>/afresh, POST /runs/<run>/branch",
     Grant.OWN: """
         POST /runs/<run>/commands, POST /runs/<run>/demo, POST /runs/<run>/demo/control, GET /runs/<run>/embed,
         PUT /runs/<run>/name, POST /runs/<run>/open, POST /runs/<run>/pace, POST /runs/<run>/preview,
-        POST /runs/<run>/verify
+        POST /runs/<run>/verify, DELETE /runs/<run>
     """,
 }
 GRANTS = {

@@ -7,6 +7,7 @@ import { preferences } from './page/address';
 import { AppState } from './page/app.svelte';
 import Page from './shell/Page.svelte';
 import { isOffline } from './wire/offline';
+import { hooks } from './wire/rest';
 import { loadLanguage } from './i18n';
 import { answerImageRequests } from './widgets/export/frames';
 
@@ -19,6 +20,7 @@ const OTHER_PAGES = {
 function start(): void {
   const target = document.getElementById('app') ?? document.body;
   const app = new AppState();
+  hooks.onQuota = async (error) => (await import('./classroom/quota')).offerToMakeRoom(error);
   const segment = location.pathname.split('/')[1] ?? '';
   if (segment === 'embed') answerImageRequests();
   if (segment === 'class' && !isOffline()) void import('./classroom/Start.svelte').then((page) => mount(page.default, { target }));

@@ -33,7 +33,7 @@ def start(harness: RegistryHarness, commands: list[dict[str, Any]], until_s: int
 
 def turn_until(harness: RegistryHarness, done: Callable[[], object]) -> None:
     while not done():
-        assert harness.registry.turn(), "the loop has nothing left to do"
+        assert harness.registry.turn() or done(), "the loop has nothing left to do"
 
 
 def finish(harness: RegistryHarness, run: LiveRun) -> ReplayReport:
@@ -99,10 +99,10 @@ def test_replay_is_the_last_run_to_be_closed_for_capacity(url: str) -> None:
     harness = RegistryHarness(url, runs_max=2)
     harness.sink.viewers = 0
     replay, idle = start(harness, [], 100_000), harness.new()
-    assert not harness.registry.full_of_replays()
+    assert not harness.registry.full_of_replays("")
     start(harness, [], 100_000)
     assert (replay.run in harness.registry.live, idle.run in harness.registry.live) == (True, False)
-    assert harness.registry.full_of_replays()
+    assert harness.registry.full_of_replays("")
     harness.database.dispose()
 
 

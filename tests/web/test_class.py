@@ -200,6 +200,8 @@ def test_every_route_with_a_student_token(room: Class, whose: str) -> None:
             last = rule.rule.rpartition("/")[2]
             reads = (method in ("GET", "HEAD") and last != "embed") or last in WITHOUT_CONTROL
             allowed = whose == "lecturer" and reads
+        if (whose, method, rule.rule) == ("own", "DELETE", f"{API}/runs/<run>"):
+            continue  # The remaining routes need the run.
         body = None if method in ("GET", "HEAD") else []
         status = student.client.open(built[1], method=method, json=body).status_code
         assert status not in (401, 403, 500) if allowed else status == 403, f"{method} {rule}: {status}"
@@ -310,6 +312,7 @@ def test_full_server_names_the_setting_only_to_the_lecturer(tmp_path: Path) -> N
     with Class(tmp_path, runs_max=1) as room:
         room.lecturer.post(f"/runs/{room.run}/pace", playing=True)
         room.socket(room.lecturer).emit("join", run=room.run)
+        assert room.join().post("/class/sandbox").status_code == 200
         for member, is_named in ((room.join(), False), (room.lecturer, True)):
             response = member.post("/runs", scenario="classroom")
             assert error(response) == (409, "too-many-runs")

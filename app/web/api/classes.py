@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field, StringConstraints
 
 from app.server.class_links import JOIN_PATH
 from app.server.class_report import class_results, results_csv
+from app.server.quotas import Job
 from app.server.service import Synod
 from app.server.streaming.validation import COOKIE
 from app.web.access import driver_only, public, role, student, watchers
@@ -71,6 +72,25 @@ class ChallengeResult(BaseModel):
     attempts: int
 
 
+class JobPath(Strict):
+    """The ID of a job."""
+
+    job: str = Field(max_length=64)
+
+
+class JobModel(BaseModel):
+    """A student's work in progress. reached_ppm: how much of its replay is done, or 0 if it has none."""
+
+    job: str
+    student: str
+    kind: Literal["import", "new-run", "export", "verification"]
+    reached_ppm: int
+
+
+class JobList(BaseModel):
+    jobs: list[JobModel]
+
+
 class StudentRow(BaseModel):
     """online: a dashboard of theirs is connected. run: the sandbox that they are viewing or last opened, or ""."""
 
@@ -81,6 +101,7 @@ class StudentRow(BaseModel):
     run: str
     finished_lessons: list[str]
     challenges: dict[str, ChallengeResult]
+    jobs: list[JobModel]
 
 
 class Roster(BaseModel):
@@ -135,6 +156,30 @@ def students_api(synod: Synod) -> Any:
         return jsonify(_status(synod, student()))
 
     return api
+
+
+def quotas_api(synod: Synod) -> Any:
+    """Create the blueprint for students' jobs."""
+    api = blueprint("quotas", "The jobs that count towards a student's quotas.")
+
+    @api.get("/class/jobs", responses={200: JobList})
+    @watchers
+    def list_jobs() -> Response:
+        """List the students' imports and other jobs in progress. A student sees only their own."""
+        return jsonify(jobs=[_job(job) for job in synod.quotas.jobs(student())])
+
+    @api.delete("/class/jobs/<job>", responses={204: None})
+    @driver_only
+    def stop_job(path: JobPath) -> Response:
+        """Stop a student's job, and delete its unfinished run."""
+        synod.quotas.stop(path.job, student())
+        return Response(status=204)
+
+    return api
+
+
+def _job(job: Job) -> dict[str, Any]:
+    return {name: getattr(job, name) for name in JobModel.model_fields}
 
 
 def class_api(synod: Synod) -> Any:
@@ -198,6 +243,7 @@ def _roster(synod: Synod) -> dict[str, Any]:
     online = {viewer.student for viewer in viewers}
     runs = classroom.store.latest_runs(current.number)
     runs |= {viewer.student: viewer.run for viewer in viewers if viewer.driver and viewer.run}
+    jobs = synod.quotas.jobs()
     students = [
         {
             "student": row.student,
@@ -207,6 +253,7 @@ def _roster(synod: Synod) -> dict[str, Any]:
             "run": runs.get(row.student, ""),
             "finished_lessons": row.finished,
             "challenges": msgspec.to_builtins(row.challenges),
+            "jobs": [_job(job) for job in jobs if job.student == row.student],
         }
         for row in class_results(classroom.store, current.number)
     ]

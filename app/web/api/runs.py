@@ -78,6 +78,13 @@ def runs_api(synod: Synod) -> Any:
         """Get a run."""
         return jsonify(synod.meta(path.run))
 
+    @api.delete("/runs/<run>", responses={204: None})
+    @driver_only
+    def delete_sandbox(path: RunPath) -> Response:
+        """Delete a student's sandbox. Other runs cannot be deleted."""
+        synod.classroom.delete_sandbox(path.run)
+        return Response(status=204)
+
     @api.post("/runs/<run>/open", responses={200: RunMeta})
     @driver_only
     def open_run(path: RunPath, query: OpenQuery) -> Response:

@@ -7,8 +7,9 @@ A table of the students: who is online, their finished lessons and their best at
   import type { ChallengeList, ChallengeModel, ChallengeResult, StudentRow } from '../contract/rest.gen';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
-  import { getJson } from '../wire/rest';
+  import { deleteJson, getJson } from '../wire/rest';
   import { retryWithBackoff } from '../wire/retry';
+  import Jobs from './Jobs.svelte';
   import { project, show } from './projector';
 
   interface Props {
@@ -36,6 +37,7 @@ A table of the students: who is online, their finished lessons and their best at
     onclose();
   }
 
+  const stop = (job: string): void => void deleteJson(`/class/jobs/${job}`).catch((error: unknown) => app.toasts.failed(error));
   const resultText = ({ state, commands, elapsed_us }: ChallengeResult): string => ui(`class-result-${state}`, { count: commands, seconds: Math.floor(elapsed_us / 1e6) });
 </script>
 
@@ -54,10 +56,11 @@ A table of the students: who is online, their finished lessons and their best at
           {#if app.operator}<th scope="col"><span class="sr">{ui('owner-action-project')}</span></th>{/if}</tr>
       </thead>
       <tbody>
-        {#each matching as { student, number, name, online, run, finished_lessons, challenges: results } (student)}
+        {#each matching as { student, number, name, online, run, finished_lessons, challenges: results, jobs } (student)}
           <tr>
             <th scope="row">{#if run === ''}{name}{:else}<a href="/r/{run}" onclick={(event) => open(event, run)}>{name}</a>{/if}
-              <small class:online>#{number} · {ui(online ? 'class-online' : 'class-offline')}</small></th>
+              <small class:online>#{number} · {ui(online ? 'class-online' : 'class-offline')}</small>
+              <Jobs {jobs} onstop={app.operator ? stop : undefined} /></th>
             <td>{finished_lessons.length}</td>
             {#each challenges as { id } (id)}
               {@const result = results[id]}

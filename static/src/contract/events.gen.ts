@@ -930,7 +930,7 @@ export interface ProgramInputEvent {
   body: string;
 }
 
-/** A node's program wrote to stderr. input: the `ProgramInput.number` that it received last. Both have one cause. */
+/** A node's program wrote to stderr. */
 export interface ProgramLoggedEvent {
   node: string;
   input: number;

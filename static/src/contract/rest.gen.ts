@@ -469,6 +469,18 @@ export interface InvariantModel {
   why: string;
 }
 
+export interface JobList {
+  jobs: readonly JobModel[];
+}
+
+/** A student's work in progress. reached_ppm: how much of its replay is done, or 0 if it has none. */
+export interface JobModel {
+  job: string;
+  kind: 'import' | 'new-run' | 'export' | 'verification';
+  reached_ppm: number;
+  student: string;
+}
+
 /** code: the last part of the join link. name: shown to the lecturer; "" for one such as "Student 7". */
 export interface JoinClass {
   code: string;
@@ -1198,6 +1210,7 @@ export interface StudentName {
 export interface StudentRow {
   challenges: Readonly<Record<string, ChallengeResult>>;
   finished_lessons: readonly string[];
+  jobs: readonly JobModel[];
   name: string;
   number: number;
   online: boolean;

@@ -35,13 +35,20 @@ const readBody = <T>(reading: Promise<unknown>): Promise<T> => reading.catch(thr
 
 const REBUILD_POLL_MS = 1000;
 
+const QUOTA_CODES = ['student-runs-max', 'student-jobs-max'];
+
+/** `onQuota` lets a student make room, and returns whether to repeat the rejected request. */
+export const hooks: { onQuota?: (error: RequestError) => Promise<boolean> } = {};
+
 /** Send a request. A read waits for as long as its run is being rebuilt. */
 async function request(path: string, init: RequestInit = {}): Promise<Response> {
   for (;;) {
     try {
       return await requestOnce(path, init);
     } catch (error) {
-      if (!(error instanceof RequestError) || error.code !== 'run-not-ready' || init.method !== undefined) throw error;
+      if (!(error instanceof RequestError)) throw error;
+      if (QUOTA_CODES.includes(error.code) && (await hooks.onQuota?.(error))) continue;
+      if (error.code !== 'run-not-ready' || init.method !== undefined) throw error;
     }
     await new Promise((resolve) => setTimeout(resolve, REBUILD_POLL_MS));
   }
