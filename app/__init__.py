@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 ROOT = Path(__file__).parent.parent
 BODY_BYTES_MAX = 8_000_000
 JSON_BYTES_MAX = 3_000_000
-"""Lower than the body limit, because JSON is parsed in the serving loop and files in a thread."""
+"""Lower than the body limit, because the JSON parser holds the interpreter lock."""
 PACKET_BYTES_MAX = 3_000_000
 
 install_module_aliases(__name__)
@@ -113,13 +113,21 @@ def _add_compression(app: Any) -> None:
     """Compress responses."""
     from flask_compress import Compress
 
+    from app.server.offload import convert_in_thread
     from app.web.asset_cache import read_asset
 
     app.config["COMPRESS_MIMETYPES"] = [
         "text/html", "text/css", "text/javascript", "application/javascript", "application/json",
         "application/msgpack", "image/svg+xml",
     ]  # fmt: skip
-    Compress(app)
+    app.config["COMPRESS_REGISTER"] = False
+    compressor = Compress(app)
+
+    def compress(response: Any) -> Any:
+        size = response.content_length if response.is_sequence else 0
+        return convert_in_thread(lambda: compressor.after_request(response), size or 0)
+
+    app.after_request(compress)
     app.after_request(read_asset)
 
 

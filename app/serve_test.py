@@ -26,6 +26,7 @@ from app.experiments.programs.report import report
 from app.history.database import DatabaseError
 from app.i18n import translate
 from app.i18n.language import language_from_environment, set_locale, use_locale
+from app.server.offload import call_in_thread
 from app.server.program_test import LiveTest
 from app.server.run_file import save
 from app.server.service import Synod
@@ -90,10 +91,13 @@ class ServedTest:
         request, folder = self._request, Path(self._request.folder)
         if (live := synod.registry.live.get(test.run)) is not None and live.error:
             raise SimulationFailedError(live.error)
-        result = report(request.options, request.seed, test.driver, test.observer) | request.extra
+        result = call_in_thread(partial(report, request.options, request.seed, test.driver, test.observer))
+        result |= request.extra
         failed = False
         try:
-            results.write_results(folder, request.options.nodes, test.observer, result)
+            call_in_thread(
+                partial(results.write_results, folder, request.options.nodes, test.observer, result)
+            )
             text = save(synod.archive, synod.stored(test.run)).text
             results.write_lines(folder / results.RUN_FILE, [text.rstrip()])
             result["output"] = str(folder)

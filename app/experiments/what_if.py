@@ -13,6 +13,7 @@ from app.experiments.execute import SLICE_ENTRIES, Timed
 from app.experiments.search.harness import Harness
 from app.experiments.search.workload import Workload
 from app.experiments.what_if_faults import WhatIfFault
+from app.simulation import pickles
 from app.simulation.randomness import stream
 from app.vocabulary.base import Refused
 from app.world.scenario import Scenario
@@ -44,7 +45,7 @@ def stalled_after_us(scenario: Scenario) -> int:
 
 def serialize(world: World, checker: Checker) -> bytes:
     """Pickle a simulation and its checker between steps, for `run_continuation`. Never unpickle untrusted data."""
-    return pickle.dumps((world, checker), protocol=pickle.HIGHEST_PROTOCOL)
+    return pickles.dumps((world, checker))
 
 
 def snapshot_at(scenario: Scenario, seed: int, commands: list[Timed], at_us: int) -> bytes:

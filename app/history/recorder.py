@@ -163,6 +163,9 @@ class RunRecorder:
 
     def _write_buffers(self, digest: str, view: Callable[[], ClusterState] | None) -> None:
         first_us, last_us, data = pack(self._open)
+        # Outside the transaction, because other runs may write while a large cluster's state is computed.
+        is_due = self._keyframe_due(len(data) - self._open_bytes)
+        packed_view = pack_view(view()) if view is not None and is_due else b""
         with self._writing("flush", self._relaxed) as connection:
             if "flush" in self._in_doubt:
                 self._reconcile(connection)
@@ -172,7 +175,7 @@ class RunRecorder:
             if self._verdicts:
                 self._write_verdicts(connection)
             added_bytes = len(data) - self._open_bytes
-            keyframe = pack_view(view()) if view is not None and self._keyframe_due(added_bytes) else b""
+            keyframe = packed_view if self._keyframe_due(added_bytes) else b""
             if keyframe:
                 self._write_keyframe(connection, digest, keyframe)
             head = {"head_seq": self._head_seq, "head_us": self._head_us, "digest": digest}

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import time
-from typing import Any
+from collections.abc import Iterable, Iterator
+from typing import Any, TypeVar
 
 import msgspec
 from msgspec.structs import replace
@@ -21,6 +22,8 @@ from app.orchestration.status import ApiError
 from app.vocabulary.base import Refused
 
 Document = dict[str, Any]
+T = TypeVar("T")
+PAUSE_EVERY_S = 0.003
 POLL_S = 0.25
 """How soon a waiting request notices that the run was paused."""
 READ_ONLY = "you have read-only access to this cluster"
@@ -29,6 +32,16 @@ _OMITTED = "this Secret has empty values because the run was saved without them"
 _MANAGED = "only the cluster writes the Endpoints of a Service that has a selector"
 _MAY_APPLY = "The request may still take effect"
 _TIMEOUT = f"the storage nodes did not respond in time: they may have no quorum. {_MAY_APPLY}"
+
+
+def with_pauses(items: Iterable[T]) -> Iterator[T]:
+    """Yield the items of a list that may be long, and let other greenlets run every few milliseconds."""
+    paused_s = time.perf_counter()
+    for item in items:
+        yield item
+        if time.perf_counter() - paused_s > PAUSE_EVERY_S:
+            time.sleep(1e-6)
+            paused_s = time.perf_counter()
 
 
 class WriteResult(msgspec.Struct, frozen=True):

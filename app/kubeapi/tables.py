@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
+from app.kubeapi.client import with_pauses
 from app.kubeapi.columns import AGE, COLUMNS, Column, Document, age_cell, at, since
 from app.kubeapi.columns_network import NETWORK
 from app.kubeapi.columns_rules import RULES
@@ -104,7 +105,7 @@ def table(
                 "cells": [column.cell(source) for column in columns],
                 "object": _row_object(document, include, api),
             }
-            for document, source in zip(documents, sources, strict=True)
+            for document, source in with_pauses(zip(documents, sources, strict=True))
         ],
     }
 

@@ -20,6 +20,7 @@ from app.runs.feed import REAL_TIME_SLICE_US, SLICE_US, Feed, FeedRecorder
 from app.runs.frames import Frames
 from app.runs.info import run_metadata
 from app.runs.intervals import Intervals
+from app.runs.lane import Lane
 from app.runs.monitor import InvariantMonitor
 from app.runs.outage import Outage
 from app.runs.pace import SPEED_MAX, SPEED_MIN, Pace
@@ -67,9 +68,10 @@ class LiveRun:
         sink: Sink,
         clock: Callable[[], float],
         slices: Slices,
+        lane: Lane,
         check: bool = False,
     ) -> None:
-        self.run, self.stored = stored.run, stored
+        self.run, self.stored, self.lane = stored.run, stored, lane
         self.error, self.paused_unwatched = "", False
         self.director: Director | None = None
         self.pace = Pace(stored.playing, stored.speed)
@@ -93,7 +95,7 @@ class LiveRun:
         self._monitor = InvariantMonitor(
             stored.run, self._journal, sink, slices.pause_on_violation, self._on_verdict
         )
-        self.run_state = RunState(engine, stored.scenario_text, stored.seed, self._handle_entry)
+        self.run_state = RunState(engine, stored.scenario_text, stored.seed, self._handle_entry, lane)
         self.frames = Frames(self.run, self.run_state, self.pace, sink)
         self._snapshots = Snapshots(self.run_state, self._monitor)
         self._rebuild = restore(stored, commands, self.run_state, self._snapshots, engine, archive)
@@ -148,11 +150,17 @@ class LiveRun:
     @property
     def machines(self) -> int:
         """The size of its cluster."""
-        return len(self.run_state.world.fault_context().machines)
+        return self.run_state.machines
+
+    @property
+    def needs_lane(self) -> bool:
+        """Whether its next turn or call may take too long for the loop."""
+        is_slow = self.run_state.has_long_steps or self._snapshots.is_slow or self._snapshots.due()
+        return self.lane.enabled and (is_slow or self.rebuilding or self._feed is not None)
 
     def condition(self) -> dict[str, Any]:
         """Return what blocks the run: `rebuilding` ({at_us, reached_us} or None) and `waiting`."""
-        rebuild, now_us = self._rebuild, self.run_state.world.now_us
+        rebuild, now_us = self._rebuild, self.run_state.now_us
         progress = {"at_us": now_us, "reached_us": rebuild.reached_us} if rebuild else None
         return {"rebuilding": progress, "waiting": self.waiting}
 
@@ -165,7 +173,7 @@ class LiveRun:
         """Return the run's metadata for the API. During a rebuild, only `rebuilding` shows the progress."""
         position = {
             "head_seq": self.run_state.tail.head_seq,
-            "now_us": self.run_state.world.now_us,
+            "now_us": self.run_state.now_us,
             "digest": self.run_state.digest,
             "violations": self._monitor.violations,
         }
@@ -214,6 +222,7 @@ class LiveRun:
         The command is durable when this returns `CommandAccepted`. A rejection changes nothing and is remembered only
         temporarily.
         """
+        self.lane.wait()
         known = self._responses.get(id)
         if known is not None:
             return known
@@ -265,6 +274,7 @@ class LiveRun:
         self, playing: bool | None = None, speed: float | None = None, step: str | Until | None = None
     ) -> None:
         """Play, pause, change the speed, or advance by one step or until a condition and then pause."""
+        self.lane.wait()
         if self.error:
             return
         pace, now_us = self.pace, self.run_state.world.now_us
@@ -287,6 +297,7 @@ class LiveRun:
 
     def flush(self) -> None:
         """Write all buffered entries to the database."""
+        self.lane.wait()
         if not self.error:
             self._record(self._flush)
 
@@ -332,6 +343,7 @@ class LiveRun:
 
         state: `stored`; `unloaded` if it resumes on demand; or `halted` if the next server resumes it.
         """
+        self.lane.wait()
         if self.director is not None:
             self.director.close()
         if self.error:
@@ -351,7 +363,8 @@ class LiveRun:
             self._flush()
             self._leased_us = self.run_state.world.now_us
             self._journal.pace(self.pace.playing or self.paused_unwatched, self.pace.speed, self._leased_us)
-        if self._snapshots.due(closing=True):
+        # A slow snapshot here would stall the other runs, unless the server is stopping anyway.
+        if self._snapshots.due(closing=True) and (state == "halted" or not self._snapshots.is_slow):
             self._take_snapshot()
         self._journal.end(state)
 
@@ -360,7 +373,7 @@ class LiveRun:
     def due_s(self, intervals: Intervals) -> float:
         """Return when the run needs its next turn. The time is negative if a user waits for the next frame."""
         interval_s = intervals.frame_s
-        if self.error:
+        if self.error or self.lane.busy:
             return math.inf
         if self._outage.problem:
             return self._outage.retry_at_s
@@ -378,6 +391,12 @@ class LiveRun:
         if self.error or not self._outage.due(now_s):
             return
         self._turned_s, self._intervals = now_s, intervals or self._intervals
+        if self.needs_lane:
+            self.lane.start(lambda: self._turn(now_s))
+        else:
+            self._turn(now_s)
+
+    def _turn(self, now_s: float) -> None:
         try:
             if self.waiting:
                 self._retry_writes()
@@ -390,7 +409,9 @@ class LiveRun:
             self._publish_if_due(now_s)
             digest, view = self.run_state.digest, self.run_state.world.view
             self._journal.flush(digest, view, now_s, interval_s=self._intervals.write_s)
-            if self._snapshots.due():
+            # A snapshot that has become due in the loop is left to the next turn, which is in the lane.
+            closing = self.idle and self._snapshots.is_slow
+            if self._snapshots.due(closing) and (self.lane.held or not self.lane.enabled):
                 self._take_snapshot()
             self._pause_if_unwatched(now_s)
         except OSError as error:
@@ -481,7 +502,7 @@ class LiveRun:
     def _handle_entry(self, entry: Entry, wire: bytes) -> None:
         self.frames.add(wire)
         self._journal.add(entry, wire)
-        self._monitor.check_entry(entry, self._rebuild is not None)
+        self._monitor.check_entry(entry, self._rebuild is not None, self.lane)
         self._step.check_entry(entry)
         if self.director is not None:
             self.director.on_entry(entry)

@@ -3,15 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
 from app.checking.verdict import INVALID, Verdict
+from app.runs.lane import Lane
 from app.runs.ports import Journal, Sink
 from app.vocabulary.base import Entry
 
 SENT_VERDICTS_MAX = 20
 """The maximum number of verdicts per check and status that are sent to viewers. Later ones are only recorded."""
+
+
+def may_end_test(entry: Entry) -> bool:
+    """Return whether an entry changes the phase of a test of node programs. The last one checks the whole history."""
+    return entry.event.__struct_config__.tag == "test-phase-changed"
 
 
 class InvariantMonitor:
@@ -58,9 +65,13 @@ class InvariantMonitor:
         """Send verdicts to another journal from now on."""
         self._journal = journal
 
-    def check_entry(self, entry: Entry, rebuilding: bool) -> None:
+    def check_entry(self, entry: Entry, rebuilding: bool, lane: Lane | None = None) -> None:
         """Check an entry. rebuilding: the entry is being re-executed, so its verdicts are not announced again."""
-        for verdict in self._checker.on_entry(entry):
+        if lane is not None and lane.busy and may_end_test(entry):
+            verdicts = lane.compute(partial(self._checker.on_entry, entry))
+        else:
+            verdicts = self._checker.on_entry(entry)
+        for verdict in verdicts:
             self._journal.verdict(verdict)
             self._handle_verdict(verdict, rebuilding)
 

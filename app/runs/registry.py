@@ -8,12 +8,14 @@ import threading
 import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
+from contextvars import Context
 from typing import Any, TypeVar
 
 from app.i18n import translate, without_full_stop
 from app.runs.calls import Inbox, PendingCall
 from app.runs.capacity import STUDENT_LIVE_MAX, Capacity, is_recording
 from app.runs.info import parent_of, run_metadata
+from app.runs.lane import BUSY_SLEEP_S, Lane, Offload
 from app.runs.live import HOUSEKEEPING_S, LiveRun
 from app.runs.ports import Archive, Engine, Shared, Sink, StoredRun
 from app.runs.position import promised_seq, stored_position
@@ -27,8 +29,9 @@ ALPHABET = "23456789abcdefghjkmnpqrstuvwxyz"
 CLOSE_TIMEOUT_S = 5.0
 """How long a stopping server keeps trying to flush its runs."""
 UNUSED_S = 30.0
-BUSY_SLEEP_S = 1e-6
-"""Even a busy loop yields, so that sockets are served. gevent would round a longer sleep up to a millisecond."""
+LARGE_SCENARIO_CHARS, LARGE_RUN_BYTES = 20_000, 200_000
+"""Such a run starts in its lane."""
+STARTING_MAX = 4
 
 
 class TooManyRunsError(SynodError):
@@ -73,6 +76,7 @@ class RunRegistry:
 
     runs_max, unload_after_s: see `Capacity`.
     sandboxes_max: how many runs one student may keep.
+    offload: see `Lane`.
     """
 
     def __init__(
@@ -85,6 +89,7 @@ class RunRegistry:
         unload_after_s: float = 300.0,
         sandboxes_max: int = 30,
         clock: Callable[[], float] = time.monotonic,
+        offload: Offload | None = None,
     ) -> None:
         self._sandboxes_max = sandboxes_max
         self.engine, self.archive, self.slices = engine, archive, slices
@@ -93,23 +98,34 @@ class RunRegistry:
         self._sink, self._clock = sink, clock
         self._capacity, self._scheduler = Capacity(runs_max, unload_after_s), Scheduler()
         self._wake = threading.Event()
-        self._inbox = Inbox(self._wake.set)
+        self._inbox = Inbox(self._wake.set, lane_of=self._lane_of)
+        self._offload, self._loop_id = offload, 0
+        self._starting: dict[str, Lane] = {}
         self.stopping = False
         self._diverged: set[str] = set()
         self._new_default: Callable[[], LiveRun] | None = None
         self._pace_changes: dict[str, int] = {}
         self._due_s = self._unload_due_s = 0.0
 
-    def call_in_loop(self, function: Callable[[], T]) -> PendingCall[T]:
-        """Queue `function` to be called in the loop. Raises QueueFullError."""
-        return self._inbox.submit(function)
+    def call_in_loop(self, function: Callable[[], T], run: str = "") -> PendingCall[T]:
+        """Queue `function` to be called in the loop. Raises QueueFullError.
+
+        run: the only run that it works on, if any. It may then be called in that run's lane instead.
+        """
+        return self._inbox.submit(function, run)
+
+    def _lane_of(self, run: str) -> Lane | None:
+        live = self.live.get(run)
+        if live is None:
+            return self._starting.get(run)
+        return live.lane if live.lane.busy or live.needs_lane else None
 
     def create(self, scenario: str, scenario_text: str, seed: int, origin: str = "") -> LiveRun:
         """Create a playing run. origin: the result of `Origin.serialize`.
 
         Raises TooManyRunsError, or a validation error for the scenario.
         """
-        self.engine.build(scenario_text, seed)
+        self._validate(scenario_text, seed)
         self._make_room_for_new(origin)
         return self._start(self._create_stored(scenario, scenario_text, seed, origin))
 
@@ -134,7 +150,7 @@ class RunRegistry:
         run: its ID, if the caller has chosen one.
         Raises TooManyRunsError, or a validation error for the scenario.
         """
-        self.engine.build(scenario_text, seed)
+        self._validate(scenario_text, seed)
         self._make_room_for_new(origin)
         stored = self._create_stored(scenario, scenario_text, seed, origin, run)
         return self._start(self.archive.store_commands(stored.run, commands, reached_us, shared, name, plan))
@@ -147,6 +163,8 @@ class RunRegistry:
 
         Raises RunNotFoundError, ReadOnlyRunError or TooManyRunsError.
         """
+        if run in self._starting:
+            self._starting[run].wait()
         if run in self.live:
             self.live[run].touch()
             return self.live[run]
@@ -183,7 +201,7 @@ class RunRegistry:
     def _check(self, stored: StoredRun) -> None:
         """Raise ReadOnlyRunError if the run cannot be executed because it is damaged or needs a missing plugin."""
         try:
-            self.engine.build(stored.scenario_text, stored.seed)
+            self._validate(stored.scenario_text, stored.seed, stored.run)
             for stored_command in self.archive.commands(stored.run):
                 self.engine.decode_command(stored_command.command)
         except ValueError as error:
@@ -246,6 +264,8 @@ class RunRegistry:
 
     def discard(self, run: str) -> None:
         """Delete a run, if it still exists, without recording anything more of it."""
+        if (lane := self._lane_of(run)) is not None:
+            lane.wait()
         if self.archive.get(run) is not None:
             self.archive.delete(run)
         self._diverged.discard(run)
@@ -326,9 +346,9 @@ class RunRegistry:
 
     def _listed_meta(self, live: LiveRun, stored: StoredRun) -> dict[str, Any]:
         """Describe a live run by entries that survive a crash, without a write for every playing run in a list."""
-        if live.ready and live.pace.playing and stored.head_seq >= 0:
+        if live.ready and (live.pace.playing or live.lane.busy) and stored.head_seq >= 0:
             return live.meta() | {"head_seq": stored.head_seq, "digest": stored.digest}
-        if live.ready:
+        if live.ready and not live.lane.busy:
             live.flush()
         return live.meta()
 
@@ -342,11 +362,39 @@ class RunRegistry:
             run or new_run_id(), scenario, text, seed, self.engine.core_version, origin
         )
 
+    def _validate(self, scenario_text: str, seed: int, run: str = "") -> None:
+        """Raise a validation error if a scenario cannot be built."""
+
+        def build(lane: Lane) -> None:
+            lane.compute(lambda: self.engine.build(scenario_text, seed) and None)
+
+        self._prepare(run or new_run_id(), build, len(scenario_text) > LARGE_SCENARIO_CHARS)
+
     def _start(self, stored: StoredRun, check: bool = False) -> LiveRun:
-        run = LiveRun(stored, self.engine, self.archive, self._sink, self._clock, self.slices, check)
-        run.pace.changes = self._pace_changes.pop(stored.run, 0)
-        self.live[stored.run] = run
-        return run
+        def start(lane: Lane) -> LiveRun:
+            run = LiveRun(
+                stored, self.engine, self.archive, self._sink, self._clock, self.slices, lane, check
+            )
+            run.pace.changes = self._pace_changes.pop(stored.run, 0)
+            self.live[stored.run] = run
+            return run
+
+        is_large = len(stored.scenario_text) > LARGE_SCENARIO_CHARS or stored.bytes > LARGE_RUN_BYTES
+        return self.live.get(stored.run) or self._prepare(stored.run, start, is_large)
+
+    def _prepare(self, run: str, work: Callable[[Lane], T], is_large: bool) -> T:
+        """Call `work` with a new lane for a run that is not live. For a large run, the loop goes on meanwhile."""
+        lane = Lane(self._offload, self._wake.set)
+        if not is_large or threading.get_ident() != self._loop_id or len(self._starting) >= STARTING_MAX:
+            return work(lane)
+        result: PendingCall[T] = PendingCall()
+        self._starting[run] = lane
+        try:
+            lane.start(lambda: result.settle(lambda: work(lane)))
+            Context().run(self._loop_while, lambda: not result.done)
+        finally:
+            self._starting.pop(run, None)
+        return result.wait(0)
 
     def full_of_replays(self, owner: str) -> bool:
         """Return whether starting another run of `owner` would interrupt a replay."""
@@ -391,18 +439,25 @@ class RunRegistry:
 
     def loop(self) -> None:
         """Run rounds, sleeping until work is due, until `stop` is called. Runs in its own greenlet or thread."""
-        while not self.stopping:
+        self._loop_id = threading.get_ident()
+        self._loop_while(lambda: not self.stopping)
+
+    def _loop_while(self, condition: Callable[[], bool]) -> None:
+        while condition():
             self.turn()
+            if self._wake.is_set():
+                time.sleep(BUSY_SLEEP_S)  # Even a busy loop yields, so that sockets are served.
             self._wake.wait(max(BUSY_SLEEP_S, self._due_s - self._clock()))
             self._wake.clear()
+        self._wake.set()  # An enclosing loop may have work too.
 
     def turn(self) -> bool:
         """Run one round, and return whether more work is due."""
         self._inbox.drain()
         now_s, runs = self._clock(), list(self.live.values())
         due_s = self._scheduler.run_round(runs, self.default, now_s)
-        for run in runs:
-            if run.diverged:
+        for run in list(self.live.values()):
+            if run.diverged and not run.lane.busy:
                 self._close_diverged(run)
                 due_s = now_s
         if now_s >= self._unload_due_s:
@@ -413,7 +468,8 @@ class RunRegistry:
     def _unload_unused(self, now_s: float) -> None:
         """Unload one unused run per round, because that may take a snapshot."""
         self._unload_due_s = (now_s // HOUSEKEEPING_S + 1) * HOUSEKEEPING_S
-        if unused := self._capacity.unused(self.live.values(), self.default, now_s):
+        free = [run for run in self.live.values() if not run.lane.busy]
+        if unused := self._capacity.unused(free, self.default, now_s):
             # If the database is unavailable, the run stays live until a later attempt.
             with suppress(OSError):
                 self._unload(unused[0])

@@ -7,12 +7,18 @@ a mark is a (seq, digest) checkpoint from which hashing can resume.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from typing import cast
 
+from app.runs.lane import Lane, ThreadedWorld
 from app.runs.ports import Digest, Engine, World
 from app.runs.tail import Tail
 from app.vocabulary.base import Entry
 
 Listener = Callable[[Entry, bytes], None]
+BATCH_ENTRIES = 100
+LARGE_MACHINES = 100
+LONG_STEPS_US = 10_000_000
+"""For this much virtual time after a write or a long step, further long steps are expected."""
 
 
 class SimulationFailedError(Exception):
@@ -27,8 +33,12 @@ class RunState:
     cpu_since_snapshot_s: the CPU time spent since the last snapshot.
     """
 
-    def __init__(self, engine: Engine, scenario_text: str, seed: int, listener: Listener) -> None:
-        self.world = engine.build(scenario_text, seed)
+    def __init__(
+        self, engine: Engine, scenario_text: str, seed: int, listener: Listener, lane: Lane | None = None
+    ) -> None:
+        self.lane = lane or Lane()
+        self._world = self.lane.compute(lambda: engine.build(scenario_text, seed))
+        self._long_steps_until_us = 0
         self.tail = Tail()
         self.cpu_since_snapshot_s = 0.0
         self.followers: list[Callable[[Entry], None]] = []
@@ -37,6 +47,31 @@ class RunState:
         self._digest = engine.digest()
         self._listener = listener
         self._last: Entry | None = None
+
+    @property
+    def world(self) -> World:
+        """The simulation, between two steps. This waits while someone else holds the lane."""
+        self.lane.wait()
+        return cast(World, ThreadedWorld(self._world, self.lane)) if self.lane.held else self._world
+
+    @property
+    def now_us(self) -> int:
+        """The virtual time. Like `machines`, it can be read during a step."""
+        return self._world.now_us
+
+    @property
+    def machines(self) -> int:
+        """The size of the cluster."""
+        return len(self._world.fault_context().machines)
+
+    @property
+    def has_long_steps(self) -> bool:
+        """Whether a step of the simulation may take much longer than a slice."""
+        return self.now_us < self._long_steps_until_us or self.machines >= LARGE_MACHINES
+
+    def expect_long_steps(self) -> None:
+        """Set `has_long_steps` for a while."""
+        self._long_steps_until_us = self.now_us + LONG_STEPS_US
 
     @property
     def last_handler(self) -> str:
@@ -49,14 +84,15 @@ class RunState:
 
     def snapshot_state(self) -> tuple[World, Tail, tuple[tuple[int, str], ...]]:
         """Return the state to snapshot, as arguments for `restore_state`."""
-        return self.world, self.tail, self._digest.marks(self.tail.first_seq)
+        self.lane.wait()
+        return self._world, self.tail, self._digest.marks(self.tail.first_seq)
 
     def restore_state(self, world: World, tail: Tail, marks: tuple[tuple[int, str], ...]) -> None:
         """Restore the state from `snapshot_state`. Its entries are not passed to the listeners again."""
         digest: Digest = self._new_digest(*marks)
         for wire in tail.after(marks[-1][0] if marks else -1) or ():
             digest.add(wire)
-        self.world, self.tail, self._digest = world, tail, digest
+        self._world, self.tail, self._digest = world, tail, digest
 
     @property
     def digest(self) -> str:
@@ -92,6 +128,11 @@ class RunState:
 
     def append(self, entries: Sequence[Entry]) -> None:
         """Append the simulation's new entries to the log and notify the listeners."""
+        for start in range(0, len(entries), BATCH_ENTRIES):
+            self._append_batch(entries[start : start + BATCH_ENTRIES])
+            self.lane.pause()
+
+    def _append_batch(self, entries: Sequence[Entry]) -> None:
         encode, tail, listener = self._encode, self.tail, self._listener
         self._digest.extend(entries)
         for entry in entries:

@@ -41,10 +41,10 @@ class Slices:
 
     def measure(self, work: Callable[[int], T], run_state: RunState) -> T:
         """Call `work(max_entries)`, which advances `run_state`, and update the estimate from its duration."""
-        max_entries = max(16, int(self._entries_per_s * SLICE_S))
-        before, started_s = run_state.tail.head_seq, self._clock()
+        max_entries, lane = max(16, int(self._entries_per_s * SLICE_S)), run_state.lane
+        before, started_s = run_state.tail.head_seq, self._clock() + lane.offloaded_s
         result = work(max_entries)
-        elapsed_s = self._clock() - started_s
+        elapsed_s = self._clock() + lane.offloaded_s - started_s
         done = run_state.tail.head_seq - before
         self.slices += 1
         self.busy_s += elapsed_s
@@ -54,4 +54,5 @@ class Slices:
             self._entries_per_s += 0.2 * (min(done / elapsed_s, 1e6) - self._entries_per_s)
         if elapsed_s > LONG_S:
             self.long[run_state.last_handler] += 1
+            run_state.expect_long_steps()
         return result

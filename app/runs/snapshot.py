@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import pickle
-import time
-
 from app.runs.monitor import InvariantMonitor
 from app.runs.ports import Journal
 from app.runs.rebuild import Rebuild
 from app.runs.run_state import RunState
+from app.simulation import pickles
 
 INTERVAL_S = 1.0
 """The CPU time between snapshots, which bounds the work to repeat after a restart."""
@@ -18,14 +16,18 @@ COST_PER_MACHINE_S = 0.0004
 """The estimated snapshot cost per machine, used until the first measurement."""
 MIN_SAVED_S = 0.5
 """A closing run takes a snapshot only if that saves at least this much CPU time."""
+SLOW_S = 0.1
 
 
 class Snapshots:
-    """Takes and restores the snapshots of one run. Call its methods only between simulation steps."""
+    """Takes and restores the snapshots of one run. Call its methods only between simulation steps.
+
+    is_slow: a snapshot is expected to take too long for the loop.
+    """
 
     def __init__(self, run_state: RunState, monitor: InvariantMonitor) -> None:
         self._run_state, self._monitor = run_state, monitor
-        self._update_interval(COST_PER_MACHINE_S * len(run_state.world.fault_context().machines))
+        self._update_interval(COST_PER_MACHINE_S * run_state.machines)
 
     def due(self, closing: bool = False) -> bool:
         """Return whether the run has used enough CPU time since its last snapshot."""
@@ -39,13 +41,15 @@ class Snapshots:
 
     def serialize(self, commands: int, progress: object = None) -> bytes:
         """Pickle the run. commands: the number accepted so far. progress: the state of an unfinished replay."""
-        started_s = time.thread_time()
+        lane = self._run_state.lane
+        started_s = lane.cpu_s()
         state = self._run_state.snapshot_state(), self._monitor.snapshot_state(), commands, progress
-        data = pickle.dumps(state, protocol=pickle.HIGHEST_PROTOCOL)
-        self._update_interval(time.thread_time() - started_s)
+        data = lane.compute(lambda: pickles.dumps(state))
+        self._update_interval(lane.cpu_s() - started_s)
         return data
 
     def _update_interval(self, cost_s: float) -> None:
+        self.is_slow = cost_s > SLOW_S
         self._interval_s = max(INTERVAL_S, MIN_COST_RATIO * cost_s)
 
     def restore(self, data: bytes | None) -> tuple[int, object]:
@@ -56,7 +60,9 @@ class Snapshots:
         if data is None:
             return 0, None
         try:
-            run_state, monitor_state, commands, progress = pickle.loads(data)
+            run_state, monitor_state, commands, progress = self._run_state.lane.compute(
+                lambda: pickles.loads(data)
+            )
         except Exception:
             # A library's classes may have changed. Nothing is lost: the run is re-executed from the start.
             return 0, None

@@ -155,7 +155,7 @@ class AudienceService:
         if live is None or not live.ready:
             return False
         hosted.follow(live)
-        hosted.session.advance_to(live.run_state.world.now_us)
+        hosted.session.advance_to(live.run_state.now_us)
         return True
 
     def _detach(self, guest: Guest) -> None:
@@ -260,7 +260,7 @@ class AudienceService:
             return Refused("question-unknown", {"question": name[:64], "allowed": ", ".join(QUESTIONS)})
         live = self._synod.touch_live(hosted.run)
         self._follow(hosted)
-        refused = hosted.session.ask(question, hosted.stage.state, live.run_state.world.now_us)
+        refused = hosted.session.ask(question, hosted.stage.state, live.run_state.now_us)
         if refused is None:
             live.set_pace(playing=False)
         return refused

@@ -84,7 +84,7 @@ class Classroom:
         synod.quotas.stop_all()
         for live in list(synod.registry.live.values()):
             if live.stored.owner and live.stored.owner not in self._students:
-                synod.call_in_loop(partial(synod.registry.retire, live.run))
+                synod.call_in_loop(partial(synod.registry.retire, live.run), run=live.run)
 
     # -- students -----------------------------------------------------------------------------------
 
@@ -205,7 +205,7 @@ class Classroom:
             raise RefusedError("not-a-sandbox", 409, run=run)
         if run == self.projected:
             self.project("")
-        self._synod.call_in_loop(lambda: self._synod.registry.discard(run))
+        self._synod.call_in_loop(lambda: self._synod.registry.discard(run), run=run)
         self._owners.pop(run, None)
 
     # -- the projector ------------------------------------------------------------------------------

@@ -84,12 +84,12 @@ def control_demo(synod: Synod, run: str, action: Action) -> dict[str, Any]:
             live.director.control(action)
         return _status(live)
 
-    return synod.call_in_loop(control)
+    return synod.call_in_loop(control, run=run)
 
 
 def demo_status(synod: Synod, run: str) -> dict[str, Any]:
     """Return the status of the run's demo. Raises RefusedError."""
-    return synod.call_in_loop(lambda: _status(synod.touch_live(run)))
+    return synod.call_in_loop(lambda: _status(synod.touch_live(run)), run=run)
 
 
 def _status(live: LiveRun) -> dict[str, Any]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import gc
 import sys
+import threading
 import time
 from collections.abc import Callable
 
@@ -30,17 +31,22 @@ def is_collection_due(blocks: int, blocks_before: int, pause_s: float, unnoticed
     return unnoticed or urgent or (pause_s <= SHORT_PAUSE_S and blocks >= 2 * blocks_before)
 
 
-def collect_garbage(is_unused: Callable[[], bool]) -> None:
-    """Take over the process's full collections. This never returns."""
+def manage_garbage_collection(is_unused: Callable[[], bool]) -> None:
+    """Take over the process's full collections. Call this once, after the startup."""
     started_s = time.thread_time()
     gc.collect()
-    frozen = blocks_before = sys.getallocatedblocks()
-    block_s = (time.thread_time() - started_s) / frozen
+    frozen = sys.getallocatedblocks()
+    block_s = (time.thread_time() - started_s) / max(frozen, 1)
     gc.freeze()  # The objects of the startup live forever.
     gc.set_threshold(*THRESHOLDS)
-    while True:
-        time.sleep(CHECK_INTERVAL_S)
-        blocks = sys.getallocatedblocks()
-        if is_collection_due(blocks, blocks_before, (blocks - frozen) * block_s, is_unused()):
-            gc.collect()
-            blocks_before = sys.getallocatedblocks()
+
+    def collect_when_due() -> None:
+        blocks_before = frozen
+        while True:
+            time.sleep(CHECK_INTERVAL_S)
+            blocks = sys.getallocatedblocks()
+            if is_collection_due(blocks, blocks_before, (blocks - frozen) * block_s, is_unused()):
+                gc.collect()
+                blocks_before = sys.getallocatedblocks()
+
+    threading.Thread(target=collect_when_due, name="garbage", daemon=True).start()

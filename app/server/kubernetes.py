@@ -6,6 +6,7 @@ import threading
 import time
 import uuid
 from collections.abc import Callable, Mapping
+from functools import partial
 from typing import TYPE_CHECKING, TypeVar
 
 import msgspec
@@ -21,7 +22,7 @@ from app.orchestration.commands import ApiRequest
 from app.orchestration.status import ApiError
 from app.runs.live import LiveRun
 from app.server.errors import RETRY_AFTER_S, RefusedError, RunNotReadyError
-from app.server.offload import parse_in_thread
+from app.server.offload import call_in_thread, parse_in_thread
 from app.vocabulary.base import Entry, Refused
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.errors import SynodError
@@ -96,7 +97,10 @@ class LiveCluster(StoredCluster):
         world, pace = live.run_state.world, live.pace
         clock = Clock(anchors or Clock.ending_at(world.now_us, _wall_us(), pace.speed).anchors)
         clock.record_time(world.now_us, _wall_us(), pace.speed)
-        super().__init__(synod, live.run, ObjectCache(world.view(), clock), live.secrets.values, 0)
+        state = world.view()
+        super().__init__(
+            synod, live.run, live.lane.compute(lambda: ObjectCache(state, clock)), live.secrets.values, 0
+        )
         self.live = live
         live.run_state.followers.append(self._follow)
 
@@ -111,7 +115,7 @@ class LiveCluster(StoredCluster):
 
     @property
     def now_us(self) -> int:
-        return self.live.run_state.world.now_us
+        return self.live.run_state.now_us
 
     def submit(self, request: ApiRequest) -> int | Refused:
         if self.paused:
@@ -134,7 +138,8 @@ class LiveCluster(StoredCluster):
             results = safe if isinstance(safe, Refused) else self.live.run_state.world.dry_run(safe)
             return results if isinstance(results, Refused) else (results, {**self.secrets, **sealed.values})
 
-        return self._synod.call_in_loop(rehearse)
+        self._synod.expect_long_steps(self.run)
+        return self._synod.call_in_loop(rehearse, run=self.run)
 
     def touch(self) -> None:
         self.live.touch()
@@ -161,7 +166,7 @@ class Kubernetes:
         if may_write:
             self._synod.load(run)
         try:
-            return self._synod.call_in_loop(lambda: self._live_cluster(run)) or self._stored_cluster(
+            return self._synod.call_in_loop(lambda: self._live_cluster(run), run=run) or self._stored_cluster(
                 self._synod.flush_run(run)
             )
         except RunNotReadyError as error:
@@ -215,7 +220,7 @@ class Kubernetes:
         )
         restore_documents(state, [item.command for item in commands])
         secrets = SecretValues(Sealed(item.command, item.secrets) for item in commands)
-        cache = ObjectCache(state, Clock(self._anchors(stored)))
+        cache = call_in_thread(partial(ObjectCache, state, Clock(self._anchors(stored))))
         known = self._stored[key] = StoredCluster(
             self._synod, stored.run, cache, secrets.values, stored.head_us
         )

@@ -1,18 +1,24 @@
-"""Parse large inputs in an OS thread so that they don't block the gevent loop."""
+"""Compute in OS threads, so that large inputs and large runs don't block the gevent loop."""
 
 from __future__ import annotations
 
 import sys
 from collections.abc import Callable
+from contextvars import copy_context
 from functools import cache
 from typing import Any, TypeVar
 
-from app.i18n.language import current_locale, use_locale
+from app.runs.lane import Offload
 
 T = TypeVar("T")
 
 INLINE_CHARS_MAX = 4_000
 """Up to this many characters, the thread handoff costs more than parsing."""
+INLINE_BYTES_MAX = 200_000
+THREADS = 16
+"""How many computations run at once. They share the interpreter lock, so this adds fairness and no speed."""
+SWITCH_INTERVAL_S = 0.0005
+"""While a thread computes, the loop waits this long for the interpreter lock after every system call."""
 
 
 def parse_in_thread(parse: Callable[[], T], size: int) -> T:
@@ -23,18 +29,35 @@ def parse_in_thread(parse: Callable[[], T], size: int) -> T:
     """
     if size <= INLINE_CHARS_MAX or not _is_gevent_patched():
         return parse()
+    return _call_in_pool(_pool(1), parse)
 
-    language = current_locale()
+
+def call_in_thread(function: Callable[[], T]) -> T:
+    """Call `function` in an OS thread, without waiting for other calls. It must not touch shared state."""
+    return _call_in_pool(_pool(THREADS), function) if _is_gevent_patched() else function()
+
+
+def convert_in_thread(convert: Callable[[], T], size: int) -> T:
+    """Like `call_in_thread`, but only for more than `INLINE_BYTES_MAX` bytes. For fast formats and compression."""
+    return call_in_thread(convert) if size > INLINE_BYTES_MAX else convert()
+
+
+def offload_for_runs() -> Offload | None:
+    """Return the function by which lanes compute. Without gevent, there are no lanes."""
+    return call_in_thread if _is_gevent_patched() else None
+
+
+def _call_in_pool(pool: Any, function: Callable[[], T]) -> T:
+    context = copy_context()  # It holds the language.
 
     def capture() -> tuple[T | None, Exception | None]:
         # Catch the exception here, because gevent prints any exception raised in a pool thread.
         try:
-            with use_locale(language):
-                return parse(), None
+            return context.run(function), None
         except Exception as error:
             return None, error
 
-    value, error = _parser_pool().apply(capture)
+    value, error = pool.apply(capture)
     if error is not None:
         raise error
     return value  # type: ignore[no-any-return]
@@ -46,7 +69,8 @@ def _is_gevent_patched() -> bool:
 
 
 @cache
-def _parser_pool() -> Any:
+def _pool(threads: int) -> Any:
     from gevent.threadpool import ThreadPool
 
-    return ThreadPool(1)
+    sys.setswitchinterval(SWITCH_INTERVAL_S)
+    return ThreadPool(threads)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from app.kubeapi.cache import StoredObject
-from app.kubeapi.client import Client
+from app.kubeapi.client import Client, with_pauses
 from app.kubeapi.ports import SecretValues
 from app.orchestration.status import ApiError
 from app.scenarios.pasted import read_manifest
@@ -56,7 +56,7 @@ def preview(synod: Synod, run: str, manifest: str) -> list[dict[str, Any]]:
             if result.after and result.response.did
             else None,
         }
-        for result in results
+        for result in with_pauses(results)
     ]
 
 

@@ -10,6 +10,7 @@ from app.experiments.programs.driver import Driver
 from app.experiments.programs.observer import Observer
 from app.experiments.programs.options import TestOptions
 from app.runs.feed import FeedRecorder
+from app.runs.monitor import may_end_test
 from app.server.scenario_text import text_of
 from app.server.service import Synod
 from app.vocabulary.base import Entry
@@ -45,12 +46,18 @@ class LiveTest:
             if unused.stored.head_seq < 0:
                 registry.discard(unused.run)
 
+            def observe(entry: Entry) -> None:
+                if may_end_test(entry):
+                    live.lane.compute(lambda: self.observer.on_entry(entry))
+                else:
+                    self.observer.on_entry(entry)
+
             def create(recorder: FeedRecorder) -> Driver:
                 world: Any = live.run_state.world
                 self.driver = Driver(world, options, recorder, script)
                 for wire in live.run_state.tail.after(-1) or ():
                     self.observer.on_entry(decode_entry(wire))
-                live.run_state.followers += [self.driver.on_entry, self.observer.on_entry, *listeners]
+                live.run_state.followers += [self.driver.on_entry, observe, *listeners]
                 return self.driver
 
             live.attach(create, on_finished)

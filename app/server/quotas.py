@@ -120,4 +120,4 @@ class Quotas:
         if job.on_stop is not None:
             job.on_stop()
         if job.job == job.run:
-            self._synod.call_in_loop(lambda: self._synod.registry.discard(job.run))
+            self._synod.call_in_loop(lambda: self._synod.registry.discard(job.run), run=job.run)

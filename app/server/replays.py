@@ -154,7 +154,7 @@ class Replays:
 
     def _discard(self, run: str) -> None:
         synod = self._synod
-        self._retry(lambda: synod.call_in_loop(lambda: synod.registry.discard(run)))
+        self._retry(lambda: synod.call_in_loop(lambda: synod.registry.discard(run), run=run))
 
     def wait(self, run: str, on_progress: OnProgress) -> Plain:
         """Wait for the replay of an existing run, and return its metadata. Raises like `execute`."""

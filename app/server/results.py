@@ -27,7 +27,7 @@ def command_result(synod: Synod, run: str, seq: int) -> dict[str, Any]:
         return live.run_state.world.open_commands() if live.ready else None, live.rebuilding
 
     # In this order, the log that is read below has the response to every request that is no longer open.
-    open_seqs, rebuilding = synod.call_in_loop(read_open_commands)
+    open_seqs, rebuilding = synod.call_in_loop(read_open_commands, run=run)
     stored = synod.flush_run(run)
     commands, label = synod.archive.commands(run), stored_run_label(stored)
     found = next((item for item in commands if item.seq == seq), None)

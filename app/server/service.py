@@ -22,9 +22,10 @@ from app.history.reader import Reader
 from app.history.searches import Searches
 from app.history.signing import SnapshotSigner, load_or_create_key, source_fingerprint
 from app.i18n.validation import validation_message
-from app.runs.calls import CallTimeoutError, QueueFullError
+from app.runs.calls import CallTimeoutError, PendingCall, QueueFullError
 from app.runs.info import Origin
 from app.runs.live import LiveRun
+from app.runs.outcomes import is_write
 from app.runs.ports import Engine, Shared
 from app.runs.position import promised_seq
 from app.runs.registry import ReadOnlyRunError, RunNotFoundError, RunRegistry, TooManyRunsError
@@ -41,9 +42,9 @@ from app.server.class_attempts import AttemptRecorder
 from app.server.classroom import Classroom
 from app.server.comparisons import ComparisonService
 from app.server.errors import RefusedError, RunNotReadyError
-from app.server.garbage import collect_garbage
+from app.server.garbage import manage_garbage_collection
 from app.server.kubernetes import Kubernetes
-from app.server.offload import parse_in_thread
+from app.server.offload import offload_for_runs, parse_in_thread
 from app.server.permissions import token_role, writes
 from app.server.processes import Processes
 from app.server.quotas import Quotas
@@ -132,7 +133,9 @@ class Synod:
         self.comparisons = ComparisonService(Comparisons(self.database), version, processes, self.record)
         self.kubernetes = Kubernetes(self)
         limits = self.settings.runs_max, self.settings.unload_after_s, self.settings.student_runs_max
-        self.registry = RunRegistry(self.engine, self.archive, self.hub, self.slices, *limits)
+        self.registry = RunRegistry(
+            self.engine, self.archive, self.hub, self.slices, *limits, offload=offload_for_runs()
+        )
 
     def start(self, address: str = "") -> None:
         """Resume the default run or create the first one, and start the run loop. Later calls do nothing.
@@ -171,8 +174,11 @@ class Synod:
 
     def watch_process(self) -> None:
         """Start logging stalls and limiting garbage collection pauses. Only for a gevent process that serves Synod."""
+        # The first formatted message would otherwise import this in the loop.
+        import app.i18n.runtime  # noqa: F401
+
+        manage_garbage_collection(self.registry.is_unused)
         self.stalls.start(self.registry)
-        threading.Thread(target=collect_garbage, args=(self.registry.is_unused,), daemon=True).start()
 
     def stop(self) -> str:
         """Stop the run loop permanently and flush all runs. Every caller blocks until that is done.
@@ -207,13 +213,14 @@ class Synod:
             utc_now,
         )
 
-    def call_in_loop(self, function: Callable[[], T], timeout_s: float | None = None) -> T:
+    def call_in_loop(self, function: Callable[[], T], timeout_s: float | None = None, run: str = "") -> T:
         """Call `function` in the run loop and return its result.
 
+        run: the only run that it works on, if any. Name it, or the call blocks the loop while that run is busy.
         Raises RefusedError if the loop's queue is full or the call times out, and whatever `function` raises.
         """
         try:
-            return self.registry.call_in_loop(function).wait(timeout_s or self.settings.api_timeout_s)
+            return self.registry.call_in_loop(function, run).wait(timeout_s or self.settings.api_timeout_s)
         except QueueFullError:
             raise RefusedError("server-busy", 503) from None
         except CallTimeoutError:
@@ -230,7 +237,7 @@ class Synod:
             live = self._live(run)
             return [] if live.awaited else [function(live)]
 
-        return self._wait_for_rebuild(run, lambda: self.call_in_loop(attempt))[0]
+        return self._wait_for_rebuild(run, lambda: self.call_in_loop(attempt, run=run))[0]
 
     def _wait_for_rebuild(self, run: str, attempt: Callable[[], T]) -> T:
         """Repeat `attempt` until its result is true. Raises RunNotReadyError."""
@@ -262,7 +269,7 @@ class Synod:
 
     def meta(self, run: str) -> Response:
         try:
-            return self.call_in_loop(lambda: self.registry.meta(run))
+            return self.call_in_loop(lambda: self.registry.meta(run), run=run)
         except RunNotFoundError:
             raise RefusedError("run-unknown", 404, run=run) from None
 
@@ -285,14 +292,14 @@ class Synod:
             return live.meta(), live.upgrading
 
         while True:
-            meta, upgrading = self.call_in_loop(resume)
+            meta, upgrading = self.call_in_loop(resume, run=run)
             if not upgrading or time.monotonic() >= until_s:
                 return meta
             time.sleep(POLL_S)
 
     @writes
     def rename(self, run: str, name: str) -> Response:
-        return self.call_in_loop(lambda: self.registry.rename(run, name))
+        return self.call_in_loop(lambda: self.registry.rename(run, name), run=run)
 
     @writes
     def command(
@@ -308,6 +315,8 @@ class Synod:
             return error.refused
         except (msgspec.ValidationError, ValueError, RecursionError) as error:
             raise RefusedError("command-malformed", 422, problem=validation_message(error)) from None
+        if any(isinstance(value, list | tuple | dict) for value in request.values()) or is_write(request):
+            self.expect_long_steps(run)
         until_s = time.monotonic() + self.settings.api_timeout_s
         while isinstance(
             result := self.call_on_run(run, lambda live: submit(live, id, command, check_target)),
@@ -318,6 +327,11 @@ class Synod:
             time.sleep(UNRECORDED_POLL_S)
         return result
 
+    def expect_long_steps(self, run: str) -> None:
+        """Move a run to its lane before a request whose cost depends on its content."""
+        if (live := self.registry.live.get(run)) is not None:
+            live.run_state.expect_long_steps()
+
     def _timeout_error(self) -> RefusedError:
         return RefusedError("answer-overdue", 504, seconds=int(self.settings.api_timeout_s))
 
@@ -327,14 +341,24 @@ class Synod:
     ) -> tuple[Response, CommandAccepted | Refused]:
         """Create a live run whose first command is `request`. Return its metadata and the command's result."""
 
-        def begin() -> tuple[Response, CommandAccepted | Refused]:
-            live = self.registry.create(scenario, text, seed, Origin("trace", {}).serialize())
+        def begin(live: LiveRun) -> tuple[Response, CommandAccepted | Refused]:
             result = live.submit("trace", request)
             if isinstance(result, UnrecordedCommand):
                 raise self._timeout_error()
             return live.meta(), result
 
-        return self.call_in_loop(begin)
+        def create() -> PendingCall[tuple[Response, CommandAccepted | Refused]]:
+            live = self.registry.create(scenario, text, seed, Origin("trace", {}).serialize())
+            live.run_state.expect_long_steps()
+            # In the lane, the command comes before the run's first turn without blocking the loop.
+            pending: PendingCall[tuple[Response, CommandAccepted | Refused]] = PendingCall()
+            live.lane.start(lambda: pending.settle(lambda: begin(live)))
+            return pending
+
+        try:
+            return self.call_in_loop(create).wait(self.settings.api_timeout_s)
+        except CallTimeoutError:
+            raise self._timeout_error() from None
 
     @writes
     def open_scripted(
@@ -449,7 +473,7 @@ class Synod:
             return live.has_whole_log
 
         def attempt() -> bool:
-            is_whole = self.call_in_loop(flush)
+            is_whole = self.call_in_loop(flush, run=run)
             return not self._resume_if_unfinished(self.stored(run)) if is_whole is None else is_whole
 
         self._wait_for_rebuild(run, attempt)

@@ -122,8 +122,8 @@ class StallMonitor:
         """Watch the run loop until it stops. Requires gevent's monkey patches."""
         from gevent.monkey import get_original
 
-        start_thread, thread_id = get_original("_thread", ["start_new_thread", "get_ident"])
-        sleep, main = get_original("time", "sleep"), thread_id()
+        start_thread = get_original("_thread", "start_new_thread")
+        sleep, main = get_original("time", "sleep"), get_original("_thread", "get_ident")()
         loop_greenlet: list[Any] = []
 
         def stacks() -> list[FrameType | None]:

@@ -107,7 +107,9 @@ class ViewerService:
             stored_log = None if will_stream else self._read_stored_log(run)
             if viewer.driver and not viewer.student:
                 self._synod.classroom.lecturer_opened(run)
-            return self._synod.call_in_loop(lambda: self._join(viewer, run, after_seq, digest, stored_log))
+            return self._synod.call_in_loop(
+                lambda: self._join(viewer, run, after_seq, digest, stored_log), run=run
+            )
 
         return self._respond(handle, in_loop=False)
 
@@ -143,14 +145,14 @@ class ViewerService:
             if live is not None and not live.error:
                 live.set_pace(True, None, None)
 
-        self._synod.registry.call_in_loop(handle)
+        self._synod.registry.call_in_loop(handle, run)
 
     def acknowledge(self, viewer: Viewer, head_seq: int) -> None:
         if self._hub.acknowledge(viewer, head_seq):
             live = self._synod.registry.live.get(viewer.run)
             # While the run plays, the next frame resynchronises all caught-up viewers with one shared keyframe.
             if live is not None and live.ready and not live.pace.playing:
-                self._synod.registry.call_in_loop(lambda: self._resume(viewer, live))
+                self._synod.registry.call_in_loop(lambda: self._resume(viewer, live), live.run)
 
     def submit_command(self, run: str, id: str, command: dict[str, Any]) -> Response:
         """Submit a command and return its acknowledgement."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 from collections import OrderedDict
 from concurrent.futures import CancelledError, Future
+from functools import partial
 from typing import Any, Protocol
 
 import msgspec
@@ -19,6 +20,7 @@ from app.runs.live import LiveRun
 from app.runs.ports import Shared, StoredRun
 from app.scenarios import scenario_from
 from app.server.errors import RefusedError
+from app.server.offload import convert_in_thread
 from app.server.processes import Processes
 from app.server.scripts import to_plain_commands
 
@@ -116,9 +118,11 @@ class WhatIfService:
             live: The run, if it is currently at that time (then this is called in the run loop); otherwise None.
         """
         commands = to_plain_commands(before)
-        batch = WhatIfBatch(run, at_us, seq, commands, options["count"], options["horizon_us"])
+        create = partial(WhatIfBatch, run, at_us, seq, commands, options["count"], options["horizon_us"])
+        batch = convert_in_thread(create, len(run.scenario_text))
         if live is not None:
-            batch.snapshot = serialize(live.run_state.world, live.checker)  # type: ignore[arg-type]
+            world: Any = live.run_state.snapshot_state()[0]
+            batch.snapshot = live.lane.compute(lambda: serialize(world, live.checker))
         self._batches[batch.id] = batch
         while len(self._batches) > BATCHES_MAX:
             self._batches.popitem(last=False)

@@ -6,6 +6,7 @@ import math
 import re
 import time
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from flask import Flask, Response, current_app, json, make_response, request
@@ -18,6 +19,7 @@ from app.experiments.workers.client import WorkerError
 from app.history.ownership import creator
 from app.i18n import has_message, translate, translate_code
 from app.server.errors import RETRY_AFTER_S, with_operator_hint
+from app.server.offload import convert_in_thread
 from app.server.permissions import read_only
 from app.vocabulary.errors import SynodError
 
@@ -103,7 +105,7 @@ class ShallowJson(DefaultJSONProvider):
     def loads(self, s: str | bytes, **options: Any) -> Any:
         """Parse JSON. Raises ValueError."""
         try:
-            value = super().loads(s, **options)
+            value = convert_in_thread(partial(super().loads, s, **options), len(s))
             if _SURROGATE.search(s.encode(errors="surrogatepass") if isinstance(s, str) else s):
                 # Only a pair can be encoded. UnicodeEncodeError is a ValueError.
                 self.dumps(value, ensure_ascii=False).encode()

@@ -6,7 +6,6 @@ log.
 
 from __future__ import annotations
 
-import pickle
 import sys
 import traceback
 from collections.abc import Set
@@ -15,6 +14,7 @@ from app.consensus import PROTOCOLS
 from app.faults.base import FaultContext
 from app.orchestration.api.secrets import SecretValues
 from app.orchestration.store import ObjectStore
+from app.simulation import pickles
 from app.simulation.disk import Disk
 from app.simulation.loop import Loop
 from app.simulation.machine import Machine
@@ -185,7 +185,7 @@ class World:
 
     def _take_together(self, parts: list[Command], check_target: bool) -> list[Entry] | Refused:
         """Apply several commands atomically. Try them on a copy first, since each may affect the next one's validity."""
-        trial: World = pickle.loads(pickle.dumps(self, protocol=pickle.HIGHEST_PROTOCOL))
+        trial: World = pickles.loads(pickles.dumps(self))
         for number, part in enumerate(parts, 1):
             refused = trial.take(part, check_target)
             if isinstance(refused, Refused):

@@ -95,10 +95,8 @@ def restore(harness: RegistryHarness, run: LiveRun) -> LiveRun:
 
 @pytest.mark.parametrize(("machines", "worked_s"), [(5, 1.0), (1_500, 12.0), (3_500, 28.0)])
 def test_first_snapshot_is_delayed_by_cluster_size(machines: int, worked_s: float) -> None:
-    """Taking a snapshot of a large cluster blocks the server."""
-    body: Any = SimpleNamespace(
-        world=SimpleNamespace(fault_context=lambda: SimpleNamespace(machines=range(machines)))
-    )
+    """Taking a snapshot of a large cluster holds up its run."""
+    body: Any = SimpleNamespace(machines=machines)
     monitor: Any = None
     snapshots = Snapshots(body, monitor)
     body.cpu_since_snapshot_s = 0.9 * worked_s

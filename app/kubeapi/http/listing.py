@@ -13,7 +13,7 @@ import msgspec
 from flask import Response
 
 from app.kubeapi.cache import StoredObject
-from app.kubeapi.client import Client
+from app.kubeapi.client import Client, with_pauses
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.responses import json_response
 from app.kubeapi.resources import Resource
@@ -35,7 +35,7 @@ def matching_documents(
         request.query.get("fieldSelector", ""),
         resource.qualified_name,
     )
-    in_namespace = (stored for stored in objects if request.namespace in ("", stored.namespace))
+    in_namespace = (stored for stored in with_pauses(objects) if request.namespace in ("", stored.namespace))
     return [document for stored in in_namespace if selected(document := client.document(stored, resource))]
 
 

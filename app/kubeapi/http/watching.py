@@ -14,7 +14,7 @@ from typing import Any
 import msgspec
 
 from app.kubeapi.cache import Change, StoredObject
-from app.kubeapi.client import Client
+from app.kubeapi.client import Client, with_pauses
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.responses import StreamResponse, watch_formatter
 from app.kubeapi.resources import Resource
@@ -69,7 +69,7 @@ class _Watcher:
         cache = self.cache
         if since is None:
             since, objects = cache.snapshot(self.resource)
-            for stored in objects:
+            for stored in with_pauses(objects):
                 if self._matches(stored):
                     yield self._line("ADDED", stored)
             if self.streaming:
@@ -82,7 +82,7 @@ class _Watcher:
             except ApiError as error:
                 yield _encode_event("ERROR", error.body())
                 return
-            for change in changes:
+            for change in with_pauses(changes):
                 since = change.version
                 line = self._encode_change(change)
                 if line:

@@ -30,7 +30,7 @@ _JSON_TYPES = {list: "array", bool: "boolean", int: "integer", float: "number", 
 _INVALID = "Invalid value: {value}: {field} in body "
 _TOO_MANY = "Too many: {size}: must have at most {detail} items"
 _TOO_FEW = "Invalid value: {size}: {field} in body should have at least {detail} "
-_SIZES = {
+_SIZES: dict[type, tuple[str, str, str, str]] = {
     str: ("min_length", _INVALID + "should be at least {detail} chars long",
           "max_length", "Too long: may not be more than {detail} bytes"),
     list: ("min_items", _TOO_FEW + "items", "max_items", _TOO_MANY),

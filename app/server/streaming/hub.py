@@ -197,6 +197,11 @@ class Hub:
 
     def frame(self, frame: Frame, keyframe: Callable[[], Keyframe]) -> None:
         """Broadcast a frame. Lagging viewers are skipped, and get a keyframe once they have caught up."""
+        # Other greenlets may run, and viewers leave, while a keyframe is computed. So it comes first.
+        is_wanted = any(
+            one.behind and self._caught_up(one) for one in self._rooms.get(frame.run, {}).values()
+        )
+        current = keyframe() if is_wanted else None
         room = self._rooms.get(frame.run)
         if not room:
             return
@@ -214,8 +219,8 @@ class Hub:
                 keeping_up = True
                 viewer.unacknowledged.append(frame.head_seq)
                 viewer.sent_seq = frame.head_seq
-            elif self._caught_up(viewer) and keyframe().seq == frame.head_seq:
-                self._resync(viewer, keyframe())
+            elif current is not None and current.seq == frame.head_seq and self._caught_up(viewer):
+                self._resync(viewer, current)
                 recovered.append(viewer)
         if keeping_up:
             self.frames += 1
@@ -243,8 +248,8 @@ class Hub:
 
     def resume(self, viewer: Viewer, keyframe: Callable[[], Keyframe]) -> None:
         """Resynchronise a lagging viewer now if it has caught up, since the next frame may not come soon."""
-        if viewer.behind and viewer.run and self._caught_up(viewer):
-            self._resync(viewer, keyframe())
+        if viewer.behind and self._caught_up(viewer) and (current := keyframe()).run == viewer.run:
+            self._resync(viewer, current)
             self.transport.enter(viewer.sid, viewer.run)
 
     def condition(self, run: str, condition: dict[str, Any], joining: Viewer | None = None) -> None:

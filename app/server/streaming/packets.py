@@ -8,6 +8,7 @@ import msgspec
 from socketio import packet
 
 from app.i18n import translate
+from app.server.offload import convert_in_thread
 
 
 class PacketError(ValueError):
@@ -43,7 +44,7 @@ class RawPacket(packet.Packet):  # type: ignore[misc]
     def decode(self, encoded_packet: bytes | str) -> None:
         """Decode a packet in place. Malformed input becomes a `garbage` event, whose handler replies with the error."""
         try:
-            incoming = _incoming(encoded_packet)
+            incoming = convert_in_thread(lambda: _incoming(encoded_packet), len(encoded_packet))
         except PacketError as garbage:
             incoming = _Incoming(packet.EVENT, "/live", ["garbage", str(garbage)])
         self.packet_type = incoming.type
