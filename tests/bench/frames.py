@@ -7,6 +7,7 @@ import resource
 import tempfile
 import threading
 import time
+from bisect import bisect_left
 from collections import defaultdict
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -20,7 +21,8 @@ from tests.bench.readers import SILENT, SLOW, watch
 from tests.browser.rig import ServerProcess
 
 AUDIENCES = (100, 500)
-CLICKS = 40
+RATIO_MAX = 3
+CLICKS = 100
 GAP_S = 0.1
 COST_S = 6
 LATE_S = 20
@@ -33,13 +35,19 @@ class Result(NamedTuple):
     """The results for one number of viewers.
 
     latencies_s: from each command to each fast viewer; None if it was never delivered.
+    catch_up_s: the longest latency when all viewers start out lagging.
     memory_b: server memory per viewer.
     busy: speed of the background run, in virtual seconds per second.
     """
 
     latencies_s: list[float | None]
+    catch_up_s: float
     memory_b: float
     busy: float
+
+    def p99_s(self) -> float:
+        """Return the 99th percentile of the latencies. An undelivered frame counts as `LATE_S`."""
+        return percentile([LATE_S if one is None else one for one in self.latencies_s], 0.99)
 
 
 HEAD_SEQ = msgspec.msgpack.encode("head_seq")
@@ -104,7 +112,8 @@ class RawViewer:
 
     def arrival_time(self, seq: int) -> float | None:
         """Return the arrival time of the first frame that includes `seq`."""
-        return next((at for head, at in self.arrivals if head >= seq), None)
+        index = bisect_left(self.arrivals, (seq,))
+        return self.arrivals[index][1] if index < len(self.arrivals) else None
 
 
 def measure(server: ServerProcess, busy: str, viewers: int) -> Result:
@@ -112,31 +121,40 @@ def measure(server: ServerProcess, busy: str, viewers: int) -> Result:
     run = server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 1})["run"]
     before_b = memory_b(server)
     watchers = [RawViewer(server.port, run) for _ in range(viewers)]
+    reading = [watcher for index, watcher in enumerate(watchers) if index % 10 not in (SLOW, SILENT)]
     stop = threading.Event()
     reader = threading.Thread(target=watch, args=(watchers, stop, SLOW_S))
     reader.start()
-    busy_from, all_started = virtual_s(server, busy), time.perf_counter()
-    sent: list[tuple[int, float]] = []
-    for click in range(CLICKS):
-        kind = "pause-node" if click % 2 == 0 else "resume-node"
-        body = {"id": f"bench-{click}", "command": {"type": kind, "node": "c1"}}
-        started = time.perf_counter()
-        sent.append((server.request("POST", f"/api/v1/runs/{run}/commands", body)["seq"], started))
-        time.sleep(GAP_S)
-    busy_speed = (virtual_s(server, busy) - busy_from) / (time.perf_counter() - all_started)
-    reading = [watcher for index, watcher in enumerate(watchers) if index % 10 not in (SLOW, SILENT)]
-    deadline = time.perf_counter() + LATE_S
-    while time.perf_counter() < deadline and any(one.arrival_time(sent[-1][0]) is None for one in reading):
-        time.sleep(GAP_S)
+    # Nobody has read while the others connected, so all are lagging and need a keyframe at once.
+    catch_up_s = max(LATE_S if one is None else one for one in click(server, run, reading, range(2)))
+    for index, watcher in enumerate(watchers):
+        watcher.acknowledged -= index % ACK_EVERY  # Like dashboards that joined at different times.
+    busy_from, started_s = virtual_s(server, busy), time.perf_counter()
+    latencies_s = click(server, run, reading, range(2, 2 + CLICKS))
+    busy_speed = (virtual_s(server, busy) - busy_from) / (time.perf_counter() - started_s)
     grown_b = memory_b(server) - before_b
     stop.set()
     reader.join()
     for watcher in watchers:
         watcher.socket.close()
     server.request("POST", f"/api/v1/runs/{run}/pace", {"playing": False})
-    received = [(watcher.arrival_time(seq), started) for seq, started in sent for watcher in reading]
-    latencies_s = [None if at is None else at - started for at, started in received]
-    return Result(latencies_s, grown_b / viewers, busy_speed)
+    return Result(latencies_s, catch_up_s, grown_b / viewers, busy_speed)
+
+
+def click(server: ServerProcess, run: str, viewers: list[RawViewer], numbers: range) -> list[float | None]:
+    """Send a command for each number, and return the latency of each to each viewer."""
+    sent: list[tuple[int, float]] = []
+    for number in numbers:
+        kind = "pause-node" if number % 2 == 0 else "resume-node"
+        body = {"id": f"bench-{number}", "command": {"type": kind, "node": "c1"}}
+        started = time.perf_counter()
+        sent.append((server.request("POST", f"/api/v1/runs/{run}/commands", body)["seq"], started))
+        time.sleep(GAP_S)
+    deadline = time.perf_counter() + LATE_S
+    while time.perf_counter() < deadline and any(one.arrival_time(sent[-1][0]) is None for one in viewers):
+        time.sleep(GAP_S)
+    received = [(viewer.arrival_time(seq), started) for seq, started in sent for viewer in viewers]
+    return [None if at is None else at - started for at, started in received]
 
 
 def cost_us(server: ServerProcess, viewers: int) -> float:
@@ -198,12 +216,11 @@ def run() -> list[Row]:
         finally:
             server.stop()
     rows = [Row("frames", f"{AUDIENCES[-1]} viewers: CPU per frame and viewer", cost, "us")]
+    p99_alone = single.p99_s()
+    rows.append(Row("frames", "1 viewer: click to frame, p99", p99_alone * 1_000, "ms"))
     for viewers, audience in zip(AUDIENCES, audiences, strict=True):
         received = [one for one in audience.latencies_s if one is not None]
-        p99, p99_alone = (
-            percentile(received, 0.99),
-            percentile([one for one in single.latencies_s if one is not None], 0.99),
-        )
+        p99 = audience.p99_s()
         peer = "one viewer"
         rows += [
             Row(
@@ -212,13 +229,16 @@ def run() -> list[Row]:
                 p99 * 1_000,
                 "ms",
                 p99 / p99_alone,
-                f"{peer} (less is better)",
+                f"{peer} (less is better; at most {RATIO_MAX})",
             ),
             Row(
                 "frames",
                 f"{viewers} viewers: delivered",
                 100 * len(received) / len(audience.latencies_s),
                 "%",
+            ),
+            Row(
+                "frames", f"{viewers} lagging viewers: click to frame, max", audience.catch_up_s * 1_000, "ms"
             ),
             Row("frames", f"{viewers} viewers: memory per viewer", audience.memory_b / 1e3, "kB"),
             Row(
