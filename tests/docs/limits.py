@@ -8,6 +8,7 @@ from app.formats import text
 from app.history import run_file
 from app.orchestration import computation
 from app.orchestration.api import admission
+from app.orchestration.custom import patterns, validation
 from app.orchestration.manifests import DOCUMENTS_MAX, MANIFEST_MAX, config_data, incoming, schemas
 from app.orchestration.store import events, objects
 from app.scenarios import loader, production_trace, yaml_text
@@ -27,6 +28,8 @@ LIMITS = {
     "Characters in a manifest before CustomResourceDefinition schemas are dropped": schemas.SCHEMAS_KEPT_MAX,
     "Kubernetes object, bytes": incoming.DOCUMENT_BYTES_MAX,
     "ConfigMap or Secret data, bytes": config_data.DATA_BYTES_MAX,
+    "Steps to validate a custom resource against its schema": validation.STEPS_MAX,
+    "Steps to match the patterns of a custom resource": patterns.STEPS_MAX,
     "Pods; Nodes": objects.PODS_MAX,
     "Objects of any other kind": objects.OBJECTS_MAX,
     "Retained Kubernetes Events": events.EVENTS_MAX,
