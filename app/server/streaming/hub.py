@@ -10,10 +10,10 @@ import msgspec
 
 from app.vocabulary.base import ClusterState
 
-WINDOW = 20
+WINDOW = 28
 """With this many unacknowledged frames, a viewer is sent no more."""
-ACK_EVERY = 8
-"""Viewers acknowledge every eighth frame, so up to seven may never be acknowledged."""
+ACK_EVERY = 16
+"""Viewers acknowledge every 16th frame, so up to 15 may never be acknowledged."""
 BACKLOG_MAX = 64
 """A viewer with more queued packets than this counts as lagging, regardless of acknowledgements."""
 

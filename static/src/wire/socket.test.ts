@@ -83,12 +83,12 @@ describe('the connection to a run', () => {
     expect(calls.at(-1)).toEqual(['joined', META, true, undefined]);
   });
 
-  it('acknowledges every eighth frame, and ignores frames of another run', async () => {
+  it('acknowledges every 16th frame, and ignores frames of another run', async () => {
     const { calls } = await joined();
-    for (let head = 1; head <= 16; head++) socket.fire('frame', frame({ head_seq: head }));
+    for (let head = 1; head <= 32; head++) socket.fire('frame', frame({ head_seq: head }));
     socket.fire('frame', frame({ run: 'another' }));
-    expect(socket.sent).toEqual([['ack', { run: 'r1', head_seq: 8 }], ['ack', { run: 'r1', head_seq: 16 }]]);
-    expect(calls.filter(([name]) => name === 'frame')).toHaveLength(16);
+    expect(socket.sent).toEqual([['ack', { run: 'r1', head_seq: 16 }], ['ack', { run: 'r1', head_seq: 32 }]]);
+    expect(calls.filter(([name]) => name === 'frame')).toHaveLength(32);
   });
 
   it('retries a command with the same ID until it gets a response', async () => {

@@ -79,7 +79,7 @@ export interface LiveHandlers {
   position(): { after_seq: number | null; digest: string | null };
 }
 
-const ACK_INTERVAL = 8;
+const ACK_INTERVAL = 16;
 const RESPONSE_TIMEOUT_MS = 4000;
 const TIMEOUT_DOUBLINGS_MAX = 3;
 const ATTEMPTS_MAX = 8;
