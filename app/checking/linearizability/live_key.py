@@ -13,8 +13,8 @@ from app.checking.linearizability.frontier import Frontier, TooManyStatesError
 from app.checking.linearizability.history import Operation
 from app.checking.linearizability.models import Call
 from app.checking.linearizability.multi_key import (
-    MULTI_KEY,
     MULTI_KEY_FUNCTIONS,
+    MultiKeyModel,
     merge_frontiers,
     split_frontier,
     written_by,
@@ -95,7 +95,7 @@ def merge_keys(keys: dict[str, KeyHistory], names: Iterable[str]) -> KeyHistory:
     If there are too many states, its frontier has no configurations, and the caller must restart it.
     """
     parts = list(dict.fromkeys([keys[name] for name in names]))
-    if len(parts) == 1 and parts[0].frontier.model is MULTI_KEY:
+    if len(parts) == 1 and isinstance(parts[0].frontier.model, MultiKeyModel):
         return parts[0]
     merged = KeyHistory(*sorted([name for part in parts for name in part.names]))
     for part in parts:
