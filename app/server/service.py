@@ -21,6 +21,8 @@ from app.history.measurements import Measurements
 from app.history.reader import Reader
 from app.history.searches import Searches
 from app.history.signing import SnapshotSigner, load_or_create_key, source_fingerprint
+from app.i18n import translate
+from app.i18n.language import LANGUAGES, use_locale
 from app.i18n.validation import validation_message
 from app.runs.calls import CallTimeoutError, PendingCall, QueueFullError
 from app.runs.info import Origin
@@ -174,9 +176,10 @@ class Synod:
 
     def watch_process(self) -> None:
         """Start logging stalls and limiting garbage collection pauses. Only for a gevent process that serves Synod."""
-        # The first formatted message would otherwise import this in the loop.
-        import app.i18n.runtime  # noqa: F401
-
+        # The first formatted message loads Fluent and the locale, which would stall the loop.
+        for language in LANGUAGES:
+            with use_locale(language):
+                translate("error-busy", count=1)
         manage_garbage_collection(self.registry.is_unused)
         self.stalls.start(self.registry)
 
