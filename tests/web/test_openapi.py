@@ -9,6 +9,7 @@ from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
+import pytest
 import schemathesis
 from flask import Flask
 from flask.testing import FlaskClient
@@ -33,12 +34,25 @@ CHECKS: list[Any] = [
 ]
 
 
-def test_every_operation_conforms_to_the_schema(app: Flask) -> None:
+@pytest.mark.slow
+def test_every_operation_conforms_to_the_schema(app: Flask, client: FlaskClient) -> None:
     schema = schemathesis.openapi.from_wsgi("/api/docs/openapi.json", app)
     operations = [result.ok() for result in schema.get_all_operations() if not isinstance(result, Err)]
     assert len(operations) >= 15
     for operation in operations:
         given(case=operation.as_strategy())(check)()
+        if operation.method == "post":
+            stop_background_work(client)
+
+
+def stop_background_work(client: FlaskClient) -> None:
+    """Stop what generated requests have started, such as a search of a million seeds."""
+    for kind, name in (("searches", "search"), ("comparisons", "comparison")):
+        for item in client.get(f"/api/v1/{kind}").get_json()[kind]:
+            if item["state"] == "running":
+                client.delete(f"/api/v1/{kind}/{item[name]}")
+    for run in list(client.application.extensions["synod"].registry.live):
+        client.post(f"/api/v1/runs/{run}/pace", json={"playing": False})
 
 
 @settings(max_examples=25, derandomize=True, database=None, suppress_health_check=list(HealthCheck))
