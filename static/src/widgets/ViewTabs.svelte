@@ -2,6 +2,11 @@
 @component
 The tabs of a region that several views share. Each view puts them at the start of its header (`.ph`), in place of a title.
 -->
+<script lang="ts" module>
+  /** The ID of a tab that was chosen with an arrow key. It gets the focus when its view has loaded. */
+  let tabToFocus = '';
+</script>
+
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
   import { viewShortcut, showView, currentView, availableViews, type Region } from '../page/views.svelte';
@@ -21,6 +26,8 @@ The tabs of a region that several views share. Each view puts them at the start 
   $effect(() => {
     const tab = document.getElementById(`view-${region}-${current.id}`);
     if (root === undefined || tab === null) return;
+    if (tab.id === tabToFocus) tab.focus();
+    if (tabToFocus.startsWith(`view-${region}-`)) tabToFocus = '';
     root.scrollLeft += Math.max(0, tab.getBoundingClientRect().right - root.getBoundingClientRect().right);
   });
 
@@ -30,9 +37,8 @@ The tabs of a region that several views share. Each view puts them at the start 
     event.preventDefault();
     event.stopPropagation();
     const next = views[(views.indexOf(current) + by + views.length) % views.length]!;
+    tabToFocus = `view-${region}-${next.id}`;
     showView(app, region, next.id);
-    // The old view's tabs were unmounted, so focus the tab in the new view.
-    requestAnimationFrame(() => document.getElementById(`view-${region}-${next.id}`)?.focus());
   }
 </script>
 
