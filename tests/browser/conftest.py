@@ -21,6 +21,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, ConsoleMessage, Page, expect
 
+from tests.browser.boxes import PAINTED
 from tests.browser.rig import ServerProcess
 from tests.patience import PATIENCE_S
 
@@ -55,7 +56,7 @@ FEWER_FRAMES = """{
 LEADERLESS = ("single-decree",)
 expect.set_options(timeout=1_000 * PATIENCE_S)
 
-Shot = Callable[[Page, str], Path]
+Shot = Callable[[Page, str], object]
 NewRun = Callable[..., str]
 
 
@@ -81,7 +82,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
     process.start()
     yield process
     if process.process is not None:
-        process.stop()
+        process.kill()
 
 
 @pytest.fixture
@@ -95,25 +96,21 @@ def dedicated_server(tmp_path: Path) -> Iterator[ServerProcess]:
 
 
 @pytest.fixture
-def new_run(server: ServerProcess) -> Iterator[NewRun]:
-    """Return a function that starts a run and returns its ID. The run is paused after the test.
+def new_run(server: ServerProcess) -> NewRun:
+    """Return a function that starts a run and returns its ID.
 
     The run is fast-forwarded until its first leader can commit, and then stays paused unless `speed` is given.
     A playing run keeps the browser busy, and makes a test depend on timing.
     """
-    started: list[str] = []
 
     def start(scenario: str = "classroom", seed: int = 42, speed: float | None = None) -> str:
         run = str(server.request("POST", "/api/v1/runs", {"scenario": scenario, "seed": seed})["run"])
-        started.append(run)
         if scenario not in LEADERLESS:
             server.advance_to(run, "leader-ready")
         server.set_playback(run, playing=speed is not None, speed=speed or 1)
         return run
 
-    yield start
-    for run in started:
-        server.set_playback(run, playing=False)
+    return start
 
 
 @pytest.fixture
@@ -157,7 +154,7 @@ def page(
     """Provide a 1440 x 900 page with the dark theme and empty storage, except for `RETURNING_VISITOR`.
 
     `@pytest.mark.look(width=..., height=..., color_scheme=..., reduced_motion=...)` overrides the defaults. If the
-    test fails, a screenshot is saved as `failed-<test>.png` and the tab is closed.
+    test fails, a screenshot is saved as `failed-<test>.png` and the tab is closed. Afterwards all runs are paused.
     """
     # A tab is reused only after a passing test, because a broken tab would fail all later tests.
     tab = tabs.pop() if tabs else Tab(browser)
@@ -181,6 +178,7 @@ def page(
     else:
         page.goto("about:blank")
         tabs.append(tab)
+    server.pause_all()
     assert not unexpected, "the browser's console has errors:\n" + "\n".join(unexpected)
 
 
@@ -192,9 +190,9 @@ def dashboard(page: Page, server: ServerProcess, run: str) -> Page:
 
 
 @pytest.fixture
-def shot() -> Shot:
-    """Return a function: `shot(page, "name")` saves tests/browser/artefacts/name.png."""
-    return _screenshot
+def shot(request: pytest.FixtureRequest) -> Shot:
+    """Return a function: `shot(page, "name")` waits for a frame and, with `--shots`, saves artefacts/name.png."""
+    return _screenshot if request.config.getoption("shots") else lambda page, name: page.evaluate(PAINTED)
 
 
 def _screenshot(page: Page, name: str) -> Path:

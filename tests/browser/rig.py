@@ -143,6 +143,12 @@ class ServerProcess:
         """Change playback. `params` can include `playing`, `speed` and `step`."""
         self.request("POST", f"/api/v1/runs/{run}/pace", params)
 
+    def pause_all(self) -> None:
+        """Pause every run that is playing, so that it takes no CPU from later tests."""
+        for run in self.request("GET", "/api/v1/runs")["runs"]:
+            if run["playing"]:
+                self.set_playback(run["run"], playing=False)
+
     def advance_to(self, run: str, kind: str) -> None:
         """Fast-forward to the next key event of this kind and pause there."""
         seen = -1

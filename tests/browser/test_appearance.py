@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import json
 import re
-from typing import Any
 
 import pytest
 from axe_playwright_python.sync_playwright import Axe
@@ -27,20 +25,24 @@ SIZES = {
 REDUCED_MOTION = pytest.mark.look(reduced_motion="reduce")
 
 
+RUN_AXE = """async () => {
+    // The rule `region` is slow, and its findings are only moderate.
+    const { passes, violations } = await axe.run({ resultTypes: ['violations'], rules: { region: { enabled: false } } });
+    const messages = (node) => JSON.stringify([...node.any, ...node.all, ...node.none].map((check) => check.message));
+    const describe = (node) => `\\n    ${node.target} ${node.html.slice(0, 160)} ${messages(node)}`;
+    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+    const explain = (one) => `${one.id} (${one.impact}): ${one.help}${one.nodes.slice(0, 4).map(describe).join('')}`;
+    return [passes.length, serious.map(explain)];
+}"""
+
+
 def axe_violations(page: Page) -> list[str]:
     """Return axe's serious and critical violations, with their elements."""
-    problems: dict[str, Any] = Axe().run(page, options={"resultTypes": ["violations"]}).response
-    assert len(problems["passes"]) > 10, "axe did not check the page"
-    return [
-        f"{one['id']} ({one['impact']}): {one['help']}\n"
-        + "\n".join(f"    {node['target']} {node['html'][:160]} {checks(node)}" for node in one["nodes"][:4])
-        for one in problems["violations"]
-        if one["impact"] in ("serious", "critical")
-    ]
-
-
-def checks(node: dict[str, Any]) -> str:
-    return json.dumps([check["message"] for check in node["any"] + node["all"] + node["none"]])
+    if not page.evaluate("'axe' in window"):
+        page.evaluate(Axe().axe_script)
+    passes, violations = page.evaluate(RUN_AXE)
+    assert passes > 10, "axe did not check the page"
+    return violations
 
 
 def set_up_busy_cluster(ui: Dashboard) -> None:

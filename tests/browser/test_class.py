@@ -151,4 +151,3 @@ def test_header_tells_the_shared_cluster_from_a_copy(page: Page, server: ServerP
     expect_owner(page, text("ui-owner-shared"))
     button(page, "ui-owner-action-copy").click()
     expect_owner(page, text("ui-owner-you"))
-    server.set_playback(page.url.rpartition("/r/")[2].partition("?")[0], playing=False)

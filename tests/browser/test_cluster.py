@@ -172,8 +172,8 @@ def test_a_line_drawn_across_a_link_cuts_it(dashboard: Page) -> None:
     dashboard.mouse.move(x + 18, y, steps=3)
     dashboard.mouse.up()
     expect(ui.toast(pattern("ui-toast-cut-link", src=..., dst=...))).to_be_visible()
-    at_s = ui.wait_event(text("event-link-cut", src="s1", dst="s2"))
+    ui.wait_event(text("event-link-cut", src="s1", dst="s2"))
     expect(ui.header.locator("[data-stat=storage]")).to_contain_text("5/5")
 
     dashboard.keyboard.press("z")
-    ui.wait_event(text("event-link-healed", src="s1", dst="s2"), at_s)
+    ui.wait_event(text("event-link-healed", src="s1", dst="s2"))

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -16,14 +15,20 @@ ADD_FRAME = """([id, src]) => document.body.append(
     Object.assign(document.createElement('iframe'), {id, src, width: 720, height: 600}))"""
 
 
-@pytest.fixture
-def url(page: Page, tmp_path: Path) -> Iterator[str]:
-    server = ServerProcess(tmp_path, {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token"})
+@pytest.fixture(scope="module")
+def protected_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
+    tokens = {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token"}
+    server = ServerProcess(tmp_path_factory.mktemp("tokens"), tokens)
     server.start()
-    yield server.url
+    yield server
+    server.kill()
+
+
+@pytest.fixture
+def url(page: Page, protected_server: ServerProcess) -> Iterator[str]:
+    yield protected_server.url
     page.goto("about:blank")
     page.context.clear_cookies()  # Tests share the context.
-    server.kill()
 
 
 def create_embed(page: Page, url: str) -> str:
