@@ -15,19 +15,23 @@ FRONT_END := $(shell find static/src -type f 2>/dev/null) $(wildcard app/i18n/lo
 
 .PHONY: help
 help:  ## List the targets
-	@awk -F ':.*##' '/^[a-z][a-z-]*:.*##/ {printf "  make %-11s %s\n", $$1, $$2}' $(firstword $(MAKEFILE_LIST))
+	@awk -F ':.*##' '/^[a-z][a-z-]*:.*##/ {printf "  make %-14s %s\n", $$1, $$2}' $(firstword $(MAKEFILE_LIST))
 
 .PHONY: run
 run: .venv/.installed static/dist/manifest.json  ## Start the server and print its URL (OPEN=1 opens a browser)
 	@exec $(PY) -m synod $(if $(OPEN),--open)
 
 .PHONY: test
-test:  ## Run all checks and tests (STAGES="mypy pytest" selects stages)
+test:  ## Run all static checks and the quick tests of every feature (STAGES="mypy pytest" selects stages)
 	@since=$$(date +%s); $(MAKE) .venv/.installed-dev; exec $(PY) .ci/stages.py --since $$since $(STAGES)
 
+.PHONY: test-slow
+test-slow:  ## Run the other tests: more seeds, real servers, installation and most browser tests
+	@since=$$(date +%s); $(MAKE) .venv/.installed-dev; exec $(PY) .ci/stages.py --since $$since "slow pytest" "slow browser"
+
 .PHONY: check
-check:  ## Run the Python linters, the type checker and a fast subset of the tests
-	@since=$$(date +%s); $(MAKE) .venv/.installed-dev; exec $(PY) .ci/stages.py --since $$since ruff format imports mypy smoke
+check:  ## Run the Python linters, the type checker and the quick Python tests
+	@since=$$(date +%s); $(MAKE) .venv/.installed-dev; exec $(PY) .ci/stages.py --since $$since ruff format imports mypy pytest
 
 .PHONY: soak
 soak: .venv/.installed-dev static/dist/manifest.json  ## Inject server and database failures for an hour; check durability and linearizability

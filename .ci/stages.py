@@ -1,4 +1,4 @@
-"""Run the stages of `make test` and `make check` on two cores, and print their times.
+"""Run the stages of `make test`, `make test-slow` and `make check` on two cores, and print their times.
 
 A failed stage does not stop the others. Its output is printed; the output of every stage is in `.build/stages/`.
 The processes that a stage starts are terminated when it ends, or when this program is interrupted.
@@ -34,7 +34,7 @@ class Stage:
     cores:   the number of `CORES` that it occupies.
     after:   stages that must pass first; otherwise this one is not run.
     quiet_s: the stage is stopped and fails after this many seconds without output.
-    default: whether it runs when no stage is named.
+    default: whether it runs when no stage is named, as in `make test`.
     """
 
     name: str
@@ -54,35 +54,26 @@ def pytest(*arguments: str) -> list[str]:
     return [f"{BIN}python", "-m", "pytest", "-q", "--durations=5", *arguments]
 
 
-SMOKE_TESTS = (
-    # The digests of whole runs: these notice any change in the simulation's behaviour.
-    "tests/properties/test_behaviour.py",
-    # Generated files, messages, documentation and project conventions.
-    "tests/test_tidy.py",
-    "tests/i18n",
-    "tests/docs/test_names.py",
-    "tests/docs/test_parts.py",
-    # A fast sample of each layer.
-    "tests/formats",
-    "tests/simulation",
-    "tests/consensus/test_scripts.py",
-    "tests/consensus/test_raft.py",
-    "tests/consensus/test_singledecree.py",
-    "tests/conformance/test_additional_cases.py",
-    "tests/faults/test_faults.py",
-    "tests/world/test_world.py",
-    "tests/test_scripting.py",
-    "tests/cli/test_tree.py",
-    "tests/web/test_runs_api.py",
-    "tests/web/test_kubernetes_api.py",
-)
-"""The tests of `make check`. Keep them to about three minutes of CPU time in total."""
+def python_tests(name: str, markers: str, default: bool = True) -> Stage:
+    # Three workers, because many tests wait for a server or a subprocess. With worksteal, each worker starts with
+    # consecutive tests, which share their module's fixtures. Taking both cores, this starts after `system` has installed
+    # PostgreSQL, but it also runs if that failed.
+    command = pytest("-n", "3", "--dist", "worksteal", "-m", markers, "--ignore", "tests/browser")
+    return Stage(name, command, cores=2, after=("front end", "collect"), default=default)
+
+
+def browser_tests(name: str, markers: str, default: bool = True) -> Stage:
+    command = pytest("-n", "2", "--dist", "worksteal", "-m", markers, "tests/browser")
+    return Stage(name, command, cores=2, after=("system", "front end"), default=default)
+
 
 STAGES = [
     Stage("ruff", [f"{BIN}ruff", "check", "."]),
     Stage("format", [f"{BIN}ruff", "format", "--check", "."]),
     Stage("system", [".ci/system.sh"]),
     Stage("front end", ["make", "static/dist/manifest.json"]),
+    # Compile the tests and what they import once, instead of once in each worker.
+    Stage("collect", pytest("--collect-only", "-qq")),
     Stage("imports", [f"{BIN}lint-imports", "--no-logo"]),
     Stage("deptry", [f"{BIN}deptry", "."]),
     Stage("mypy", [f"{BIN}mypy"]),
@@ -96,22 +87,10 @@ STAGES = [
     Stage("svelte-check", [".ci/npm.sh", "run", "check"], after=("front end",)),
     Stage("lint", [".ci/npm.sh", "run", "lint"], after=("front end",)),
     Stage("vitest", [".ci/npm.sh", "run", "test"], after=("front end",)),
-    Stage(
-        "smoke",
-        pytest("-n", "2", "--dist", "loadfile", "-m", "not postgres", *SMOKE_TESTS),
-        cores=2,
-        default=False,
-    ),
-    # Two workers per core, because most of these tests wait for a server or a subprocess. With worksteal, each worker
-    # starts with consecutive tests, which share their module's fixtures.
-    Stage("pytest", pytest("-n", "4", "--dist", "worksteal", "-m", "not browser and not postgres"), cores=2),
-    Stage("postgres", pytest("-m", "postgres"), cores=2, after=("system",)),
-    Stage(
-        "browser",
-        pytest("-n", "2", "-m", "browser", "tests/browser"),
-        cores=2,
-        after=("system", "front end"),
-    ),
+    python_tests("pytest", "not slow"),
+    browser_tests("browser", "not slow"),
+    python_tests("slow pytest", "slow", default=False),
+    browser_tests("slow browser", "slow", default=False),
 ]
 
 

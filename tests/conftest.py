@@ -6,8 +6,10 @@ import gc
 import os
 import socket
 from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
+import flask_openapi3.utils
 import pytest
 from hypothesis import HealthCheck, settings
 
@@ -20,6 +22,7 @@ from tests.postgres.rig import postgres_server, postgres_url
 __all__ = ["postgres_server", "postgres_url"]
 
 ROOT = Path(__file__).parent.parent
+SWEEPS = pytest.StashKey[set[str]]()
 
 # Use the same examples on every run, because flaky tests teach people to ignore failures.
 settings.register_profile(
@@ -30,15 +33,20 @@ settings.load_profile("synod")
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--rewrite", action="store_true", help="regenerate golden outputs and generated tables")
+    parser.addoption("--shots", action="store_true", help="save the screenshots of browser tests")
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark tests under tests/browser as `browser`, and tests that use PostgreSQL as `postgres`."""
-    for item in items:
-        if (ROOT / "tests" / "browser") in item.path.parents:
-            item.add_marker("browser")
-        if "postgres_url" in getattr(item, "fixturenames", ()):
-            item.add_marker("postgres")
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """Mark the tests that use a browser or PostgreSQL, and mark all cases of a sweep but the first as slow."""
+    if item.nodeid.startswith("tests/browser/"):
+        item.add_marker("browser")
+    if "postgres_url" in getattr(item, "fixturenames", ()):
+        item.add_marker("postgres")
+    if item.get_closest_marker("sweep"):
+        sweeps, function = item.config.stash.setdefault(SWEEPS, set()), item.nodeid.partition("[")[0]
+        if function in sweeps:
+            item.add_marker("slow")
+        sweeps.add(function)
 
 
 def pytest_collection_finish() -> None:
@@ -53,6 +61,12 @@ def state_folder(tmp_path_factory: pytest.TempPathFactory) -> None:
     """Keep test servers' keys out of the user's state directory, and make commands print English."""
     os.environ["SYNOD_LANG"] = "en"
     os.environ["XDG_STATE_HOME"] = str(tmp_path_factory.mktemp("state"))
+
+
+@pytest.fixture(scope="session", autouse=True)
+def cached_openapi_schemas() -> None:
+    """Generate each model's JSON Schema once. It is half of the cost of `create_app`, which hundreds of tests call."""
+    flask_openapi3.utils.get_model_schema = cache(flask_openapi3.utils.get_model_schema)
 
 
 @pytest.fixture(autouse=True)
@@ -74,6 +88,13 @@ def restore_plugins() -> Iterator[None]:
         os.environ.pop(PLUGINS_VARIABLE, None)
     else:
         os.environ[PLUGINS_VARIABLE] = variable
+
+
+@pytest.fixture(scope="session")
+def common_directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a temporary directory that all xdist workers share. Each has its own directory below it."""
+    base = tmp_path_factory.getbasetemp()
+    return base.parent if "PYTEST_XDIST_WORKER" in os.environ else base
 
 
 @pytest.fixture(scope="session")

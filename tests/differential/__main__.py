@@ -63,7 +63,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.differential", description=__doc__)
     parser.add_argument("--drains", type=int, default=200, help="number of clusters to drain")
     parser.add_argument("--seed", type=int, default=1, help="seed of the first cluster")
-    parser.add_argument("--record", action="store_true", help="replace the cases that `make test` checks")
+    parser.add_argument("--record", action="store_true", help="replace the cases that the test suite checks")
     parser.add_argument("--replay", type=Path, metavar="FILE", help="use the real outcomes of an earlier run")
     options = parser.parse_args()
     if options.drains < 1:

@@ -168,7 +168,7 @@ def answer(send: Send, steps: tuple[str, ...]) -> dict[str, Any]:
 
 
 def compare_services(options: argparse.Namespace) -> bool:
-    """Check that a real control plane gives the recorded answers, with which `make test` compares Synod."""
+    """Check that a real control plane gives the recorded answers, with which the test suite compares Synod."""
     with control_plane() as plane:
 
         def send(method: str, path: str, body: Any) -> tuple[int, Any]:

@@ -15,7 +15,7 @@ from app.orchestration.objects.autoscaler import SCALE_DOWN, SCALE_UP
 from app.scenarios.yaml_text import ManifestTextError, manifest_command
 from tests.orchestration.manifest_builders import TEMPLATE, autoscaler, make_object, pod, workload
 
-SHARED_MANIFESTS = Path(__file__).parents[3] / "shared" / "conformance" / "manifests" / "own"
+SHARED_MANIFESTS = "conformance/manifests/own"
 REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution"
 
@@ -332,7 +332,6 @@ def test_validation_errors(document, expected):
     assert error_message(document).startswith(expected)
 
 
-@pytest.mark.skipif(not SHARED_MANIFESTS.is_dir(), reason="the shared folder is not there")
 @pytest.mark.parametrize(
     ("name", "kinds"),
     [
@@ -351,14 +350,13 @@ def test_validation_errors(document, expected):
         ("zookeeper-like", ["PodDisruptionBudget", "StatefulSet"]),
     ],
 )
-def test_shared_manifests_are_parsed(name, kinds):
-    command = manifest_command((SHARED_MANIFESTS / f"{name}.yaml").read_text())
+def test_shared_manifests_are_parsed(name, kinds, shared_dir):
+    command = manifest_command((shared_dir / SHARED_MANIFESTS / f"{name}.yaml").read_text())
     assert [it.KIND for it in objects_of(json.loads(command.manifest))] == kinds
 
 
-@pytest.mark.skipif(not SHARED_MANIFESTS.is_dir(), reason="the shared folder is not there")
-def test_invalid_shared_manifest_reports_path_and_line():
+def test_invalid_shared_manifest_reports_path_and_line(shared_dir):
     with pytest.raises(ManifestTextError) as caught:
-        manifest_command((SHARED_MANIFESTS / "pod-node-affinity.yaml").read_text())
+        manifest_command((shared_dir / SHARED_MANIFESTS / "pod-node-affinity.yaml").read_text())
     fields = caught.value.refused.fields
     assert (fields["where"], fields["line"]) == (f"spec.affinity.nodeAffinity.{REQUIRED}", 8)
