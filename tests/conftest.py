@@ -19,6 +19,8 @@ from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
 from app.world.plugin_protocols import unregister_all
 from tests.postgres.rig import postgres_server, postgres_url
 
+pytest.register_assert_rewrite("tests.support")
+
 __all__ = ["postgres_server", "postgres_url"]
 
 ROOT = Path(__file__).parent.parent

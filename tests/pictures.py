@@ -21,8 +21,8 @@ from playwright.sync_api import Browser, Page, ViewportSize, expect, sync_playwr
 from app.consensus.multipaxos.broken import forgets_promise
 from tests.browser.conftest import FLAGS, INSTALL_HINT, find_chromium
 from tests.browser.messages import text
-from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import PATIENCE_S, eventually
+from tests.support.server import ROOT, ServerProcess
 
 FOLDER = ROOT / "static" / "pictures"
 SIZE: ViewportSize = {"width": 1440, "height": 900}

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import eventually
+from tests.support.server import ROOT, ServerProcess
 
 
 def run_check(folder: Path, *command):

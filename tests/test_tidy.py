@@ -168,3 +168,9 @@ def test_protocols_are_accessed_only_through_their_spec() -> None:
         if name.startswith(folders)
     ]
     assert not found, "a protocol is imported directly, bypassing its spec:\n" + "\n".join(found)
+
+
+def test_no_test_module_is_imported() -> None:
+    """Shared code belongs in `tests/support`. Importing a test module runs its parametrisation a second time."""
+    pattern = re.compile(r"^\s*(?:from|import) tests\.(?:\w+\.)*test_\w+", re.MULTILINE)
+    assert [relative(path) for path in python_files("tests") if pattern.search(path.read_text())] == []

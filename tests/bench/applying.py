@@ -13,8 +13,8 @@ from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.patching import STRATEGIC
 from tests.bench.measure import ROUNDS, Row
 from tests.bench.servers import idle_server
-from tests.browser.rig import ServerProcess
 from tests.soak.kube.transport import Endpoint
+from tests.support.server import ServerProcess
 
 APPLICATIONS = 25
 """Each has a Deployment, a Service, a ConfigMap and a Secret."""

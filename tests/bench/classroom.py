@@ -19,7 +19,7 @@ from app import ROOT
 from tests.bench.frames import RawViewer, cpu_s, virtual_s
 from tests.bench.measure import Row, percentile
 from tests.bench.readers import watch_all
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 SANDBOXES, READERS = 50, 150
 DURATION_S = 60

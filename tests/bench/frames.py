@@ -18,7 +18,7 @@ import websocket
 from app.server.streaming.hub import ACK_EVERY
 from tests.bench.measure import Row, percentile
 from tests.bench.readers import SILENT, SLOW, watch
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 AUDIENCES = (100, 500)
 RATIO_MAX = 3

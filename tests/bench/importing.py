@@ -12,9 +12,9 @@ import urllib3
 
 from tests.bench.measure import Row
 from tests.bench.servers import idle_server
-from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import PATIENCE_S
 from tests.scenarios.small_clusters import as_text, deployment, item, node
+from tests.support.server import ROOT, ServerProcess
 
 REPLICAS = 10
 

@@ -13,8 +13,8 @@ import urllib3
 from app import BODY_BYTES_MAX, JSON_BYTES_MAX
 from tests.bench.frames import RawViewer
 from tests.bench.importing import dump
-from tests.browser.rig import ServerProcess
 from tests.docs.limits import LIMITS
+from tests.support.server import ServerProcess
 
 MARGIN_BYTES = 10_000
 MACHINES_BESIDE_NODES = 9

@@ -16,7 +16,7 @@ import urllib3
 
 from tests.bench.limit_cases import CASES, Client
 from tests.bench.measure import Row
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 TARGET_MS = 250
 POLL_S = 0.02

@@ -15,7 +15,7 @@ from app.cli.client import Server
 from tests.bench.measure import Row, percentile
 from tests.browser.conftest import FLAGS, find_chromium
 from tests.browser.messages import text
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 COLD_STARTS = 5
 FIRST_FRAME = """window.first = new Promise((done) => {

@@ -15,7 +15,7 @@ import websocket
 from tests.bench.frames import cpu_s, memory_b, virtual_s
 from tests.bench.measure import Row, percentile
 from tests.bench.readers import SILENT, SLOW, watch
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 PHONES = 200
 CLICKS = 20

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.browser.rig import ROOT, ServerProcess
+from tests.support.server import ROOT, ServerProcess
 
 
 @contextmanager

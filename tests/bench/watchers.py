@@ -10,7 +10,7 @@ import time
 from pathlib import Path
 
 from tests.bench.measure import Row, percentile
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 WATCHERS = 200
 CHANGES = 50

@@ -9,8 +9,8 @@ from typing import Any
 
 from playwright.sync_api import Page
 
-from tests.browser.rig import ServerProcess
 from tests.patience import eventually
+from tests.support.server import ServerProcess
 
 MEASURE = Path(__file__).with_suffix(".js").read_text()
 # Wait for two frames: text on a canvas can only be measured after the first has painted it.

@@ -22,8 +22,8 @@ import pytest
 from playwright.sync_api import Browser, ConsoleMessage, Page, expect
 
 from tests.browser.boxes import PAINTED
-from tests.browser.rig import ServerProcess
 from tests.patience import PATIENCE_S
+from tests.support.server import ServerProcess
 
 ARTEFACTS = Path(__file__).parent / "artefacts"
 INSTALL_HINT = "Chromium is not installed: apt install chromium-headless-shell (make test installs it if it has permission)"

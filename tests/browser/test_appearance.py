@@ -5,15 +5,15 @@ from __future__ import annotations
 import re
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page, expect
 
 from tests.browser.boxes import find_text_problems, populate_run
 from tests.browser.conftest import NewRun, Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
-from tests.browser.rig import ServerProcess
 from tests.scenarios.kubectl_dump import dump_yaml
+from tests.support.accessibility import REDUCED_MOTION, axe_violations, too_small
+from tests.support.server import ServerProcess
 
 SIZES = {
     "1024x768": (1024, 768),
@@ -21,28 +21,6 @@ SIZES = {
     "1920x1080": (1920, 1080),
     "3840x2160": (3840, 2160),
 }
-# Without reduced motion, colours would be measured during the theme transition.
-REDUCED_MOTION = pytest.mark.look(reduced_motion="reduce")
-
-
-RUN_AXE = """async () => {
-    // The rule `region` is slow, and its findings are only moderate.
-    const { passes, violations } = await axe.run({ resultTypes: ['violations'], rules: { region: { enabled: false } } });
-    const messages = (node) => JSON.stringify([...node.any, ...node.all, ...node.none].map((check) => check.message));
-    const describe = (node) => `\\n    ${node.target} ${node.html.slice(0, 160)} ${messages(node)}`;
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-    const explain = (one) => `${one.id} (${one.impact}): ${one.help}${one.nodes.slice(0, 4).map(describe).join('')}`;
-    return [passes.length, serious.map(explain)];
-}"""
-
-
-def axe_violations(page: Page) -> list[str]:
-    """Return axe's serious and critical violations, with their elements."""
-    if not page.evaluate("'axe' in window"):
-        page.evaluate(Axe().axe_script)
-    passes, violations = page.evaluate(RUN_AXE)
-    assert passes > 10, "axe did not check the page"
-    return violations
 
 
 def set_up_busy_cluster(ui: Dashboard) -> None:
@@ -149,17 +127,6 @@ def test_axe_finds_nothing_in_dialogs_and_present_mode(ui: Dashboard, shot: Shot
     shot(page, "present")
     problems += [f"present: {problem}" for problem in axe_violations(page)]
     assert not problems, "\n".join(problems)
-
-
-def too_small(page: Page) -> list[str]:
-    problems: list[str] = page.evaluate(
-        """() => [...document.querySelectorAll('.present *')]
-            .filter((one) => one.checkVisibility() && !one.closest('.sr')
-                && [...one.childNodes].some((child) => child.nodeType === 3 && child.textContent.trim())
-                && parseFloat(getComputedStyle(one).fontSize) * (one.getScreenCTM?.().a ?? 1) < 17.9)
-            .map((one) => `${one.tagName} ${one.textContent.trim().slice(0, 40)} ${getComputedStyle(one).fontSize}`)"""
-    )
-    return problems
 
 
 def test_nothing_in_present_mode_is_too_small_to_read(ui: Dashboard) -> None:

@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.browser.conftest import Shot, Tab
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 Phone = Callable[[str], Page]
 

@@ -10,8 +10,8 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, pattern, text
-from tests.browser.rig import ServerProcess
-from tests.browser.test_placement import open_view
+from tests.support.server import ServerProcess
+from tests.support.workload_views import open_view
 
 
 def play(ui: Dashboard, title: str) -> None:

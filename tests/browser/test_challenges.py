@@ -11,8 +11,8 @@ from tests.browser.boxes import MEASURE
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
-from tests.browser.rig import ServerProcess
-from tests.browser.test_appearance import REDUCED_MOTION, axe_violations
+from tests.support.accessibility import REDUCED_MOTION, axe_violations
+from tests.support.server import ServerProcess
 
 
 def test_challenge_can_be_started_and_won(dashboard: Page, server: ServerProcess, shot: Shot) -> None:

@@ -13,8 +13,8 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.browser.conftest import Shot, Tab
 from tests.browser.messages import pattern, text
-from tests.browser.rig import ROOT, ServerProcess
-from tests.browser.test_appearance import axe_violations
+from tests.support.accessibility import axe_violations
+from tests.support.server import ROOT, ServerProcess
 
 SYNOD = (sys.executable, "synod.py")
 EXPECTED_ERRORS = ("status of 40[139]", "ERR_CONNECTION", "WebSocket")

@@ -9,8 +9,8 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
-from tests.browser.rig import ServerProcess
-from tests.browser.test_placement import WEB, open_view, send_command, web_is_ready
+from tests.support.server import ServerProcess
+from tests.support.workload_views import WEB, open_view, send_command, web_is_ready
 
 BUDGET = """
 apiVersion: policy/v1

@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
-from tests.browser.test_appearance import axe_violations, too_small
+from tests.support.accessibility import axe_violations, too_small
 
 
 def test_demo_plays_to_its_end(dashboard: Page, shot: Shot) -> None:

@@ -6,9 +6,9 @@ from playwright.sync_api import expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, text
-from tests.browser.test_placement import open_view
 from tests.kubeapi.conftest import APPS, config_map, container, deployment
 from tests.patience import eventually
+from tests.support.workload_views import open_view
 
 
 def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, new_run):

@@ -4,22 +4,13 @@ from __future__ import annotations
 
 import re
 
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, starting, text
-from tests.browser.test_appearance import REDUCED_MOTION, axe_violations
-
-
-def side_panel(page: Page, name: str) -> Locator:
-    """Open a side panel by its tab."""
-    page.get_by_role("tablist", name=text("ui-views-side")).get_by_role("tab", name=name).click()
-    return page.locator("#region-side")
-
-
-def active_faults(panel: Locator) -> Locator:
-    return panel.get_by_role("region", name=text("ui-faults-active")).get_by_role("listitem")
+from tests.support.accessibility import REDUCED_MOTION, axe_violations
+from tests.support.side_panels import active_faults, side_panel
 
 
 def test_fault_is_injected_listed_and_healed(dashboard: Page, shot: Shot) -> None:

@@ -13,8 +13,8 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
-from tests.browser.rig import ServerProcess
-from tests.web.test_saved_secrets import ENCODED, SUBMIT
+from tests.support.saved_secrets import ENCODED, SUBMIT
+from tests.support.server import ServerProcess
 
 DROP = """([data, name]) => {
     const brought = new DataTransfer();

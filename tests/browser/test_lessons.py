@@ -16,9 +16,9 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.boxes import MEASURE, PAINTED
 from tests.browser.conftest import Shot
 from tests.browser.messages import NUMBER, pattern, text
-from tests.browser.rig import ServerProcess
-from tests.browser.test_appearance import REDUCED_MOTION, axe_violations
-from tests.lessons.test_errors import VALID_LESSON
+from tests.support.accessibility import REDUCED_MOTION, axe_violations
+from tests.support.server import ServerProcess
+from tests.support.valid_lesson import VALID_LESSON
 
 RECORD_PLAYING_TEXT = """() => new MutationObserver(() => {
     window.playingText ??= document.querySelector('.lesson[data-phase=playing]')?.textContent;

@@ -12,9 +12,9 @@ from playwright.sync_api import Browser, Page, Route, WebSocketRoute, expect
 
 from tests.browser.conftest import Shot, Tab
 from tests.browser.messages import pattern, text
-from tests.browser.rig import ServerProcess
-from tests.browser.test_side_by_side import branch_without_leader
 from tests.patience import eventually
+from tests.support.branches import branch_without_leader
+from tests.support.server import ServerProcess
 
 LOADING = {locale: text("ui-run-loading", locale=locale) for locale in ("en", "zh")}
 ACK = 3

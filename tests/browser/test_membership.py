@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, text
-from tests.browser.test_faults import active_faults, side_panel
+from tests.support.side_panels import active_faults, side_panel
 
 
 @pytest.mark.run(scenario="spares", speed=5)

@@ -12,7 +12,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 NODE = Path(__file__).with_name("forgetful_node.py")
 

@@ -10,9 +10,9 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.boxes import MEASURE, PAINTED
 from tests.browser.conftest import Shot
 from tests.browser.messages import text
-from tests.browser.rig import ServerProcess
-from tests.browser.test_appearance import axe_violations
 from tests.patience import eventually
+from tests.support.accessibility import axe_violations
+from tests.support.server import ServerProcess
 
 pytestmark = [pytest.mark.run(scenario="intro"), pytest.mark.look(width=1366, height=650)]
 

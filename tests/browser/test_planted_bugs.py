@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import NOW, Dashboard
 from tests.browser.messages import NUMBER, pattern, starting, text
-from tests.browser.test_faults import side_panel
+from tests.support.side_panels import side_panel
 
 AT_THE_STEP = f"() => Math.abs({NOW} - parseFloat(document.querySelector('.story time').textContent)) < 0.002"
 

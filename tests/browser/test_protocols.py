@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, pattern, text
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 
 @pytest.mark.run(scenario="classroom:raft", speed=1)

@@ -12,9 +12,9 @@ from app.history.exports.replay import page as written
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
-from tests.browser.test_spacetime import DIAGRAM
-from tests.exports.test_replay import KILLED_S, count_key_events, time_range
 from tests.patience import PATIENCE_S
+from tests.support.replay_export import KILLED_S, count_key_events, time_range
+from tests.support.spacetime_diagram import DIAGRAM
 
 FROM_S, TO_S = 10, 30
 

@@ -12,8 +12,8 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
-from tests.browser.rig import ServerProcess
 from tests.patience import eventually
+from tests.support.server import ServerProcess
 
 GIF_FRAME = re.compile(rb"\x21\xf9\x04.{4}\x00\x2c", re.DOTALL)
 """The header of a GIF frame. Its first three bytes alone also occur by chance in a megabyte of image data."""

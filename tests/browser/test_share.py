@@ -8,8 +8,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.messages import text
-from tests.browser.rig import ServerProcess
-from tests.browser.test_appearance import axe_violations
+from tests.support.accessibility import axe_violations
+from tests.support.server import ServerProcess
 
 pytestmark = [pytest.mark.run(scenario="intro"), pytest.mark.look(width=1366, height=650)]
 

@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import CDPSession, Page, expect
 
 from tests.browser.dashboard import Dashboard
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 SOAK_S = float(os.environ.get("SYNOD_SOAK_S", "400"))
 MIB = 1 << 20

@@ -10,11 +10,10 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, starting, text
-from tests.browser.rig import ServerProcess
-from tests.browser.test_appearance import REDUCED_MOTION, axe_violations
+from tests.support.accessibility import REDUCED_MOTION, axe_violations
+from tests.support.server import ServerProcess
+from tests.support.spacetime_diagram import DIAGRAM
 
-# The diagram's accessible name. The groups are its start, its end and the number of messages in view.
-DIAGRAM = starting("ui-diagram-summary", to=NUMBER, messages=NUMBER, lanes=..., **{"from": NUMBER})
 GROUPS = f"document.querySelector('.paper')?.ariaLabel?.match(/{DIAGRAM.pattern}/)"
 MESSAGES = f"(arg) => parseInt({GROUPS}?.[3].replaceAll(',', '') ?? '0')"
 

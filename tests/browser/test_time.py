@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, keywords, pattern, text
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 HEAD_S = f"document.querySelector('[role=slider][aria-label=\"{text('ui-time')}\"]').ariaValueMax / 1000"
 # Chromium's errors while the server is down.

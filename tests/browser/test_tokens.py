@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.messages import text
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 
 VIEWS = ("map", "spacetime", "operations", "nodes", "workloads", "why")
 ADD_FRAME = """([id, src]) => document.body.append(

@@ -19,16 +19,11 @@ from app.vocabulary.base import Refused
 from app.vocabulary.commands import GetKey, SetRate
 from app.vocabulary.ids import SECOND
 from app.world.world import World
-from tests.challenges.test_challenges import Plain, at, empty_two_nodes
+from tests.support.challenge_solutions import Plain, at, empty_two_nodes
+from tests.support.released_attempts import released
 
-RELEASED_ATTEMPT = Path(__file__).parent / "data" / "attempt-b5.synod"
-"""A won attempt at make-room, saved by a release that did not label attempts."""
 MAKE_ROOM = builtin_challenges()["make-room"]
 LIST_PODS = {"type": "api-request", "verb": "read", "kind": "Pod"}
-
-
-def released() -> Plain:
-    return dict(json.loads(RELEASED_ATTEMPT.read_text("utf-8")))
 
 
 def labelled(version: str) -> Plain:

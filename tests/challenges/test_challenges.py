@@ -19,14 +19,10 @@ from app.vocabulary.base import Entry, Refused
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
 from app.world.world import World
+from tests.support.challenge_solutions import Plain, at, empty_two_nodes
 
-Plain = dict[str, Any]
 ALL = list(builtin_challenges())
 SERVERS = [f"s{n}" for n in range(1, 6)]
-
-
-def at(second: float, type: str, **fields: Any) -> Plain:
-    return {"at_us": int(second * SECOND), "command": {"type": type, **fields}}
 
 
 def two_groups_too_small(_: Challenge) -> list[Plain]:
@@ -37,11 +33,6 @@ def two_groups_too_small(_: Challenge) -> list[Plain]:
 def power_outage(_: Challenge) -> list[Plain]:
     off = [at(12, "kill-node", node=node) for node in SERVERS]
     return off + [at(13, "restart-node", node=node) for node in SERVERS[:3]]
-
-
-def empty_two_nodes(_: Challenge) -> list[Plain]:
-    empty = [at(26, "drain-node", node=node) for node in ("c1", "c2")]
-    return empty + [at(46, "uncordon-node", node=node) for node in ("c1", "c2")]
 
 
 def repair_every_fault(challenge: Challenge) -> list[Plain]:

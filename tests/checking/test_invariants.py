@@ -28,9 +28,9 @@ from app.faults.events import DiskChanged
 from app.vocabulary.base import Entry, Event
 from app.vocabulary.events import MachineSpec, NodeKilled, NodePaused, NodeResumed, RunStarted
 from app.vocabulary.ids import Ballot
-from tests.checking.test_logs import INVALID_LOGS as LOGS
-from tests.checking.test_safety import INVALID_LOGS as SAFETY
 from tests.consensus.cluster import Cluster
+from tests.support.raft_log_cases import INVALID_LOGS as LOGS
+from tests.support.safety_cases import INVALID_LOGS as SAFETY
 
 ONE, TWO, THREE = Ballot(1, "s1"), Ballot(2, "s2"), Ballot(3, "s3")
 RUN = RunStarted("test", 1, tuple(MachineSpec(f"s{n}", "storage") for n in (1, 2, 3)), {"election_us_min": 4})

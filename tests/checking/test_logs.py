@@ -8,9 +8,8 @@ import pytest
 
 from app.checking.invariants import Checker
 from app.checking.verdict import INVALID, Verdict
-from app.consensus.events import BallotPromised, ValueApplied, ValueChosen, VoteCast
+from app.consensus.events import BallotPromised, ValueApplied
 from app.consensus.log_events import (
-    LeaderElected,
     LeaderSteppedDown,
     ReplicaStarted,
     StateReceived,
@@ -21,9 +20,9 @@ from app.faults.events import DiskChanged
 from app.vocabulary.base import Entry, Event
 from app.vocabulary.events import MachineSpec, NodeKilled, RunStarted
 from app.vocabulary.ids import Ballot
+from tests.support.raft_log_cases import INVALID_LOGS, ONE, STARTED, THREE, TWO, commit, elect, store
 
 RUN = RunStarted("test", 1, tuple(MachineSpec(f"s{n}", "storage") for n in (1, 2, 3)), {"terms": True})
-ONE, TWO, THREE = Ballot(1, "s1"), Ballot(2, "s2"), Ballot(3, "s3")
 
 
 def check_events(*events: Event) -> list[Verdict]:
@@ -31,23 +30,6 @@ def check_events(*events: Event) -> list[Verdict]:
     entries = [Entry(seq, seq, None, event) for seq, event in enumerate((RUN, *events))]
     return [verdict for entry in entries for verdict in checker.on_entry(entry)]
 
-
-def elect(ballot: Ballot, *voters: str) -> list[Event]:
-    return [
-        *(BallotPromised(node, ballot) for node in voters),
-        LeaderElected(ballot.node, ballot, voters, 0, 0),
-    ]
-
-
-def store(node: str, ballot: Ballot, index: int, mark: int = 7) -> VoteCast:
-    return VoteCast(node, index, ballot, [], mark, index)
-
-
-def commit(ballot: Ballot, index: int, *holders: str, mark: int = 7) -> ValueChosen:
-    return ValueChosen(ballot.node, index, ballot, holders, [], mark, 5)
-
-
-STARTED = [*elect(ONE, "s1", "s2"), store("s1", ONE, 1), store("s2", ONE, 1), commit(ONE, 1, "s1", "s2")]
 
 FOUR, FIVE = Ballot(4, "s1"), Ballot(5, "s2")
 
@@ -104,31 +86,6 @@ VALID_LOGS: dict[str, list[Event]] = {
     "a former leader truncates unreplicated entries": [
         *STARTED, store("s1", ONE, 2), LeaderSteppedDown("s1", ONE, "outbid"), LogCut("s1", 2, 2, 1),
     ],
-}  # fmt: skip
-
-INVALID_LOGS: dict[str, tuple[str, str, list[Event]]] = {
-    "two win one term": (
-        "one-leader", "two-leaders-in-a-term",
-        [*elect(ONE, "s1", "s2"), BallotPromised("s3", Ballot(1, "s3")), BallotPromised("s2", Ballot(1, "s3")),
-         LeaderElected("s3", Ballot(1, "s3"), ("s3", "s2"), 0, 0)],
-    ),
-    "figure 8: an older entry is committed by counting replicas": (
-        "quorums", "chosen-without-majority",
-        [*STARTED, store("s1", ONE, 2, 8), *elect(TWO, "s2", "s3"), EntryStored("s2", 2, ONE, [], 8, 2),
-         commit(TWO, 2, "s1", "s2", mark=8)],
-    ),
-    "one index and term, two entries": ("log-matching", "logs-do-not-match",
-        [*STARTED, EntryStored("s3", 1, ONE, [], 8, 1)]),
-    "one entry, and another before it": (
-        "log-matching", "logs-do-not-match",
-        [*STARTED, *elect(TWO, "s2", "s3"), store("s2", TWO, 2), EntryStored("s3", 1, Ballot(0, ""), [], 5, 1),
-         EntryStored("s3", 2, TWO, [], 7, 2)],
-    ),
-    "a leader cuts its log": ("append-only", "leader-cut-its-log", [*STARTED, store("s1", ONE, 2), LogCut("s1", 2, 2, 1)]),
-    "a follower drops what is committed": ("append-only", "committed-entry-dropped", [*STARTED, LogCut("s2", 1, 1, 0)]),
-    "a leader lacks what is committed": (
-        "leader-completeness", "leader-lacks-an-entry", [*STARTED, *elect(THREE, "s3", "s2")],
-    ),
 }  # fmt: skip
 
 

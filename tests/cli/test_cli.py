@@ -13,15 +13,12 @@ from typing import Any
 import click
 import msgspec
 import pytest
-from click.testing import Result
 from flask import Flask
 
-from app import create_app
 from app.cli.options import Duration
 from tests.cli.serving import serving
 from tests.history.conftest import Recording
-from tests.web.conftest import settings
-from tests.web.test_saved_secrets import ENCODED, SUBMIT
+from tests.support.saved_secrets import ENCODED, SUBMIT
 
 KEYS = [
     "scenario",
@@ -37,23 +34,6 @@ KEYS = [
     "wall_s",
     "health",
 ]
-
-
-@pytest.fixture
-def app(tmp_path: Path) -> Iterator[Flask]:
-    app = create_app(settings(tmp_path))
-    yield app
-    app.extensions["synod"].stop()
-
-
-@pytest.fixture
-def cli(app: Flask) -> Any:
-    """Return a function that runs a command: `cli("simulate", "classroom")`."""
-
-    def run(*arguments: str, stdin: str | None = None) -> Result:
-        return app.test_cli_runner().invoke(args=list(arguments), input=stdin)
-
-    return run
 
 
 def test_simulate_reports_exactly_these_keys(cli: Any) -> None:

@@ -12,7 +12,7 @@ import pytest
 from click.testing import Result
 
 from app import create_app
-from tests.browser.rig import ServerProcess
+from tests.support.server import ServerProcess
 from tests.web.conftest import settings
 
 # file -> (command, exit status, expected output). {server} is replaced by the test server.

@@ -16,20 +16,19 @@ import pytest
 from app.consensus import PROTOCOLS
 from app.history.database import Database
 from app.history.searches import Searches
-from tests.cli.test_cli import app, cli  # noqa: F401
 
 ROOT = Path(__file__).parent.parent.parent
 QUICK = ("--bug", "ignores-accepted-values")
 
 
-def test_bugs_are_listed(cli: Any) -> None:  # noqa: F811
+def test_bugs_are_listed(cli: Any) -> None:
     rows = json.loads(cli("search", "--list-switches", "--json").output)
     assert len(rows) >= 25
     assert all({"id", "sentence", "source"} <= set(row) for row in rows)
     assert rows[0]["id"] in cli("search", "--list-switches").output
 
 
-def test_every_accepted_bug_is_listed(cli: Any) -> None:  # noqa: F811
+def test_every_accepted_bug_is_listed(cli: Any) -> None:
     rows = json.loads(cli("search", "--list-switches", "--json").output)
     lines = cli("search", "--list-bugs").output.splitlines()[::2]
     labelled = {line.split()[0]: "[Harmless variant]" in line for line in lines}
@@ -47,7 +46,7 @@ def test_every_harmless_variant_is_documented() -> None:
     assert [one.id for spec in PROTOCOLS.values() for one in spec.controls if f"`{one.id}`" not in page] == []
 
 
-def test_printed_command_reproduces_the_finding(cli: Any) -> None:  # noqa: F811
+def test_printed_command_reproduces_the_finding(cli: Any) -> None:
     result = cli("search", *QUICK, "--seeds", "40", "--workers", "2", "--until-found", "--shrink", "--json")
     assert result.exit_code == 0, result.output
     report = json.loads(result.stdout)
@@ -63,14 +62,14 @@ def test_printed_command_reproduces_the_finding(cli: Any) -> None:  # noqa: F811
     assert len(reproduced["schedule"]) == finding["steps"]
 
 
-def test_correct_protocol_has_no_violations(cli: Any) -> None:  # noqa: F811
+def test_correct_protocol_has_no_violations(cli: Any) -> None:
     result = cli("search", "--seeds", "12", "--workers", "1", "--json")
     report = json.loads(result.stdout)
     assert (result.exit_code, report["seeds"], report["violations"], report["findings"]) == (0, 12, 0, [])
     assert "12 of 12 seeds" in result.stderr
 
 
-def test_exhaustive(cli: Any) -> None:  # noqa: F811
+def test_exhaustive(cli: Any) -> None:
     report = json.loads(cli("search", *QUICK, "--exhaustive", "--json").stdout)
     assert report["violations"] > 0
     assert report["findings"][0]["sentence"]
@@ -112,7 +111,7 @@ def test_exhaustive(cli: Any) -> None:  # noqa: F811
         ),
     ],
 )
-def test_invalid_input_prints_one_line(cli: Any, arguments: list[str], message: str) -> None:  # noqa: F811
+def test_invalid_input_prints_one_line(cli: Any, arguments: list[str], message: str) -> None:
     result = cli("search", *arguments)
     assert result.exit_code == 2
     assert message in result.stderr
@@ -120,7 +119,7 @@ def test_invalid_input_prints_one_line(cli: Any, arguments: list[str], message: 
 
 
 @pytest.mark.slow
-def test_incomplete_check_is_reported_instead_of_a_violation(cli: Any) -> None:  # noqa: F811
+def test_incomplete_check_is_reported_instead_of_a_violation(cli: Any) -> None:
     result = cli("search", "--scenario", "datacenter", "--seed", "1592")
     assert result.exit_code == 0
     assert "0 violations" in result.output
@@ -131,12 +130,12 @@ def test_incomplete_check_is_reported_instead_of_a_violation(cli: Any) -> None: 
 @pytest.mark.parametrize(
     "search", ["datacenter:raft --seed 659", "datacenter --bug campaigns-without-asking --seed 1897"]
 )
-def test_highly_concurrent_seed_is_linearizable(cli: Any, search: str) -> None:  # noqa: F811
+def test_highly_concurrent_seed_is_linearizable(cli: Any, search: str) -> None:
     report = json.loads(cli("search", "--scenario", *search.split(), "--json").stdout)
     assert (report["violations"], report["incomplete"]) == (0, 0)
 
 
-def test_search_all_rejects_an_unknown_bug(cli: Any) -> None:  # noqa: F811
+def test_search_all_rejects_an_unknown_bug(cli: Any) -> None:
     result = cli("search-all", "--switch", "nonsense", "--dry-run")
     assert (result.exit_code, "nonsense" in result.stderr) == (2, True)
 

@@ -24,7 +24,7 @@ from app.consensus.membership import Rejoin
 from app.vocabulary.base import Message, Moment
 from app.vocabulary.ids import Ballot
 from tests.consensus.cluster import QUICK, Cluster
-from tests.consensus.test_random_faults import Trial
+from tests.support.fault_trial import Trial
 
 
 @pytest.mark.parametrize("members", range(1, 6))

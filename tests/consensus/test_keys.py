@@ -21,7 +21,7 @@ from app.consensus.keys import (
 from app.vocabulary.base import Operation
 from app.vocabulary.commands import KEY_COMMANDS, Transact
 from app.vocabulary.replicated import Outcome, Request
-from tests.consensus.test_state import apply_request, table_with_sessions
+from tests.support.state_machine import apply_request, table_with_sessions
 
 INITIAL = {"k1": "a", "k2": "b", "k3": "c"}
 

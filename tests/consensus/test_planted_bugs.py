@@ -29,7 +29,7 @@ from tests.consensus.cluster import QUICK, Cluster
 from tests.consensus.hunt import BASE_DELAY_US, BASE_FSYNC_US, SlowCluster, search_for_bug
 from tests.consensus.schedule import SCHEDULES, play
 from tests.consensus.single_slot import chosen
-from tests.consensus.test_reads import RecordingClient
+from tests.support.read_clients import RecordingClient
 
 CORRECT = PlantedBug(
     "", "Multi-Paxos as it should be.", "", provoked_by=("kill", "partition", "weather", "pause")

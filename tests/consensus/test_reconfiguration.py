@@ -22,7 +22,7 @@ from app.consensus.multipaxos.replica import Replica
 from app.vocabulary.base import Moment
 from app.vocabulary.effects import Effect
 from tests.consensus.cluster import QUICK
-from tests.consensus.test_random_faults import Trial
+from tests.support.fault_trial import Trial
 
 NARROW = msgspec.structs.replace(QUICK, window=4, keep_slots=5, hold_back_slots=30)
 

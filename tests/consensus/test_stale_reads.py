@@ -18,7 +18,7 @@ from app.consensus.reads import Reads
 from app.vocabulary.base import Moment
 from app.vocabulary.ids import ZERO
 from tests.consensus.cluster import QUICK
-from tests.consensus.test_reads import RecordingClient, cluster_of, replies, send_request
+from tests.support.read_clients import RecordingClient, cluster_of, replies, send_request
 
 
 def suppress_elections(cluster: Any, *names: str) -> None:

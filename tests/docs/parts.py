@@ -12,7 +12,7 @@ from typing import Any
 import click
 import yaml
 
-from tests.orchestration.test_differences import fields, kinds
+from tests.support.kubernetes_differences import fields, kinds
 
 ROOT = Path(__file__).parent.parent.parent
 

@@ -21,11 +21,11 @@ import pytest
 from click.testing import CliRunner
 
 from app.cli.groups import root
-from tests.browser.rig import ServerProcess
 from tests.docs.names import find_command, options_of
 from tests.docs.parts import ROOT
-from tests.docs.test_protocol_page import BLOCK, write_tutorial_files
 from tests.patience import eventually
+from tests.support.protocol_tutorial import BLOCK, write_tutorial_files
+from tests.support.server import ServerProcess
 
 STEP_S = 10
 TEST_SEEDS = 3

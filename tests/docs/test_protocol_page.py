@@ -6,20 +6,17 @@
 from __future__ import annotations
 
 import os
-import re
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from tests.docs.parts import ROOT
+from tests.support.protocol_tutorial import PAGE, blocks, write_tutorial_files
 
-PAGE = ROOT / "docs/tutorials/write-a-protocol.md"
 IN_TREE = Path(__file__).with_name("in_tree_protocol.txt")
-BLOCK = re.compile(r"^```(\w+)(?: (\S+))?\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 COPIED = (
     "app",
     "pyproject.toml",
@@ -28,20 +25,6 @@ COPIED = (
     "tests/__init__.py",
 )
 PROGRAMS = {"synod": ("-m", "app.program"), "pytest": ("-m", "pytest", "-q", "-p", "no:cacheprovider")}
-
-
-def blocks(page: Path) -> Iterator[tuple[str, str, str]]:
-    """Yield the language, file name and text of every code block."""
-    for match in BLOCK.finditer(page.read_text("utf-8")):
-        yield match[1], match[2] or "", match[3]
-
-
-def write_tutorial_files(folder: Path) -> Path:
-    """Save the tutorial's files in a directory, and return the path of its plugin."""
-    for language, name, text in blocks(PAGE):
-        if name and language != "sh":
-            (folder / name).write_text(text, "utf-8")
-    return folder / "two_phase.py"
 
 
 def changed(text: str, change: str) -> str:

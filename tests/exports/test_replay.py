@@ -5,63 +5,25 @@ from __future__ import annotations
 import gzip
 import re
 from base64 import b64decode
-from functools import cache
 from io import BytesIO
 from pathlib import Path
-from typing import Any
 
 import msgspec
 import pytest
 from msgpack import Unpacker
 
-from app.experiments.workers.jobs import replay_wire_entries
-from app.history.exports import EXPORTS, RunSegment, check_export, replay
+from app.history.exports import EXPORTS, check_export, replay
 from app.i18n import translate_code
-from app.scenarios import load_scenario
-from app.server.scenario_text import text_of
-from app.vocabulary.state import fold
-from app.world.registry import EVENTS
+from tests.support.replay_export import (
+    S,
+    entries,
+    state_before,
+    time_range,
+)
 
-S = 1_000_000
-KILLED_S = 12
 SIZE_MAX = 3_000_000
-ABOUT = {"run": "r1", "scenario": "classroom", "seed": 7, "state": "stored", "now_us": 30 * S}
 SCRIPT = "say('<!-- </script> <b>')"
 """Text that would end the script element or hide its end tag."""
-
-
-@cache
-def entries() -> list[Any]:
-    """Return 30 s of a run in which tasks are submitted and a node is killed."""
-    commands = [
-        {"at_us": 8 * S, "command": {"type": "submit-tasks", "count": 6, "name": "hello"}},
-        {"at_us": KILLED_S * S, "command": {"type": "kill-node", "node": "s1"}},
-    ]
-    text = text_of(load_scenario("classroom"))
-    return [msgspec.msgpack.decode(wire) for wire in replay_wire_entries(text, 7, commands, 30 * S)]
-
-
-def time_range(from_s: int, to_s: int) -> RunSegment:
-    """Build a time range as the database returns it, starting at an earlier keyframe."""
-    known = {"playing": False, "speed": 1.0, "true_speed": 0.0, "head_seq": len(entries()) - 1}
-    about = ABOUT | known | {"now_us": to_s * S}
-    state, seq = state_before((from_s - 1) * S)
-    until = [entry for entry in entries()[seq + 1 :] if entry[1] <= to_s * S]
-    return RunSegment(about, state, seq, from_s * S, until)
-
-
-def state_before(us: int) -> tuple[dict[str, Any], int]:
-    state: dict[str, Any] = {}
-    before = [entry for entry in entries() if entry[1] < us]
-    for entry in msgspec.msgpack.decode(msgspec.msgpack.encode(before)):
-        fold(state, entry[4])
-    return state, len(before) - 1
-
-
-def count_key_events(after_s: int, to_s: int) -> int:
-    """Count the key events in a time range."""
-    between = [entry for entry in entries() if after_s * S < entry[1] <= to_s * S]
-    return sum(EVENTS[entry[3][0]].LANDMARK for entry in between)
 
 
 @pytest.fixture

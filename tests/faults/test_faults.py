@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from app.faults import ACTIONS, FAULTS
-from app.vocabulary.base import Command, Refused
+from app.faults import FAULTS
+from app.vocabulary.base import Refused
 from app.vocabulary.commands import (
     CutLink,
     ForgePrepare,
@@ -19,7 +19,6 @@ from app.vocabulary.commands import (
     ResumeNode,
     SetNetwork,
 )
-from app.vocabulary.effects import Send, SetTimer
 from app.vocabulary.events import (
     LinkCut,
     LinkHealed,
@@ -33,29 +32,8 @@ from app.vocabulary.events import (
     NodeResumed,
     PartitionHealed,
 )
-from tests.world.toys import Note, reported, run, seen, toy_host
-
-ACTION_BY_COMMAND = {action.command: action for action in ACTIONS}
-
-
-def talkers() -> dict:
-    """Make a and b send each other a message every 40 us, with a delay of 100 us."""
-
-    def talk(to: str) -> dict:
-        return {
-            "start": lambda toy, at: [Send(to, Note("hi")), SetTimer("talk", 40)],
-            "timer": lambda *_: [Send(to, Note("hi")), SetTimer("talk", 40)],
-        }
-
-    return {"a": talk("b"), "b": talk("a")}
-
-
-def do(host, command: Command) -> Refused | None:
-    action = ACTION_BY_COMMAND[type(command)]
-    rejected = action.check(host, command)
-    if rejected is None:
-        action.perform(host, command, 0)
-    return rejected
+from tests.support.fault_commands import do, talkers
+from tests.world.toys import reported, run, seen, toy_host
 
 
 @pytest.mark.parametrize(

@@ -35,8 +35,7 @@ from app.vocabulary.ids import SECOND, Ballot
 from app.vocabulary.replicated import Request
 from app.world.world import World
 from tests.faults.harness import Run
-from tests.faults.test_faults import do
-from tests.faults.test_network_faults import rejection_code
+from tests.support.fault_commands import do, rejection_code
 from tests.world.toys import ToyEvent, reported, run, seen, toy_host
 
 # Disks

@@ -26,11 +26,10 @@ from app.faults.replay import ReplayOnLink
 from app.faults.replay_message import ReplayMessage
 from app.faults.ring import MakeRing
 from app.faults.tamper import TamperOnLink
-from app.vocabulary.base import Refused
 from app.vocabulary.commands import Partition
 from app.vocabulary.effects import Send
 from app.vocabulary.events import MessageDropped, MessageRefused, MessageSent
-from tests.faults.test_faults import do, talkers
+from tests.support.fault_commands import do, rejection_code, talkers
 from tests.world.toys import Note, reported, run, seen, toy_host
 
 ALL = 1_000_000
@@ -47,11 +46,6 @@ def flight(host) -> int:
 
 def received_by_b(host) -> list[tuple[int, str]]:
     return [(at_us, text.removeprefix("a:")) for at_us, text in seen(host, "b")]
-
-
-def rejection_code(rejected: Refused | None) -> str:
-    assert rejected is not None
-    return rejected.code
 
 
 # Links

@@ -12,8 +12,8 @@ import msgspec
 import pytest
 
 from app.world.wire import Digest
-from tests.browser.rig import ServerProcess
 from tests.patience import PATIENCE_S, eventually
+from tests.support.server import ServerProcess
 
 ROUNDS = 2
 

@@ -8,28 +8,16 @@ import msgspec
 import pytest
 from sqlalchemy import func, select
 
-from app.checking.verdict import Verdict
 from app.history.archive import Archive
 from app.history.database import Database
 from app.history.models import Base, Chunk, Run
 from app.history.reader import EntryFilter, Reader
-from app.vocabulary.base import Entry
-from app.vocabulary.commands import KillNode
 from app.vocabulary.state import fold
 from tests.history.conftest import Recording
+from tests.support.lineage import RecordingWithVerdicts, record_branch
 
 CHUNK_MAX = 1_400
 """Upper bound on the number of entries in a chunk."""
-
-
-class RecordingWithVerdicts(Recording):
-    """A recording that adds a verdict for every key event."""
-
-    def add(self, entries: list[Entry]) -> None:
-        super().add(entries)
-        for entry in entries:
-            if type(entry.event).LANDMARK:
-                self.recorder.verdict(Verdict("landmarks", "invalid", entry.seq, (entry.seq,), "told", {}))
 
 
 @pytest.fixture
@@ -40,30 +28,6 @@ def past(archive: Archive) -> Recording:
     past.kill("s2")
     past.advance(30_000_000)
     return past
-
-
-def record_branch(
-    archive: Archive,
-    run: str,
-    past: Recording,
-    fork_us: int,
-    until_us: int,
-    shared: str = "",
-    victim: str = "s3",
-) -> Recording:
-    """Record a branch of `past` from `fork_us` that kills `victim` there. `shared` is the run to share entries with."""
-    commands = [one for one in archive.commands(past.run) if one.at_us < fork_us]
-    last_seq = sum(msgspec.msgpack.decode(wire)[1] < fork_us for wire in past.wire_entries) - 1
-    archive.create(run, "classroom", past.text, past.seed, "core")
-    archive.store_commands(run, commands, fork_us, (shared, last_seq) if shared else None)
-    branch = RecordingWithVerdicts(archive, run, past.seed, known=True)
-    for one in commands:
-        branch.advance(one.at_us)
-        branch.add(branch.world.take(KillNode(one.command["node"])))
-    branch.advance(fork_us)
-    branch.kill(victim)
-    branch.advance(until_us)
-    return branch
 
 
 def query_all(reader: Reader, run: str) -> dict[str, Any]:

@@ -20,7 +20,7 @@ from app.history.reader import EntryFilter, Reader
 from app.server.exporting import export_chunks
 from app.vocabulary.state import fold
 from tests.history.conftest import Recording
-from tests.history.test_lineage import record_branch
+from tests.support.lineage import record_branch
 
 SECOND = 1_000_000
 

@@ -81,6 +81,7 @@ def used_ids(source: str, functions: dict[str, str]) -> set[str]:
     [
         ("app/**/*.py", FUNCTIONS),
         ("tests/browser/*.py", BROWSER_FUNCTIONS),
+        ("tests/support/*.py", BROWSER_FUNCTIONS),
         ("tests/bench/*.py", BROWSER_FUNCTIONS),
         ("tests/pictures.py", BROWSER_FUNCTIONS),
     ],

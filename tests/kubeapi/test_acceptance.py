@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.browser.rig import ServerProcess
 from tests.patience import PATIENCE_S
+from tests.support.server import ServerProcess
 
 ROOT = Path(__file__).parents[2]
 

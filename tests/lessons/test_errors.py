@@ -12,27 +12,7 @@ from app.teaching.lessons import builtin_lessons, known_lessons
 from app.teaching.lessons.lesson import parse_lesson
 from app.teaching.lessons.recorder import record_lesson
 from app.teaching.script.errors import ScriptError
-
-VALID_LESSON = """\
-format: 1
-id: one
-title: One
-about: A vote.
-scenario: single-decree
-steps:
-  - say: Nothing is chosen.
-    claim: {decision: ""}
-  - say: "{who} wants blue."
-    do: {type: propose-value, node: p1, value: blue}
-    until: {learned: true}
-    let: {who: $down}
-    ask: Who wins?
-    answers:
-      - {say: Blue., when: {decision: blue}}
-      - {say: Green., when: {decision: green}}
-  - say: Blue.
-    claim: {decision: blue}
-"""
+from tests.support.valid_lesson import VALID_LESSON
 
 
 def error_of(text: str) -> str:

@@ -21,7 +21,7 @@ from app.orchestration.store import ObjectStore
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.replicated import Request
 from tests.orchestration.manifest_builders import TEMPLATE, autoscaler, make_object, pod, workload
-from tests.orchestration.test_unstructured import DEFINITION, ROCKET
+from tests.support.custom_kinds import DEFINITION, ROCKET
 
 JOB = {"template": {"spec": {**TEMPLATE["spec"], "restartPolicy": "Never"}}}
 DOCUMENTS = [

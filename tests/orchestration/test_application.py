@@ -17,7 +17,7 @@ from app.vocabulary.events import CommandTaken
 from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.harness import Cluster
 from tests.orchestration.manifest_builders import autoscaler, make_object, pod, workload
-from tests.orchestration.test_full_simulation import Run
+from tests.support.full_simulation import Run
 
 NAMESPACE = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
 WEB = {**workload("Deployment"), "metadata": {"name": "web", "namespace": "shop"}}

@@ -17,7 +17,7 @@ from app.orchestration.objects.rules import UNKNOWN, UNSUPPORTED, Rule, declarat
 from app.orchestration.objects.volume import Volume
 from app.orchestration.store import immutable
 from app.orchestration.store.immutable import forbidden_change
-from tests.orchestration.test_differences import levels
+from tests.support.kubernetes_differences import levels
 
 
 def document(version: str, kind: str, spec: dict[str, Any]) -> dict[str, Any]:

@@ -2,21 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 import pytest
 
 from app.i18n import translate_code
 from app.orchestration.api_events import ResultReturned, SubmissionFailed, TasksSubmitted
 from app.orchestration.commands import PauseRollout, ResumeRollout, SetImage, UndoRollout
 from app.orchestration.events import ContainerKilled, JobFinished, NodeUnreachable, PodBound, PodEvicted
-from app.scenarios import load_scenario
 from app.scenarios.yaml_text import manifest_command
-from app.vocabulary.base import Command, Entry, Event, Refused
+from app.vocabulary.base import Refused
 from app.vocabulary.commands import KillNode, RestartNode, SubmitComputation, SubmitTasks
 from app.vocabulary.events import CommandTaken, NodeKilled
-from app.vocabulary.ids import SECOND
-from app.world.world import World
+from tests.support.full_simulation import Run
 
 JOB = """
 apiVersion: batch/v1
@@ -31,36 +27,6 @@ spec:
       restartPolicy: Never
       containers: [{name: main, image: "x", resources: {requests: {cpu: 500m, memory: 256Mi}}}]
 """
-
-
-class Run:
-    """A run of the classroom scenario and its log."""
-
-    def __init__(self, seed: int = 42) -> None:
-        self.world = World(load_scenario("classroom"), seed)
-        self.log: list[Entry] = self.world.start()
-
-    def until(self, seconds: int) -> Run:
-        self.log += self.world.advance(seconds * SECOND)
-        assert self.world.failure is None, self.world.failure
-        return self
-
-    def submit(self, command: Command) -> None:
-        entries = self.world.take(command)
-        assert isinstance(entries, list), entries
-        self.log += entries
-
-    def events_of(self, kind: type[Event]) -> list[Any]:
-        return [entry.event for entry in self.log if type(entry.event) is kind]
-
-    def causes(self, kind: type[Event]) -> list[type[Event]]:
-        """Return the event types in the causal chain of the first event of type `kind`."""
-        entry = next(entry for entry in self.log if type(entry.event) is kind)
-        chain: list[type[Event]] = []
-        while entry.cause is not None:
-            entry = self.log[entry.cause]
-            chain.append(type(entry.event))
-        return chain
 
 
 def test_manifest_runs_to_completion_while_its_node_dies():

@@ -17,7 +17,7 @@ from app.orchestration.operations import EvictPod, PatchObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import apply, cluster_of, patch, pods
 from tests.orchestration.harness import Cluster
-from tests.orchestration.test_shared_pod_manifests import (
+from tests.support.pod_manifests import (
     ZONE,
     labelled_cluster,
     node_of,

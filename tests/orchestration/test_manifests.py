@@ -14,6 +14,7 @@ from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import objects_of, objects_of_text
 from app.orchestration.objects.pod import Pod
 from tests.catalog import sections
+from tests.support.manifests import error_message
 
 
 def pod(**spec: Any) -> dict[str, Any]:
@@ -37,14 +38,6 @@ def job(template: dict[str, Any] | None = None, **spec: Any) -> dict[str, Any]:
 
 def container(**fields: Any) -> dict[str, Any]:
     return pod(containers=[{"name": "main", **fields}])
-
-
-def error_message(document: Any) -> str:
-    with pytest.raises(ManifestError) as caught:
-        objects_of(document)
-    refused = caught.value.refused
-    assert refused.code in sections()["refused"]
-    return translate_code("refused", refused.code, refused.fields)
 
 
 def read_one(document: Any) -> Any:

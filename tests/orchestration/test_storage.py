@@ -18,7 +18,7 @@ from tests.orchestration.apply import apply, cluster_of, event_messages
 from tests.orchestration.harness import Cluster
 from tests.orchestration.manifest_builders import workload
 from tests.orchestration.storage_builders import Manifest, claim, pod_with_claims, storage_class, volume
-from tests.orchestration.test_shared_pod_manifests import node_of, unschedulable_message
+from tests.support.pod_manifests import node_of, unschedulable_message
 
 IMMEDIATE = {"volumeBindingMode": "Immediate"}
 

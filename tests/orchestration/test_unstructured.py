@@ -13,22 +13,8 @@ from app.orchestration.manifests.schemas import SCHEMA_OMITTED, SCHEMAS_KEPT_MAX
 from app.orchestration.objects.unstructured import IDLE, INERT, KNOWN, is_idle, table_of
 from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.harness import Cluster
+from tests.support.custom_kinds import DEFINITION, ROCKET
 
-ANY_OBJECT = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
-DEFINITION = {
-    "apiVersion": "apiextensions.k8s.io/v1",
-    "kind": "CustomResourceDefinition",
-    "metadata": {"name": "rockets.example.com"},
-    "spec": {
-        "group": "example.com",
-        "names": {"kind": "Rocket", "plural": "rockets"},
-        "scope": "Namespaced",
-        "versions": [
-            {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": ANY_OBJECT}}
-        ],
-    },
-}
-ROCKET = {"apiVersion": "example.com/v1", "kind": "Rocket", "metadata": {"name": "r"}, "spec": {"stages": 3}}
 POD = {
     "apiVersion": "v1",
     "kind": "Pod",

@@ -8,7 +8,7 @@ import pytest
 
 from app.orchestration.manifests import objects_of
 from tests.orchestration.manifest_builders import pod
-from tests.orchestration.test_manifests import error_message
+from tests.support.manifests import error_message
 
 
 def mounting(*mounts: Any, volumes: Any = ({"name": "data", "emptyDir": {}},), **container: Any) -> Any:

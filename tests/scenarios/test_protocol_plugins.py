@@ -19,8 +19,8 @@ from app.vocabulary.state import fold
 from app.world.registry import decode_command
 from app.world.wire import decode_entry, encode_entry
 from app.world.world import World
-from tests.browser.rig import ROOT, ApiError, ServerProcess
 from tests.patience import eventually
+from tests.support.server import ROOT, ApiError, ServerProcess
 
 PLUGIN = """
 from synod.protocol import Command, Emit, Event, Message, Node, Persist, Refused, Send, SetTimer, Settings

@@ -14,8 +14,8 @@ from filelock import FileLock
 
 from app.release import release
 from app.runs.engine import core_version
-from tests.docs.test_protocol_page import write_tutorial_files
 from tests.patience import PATIENCE_S, eventually
+from tests.support.protocol_tutorial import write_tutorial_files
 
 ROOT = Path(__file__).parents[2]
 UV = ROOT / ".ci" / "uv.sh"

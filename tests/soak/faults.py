@@ -10,9 +10,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-from tests.browser.rig import ServerProcess
 from tests.postgres import rig
 from tests.soak.proxy import TcpProxy
+from tests.support.server import ServerProcess
 
 
 @dataclass

@@ -8,7 +8,7 @@ from http.client import HTTPException
 from random import Random
 from typing import Any
 
-from tests.browser.rig import ApiError, ServerProcess
+from tests.support.server import ApiError, ServerProcess
 
 RETRYABLE = frozenset(
     {"run-waits", "run-not-ready", "database-silent", "server-busy", "not-ready", "answer-overdue"}

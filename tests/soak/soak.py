@@ -12,7 +12,6 @@ from pathlib import Path
 from random import Random
 from typing import Any
 
-from tests.browser.rig import ServerProcess
 from tests.patience import eventually
 from tests.postgres.rig import Server
 from tests.soak.faults import Deployment, Fault
@@ -21,6 +20,7 @@ from tests.soak.kube.transport import Endpoint
 from tests.soak.kube.workload import Round
 from tests.soak.ledger import Ledger
 from tests.soak.proxy import TcpProxy
+from tests.support.server import ServerProcess
 
 LONGEST_S = 15.0
 PAGE_SIZE = 5_000

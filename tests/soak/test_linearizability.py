@@ -15,13 +15,13 @@ from typing import Any
 
 import pytest
 
-from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import eventually
 from tests.soak.kube.history import Totals
 from tests.soak.kube.kinds import ConfigMap, Deployment, Lease, NodeLabels, Secret
 from tests.soak.kube.model import ALREADY_EXISTS, CONFLICT, NOT_FOUND
 from tests.soak.kube.transport import Endpoint
 from tests.soak.kube.workload import Round
+from tests.support.server import ROOT, ServerProcess
 
 SEEDS = [int(seed) for seed in os.environ.get("TEST_SEEDS", "1").split(",")]
 SPEED = 10

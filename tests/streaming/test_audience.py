@@ -8,10 +8,10 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
-from tests.browser.rig import ServerProcess
 from tests.patience import PATIENCE_S, eventually
 from tests.streaming.phones import AudienceClient
 from tests.streaming.viewers import ViewerClient
+from tests.support.server import ServerProcess
 
 DRIVE, WATCH = "drive-token", "watch-token"
 

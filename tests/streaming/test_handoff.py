@@ -17,7 +17,7 @@ from gevent.queue import JoinableQueue
 from app.server.streaming.connection import FrameEncoder
 from app.server.streaming.handoff import DelegatedWebSocket, SenderProcess
 from app.server.streaming.websocket import CONNECTION, close_frame, message_frame
-from tests.streaming.test_websocket import UPGRADE
+from tests.support.websocket import UPGRADE
 
 Join = Callable[[], "HandedViewer"]
 

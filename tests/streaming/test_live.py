@@ -13,9 +13,9 @@ import pytest
 
 from app.server.streaming.hub import ACK_EVERY, WINDOW
 from app.server.streaming.transport import DIRECT_CONNECTIONS_MAX
-from tests.browser.rig import ServerProcess
 from tests.patience import PATIENCE_S, eventually
 from tests.streaming.viewers import NAMESPACE, ViewerClient
+from tests.support.server import ServerProcess
 
 VIEWERS = DIRECT_CONNECTIONS_MAX + 10
 """Enough viewers that the server writes to some directly and to others through the sender process."""

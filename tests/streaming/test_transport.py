@@ -15,7 +15,7 @@ from socketio import Server
 from app.server.streaming.connection import FrameEncoder, WebSocket
 from app.server.streaming.transport import NAMESPACE, SocketTransport
 from app.server.streaming.websocket import CONNECTION, message_frame
-from tests.streaming.test_websocket import UPGRADE
+from tests.support.websocket import UPGRADE
 
 
 @pytest.mark.parametrize("others", [0, 1])

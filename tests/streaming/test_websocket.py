@@ -11,16 +11,11 @@ from websocket import ABNF
 from wsproto.events import CloseConnection, Ping
 
 from app.server.streaming.websocket import COMPRESS_MIN_BYTES, Receiver, message_frame
+from tests.support.websocket import UPGRADE
 
 MAX_BYTES = 100_000
 TEXT, BINARY, CLOSE, PING = 1, 2, 8, 9
 PROTOCOL_ERROR, INVALID_UTF8, TOO_BIG = 1002, 1007, 1009
-UPGRADE = {
-    "HTTP_CONNECTION": "keep-alive, Upgrade",
-    "HTTP_UPGRADE": "websocket",
-    "HTTP_SEC_WEBSOCKET_KEY": "dGhlIHNhbXBsZSBub25jZQ==",
-    "HTTP_SEC_WEBSOCKET_VERSION": "13",
-}
 
 
 def connect(extensions: str = "permessage-deflate") -> Receiver:

@@ -8,8 +8,8 @@ from typing import Any
 from flask.testing import FlaskClient
 
 from app.teaching.challenges.challenge import builtin_challenges
-from tests.challenges.test_attempts import released
 from tests.patience import eventually
+from tests.support.released_attempts import released
 
 
 def challenge_id(client: FlaskClient, created: Any) -> str | None:

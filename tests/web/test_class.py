@@ -6,106 +6,26 @@ import csv
 import io
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 import pytest
 
-from app import create_app
 from app.web.access import Permission
 from app.web.student_access import GRANTS, Grant
 from tests.patience import eventually
-from tests.web.conftest import Browser, browser, settings
-from tests.web.test_permissions import API, EVENTS, WATCH, Socket, expected_permission, routes
-from tests.web.test_saved_secrets import ENCODED, SUBMIT
+from tests.support.class_members import Class, Member, error
+from tests.support.permissions import API, EVENTS, WATCH, expected_permission, routes
+from tests.support.saved_secrets import ENCODED, SUBMIT
+from tests.web.conftest import Browser, browser
 
 KILL = {"type": "kill-node", "node": "s1"}
 CHALLENGE = "two-faults"
 DEMO_WITH_OWN_CLUSTER = "raft-figure-8-bug"
 
 
-class Member:
-    """A browser with a token in its cookie."""
-
-    def __init__(self, client: Browser) -> None:
-        self.client = client
-
-    @property
-    def token(self) -> str:
-        cookie = self.client.get_cookie("synod_token")
-        assert cookie is not None
-        return cookie.value
-
-    def get(self, path: str) -> Any:
-        return self.client.get(API + path)
-
-    def post(self, path: str, **body: Any) -> Any:
-        return self.client.post(API + path, json=body)
-
-    def paused(self, created: Any) -> str:
-        """Return the ID of a new run, once it is ready and paused."""
-        assert created.status_code in (200, 201), created.text
-        run = str(created.json["run"])
-        eventually(lambda: self.get(f"/runs/{run}").json["rebuilding"] is None, "the run is ready")
-        assert self.post(f"/runs/{run}/pace", playing=False).status_code == 200
-        return run
-
-    def sandbox(self) -> str:
-        return self.paused(self.post("/class/sandbox"))
-
-    def branch(self, run: str) -> str:
-        head_seq = self.get(f"/runs/{run}").json["head_seq"]
-        return self.paused(self.post(f"/runs/{run}/branch", at_seq=head_seq))
-
-    def kubernetes_url(self, run: str) -> str:
-        return str(self.get(f"/runs/{run}/kubeconfig").json["server"])
-
-
-class Class:
-    """A running server and its lecturer."""
-
-    def __init__(self, folder: Path, **changes: Any) -> None:
-        self.app = create_app(settings(folder, class_mode=True, **changes))
-        self.synod = self.app.extensions["synod"]
-        self.synod.start()
-        self.lecturer = self.with_token(self.synod.settings.token_drive)
-        self.run = self.lecturer.paused(self.lecturer.get(f"/runs/{self.synod.registry.default}"))
-
-    def with_token(self, token: str) -> Member:
-        client = browser(self.app)
-        client.set_cookie("synod_token", token)
-        return Member(client)
-
-    @property
-    def code(self) -> str:
-        return str(self.synod.classroom.current.join_code)
-
-    def join(self, name: str = "") -> Member:
-        student = Member(browser(self.app))
-        assert student.post("/class/join", code=self.code, name=name).status_code == 201
-        return student
-
-    def socket(self, member: Member, namespace: str = "/live") -> Socket:
-        return Socket(self, namespace, member.token)  # type: ignore[arg-type]
-
-    def row(self, name: str) -> Any:
-        (row,) = (row for row in self.lecturer.get("/class/students").json["students"] if row["name"] == name)
-        return row
-
-    def __enter__(self) -> Class:
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self.synod.stop()
-
-
 @pytest.fixture(scope="module")
 def room(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Class]:
     with Class(tmp_path_factory.mktemp("class"), token_watch=WATCH) as started:
         yield started
-
-
-def error(response: Any) -> tuple[int, str]:
-    return response.status_code, response.json["error"]["code"]
 
 
 # -- joining ------------------------------------------------------------------------------------------

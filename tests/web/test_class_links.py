@@ -11,7 +11,7 @@ import pytest
 
 from app.config import SettingsError, read_settings
 from app.server.class_links import network_addresses
-from tests.web.test_class import Class
+from tests.support.class_members import Class
 
 INTERFACES = {
     "lo": "127.0.0.1",

@@ -14,7 +14,8 @@ from app.server.quotas import JOBS_MAX
 from app.web.student_access import GRANTS, Grant
 from app.web.student_quotas import JOBS, QUERIES
 from tests.patience import eventually
-from tests.web.test_class import API, Class, Member, error
+from tests.support.class_members import Class, Member, error
+from tests.support.permissions import API
 
 DAY_US = 86_400_000_000
 RUNS_MAX = 5

@@ -8,7 +8,7 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
-from tests.web.test_search_api import until
+from tests.support.polling import until
 
 API = "/api/v1"
 

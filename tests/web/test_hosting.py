@@ -10,9 +10,9 @@ from pathlib import Path
 import pytest
 from socketio.exceptions import ConnectionError as NoConnection
 
-from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import eventually
 from tests.streaming.viewers import ViewerClient
+from tests.support.server import ROOT, ServerProcess
 
 PROGRAMS = Path(sys.executable).parent
 FLASK = ["flask", "--app", "wsgi", "run", "--port"]

@@ -13,8 +13,8 @@ from flask.testing import FlaskClient
 from app import create_app
 from app.server.lessons import LessonService
 from app.vocabulary.base import Refused
-from tests.lessons.test_errors import VALID_LESSON
 from tests.patience import eventually
+from tests.support.valid_lesson import VALID_LESSON
 from tests.web.conftest import Browser, browser, settings
 
 API = "/api/v1/lessons"

@@ -19,8 +19,8 @@ from app import create_app
 from app.config import Settings
 from app.kubeapi.http.watching import _disconnect_detector
 from app.web.open_files import raise_open_file_limit
-from tests.browser.rig import ROOT, ApiError, ServerProcess
 from tests.patience import PATIENCE_S, eventually
+from tests.support.server import ROOT, ApiError, ServerProcess
 
 LIKE_WINDOWS = """
 import os, select, signal, socket, sys

@@ -21,8 +21,8 @@ from app.vocabulary.ids import SECOND
 from app.world.registry import COMMANDS
 from tests.cli.missing_targets import valid_command
 from tests.patience import eventually
+from tests.support.permissions import CONNECTION_EVENTS, EVENTS, Socket
 from tests.web.conftest import browser, settings
-from tests.web.test_permissions import CONNECTION_EVENTS, EVENTS, Socket
 
 API = "/api/v1"
 Plain = dict[str, Any]

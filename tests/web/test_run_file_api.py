@@ -20,18 +20,8 @@ from app.history.files import file_of
 from app.server.errors import RefusedError
 from tests.patience import eventually
 from tests.scenarios.small_clusters import as_text, deployment, node
+from tests.support.run_files import opened, saved, wait_for_import
 from tests.web.conftest import browser, settings
-
-
-def saved(client: FlaskClient, run: str) -> dict[str, Any]:
-    response = client.get(f"/api/v1/runs/{run}/file")
-    assert response.headers["Content-Disposition"] == f'attachment; filename="{run}.synod"'
-    return dict(json.loads(response.text))
-
-
-def opened(client: FlaskClient, file: Any) -> Any:
-    text = file if isinstance(file, str) else json.dumps(file)
-    return client.post("/api/v1/files", json={"file": text})
 
 
 def test_imported_run_is_identical(client: FlaskClient, run: str) -> None:
@@ -166,21 +156,6 @@ def test_opening_continues_after_a_restart(client: FlaskClient, run: str, tmp_pa
                 assert (final["state"], final["run"], final["identical"]) == ("done", opening, True)
         finally:
             synod.stop()
-
-
-def wait_for_import(client: FlaskClient, response: Any, status: int = 202) -> dict[str, Any]:
-    """Poll an import until it ends, check that its progress never decreases, and return its final state."""
-    assert response.status_code == status, response.text
-    result = [response.get_json()]
-
-    def is_finished() -> bool:
-        result.append(client.get(f"/api/v1/openings/{result[0]['opening']}").get_json())
-        return bool(result[-1]["state"] != "running")
-
-    eventually(is_finished, "the file is opened")
-    progress = [one["reached_ppm"] for one in result]
-    assert progress == sorted(progress)
-    return dict(result[-1])
 
 
 def test_cluster_dump_is_imported_in_the_background(client: FlaskClient) -> None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import base64
 import json
 import re
 import sqlite3
@@ -20,14 +19,10 @@ from app.history.files import file_of
 from app.runs.info import Origin
 from app.server.scenario_text import scenario_text
 from tests.patience import eventually
+from tests.support.older_runs import new_run, pause, stored_as_older
+from tests.support.run_files import opened, saved, wait_for_import
+from tests.support.saved_secrets import ENCODED, SECRET, SUBMIT, VALUE
 from tests.web.conftest import Browser, browser, settings
-from tests.web.test_run_file_api import opened, saved, wait_for_import
-from tests.web.test_upgrades_api import new_run, pause, stored_as_older
-
-VALUE = "made-up-value-7f3a"
-ENCODED = base64.b64encode(VALUE.encode()).decode()
-SECRET = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "login"}, "stringData": {"word": VALUE}}
-SUBMIT = {"type": "submit-manifest", "manifest": json.dumps([SECRET])}
 
 
 @pytest.fixture(scope="module")

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from typing import Any
 
 import msgspec
@@ -10,19 +9,9 @@ import pytest
 from flask.testing import FlaskClient
 
 from app.scenarios import load_scenario, to_plain
-from tests.patience import eventually
+from tests.support.polling import until
 
 API = "/api/v1"
-
-
-def until(fetch: Callable[[], Any], done: Callable[[Any], bool]) -> Any:
-    """Poll `fetch` until `done` accepts its result, and return the result."""
-
-    def poll() -> Any:
-        response = fetch()
-        return [response] if done(response) else None
-
-    return eventually(poll, "the search is done")[0]
 
 
 def test_planted_bugs_are_listed_with_their_sources(client: FlaskClient) -> None:

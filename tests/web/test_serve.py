@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.browser.rig import ROOT, ServerProcess
 from tests.patience import PATIENCE_S, eventually
+from tests.support.server import ROOT, ServerProcess
 
 
 def start(folder: Path, *flags: str, **changes: str) -> subprocess.CompletedProcess[str]:

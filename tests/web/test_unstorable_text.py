@@ -11,8 +11,8 @@ from urllib.parse import quote
 import pytest
 
 from app.server.scenario_text import scenario_text
-from tests.web.test_class import API, Class
-from tests.web.test_permissions import EVENTS, routes
+from tests.support.class_members import Class
+from tests.support.permissions import API, EVENTS, routes
 
 TEXTS = {"NUL": "a\x00b", "surrogate": "a\ud800b", "long": "a" * 300}
 POD = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web"}}

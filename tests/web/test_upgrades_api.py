@@ -8,33 +8,13 @@ from typing import Any
 import pytest
 from flask import Flask
 from flask.testing import FlaskClient
-from sqlalchemy import update
 
-from app.history.models import Run
 from tests.patience import eventually
+from tests.support.older_runs import new_run, pause, play, stored_as_older
+from tests.support.run_files import opened, saved
 from tests.web.conftest import browser
-from tests.web.test_run_file_api import opened, saved
 
 MAPS = "api/v1/namespaces/default/configmaps"
-
-
-def play(client: FlaskClient, run: str) -> str:
-    eventually(lambda: client.get(f"/api/v1/runs/{run}").get_json()["rebuilding"] is None, "the run is ready")
-    client.post(f"/api/v1/runs/{run}/pace", json={"playing": True, "speed": 20})
-    return f"/k8s/{run}"
-
-
-def new_run(client: FlaskClient) -> str:
-    run: str = client.post("/api/v1/runs", json={"scenario": "classroom", "seed": 7}).get_json()["run"]
-    play(client, run)
-    eventually(
-        lambda: client.get(f"/api/v1/runs/{run}").get_json()["now_us"] > 15_000_000, "a leader is elected"
-    )
-    return run
-
-
-def pause(client: FlaskClient, run: str) -> dict[str, Any]:
-    return dict(client.post(f"/api/v1/runs/{run}/pace", json={"playing": False}).get_json())
 
 
 @pytest.fixture(scope="module")
@@ -68,15 +48,6 @@ def value_in(client: FlaskClient, run: str) -> str:
     fetched = client.get(f"{play(client, run)}/{MAPS}/c").get_json()
     pause(client, run)
     return str(fetched["data"]["v"])
-
-
-def stored_as_older(client: FlaskClient, file: dict[str, Any], **changes: Any) -> str:
-    """Return a closed copy of a run, marked with another simulation version."""
-    synod, run = client.application.extensions["synod"], opened(client, file).get_json()["run"]
-    synod.call_in_loop(lambda: synod.registry.close(run))
-    with synod.database.writing() as connection:
-        connection.execute(update(Run).where(Run.run == run).values(core_version="b0", **changes))
-    return str(run)
 
 
 @pytest.mark.parametrize("with_outcomes", [True, False])

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from app.checking.histories import HISTORY_CHECKERS, anomalies
 from app.checking.linearizability import Semantics
 from app.checking.linearizability.jsonl import read
-from tests.checking.histories.test_maelstrom_models import CASES as MAELSTROM_CASES
+from tests.support.maelstrom_cases import CASES as MAELSTROM_CASES
 
 CLIENTS, OPERATIONS = 4, 40
 PlannedOperation = tuple[str, Any, Callable[[], Any]]

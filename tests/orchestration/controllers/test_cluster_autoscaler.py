@@ -4,23 +4,21 @@ from __future__ import annotations
 
 from typing import Any
 
-import msgspec
 import pytest
 from msgspec.structs import replace
 
 from app.orchestration.commands import RemoveNodePool, SetClusterAutoscaler, SetNodePool
 from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.daemon_set import DaemonSet
-from app.orchestration.objects.deployment import Deployment
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
-from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node_pool import NodePool as PoolObject
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import CreateObject, PatchObject
+from app.orchestration.operations import PatchObject
 from app.orchestration.settings import CLASSROOM, NodePool
 from app.vocabulary.ids import SECOND
 from app.vocabulary.replicated import Request
 from tests.orchestration.harness import Cluster
+from tests.support.cluster_autoscaler import create, deploy
 
 SMALL = NodePool("small", 2_000, 4_096, max=3, boot_us=3 * SECOND)
 LARGE = NodePool("large", 16_000, 32_768, max=2, boot_us=3 * SECOND)
@@ -30,19 +28,6 @@ def make_cluster(*pools: NodePool, **changed: Any) -> Cluster:
     cluster = Cluster({"c1": Capacity(2_000, 4_096)}, replace(CLASSROOM, node_pools=pools, **changed))
     cluster.run(2)
     return cluster
-
-
-def create(cluster: Cluster, kind: type[KubeObject], name: str, spec: Any, **metadata: Any) -> None:
-    raw = {"metadata": {"name": name, "namespace": "default", "uid": name, **metadata}, "spec": spec}
-    cluster.decide(Request("", 0, CreateObject(msgspec.convert(raw, kind), cluster.now_us)))
-
-
-def deploy(cluster: Cluster, replicas: int, cpu: str = "900m", name: str = "web", **pod: Any) -> None:
-    labels = {"app": name}
-    container = {"name": "main", "resources": {"requests": {"cpu": cpu, "memory": "64Mi"}}}
-    template = {"metadata": {"name": "", "labels": labels}, "spec": {"containers": [container], **pod}}
-    spec = {"replicas": replicas, "selector": {"matchLabels": labels}, "template": template}
-    create(cluster, Deployment, name, spec)
 
 
 def scale(cluster: Cluster, replicas: int) -> None:

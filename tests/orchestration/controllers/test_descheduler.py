@@ -21,8 +21,8 @@ from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import Pod
 from app.orchestration.settings import CLASSROOM
 from app.orchestration.store import ObjectStore
-from tests.orchestration.controllers.test_cluster_autoscaler import create, deploy
 from tests.orchestration.harness import Cluster
+from tests.support.cluster_autoscaler import create, deploy
 
 OWNER = [{"kind": "ReplicaSet", "name": "r", "uid": "r", "controller": True}]
 

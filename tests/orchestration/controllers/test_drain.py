@@ -5,8 +5,8 @@ from __future__ import annotations
 from app.orchestration.commands import Drain, Uncordon
 from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
-from tests.orchestration.controllers.test_cluster_autoscaler import create, deploy
 from tests.orchestration.harness import Cluster
+from tests.support.cluster_autoscaler import create, deploy
 
 
 def drained(min_available: int) -> Cluster:

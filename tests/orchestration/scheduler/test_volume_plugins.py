@@ -20,7 +20,6 @@ from app.orchestration.scheduler.plugins.pod_claims import CLAIM_CHANGED, CLAIM_
 from app.orchestration.scheduler.snapshot import Snapshot
 from app.orchestration.scheduler.storage import STORAGE_KINDS
 from tests.orchestration.scheduler.manifests import filtered, node, snapshot
-from tests.orchestration.scheduler.test_advice import checked_suggestions
 from tests.orchestration.storage_builders import (
     Manifest,
     claim,
@@ -29,6 +28,7 @@ from tests.orchestration.storage_builders import (
     storage_class,
     volume,
 )
+from tests.support.advice import checked_suggestions
 
 ZONE = "topology.kubernetes.io/zone"
 STATIC_CLASS = storage_class("made")

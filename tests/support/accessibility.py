@@ -1,0 +1,40 @@
+"""Accessibility checks of a page: axe, and the size of text in presenter mode."""
+
+from __future__ import annotations
+
+import pytest
+from axe_playwright_python.sync_playwright import Axe
+from playwright.sync_api import Page
+
+# Without reduced motion, colours would be measured during the theme transition.
+REDUCED_MOTION = pytest.mark.look(reduced_motion="reduce")
+
+RUN_AXE = """async () => {
+    // The rule `region` is slow, and its findings are only moderate.
+    const { passes, violations } = await axe.run({ resultTypes: ['violations'], rules: { region: { enabled: false } } });
+    const messages = (node) => JSON.stringify([...node.any, ...node.all, ...node.none].map((check) => check.message));
+    const describe = (node) => `\\n    ${node.target} ${node.html.slice(0, 160)} ${messages(node)}`;
+    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+    const explain = (one) => `${one.id} (${one.impact}): ${one.help}${one.nodes.slice(0, 4).map(describe).join('')}`;
+    return [passes.length, serious.map(explain)];
+}"""
+
+
+def axe_violations(page: Page) -> list[str]:
+    """Return axe's serious and critical violations, with their elements."""
+    if not page.evaluate("'axe' in window"):
+        page.evaluate(Axe().axe_script)
+    passes, violations = page.evaluate(RUN_AXE)
+    assert passes > 10, "axe did not check the page"
+    return violations
+
+
+def too_small(page: Page) -> list[str]:
+    problems: list[str] = page.evaluate(
+        """() => [...document.querySelectorAll('.present *')]
+            .filter((one) => one.checkVisibility() && !one.closest('.sr')
+                && [...one.childNodes].some((child) => child.nodeType === 3 && child.textContent.trim())
+                && parseFloat(getComputedStyle(one).fontSize) * (one.getScreenCTM?.().a ?? 1) < 17.9)
+            .map((one) => `${one.tagName} ${one.textContent.trim().slice(0, 40)} ${getComputedStyle(one).fontSize}`)"""
+    )
+    return problems

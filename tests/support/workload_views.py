@@ -1,0 +1,70 @@
+"""A Deployment with an autoscaler, and locators for the views that show it."""
+
+from __future__ import annotations
+
+import re
+import uuid
+from typing import Any
+
+from playwright.sync_api import Locator
+
+from tests.browser.dashboard import Dashboard
+from tests.browser.messages import starting
+from tests.support.server import ServerProcess
+
+WEB: list[dict[str, Any]] = [
+    {
+        "apiVersion": "apps/v1",
+        "kind": "Deployment",
+        "metadata": {"name": "web"},
+        "spec": {
+            "replicas": 2,
+            "selector": {"matchLabels": {"app": "web"}},
+            "template": {
+                "metadata": {"labels": {"app": "web"}},
+                "spec": {
+                    "containers": [
+                        {"name": "web", "image": "web:1", "resources": {"requests": {"cpu": "400m"}}}
+                    ]
+                },
+            },
+        },
+    },
+    {
+        "apiVersion": "autoscaling/v2",
+        "kind": "HorizontalPodAutoscaler",
+        "metadata": {"name": "web"},
+        "spec": {
+            "scaleTargetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"},
+            "minReplicas": 2,
+            "maxReplicas": 6,
+            "metrics": [
+                {
+                    "type": "Resource",
+                    "resource": {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": 50}},
+                }
+            ],
+        },
+    },
+]
+
+
+def send_command(server: ServerProcess, run: str, **command: Any) -> None:
+    """Send a command over REST, for tests that only check how the dashboard shows its effect."""
+    server.request("POST", f"/api/v1/runs/{run}/commands", {"id": str(uuid.uuid4()), "command": command})
+
+
+def open_view(ui: Dashboard, name: str) -> Locator:
+    """Open a main view by its tab and return it."""
+    ui.page.get_by_role("tab", name=name, exact=True).click()
+    return ui.page.locator("section").and_(ui.page.get_by_role("region", name=name, exact=True))
+
+
+def web_is_ready(replicas: int) -> re.Pattern[str]:
+    """Match the row of the `web` Deployment once all its replicas are ready."""
+    counts = {"ready": replicas, "desired": replicas}
+    row = [
+        starting("ui-workload-label", kind="Deployment", name="web", updated=updated, says=..., **counts)
+        for updated in ("", ...)
+    ]
+    return re.compile("|".join(one.pattern for one in row))
