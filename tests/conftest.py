@@ -17,9 +17,10 @@ from app.i18n.language import ENGLISH, use_locale
 from app.orchestration.scheduler.plugins import PLUGINS
 from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
 from app.world.plugin_protocols import unregister_all
-from tests.postgres.rig import postgres_server, postgres_url
 
 pytest.register_assert_rewrite("tests.support")
+
+from tests.postgres.rig import postgres_server, postgres_url  # noqa: E402
 
 __all__ = ["postgres_server", "postgres_url"]
 
@@ -39,12 +40,15 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """Mark the tests that use a browser or PostgreSQL, and mark all cases of a sweep but the first as slow."""
+    """Mark browser and PostgreSQL tests, which are slow unless marked `quick`, and the slow cases of each sweep."""
     if item.nodeid.startswith("tests/browser/"):
         item.add_marker("browser")
     if "postgres_url" in getattr(item, "fixturenames", ()):
         item.add_marker("postgres")
-    if item.get_closest_marker("sweep"):
+    markers = {marker.name for marker in item.iter_markers()}
+    if markers & {"browser", "postgres"} and "quick" not in markers:
+        item.add_marker("slow")
+    if "sweep" in markers:
         sweeps, function = item.config.stash.setdefault(SWEEPS, set()), item.nodeid.partition("[")[0]
         if function in sweeps:
             item.add_marker("slow")

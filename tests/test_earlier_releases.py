@@ -38,6 +38,7 @@ def all_rebuilt(server):
     return server.request("GET", "/readyz")["rebuilding"] == 0
 
 
+@pytest.mark.slow
 def test_released_interfaces_still_exist(shared_dir, tmp_path):
     for release in releases(shared_dir):
         status, output = run_check(tmp_path, shared_dir / "compat/surface.py", release / "surface.json")
@@ -60,6 +61,7 @@ def serving(release: Path, folder: Path, class_mode: bool = False):
         server.stop()
 
 
+@pytest.mark.slow
 def test_released_databases_still_open(shared_dir, tmp_path):
     for release in releases(shared_dir):
         with serving(release, tmp_path / release.name) as url:
@@ -69,6 +71,7 @@ def test_released_databases_still_open(shared_dir, tmp_path):
         assert status == 0, output
 
 
+@pytest.mark.slow
 def test_files_saved_by_a_release_still_work(shared_dir, tmp_path):
     with_files = [release for release in releases(shared_dir) if (release / "files.json").exists()]
     assert with_files

@@ -12,6 +12,7 @@ import synod
 ROOT = Path(__file__).parent.parent
 
 
+@pytest.mark.slow
 def test_module_docstring_example_runs():
     example = "\n".join(line[4:] for line in synod.__doc__.splitlines() if line.startswith("    "))
     done = subprocess.run(

@@ -74,6 +74,7 @@ def test_report_ends_with_failed_test_names(stages, capsys):
     ]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM], ids=["Ctrl-C", "kill"])
 def test_interrupt_kills_all_processes(tmp_path, number):
     stage = f"stages.Stage('only', [sys.executable, '-c', {START_SERVER + 'server.wait()'!r}])"

@@ -146,6 +146,7 @@ def test_full_server_offers_retry(class_server: ServerProcess, open_page: Open) 
     expect(student).to_have_url(re.compile("try=on"))
 
 
+@pytest.mark.quick
 def test_header_tells_the_shared_cluster_from_a_copy(page: Page, server: ServerProcess) -> None:
     page.goto(server.url)
     expect_owner(page, text("ui-owner-shared"))

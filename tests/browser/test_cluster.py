@@ -158,6 +158,7 @@ def test_forged_prepare_is_rejected_and_counted(dashboard: Page) -> None:
     expect(ui.property("security", f"2 {text('ui-unit-refused')}")).to_be_visible()
 
 
+@pytest.mark.quick
 def test_a_line_drawn_across_a_link_cuts_it(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
@@ -13,6 +14,7 @@ from tests.support.accessibility import REDUCED_MOTION, axe_violations
 from tests.support.side_panels import active_faults, side_panel
 
 
+@pytest.mark.quick
 def test_fault_is_injected_listed_and_healed(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()

@@ -58,6 +58,7 @@ def node(page: Page, name: str) -> Locator:
     return page.locator(f"[data-replica={name}]")
 
 
+@pytest.mark.quick
 def test_lesson_is_taken_by_keyboard_alone(page: Page, server: ServerProcess) -> None:
     page.goto(f"{server.url}/?view=panels")
     expect(page.get_by_role("group", name=text("ui-demos"))).to_be_visible()

@@ -35,6 +35,7 @@ def test_compute_node_has_no_membership_actions(dashboard: Page) -> None:
         expect(ui.inspector.get_by_role("button", name=text(action))).to_have_count(0)
 
 
+@pytest.mark.quick
 def test_playback_bar_opens_what_if_runs(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()

@@ -106,6 +106,7 @@ def test_losing_the_quorum_stops_scheduling_but_not_running_tasks(overview: Page
     expect(queue).to_have_attribute("data-waiting", "0")
 
 
+@pytest.mark.quick
 def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page) -> None:
     old = overview.locator("[data-state=leader]").get_attribute("data-replica")
     button(overview, "ui-overview-partition").click()

@@ -12,6 +12,7 @@ from tests.browser.messages import keywords, text
 pytestmark = pytest.mark.run(scenario="single-decree", speed=2)
 
 
+@pytest.mark.quick
 def test_a_value_is_proposed_and_followed(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     expect(ui.header.locator("[data-stat=decision]")).to_contain_text(text("ui-stat-undecided"))

@@ -53,7 +53,6 @@ def measure(page: Page, cdp: CDPSession, server: ServerProcess, run: str) -> Siz
     )
 
 
-@pytest.mark.slow
 @pytest.mark.run(speed=1)
 def test_page_and_server_do_not_grow(dashboard: Page, server: ServerProcess, run: str) -> None:
     page = dashboard

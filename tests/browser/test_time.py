@@ -85,6 +85,7 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     expect(ui.inspector.get_by_role("button", name=text("ui-action-kill"))).to_be_enabled()
 
 
+@pytest.mark.quick
 def test_steps_move_by_entry_and_message(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()

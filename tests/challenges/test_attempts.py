@@ -37,6 +37,7 @@ def score_file(folder: Path, file: Plain) -> tuple[int, str]:
     return result.exit_code, result.output
 
 
+@pytest.mark.slow
 def test_reads_are_not_moves() -> None:
     reads = [
         *(at(second, **LIST_PODS) for second in (6, 20, 30)),
@@ -81,6 +82,7 @@ def test_own_reads_do_not_count_as_client_requests() -> None:
     assert progress.answered_percent(60 * SECOND) == 100
 
 
+@pytest.mark.slow
 def test_released_attempt_is_won_after_rewording_and_a_new_version(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -93,6 +95,7 @@ def test_released_attempt_is_won_after_rewording_and_a_new_version(
     assert "recorded with simulation version b5, scored with b99" in output
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("version", "expected"), [(core_version(), "does not count"), ("b1", "8 running pods")]
 )
@@ -106,6 +109,7 @@ def test_edited_scenario_does_not_win(tmp_path: Path, version: str, expected: st
     assert (status, expected in output) == (1, True), output
 
 
+@pytest.mark.slow
 def test_edited_setup_does_not_win(tmp_path: Path) -> None:
     file = labelled(core_version())
     del file["commands"][len(MAKE_ROOM.given) :]

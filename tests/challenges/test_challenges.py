@@ -73,6 +73,7 @@ SOLUTIONS: dict[str, Callable[[Challenge], list[Plain]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ALL)
 def test_challenge_can_be_won_but_not_by_waiting(name: str) -> None:
     challenge = builtin_challenges()[name]
@@ -84,6 +85,7 @@ def test_challenge_can_be_won_but_not_by_waiting(name: str) -> None:
     assert score(challenge, setup, challenge.begins_us + SECOND).state == PLAYING
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ALL)
 def test_polled_score_is_that_of_a_fresh_replay(name: str) -> None:
     challenge, replays = builtin_challenges()[name], Replays(2)
@@ -112,6 +114,7 @@ def test_attempt_is_recognised_by_scenario_seed_and_setup(name: str) -> None:
         assert challenge_of(cluster, challenge.seed, other) != challenge
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("commands", "reason"),
     [

@@ -67,6 +67,7 @@ OUTAGES = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 @pytest.mark.parametrize(("scenario", "commands", "voters", "problems"), OUTAGES.values(), ids=OUTAGES.keys())
 def test_outage_is_shown_immediately_and_is_not_a_stall(protocol, scenario, commands, voters, problems):
@@ -85,6 +86,7 @@ def test_outage_is_shown_immediately_and_is_not_a_stall(protocol, scenario, comm
     assert run.verdicts == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "command", [LoseOnLink(950_000), DelayLink(10 * SECOND), SetNetwork(950_000, 0, 0)], ids=repr
 )
@@ -118,6 +120,7 @@ def test_a_removed_replica_does_not_count():
     assert (run.health.status, run.health.voters, run.verdicts) == ("down", ("s3", "s4"), [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 def test_clients_that_cannot_reach_the_leader_are_reported(protocol):
     run = ObservedRun(protocol=protocol)
@@ -133,6 +136,7 @@ def test_clients_that_cannot_reach_the_leader_are_reported(protocol):
     )
 
 
+@pytest.mark.slow
 def test_isolated_client_is_shown_and_is_not_a_stall():
     run = ObservedRun()
     run.submit(IsolateNode("w1"))
@@ -147,6 +151,7 @@ def test_isolation_counts_in_a_cluster_too_large_to_list_its_links():
     assert assess(world.view()).problems == {"s2": "cut-off"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
 @pytest.mark.parametrize("seed", range(6))
 def test_a_correct_protocol_is_never_reported_as_stalled_whatever_the_faults(protocol, seed):

@@ -28,6 +28,7 @@ from tests.checking.health_experiment import (
 protocols = pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
 
 
+@pytest.mark.sweep
 @protocols
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 def test_each_fault_once_then_three_times_at_full_strength(fault, protocol):
@@ -44,6 +45,7 @@ def test_each_fault_once_then_three_times_at_full_strength(fault, protocol):
             assert disagreements(world) == [], commands
 
 
+@pytest.mark.sweep
 @protocols
 @pytest.mark.parametrize("seed", range(60))
 def test_seeded_combinations(protocol, seed):
@@ -51,6 +53,7 @@ def test_seeded_combinations(protocol, seed):
     assert disagreements(world) == [], commands
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("quorums", [(4, 2), (2, 4)])
 @pytest.mark.parametrize("seed", [*range(10), 70])
 def test_flexible_quorums(quorums, seed):
@@ -58,6 +61,7 @@ def test_flexible_quorums(quorums, seed):
     assert disagreements(world) == [], commands
 
 
+@pytest.mark.slow
 @protocols
 @pytest.mark.parametrize("change", [AddReplica("s4"), RemoveReplica("s3")], ids=["add", "remove"])
 def test_every_second_of_a_membership_change(protocol, change):
@@ -70,6 +74,7 @@ def test_every_second_of_a_membership_change(protocol, change):
     assert len(health_of(world).members) != 3
 
 
+@pytest.mark.sweep
 @protocols
 def test_a_wiped_replica_counts_again_only_after_it_has_rejoined(protocol):
     world = cluster(protocol)
@@ -83,6 +88,7 @@ def test_a_wiped_replica_counts_again_only_after_it_has_rejoined(protocol):
     assert disagreements(world) == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(60))
 def test_single_decree_chooses_a_value_exactly_when_a_proposer_reaches_a_quorum(seed):
     world = single_decree(seed)

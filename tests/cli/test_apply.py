@@ -33,6 +33,7 @@ def submit(url: str, tmp_path: Path, *documents: str) -> Result:
     return CliRunner().invoke(apply, [str(file), "--server", url])
 
 
+@pytest.mark.slow
 def test_prints_a_line_per_object_and_fails_on_a_rejection(url: str, tmp_path: Path) -> None:
     rejected = submit(url, tmp_path, CONFIG, INGRESS)
     assert rejected.exit_code == 1

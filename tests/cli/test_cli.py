@@ -36,6 +36,7 @@ KEYS = [
 ]
 
 
+@pytest.mark.slow
 def test_simulate_reports_exactly_these_keys(cli: Any) -> None:
     report = json.loads(cli("simulate", "classroom", "--seed", "7", "--until", "5s", "--json").output)
     assert list(report) == KEYS
@@ -43,6 +44,7 @@ def test_simulate_reports_exactly_these_keys(cli: Any) -> None:
     assert (report["virtual_s"], report["violations"]) == (5.0, 0)
 
 
+@pytest.mark.slow
 def test_simulate_digest_depends_only_on_the_seed(cli: Any) -> None:
     def digest(seed: str) -> str:
         line = cli("simulate", "classroom", "--seed", seed, "--until", "3s", "--json").output
@@ -52,6 +54,7 @@ def test_simulate_digest_depends_only_on_the_seed(cli: Any) -> None:
     assert digest("1") != digest("2")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("until_event", "happened", "status"), [("leader-elected", True, 0), ("leader=s9", False, 1)]
 )
@@ -63,6 +66,7 @@ def test_simulate_until_event(cli: Any, until_event: str, happened: bool, status
     assert (report["virtual_s"] < 10) is happened
 
 
+@pytest.mark.slow
 def test_simulate_with_commands(cli: Any, tmp_path: Path) -> None:
     script = tmp_path / "script.jsonl"
     lines = [
@@ -84,6 +88,7 @@ def test_simulate_with_commands(cli: Any, tmp_path: Path) -> None:
     assert json.loads(from_stdin.output)["digest"] == report["digest"]
 
 
+@pytest.mark.slow
 def test_simulate_exits_with_1_on_a_violation(cli: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     from app.checking.invariants import Checker
     from app.checking.verdict import INVALID, Verdict
@@ -102,6 +107,7 @@ def test_simulate_exits_with_1_on_a_violation(cli: Any, monkeypatch: pytest.Monk
     assert '"virtual_s": 1.0' not in stopped.output
 
 
+@pytest.mark.slow
 def test_simulate_a_trace(cli: Any, tmp_path: Path) -> None:
     nodes, pods = tmp_path / "nodes.csv", tmp_path / "pods.csv"
     nodes.write_text("sn,cpu_milli,memory_mib,gpu,model\nn-0,4000,8192,0,\nn-1,4000,8192,1,G\n")
@@ -113,6 +119,7 @@ def test_simulate_a_trace(cli: Any, tmp_path: Path) -> None:
     assert json.loads(result.output)["tasks_done"] == 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -150,6 +157,7 @@ def test_invalid_input_prints_one_line_and_exits_with_2(
     assert len(result.output.strip().splitlines()) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "message"),
     [
@@ -195,12 +203,14 @@ def test_invalid_durations(text: str) -> None:
         Duration().convert(text, None, None)
 
 
+@pytest.mark.slow
 def test_options_accept_dashes_and_underscores(cli: Any) -> None:
     one = cli("simulate", "classroom", "--until", "1s", "--gap-max", "3s", "--json")
     two = cli("simulate", "classroom", "--until", "1s", "--gap_max", "3s", "--json")
     assert (one.exit_code, two.exit_code) == (0, 0)
 
 
+@pytest.mark.slow
 def test_verify_reports_identical_or_the_first_difference(cli: Any, app: Flask) -> None:
     from sqlalchemy import delete
 
@@ -227,6 +237,7 @@ def test_verify_reports_identical_or_the_first_difference(cli: Any, app: Flask) 
     database.dispose()
 
 
+@pytest.mark.slow
 def test_verify_ignores_entries_recorded_after_it_started(
     cli: Any, app: Flask, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -246,6 +257,7 @@ def test_verify_ignores_entries_recorded_after_it_started(
     database.dispose()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "epoch"), [("classroom", "ballot"), ("raft", "term")])
 def test_diff_reports_the_divergence_and_metrics(cli: Any, app: Flask, scenario: str, epoch: str) -> None:
     from app.history.archive import Archive
@@ -276,6 +288,7 @@ def test_diff_reports_the_divergence_and_metrics(cli: Any, app: Flask, scenario:
     database.dispose()
 
 
+@pytest.mark.slow
 def test_export_saves_a_run_as_files(cli: Any, app: Flask, tmp_path: Path) -> None:
     from app.history.archive import Archive
     from app.history.database import Database
@@ -314,6 +327,7 @@ def test_export_saves_a_run_as_files(cli: Any, app: Flask, tmp_path: Path) -> No
     )
 
 
+@pytest.mark.slow
 def test_db_upgrade(cli: Any, app: Flask) -> None:
     path = Path(app.extensions["synod"].settings.database.removeprefix("sqlite:///"))
     assert cli("db-upgrade").output.startswith("up to date: ")
@@ -321,6 +335,7 @@ def test_db_upgrade(cli: Any, app: Flask) -> None:
     assert path.stat().st_size > 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("line", "status", "message"),
     [
@@ -345,6 +360,7 @@ def server(app: Flask) -> Iterator[str]:
         yield url
 
 
+@pytest.mark.slow
 def test_a_saved_run_opens_on_a_server(cli: Any, server: str, tmp_path: Path) -> None:
     run = json.loads(cli("runs", "--json").output)[0]["run"]
     file = str(tmp_path / "saved.synod")
@@ -354,6 +370,7 @@ def test_a_saved_run_opens_on_a_server(cli: Any, server: str, tmp_path: Path) ->
     assert re.search(r"^Run \w+: identical, [\d,]+ entries\.$", result.stderr, re.M), result.stderr
 
 
+@pytest.mark.slow
 def test_secret_values_are_saved_only_on_request(cli: Any, app: Flask, server: str, tmp_path: Path) -> None:
     synod, file = app.extensions["synod"], tmp_path / "saved.synod"
     run = synod.registry.default
@@ -371,6 +388,7 @@ def test_secret_values_are_saved_only_on_request(cli: Any, app: Flask, server: s
     assert cli("export", run, "--pods", "-", "--include-secrets").exit_code == 2
 
 
+@pytest.mark.slow
 def test_open_skips_unreadable_runs_of_a_database(cli: Any, app: Flask, server: str, tmp_path: Path) -> None:
     assert cli("new-run", "classroom", "--seed", "3", "--server", server).exit_code == 0
     older, newer = reversed([one["run"] for one in json.loads(cli("runs", "--json").output)])
@@ -390,6 +408,7 @@ def test_open_skips_unreadable_runs_of_a_database(cli: Any, app: Flask, server: 
     assert result.stderr.endswith("1 of 2 runs could not be opened.\n")
 
 
+@pytest.mark.slow
 def test_commands_on_a_live_server(cli: Any, server: str) -> None:
     def run(*arguments: str, status: int = 0) -> str:
         result = cli(*arguments, "--server", server)

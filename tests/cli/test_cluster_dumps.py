@@ -51,6 +51,7 @@ def synod(line: str, status: int = 0, url: str = "") -> Result:
     return result
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("option", "status", "verdict"),
     [
@@ -111,6 +112,7 @@ def test_error_names_the_damaged_file(directory: Path, command: str) -> None:
     assert synod(command, 2).stderr.startswith(f"{Path('dump/pods.json')}: Line 1: ")
 
 
+@pytest.mark.slow
 def test_drain_and_kubeconfig_follow_an_import(url: str) -> None:
     default = urllib3.request("GET", f"{url}/api/v1/runs").json()["default"]
     result = synod("import dump", url=url)
@@ -126,6 +128,7 @@ def test_drain_and_kubeconfig_follow_an_import(url: str) -> None:
     assert default in synod("kubeconfig", url=url).stdout
 
 
+@pytest.mark.slow
 def test_imported_run_replays_identically(url: str) -> None:
     run = json.loads(synod("import dump", url=url).stdout)["run"]
     saved = urllib3.request("GET", f"{url}/api/v1/runs/{run}/file", timeout=PATIENCE_S).data.decode()
@@ -133,6 +136,7 @@ def test_imported_run_replays_identically(url: str) -> None:
     assert opened.json()["identical"]
 
 
+@pytest.mark.slow
 def test_route_gives_the_same_prediction_as_the_command(url: str) -> None:
     def post(path: str, **body: object) -> urllib3.BaseHTTPResponse:
         return urllib3.request("POST", f"{url}/api/v1/clusters{path}", json=body, timeout=PATIENCE_S)

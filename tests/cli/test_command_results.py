@@ -119,6 +119,7 @@ def test_every_text_field_of_the_registry_is_classified() -> None:
     assert unclassified_fields() == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("command", CASES.values(), ids=CASES)
 def test_missing_target_fails_at_every_entry_point(paused: Harness, command: dict[str, Any]) -> None:
     label, head_seq = f'run "classroom" ({paused.run})', paused.rest("").json["head_seq"]
@@ -155,6 +156,7 @@ def test_message_lists_the_available_nodes(paused: Harness, language: str, expec
     assert result.stderr == expected.replace("ID", paused.run)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("args", [("why", MISSING), ("entries", "--node", MISSING)])
 def test_read_commands_fail_for_a_missing_target(paused: Harness, args: tuple[str, ...]) -> None:
     result = paused.cli(*args)
@@ -174,6 +176,7 @@ def test_default_run_is_named_on_stderr(paused: Harness, args: list[str]) -> Non
     assert result.stderr.count(f'"classroom" ({paused.run})') == 1
 
 
+@pytest.mark.slow
 def test_cli_reports_the_committed_result(live: Harness) -> None:
     assert live.cli("submit-manifest", "-", input=WEB).exit_code == 0
     scaled = live.cli("object", "scale", "deployment", "web", "2")
@@ -190,6 +193,7 @@ def test_cli_reports_the_committed_result(live: Harness) -> None:
     assert "The result is not known yet" in live.cli("put", "w1", "k", "v").stderr
 
 
+@pytest.mark.sweep
 def test_uncommitted_object_can_be_named_and_others_cannot(live: Harness) -> None:
     live.rest("/pace", {"playing": False})
     live.cli("submit-manifest", "-", input=WEB)
@@ -200,6 +204,7 @@ def test_uncommitted_object_can_be_named_and_others_cannot(live: Harness) -> Non
     assert live.cli("drain-node", "s1").exit_code == 2
 
 
+@pytest.mark.slow
 def test_only_one_of_two_concurrent_deletions_succeeds(live: Harness) -> None:
     live.cli("submit-manifest", "-", input="apiVersion: v1\nkind: ConfigMap\nmetadata: {name: once}")
     live.rest("/pace", {"playing": False})
@@ -211,6 +216,7 @@ def test_only_one_of_two_concurrent_deletions_succeeds(live: Harness) -> None:
     assert live.post(command, "a").json == accepted[0]
 
 
+@pytest.mark.slow
 def test_write_without_quorum_is_pending_and_then_unknown(
     live: Harness, monkeypatch: pytest.MonkeyPatch
 ) -> None:

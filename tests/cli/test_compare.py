@@ -13,6 +13,7 @@ from app.cli.compare import compare
 WORK = '# one\n{"at_us": 3000000, "command": {"type": "submit-tasks", "count": 6, "cpu_milli": 1000, "memory_mib": 256}}\n'
 
 
+@pytest.mark.slow
 def test_side_by_side(tmp_path: Path) -> None:
     work = tmp_path / "work.jsonl"
     work.write_text(WORK)
@@ -94,6 +95,7 @@ def test_malformed_commands_file(tmp_path: Path, text: str, message: str) -> Non
     assert message in result.output
 
 
+@pytest.mark.slow
 def test_rejected_command_names_its_line(tmp_path: Path) -> None:
     work = tmp_path / "work.jsonl"
     work.write_text('\n{"at_us": 0, "command": {"type": "kill-node", "node": "q9"}}\n')

@@ -33,6 +33,7 @@ def help_page(path: str, language: str = "en") -> str:
     return result.output
 
 
+@pytest.mark.slow
 def test_every_help_message_exists_and_is_used(monkeypatch: pytest.MonkeyPatch) -> None:
     used: set[str] = set()
     monkeypatch.setattr(help, "translate", lambda message, **_: used.add(message) or "text")
@@ -56,6 +57,7 @@ def test_click_still_has_the_messages_that_are_translated() -> None:
     assert set(MESSAGE_IDS.values()) == set(entries("click"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_no_line_is_too_wide(language: str) -> None:
     lines = [line for path in PATHS for line in help_page(path, language).splitlines()]
@@ -73,6 +75,7 @@ def test_group_help_is_short_and_has_each_summary_on_one_line(group: str, langua
             assert [name, summary] in [line.split(maxsplit=1) for line in lines]
 
 
+@pytest.mark.slow
 def test_help_hides_former_names() -> None:
     assert set(re.findall(r"^  (\S+)", help_page(""), re.MULTILINE)) & {*COMMAND_ALIASES, "run"} == set()
     pages = "".join(map(help_page, PATHS))

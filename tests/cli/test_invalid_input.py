@@ -79,6 +79,7 @@ PATH_COMMANDS = (
 )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("path", BAD_PATHS, ids=repr)
 @pytest.mark.parametrize("command", PATH_COMMANDS)
 def test_unreadable_path(cli: Any, bad_files: Path, command: str, path: str) -> None:
@@ -116,6 +117,7 @@ NUMBER_COMMANDS = (
 )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "value", ["-1", "nan", "-inf", "", "0x10", "many", "9" * 400, "☃"], ids=lambda text: text[:8]
 )

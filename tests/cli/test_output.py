@@ -39,23 +39,27 @@ def terminal(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
         yield run
 
 
+@pytest.mark.slow
 def test_run_is_printed_as_fields(terminal: Any) -> None:
     assert re.search(r"^State: +paused$", terminal("runs playback --pause").stdout, re.M)
     assert re.search(r"^状态： +已暂停$", terminal("runs show", SYNOD_LANG="zh").stdout, re.M)
     assert re.search(r"^Seed: +12345$", terminal("runs new raft --seed 12345").stdout, re.M)
 
 
+@pytest.mark.slow
 def test_action_prints_only_its_result_and_log_prints_columns(terminal: Any) -> None:
     assert re.fullmatch(r'Applied kill-node in run "classroom" \(\w+\)\.\n', terminal("node kill s1").output)
     assert re.match(r" +\d+ +[\d.]+ s  node-killed +node=s1", terminal("runs log --type node-killed").stdout)
     assert re.search(r"^Parent run: +\w+$", terminal("runs branch").stdout, re.M)
 
 
+@pytest.mark.slow
 def test_json_option_overrides_the_terminal(terminal: Any) -> None:
     assert list(json.loads(terminal("node kill s1 --json").stdout)) == ["at_us", "seq"]
     assert json.loads(terminal("runs show --json").stdout)["scenario"] == "classroom"
 
 
+@pytest.mark.slow
 def test_trace_prints_a_summary(terminal: Any, tmp_path: Path) -> None:
     nodes, pods = tmp_path / "nodes.csv", tmp_path / "pods.csv"
     nodes.write_text("sn,cpu_milli,memory_mib,gpu,model\nn-0,4000,8192,0,\nn-1,4000,8192,0,\n")
@@ -65,6 +69,7 @@ def test_trace_prints_a_summary(terminal: Any, tmp_path: Path) -> None:
     assert re.fullmatch(r"Started run \w+ with 2 nodes and 3 pods\.\n", summary)
 
 
+@pytest.mark.slow
 def test_key_value_commands_print_their_results(terminal: Any) -> None:
     assert {command.__struct_config__.tag for command in OPERATION_BUILDERS} == OPERATION_TAGS
     terminal("runs playback --play --speed 5")
@@ -95,6 +100,7 @@ def test_rebuilding_run_shows_its_target_time(terminal: Any) -> None:
     assert "Log entries" not in text
 
 
+@pytest.mark.slow
 def test_show_lists_the_leader_health_and_faults(terminal: Any) -> None:
     terminal("runs playback --play --speed 5")
     eventually(lambda: re.search(r"^Leader: +s\d$", terminal("runs show").stdout, re.M), "a leader")
@@ -110,6 +116,7 @@ def test_show_lists_the_leader_health_and_faults(terminal: Any) -> None:
     assert not re.search("Active faults|Partitions", terminal("runs show").stdout)
 
 
+@pytest.mark.slow
 def test_errors_name_the_role_of_a_node_or_the_closest_match(terminal: Any) -> None:
     for line in ("node drain s1", "node cordon s1"):
         assert '"s1" is a storage node. Only compute nodes can be drained' in terminal(line, 2).stderr
@@ -125,6 +132,7 @@ def test_errors_name_the_role_of_a_node_or_the_closest_match(terminal: Any) -> N
     assert "at_us" not in terminal("pod explain fat-0").stdout
 
 
+@pytest.mark.slow
 def test_offline_commands_label_their_output(terminal: Any, tmp_path: Path) -> None:
     run = json.loads(terminal("runs playback --pause --json").stdout)["run"]
     terminal("runs log")
@@ -134,6 +142,7 @@ def test_offline_commands_label_their_output(terminal: Any, tmp_path: Path) -> N
     assert "time limit  0.001 s" in terminal("simulate classroom --until 1ms").stdout
 
 
+@pytest.mark.slow
 def test_chinese_output_uses_chinese_punctuation(terminal: Any, tmp_path: Path) -> None:
     assert "不存在。是否" in terminal("nod", 2, SYNOD_LANG="zh").stderr
     history = tmp_path / "history.jsonl"

@@ -101,6 +101,7 @@ def test_local_commands_read_the_settings(capsys, monkeypatch, name, value):
     assert (status, errors.startswith(name)) == (2, True)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FLASK_COMMANDS)
 def test_flask_commands_still_work(name):
     output, _ = run_process(name, "--help")
@@ -114,6 +115,7 @@ def test_help_imports_nothing_heavy(monkeypatch, language):
     assert run_process("--help")[1] & (HEAVY | {"urllib3"}) == set()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [["kill"], ["node", "kill"]])
 def test_kill_imports_nothing_heavy(url, command):
     output, modules = run_process(*command, "s1", "--server", url)
@@ -121,6 +123,7 @@ def test_kill_imports_nothing_heavy(url, command):
     assert modules & HEAVY == set()
 
 
+@pytest.mark.slow
 def test_commands_read_dotenv(url, tmp_path):
     (tmp_path / ".env").write_text(f"SYNOD_SERVER={url}\n")
     assert json.loads(run_process("runs", "show", cwd=tmp_path)[0])["scenario"] == "classroom"

@@ -73,6 +73,7 @@ def files(shared_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> 
     return folder
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("file", CASES)
 def test_file_is_accepted_or_its_problem_is_named(synod: Any, files: Path, tmp_path: Path, file: str) -> None:
     command, status, message = CASES[file]
@@ -92,6 +93,7 @@ def test_every_listed_file_has_a_case(files: Path) -> None:
     assert {row["file"].split(" ")[0] for row in listed} == set(CASES)
 
 
+@pytest.mark.slow
 def test_opens_all_runs_of_another_database(synod: Any, shared_dir: Path, tmp_path: Path) -> None:
     """The database was recorded by the first release, and is compressed as it would be for sharing."""
     result = synod(f"open {shared_dir / 'compat' / '1' / 'synod.sqlite.gz'} {{server}}")

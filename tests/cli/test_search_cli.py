@@ -21,6 +21,7 @@ ROOT = Path(__file__).parent.parent.parent
 QUICK = ("--bug", "ignores-accepted-values")
 
 
+@pytest.mark.slow
 def test_bugs_are_listed(cli: Any) -> None:
     rows = json.loads(cli("search", "--list-switches", "--json").output)
     assert len(rows) >= 25
@@ -28,6 +29,7 @@ def test_bugs_are_listed(cli: Any) -> None:
     assert rows[0]["id"] in cli("search", "--list-switches").output
 
 
+@pytest.mark.slow
 def test_every_accepted_bug_is_listed(cli: Any) -> None:
     rows = json.loads(cli("search", "--list-switches", "--json").output)
     lines = cli("search", "--list-bugs").output.splitlines()[::2]
@@ -46,6 +48,7 @@ def test_every_harmless_variant_is_documented() -> None:
     assert [one.id for spec in PROTOCOLS.values() for one in spec.controls if f"`{one.id}`" not in page] == []
 
 
+@pytest.mark.slow
 def test_printed_command_reproduces_the_finding(cli: Any) -> None:
     result = cli("search", *QUICK, "--seeds", "40", "--workers", "2", "--until-found", "--shrink", "--json")
     assert result.exit_code == 0, result.output
@@ -62,6 +65,7 @@ def test_printed_command_reproduces_the_finding(cli: Any) -> None:
     assert len(reproduced["schedule"]) == finding["steps"]
 
 
+@pytest.mark.slow
 def test_correct_protocol_has_no_violations(cli: Any) -> None:
     result = cli("search", "--seeds", "12", "--workers", "1", "--json")
     report = json.loads(result.stdout)
@@ -69,12 +73,14 @@ def test_correct_protocol_has_no_violations(cli: Any) -> None:
     assert "12 of 12 seeds" in result.stderr
 
 
+@pytest.mark.slow
 def test_exhaustive(cli: Any) -> None:
     report = json.loads(cli("search", *QUICK, "--exhaustive", "--json").stdout)
     assert report["violations"] > 0
     assert report["findings"][0]["sentence"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -135,6 +141,7 @@ def test_highly_concurrent_seed_is_linearizable(cli: Any, search: str) -> None:
     assert (report["violations"], report["incomplete"]) == (0, 0)
 
 
+@pytest.mark.slow
 def test_search_all_rejects_an_unknown_bug(cli: Any) -> None:
     result = cli("search-all", "--switch", "nonsense", "--dry-run")
     assert (result.exit_code, "nonsense" in result.stderr) == (2, True)
@@ -154,6 +161,7 @@ def start(
     )
 
 
+@pytest.mark.slow
 def test_ctrl_c_saves_progress_for_resume(tmp_path: Path) -> None:
     database = tmp_path / "searches.sqlite"
     process = start(database, "search", "--seeds", "40", "--workers", "2", "--first-seed", "5", "--json")
@@ -201,6 +209,7 @@ runpy.run_module(program, run_name="__main__")
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("moment", "options", "state"),
     [

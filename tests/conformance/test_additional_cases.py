@@ -10,6 +10,8 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+import pytest
+
 from app.cli.conformance.adapters import ADAPTERS
 from app.cli.conformance.cases import load
 from app.cli.conformance.runner import AGREE, report, run
@@ -58,6 +60,7 @@ CASE_COUNTS = {
 }
 
 
+@pytest.mark.slow
 def test_all_cases_agree_and_have_no_unused_fields() -> None:
     summary = report(run(load([str(FURTHER)]), ADAPTERS))
     assert not summary["disagreements"], json.dumps(summary["disagreements"], indent=1)

@@ -101,6 +101,7 @@ def test_progress(isolated: int) -> None:
     lab.stop()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("reads", READS)
 @pytest.mark.parametrize("seed", range(4), ids=lambda seed: f"seed-{seed}")
 def test_no_progress_in_a_minority(seed: int, reads: str) -> None:
@@ -145,6 +146,7 @@ def test_one_server_switches_sides() -> None:
     lab.stop()
 
 
+@pytest.mark.slow
 @with_and_without_loss
 def test_several_clients(loss_ppm: int) -> None:
     """08, 14: five concurrent clients get a linearizable history, and all logs match."""
@@ -154,6 +156,7 @@ def test_several_clients(loss_ppm: int) -> None:
     lab.stop()
 
 
+@pytest.mark.slow
 @with_and_without_loss
 def test_concurrent_appends(loss_ppm: int) -> None:
     """09, 15: successful writes form one chain, each seeing the previous value."""
@@ -175,6 +178,7 @@ def test_concurrent_appends(loss_ppm: int) -> None:
     assert len(written) > 50
 
 
+@pytest.mark.slow
 def test_messages_per_command() -> None:
     """10: count all messages to five servers during 500 appends."""
     lab = KvCluster(5, 1, per_1000_s=200_000, keys=1, get_pct=0, cas_pct=100)
@@ -212,6 +216,7 @@ def test_one_partition_and_heal() -> None:
     lab.stop()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("per_1000_s", "loss_ppm", "turns", "min_completed", "reads"),
     [

@@ -49,6 +49,7 @@ def test_verdicts_match_the_reference(folder: Path, suite: dict[str, dict[str, A
     assert wrong == {}
 
 
+@pytest.mark.slow
 def test_minimal_counterexample_is_itself_not_linearizable(
     folder: Path, suite: dict[str, dict[str, Any]]
 ) -> None:

@@ -112,6 +112,7 @@ second, a 70 ms gap is normal.
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4), ids=lambda seed: f"seed-{seed}")
 @pytest.mark.parametrize(
     ("topology", "changes", "observed_us"), OBSERVED, ids=[row[0].__name__ for row in OBSERVED]

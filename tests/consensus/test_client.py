@@ -44,6 +44,7 @@ def command(cluster: Cluster, params: Command) -> None:
     cluster.perform("w1", client_of(cluster).on_command(Moment(cluster.now_us, 0), params), 0)
 
 
+@pytest.mark.slow
 def test_client_issues_operation_mix_at_configured_rate() -> None:
     cluster, _ = with_client(machines=2, per_1000_s=20_000)
     cluster.run(10 * SECOND)

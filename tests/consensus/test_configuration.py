@@ -130,6 +130,7 @@ def test_flexible_quorums_commit_with_two_and_elect_with_three() -> None:
     assert others
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("size", "quorum1", "quorum2"),
     [(4, 3, 2), (5, 4, 2), (5, 2, 4)],

@@ -127,6 +127,7 @@ def test_workloads_have_enough_crash_points() -> None:
     assert writes_of_a_run("changes of the group") > 150
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("after", [False, True], ids=["before the write", "after the write"])
 @pytest.mark.parametrize("part", range(8))
 def test_a_crash_at_every_write(part: int, after: bool) -> None:
@@ -148,6 +149,7 @@ def test_a_crash_at_every_write(part: int, after: bool) -> None:
                 assert acceptor.votes[slot].ballot >= ballot, where
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("after", [False, True], ids=["before the write", "after the write"])
 @pytest.mark.parametrize("part", range(8))
 def test_a_crash_at_every_write_while_the_group_changes(part: int, after: bool) -> None:

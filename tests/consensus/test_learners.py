@@ -47,6 +47,7 @@ def test_learner_replicates_log_without_voting(scenario: str) -> None:
     assert run.verdicts == []
 
 
+@pytest.mark.slow
 @BOTH_PROTOCOLS
 def test_learner_can_be_promoted_or_removed(scenario: str) -> None:
     run = with_learner(scenario)
@@ -74,6 +75,7 @@ def test_folded_events_match_learner_state(scenario: str) -> None:
     assert difference(plain(folded), plain(run.picture)) == ""
 
 
+@pytest.mark.sweep
 @BOTH_PROTOCOLS
 @pytest.mark.parametrize(
     ("node", "message"),

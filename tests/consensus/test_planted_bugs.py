@@ -199,6 +199,7 @@ TRAPPED = (
 HUNTED = [bug for bug in SWITCHES if bug.id not in (*SCRIPTS, *TRAPPED)]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("bug", HUNTED, ids=lambda bug: bug.id)
 def test_random_faults_expose_planted_bug(bug: PlantedBug) -> None:
     found = next(search_for_bug(bug, range(40)), None)
@@ -215,6 +216,7 @@ def test_script_exposes_planted_bug(name: str) -> None:
     assert checks[0] in bug.caught_by, checks
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("control", [CORRECT, *CONTROLS], ids=lambda control: control.id or "correct")
 def test_a_control_is_never_reported(control: PlantedBug) -> None:
     all_faults = {fault: None for bug in SWITCHES for fault in bug.provoked_by if fault not in MEMBERS}
@@ -223,6 +225,7 @@ def test_a_control_is_never_reported(control: PlantedBug) -> None:
         assert list(search_for_bug(replace(control, provoked_by=faults), range(3))) == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("control", [CORRECT, *CONTROLS], ids=lambda control: control.id or "correct")
 def test_no_script_reports_a_control(control: PlantedBug) -> None:
     needs = dict(control.needs)
@@ -233,6 +236,7 @@ def test_no_script_reports_a_control(control: PlantedBug) -> None:
         assert len(chosen(play(schedule, _ids(control))[-1])) <= 1
 
 
+@pytest.mark.slow
 def test_correct_protocol_is_safe_under_reconfiguration() -> None:
     moving = replace(CORRECT, provoked_by=("add-replica", "remove-replica", "kill"))
     assert list(search_for_bug(moving, range(10))) == []

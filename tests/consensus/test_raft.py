@@ -203,6 +203,7 @@ def test_the_registry_of_planted_bugs_is_complete() -> None:
             assert issubclass(plant, getattr(PARTS, part)), bug.id
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("control", [control.id for control in PROTOCOLS["raft"].controls])
 def test_controls_are_never_reported(control: str) -> None:
     scenario = plant_bug(load_scenario("search"), control)

@@ -11,6 +11,7 @@ from tests.consensus.cluster import QUICK
 from tests.support.fault_trial import Trial
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("size", [3, 5], ids=lambda size: f"{size}-replicas")
 @pytest.mark.parametrize("seed", range(25), ids=lambda seed: f"seed-{seed}")
 def test_safety_and_liveness_under_random_faults(seed: int, size: int) -> None:
@@ -19,6 +20,7 @@ def test_safety_and_liveness_under_random_faults(seed: int, size: int) -> None:
     trial.recover()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10), ids=lambda seed: f"seed-{seed}")
 def test_safety_with_batching_eager_notices_and_small_window(seed: int) -> None:
     settings = {name: getattr(QUICK, name) for name in QUICK.__struct_fields__}

@@ -118,6 +118,7 @@ class Trial:
         return sum(1 for event in self.cluster.events("operation-ended") if event.status == "ok")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reads", ["log", "read-index", "lease"])
 @pytest.mark.parametrize("seed", range(20), ids=lambda seed: f"seed-{seed}")
 def test_reads_are_linearizable_under_random_faults(seed: int, reads: str) -> None:
@@ -128,6 +129,7 @@ def test_reads_are_linearizable_under_random_faults(seed: int, reads: str) -> No
     assert reads == "log" or reads in modes, "the read mode was exercised"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("sizes", [(2, 4), (4, 2)], ids=["q1-2-q2-4", "q1-4-q2-2"])
 @pytest.mark.parametrize("seed", range(5), ids=lambda seed: f"seed-{seed}")
 @pytest.mark.parametrize("reads", ["read-index", "lease"])

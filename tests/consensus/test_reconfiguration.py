@@ -129,6 +129,7 @@ class ReconfigurationTrial(Trial):
         self.check_history()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("size", "spares"), [(3, 2), (4, 2), (1, 3)], ids=["3+2", "4+2", "1+3"])
 @pytest.mark.parametrize("seed", range(20), ids=lambda seed: f"seed-{seed}")
 def test_reconfiguration_is_safe_under_random_faults(seed: int, size: int, spares: int) -> None:
@@ -157,6 +158,7 @@ PLANTED: dict[str, tuple[type, str, Any, str]] = {
 }  # fmt: skip
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("part", "name", "bug", "error"), PLANTED.values(), ids=PLANTED.keys())
 def test_a_planted_bug_is_caught(
     part: type, name: str, bug: Any, error: str, monkeypatch: pytest.MonkeyPatch

@@ -25,6 +25,7 @@ def decided(instance: Instance, state: State) -> set[int]:
     return chosen(state, instance.group.q2) | instance.claimed(state)
 
 
+@pytest.mark.slow
 def test_all_orders_of_two_ballots_choose_one_value() -> None:
     instance = Instance(2)
     states = choosing = 0
@@ -45,6 +46,7 @@ def test_all_orders_of_two_ballots_choose_one_value() -> None:
 FOUR = ("a1", "a2", "a3", "a4")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("acceptors", "quorum1", "quorum2", "kinds"),
     [(FOUR[:3], 0, 0, 2_619), (FOUR, 3, 2, 9_782), (FOUR, 4, 1, 782), (FOUR[:3], 1, 3, 8_712)],
@@ -65,6 +67,7 @@ def test_all_orders_are_safe_with_flexible_quorums(
     assert choosing > states // 3, "most orders choose a value"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("quorum1", "quorum2"), [(2, 2), (1, 3)], ids=["2 and 2 of 4", "1 and 3 of 4"])
 def test_disjoint_quorums_choose_two_values(quorum1: int, quorum2: int) -> None:
     """The quorum sizes that validation rejects really are unsafe."""
@@ -73,6 +76,7 @@ def test_disjoint_quorums_choose_two_values(quorum1: int, quorum2: int) -> None:
     assert any(len(decided(instance, state)) > 1 for state in reach_up_to_symmetry(instance))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("ballots", [3, 4])
 def test_random_orders_of_more_ballots_choose_one_value(ballots: int) -> None:
     instance = Instance(ballots)
@@ -85,6 +89,7 @@ def test_random_orders_of_more_ballots_choose_one_value(ballots: int) -> None:
             values = now
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("bug", QUICK_TO_FIND)
 def test_a_planted_bug_shows_in_some_order(bug: str) -> None:
     instance = Instance(2, (bug,))

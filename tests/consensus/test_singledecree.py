@@ -270,6 +270,7 @@ def _moves(state: State) -> Iterator[State]:
                 yield disks, messages | proposal, cast, requested | {node}
 
 
+@pytest.mark.slow
 def test_every_order_of_two_proposals_chooses_one_value() -> None:
     """PMS 2.2, P2: safety holds under any reordering, duplication, loss and restarts."""
     prepares = frozenset((ballot.node, name, Prepare(ballot)) for ballot in (ONE, TWO) for name in ACCEPTORS)

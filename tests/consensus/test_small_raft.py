@@ -7,6 +7,8 @@ import pytest
 from app.consensus.raft.instance import Instance
 from app.experiments.search.exhaustive import explore, reachable_states
 
+pytestmark = pytest.mark.slow
+
 
 def test_all_orders_commit_one_value_at_each_index() -> None:
     instance = Instance()

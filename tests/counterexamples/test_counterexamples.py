@@ -30,6 +30,7 @@ def test_counterexample_triggers_its_bug(bug: str) -> None:
     assert violation.check == finding.verdict.check, REGENERATE_HINT.format(bug)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("bug", counterexamples.names())
 def test_counterexample_ends_at_its_violation(bug: str) -> None:
     finding = counterexamples.load(bug)

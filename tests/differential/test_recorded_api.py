@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.differential.api import SimulatedServer, answers, differences, is_known, known_differences, load
 from tests.differential.api_cases import objects
 
 
+@pytest.mark.slow
 def test_responses_differ_only_as_listed() -> None:
     recorded = load()
     assert list(recorded) == list(objects()), "record the responses again"

@@ -7,11 +7,13 @@ from tests.differential import scheduling
 RECORDED = scheduling.load()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", RECORDED)
 def test_real_choices_are_among_the_best_nodes(seed):
     assert list(scheduling.disagreements(seed, RECORDED[seed])) == []
 
 
+@pytest.mark.slow
 def test_a_worse_choice_is_noticed():
     seed, choices = next(iter(RECORDED.items()))
     assert list(scheduling.disagreements(seed, ["n00"] * len(choices)))

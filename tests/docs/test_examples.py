@@ -111,6 +111,7 @@ class Shell:
         return self.server.request("GET", f"/api/v1/runs/{path}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", PAGES, ids=lambda page: page.stem)
 def test_documented_commands_succeed(
     file: Path, server: ServerProcess, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -78,12 +78,14 @@ def execute(line: str, folder: Path, source: Path) -> None:
     assert done.returncode == 0, done.stdout + done.stderr
 
 
+@pytest.mark.slow
 def test_tutorial_test_passes(tmp_path: Path) -> None:
     write_tutorial_files(tmp_path)
     (line,) = [text for _, _, text in blocks(PAGE) if text.startswith("pytest")]
     execute(line, tmp_path, ROOT)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("line", COMMANDS)
 def test_in_tree_protocol_works(clone: Path, line: str) -> None:
     execute(line, clone, clone)

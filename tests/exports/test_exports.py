@@ -147,6 +147,7 @@ def test_non_register_operations_keep_their_names() -> None:
         check_history(history)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("from_s", [0, 10])
 def test_shiviz_export_is_valid(from_s: int) -> None:
     """ShiViz requires each host's clock to count from 1 and to refer only to earlier events."""
@@ -173,6 +174,7 @@ def test_shiviz_export_rejects_large_clusters(machines: int, rejected: bool) -> 
     assert check_export("entries", state) is None
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("from_s", [0, 10])
 def test_perfetto_export_is_valid(from_s: int) -> None:
     """Trace Event Format: every track is named, spans end with the name they began with, and flows are connected."""

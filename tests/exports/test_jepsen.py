@@ -88,6 +88,7 @@ def done(*operation: str, result: Any = None, status: str = "ok") -> list[tuple[
     return [("s", *operation), ("s", status, result)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["classroom", "raft"])
 def test_every_range_of_a_run_with_faults_is_valid(scenario: str) -> None:
     commands = [
@@ -169,6 +170,7 @@ def random_events(rng: random.Random, repeated_values: bool) -> Iterator[tuple[A
             replies[session] = execute(store, *queued.pop(session))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("trimmed", [False, True])
 def test_every_range_of_a_linearizable_log_is_valid(trimmed: bool) -> None:
     for seed in range(300):
@@ -228,6 +230,7 @@ def test_range_starts_with_synthetic_writes_of_initial_values() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_export_with_repeated_values_is_valid_for_any_range() -> None:
     wires = replay_wire_entries(text_of(load_scenario("intro")), 42, [], 150 * SECOND)
     entries = (entry_as_dict(msgspec.msgpack.decode(wire)) for wire in wires)

@@ -36,6 +36,7 @@ def nanoseconds(microseconds: float) -> int:
     return int(microseconds * 1_000)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("from_s", "shift_s"), [(0, 0), (8, 0), (0, 365 * 86_400)])
 def test_each_arrow_joins_its_own_send_and_receive(facts: list[EntryDict], from_s: int, shift_s: int) -> None:
     assert {"message-held", "message-dropped"} <= {fact["type"] for fact in facts}

@@ -34,6 +34,7 @@ def built(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(replay, "SCRIPT", tmp_path / "page.js")
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("built")
 @pytest.mark.parametrize(("from_s", "to_s"), [(1, 30), (10, 20), (12, 12), (30, 30)])
 def test_export_contains_initial_state_and_later_entries(from_s: int, to_s: int) -> None:

@@ -22,6 +22,7 @@ def in_empty_folder(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("behaviour", "code", "words"),
     [
@@ -114,6 +115,7 @@ def test_usage_errors_name_the_option(options):
     assert options.split()[0] in result.stderr
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("behaviour", "options", "status", "code"),
     [
@@ -130,6 +132,7 @@ def test_exit_status(behaviour, options, status, code):
     assert (found, report["code"]) == (status, code)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("behaviour", "status", "seeds"), [("correct", 0, [5, 6, 7]), ("refuses", 3, [5])])
 def test_test_count_repeats_until_a_test_is_not_valid(behaviour, status, seeds):
     result = synod(*arguments(behaviour, "--test-count 3 --seed 5 --json"))
@@ -137,6 +140,7 @@ def test_test_count_repeats_until_a_test_is_not_valid(behaviour, status, seeds):
     assert [json.loads(line)["seed"] for line in result.stdout.splitlines()] == seeds
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("behaviour", "anomalies"),
     [("correct", set()), ("truncates", {"unseen"}), ("rereads", {"nonmonotonic-poll"})],
@@ -147,6 +151,7 @@ def test_final_polls_read_every_log_to_its_end_and_then_stop(behaviour, anomalie
     assert report["operations"]["count"] < 150
 
 
+@pytest.mark.slow
 def test_statistics():
     _, report = run_test("correct", "-w broadcast --node-count 3 --rate 100 --latency 50")
     broadcasts, count = report["operations"]["by_function"]["broadcast"]["ok"], report["operations"]["count"]
@@ -168,6 +173,7 @@ def test_nondeterminism_shows_the_first_differing_message():
     assert result.stdout.count('"pid": ') == 2
 
 
+@pytest.mark.slow
 def test_the_same_seed_gives_the_same_run():
     texts = [
         Path(run_test("correct", f"{PARTITIONED} --seed {seed}")[1]["run_file"]).read_text()
@@ -179,6 +185,7 @@ def test_the_same_seed_gives_the_same_run():
     assert sys.executable not in texts[0]
 
 
+@pytest.mark.slow
 def test_the_folder_has_the_logs_and_a_history_for_synod_check():
     run_test("correct", "--output echo")
     assert "handling Message 1" in Path("echo/n0.log").read_text()
@@ -188,6 +195,7 @@ def test_the_folder_has_the_logs_and_a_history_for_synod_check():
     assert "lost" in result.stdout
 
 
+@pytest.mark.slow
 def test_a_search_shrinks_a_failure_and_prints_a_command_that_reproduces_it():
     status, report = run_test("correct", f"{PARTITIONED} --seeds 3 --workers 1")
     assert status == 1
@@ -213,6 +221,7 @@ def is_gone(pid):
         return True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ending", [None, signal.SIGTERM, signal.SIGKILL])
 def test_no_process_is_left_behind(ending):
     options = f"--log-stderr --real-time --time-limit {PATIENCE_S if ending else 0.1}"

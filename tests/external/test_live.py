@@ -48,6 +48,7 @@ def events(client, path, kind):
     return client.get(f"{path}/entries?type={kind}").json["entries"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("real_time", [False, True])
 def test_a_user_kills_restarts_and_pauses_a_live_test(app, real_time):
     service, client, finished = app.extensions["synod"], app.test_client(), threading.Event()
@@ -99,6 +100,7 @@ def test_a_live_deterministic_test_equals_a_local_one(app):
     assert service.stored(test.run).digest == LocalRun(options, 3).finish().digest.hex
 
 
+@pytest.mark.slow
 def test_a_saved_failure_replays_and_exports_without_the_program(app):
     _, report = run_test(
         "correct", "-w broadcast --node-count 3 --time-limit 3 --rate 10 --nemesis partition"
@@ -119,6 +121,7 @@ def test_a_saved_failure_replays_and_exports_without_the_program(app):
     assert client.get(f"{path}/operations").json["error"]["code"] == "run-has-own-checker"
 
 
+@pytest.mark.slow
 def test_open_prints_the_report_and_exits_with_the_verdict_when_stopped(tmp_path):
     command = [sys.executable, str(ROOT / "synod.py"), *arguments("refuses", "--open --output out")]
     environment = {**os.environ, "BROWSER": "true", "SYNOD_PORT": "0"}

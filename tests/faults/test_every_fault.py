@@ -36,6 +36,7 @@ by_name = pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 undoable = pytest.mark.parametrize("fault", UNDOABLE, ids=lambda fault: fault.name)
 
 
+@pytest.mark.sweep
 @by_name
 def test_fault_starts_and_folded_state_matches(fault):
     run = Run()
@@ -120,6 +121,7 @@ def invalid_values(field: FormField) -> list[Any]:
     return []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("fault", "field"),
     [

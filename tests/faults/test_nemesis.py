@@ -47,6 +47,7 @@ def test_nemesis_injects_only_selected_faults():
     }
 
 
+@pytest.mark.slow
 def test_default_faults_stay_inside_the_model():
     outside = {fault.name for fault in FAULTS if fault.model == "outside"}
     assert outside == {"lost-fsync"}
@@ -74,6 +75,7 @@ def test_invalid_settings_are_rejected(faults, rate, message):
         Nemesis(1, faults, rate)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_heal_everything_always_works(seed):
     """From any state, healing removes every fault, restarts every node and restores progress."""
@@ -89,6 +91,7 @@ def test_heal_everything_always_works(seed):
     run.assert_state_matches()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_heal_everything_works_outside_the_model_too(seed):
     run, _ = run_with_nemesis(seed, 40, DRAWABLE)

@@ -73,6 +73,7 @@ def test_non_text_file_is_identified(data: bytes, message: str) -> None:
     assert str(caught.value).startswith(message)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("pack", [gzip.compress, lambda data: zipped({"a": data})], ids=["gzip", "zip"])
 def test_decompression_bomb_is_rejected_in_bounded_memory(pack) -> None:
     bomb = pack(bytes(50_000_000))
@@ -113,6 +114,7 @@ def test_unreadable_file_error_gives_reason(tmp_path) -> None:
         assert str(caught.value) == f"The file {path!r} {message}"
 
 
+@pytest.mark.slow
 @given(st.binary(max_size=60), st.sampled_from([b"", b"\x1f\x8b", b"PK\x03\x04", b"\xff\xfe", b"\0"]))
 def test_arbitrary_bytes_decode_or_raise_not_text_error(data: bytes, start: bytes) -> None:
     with contextlib.suppress(NotTextError):

@@ -34,6 +34,7 @@ def logs(draw: st.DrawFn) -> list[bytes]:
     return entries
 
 
+@pytest.mark.slow
 @given(logs())
 def test_pack_round_trip(wires: list[bytes]) -> None:
     first_us, last_us, data = pack(wires)

@@ -33,6 +33,7 @@ def modes(path: Path) -> list[int]:
     return [stat.S_IMODE(Path(f"{path}{suffix}").stat().st_mode) for suffix in FILE_SUFFIXES]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", ["{folder}/db", "{folder}/link", "file:{folder}/db?uri=true"])
 def test_new_database_is_private(tmp_path: Path, name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)

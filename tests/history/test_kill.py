@@ -114,6 +114,7 @@ def test_nothing_acknowledged_is_lost(server: ServerProcess) -> None:
     assert acknowledged
 
 
+@pytest.mark.slow
 def test_ctrl_c_loses_nothing(server: ServerProcess) -> None:
     run = server.request("GET", "/api/v1/runs")["default"]
     server.request("POST", f"/api/v1/runs/{run}/pace", {"speed": 20})

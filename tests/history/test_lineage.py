@@ -59,6 +59,7 @@ def count(database: Database, table: type[Base], run: str) -> int:
         return connection.execute(query).scalar_one()
 
 
+@pytest.mark.slow
 def test_branch_reads_like_a_standalone_run(
     archive: Archive, database: Database, reader: Reader, past: Recording
 ) -> None:
@@ -82,6 +83,7 @@ def test_branch_reads_like_a_standalone_run(
     assert count(database, Chunk, "branch") <= unshared // 1_000 + 2
 
 
+@pytest.mark.slow
 def test_branch_uses_keyframes_from_before_the_fork(
     archive: Archive, reader: Reader, past: Recording
 ) -> None:
@@ -98,6 +100,7 @@ def test_branch_uses_keyframes_from_before_the_fork(
     assert reader.keyframe("branch", 2_000) == reader.keyframe("r1", 2_000)
 
 
+@pytest.mark.slow
 def test_shared_chunks_are_kept_until_the_last_branch_is_deleted(
     archive: Archive, database: Database, reader: Reader, past: Recording
 ) -> None:
@@ -119,6 +122,7 @@ def test_shared_chunks_are_kept_until_the_last_branch_is_deleted(
     assert [count(database, table, "r1") for table in (Run, Chunk)] == [0, 0]
 
 
+@pytest.mark.slow
 def test_nested_branch_references_the_run_that_owns_the_entries(
     archive: Archive, reader: Reader, past: Recording
 ) -> None:

@@ -60,6 +60,7 @@ def test_lock_is_retaken_after_a_second_disconnect_during_the_attempt(locked, ot
     assert not try_lock(other)
 
 
+@pytest.mark.slow
 def test_writes_fail_for_as_long_as_another_server_holds_the_lock(locked, other):
     other.execute(TERMINATE)
     assert try_lock(other)

@@ -32,25 +32,30 @@ def plain(wire: bytes) -> Any:
     return msgspec.msgpack.decode(wire)
 
 
+@pytest.mark.sweep
 def test_migrations_match_the_models(database: Database) -> None:
     with database.durable.connect() as connection:
         context = MigrationContext.configure(connection)
         assert compare_metadata(context, Base.metadata) == []
 
 
+@pytest.mark.slow
 def test_upgrade_is_idempotent(database: Database) -> None:
     database.upgrade()
 
 
+@pytest.mark.slow
 def test_entries_are_stored_byte_for_byte(recording: Recording, reader: Reader) -> None:
     assert list(reader.wire_entries("r1")) == recording.wire_entries
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("from_seq", [0, 1, 999, 1_000, 1_001, 2_500])
 def test_read_from_any_seq(recording: Recording, reader: Reader, from_seq: int) -> None:
     assert list(reader.wire_entries("r1", from_seq)) == recording.wire_entries[from_seq:]
 
 
+@pytest.mark.slow
 def test_chunks_hold_about_a_thousand_entries(recording: Recording, database: Database) -> None:
     with database.relaxed.connect() as connection:
         rows = connection.execute(select(Chunk.first_seq, Chunk.last_seq).order_by(Chunk.first_seq)).all()
@@ -89,6 +94,7 @@ class ConcurrentWriter:
         return True
 
 
+@pytest.mark.sweep
 def test_entry_is_returned_once_when_its_chunk_grows_during_the_query(
     archive: Archive, database: Database
 ) -> None:
@@ -99,6 +105,7 @@ def test_entry_is_returned_once_when_its_chunk_grows_during_the_query(
     assert ([entry[0] for entry in result], next_page) == (list(range(len(recording.wire_entries))), None)
 
 
+@pytest.mark.slow
 def test_a_keyframe_is_the_fold_of_everything_before(
     recording: Recording, reader: Reader, database: Database
 ) -> None:
@@ -113,6 +120,7 @@ def test_a_keyframe_is_the_fold_of_everything_before(
             assert {k: v for k, v in state.items() if v} == {k: v for k, v in view.items() if v}
 
 
+@pytest.mark.slow
 def test_keyframes_of_a_large_cluster_use_no_more_space_than_its_entries(
     archive: Archive, database: Database
 ) -> None:
@@ -129,6 +137,7 @@ def test_keyframes_of_a_large_cluster_use_no_more_space_than_its_entries(
     assert min(later - seq for seq, later in pairwise(seqs)) > 4_096
 
 
+@pytest.mark.slow
 def test_the_nearest_keyframe_at_or_before(recording: Recording, reader: Reader, database: Database) -> None:
     with database.relaxed.connect() as connection:
         rows = connection.execute(select(Keyframe.seq, Keyframe.at_us).order_by(Keyframe.seq)).all()
@@ -142,6 +151,7 @@ def test_the_nearest_keyframe_at_or_before(recording: Recording, reader: Reader,
     assert first_us >= 0
 
 
+@pytest.mark.slow
 def test_filters(recording: Recording, reader: Reader) -> None:
     everything = [plain(wire) for wire in recording.wire_entries]
     for wanted, keep in (
@@ -156,6 +166,7 @@ def test_filters(recording: Recording, reader: Reader) -> None:
         assert next_page is None
 
 
+@pytest.mark.slow
 def test_pagination(recording: Recording, reader: Reader) -> None:
     result, next_page = reader.entries("r1", EntryFilter(tags=("message-sent",)), 5)
     assert len(result) == 5
@@ -163,6 +174,7 @@ def test_pagination(recording: Recording, reader: Reader) -> None:
     assert rest[0][0] == next_page
 
 
+@pytest.mark.slow
 def test_landmarks_by_kind_and_node(recording: Recording, reader: Reader) -> None:
     killed, _ = reader.landmarks("r1", kind="node-killed")
     assert [(mark[2], mark[3]["node"]) for mark in killed] == [("node-killed", "s2")]
@@ -175,6 +187,7 @@ def test_landmarks_by_kind_and_node(recording: Recording, reader: Reader) -> Non
     assert (first, next_page) == (everything[:3], everything[2][0])
 
 
+@pytest.mark.slow
 def test_verdicts_are_paginated_by_check_newest_first(
     recording: Recording, reader: Reader, archive: Archive
 ) -> None:
@@ -213,6 +226,7 @@ class Clock:
         self.now_s += seconds
 
 
+@pytest.mark.slow
 def test_timed_out_query_returns_a_continuation(recording: Recording, reader: Reader) -> None:
     clock = Clock()
     breaks = QueryThrottle(clock, clock.sleep)
@@ -239,6 +253,7 @@ def test_long_queries_together_yield_half_of_the_time() -> None:
     assert clock.slept_s >= clock.now_s / 2
 
 
+@pytest.mark.slow
 def test_replayed_entries_are_not_stored_twice(
     recording: Recording, archive: Archive, reader: Reader
 ) -> None:
@@ -251,6 +266,7 @@ def test_replayed_entries_are_not_stored_twice(
     assert list(reader.wire_entries("r1")) == recording.wire_entries
 
 
+@pytest.mark.slow
 def test_command_ids_are_unique(recording: Recording) -> None:
     from sqlalchemy.exc import IntegrityError
 
@@ -258,6 +274,7 @@ def test_command_ids_are_unique(recording: Recording) -> None:
         recording.recorder.command(2, "id1", 0, 0, {})
 
 
+@pytest.mark.slow
 def test_commands_round_trip(recording: Recording, archive: Archive) -> None:
     (command,) = archive.commands("r1")
     assert (command.n, command.id, command.command) == (1, "id1", {"type": "kill-node", "node": "s2"})
@@ -269,12 +286,14 @@ def replay(recording: Recording, archive: Archive) -> Any:
     return execute_again(recording.text, recording.seed, commands, 30_000_000)
 
 
+@pytest.mark.slow
 def test_replay_is_identical(recording: Recording, archive: Archive, reader: Reader) -> None:
     result = compare(reader.wire_entries("r1"), replay(recording, archive))
     assert result.identical
     assert result.sentence == f"identical, {len(recording.wire_entries):,} entries"
 
 
+@pytest.mark.slow
 def test_first_difference_is_reported(
     recording: Recording, archive: Archive, reader: Reader, database: Database
 ) -> None:
@@ -300,6 +319,7 @@ def test_first_difference_is_reported(
     assert block[0] <= forged[0] <= block[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("command", [{"type": "restart-node", "node": "s1"}, {"type": "of-another-time"}])
 def test_replay_is_compared_up_to_an_invalid_command(
     recording: Recording, reader: Reader, command: Any
@@ -315,6 +335,7 @@ def test_replay_is_compared_up_to_an_invalid_command(
     assert "it was recorded with a different simulation version" in result.sentence
 
 
+@pytest.mark.slow
 def test_snapshots_are_evenly_spaced_and_count_towards_run_size(
     database: Database, archive: Archive, recording: Recording
 ) -> None:
@@ -335,6 +356,7 @@ def test_snapshots_are_evenly_spaced_and_count_towards_run_size(
         assert connection.execute(query).all() == []
 
 
+@pytest.mark.slow
 def test_older_snapshots_use_no_more_space_than_the_run(archive: Archive, recording: Recording) -> None:
     before = stored_bytes(archive)
     large = random.Random(1).randbytes(before // 3)

@@ -74,6 +74,7 @@ def assert_readable(archive: Archive, recording: Recording) -> None:
     }
 
 
+@pytest.mark.slow
 def test_idle_run_does_not_push_out_other_runs(database: Database, archive: Archive, caplog) -> None:
     others = [record(archive, "named", "lecture"), record(archive, "unnamed")]
     limit = total_bytes(database) * 3 // 2
@@ -85,6 +86,7 @@ def test_idle_run_does_not_push_out_other_runs(database: Database, archive: Arch
     assert_readable(archive, idle)
 
 
+@pytest.mark.slow
 def test_run_without_recent_commands_is_trimmed_first(database: Database, archive: Archive, caplog) -> None:
     record(archive, "busy", state="live", kill_s=55)
     record(archive, "idle", state="live")
@@ -99,6 +101,7 @@ def test_run_without_recent_commands_is_trimmed_first(database: Database, archiv
     ]
 
 
+@pytest.mark.slow
 def test_playing_run_keeps_its_reserve(database: Database, archive: Archive, caplog) -> None:
     record(archive, "playing", state="live")
     limit = total_bytes(database) * 20
@@ -110,6 +113,7 @@ def test_playing_run_keeps_its_reserve(database: Database, archive: Archive, cap
     assert removals(caplog)[0] == ("events", "stored")
 
 
+@pytest.mark.slow
 def test_order_of_removals(database: Database, archive: Archive, caplog) -> None:
     record(archive, "older", "from last year")
     named = record(archive, "named", "lecture")
@@ -130,6 +134,7 @@ def test_order_of_removals(database: Database, archive: Archive, caplog) -> None
     assert {stored.run for stored in archive.runs()} == {"older", "named", "playing"}
 
 
+@pytest.mark.slow
 def test_named_run_keeps_its_commands_and_last_state(database: Database, archive: Archive, caplog) -> None:
     named = record(archive, "named", "lecture")
     with database.reading() as connection:
@@ -148,6 +153,7 @@ def test_named_run_keeps_its_commands_and_last_state(database: Database, archive
     assert "only named and live runs" in warning
 
 
+@pytest.mark.slow
 def test_branch_from_the_end_of_a_trimmed_run_shares_its_entries(
     database: Database, archive: Archive
 ) -> None:
@@ -158,6 +164,7 @@ def test_branch_from_the_end_of_a_trimmed_run_shares_its_entries(
     assert_readable(archive, branch)
 
 
+@pytest.mark.slow
 def test_trimming_a_run_does_not_shorten_its_branches(database: Database, archive: Archive) -> None:
     parent = record(archive, "parent", state="live")
     branch = record_branch(archive, "branch", parent, 20 * SECOND, 22 * SECOND, shared="parent")
@@ -176,6 +183,7 @@ def test_trimming_a_run_does_not_shorten_its_branches(database: Database, archiv
         )
 
 
+@pytest.mark.slow
 def test_named_branch_outlives_its_deleted_ancestors(database: Database, archive: Archive) -> None:
     parent = record(archive, "parent")
     middle = record_branch(archive, "middle", parent, 30 * SECOND, 50 * SECOND, shared="parent")
@@ -191,6 +199,7 @@ def test_named_branch_outlives_its_deleted_ancestors(database: Database, archive
     assert total_bytes(database) == 0
 
 
+@pytest.mark.sweep
 def test_trimmed_run_keeps_a_snapshot_before_its_first_entry(database: Database, archive: Archive) -> None:
     named = record(archive, "named", "lecture", state="live")
     for seq in (10, 20, len(named.wire_entries) - 1):
@@ -201,6 +210,7 @@ def test_trimmed_run_keeps_a_snapshot_before_its_first_entry(database: Database,
     assert kept == [20, len(named.wire_entries) - 1]
 
 
+@pytest.mark.slow
 def test_jepsen_export_of_trimmed_runs_and_branches_is_valid(database: Database, archive: Archive) -> None:
     def assert_valid(run: str) -> None:
         for from_s in (0, 40, 55):
@@ -220,6 +230,7 @@ def test_jepsen_export_of_trimmed_runs_and_branches_is_valid(database: Database,
     assert_valid("branch")
 
 
+@pytest.mark.slow
 def test_sandboxes_of_the_current_class_are_never_deleted(database: Database, archive: Archive) -> None:
     classes = Classes(database)
     for number, student in enumerate(("former", "current"), 1):

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from app.history.database import Database
 from app.history.searches import SEARCHES_KEPT, Searches
 
@@ -18,6 +20,7 @@ PARAMS: dict[str, Any] = {
 }
 
 
+@pytest.mark.quick
 def test_search_progress_is_stored(database: Database) -> None:
     searches = Searches(database)
     stored = searches.create(**PARAMS)
@@ -29,6 +32,7 @@ def test_search_progress_is_stored(database: Database) -> None:
     assert searches.get("nothing") is None
 
 
+@pytest.mark.sweep
 def test_findings_are_unique_per_seed(database: Database) -> None:
     searches = Searches(database)
     search = searches.create(**PARAMS).search
@@ -55,6 +59,7 @@ def test_running_search_is_marked_stopped_after_a_crash(database: Database) -> N
     assert unfinished.search == running
 
 
+@pytest.mark.slow
 def test_oldest_searches_are_deleted_with_their_findings(database: Database) -> None:
     searches = Searches(database)
     first = searches.create(**PARAMS).search

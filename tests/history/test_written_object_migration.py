@@ -52,6 +52,7 @@ def migrate(requests, version="", managers=None):
 CREATE, DELETE = ("create", ""), ("delete", "")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("requests", "version", "writer"),
     [

@@ -39,6 +39,7 @@ def python(tmp_path_factory):
     return folder / "bin" / "python"
 
 
+@pytest.mark.slow
 def test_kubectl_and_python_client_pass_the_acceptance_script(server, python, shared_dir):
     with urllib.request.urlopen(f"{server.url}/api/v1/runs", timeout=PATIENCE_S) as answer:
         run = json.load(answer)["default"]

@@ -128,6 +128,7 @@ def test_exec(api, configured, argv, out, code):
     )
 
 
+@pytest.mark.slow
 def test_exec_without_a_websocket_reports_a_finished_pod_first(api):
     start(api, "finished", "true")
     eventually(
@@ -177,6 +178,7 @@ def test_container_that_cannot_start_has_an_empty_log(api):
     assert api.send("GET", f"{CORE}/pods/quoted/log").text == ""
 
 
+@pytest.mark.slow
 def test_pod_starts_once_its_image_name_is_corrected(api):
     def main():
         return api.get(f"{CORE}/pods/typo")["status"].get("containerStatuses", [{}])[0]

@@ -144,6 +144,7 @@ def existing(api):
     return state
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("method", "path", "body"),
     [
@@ -170,6 +171,7 @@ STALE = {"resourceVersion": "1001"}
 LARGE = "x" * 600_000
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("method", "path", "body", "content_type", "code"),
     [

@@ -22,6 +22,7 @@ def toys(api):
     api.ok("POST", DEFINITIONS, TOY)
 
 
+@pytest.mark.slow
 def test_responses_match_a_real_api_server(api):
     def send(method, path, body):
         response = api.send(method, path, body)

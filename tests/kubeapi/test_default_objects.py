@@ -21,6 +21,7 @@ def names(api, path):
     return [item["metadata"]["name"] for item in api.get(path)["items"]]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("collection", "name"), DEFAULTS)
 def test_default_object_can_be_changed_and_returns_after_deletion(api, collection, name):
     path = f"{collection}/{name}"
@@ -60,6 +61,7 @@ def test_default_objects_come_and_go_with_their_namespace(api):
     assert names(api, f"{base}/serviceaccounts") + names(api, f"{base}/configmaps") == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("name", "spec", "account"),
     [

@@ -140,6 +140,7 @@ def test_fields_that_clients_rely_on_are_defaulted(cache, kind, path, expected):
         assert found == expected, obj.key
 
 
+@pytest.mark.slow
 def test_creation_timestamps_and_node_heartbeats_are_set(cache):
     for resource in cache.resources:
         for obj in cache.snapshot(resource)[1]:
@@ -184,6 +185,7 @@ def test_speed_changes_do_not_shift_past_timestamps():
     assert clock.wall_us(30_000_001) == 4_611_000_000
 
 
+@pytest.mark.slow
 def test_copy_of_a_job_gives_a_warning_and_its_template_is_immutable(api):
     path, spec = (
         "/apis/batch/v1/namespaces/default/jobs",

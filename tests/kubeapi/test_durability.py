@@ -44,6 +44,7 @@ def populate(api):
     return objects(api), api.rest("GET", "")["head_seq"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["datacenter", "datacenter:raft"])
 def test_branch_has_the_objects_at_the_branch_point(server, scenario):
     api = new_cluster(server, scenario)
@@ -56,6 +57,7 @@ def test_branch_has_the_objects_at_the_branch_point(server, scenario):
     assert objects(api.of(api.rest("POST", "branch", {"at_seq": seq})["run"])) == before
 
 
+@pytest.mark.slow
 def test_a_reopened_file_has_the_same_objects(server):
     api = new_cluster(server)
     before, _ = populate(api)
@@ -73,6 +75,7 @@ def test_a_reopened_file_has_the_same_objects(server):
     assert "saved without them" in response.headers["Warning"]
 
 
+@pytest.mark.slow
 def test_objects_are_the_same_in_a_stored_run_and_after_a_restart(tmp_path):
     app = start(tmp_path)
     try:
@@ -110,6 +113,7 @@ def test_a_write_interrupted_by_a_pause_is_applied_whole(server):
     assert api.get(f"{CORE}/secrets/late")["data"] == {"password": "d2hvbGU="}
 
 
+@pytest.mark.slow
 def test_a_run_of_the_last_release_is_readable_without_executing_it(shared_dir, tmp_path):
     release = shared_dir / "compat/5"
     (tmp_path / "web.sqlite").write_bytes(gzip.decompress((release / "synod.sqlite.gz").read_bytes()))

@@ -19,6 +19,7 @@ def template(api, name):
     return api.get(f"{APPS}/deployments/{name}")["spec"]["template"]
 
 
+@pytest.mark.slow
 def test_a_changed_env_rolls_out_and_an_undo_restores_it(api):
     one, two = ([{"name": "A", "value": value}] for value in "12")
     assert api.submit(deployment("env", container(A="1"))) == ["created"]
@@ -65,6 +66,7 @@ def test_an_edit_does_not_change_what_the_next_apply_removes(api):
     assert api.get(path)["spec"]["replicas"] == 0
 
 
+@pytest.mark.slow
 def test_a_manifest_records_what_kubectl_would(api):
     api.submit(config_map("noted", html="<a>"))
     assert api.get(f"{CORE}/configmaps/noted")["metadata"]["annotations"][LAST_APPLIED] == (

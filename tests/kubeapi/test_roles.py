@@ -45,6 +45,7 @@ def watchers(api):
     return by_token, Api(api.app, by_token.rest("GET", "kubeconfig")["server"].rpartition("/")[2], "")
 
 
+@pytest.mark.slow
 def test_a_watcher_can_only_read_and_records_no_command(api):
     before = commands(api)
     for watcher in watchers(api):
@@ -58,6 +59,7 @@ def test_a_watcher_can_only_read_and_records_no_command(api):
     assert commands(api) == before
 
 
+@pytest.mark.slow
 def test_missing_wrong_or_embed_token_is_unauthorized(api):
     for token in ("", "wrong", api.rest("GET", "embed")["token"]):
         client = Api(api.app, api.run, token)
@@ -73,6 +75,7 @@ def test_subresource_rejects_other_methods(api, path):
     assert "deletionTimestamp" not in api.get(f"{CORE}/pods/it")["metadata"]
 
 
+@pytest.mark.slow
 def test_a_watcher_gets_the_keys_of_a_secret_and_a_warning(api):
     watcher, _ = watchers(api)
     assert base64.b64decode(api.get(f"{CORE}/secrets/it")["data"]["password"]).decode() == VALUE

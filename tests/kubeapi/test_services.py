@@ -25,6 +25,7 @@ def service(name, **spec):
     }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("name", CASES)
 def test_writes_are_answered_as_by_a_real_api_server(api, name):
     def send(method, path, body):
@@ -44,6 +45,7 @@ def test_writes_are_answered_as_by_a_real_api_server(api, name):
         assert found == real
 
 
+@pytest.mark.slow
 def test_allocations_are_unique_and_survive_every_kind_of_apply(api):
     manifests = [service(f"lb{n}", type="LoadBalancer", externalTrafficPolicy="Local") for n in range(3)]
     assert api.submit(*manifests) == ["created"] * 3
@@ -98,6 +100,7 @@ def test_type_change_is_charged_to_the_quota(api):
     assert "exceeded quota" in response.get_json()["message"]
 
 
+@pytest.mark.slow
 def test_endpoints_list_the_addresses_of_the_pods(api):
     web = deployment("web", {**container(), "ports": [{"name": "http", "containerPort": 8080}]})
     web["spec"]["replicas"] = 2

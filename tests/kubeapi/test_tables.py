@@ -1,5 +1,7 @@
 """Tables of resources that share a kind with another resource."""
 
+import pytest
+
 from app.kubeapi.resources import Resource
 from app.kubeapi.tables import table
 from tests.kubeapi.conftest import CORE, Api, pod
@@ -9,6 +11,7 @@ AS_TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io"
 NEW_EVENTS = "/apis/events.k8s.io/v1/namespaces/default/events"
 
 
+@pytest.mark.slow
 def test_both_event_groups_show_the_same_table(api):
     api.ok("POST", f"{CORE}/pods", pod("noted"))
     eventually(

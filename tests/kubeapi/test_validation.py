@@ -88,6 +88,7 @@ def test_resizing_warns_unless_it_uses_the_subresource(api):
         assert ("Warning" in response.headers) == (not subresource)
 
 
+@pytest.mark.slow
 def test_a_priority_without_a_class_causes_a_warning(api):
     manifest = pod("urgent")
     manifest["spec"]["priority"] = 5

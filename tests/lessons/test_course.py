@@ -81,11 +81,13 @@ def test_every_claim_holds(file: LessonFile) -> None:
     assert recording.until_us > positions[-1][0]
 
 
+@pytest.mark.sweep
 @each
 def test_recording_is_deterministic(file: LessonFile) -> None:
     assert record_lesson(file) == recording_of(file.lesson.id)
 
 
+@pytest.mark.sweep
 @each
 @pytest.mark.parametrize("seed", [101, 102])
 def test_answers_do_not_depend_on_the_seed(file: LessonFile, seed: int) -> None:
@@ -96,6 +98,7 @@ def test_answers_do_not_depend_on_the_seed(file: LessonFile, seed: int) -> None:
     assert correct_answers(record_lesson(other)) == correct_answers(recording_of(file.lesson.id))
 
 
+@pytest.mark.sweep
 @each
 def test_recorded_commands_replay_at_the_same_log_positions(file: LessonFile) -> None:
     recording = recording_of(file.lesson.id)
@@ -131,6 +134,7 @@ def test_captions_are_short_and_contain_no_step_numbers(file: LessonFile) -> Non
         assert not re.search(r"(?i)step \d|第 ?\d+ ?步", " ".join([*step.say.values(), *step.title.values()]))
 
 
+@pytest.mark.sweep
 @each
 def test_labelled_messages_are_in_flight_during_their_step(file: LessonFile) -> None:
     recording = recording_of(file.lesson.id)

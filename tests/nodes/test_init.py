@@ -22,6 +22,7 @@ def synod(*arguments):
     return CliRunner().invoke(root(), arguments)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("arguments", [(), ("my nodes/first", "--language", "javascript")], ids=["py", "js"])
 def test_printed_command_passes(arguments, monkeypatch):
     interpreters = [str(Path(program).parent) for program in (sys.executable, node_js())]

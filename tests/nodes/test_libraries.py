@@ -106,6 +106,7 @@ CASES = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("inputs", "expected"), CASES.values(), ids=CASES)
 def test_messages(probe, inputs, expected):
     process = run(probe, inputs)
@@ -121,6 +122,7 @@ def test_each_input_ends_with_the_next_wake_time(probe):
     ]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", ["1", None], ids=["deterministic", "plain"])
 def test_printed_text_goes_to_stderr(probe, seed):
     process = run(probe, [STARTED, (0, "c1", request("identify"))], seed)
@@ -129,11 +131,13 @@ def test_printed_text_goes_to_stderr(probe, seed):
     assert ('"synod"' in process.stdout) == bool(seed)
 
 
+@pytest.mark.sweep
 def test_seed_determines_random_numbers(probe):
     first, again, other = (sent(run(probe, [STARTED, (0, "c1", request("draw"))], seed)) for seed in "112")
     assert first == again != other
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("body", "words"),
     [

@@ -9,6 +9,8 @@ from click.testing import CliRunner
 from app.cli.groups import root
 from tests.nodes.rig import synod_test
 
+pytestmark = pytest.mark.slow
+
 RAFT = (
     "-w lin-kv --node-count 3 --time-limit 5 --rate 30 --concurrency 4n --latency 40"
     " --nemesis partition,kill --nemesis-interval 2"

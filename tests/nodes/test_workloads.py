@@ -109,6 +109,7 @@ def assert_verdict(status, report, anomaly):
     assert anomaly is VALID or anomaly in {found["name"] for found in report["anomalies"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("options", "program", "anomaly"), rows(VIRTUAL_TIME_CASES))
 def test_deterministic_program(folder, options, program, anomaly):
     status, report = synod_test(folder, program, f"{COMMON} {options}")
@@ -116,6 +117,7 @@ def test_deterministic_program(folder, options, program, anomaly):
     assert report["deterministic"]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("options", "program", "anomaly"), rows(REAL_TIME_CASES))
 def test_program_in_real_time(folder, options, program, anomaly):
     status, report = synod_test(folder, program, f"{REAL_TIME} {options}")

@@ -232,6 +232,7 @@ def changed(value: Any, path: tuple[Any, ...], new: Any) -> Any:
     return copy
 
 
+@pytest.mark.slow
 @settings(max_examples=400, deadline=None)
 @given(st.data())
 def test_errors_never_contain_python_reprs(data: st.DataObject) -> None:

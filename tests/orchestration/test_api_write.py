@@ -137,6 +137,7 @@ def random_operations(store, rng):
     return [] if admit(request) else [write_operation(request, 0, DATACENTER)]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(10))
 def test_a_malformed_write_fails_without_stopping_the_run(seed):
     store, rng, statuses = populated(), random.Random(seed), set()

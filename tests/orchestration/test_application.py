@@ -83,6 +83,7 @@ def test_kinds_without_effect_are_listed_once() -> None:
     assert cluster.events_of(ManifestSubmitted)[0].idle == ("Ingress",)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(5))
 def test_order_is_preserved_in_a_full_simulation(seed: int) -> None:
     run = Run(seed).until(12)
@@ -151,6 +152,7 @@ def test_node_manifest_creates_a_machine() -> None:
     assert run.events_of(SubmissionFailed) == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("then", "cordoned"),
     [

@@ -5,6 +5,8 @@ from __future__ import annotations
 import copy
 from typing import Any
 
+import pytest
+
 from app.orchestration.commands import ScaleObject
 from app.orchestration.objects.meta import condition_of
 from app.vocabulary.ids import SECOND
@@ -31,6 +33,7 @@ def sizes(cluster: Cluster, kind: str = "Deployment", name: str = "burner") -> l
     return seen
 
 
+@pytest.mark.slow
 def test_php_apache_scales_to_five_then_seven_and_back_after_five_minutes(shared_dir):
     cluster = cluster_of()
     seen = sizes(cluster)

@@ -81,6 +81,7 @@ TOKENS = (
 ).split(" ")
 
 
+@pytest.mark.slow
 @settings(max_examples=300, derandomize=True, deadline=None)
 @given(st.lists(st.tuples(st.sampled_from(TOKENS), st.sampled_from(["", " ", " "])), max_size=12))
 def test_no_script_raises(tokens: list[tuple[str, str]]) -> None:

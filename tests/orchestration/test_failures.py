@@ -188,6 +188,7 @@ def test_new_leader_resumes_the_job():
     check_invariants(cluster)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("when", [0.0, 0.002, 0.004, 0.006, 0.01, 1.5, 4.0])
 def test_job_survives_leader_change_at_any_time(when):
     cluster = Cluster()
@@ -201,6 +202,7 @@ def test_job_survives_leader_change_at_any_time(when):
     check_invariants(cluster)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("what", ["primes", "pi", "word-count"])
 def test_computation_result_is_unaffected_by_faults(what):
     text = "the quick brown fox jumps over the lazy dog " * 60

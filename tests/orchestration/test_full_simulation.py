@@ -46,6 +46,7 @@ def test_manifest_runs_to_completion_while_its_node_dies():
     assert run.events_of(TasksSubmitted) == []
 
 
+@pytest.mark.slow
 def test_result_is_returned_despite_leader_and_worker_crashes():
     run = Run().until(12)
     run.submit(SubmitComputation("primes", 6, 100_000))
@@ -57,6 +58,7 @@ def test_result_is_returned_despite_leader_and_worker_crashes():
     assert [event.answer for event in run.events_of(ResultReturned)] == [{"primes": 9_592, "upto": 100_000}]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2])
 def test_long_quorum_loss_moves_no_pods(seed):
     run = Run(seed).until(12)

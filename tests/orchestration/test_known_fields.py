@@ -14,6 +14,7 @@ from tests.orchestration.kubernetes_fields import format_schema
 SCHEMA_FILE = Path(strict.__file__).with_name("known_fields.json")
 
 
+@pytest.mark.slow
 def test_checked_in_schema_matches_the_client(pytestconfig: pytest.Config) -> None:
     generated = format_schema()
     if pytestconfig.getoption("--rewrite"):

@@ -262,6 +262,7 @@ PATHS = [
 ]
 
 
+@pytest.mark.slow
 @given(st.sampled_from(PATHS), json_values, st.booleans())
 def test_arbitrary_values_are_parsed_or_rejected_with_a_short_message(path, value, as_job):
     document = json.loads(json.dumps(job(parallelism=1) if as_job else pod()))

@@ -320,6 +320,7 @@ def corrupt(rng, value):
     return value
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_malformed_input_raises_only_api_errors_and_is_never_mutated(seed):
     rng = random.Random(seed)
@@ -383,6 +384,7 @@ def large_calls(size):
     ]
 
 
+@pytest.mark.slow
 def test_work_is_linear_in_the_number_of_list_items():
     for small, large in zip(large_calls(50), large_calls(500), strict=True):
         assert count_lines(*large) < 11 * count_lines(*small), small[0].__name__

@@ -112,6 +112,7 @@ def manifests() -> list[Any]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", manifests())
 def test_published_manifest_outcome(shared_dir: Path, name: str) -> None:
     text = (shared_dir / "cases" / "manifests" / name).read_text("utf-8")
@@ -183,6 +184,7 @@ def as_json(text: str, *, indent: int | None = None) -> str:
     return json.dumps({"apiVersion": "v1", "kind": "List", "items": items}, indent=indent)
 
 
+@pytest.mark.slow
 def test_large_release_is_accepted_as_json() -> None:
     text = release(30, 400)
     for variant in (as_json(text), as_json(text, indent=4)):
@@ -190,11 +192,13 @@ def test_large_release_is_accepted_as_json() -> None:
         assert [one.did for one in result] == ["created"] * 61
 
 
+@pytest.mark.slow
 def test_maximum_document_count_is_accepted() -> None:
     pod = "apiVersion: v1\nkind: Pod\nmetadata:\n  name: p{}\nspec:\n  containers:\n  - name: main\n    image: x\n"
     assert len(json.loads(read_manifest("---\n".join(pod.format(n) for n in range(5_000))))) == 5_000
 
 
+@pytest.mark.slow
 def test_two_megabyte_release_is_accepted() -> None:
     text = release(30, 400)
     assert 1_900_000 < len(text) < 3_000_000

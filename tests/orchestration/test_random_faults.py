@@ -45,6 +45,7 @@ def inject_fault(cluster: Cluster, rng: random.Random) -> None:
         cluster.has_quorum = not cluster.has_quorum
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(12))
 def test_jobs_complete_after_random_faults(seed):
     rng = random.Random(seed)

@@ -77,6 +77,7 @@ def rejections(entries: list[Entry]) -> list[int]:
     return [entry.at_us for entry in entries if type(entry.event) is PodRejected]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "spec"),
     [
@@ -94,6 +95,7 @@ def test_replacing_rejected_pods_is_rate_limited(kind: str, spec: dict[str, Any]
     assert 100 < len(rejections(entries)) <= BURST // WRITES_PER_REPLACEMENT + 3 + 60 * SECOND // INTERVAL_US
 
 
+@pytest.mark.slow
 def test_replacing_pods_rejected_for_a_taint_is_rate_limited() -> None:
     closed = TaintNode("c1", "closed", "NoExecute")
     entries = first_minute(closed, workload("Deployment", REPLICAS, pod(nodeName="c1")))
@@ -101,6 +103,7 @@ def test_replacing_pods_rejected_for_a_taint_is_rate_limited() -> None:
     assert len(rejections(entries)) > 100
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kind", "spec", "template"),
     [
@@ -115,12 +118,14 @@ def test_replacing_rejected_pods_backs_off(kind: str, spec: dict[str, Any], temp
     assert 3 <= len(rejections(entries)) <= 10
 
 
+@pytest.mark.slow
 def test_daemon_set_backoff_doubles() -> None:
     entries = first_minute(workload("DaemonSet", {"selector": {"matchLabels": APP}}, rejected()))
     gaps = [round((later - sooner) / SECOND) for sooner, later in pairwise(rejections(entries))]
     assert gaps == [0, 1, 2, 4, 8, 16]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "requests",
     [

@@ -12,6 +12,7 @@ from tests.scripts.datadriven import check
 SCRIPTS = sorted((Path(__file__).parent / "scripts").glob("*.txt"))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("script", SCRIPTS, ids=lambda script: script.stem)
 def test_script(script: Path, pytestconfig: pytest.Config) -> None:
     check(script, Kubectl().run, rewrite=pytestconfig.getoption("--rewrite"))

@@ -281,6 +281,7 @@ def toggle_node(cluster: Cluster, node: str) -> None:
         cluster.boot(node)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", [*range(6), 41])
 def test_bindings_stay_consistent_under_random_faults(seed: int) -> None:
     rng = random.Random(seed)

@@ -346,6 +346,7 @@ def test_events_are_recorded_with_the_write_and_deduplicated():
     assert (failed.status, failed.events) == ("failed", ())
 
 
+@pytest.mark.slow
 def test_only_the_newest_events_are_kept():
     log = StoreLog()
     log.create(deployment())

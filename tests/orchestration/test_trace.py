@@ -220,6 +220,7 @@ def test_the_real_trace(shared_dir):
     assert all(1_000_000 <= r[5] <= 60_000_000 for r in trace.rows)
 
 
+@pytest.mark.slow
 def test_first_pods_of_the_real_trace_on_all_its_nodes(shared_dir):
     """Pods are bound on arrival, each to a node that has enough GPUs."""
     nodes = read_nodes((shared_dir / "data" / "openb_node_list_all_node.csv").read_text("utf-8"))

@@ -336,6 +336,7 @@ def test_cron_job_runs_every_minute_and_prunes_history(shared_dir):
     assert len(event_messages(cluster, "SawCompletedJob")) == 5
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("policy", "active"), [("Allow", 3), ("Forbid", 1), ("Replace", 1)])
 def test_cron_job_concurrency_policy(policy, active):
     cluster = cluster_of()
@@ -352,6 +353,7 @@ def test_cron_job_concurrency_policy(policy, active):
     assert ("default/it-1" in unfinished) == (policy != "Replace")
 
 
+@pytest.mark.slow
 def test_too_many_missed_runs_warning_does_not_loop():
     cluster = cluster_of()
     template = {"metadata": {"annotations": {"sim/duration": "3600s"}}, "spec": _ENDLESS}

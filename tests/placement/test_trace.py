@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
+import pytest
+
 from app.experiments.execute import Timed, execute
 from app.experiments.placement.balance import Balance
 from app.scenarios import load_scenario, with_compute
@@ -15,6 +17,7 @@ STEP, PODS = 25, 150
 """Use every STEP-th node and the first PODS pods, so that some pods do not fit."""
 
 
+@pytest.mark.slow
 def test_replaying_part_of_the_trace(shared_dir: Path) -> None:
     data = shared_dir / "data"
     nodes = read_nodes((data / "openb_node_list_all_node.csv").read_text("utf-8"))[::STEP]

@@ -48,11 +48,13 @@ def digest_in_subprocess(interpreter: str, hash_seed: str, path: str = "") -> tu
     return value, int(length)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("hash_seed", ["0", "1", "4242"])
 def test_digest_is_independent_of_process_and_hash_seed(hash_seed):
     assert digest_in_subprocess(sys.executable, hash_seed) == digest(classroom(), 42, 36)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["3.12", "3.13"])
 def test_digest_is_independent_of_python_version(version, tmp_path):
     if sys.version_info[:2] == tuple(int(part) for part in version.split(".")):
@@ -94,10 +96,12 @@ def has_libraries(interpreter: str, folder: Path) -> bool:
     return subprocess.run(install, cwd=ROOT, capture_output=True, check=False).returncode == 0
 
 
+@pytest.mark.slow
 def test_different_seeds_give_different_runs():
     assert digest(classroom(), 1, 32)[0] != digest(classroom(), 2, 32)[0]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [3, 4])
 def test_pickled_copy_behaves_like_original(seed):
     rng = random.Random(seed)

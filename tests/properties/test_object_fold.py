@@ -104,6 +104,7 @@ def random_object_command(rng: random.Random) -> Command:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(4))
 def test_fold_equals_view_under_random_commands(seed):
     rng, simulation, follower = random.Random(seed), world(seed=seed), Follower()

@@ -9,6 +9,7 @@ from app.world.wire import tag_of
 from tests.world.runs import Follower, difference, plain, run_with_faults
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("seed", "steps", "every"),
     [
@@ -45,6 +46,7 @@ def test_event_with_missing_changes_is_detected(monkeypatch):
     assert "promised" in found
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 2])
 def test_causal_chains_stay_bounded(seed):
     follower = Follower()

@@ -25,6 +25,7 @@ def start(harness, state):
     return run
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("kept", "unloaded"),
     [
@@ -61,6 +62,7 @@ def test_large_unwatched_runs_make_room_before_the_limit(harness, monkeypatch):
     assert list(harness.registry.live) == [second.run]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("state", "stays"), [("paused unwatched", False), ("paused", True), ("playing unwatched", True)]
 )

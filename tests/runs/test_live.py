@@ -19,6 +19,7 @@ from tests.runs.conftest import RegistryHarness, scenario_text
 FOUR_S = 4.0
 
 
+@pytest.mark.slow
 def test_virtual_time_follows_real_time(harness: RegistryHarness) -> None:
     run = harness.new()
     harness.advance(FOUR_S)
@@ -40,6 +41,7 @@ def test_frames_contain_every_entry_once_in_order(harness: RegistryHarness) -> N
     assert harness.sink.frames[-1].digest == run.run_state.digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("speed", [1, 100])
 def test_nothing_is_shown_beyond_the_lease(harness: RegistryHarness, speed: int) -> None:
     """After a crash, everything that viewers saw must be replayed before a new command is accepted."""
@@ -74,6 +76,7 @@ def test_pausing_releases_the_lease(harness: RegistryHarness) -> None:
     assert not stored.playing
 
 
+@pytest.mark.slow
 def test_a_command_is_recorded_before_it_is_acknowledged(harness: RegistryHarness) -> None:
     run = harness.new()
     harness.advance(1.0)
@@ -101,6 +104,7 @@ def test_rejected_command_is_not_recorded_and_changes_nothing(harness: RegistryH
     assert run.run_state.digest == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("step", ["entry", "message", "landmark"])
 def test_step_advances_to_the_next_matching_entry_and_pauses(harness: RegistryHarness, step: str) -> None:
     run = harness.new()
@@ -156,6 +160,7 @@ def recover_run(harness: RegistryHarness, url: str, run: str) -> tuple[RegistryH
     return other, live
 
 
+@pytest.mark.slow
 def test_recovered_run_continues_identically(harness: RegistryHarness, url: str) -> None:
     run = harness.new(seed=9)
     run.set_pace(speed=10)
@@ -177,6 +182,7 @@ def test_recovered_run_continues_identically(harness: RegistryHarness, url: str)
     other.database.dispose()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("killed", [False, True])
 def test_live_runs_resume_after_a_restart(harness: RegistryHarness, url: str, killed: bool) -> None:
     stored, older, latest = (harness.new(seed=seed) for seed in (1, 2, 3))
@@ -194,6 +200,7 @@ def test_live_runs_resume_after_a_restart(harness: RegistryHarness, url: str, ki
     other.database.dispose()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("change", "reason"),
     [
@@ -232,6 +239,7 @@ def test_unloadable_run_does_not_block_others_from_resuming(
     other.database.dispose()
 
 
+@pytest.mark.slow
 def test_digest_mismatch_fails_recovery(harness: RegistryHarness, url: str) -> None:
     run = harness.new()
     run.set_pace(speed=20)

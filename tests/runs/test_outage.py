@@ -97,6 +97,7 @@ def assert_recorded(harness: RegistryHarness, run: LiveRun) -> None:
     assert digest.hex == run.run_state.digest == stored.digest
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("outage", "message"), OUTAGES)
 def test_run_waits_for_the_database_and_resumes(
     harness: RegistryHarness, outage: Callable[[RegistryHarness], Any], message: str
@@ -124,6 +125,7 @@ def test_run_waits_for_the_database_and_resumes(
     assert_recorded(harness, run)
 
 
+@pytest.mark.slow
 def test_full_disk_is_reported_once_although_small_writes_succeed(
     harness: RegistryHarness, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -42,6 +42,7 @@ def finish(harness: RegistryHarness, run: LiveRun) -> ReplayReport:
     return msgspec.json.decode(harness.archive.replay_report(run.run), type=ReplayReport)
 
 
+@pytest.mark.slow
 def test_replay_executes_each_entry_once_and_lists_rejected_commands(harness: RegistryHarness) -> None:
     run = start(harness, KILLS, 12)
     at_start = run.run_state.tail.head_seq
@@ -62,6 +63,7 @@ def test_replay_executes_each_entry_once_and_lists_rejected_commands(harness: Re
     assert (reopened.error, reopened.run_state.digest) == ("", digest)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seal", [DEFAULT_SEAL, SnapshotSigner(b"another key", "")], ids=["from a snapshot", "from the start"]
 )
@@ -85,6 +87,7 @@ def test_replay_continues_after_a_crash(
     restarted.database.dispose()
 
 
+@pytest.mark.slow
 def test_long_replay_does_not_delay_other_runs(harness: RegistryHarness) -> None:
     stored = harness.new()
     harness.advance(1)
@@ -111,6 +114,7 @@ def delete(at_s: int, name: str) -> dict[str, Any]:
     return {"at_us": at_s * SECOND, "command": request | {"client": "test"}}
 
 
+@pytest.mark.slow
 def test_report_lists_writes_whose_result_changed(harness: RegistryHarness) -> None:
     maps = [
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": name, "namespace": "none"}}
@@ -133,6 +137,7 @@ def test_report_lists_writes_whose_result_changed(harness: RegistryHarness) -> N
     ]
 
 
+@pytest.mark.slow
 def test_write_that_the_api_server_lost_is_unconfirmed(harness: RegistryHarness) -> None:
     commands = [
         delete(10, "lost"),

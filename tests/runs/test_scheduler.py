@@ -116,6 +116,7 @@ def test_runs_keep_their_speed_during_a_flood_of_requests():
     assert min(load.served_s for load in loads) == pytest.approx(0.08, rel=0.05)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("playing", "turns_per_s"), [(False, 1 / HOUSEKEEPING_S), (True, 1 / FRAME_INTERVAL_S)]
 )

@@ -128,6 +128,7 @@ OTHER_KEY = SnapshotSigner(b"their key", "today's sources")
 OTHER_SOURCES = SnapshotSigner(b"our key", "tomorrow's sources")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "seal",
     [
@@ -149,6 +150,7 @@ def test_snapshot_with_another_seal_is_ignored(
     assert len(digests) == 1
 
 
+@pytest.mark.slow
 def test_corrupt_snapshot_is_ignored(server: Callable[..., RegistryHarness], run: LiveRun) -> None:
     harness = server()
     with harness.database.durable.begin() as connection:
@@ -167,6 +169,7 @@ def test_snapshot_of_another_run_is_ignored(server: Callable[..., RegistryHarnes
     assert harness.archive.snapshot(other.run) is None
 
 
+@pytest.mark.slow
 def test_closed_run_reopens_without_replay(server: Callable[..., RegistryHarness], run: LiveRun) -> None:
     harness = server()
     restore(harness, run).run_state.cpu_since_snapshot_s = MIN_SAVED_S
@@ -176,6 +179,7 @@ def test_closed_run_reopens_without_replay(server: Callable[..., RegistryHarness
     assert harness.slices.entries == before
 
 
+@pytest.mark.slow
 def test_rebuild_progress_is_saved_in_snapshots(server: Callable[..., RegistryHarness], run: LiveRun) -> None:
     """If the server is killed during a rebuild, the next one does not start over."""
     harness = server()
@@ -192,6 +196,7 @@ def test_rebuild_progress_is_saved_in_snapshots(server: Callable[..., RegistryHa
     assert harness.slices.entries - before == run.run_state.tail.head_seq - so_far
 
 
+@pytest.mark.slow
 def test_branch_starts_from_the_parents_snapshot(
     server: Callable[..., RegistryHarness], run: LiveRun, snapshot_seq: int
 ) -> None:

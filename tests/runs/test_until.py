@@ -26,6 +26,7 @@ def test_pauses_exactly_at_a_time(harness):
     assert run.run_state.world.now_us == 3_500_000
 
 
+@pytest.mark.slow
 def test_pauses_when_a_leader_is_elected(harness):
     run = harness.new()
     harness.advance(10.0)
@@ -46,6 +47,7 @@ def test_playback_speed_applies_until_the_target(harness):
     assert run.run_state.world.now_us == pytest.approx(2_000_000, abs=100_000)
 
 
+@pytest.mark.slow
 def test_pauses_when_a_client_has_waited_long_enough(harness):
     run = harness.new()
     harness.advance(10.0)

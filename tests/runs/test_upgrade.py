@@ -48,6 +48,7 @@ def dump(url: str) -> list[str]:
         return list(connection.iterdump())
 
 
+@pytest.mark.slow
 def test_identical_run_resumes_under_its_id_after_a_crash(old: LiveRun, same: RegistryHarness) -> None:
     same.registry.resume_runs(same.archive.recover())
     run = same.registry.open_default("classroom", lambda _: same.text, 1)
@@ -60,6 +61,7 @@ def test_identical_run_resumes_under_its_id_after_a_crash(old: LiveRun, same: Re
     assert len(list(Reader(same.database).wire_entries(old.run))) == run.run_state.tail.head_seq + 1
 
 
+@pytest.mark.slow
 def test_diverging_run_is_left_untouched(
     harness: RegistryHarness, old: LiveRun, different: RegistryHarness, url: str
 ) -> None:

@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 from typing import Any
 
+import pytest
+
 from app.orchestration.commands import SetLoad
 from app.scenarios.loader import load_scenario
 from app.teaching.demos.library import known_demos
@@ -49,6 +51,7 @@ def manifests() -> list[dict[str, Any]]:
     return [command["manifest"] for command in commands if command["type"] == "submit-manifest"]
 
 
+@pytest.mark.slow
 def test_cluster_scales_with_load_and_records_reasons():
     recorded = RecordedRun()
     recorded.run(6)

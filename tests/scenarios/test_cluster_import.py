@@ -104,6 +104,7 @@ def separate_documents() -> str:
     return "\n---\n".join(yaml.safe_dump(one) for one in cluster())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "text",
     [

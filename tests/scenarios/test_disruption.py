@@ -54,6 +54,7 @@ def test_safe_drain_lists_moves_and_outages():
     assert found.outages == [Outage("Deployment/default/web", 1, True)]
 
 
+@pytest.mark.slow
 def test_budget_paces_a_drain_and_prevents_an_outage():
     slow = deployment("web", "n1 n1 n1")
     for workload in slow[:2]:
@@ -165,17 +166,20 @@ def test_drain_that_works_in_only_some_orders_is_not_safe():
     assert "order of evictions" in found.unknown[0]
 
 
+@pytest.mark.slow
 def test_each_node_starts_from_the_dump():
     found = predict(imported([*NODES, *deployment("web", "n1 n2"), pod("alone", "n2")]), Question(DRAIN))
     assert [(one.target, one.verdict) for one in found.results] == [("n1", "safe"), ("n2", "unsafe")]
     assert found.verdict == "unsafe"
 
 
+@pytest.mark.slow
 def test_zone_loss_ignores_budgets():
     found = lose_zone([*deployment("web", "n1 n1 n2"), budget("web", maxUnavailable=0)])
     assert (found.verdict, len(found.moved)) == ("safe", 2)
 
 
+@pytest.mark.slow
 def test_zone_with_all_replicas_is_unsafe_to_lose():
     found = lose_zone(deployment("web", "n1 n1"))
     assert (found.verdict, found.outages) == ("unsafe", [Outage("Deployment/default/web", 2, True)])

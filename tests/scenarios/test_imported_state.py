@@ -71,6 +71,7 @@ def restless() -> list[Document]:
     ]  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("base", ["datacenter", "classroom"])
 def test_nothing_moves_until_the_user_acts(base, monkeypatch):
     monkeypatch.setattr(cluster_import, "BATCH_BYTES", 1_000)
@@ -141,6 +142,7 @@ def test_node_keeps_exactly_its_labels_and_resources():
     assert restored.spec.unschedulable
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("condition", ["MemoryPressure", "DiskPressure", "PIDPressure", "NetworkUnavailable"])
 def test_node_condition_outlasts_status_reports(condition):
     tolerant = owner("Deployment", "web", spec(tolerations=[{"operator": "Exists"}]))

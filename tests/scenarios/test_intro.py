@@ -26,6 +26,7 @@ def test_intro_differs_from_classroom_only_in_its_workload():
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["intro", "intro:raft"])
 def test_tasks_start_without_a_command_and_are_replaced_when_their_node_dies(scenario):
     run = Run(scenario)
@@ -47,6 +48,7 @@ def test_sixteen_more_tasks_fit():
     assert len(running_pods(run)) == 24
 
 
+@pytest.mark.slow
 def test_traffic_is_light_readable_and_linearizable():
     run = Run("intro")
     run.advance("60s")

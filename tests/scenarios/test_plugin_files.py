@@ -75,6 +75,7 @@ def test_custom_plugin_filters_scores_and_is_explained(folder):
     assert "LongNames 20 (20, 20)" in text
 
 
+@pytest.mark.slow
 def test_compare_with_only_a_plugin_uses_two_profiles(folder):
     options = ("--scenario", "classroom", "--until", "8s", "--commands", "work.jsonl", "--json")
     status, output = synod(compare, *options)

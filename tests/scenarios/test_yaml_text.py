@@ -266,6 +266,7 @@ def test_follow_on_errors_are_not_reported():
     ]
 
 
+@pytest.mark.slow
 @given(st.text(max_size=60))
 def test_arbitrary_text_is_accepted_or_raises_manifest_error(text):
     with contextlib.suppress(ManifestTextError):

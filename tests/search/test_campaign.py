@@ -182,6 +182,7 @@ def pool() -> Iterator[LocalPool]:
     pool.close()
 
 
+@pytest.mark.slow
 def test_worker_processes_match_in_process_results(pool: LocalPool) -> None:
     scenario = plant_bug(SCENARIO, "ignores-accepted-values")
     search = [
@@ -193,6 +194,7 @@ def test_worker_processes_match_in_process_results(pool: LocalPool) -> None:
     assert search[0].tally.entries == search[1].tally.entries
 
 
+@pytest.mark.slow
 def test_until_found_with_worker_processes_returns_lowest_seed(pool: LocalPool) -> None:
     scenario = plant_bug(SCENARIO, "forgets-promise-on-restart")
     search = [

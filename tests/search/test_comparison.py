@@ -28,10 +28,12 @@ def run(
     return comparison.progress_of(side)
 
 
+@pytest.mark.slow
 def test_running_in_parts_matches_one_pass() -> None:
     assert run("default", until_s=16, stops=(3, 8, 11)) == run("default", until_s=16)
 
 
+@pytest.mark.slow
 def test_packing_leaves_whole_nodes_free_and_spreading_does_not() -> None:
     spread, packed = run("default"), run("binpack")
     assert spread["figures"]["mean_cpu_jain_milli"] > packed["figures"]["mean_cpu_jain_milli"]
@@ -55,12 +57,14 @@ def test_metrics_are_sampled_at_regular_intervals() -> None:
     assert [sample["at_us"] for sample in result["series"]] == [n * 200_000 for n in range(1, 61)]
 
 
+@pytest.mark.slow
 def test_high_priority_pods_preempt_others() -> None:
     result = run("default", "priorities", until_s=22)
     assert result["figures"]["preempted"] > 0
     assert len([pod for pod in result["placement"] if "urgent" in pod]) == 4
 
 
+@pytest.mark.slow
 def test_spread_profile_distributes_service_evenly() -> None:
     result = {profile: run(profile, "services", until_s=32) for profile in ("default", "spread")}
     webs = {

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import Counter
 
+import pytest
+
 from app.experiments.search.coverage import summarize
 from app.experiments.search.trial import trial
 from app.scenarios import load_scenario
@@ -26,6 +28,7 @@ def test_every_command_is_counted_by_target_state() -> None:
     }
 
 
+@pytest.mark.slow
 def test_neighbouring_seeds_cover_different_pairs() -> None:
     seeds = [set(trial(load_scenario("search"), seed).coverage) for seed in range(12)]
     covered = set().union(*seeds)

@@ -86,6 +86,7 @@ def worker() -> Iterator[Worker]:
     worker.close()
 
 
+@pytest.mark.slow
 def test_worker_matches_in_process_results(worker: Worker) -> None:
     job_args: dict[str, Any] = {"scenario": TEXT, "seed": 2, "commands": COMMANDS, "until_us": 8 * SECOND}
     local = digests(**job_args, seqs=[0, 500, 1_000])
@@ -105,6 +106,7 @@ def test_worker_reports_exception_and_survives(worker: Worker) -> None:
     assert worker.call("digests", scenario=TEXT, seed=1, commands=[], until_us=1, seqs=[])["head_seq"] >= 0
 
 
+@pytest.mark.slow
 def test_dead_worker_is_replaced() -> None:
     worker = Worker()
     job_args = {"scenario": TEXT, "seed": 1, "commands": [], "until_us": 1, "seqs": []}

@@ -41,6 +41,7 @@ def test_each_fault_is_undone_before_the_next(seed: int) -> None:
     assert [step.at_us for step in steps] == sorted(step.at_us for step in steps)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", SEARCHABLE_PROTOCOLS)
 def test_outcome_metrics_are_counted(protocol: str) -> None:
     scenario = load_scenario(f"classroom:{protocol}")

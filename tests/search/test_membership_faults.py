@@ -109,6 +109,7 @@ def test_damaged_replica_does_not_count_as_intact() -> None:
         assert not may_forget(harness, node)
 
 
+@pytest.mark.slow
 def test_search_combines_membership_changes_and_wipes() -> None:
     """Some trials must have both, and some must have more than one wipe."""
     wiped = combined = 0
@@ -123,6 +124,7 @@ def test_search_combines_membership_changes_and_wipes() -> None:
     assert combined
 
 
+@pytest.mark.slow
 def test_accepting_stale_join_request_is_detected(monkeypatch: pytest.MonkeyPatch) -> None:
     """The planted bug accepts every join request, including a late one from an old incarnation."""
     monkeypatch.setattr(Membership, "is_current", lambda self, join_request: True)

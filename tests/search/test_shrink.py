@@ -15,6 +15,7 @@ from app.vocabulary.commands import CompareAndSet, KillNode, Partition, PutKey, 
 SCENARIO = load_scenario("search")
 
 
+@pytest.mark.slow
 def test_finding_shrinks_deterministically() -> None:
     bug = "ignores-accepted-values"
     scenario = plant_bug(SCENARIO, bug)
@@ -66,6 +67,7 @@ def test_simultaneous_steps_keep_their_order_when_saved(tmp_path, monkeypatch: p
     counterexamples._load.cache_clear()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("switches", "breaks"),
     [

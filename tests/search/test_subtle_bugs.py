@@ -46,12 +46,14 @@ def servers(harness: Harness) -> list[Server]:
     return [harness.fault_context.machines[node].process.replica for node in ("s1", "s2", "s3")]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", SEARCHABLE_PROTOCOLS)
 def test_unconfirmed_reads_are_found(protocol: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Reads, "confirmed", lambda self: FOREVER)
     assert first_violation(protocol) in ("read-not-confirmed", "stale-read")
 
 
+@pytest.mark.slow
 def test_promises_of_earlier_incarnations_are_found(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Configuration, "_count", lambda self, promises: self.count_members(list(promises)))
     assert first_violation("multipaxos") == "chosen-without-promises"
@@ -91,6 +93,7 @@ def test_raft_commits_nothing_with_an_earlier_incarnations_acknowledgement() -> 
     assert server.learner.chosen_to == committed
 
 
+@pytest.mark.slow
 def test_raft_never_gets_an_earlier_incarnations_vote(monkeypatch: pytest.MonkeyPatch) -> None:
     has_votes = Leader.has_votes
     pairs: set[tuple[int, int]] = set()
@@ -120,6 +123,7 @@ def test_raft_leader_ignores_membership_changes_before_its_first_commit() -> Non
     assert harness.submit(change)
 
 
+@pytest.mark.slow
 def test_membership_bug_is_found_from_seeds() -> None:
     scenario = plant_bug(load_scenario("search"), MEMBERSHIP_BUG)
     violations = (trial(scenario, seed).violation for seed in range(100))

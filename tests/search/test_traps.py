@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import pytest
+
 from app.experiments.search.finding import plant_bug
 from app.experiments.search.trial import trial
 from app.scenarios import load_scenario
 from app.vocabulary.commands import GetKey
 from app.world.scenario import scenario_from, to_plain
+
+pytestmark = pytest.mark.slow
 
 SEARCH = load_scenario("search")
 

@@ -31,6 +31,7 @@ QUICK = "forgets-promise-on-restart"
 SURVIVED = range(150)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", SEARCHABLE_PROTOCOLS)
 @pytest.mark.parametrize("first", range(SURVIVED.start, SURVIVED.stop, 25))
 def test_the_correct_protocol_survives(first: int, protocol: str) -> None:
@@ -71,6 +72,7 @@ def test_planted_bug_is_found_and_reproduced(bug: str) -> None:
     assert finding.command_line() == f"flask search --scenario search --switch {bug} --seed {finding.seed}"
 
 
+@pytest.mark.slow
 def test_linearizability_violation_ends_trial_immediately() -> None:
     """The history is first checked at the end, but the outcome must match that of checking it online."""
     scenario, finding = first_finding("timed-out-recorded-as-failed")

@@ -46,6 +46,7 @@ def test_continuation_replays_from_combined_commands(snapshot: bytes) -> None:
     assert taken == [one["at_us"] for one in commands]
 
 
+@pytest.mark.slow
 def test_continuations_reveal_remaining_fault_tolerance() -> None:
     """Each continuation injects one fault. Five replicas tolerate any of them; with two down, most cause a stall."""
     classroom = load_scenario("classroom")

@@ -43,6 +43,7 @@ def test_every_locked_package_has_version_and_hashes(lock):
         assert "--hash=sha256:" in package, package
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("lock", LOCKS)
 def test_lock_is_complete_and_nothing_else_is_installed(lock, environment):
     """install.sh ends by checking that no dependency is missing."""
@@ -52,6 +53,7 @@ def test_lock_is_complete_and_nothing_else_is_installed(lock, environment):
     assert installed(environment) <= named
 
 
+@pytest.mark.slow
 def test_newer_release_is_not_installed(tmp_path, environment):
     """`plugin` requires `covered[toml]`, and the index has a newer `covered` than the lock."""
     index = tmp_path / "index"
@@ -72,6 +74,7 @@ def test_newer_release_is_not_installed(tmp_path, environment):
     assert installed(environment) == {"plugin==1.0", "covered==1.0", "tomlish==1.0"}
 
 
+@pytest.mark.slow
 def test_incomplete_lock_is_reported(tmp_path, environment):
     index = tmp_path / "index"
     path = wheel(index, "plugin", "1.0", "covered>=1")

@@ -57,6 +57,7 @@ def code(console: AudienceClient, run: str) -> str:
     return str(console.call("host", run=run)["code"])
 
 
+@pytest.mark.slow
 def test_phone_joins_with_only_the_code(
     server: ServerProcess, connect: Callable[..., AudienceClient], code: str
 ) -> None:
@@ -109,6 +110,7 @@ def test_prediction_is_graded_by_the_run(
     assert phone.rejection_code("vote", option="no") == "vote-late"
 
 
+@pytest.mark.slow
 def test_reconnected_phone_keeps_its_identity(
     connect: Callable[..., AudienceClient], console: AudienceClient, code: str
 ) -> None:
@@ -160,6 +162,7 @@ def test_phones_receive_captions(
     phone.wait_for("show.said", None)
 
 
+@pytest.mark.slow
 def test_session_can_move_to_another_run(
     server: ServerProcess, connect: Callable[..., AudienceClient], console: AudienceClient, code: str
 ) -> None:

@@ -126,6 +126,7 @@ def test_fifty_viewers_one_slow_one_reconnecting_one_stale(
     assert all(len(watcher.log_resets) == 1 for watcher in steady)
 
 
+@pytest.mark.slow
 def test_viewers_resume_after_a_server_restart(server: ServerProcess, run: str, watch: Any) -> None:
     watcher: ViewerClient = watch()
     watcher.join()
@@ -158,6 +159,7 @@ def test_run_condition_is_sent_as_ordered_events(server: ServerProcess, run: str
     eventually(lambda: watcher.conditions[-1]["rebuilding"] is None, "the branch is rebuilt")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("transports", [("polling",), ("polling", "websocket")])
 def test_viewer_can_connect_by_polling(server: ServerProcess, run: str, transports: tuple[str, ...]) -> None:
     watcher = ViewerClient(server.url, run).connect(*transports)
@@ -193,6 +195,7 @@ def test_step_advances_by_one_instant(server: ServerProcess, run: str, watch: An
     assert len({entry[1] for entry in new}) == 1, "all of one instant"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("event", "data", "code"),
     [
@@ -272,6 +275,7 @@ def test_events_are_rate_limited(run: str, watch: Any) -> None:
     assert set(codes) == {"run-unknown", "too-fast"}
 
 
+@pytest.mark.slow
 def test_watchers_may_not_drive(tmp_path: Any) -> None:
     tokens = {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token"}
     server = ServerProcess(tmp_path, tokens)

@@ -39,6 +39,7 @@ def compress(data: bytes) -> bytes:
 MESSAGES = st.lists(st.binary(max_size=300) | st.text(max_size=90) | st.just(b"long" * 20_000), max_size=4)
 
 
+@pytest.mark.slow
 @given(messages=MESSAGES, cuts=st.lists(st.integers(0, 2_000), max_size=12), compressed=st.booleans())
 def test_messages_are_reassembled_from_any_chunks(
     messages: list[bytes | str], cuts: list[int], compressed: bool

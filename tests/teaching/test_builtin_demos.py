@@ -34,6 +34,7 @@ def test_every_file_loads_under_its_own_name() -> None:
     assert len(known_demos()) >= 13
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("wait_s", [0, 20])
 def test_generic_demos_play_on_the_first_run(wait_s: int) -> None:
     run = SimulatedRun("intro")
@@ -44,6 +45,7 @@ def test_generic_demos_play_on_the_first_run(wait_s: int) -> None:
         play_and_check(pickle.loads(pickle.dumps(run)), file)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("file", DEDICATED.values(), ids=DEDICATED)
 def test_incident_plays_on_its_own_cluster_and_cites_its_source(file: DemoFile) -> None:
     assert not file.demo.can_play_on(SimulatedRun().world.view())
@@ -78,6 +80,7 @@ def test_demo_has_a_subject_and_its_continuation_exists(file: DemoFile) -> None:
     assert file.demo.then in ("", *known_demos())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", SHARED.values(), ids=SHARED)
 def test_demo_finishes_within_a_minute_and_any_demo_can_follow(file: DemoFile) -> None:
     run = SimulatedRun(file.demo.scenario or DEFAULT_SCENARIO)

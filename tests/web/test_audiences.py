@@ -58,6 +58,7 @@ def harness(app: Flask, run: str) -> Iterator[Harness]:
     harness.service.handle_presenter_event(harness.presenter, None)
 
 
+@pytest.mark.slow
 def test_slow_phone_skips_updates_and_then_gets_the_latest(harness: Harness) -> None:
     quick, slow = harness.phone("quick"), harness.phone("slow")
     for number in range(2 * WINDOW):
@@ -110,6 +111,7 @@ def test_phones_reconnecting_before_the_presenter_are_not_rate_limited(harness: 
     assert {response["refused"]["code"] for response in responses} == {"room-unknown"}
 
 
+@pytest.mark.slow
 def test_code_guessing_is_rate_limited(harness: Harness) -> None:
     stranger = Guest("stranger", False, "10.0.0.2")
     codes = [
@@ -164,6 +166,7 @@ def restarts(tmp_path: Any) -> Iterator[Restarts]:
     restarts.synod.stop()
 
 
+@pytest.mark.slow
 def test_open_poll_survives_a_restart(restarts: Restarts) -> None:
     restarts.harness.phone("Bo")
     restarts.present(Kick(2))
@@ -179,6 +182,7 @@ def test_open_poll_survives_a_restart(restarts: Restarts) -> None:
     )
 
 
+@pytest.mark.slow
 def test_poll_is_graded_once_from_events_that_the_session_missed(restarts: Restarts) -> None:
     restarts.restart()
     restarts.play_until(12)
@@ -188,12 +192,14 @@ def test_poll_is_graded_once_from_events_that_the_session_missed(restarts: Resta
     assert restarts.console() == graded
 
 
+@pytest.mark.slow
 def test_poll_is_withdrawn_if_its_answer_cannot_be_known(restarts: Restarts) -> None:
     restarts.restart()
     restarts.play_until(60)
     assert restarts.console()["asked"] is None
 
 
+@pytest.mark.slow
 def test_ended_session_is_not_restored(restarts: Restarts) -> None:
     restarts.present(None)
     restarts.restart()

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
+import pytest
 from flask.testing import FlaskClient
 
 from app.teaching.challenges.challenge import builtin_challenges
@@ -18,6 +19,7 @@ def challenge_id(client: FlaskClient, created: Any) -> str | None:
     return None if response["challenge"] is None else str(response["challenge"]["id"])
 
 
+@pytest.mark.slow
 def test_imported_attempt_is_recognised(client: FlaskClient) -> None:
     created = client.post("/api/v1/challenges/make-room/open", json={})
     assert challenge_id(client, created) == "make-room"
@@ -38,6 +40,7 @@ def branch(client: FlaskClient, created: Any) -> Any:
     return client.post(f"{path}/branch", json={"at_seq": client.get(path).get_json()["head_seq"]})
 
 
+@pytest.mark.slow
 def test_saved_branch_records_its_challenge(client: FlaskClient) -> None:
     created = branch(client, client.post("/api/v1/challenges/make-room/open"))
     assert challenge_id(client, created) == "make-room"
@@ -55,6 +58,7 @@ def test_saved_branch_records_its_challenge(client: FlaskClient) -> None:
     )
 
 
+@pytest.mark.slow
 def test_score_names_the_version_of_an_older_attempt(client: FlaskClient) -> None:
     file = {**released(), "behaviour": "b4"}
     file["scenario"]["about"] = "Other words."

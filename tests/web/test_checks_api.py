@@ -29,6 +29,7 @@ def test_checks_and_invariants_are_listed(client: FlaskClient) -> None:
     ]
 
 
+@pytest.mark.slow
 def test_operations_are_listed_with_a_linearization(client: FlaskClient) -> None:
     run = busy_run(client)
     response = client.get(f"/api/v1/runs/{run}/operations?from_seq=0").get_json()
@@ -47,6 +48,7 @@ def test_operations_are_listed_with_a_linearization(client: FlaskClient) -> None
     assert (pending["verdict"], len(pending["operations"])) == ("unknown", 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "status"),
     [

@@ -55,6 +55,7 @@ def test_joining_again_keeps_the_identity(room: Class) -> None:
     assert room.with_token(student.token[:-1]).get("/runs").status_code == 401
 
 
+@pytest.mark.slow
 def test_a_whole_class_joins_from_one_address_and_is_limited_per_student(tmp_path: Path) -> None:
     with Class(tmp_path, students_max=200, limit_per_minute=210) as room:
         students = [room.join() for _ in range(200)]
@@ -63,6 +64,7 @@ def test_a_whole_class_joins_from_one_address_and_is_limited_per_student(tmp_pat
         assert students[1].get("/class").status_code == 200
 
 
+@pytest.mark.slow
 def test_server_without_a_class_has_no_join_link(client: Browser) -> None:
     assert error(client.post(f"{API}/class/join", json={"code": "abc"})) == (404, "class-off")
 
@@ -106,6 +108,7 @@ def test_every_route_is_either_granted_or_known_to_be_denied(room: Class) -> Non
     assert protected - granted == LECTURER_ONLY, "see app/web/student_access.py"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("whose", ["own", "lecturer", "classmate"])
 def test_every_route_with_a_student_token(room: Class, whose: str) -> None:
     student = room.join()
@@ -146,6 +149,7 @@ def test_every_socket_event_with_a_student_token(room: Class) -> None:
         assert all(audience.emit(event, run=run, **params) for event, (_, params) in EVENTS["/room"].items())
 
 
+@pytest.mark.slow
 def test_joining_an_own_run_gives_no_control_over_another(room: Class) -> None:
     student = room.join()
     socket = room.socket(student)
@@ -153,6 +157,7 @@ def test_joining_an_own_run_gives_no_control_over_another(room: Class) -> None:
     assert socket.emit("command", run=room.run, id="1", command=KILL) == "not-your-run"
 
 
+@pytest.mark.slow
 def test_every_new_run_belongs_to_its_student(room: Class) -> None:
     student, classmate = room.join(), room.join()
     home, file = student.sandbox(), student.get(f"/runs/{room.run}/file").text
@@ -179,6 +184,7 @@ def test_every_new_run_belongs_to_its_student(room: Class) -> None:
     assert {run["run"] for run in room.with_token(WATCH).get(by_owner).json["runs"]} == created
 
 
+@pytest.mark.slow
 def test_lesson_opened_by_a_student_is_shared_and_read_only(room: Class) -> None:
     student, lesson = room.join("Reader"), room.lecturer.get("/lessons").json["lessons"][0]
     path = f"/lessons/{lesson['id']}/open"
@@ -207,6 +213,7 @@ def test_kubeconfig_controls_only_the_students_own_run(room: Class) -> None:
     assert room.with_token(url.rpartition("~")[2]).get("/runs").status_code == 401
 
 
+@pytest.mark.slow
 def test_copy_of_the_lecturers_run_has_no_secret_values(room: Class) -> None:
     lecturer, student = room.lecturer, room.join()
 
@@ -228,6 +235,7 @@ def test_copy_of_the_lecturers_run_has_no_secret_values(room: Class) -> None:
     assert reveals(student, student.branch(with_secret(student))) == [True, True]
 
 
+@pytest.mark.slow
 def test_full_server_names_the_setting_only_to_the_lecturer(tmp_path: Path) -> None:
     with Class(tmp_path, runs_max=1) as room:
         room.lecturer.post(f"/runs/{room.run}/pace", playing=True)
@@ -259,11 +267,13 @@ def test_classmates_can_watch_a_sandbox_only_while_it_is_projected(room: Class) 
     assert [room.synod.hub.viewers[socket.sid].run for socket in sockets] == [run, ""]
 
 
+@pytest.mark.slow
 def test_watch_token_reads_results_but_not_the_join_link(room: Class) -> None:
     assert room.with_token(WATCH).get("/class/students").json["join_path"] == ""
     assert room.lecturer.get("/class/students").json["join_path"] == f"/class/{room.code}"
 
 
+@pytest.mark.slow
 def test_win_is_recorded_without_a_page_and_only_for_its_player(room: Class) -> None:
     name = "=王芳"
     winner, copier = room.join(name), room.join("Copier")
@@ -292,6 +302,7 @@ def test_win_is_recorded_without_a_page_and_only_for_its_player(room: Class) -> 
     assert cells == ["won", "2", "2"]
 
 
+@pytest.mark.slow
 def test_class_survives_a_restart_and_a_new_class_revokes_it(tmp_path: Path) -> None:
     with Class(tmp_path) as first:
         student = first.join("Ana")

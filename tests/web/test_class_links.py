@@ -32,6 +32,7 @@ def test_physical_interface_is_preferred(monkeypatch: pytest.MonkeyPatch) -> Non
     assert network_addresses() == ["192.168.1.20", "172.17.0.1", "172.20.0.1"]
 
 
+@pytest.mark.slow
 def test_configured_url_is_in_the_link_and_is_an_allowed_host(tmp_path: Path) -> None:
     with Class(tmp_path, class_url="https://Synod.example.edu/") as room:
         assert room.lecturer.get("/class/students").json["address"] == "https://synod.example.edu"

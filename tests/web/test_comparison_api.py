@@ -34,6 +34,7 @@ def run_comparison(client: FlaskClient, **params: Any) -> Any:
     )
 
 
+@pytest.mark.slow
 def test_two_profiles_on_the_same_tasks(client: FlaskClient) -> None:
     result = run_comparison(client, profiles=["default", "binpack"], commands=[submit(6, 1_000)], until_s=6)
     assert (result["state"], result["error"], result["progress_ppm"]) == ("done", "", 1_000_000)
@@ -58,6 +59,7 @@ def test_two_profiles_on_the_same_tasks(client: FlaskClient) -> None:
     assert metrics["cpu_jain_milli"] == packed["figures"]["cpu_jain_milli"]
 
 
+@pytest.mark.slow
 def test_custom_profile(client: FlaskClient) -> None:
     text = "apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n"
     custom = {"name": "mine", "yaml": text}
@@ -74,6 +76,7 @@ def test_rejected_command_fails_the_comparison(client: FlaskClient) -> None:
     assert "q9" in result["error"]
 
 
+@pytest.mark.slow
 def test_stopped_comparison_keeps_its_progress(client: FlaskClient) -> None:
     started = client.post(f"{API}/comparisons", json={"profiles": ["default", "spread"], "until_s": 3_600})
     comparison = started.get_json()["comparison"]

@@ -79,6 +79,7 @@ def test_demo_that_needs_another_scenario_plays_on_a_new_run_at_any_speed(
     assert (last[-1]["state"], last[-1]["error"], last[-1]["progress"]) == ("done", None, 1)
 
 
+@pytest.mark.slow
 def test_demo_of_a_planted_bug_is_not_paused_by_its_violations(client: FlaskClient, run: str) -> None:
     demo = "raft-figure-8-bug"
     new = start(client, run, demo)
@@ -91,6 +92,7 @@ def test_demo_of_a_planted_bug_is_not_paused_by_its_violations(client: FlaskClie
     assert (ended["state"], ended["error"]) == ("done", None)
 
 
+@pytest.mark.slow
 def test_faults_are_healed_first(client: FlaskClient, run: str, install: Callable[..., None]) -> None:
     killed = client.post(
         f"{API}/runs/{run}/commands", json={"id": "k", "command": {"type": "kill-node", "node": "s1"}}

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
@@ -14,6 +15,7 @@ def difference(client: FlaskClient, one: str, other: str) -> Any:
     return client.get(f"/api/v1/runs/{one}/difference/{other}").get_json()
 
 
+@pytest.mark.slow
 def test_two_runs_are_compared(client: FlaskClient, app: Flask) -> None:
     leader = ""
     for name in ("calm", "same", "killed"):
@@ -52,6 +54,7 @@ def recording_digest(client: FlaskClient, run: str) -> str:
     return str(client.get(f"/api/v1/runs/{run}").get_json()["digest"])
 
 
+@pytest.mark.slow
 def test_unknown_run_is_404(client: FlaskClient, run: str) -> None:
     response = client.get(f"/api/v1/runs/{run}/difference/none")
     assert (response.status_code, response.get_json()["error"]["code"]) == (404, "run-unknown")

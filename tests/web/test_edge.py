@@ -62,6 +62,7 @@ def test_every_response_has_security_headers(client: FlaskClient) -> None:
         assert headers["Referrer-Policy"] == "no-referrer"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("origins", "path", "ancestors"),
     [
@@ -149,17 +150,20 @@ def guarded(tmp_path: Path) -> Iterator[FlaskClient]:
     app.extensions["synod"].stop()
 
 
+@pytest.mark.slow
 def test_join_page_needs_no_token(guarded: FlaskClient) -> None:
     assert guarded.get("/join/K7QPX").status_code == 200
     assert guarded.get("/favicon.ico").status_code < 400
 
 
+@pytest.mark.slow
 def test_join_page_is_exempt_from_the_rate_limit(tmp_path: Path, app: Flask) -> None:
     limited = browser(create_app(settings(tmp_path, limit_per_minute=1), app.extensions["synod"]))
     assert [limited.get("/join").status_code for _ in range(3)] == [200] * 3
     assert [limited.get("/").status_code for _ in range(2)] == [200, 429]
 
 
+@pytest.mark.slow
 def test_tokens(guarded: FlaskClient) -> None:
     drive = {"Authorization": "Bearer drive-token"}
     watch = {"Authorization": "Bearer watch-token"}
@@ -178,6 +182,7 @@ def test_tokens(guarded: FlaskClient) -> None:
     assert guarded.get("/metrics").status_code == 401
 
 
+@pytest.mark.slow
 def test_database_path_is_hidden_without_a_token(guarded: FlaskClient) -> None:
     """Monitoring can see that a run is waiting without a token."""
     synod = guarded.application.extensions["synod"]
@@ -195,6 +200,7 @@ def test_database_path_is_hidden_without_a_token(guarded: FlaskClient) -> None:
     assert str(path) in viewer.get_json()["error"]["sentence"]
 
 
+@pytest.mark.slow
 def test_url_token_is_moved_to_a_cookie(guarded: FlaskClient) -> None:
     response = guarded.get("/?token=watch-token&at=5")
     assert response.status_code == 302
@@ -205,6 +211,7 @@ def test_url_token_is_moved_to_a_cookie(guarded: FlaskClient) -> None:
     assert guarded.get("/api/v1/runs").status_code == 200
 
 
+@pytest.mark.slow
 def test_embed_keeps_the_token_in_the_url(guarded: FlaskClient) -> None:
     """Browsers do not send the SameSite cookie in a cross-site frame."""
     response = guarded.get("/embed/x?token=watch-token")
@@ -212,6 +219,7 @@ def test_embed_keeps_the_token_in_the_url(guarded: FlaskClient) -> None:
     assert guarded.get("/embed/x?token=nonsense").status_code == 401
 
 
+@pytest.mark.slow
 def test_rate_limit_returns_429(tmp_path: Path) -> None:
     app = create_app(settings(tmp_path, limit_per_minute=3))
     app.extensions["synod"].start()
@@ -225,6 +233,7 @@ def test_rate_limit_returns_429(tmp_path: Path) -> None:
     assert client.get("/healthz").status_code == 200
 
 
+@pytest.mark.slow
 def test_first_request_starts_the_services(tmp_path: Path) -> None:
     app = create_app(settings(tmp_path))
     synod = app.extensions["synod"]
@@ -246,6 +255,7 @@ FORWARDED_HEADERS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("peer", "trusted"),
     [
@@ -270,6 +280,7 @@ def test_forwarded_headers_are_used_only_from_trusted_proxies(
     app.extensions["synod"].stop()
 
 
+@pytest.mark.slow
 def test_rate_limit_is_per_client_behind_several_proxies(tmp_path: Path) -> None:
     app = create_app(settings(tmp_path, proxies="127.0.0.1,10.0.0.0/8", limit_per_minute=2))
     client = browser(app)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import msgspec
+import pytest
 from flask.testing import FlaskClient
 
 from app.vocabulary.state import fold
@@ -21,6 +22,7 @@ def entries(client: FlaskClient, run: str, query: str) -> Any:
     return client.get(f"/api/v1/runs/{run}/entries?{query}").get_json()
 
 
+@pytest.mark.slow
 def test_pagination_returns_every_entry_once(client: FlaskClient, run: str) -> None:
     seqs: list[int] = []
     next_seq: int | None = 0
@@ -99,6 +101,7 @@ def test_unknown_entry_type_is_rejected(client: FlaskClient, run: str) -> None:
     assert "unicorn" in response.get_json()["error"]["sentence"]
 
 
+@pytest.mark.slow
 def test_every_listed_export_can_be_downloaded(client: FlaskClient, run: str) -> None:
     listed = client.get("/api/v1/exports").get_json()["exports"]
     assert {export["file"] for export in listed} >= {

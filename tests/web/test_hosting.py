@@ -14,6 +14,8 @@ from tests.patience import eventually
 from tests.streaming.viewers import ViewerClient
 from tests.support.server import ROOT, ServerProcess
 
+pytestmark = pytest.mark.slow
+
 PROGRAMS = Path(sys.executable).parent
 FLASK = ["flask", "--app", "wsgi", "run", "--port"]
 GUNICORN = ["gunicorn", "--no-control-socket", "--bind"]

@@ -186,6 +186,7 @@ def test_killed_api_server_returns_503(cluster: Cluster) -> None:
         cluster.submit("restart-api", type="restart-node", node="api1")
 
 
+@pytest.mark.slow
 def test_kubeconfig_url_grants_the_role_of_its_creator(tmp_path: Path) -> None:
     """kubectl sends no token over plain HTTP, so the server URL contains a secret scoped to the run."""
     app = create_app(
@@ -218,6 +219,7 @@ def test_kubeconfig_url_grants_the_role_of_its_creator(tmp_path: Path) -> None:
         synod.stop()
 
 
+@pytest.mark.slow
 def test_objects_survive_a_restart(tmp_path: Path) -> None:
     run = ""
     for startup in (1, 2):
@@ -238,6 +240,7 @@ def test_objects_survive_a_restart(tmp_path: Path) -> None:
             synod.stop()
 
 
+@pytest.mark.slow
 def test_revision_templates_survive_a_restart(tmp_path: Path) -> None:
     """Otherwise `kubectl rollout undo` would restore a template without its environment variables."""
 

@@ -44,6 +44,7 @@ def test_lesson_is_recorded_once_for_all_readers(client: FlaskClient) -> None:
     assert client.get(f"{API}/a-vote").get_json()["steps"] == lesson["steps"]
 
 
+@pytest.mark.slow
 def test_recorded_run_contains_every_step(client: FlaskClient) -> None:
     lesson = open_lesson(client, "a-vote")
     run = client.get(f"/api/v1/runs/{lesson['run']}").get_json()
@@ -97,6 +98,7 @@ def test_lesson_with_a_false_claim_fails_until_it_is_fixed(custom: tuple[Browser
     assert open_lesson(client, "one")["state"] == "done"
 
 
+@pytest.mark.slow
 def test_failed_lesson_is_played_again_only_on_retry(
     custom: tuple[Browser, Path], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -117,6 +119,7 @@ def test_failed_lesson_is_played_again_only_on_retry(
     assert client.post(f"{API}/one/open", json={"retry": True}).get_json() == done
 
 
+@pytest.mark.slow
 def test_recorded_run_is_reused_after_a_restart(tmp_path: Path) -> None:
     """A run that has received further commands is not reused."""
     runs = []

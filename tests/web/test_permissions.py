@@ -52,6 +52,7 @@ def test_every_route_declares_its_permission(site: Site) -> None:
             assert declared == expected_permission(rule, method), f"{method} {rule}: see app/web/access.py"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("who", ROLES)
 def test_every_route_and_method(site: Site, who: str) -> None:
     before = site.state()
@@ -81,6 +82,7 @@ WRITES = {
 }
 
 
+@pytest.mark.slow
 def test_route_with_a_missing_or_wrong_declaration_cannot_write(site: Site) -> None:
     synod = site.app.extensions["synod"]
     app = create_app(synod.settings, synod)

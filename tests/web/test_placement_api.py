@@ -64,6 +64,7 @@ def test_explains_a_bound_pod(client: FlaskClient, placed: str) -> None:
     assert chosen["total"] == sum(weighted for _, _, weighted in chosen["scores"].values())
 
 
+@pytest.mark.slow
 def test_pod_is_404_before_its_creation(client: FlaskClient, placed: str) -> None:
     wait_until_rebuilt(client, placed)
     response = client.get(f"{API}/runs/{placed}/pods/default/huge-0/why?seq=10")

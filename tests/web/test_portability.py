@@ -66,6 +66,7 @@ def synod(environment: dict[str, str], *arguments: str) -> bytes:
     return done.stdout
 
 
+@pytest.mark.slow
 def test_server_and_workers_run_without_unix_calls_or_utf8(start: Start) -> None:
     server = start(LIKE_WINDOWS, **LEGACY_ENCODING)
     server.start()
@@ -81,6 +82,7 @@ def test_server_and_workers_run_without_unix_calls_or_utf8(start: Start) -> None
     assert "Traceback" not in server.log_tail()
 
 
+@pytest.mark.slow
 def test_scripts_have_their_mime_type_whatever_the_registry_says(tmp_path: Path) -> None:
     mimetypes.add_type("text/plain", ".js")
     app = create_app(Settings(database_url=f"sqlite:///{tmp_path / 'synod.sqlite'}"))
@@ -102,6 +104,7 @@ def is_served(server: ServerProcess) -> bool:
         return False
 
 
+@pytest.mark.slow
 def test_low_soft_limit_on_open_files_is_raised(start: Start) -> None:
     server = start("import resource; resource.setrlimit(resource.RLIMIT_NOFILE, (256, 1024))")
     server.start()
@@ -110,6 +113,7 @@ def test_low_soft_limit_on_open_files_is_raised(start: Start) -> None:
         assert is_served(server)
 
 
+@pytest.mark.slow
 def test_connections_beyond_the_hard_limit_are_rejected_with_a_reason(start: Start) -> None:
     server = start("import resource; resource.setrlimit(resource.RLIMIT_NOFILE, (256, 256))")
     server.start()
@@ -131,6 +135,7 @@ def test_connections_beyond_the_hard_limit_are_rejected_with_a_reason(start: Sta
     assert "Too many open files" not in server.log_tail()
 
 
+@pytest.mark.slow
 def test_taken_default_port_is_replaced_and_found_by_the_command_line(start: Start, tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]

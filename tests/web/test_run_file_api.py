@@ -40,6 +40,7 @@ def test_imported_run_is_identical(client: FlaskClient, run: str) -> None:
     assert {**resaved, "run": run} == file, "saving again gives the same file"
 
 
+@pytest.mark.slow
 def test_new_branch_is_saved_completely(client: FlaskClient, run: str) -> None:
     def grown() -> dict[str, Any] | None:
         meta: dict[str, Any] = client.get(f"/api/v1/runs/{run}").get_json()
@@ -66,6 +67,7 @@ def test_diverging_import_reports_the_range(client: FlaskClient, run: str) -> No
     assert older["sentence"].endswith("; it was recorded with a different simulation version")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("change", "message"),
     [
@@ -117,6 +119,7 @@ def test_run_keeps_its_name(client: FlaskClient, run: str) -> None:
     assert opened(client, file).get_json()["name"] == "第 3 讲"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["files", "openings"])
 def test_large_file_with_a_long_scenario_name_opens(client: FlaskClient, run: str, path: str) -> None:
     text = json.dumps(saved(client, run) | {"name": "x" * 300, "padding": "x" * 10_000_000})
@@ -139,6 +142,7 @@ def test_run_that_could_not_be_opened_is_not_saved(
     assert (response.status_code, response.get_json()["error"]["code"]) == (409, "run-not-saved")
 
 
+@pytest.mark.slow
 def test_opening_continues_after_a_restart(client: FlaskClient, run: str, tmp_path: Path) -> None:
     file = saved(client, run) | {"until_us": 300_000_000}
     for first in (True, False):
@@ -158,6 +162,7 @@ def test_opening_continues_after_a_restart(client: FlaskClient, run: str, tmp_pa
             synod.stop()
 
 
+@pytest.mark.slow
 def test_cluster_dump_is_imported_in_the_background(client: FlaskClient) -> None:
     items = [node("n1"), *deployment("web", "n1 n9")]
     padded = as_text(items) + " " * 4_000_000
@@ -200,6 +205,7 @@ def test_import_survives_a_temporary_timeout(
     assert (final["state"], [final["run"]]) == ("done", calls[:1])
 
 
+@pytest.mark.slow
 def test_cancelled_import_leaves_no_run(client: FlaskClient, run: str) -> None:
     before = len(client.get("/api/v1/runs").get_json()["runs"])
     long = saved(client, run) | {"until_us": 3_600_000_000}
@@ -217,6 +223,7 @@ def test_cancelled_import_leaves_no_run(client: FlaskClient, run: str) -> None:
     assert client.get("/api/v1/openings/nothing").status_code == 404
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("encode", [bytes, gzip.compress], ids=["plain", "gzipped"])
 def test_all_runs_of_a_database_are_opened(
     client: FlaskClient, run: str, encode: Any, tmp_path: Path

@@ -18,6 +18,7 @@ DEMO = Origin("demo", {"title": "Partial connectivity: Raft"}).serialize()
 BRANCH = Origin("branch", {"run": "parent", "at_us": 10_800_000}).serialize()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("scenario", "origin", "commands", "english", "chinese"),
     [

@@ -63,6 +63,7 @@ def test_rejected_command_changes_nothing_and_gives_a_reason(client: FlaskClient
     assert client.get(f"/api/v1/runs/{run}").get_json()["digest"] == before["digest"]
 
 
+@pytest.mark.slow
 def test_command_batch_is_atomic(client: FlaskClient, run: str) -> None:
     kills = [{"type": "kill-node", "node": node} for node in ("s1", "s2", "s9")]
     rejected = command(client, run, "all", {"type": "together", "commands": kills})
@@ -79,6 +80,7 @@ def test_command_batch_is_atomic(client: FlaskClient, run: str) -> None:
     assert client.post(f"/api/v1/runs/{run}/verify").get_json()["identical"]
 
 
+@pytest.mark.slow
 def test_yaml_manifest_can_be_submitted(client: FlaskClient, run: str) -> None:
     manifest = """
 apiVersion: batch/v1
@@ -96,6 +98,7 @@ spec:
     assert response.status_code == 201, response.get_json()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("path", "body", "status", "expected"),
     [
@@ -254,6 +257,7 @@ def test_run_records_the_demo_it_was_started_for(client: FlaskClient) -> None:
     assert rejected.get_json()["error"]["sentence"].startswith('Demo "duel" not found. Available demos: ')
 
 
+@pytest.mark.slow
 def test_restarted_run_keeps_its_initial_commands(client: FlaskClient) -> None:
     created = client.post("/api/v1/clusters", json={"objects": dump_yaml()})
     assert created.status_code == 201, created.get_json()

@@ -78,6 +78,7 @@ def has_values(client: Browser, run: str) -> bool:
     return ENCODED in json.dumps(file) and "omitted_secrets" not in file
 
 
+@pytest.mark.slow
 def test_no_export_and_no_response_to_a_watcher_contains_a_value(
     app: Flask, run: str, comparison: str
 ) -> None:
@@ -117,6 +118,7 @@ def test_saving_and_opening_name_the_omitted_secrets(client: Browser, run: str) 
     assert with_secrets(client, imported["run"])["omitted_secrets"] == file["omitted_secrets"]
 
 
+@pytest.mark.slow
 def test_file_with_values_opens_with_them(client: Browser, run: str) -> None:
     imported = opened(client, with_secrets(client, run)).get_json()
     assert (imported["identical"], imported["warnings"]) == (True, [])
@@ -130,6 +132,7 @@ def test_malformed_value_in_a_file_is_rejected(client: Browser, run: str, value:
     assert opened(client, file).status_code == 422
 
 
+@pytest.mark.slow
 def test_branches_keep_values(client: Browser, run: str) -> None:
     for source in (run, stored_as_older(client, with_secrets(client, run))):
         head_seq = client.get(f"/api/v1/runs/{source}").get_json()["head_seq"]
@@ -138,6 +141,7 @@ def test_branches_keep_values(client: Browser, run: str) -> None:
         )
 
 
+@pytest.mark.slow
 def test_what_if_run_keeps_values(app: Flask, client: Browser, run: str) -> None:
     synod = app.extensions["synod"]
     fan = synod.start_what_if(run, None, 1, 1_000_000)["futures"]
@@ -145,6 +149,7 @@ def test_what_if_run_keeps_values(app: Flask, client: Browser, run: str) -> None
     assert has_values(client, synod.what_if.open(fan, 0)["run"])
 
 
+@pytest.mark.slow
 def test_side_of_a_comparison_keeps_values(app: Flask, client: Browser, comparison: str) -> None:
     assert has_values(client, app.extensions["synod"].comparisons.open(comparison, 0)["run"])
 
@@ -155,6 +160,7 @@ def test_restart_keeps_the_values_of_the_first_commands(app: Flask, client: Brow
     assert has_values(client, client.post(f"/api/v1/runs/{run}/afresh").get_json()["run"])
 
 
+@pytest.mark.slow
 def test_database_keeps_values_and_names(app: Flask, client: Browser, run: str, tmp_path: Path) -> None:
     client.put(f"/api/v1/runs/{run}/name", json={"name": "with a login"})
     run_paths, copy = file_of(app.extensions["synod"].database.url), tmp_path / "copy.sqlite"

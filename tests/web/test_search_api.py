@@ -73,6 +73,7 @@ def test_unknown_id_is_404(client: FlaskClient, method: str, path: str) -> None:
     assert "none" in response.get_json()["error"]["sentence"]
 
 
+@pytest.mark.slow
 def test_finding_opens_at_the_violation(client: FlaskClient) -> None:
     params = {"switch": "prepare-quorum-too-small", "seeds": 200, "until_found": True}
     started = client.post(f"{API}/searches", json=params)
@@ -104,6 +105,7 @@ def test_finding_opens_at_the_violation(client: FlaskClient) -> None:
     assert client.post(f"{API}/runs/{run}/verify").get_json()["identical"] is True
 
 
+@pytest.mark.slow
 def test_search_worker_count_is_limited(client: FlaskClient) -> None:
     processes = client.application.extensions["synod"].processes
     listed = client.get(f"{API}/searches").get_json()
@@ -153,6 +155,7 @@ def test_trace_opens_while_all_workers_are_busy(client: FlaskClient) -> None:
     assert not any(one.done() for one in busy), "it waited for a search"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("recorded", [False, True], ids=["from now", "from a recorded entry"])
 def test_what_if_runs(client: FlaskClient, run: str, recorded: bool) -> None:
     at_seq = client.get(f"{API}/runs/{run}").get_json()["head_seq"] // 2 if recorded else None
@@ -175,6 +178,7 @@ def test_what_if_runs(client: FlaskClient, run: str, recorded: bool) -> None:
     assert client.post(f"{API}/futures/{name}/open", json={"seed": 6}).status_code == 404
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "params",
     [

@@ -25,6 +25,7 @@ def start(folder: Path, *flags: str, **changes: str) -> subprocess.CompletedProc
     return subprocess.run(command, cwd=ROOT, env=environment, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
@@ -55,6 +56,7 @@ def test_startup_error_is_one_line(tmp_path: Path, changes: dict[str, str], expe
     assert "Traceback" not in result.stderr
 
 
+@pytest.mark.slow
 def test_port_in_use(tmp_path: Path) -> None:
     with socket.socket() as taken:
         taken.bind(("127.0.0.1", 0))
@@ -68,6 +70,7 @@ def test_port_in_use(tmp_path: Path) -> None:
     )
 
 
+@pytest.mark.slow
 def test_second_start_prints_the_url_of_the_running_server(tmp_path: Path) -> None:
     server = ServerProcess(tmp_path)
     server.start()
@@ -100,6 +103,7 @@ def test_first_run_is_intro_by_default(tmp_path: Path, monkeypatch: pytest.Monke
         server.stop()
 
 
+@pytest.mark.slow
 def test_scenario_setting_applies_only_to_the_first_run(tmp_path: Path) -> None:
     server = ServerProcess(tmp_path)
     server.start()
@@ -121,6 +125,7 @@ def test_scenario_setting_applies_only_to_the_first_run(tmp_path: Path) -> None:
     assert "nope" in result.stderr
 
 
+@pytest.mark.slow
 def test_invalid_option_is_reported_by_its_flag() -> None:
     command = [sys.executable, "-m", "synod", "--port", "abc"]
     result = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
@@ -129,6 +134,7 @@ def test_invalid_option_is_reported_by_its_flag() -> None:
     assert "SYNOD_" not in result.stderr
 
 
+@pytest.mark.slow
 def test_ctrl_c_during_startup_prints_one_line(tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as database:
         database.settimeout(PATIENCE_S)
@@ -144,12 +150,14 @@ def test_ctrl_c_during_startup_prints_one_line(tmp_path: Path) -> None:
     assert server.log_tail().strip() == "Interrupted before Synod was ready."
 
 
+@pytest.mark.slow
 def test_does_not_start_with_assertions_disabled(tmp_path: Path) -> None:
     result = start(tmp_path, "-O", SYNOD_PORT="0")
     assert result.returncode == 2
     assert "-O" in result.stderr
 
 
+@pytest.mark.slow
 def test_non_loopback_host_prints_two_tokens(tmp_path: Path) -> None:
     server = ServerProcess(tmp_path, {"SYNOD_HOST": "0.0.0.0"})
     server.start()
@@ -165,6 +173,7 @@ def test_non_loopback_host_prints_two_tokens(tmp_path: Path) -> None:
         server.stop()
 
 
+@pytest.mark.slow
 def test_shutdown_saves_runs_when_stdout_is_closed(tmp_path: Path) -> None:
     server = ServerProcess(tmp_path)
     process = subprocess.Popen(

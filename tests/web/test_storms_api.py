@@ -8,6 +8,7 @@ from flask.testing import FlaskClient
 from tests.patience import eventually
 
 
+@pytest.mark.slow
 def test_runs_differ_only_in_protocol(client: FlaskClient) -> None:
     created = client.post("/api/v1/storms", json={"scenario": "search", "seed": 7, "seconds": 2})
     assert created.status_code == 201, created.get_json()

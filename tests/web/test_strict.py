@@ -87,6 +87,7 @@ def test_query_integers_are_strict(model: type[BaseModel], name: str, value: str
     assert errors_for(model, name, "1") == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("method", "path", "params"),
     [

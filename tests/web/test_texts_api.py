@@ -11,6 +11,7 @@ API = "/api/v1/texts"
 TEXT = "name: Zoë\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "data", [TEXT.encode("utf-16"), gzip.compress(TEXT.encode())], ids=["UTF-16", "gzip"]
 )

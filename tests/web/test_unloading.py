@@ -46,6 +46,7 @@ def unloaded_run(client):
     return run
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("path", "body"),
     [
@@ -63,6 +64,7 @@ def test_write_resumes_an_unloaded_run(app, path, body):
     assert (meta(client, run)["state"], meta(client, run)["playing"]) == ("live", True)
 
 
+@pytest.mark.slow
 def test_read_only_client_reads_an_unloaded_run_without_resuming_it(app):
     run, watcher = unloaded_run(client_of(app)), client_of(app, WATCH)
     assert watcher.get(f"/k8s/{run}/api/v1/nodes").status_code == 200
@@ -70,6 +72,7 @@ def test_read_only_client_reads_an_unloaded_run_without_resuming_it(app):
     assert meta(watcher, run)["state"] == "stored"
 
 
+@pytest.mark.slow
 def test_lesson_opens_on_a_full_server(app, monkeypatch):
     client, synod = client_of(app), app.extensions["synod"]
     waiting = unloaded_run(client)
@@ -87,6 +90,7 @@ def test_lesson_opens_on_a_full_server(app, monkeypatch):
     assert set(synod.registry.live) == watched
 
 
+@pytest.mark.slow
 def test_unloaded_run_resumes_after_a_restart(tmp_path):
     app = start(tmp_path)
     run = unloaded_run(client_of(app))

@@ -50,6 +50,7 @@ def value_in(client: FlaskClient, run: str) -> str:
     return str(fetched["data"]["v"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("with_outcomes", [True, False])
 def test_file_keeps_successful_writes_and_failed_ones_stay_failed(
     client: FlaskClient, original: str, with_outcomes: bool
@@ -90,6 +91,7 @@ def test_commands_that_cannot_be_reapplied_are_listed_with_the_run(
     assert chinese["sentence"].endswith("；4 条命令未能重新应用")
 
 
+@pytest.mark.slow
 def test_identical_stored_run_resumes_with_its_commands_unchanged(client: FlaskClient, original: str) -> None:
     file = saved(client, original)
     run = stored_as_older(client, file)
@@ -98,6 +100,7 @@ def test_identical_stored_run_resumes_with_its_commands_unchanged(client: FlaskC
     assert saved(client, run)["commands"] == file["commands"]
 
 
+@pytest.mark.slow
 def test_diverging_stored_run_continues_in_a_branch(client: FlaskClient, original: str) -> None:
     run = stored_as_older(client, saved(client, original), seed=8)
     before = client.get(f"/api/v1/runs/{run}").get_json()
@@ -107,6 +110,7 @@ def test_diverging_stored_run_continues_in_a_branch(client: FlaskClient, origina
     assert client.get(f"/api/v1/runs/{run}").get_json() == before
 
 
+@pytest.mark.slow
 def test_old_file_reports_empty_secrets_and_truncated_objects(client: FlaskClient, run: str) -> None:
     documents = [
         {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s"}, "data": {"word": ""}},
@@ -121,6 +125,7 @@ def test_old_file_reports_empty_secrets_and_truncated_objects(client: FlaskClien
     assert (replayed["omitted_secrets"], replayed["truncated_objects"]) == (["default/s"], ["ConfigMap c"])
 
 
+@pytest.mark.slow
 def test_conditional_patches_and_deletions_keep_their_outcome(client: FlaskClient) -> None:
     run = new_run(client)
     path = f"/k8s/{run}/{MAPS}"

@@ -47,6 +47,7 @@ class Run:
         assert {kind: entities for kind, entities in state.items() if entities} == self.world.view()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by_us", [24 * HOUR_US, -24 * HOUR_US], ids=["a-day-ahead", "a-day-behind"])
 def test_leader_clock_step_causes_no_evictions(by_us):
     """Grace periods and tolerations use the monotonic clock. Only timestamps show the wrong day."""

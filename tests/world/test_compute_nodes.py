@@ -55,6 +55,7 @@ class Run:
         return list(self.world.view()["Node"])
 
 
+@pytest.mark.slow
 def test_added_machine_registers_and_takes_pods():
     run = Run().until(12).submit(AddNode("n1", "a", 32_000, 65_536, 0, {"disk": "ssd"})).until(15)
     node = run.world.view()["Node"]["n1"]
@@ -66,6 +67,7 @@ def test_added_machine_registers_and_takes_pods():
     assert any(fields["node"] == "n1" for fields in run.world.view()["placement"].values())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("first", [None, KillNode("n1"), PauseNode("n1")], ids=["up", "down", "paused"])
 def test_removing_machine_removes_its_node_and_pods(first):
     run = Run().until(12).submit(AddNode("n1", "a", 32_000, 65_536)).until(15)
@@ -88,6 +90,7 @@ def test_scenario_machine_can_be_removed_and_added_again():
     assert run.world.view()["Node"]["c1"]["metadata"]["labels"]["topology.kubernetes.io/zone"] == "b"
 
 
+@pytest.mark.slow
 def test_node_registrations_and_removals_are_ordered_by_incarnation(monkeypatch):
     operations: list[RegisterNode | ForgetNode] = []
     apply = ObjectStore.apply
@@ -121,6 +124,7 @@ def test_removing_machine_ends_its_faults():
     assert not run.world.view().get("cut")
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("before", [(), (PauseNode("n1"),)], ids=["up", "paused with queued messages"])
 def test_removing_machine_is_not_a_crash(before: tuple[PauseNode, ...]):
     run = Run().until(12).submit(AddNode("n1", "a", 4_000, 8_192)).until(14)
@@ -140,6 +144,7 @@ def test_messages_to_removed_machine_are_dropped():
     assert dropped
 
 
+@pytest.mark.slow
 def test_added_machine_is_killed_and_restarted_like_any_other():
     run = Run().until(12).submit(AddNode("n1", "a", 4_000, 8_192)).until(14)
     run.submit(KillNode("n1")).until(30)
@@ -150,6 +155,7 @@ def test_added_machine_is_killed_and_restarted_like_any_other():
     assert (ready["type"], ready["status"]) == ("Ready", "True")
 
 
+@pytest.mark.slow
 def test_copied_simulation_behaves_identically():
     run = Run().until(12).submit(AddNode("n1", "a", 4_000, 8_192)).submit(SubmitTasks(12)).until(14)
     copy: World = pickle.loads(pickle.dumps(run.world))
@@ -159,6 +165,7 @@ def test_copied_simulation_behaves_identically():
     assert left == assert_state_matches
 
 
+@pytest.mark.slow
 def test_drained_node_is_cordoned_and_emptied():
     run = Run().until(12).submit(SubmitTasks(12, duration_ms=60_000)).until(15)
     node = next(fields["node"] for fields in run.world.view()["placement"].values())

@@ -66,6 +66,7 @@ def test_followers_time_out_when_their_timers_are_due(scenario):
     assert first_prevotes(cluster.run(9 * SECOND)) == due
 
 
+@pytest.mark.sweep
 @PROTOCOLS
 @pytest.mark.parametrize("drift_ppm", [-333_333, 477_777])
 def test_timer_is_exact_under_clock_drift(scenario, drift_ppm):
@@ -108,6 +109,7 @@ def test_spares_have_no_timer():
     assert {cluster.timer(node) for node in spares} == {(0, 0)}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["classroom", "raft", "spares"])
 def test_timers_are_exact_under_random_faults(scenario):
     state: ClusterState = {}

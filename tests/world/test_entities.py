@@ -10,6 +10,7 @@ from app.world.entities import ENTITIES
 from tests.world.runs import run_with_faults
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(4))
 def test_entities_match_dashboard_schema(seed):
     state, seen = {}, set()

@@ -108,6 +108,7 @@ def test_removed_leader_hands_over_immediately() -> None:
     assert 0 <= at_us[CampaignStarted] - at_us[LeaderSteppedDown] < SECOND
 
 
+@pytest.mark.slow
 def test_clients_follow_cluster_to_new_nodes() -> None:
     checked_run = CheckedRun()
     assert checked_run.current()["members"] == ["s1", "s2", "s3"]
@@ -211,6 +212,7 @@ def test_new_incarnation_retries_after_stale_join_request_wins() -> None:
     assert "s2" in voters_without(checked_run, "s3")
 
 
+@pytest.mark.slow
 def test_late_join_request_does_not_replace_readded_member() -> None:
     checked_run = CheckedRun()
     checked_run.do(WipeDisk("s2"), 2)

@@ -58,6 +58,7 @@ class Run:
         return list(self.world.view()["configuration"]["current"]["members"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LOG_PROTOCOLS)
 def test_tasks_complete_despite_repeated_leader_crashes(protocol: str) -> None:
     run = Run(f"classroom:{protocol}")
@@ -90,6 +91,7 @@ def test_clients_are_served_in_every_read_mode(protocol: str, reads: str) -> Non
     assert {event.how for event in run.events("read-served")} == ({reads} if reads != "log" else set())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LOG_PROTOCOLS)
 def test_all_members_are_replaced_while_clients_write(protocol: str) -> None:
     run = Run(f"spares:{protocol}")
@@ -105,6 +107,7 @@ def test_all_members_are_replaced_while_clients_write(protocol: str) -> None:
     assert run.world.view()["key"]["mine"]["value"] == "v2"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("protocol", LOG_PROTOCOLS)
 def test_wiped_replica_rejoins_as_new_incarnation(protocol: str) -> None:
     run = Run(f"classroom:{protocol}")
@@ -119,6 +122,7 @@ def test_wiped_replica_rejoins_as_new_incarnation(protocol: str) -> None:
     assert run.world.view()["memory"][victim]["role"] == "follower"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", LOG_PROTOCOLS)
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_folded_log_matches_node_state(protocol: str, seed: int) -> None:

@@ -98,6 +98,7 @@ def test_two_proposers_choose_one_value() -> None:
         assert line.verdicts == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", range(12), ids=lambda seed: f"seed-{seed}")
 def test_safety_under_random_faults(seed: int) -> None:
     line, rng = CheckedRun(seed), stream(seed, "trouble")

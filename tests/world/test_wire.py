@@ -79,6 +79,7 @@ def test_digests_agree_up_to_the_first_difference_and_never_again():
     )
 
 
+@pytest.mark.slow
 @given(st.lists(st.integers(0, 900)))
 def test_digest_is_independent_of_batching(sizes):
     log = entries()[: 2 * MARK_INTERVAL + 100]

@@ -180,6 +180,7 @@ def test_data_survives_restart_of_every_replica():
     assert "kept" in results
 
 
+@pytest.mark.slow
 def test_a_job_runs_to_completion_while_its_node_and_the_leader_die():
     simulation, follower = started()
     do(simulation, follower, SubmitTasks(8, "work", duration_ms=4_000))
@@ -337,6 +338,7 @@ def test_every_chain_ends_at_the_start_or_at_a_command():
             assert entry.cause < entry.seq
 
 
+@pytest.mark.slow
 def test_at_most_forty_entries_per_decided_command_at_batch_one():
     document = load_scenario("classroom")
     settings = document.consensus
@@ -364,6 +366,7 @@ def test_other_sizes_work(storage, compute):
     assert sum(1 for node in view["node"] if node.startswith("s")) == storage
 
 
+@pytest.mark.slow
 def test_simulation_handles_a_thousand_compute_nodes():
     nodes = [(f"openb-node-{n:04d}", 32_000, 262_144, 2) for n in range(1_000)]
     simulation = World(with_compute(load_scenario("datacenter"), nodes), 1)
@@ -391,6 +394,7 @@ def test_handler_exception_stops_simulation_and_is_logged_last(monkeypatch):
     assert simulation.next_at_us() is None
 
 
+@pytest.mark.slow
 def test_snapshot_is_small_and_registries_are_complete():
     simulation, _ = started(until_s=60)
     assert len(pickle.dumps(simulation)) < 200_000

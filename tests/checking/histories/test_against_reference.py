@@ -60,6 +60,7 @@ def compare(
     assert min(verdicts["valid"], verdicts["invalid"]) > HISTORIES // 10
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("model", REFERENCES)
 def test_verdict_matches_the_reference(model: str) -> None:
     compare(model, REFERENCES[model])
@@ -73,12 +74,14 @@ WEAKER: dict[str, Callable[[list[reference.Call]], bool]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("consistency", WEAKER)
 @pytest.mark.parametrize("model", ["list-append", "rw-register"])
 def test_weaker_consistency_model_matches_the_reference(model: str, consistency: str) -> None:
     compare(model, WEAKER[consistency], consistency=consistency)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["list-append", "rw-register"])
 def test_completions_alone_are_checked_in_process_order(model: str) -> None:
     compare(
@@ -88,6 +91,7 @@ def test_completions_alone_are_checked_in_process_order(model: str) -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("model", ["list-append", "rw-register"])
 def test_anonymous_completions_are_checked_in_any_order(model: str) -> None:
     compare(
@@ -99,11 +103,13 @@ def test_anonymous_completions_are_checked_in_any_order(model: str) -> None:
     )
 
 
+@pytest.mark.slow
 def test_serial_order_search_is_exact_without_cycle_detection(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("app.checking.histories.transactions.anomalies", lambda graph: ())
     compare(RwRegister.name, reference.serializable)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("clients", "keys"), [(5, 2), (30, 10)])
 def test_search_steps_grow_linearly(clients: int, keys: int) -> None:
     size = 4_000

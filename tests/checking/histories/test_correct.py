@@ -158,6 +158,7 @@ def history(checker: str, seed: int) -> list[dict[str, Any]]:
     return events
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("checker", SERVICES)
 @given(seed=st.integers(0, 1 << 32))
 def test_correct_service_has_no_anomalies(checker: str, seed: int) -> None:

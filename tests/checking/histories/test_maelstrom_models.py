@@ -77,6 +77,7 @@ def test_anomaly_is_allowed_only_below_its_level(model: str, history: str, weake
     assert violated == list(MODELS[MODELS.index(weakest_violated) :])
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("model", ["list-append", "rw-register"])
 @pytest.mark.parametrize("level", MODELS)
 def test_long_correct_history_is_decided_within_the_budget(model: str, level: str) -> None:

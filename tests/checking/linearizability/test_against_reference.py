@@ -41,6 +41,7 @@ def run_checker(events: list[Event], model: str, options: dict[str, Any], explai
     )
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("model", "options"), SETTINGS.values(), ids=SETTINGS.keys())
 def test_verdict_matches_brute_force(model: str, options: dict[str, Any]) -> None:
     rng = random.Random(f"{model} {options}")
@@ -54,6 +55,7 @@ def test_verdict_matches_brute_force(model: str, options: dict[str, Any]) -> Non
     assert min(verdicts.values()) > HISTORIES // 20, "both kinds must occur, or nothing is tested"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("model", "options"), SETTINGS.values(), ids=SETTINGS.keys())
 def test_witnesses_and_counterexamples_are_correct(model: str, options: dict[str, Any]) -> None:
     rng = random.Random(f"proofs {model} {options}")
@@ -101,6 +103,7 @@ def _in_real_time(result: Result) -> bool:
     )
 
 
+@pytest.mark.slow
 def test_removing_unobserved_operations_preserves_linearizability() -> None:
     """`Model.can_drop` guarantees this, and minimal sub-histories rely on it."""
     rng = random.Random("closed")

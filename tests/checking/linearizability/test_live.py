@@ -186,6 +186,7 @@ def _operation(at: int, event: Any, seq: int | None, end: Any) -> Operation:
     return Operation(at, event.session, f, value, result, "k", at, seq, OK if end.status == "ok" else FAIL)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("histories", "operations", "sessions", "values"),
     [
@@ -214,6 +215,7 @@ def test_online_checker_matches_offline_checker(
     assert min(counts.values()) > histories // 20, counts
 
 
+@pytest.mark.slow
 def test_memory_does_not_grow_with_the_history() -> None:
     def size_after(operations: int) -> int:
         history = LiveHistory()

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import tracemalloc
 
+import pytest
+
 from app.checking.linearizability import OK, Operation, check
 from app.checking.verdict import VALID
 
@@ -23,5 +25,6 @@ def peak(length: int) -> int:
         tracemalloc.stop()
 
 
+@pytest.mark.slow
 def test_memory_is_linear_in_history_length() -> None:
     assert peak(16_000) < 5 * peak(4_000)

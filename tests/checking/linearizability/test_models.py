@@ -170,6 +170,7 @@ def test_reading_options_change_verdict(
     assert verdict(model, lines, options) == expected
 
 
+@pytest.mark.slow
 def test_exhausted_budget_gives_unknown() -> None:
     """Twelve concurrent writes and a read of an unwritten value need a large search."""
     values = range(12)

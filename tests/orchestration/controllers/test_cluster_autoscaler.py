@@ -86,6 +86,7 @@ def test_new_nodes_have_room_for_daemon_set_pods(
     assert all(pod.spec.node_name for pod in web) == bool(nodes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("constraint", ["spread", "anti-affinity"])
 @pytest.mark.parametrize("unneeded_us", [SECOND, 60 * SECOND])
 def test_pods_that_spread_over_zones_get_one_node_in_each(constraint: str, unneeded_us: int):

@@ -97,6 +97,7 @@ def test_empty_slice_is_unchanged() -> None:
     assert (result.create, result.update, result.delete) == ([], [], [])
 
 
+@pytest.mark.slow
 def test_pod_deletion_does_not_move_other_endpoints() -> None:
     """With 120 pods in two slices, deleting one pod moves no other endpoint."""
     template = {

@@ -394,6 +394,7 @@ def situations(draw: Any) -> tuple[Pod, Snapshot, Nominator]:
     return one(draw, "p"), snapshot_of(*nodes, **pods), nominator
 
 
+@pytest.mark.slow
 @settings(max_examples=150, deadline=None)
 @given(situations())
 def test_every_suggestion_works_when_applied(situation):

@@ -431,6 +431,7 @@ def reference(existing: list[PodInfo], cpu: int, priority: int, budgets: list[An
     return {one.key for one, stays in zip(order, best, strict=True) if not stays}
 
 
+@pytest.mark.slow
 @given(pod_layouts, st.integers(1, 10), st.integers(0, 5), allowances)
 def test_victims_match_the_reference(layout, cpu, priority, allowed) -> None:
     existing = pods_by_node(layout)
@@ -454,6 +455,7 @@ def test_victims_match_the_reference(layout, cpu, priority, allowed) -> None:
         assert all(cost(best) <= cost(one) for one in candidates)
 
 
+@pytest.mark.slow
 @given(pod_layouts, st.integers(1, 10), st.integers(0, 4))
 def test_higher_priority_never_reduces_candidate_nodes(layout, cpu, priority) -> None:
     """Any node that a pod can get by preemption is also available to a higher-priority pod."""
@@ -471,6 +473,7 @@ def test_higher_priority_never_reduces_candidate_nodes(layout, cpu, priority) ->
     assert nodes_for(priority) <= nodes_for(priority + 1)
 
 
+@pytest.mark.slow
 @given(pod_layouts, st.integers(1, 10), allowances)
 def test_a_dry_run_changes_nothing(layout, cpu, allowed) -> None:
     existing = pods_by_node(layout)

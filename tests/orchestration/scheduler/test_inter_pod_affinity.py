@@ -247,6 +247,7 @@ def test_small_percentages_match_double_precision() -> None:
             assert percent_of(part, whole) == int(100.0 * (part / whole)), f"{part} of {whole}"
 
 
+@pytest.mark.slow
 @given(st.integers(1, 10**12), st.data())
 def test_random_percentages_match_double_precision(whole: int, data: st.DataObject) -> None:
     part = data.draw(st.integers(0, whole))
@@ -325,6 +326,7 @@ def populated(node_labels: list[dict[str, str]], running: list[tuple[int, str, d
     return Snapshot(nodes)
 
 
+@pytest.mark.slow
 @given(st.lists(labels, min_size=1, max_size=4), running_pods, apps, affinities)
 def test_filter_and_score_match_the_reference(node_labels, running, app, requests) -> None:
     snap, incoming = populated(node_labels, running), affinity_pod(app, **requests)
@@ -337,6 +339,7 @@ def test_filter_and_score_match_the_reference(node_labels, running, app, request
         assert found[name] == (int(100.0 * ((raw - low) / (high - low))) if high > low else 0)
 
 
+@pytest.mark.slow
 @given(st.lists(labels, min_size=1, max_size=4), running_pods, apps, affinities)
 def test_remove_pod_matches_a_snapshot_without_the_pod(node_labels, running, app, requests) -> None:
     snap, incoming = populated(node_labels, running), affinity_pod(app, **requests)

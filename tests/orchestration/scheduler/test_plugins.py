@@ -195,6 +195,7 @@ def test_registry_keys_match_plugin_names(name):
     assert (name in default_profile().plugins) == (name in dict(DEFAULT_PLUGINS))
 
 
+@pytest.mark.slow
 @given(st.integers(0, 9_000), st.integers(0, 20_000), st.integers(0, 5_000), st.integers(0, 12_000))
 def test_scores_stay_within_0_and_100(cpu, memory, cpus, memories):
     a_pod, a_node = pod(cpu, memory), node(cpu=cpus, memory=memories)

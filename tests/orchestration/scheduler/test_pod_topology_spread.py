@@ -329,6 +329,7 @@ def cluster(node_labels: list[dict[str, str]], running: list[tuple[int, str, str
     return Snapshot(nodes)
 
 
+@pytest.mark.slow
 @given(st.lists(labels, min_size=1, max_size=5), pods, constraints, st.sampled_from(["a", "b"]))
 def test_filter_matches_the_reference(node_labels, running, given_constraints, app) -> None:
     snap = cluster(node_labels, running)
@@ -337,6 +338,7 @@ def test_filter_matches_the_reference(node_labels, running, given_constraints, a
         assert (status.code if status else Code.SUCCESS) is reference(incoming, snap, name)
 
 
+@pytest.mark.slow
 @given(st.lists(labels, min_size=1, max_size=5), pods, constraints)
 def test_incremental_updates_match_a_fresh_pre_filter(node_labels, running, given_constraints) -> None:
     """remove_pod and add_pod must give the same counts as a fresh PreFilter."""
@@ -369,6 +371,7 @@ def test_incremental_updates_match_a_fresh_pre_filter(node_labels, running, give
     )
 
 
+@pytest.mark.slow
 @given(
     st.lists(
         st.fixed_dictionaries({"zone": st.sampled_from("abc"), "host": st.sampled_from("wxyz")}),
@@ -438,6 +441,7 @@ soft_constraints = st.lists(
 )
 
 
+@pytest.mark.slow
 @given(st.lists(named, min_size=1, max_size=5), pods, soft_constraints, st.integers(1, 5))
 def test_scores_match_the_reference(node_labels, running, preferences, feasible) -> None:
     snap = cluster(node_labels, running)

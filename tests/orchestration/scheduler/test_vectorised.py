@@ -178,6 +178,7 @@ class Cluster:
         self.vectorised.cache.remove_node(name)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("few", [0, 48], ids=["in arrays", "one by one"])
 @pytest.mark.parametrize("short", [False, True], ids=["long logs", "short logs"])
 @pytest.mark.parametrize("full", [False, True], ids=["spare capacity", "full"])
