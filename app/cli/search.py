@@ -165,7 +165,7 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
         details = {"seed": str(first["seed"]), "message": first["message"]}
         click.echo(translate("ui-search-incomplete", count=report["incomplete"], **details))
     # Coverage counts pairs of a target's state and a fault, such as "candidate kill-node".
-    if coverage := report.get("reached"):
+    if (coverage := report.get("reached")) and coverage["pairs"]:
         rarest = ", ".join(f"{pair} ({count})" for pair, count in coverage["seldom"].items())
         click.echo(translate("cli-search-coverage", pairs=str(coverage["pairs"]), rarest=rarest))
     for finding in report["findings"]:

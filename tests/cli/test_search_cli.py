@@ -129,7 +129,7 @@ def test_incomplete_check_is_reported_instead_of_a_violation(cli: Any) -> None:
     result = cli("search", "--scenario", "datacenter", "--seed", "1592")
     assert result.exit_code == 0
     assert "0 violations" in result.output
-    assert "1 seed was not checked completely. Seed 1592: k0, " in result.output
+    assert "1 seed was not checked completely. Seed 1592: Some operations on the keys k0, " in result.output
 
 
 @pytest.mark.slow

@@ -288,5 +288,5 @@ def test_incomplete_seed_is_reported_and_survives_a_resume(tmp_path: Path) -> No
             1592,
             "linearizability",
         )
-        assert "some operations were not checked" in report["first_incomplete"]["message"]
+        assert "not checked for linearizability" in report["first_incomplete"]["message"]
     database.dispose()

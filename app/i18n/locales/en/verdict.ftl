@@ -49,9 +49,9 @@ verdict-stale-read = { $node } served a read of { $key } as of slot { $index } a
 verdict-read-went-back = { $client } read { $key } as of slot { $slot } after it had already seen slot { $before }
 verdict-not-as-it-was = { $client } read a value of { $key } that differs from its value after slot { $slot }{ OPTIONAL($value, before: ": ") }
 verdict-not-linearizable = { $key }: no ordering of the client operations explains { $operation } of { $session }
-verdict-linearizability-unknown = { $key }: some operations were not checked, because they have too many possible orderings
-verdict-linearizability-overdue = { $key }: the result of an operation was not checked, because too many later operations waited for it
-verdict-linearizability-stopped = { $key }: checking has stopped, because too many writes have an unknown outcome
+verdict-linearizability-unknown = Some operations on the keys { $key } were not checked for linearizability, because they have too many possible orderings
+verdict-linearizability-overdue = The result of an operation on the keys { $key } was not checked for linearizability, because too many later operations waited for it
+verdict-linearizability-stopped = The keys { $key } are no longer checked for linearizability, because too many writes have an unknown outcome
 verdict-not-checked = The check "{ $check }" is incomplete: it remembers only the last { $limit } { $what ->
     [slots] log positions
     [ballots] elections

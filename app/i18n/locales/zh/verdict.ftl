@@ -36,9 +36,9 @@ verdict-stale-read = 槽位 { $slot } 的写入已确认，{ $node } 却返回�
 verdict-read-went-back = { $client } 先看到截至槽位 { $before } 的数据，之后得到的 { $key } 却只截至槽位 { $slot }
 verdict-not-as-it-was = { $client } 得到的 { $key } 与槽位 { $slot } 之后的实际值不同{ OPTIONAL($value, before: "：") }
 verdict-not-linearizable = { $key }：客户端操作的任何顺序都无法解释 { $session } 的 { $operation }
-verdict-linearizability-unknown = { $key }：可能的顺序太多，部分操作未经检查
-verdict-linearizability-overdue = { $key }：等待某个操作的后续操作太多，该操作的结果未经检查
-verdict-linearizability-stopped = { $key }：结果未知的写入太多，已停止检查
+verdict-linearizability-unknown = 键 { $key } 上的部分操作未做线性一致性检查，因为可能的顺序太多
+verdict-linearizability-overdue = 键 { $key } 上有一个操作的结果未做线性一致性检查，因为等待它的后续操作太多
+verdict-linearizability-stopped = 已停止检查键 { $key } 的线性一致性，因为结果未知的写入太多
 verdict-not-checked = 检查“{ $check }”不完整：它只保留最近 { $limit } { $what ->
     [slots] 个日志位置
     [ballots] 次选举

@@ -28,7 +28,7 @@ One search: its progress, its findings and a Stop button.
   <p>{progressText(search)}</p>
   {#if search.error}<p class="bad">{search.error}</p>{/if}
   {#if search.first_incomplete}
-    <p class="incomplete"><Icon name="warning" size={14} /> {ui('search-incomplete', { count: search.incomplete, seed: String(search.first_incomplete.seed), message: search.first_incomplete.message })}</p>
+    <p class="incomplete"><Icon name="warning" size={14} /> {ui('search-incomplete', { count: search.incomplete, seed: String(search.first_incomplete.seed), message: search.first_incomplete.message })} ({search.scenario})</p>
   {/if}
   {#if clean}<p class="clean"><Icon name="check" size={14} /> {ui('search-clean')}</p>{/if}
   {#if search.findings.length > 0}

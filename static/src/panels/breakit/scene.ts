@@ -6,7 +6,7 @@ import type { Finding, WhatIfRuns, Outcome, Search, Step, Switch } from './api';
 
 /** "312 seeds/s, 14.2 h of virtual time, 28 s left" */
 export function progressText(search: Search): string {
-  const parts = [ui('search-rate', { rate: countText(Math.round(search.seeds_per_s)) }), ui('search-virtual', { hours: hoursText(search.virtual_h) })];
+  const parts = [ui('search-rate', { rate: search.seeds_per_s > 0 && search.seeds_per_s < 1 ? search.seeds_per_s.toFixed(2) : countText(Math.round(search.seeds_per_s)) }), ui('search-virtual', { hours: hoursText(search.virtual_h) })];
   if (search.state === 'running' && search.left_s !== null) parts.push(ui('search-left', { span: remainingText(search.left_s) }));
   return parts.join(', ');
 }
