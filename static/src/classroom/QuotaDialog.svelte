@@ -44,7 +44,7 @@ Tells a student which quota they have reached, and lists the runs that they can 
     {#each runs as { run, name, default_name, now_us } (run)}
       <div class="run">
         <a href="/r/{run}" target="_blank">{name || default_name}</a>
-        <small>{spanText(now_us)}</small>
+        <small>{run} · {spanText(now_us)}</small>
         <button class="btn" onclick={() => remove(runPath(run))}>{ui('class-quota-replace')}</button>
       </div>
     {/each}
