@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import UTC, datetime
 from secrets import token_bytes
 from typing import Any
 
 import msgspec
-from sqlalchemy import func, insert, select, update
+from sqlalchemy import delete, func, insert, select, update
 
 from app.history.database import Database
 from app.history.lineage import GONE, delete_run, segments, share_prefix
@@ -62,12 +62,31 @@ class StoredCommand(msgspec.Struct, frozen=True):
 
 LESSON_ORIGIN = '{"code":"lesson"'
 """The start of a lesson recording's origin; see `app.runs.info.Origin`."""
+BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
+"""A batch of commands ends at either size. It is written or read within some milliseconds."""
 COLUMNS = [getattr(Run, field) for field in StoredRun.__struct_fields__]
 
 
 def _from_row(row: Any) -> StoredRun:
     run = StoredRun(*row)
     return run if run.state not in ("halted", "unloaded") else msgspec.structs.replace(run, state="stored")
+
+
+def _command_batches(run: str, commands: Sequence[StoredCommand]) -> list[list[dict[str, Any]]]:
+    """Seal and encode commands, and group the rows into at least one batch."""
+    with_secrets = creator.get().copies_secrets
+    sealed = seal_all(Sealed(item.command, item.secrets if with_secrets else {}) for item in commands)
+    batches: list[list[dict[str, Any]]] = [[]]
+    chars = 0
+    for item, (command, values) in zip(commands, sealed, strict=True):
+        if chars >= BATCH_CHARS or len(batches[-1]) >= BATCH_ROWS:
+            batches.append([])
+            chars = 0
+        text, secrets = msgspec.json.encode(command).decode(), msgspec.json.encode(values).decode()
+        row = {"run": run, "n": item.n, "id": item.id, "at_us": item.at_us, "seq": item.seq}
+        batches[-1].append(row | {"command": text, "secrets": secrets})
+        chars += len(text) + len(secrets)
+    return batches
 
 
 def utc_now() -> str:
@@ -95,9 +114,19 @@ class Archive:
         self._retention = Retention(database, retain_bytes, core_version)
 
     def create(
-        self, run: str, scenario: str, scenario_text: str, seed: int, core_version: str, origin: str = ""
+        self,
+        run: str,
+        scenario: str,
+        scenario_text: str,
+        seed: int,
+        core_version: str,
+        origin: str = "",
+        hidden: bool = False,
     ) -> StoredRun:
-        """Create an empty run, playing at 1x. It belongs to the student in `ownership.creator`, if any."""
+        """Create an empty run, playing at 1x. It belongs to the student in `ownership.creator`, if any.
+
+        hidden: it counts as deleted until `store_commands` has finished. After a crash, `recover` removes it.
+        """
         now = utc_now()
         row = {"run": run, "scenario": scenario, "scenario_text": scenario_text, "seed": seed}
         with self.database.writing() as connection:
@@ -108,11 +137,10 @@ class Archive:
                 "opened_at": now,
                 "origin": origin,
                 "owner": creator.get().student,
+                "state": GONE if hidden else "live",
             }
             connection.execute(insert(Run), values)
-        stored = self.get(run)
-        assert stored is not None
-        return stored
+            return _from_row(connection.execute(select(*COLUMNS).where(Run.run == run)).one())
 
     def store_commands(
         self,
@@ -122,26 +150,24 @@ class Archive:
         shared: tuple[str, int] | None = None,
         name: str = "",
         plan: str = "",
+        compute: Callable[[Callable[[], Any]], Any] = lambda work: work(),
+        pause: Callable[[], None] = lambda: None,
     ) -> StoredRun:
         """Store the commands of an empty run. When opened, it is executed up to `reached_us` and paused there.
 
         shared: another run, and the last entry of the log prefix that this one shares with it.
         plan: see `models.Replay`.
+        compute: calls a long computation. pause: called between transactions.
         """
-        with_secrets = creator.get().copies_secrets
-        sealed = seal_all(Sealed(item.command, item.secrets if with_secrets else {}) for item in commands)
-        rows = [
-            {"run": run, "n": item.n, "id": item.id, "at_us": item.at_us, "seq": item.seq}
-            | {
-                "command": msgspec.json.encode(command).decode(),
-                "secrets": msgspec.json.encode(values).decode(),
-            }
-            for item, (command, values) in zip(commands, sealed, strict=True)
-        ]
-        with self.database.writing() as connection:
-            if rows:
+        *earlier, last = compute(lambda: _command_batches(run, commands))
+        for rows in earlier:
+            with self.database.writing() as connection:
                 connection.execute(insert(Command), rows)
-            values = {"reached_us": reached_us, "playing": False, "name": name}
+            pause()
+        with self.database.writing() as connection:
+            if last:
+                connection.execute(insert(Command), last)
+            values = {"reached_us": reached_us, "playing": False, "name": name, "state": "live"}
             connection.execute(update(Run).where(Run.run == run).values(**values))
             if plan:
                 connection.execute(insert(Replay), {"run": run, "plan": plan, "report": ""})
@@ -216,16 +242,38 @@ class Archive:
         with self.database.reading() as connection:
             return [_from_row(row) for row in connection.execute(query)]
 
-    def commands(self, run: str) -> list[StoredCommand]:
-        """Return a run's commands in order."""
+    def commands(self, run: str, pause: Callable[[], None] | None = None) -> list[StoredCommand]:
+        """Return a run's commands in order.
+
+        pause: read in batches, and call this between them. Not while the run's replay may finish.
+        """
         columns = (Command.n, Command.id, Command.at_us, Command.seq, Command.command, Command.secrets)
         query = select(*columns).where(Command.run == run).order_by(Command.n)
-        with self.database.reading() as connection:
-            rows = connection.execute(query).all()
+        if pause is None:
+            with self.database.reading() as connection:
+                rows: Iterator[Any] = iter(connection.execute(query).all())
+        else:
+            rows = self._in_batches(query, pause)
         return [
             StoredCommand(n, id, at_us, seq, msgspec.json.decode(text), msgspec.json.decode(secrets))
             for n, id, at_us, seq, text, secrets in rows
         ]
+
+    def _in_batches(self, query: Any, pause: Callable[[], None]) -> Iterator[Any]:
+        """Yield the rows of a query for commands. PostgreSQL sends all that is requested, so the limit adapts."""
+        page, limit = query, 16
+        while True:
+            rows, chars = [], 0
+            with self.database.reading() as connection, connection.execute(page.limit(limit)) as result:
+                for row in result:
+                    rows.append(row)
+                    if (chars := chars + len(row.command) + len(row.secrets)) >= BATCH_CHARS:
+                        break
+            yield from rows
+            if chars < BATCH_CHARS and len(rows) < limit:
+                return
+            page, limit = query.where(Command.n > rows[-1].n), min(BATCH_ROWS, 2 * len(rows))
+            pause()
 
     def last_command_seq(self, run: str) -> int:
         """Return the entry of a run's last command, or -1."""
@@ -265,7 +313,9 @@ class Archive:
                     return snapshot
         return None
 
-    def open_journal(self, run: str) -> RunRecorder:
+    def open_journal(
+        self, run: str, compute: Callable[[Callable[[], Any]], Any] = lambda work: work()
+    ) -> RunRecorder:
         """Mark the run as opened now, and return a recorder that appends to its log."""
         opened_at = utc_now()
         with self.database.writing() as connection:
@@ -279,19 +329,24 @@ class Archive:
             ]
         last = max((seq for seq in keyframes if seq is not None), default=-1)
         return RunRecorder(
-            self.database, run, opened_at, head_seq, last, self._signer, self._retention.record_write
+            self.database, run, opened_at, head_seq, last, self._signer, self._retention.record_write, compute
         )
 
     def recover(self) -> list[str]:
         """Mark the runs that were live when the last server exited as stored, and return them in the order opened.
 
         Also restores runs that commit 1fe0500 wrongly marked as failed because of a database outage or a viewer
-        disconnect.
+        disconnect, and removes those whose commands were stored only in part.
         """
         infrastructure_error = Run.error.contains("sqlalchemy.exc.") | Run.error.contains("/socketio/")
         recoverable = (Run.state == "failed") & infrastructure_error
         was_live = Run.state.in_(("live", "halted"))
         were_live = select(Run.run).where(was_live).order_by(Run.opened_at)
+        parents = select(Run.parent).where(Run.parent.is_not(None)).correlate(None)
+        with self.database.durable.begin() as connection:
+            connection.execute(
+                delete(Run).where(Run.state == GONE, Run.head_seq < 0, Run.run.not_in(parents))
+            )
         with self.database.writing() as connection:
             runs = list(connection.execute(were_live).scalars())
             connection.execute(update(Run).where(was_live | recoverable).values(state="stored", error=""))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import gzip
 import tempfile
+import time
 import zlib
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -19,6 +20,8 @@ from app.i18n import translate
 SQLITE = b"SQLite format 3\0"
 GZIP = b"\x1f\x8b"
 """The magic numbers of SQLite and gzip files."""
+COPY_BYTES, PAUSE_S = 1 << 18, 1e-6
+"""A copy lets other greenlets run after each block."""
 Save = Callable[[Archive, StoredRun], str]
 """Returns the text of a run's file."""
 
@@ -83,8 +86,9 @@ def _open(file: Path) -> IO[bytes] | gzip.GzipFile:
 def _copy(file: Path, to: Path, name: str, bytes_max: int | None) -> None:
     try:
         with _open(file) as source, to.open("wb") as target:
-            while part := source.read(1 << 16):
+            while part := source.read(COPY_BYTES):
                 target.write(part)
+                time.sleep(PAUSE_S)
                 if bytes_max is not None and target.tell() > bytes_max:
                     raise RunFileError(translate("error-too-large", name=name, limit=bytes_max // 1000000))
     except (EOFError, zlib.error, gzip.BadGzipFile):

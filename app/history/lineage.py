@@ -18,7 +18,7 @@ from app.checking.verdict import INVALID
 from app.history.models import Chunk, ClockAnchor, Command, Keyframe, Landmark, Replay, Run, Snapshot, Verdict
 
 GONE = "gone"
-"""The state of a deleted run that still holds entries for its branches."""
+"""The state of a deleted run that still holds entries for its branches, or of a new one until its commands are stored."""
 MAX_SEQ = (1 << 63) - 1
 
 

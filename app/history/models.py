@@ -65,7 +65,7 @@ class Run(Base):
 class Replay(Base):
     """The first execution of a run whose commands came from elsewhere; see `app.runs.report`.
 
-    plan: JSON while it lasts, then "". Until then the run's commands have no seqs.
+    plan: JSON while it lasts, then "". Until then the run's commands may have no seqs.
     report: "" while it lasts, then JSON.
     """
 

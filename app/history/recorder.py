@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
+from functools import partial
 from typing import Any
 
 import msgspec
@@ -14,13 +16,15 @@ from app.checking.verdict import INVALID, Verdict
 from app.history import models
 from app.history.chunks import pack, pack_view
 from app.history.database import Database, DatabaseUnavailableError, query_timeout
-from app.history.replays import finish_replay
+from app.history.replays import assign_seqs, finish_replay
 from app.history.signing import SnapshotSigner
 from app.history.thinning import snapshots_to_delete
 from app.i18n import translate
 from app.vocabulary.base import ClusterState, Entry, Event
 
-CHUNK_ENTRIES = 1_000
+CHUNK_ENTRIES, CHUNK_BYTES = 1_000, 2_000_000
+"""A chunk is complete at either size, before compression."""
+INLINE_BYTES_MAX = 200_000
 FLUSH_INTERVAL_S = 1.0
 """By default, a partial chunk is written after at most this long, and later replaced by a fuller one."""
 KEYFRAME_ENTRIES = 4_096
@@ -44,6 +48,7 @@ class RunRecorder:
     opened_at: a fencing token. Whoever opens the run later takes it over.
     signer: signs the run's snapshots.
     on_written: called with the number of bytes after each write, to enforce retention.
+    compute: calls a long computation, outside any transaction.
     """
 
     def __init__(
@@ -55,6 +60,7 @@ class RunRecorder:
         keyframe_seq: int,
         signer: SnapshotSigner,
         on_written: Callable[[int], None],
+        compute: Callable[[Callable[[], Any]], Any] = lambda work: work(),
     ) -> None:
         self.run = run
         self._opened_at = opened_at
@@ -65,9 +71,9 @@ class RunRecorder:
         self._recorded_seq = recorded_seq
         self._keyframe_seq = keyframe_seq
         self._keyframe_bytes = self._since_bytes = 0
-        self._signer, self._on_written = signer, on_written
+        self._signer, self._on_written, self._compute = signer, on_written, compute
         self._open: list[bytes] = []
-        self._open_written = 0
+        self._open_written = self._open_wire_bytes = 0
         self._open_bytes = 0
         self._landmarks: list[dict[str, Any]] = []
         self._verdicts: list[dict[str, Any]] = []
@@ -120,10 +126,18 @@ class RunRecorder:
             if values:
                 connection.execute(insert(table), values)
 
-    def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
-        """Durably record the end of the run's replay; see `finish_replay`."""
-        with self._writing("replay", self._durable) as connection:
-            finish_replay(connection, self.run, seqs, report, warnings)
+    def replayed(
+        self, seqs: Mapping[int, int], report: str, warnings: int, pause: Callable[[], None] = lambda: None
+    ) -> None:
+        """Durably record the end of the run's replay; see `finish_replay`. pause: called between transactions."""
+        pending = deque(seqs.items())
+        while True:
+            with self._writing("replay", self._durable) as connection:
+                assign_seqs(connection, self.run, pending)
+                if not pending:
+                    finish_replay(connection, self.run, seqs, report, warnings)
+                    return
+            pause()
 
     def add(self, entry: Entry, wire: bytes) -> None:
         """Buffer an entry for the next `flush`."""
@@ -131,6 +145,7 @@ class RunRecorder:
         if seq <= self._recorded_seq:
             return
         self._open.append(wire)
+        self._open_wire_bytes += len(wire)
         self._head_seq, self._head_us = seq, entry.at_us
         if type(entry.event).LANDMARK:
             self._landmarks.append(landmark_row(self.run, entry))
@@ -156,16 +171,23 @@ class RunRecorder:
         if now_s - self._checked_s >= FILE_CHECK_INTERVAL_S:
             self._database.check_ownership()
             self._checked_s = now_s
-        due = force or len(self._open) >= CHUNK_ENTRIES or now_s - self._flushed_s >= interval_s
+        due = force or self._is_full() or now_s - self._flushed_s >= interval_s
         if due and len(self._open) > self._open_written:
             self._write_buffers(digest, view)
             self._flushed_s = now_s
 
+    def _is_full(self) -> bool:
+        return len(self._open) >= CHUNK_ENTRIES or self._open_wire_bytes >= CHUNK_BYTES
+
     def _write_buffers(self, digest: str, view: Callable[[], ClusterState] | None) -> None:
-        first_us, last_us, data = pack(self._open)
+        first_us, last_us, data = (
+            self._compute(partial(pack, self._open))
+            if self._open_wire_bytes > INLINE_BYTES_MAX
+            else pack(self._open)
+        )
         # Outside the transaction, because other runs may write while a large cluster's state is computed.
         is_due = self._keyframe_due(len(data) - self._open_bytes)
-        packed_view = pack_view(view()) if view is not None and is_due else b""
+        packed_view = self._compute(partial(pack_view, view())) if view is not None and is_due else b""
         with self._writing("flush", self._relaxed) as connection:
             if "flush" in self._in_doubt:
                 self._reconcile(connection)
@@ -184,8 +206,8 @@ class RunRecorder:
             connection.execute(update(table).where(table.run == self.run).values(**head, bytes=size))
         self._landmarks, self._verdicts = [], []
         self._open_written, self._open_bytes = len(self._open), len(data)
-        if len(self._open) >= CHUNK_ENTRIES:
-            self._open, self._open_written, self._open_bytes = [], 0, 0
+        if self._is_full():
+            self._open, self._open_written, self._open_bytes, self._open_wire_bytes = [], 0, 0, 0
         self._since_bytes += added_bytes
         if keyframe:
             self._keyframe_seq = self._head_seq
@@ -194,7 +216,7 @@ class RunRecorder:
 
     def snapshot(self, payload: bytes, seq: int) -> None:
         """Store a snapshot taken after entry `seq`. All earlier entries must have been flushed."""
-        data = self._signer.sign(self.run, payload)
+        data = self._compute(partial(self._signer.sign, self.run, payload))
         run, table = models.Run, models.Snapshot
         sizes = select(table.seq, func.length(table.data).label("size")).where(table.run == self.run)
         with self._writing("snapshot", self._relaxed) as connection:

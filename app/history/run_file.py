@@ -5,12 +5,15 @@ It is JSON, documented in docs/reference/files.md.
 
 from __future__ import annotations
 
+from contextlib import suppress
 from itertools import pairwise
 from typing import TYPE_CHECKING, Annotated, Any
 
 import msgspec
 from msgspec import Meta, Struct
+from msgspec.structs import replace
 
+from app.formats.large_json import split_array
 from app.formats.text import normalize_text
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
@@ -97,17 +100,30 @@ def sample_digests(stored: StoredRun, digests: dict[int, str]) -> dict[int, str]
 
 def encode(file: RunFile) -> str:
     """Return the text of a file. Raises RunNotSavedError if `read` would reject it."""
-    data = msgspec.json.format(msgspec.json.encode(file), indent=1) + b"\n"
-    if len(data) > FILE_BYTES_MAX:
-        sizes = translate(
-            "error-run-file-size", size=-(-len(data) // 1000000), limit=FILE_BYTES_MAX // 1000000
-        )
+    pieces = _encode_by_command(file)
+    if (size := sum(map(len, pieces))) > FILE_BYTES_MAX:
+        sizes = translate("error-run-file-size", size=-(-size // 1000000), limit=FILE_BYTES_MAX // 1000000)
         raise RunNotSavedError(translate("error-cannot-save", run=file.run, problem=sizes))
+    text = "".join([piece.decode() for piece in pieces])
     try:
-        msgspec.json.decode(data, type=RunFile)
+        _ = _decode_by_command(text) or msgspec.json.decode(text, type=RunFile)
     except msgspec.ValidationError as error:
         raise RunNotSavedError(translate("error-cannot-save", run=file.run, problem=str(error))) from None
-    return data.decode()
+    return text
+
+
+def _encode_by_command(file: RunFile) -> list[bytes]:
+    """Return the indented JSON of a file, in pieces that are quick to encode."""
+
+    def indented(value: Struct) -> bytes:
+        return msgspec.json.format(msgspec.json.encode(value), indent=1)
+
+    rest = indented(replace(file, commands=[])) + b"\n"
+    if not file.commands:
+        return [rest]
+    before, after = rest.split(b'\n "commands": []')
+    pieces = [b",\n  " + indented(item).replace(b"\n", b"\n  ") for item in file.commands]
+    return [before, b'\n "commands": [', pieces[0][1:], *pieces[1:], b"\n ]", after]
 
 
 def read(text: str) -> RunFile:
@@ -115,13 +131,10 @@ def read(text: str) -> RunFile:
     if len(text) > FILE_BYTES_MAX:
         raise RunFileError(too_large_message())
     text = normalize_text(text)
-    if not text.strip():
+    if not text or text.isspace():
         raise RunFileError(translate("error-run-file-empty"))
     try:
-        number = msgspec.json.decode(text, type=_Format).synod
-        if isinstance(number, int) and number > FORMAT:
-            raise RunFileError(translate("error-run-file-newer", format=number, supported=FORMAT))
-        file = msgspec.json.decode(text, type=RunFile)
+        file = _decode_by_command(text) or _decode(text)
     except (msgspec.DecodeError, RecursionError) as error:
         raise RunFileError(translate("error-not-a-run-file", problem=str(error))) from None
     times = [item.at_us for item in file.commands]
@@ -132,6 +145,24 @@ def read(text: str) -> RunFile:
     if any(len(value) % 4 for item in file.commands for value in item.secrets.values()):
         raise RunFileError(translate("error-run-file-secret"))
     return file
+
+
+def _decode(text: str) -> RunFile:
+    number = msgspec.json.decode(text, type=_Format).synod
+    if isinstance(number, int) and number > FORMAT:
+        raise RunFileError(translate("error-run-file-newer", format=number, supported=FORMAT))
+    return msgspec.json.decode(text, type=RunFile)
+
+
+def _decode_by_command(text: str) -> RunFile | None:
+    """Decode a large, valid file in short calls. Return None for any other, so that errors have their positions."""
+    if parts := split_array(text, "commands"):
+        with suppress(msgspec.DecodeError):
+            file = _decode(parts[0])
+            return replace(
+                file, commands=[msgspec.json.decode(text[at], type=TimedCommand) for at in parts[1]]
+            )
+    return None
 
 
 def too_large_message() -> str:

@@ -76,13 +76,15 @@ class LiveRun:
         self.director: Director | None = None
         self.pace = Pace(stored.playing, stored.speed)
         self._archive, self._sink, self._clock, self._slices = archive, sink, clock, slices
-        self._journal: Journal = open_journal(stored, archive, engine.core_version, check)
+        self._journal: Journal = open_journal(stored, archive, engine.core_version, check, lane)
         self._leased_us = stored.reached_us
-        commands = archive.commands(stored.run)
+        commands = archive.commands(stored.run, lane.pause)
         self._stored_seq = stored.head_seq
         self._position = stored_position(stored, promised_seq(stored, commands[-1].seq if commands else -1))
         self._responses = ResponseCache(commands)
-        self.secrets = SecretValues(Sealed(one.command, one.secrets) for one in commands)
+        self.secrets = lane.compute(
+            lambda: SecretValues(Sealed(one.command, one.secrets) for one in commands)
+        )
         self._unrecorded: UnrecordedCommand | None = None
         self._outage = Outage(stored.run)
         self._sent_condition: dict[str, Any] = {}

@@ -218,7 +218,9 @@ class Journal(Protocol):
         """Record several commands at once, without waiting for the disk."""
         ...
 
-    def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
+    def replayed(
+        self, seqs: Mapping[int, int], report: str, warnings: int, pause: Callable[[], None] = ...
+    ) -> None:
         """Durably record the end of a replay. seqs: by command number; the other commands were rejected."""
         ...
 
@@ -265,7 +267,14 @@ class Archive(Protocol):
     """The storage of runs."""
 
     def create(
-        self, run: str, scenario: str, scenario_text: str, seed: int, core_version: str, origin: str = ""
+        self,
+        run: str,
+        scenario: str,
+        scenario_text: str,
+        seed: int,
+        core_version: str,
+        origin: str = "",
+        hidden: bool = False,
     ) -> StoredRun: ...
 
     def store_commands(
@@ -276,6 +285,8 @@ class Archive(Protocol):
         shared: Shared | None = None,
         name: str = "",
         plan: str = "",
+        compute: Callable[[Callable[[], Any]], Any] = ...,
+        pause: Callable[[], None] = ...,
     ) -> StoredRun:
         """Store the commands of an empty run. When opened, it is executed up to `reached_us` and paused there."""
         ...
@@ -306,7 +317,7 @@ class Archive(Protocol):
 
     def runs(self) -> Sequence[StoredRun]: ...
 
-    def commands(self, run: str) -> Sequence[StoredCommand]: ...
+    def commands(self, run: str, pause: Callable[[], None] | None = None) -> Sequence[StoredCommand]: ...
 
     def digests(self, run: str) -> dict[int, str]:
         """Return the recorded digests by seq."""
@@ -316,7 +327,7 @@ class Archive(Protocol):
         """Return the latest authenticated snapshot of the run or of an ancestor, or None."""
         ...
 
-    def open_journal(self, run: str) -> Journal: ...
+    def open_journal(self, run: str, compute: Callable[[Callable[[], Any]], Any] = ...) -> Journal: ...
 
 
 class Frame(Struct, frozen=True):

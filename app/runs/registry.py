@@ -9,7 +9,10 @@ import time
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from contextvars import Context
+from itertools import accumulate
 from typing import Any, TypeVar
+
+import msgspec
 
 from app.i18n import translate, without_full_stop
 from app.runs.calls import Inbox, PendingCall
@@ -71,6 +74,12 @@ def new_run_id() -> str:
     return "".join(secrets.choice(ALPHABET) for _ in range(8))
 
 
+def _are_large(commands: Sequence[Any]) -> bool:
+    """Return whether commands take long to store. Only the first `LARGE_RUN_BYTES` are examined."""
+    sizes = accumulate(len(msgspec.json.encode(item)) for item in commands)
+    return any(size > LARGE_RUN_BYTES for size in sizes)
+
+
 class RunRegistry:
     """The live runs by ID. Every method below `call_in_loop` must be called in the loop.
 
@@ -127,7 +136,8 @@ class RunRegistry:
         """
         self._validate(scenario_text, seed)
         self._make_room_for_new(origin)
-        return self._start(self._create_stored(scenario, scenario_text, seed, origin))
+        version = self.engine.core_version
+        return self._start(self.archive.create(new_run_id(), scenario, scenario_text, seed, version, origin))
 
     def create_scripted(
         self,
@@ -150,10 +160,28 @@ class RunRegistry:
         run: its ID, if the caller has chosen one.
         Raises TooManyRunsError, or a validation error for the scenario.
         """
-        self._validate(scenario_text, seed)
+        run, is_large = run or new_run_id(), _are_large(commands)
+        self._validate(scenario_text, seed, run)
         self._make_room_for_new(origin)
-        stored = self._create_stored(scenario, scenario_text, seed, origin, run)
-        return self._start(self.archive.store_commands(stored.run, commands, reached_us, shared, name, plan))
+
+        def store(lane: Lane) -> StoredRun:
+            self.archive.create(
+                run, scenario, scenario_text, seed, self.engine.core_version, origin, hidden=True
+            )
+            try:
+                return self.archive.store_commands(
+                    run, commands, reached_us, shared, name, plan, lane.compute, lane.pause
+                )
+            except Exception:
+                with suppress(OSError):
+                    self.archive.delete(run)
+                raise
+
+        return self._start(self._prepare(run, store, is_large), is_large=is_large)
+
+    def is_starting(self, run: str) -> bool:
+        """Return whether an earlier call is still storing or loading a run."""
+        return run in self._starting
 
     def open(self, run: str) -> LiveRun:
         """Return a run if it is live, or else start rebuilding it from its commands.
@@ -357,11 +385,6 @@ class RunRegistry:
         is_current = stored.core_version == self.engine.core_version
         return is_current and stored.state != "failed" and stored.run not in self._diverged
 
-    def _create_stored(self, scenario: str, text: str, seed: int, origin: str, run: str = "") -> StoredRun:
-        return self.archive.create(
-            run or new_run_id(), scenario, text, seed, self.engine.core_version, origin
-        )
-
     def _validate(self, scenario_text: str, seed: int, run: str = "") -> None:
         """Raise a validation error if a scenario cannot be built."""
 
@@ -370,7 +393,7 @@ class RunRegistry:
 
         self._prepare(run or new_run_id(), build, len(scenario_text) > LARGE_SCENARIO_CHARS)
 
-    def _start(self, stored: StoredRun, check: bool = False) -> LiveRun:
+    def _start(self, stored: StoredRun, check: bool = False, is_large: bool = False) -> LiveRun:
         def start(lane: Lane) -> LiveRun:
             run = LiveRun(
                 stored, self.engine, self.archive, self._sink, self._clock, self.slices, lane, check
@@ -379,7 +402,7 @@ class RunRegistry:
             self.live[stored.run] = run
             return run
 
-        is_large = len(stored.scenario_text) > LARGE_SCENARIO_CHARS or stored.bytes > LARGE_RUN_BYTES
+        is_large |= len(stored.scenario_text) > LARGE_SCENARIO_CHARS or stored.bytes > LARGE_RUN_BYTES
         return self.live.get(stored.run) or self._prepare(stored.run, start, is_large)
 
     def _prepare(self, run: str, work: Callable[[Lane], T], is_large: bool) -> T:

@@ -76,7 +76,12 @@ class Replay(Rebuild):
     def finish(self, journal: Journal) -> ResponseCache:
         """Store the seqs of the accepted commands, and the report."""
         report = self._report()
-        journal.replayed(self.progress.seqs, msgspec.json.encode(report).decode(), report.warnings)
+        journal.replayed(
+            self.progress.seqs,
+            msgspec.json.encode(report).decode(),
+            report.warnings,
+            self._run_state.lane.pause,
+        )
         responses, seqs = ResponseCache(()), self.progress.seqs
         for item in self._all:
             if item.n in seqs:

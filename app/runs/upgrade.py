@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from app.checking.verdict import Verdict
+from app.runs.lane import Lane
 from app.runs.ports import Archive, Journal, StoredRun
 from app.vocabulary.base import ClusterState, Entry
 
@@ -48,7 +49,9 @@ class UpgradeJournal:
 
     commands = command
 
-    def replayed(self, seqs: Mapping[int, int], report: str, warnings: int) -> None:
+    def replayed(
+        self, seqs: Mapping[int, int], report: str, warnings: int, pause: Callable[[], None] = lambda: None
+    ) -> None:
         raise AssertionError("an unfinished replay is not upgraded")
 
     def lease(self, reached_us: int) -> None: ...
@@ -69,12 +72,12 @@ class UpgradeJournal:
     def end(self, state: str, error: str = "") -> None: ...
 
 
-def open_journal(stored: StoredRun, archive: Archive, core_version: str, check: bool) -> Journal:
+def open_journal(stored: StoredRun, archive: Archive, core_version: str, check: bool, lane: Lane) -> Journal:
     """Return the journal with which a run starts.
 
     Args:
         check: It must reproduce its log, even if the version is the same.
     """
     if stored.core_version == core_version and not check:
-        return archive.open_journal(stored.run)
+        return archive.open_journal(stored.run, lane.compute)
     return UpgradeJournal(stored, archive, core_version)

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import shutil
 import tempfile
 import threading
+import time
 from collections.abc import Callable, Mapping
 from contextlib import ExitStack
 from contextvars import copy_context
@@ -14,7 +14,7 @@ from typing import IO
 
 import msgspec
 
-from app.history.importer import is_database, runs_in
+from app.history.importer import COPY_BYTES, PAUSE_S, is_database, runs_in
 from app.history.ownership import creator
 from app.history.run_file import RunFileError
 from app.i18n import translate
@@ -79,7 +79,9 @@ class ImportService:
         with ExitStack() as resources:
             file = Path(resources.enter_context(tempfile.TemporaryDirectory())) / "upload"
             with file.open("wb") as target:
-                shutil.copyfileobj(upload, target)
+                while part := upload.read(COPY_BYTES):
+                    target.write(part)
+                    time.sleep(PAUSE_S)
             if not is_database(file):
                 raise RunFileError(translate("error-not-sqlite"))
             texts = resources.enter_context(

@@ -84,6 +84,8 @@ class Replays:
 
         def create() -> bool:
             # A request that timed out may still have created it.
+            if registry.is_starting(run):
+                return False
             return run in registry.live or (
                 not registry.full_of_replays(registry.archive.new_owner()) and bool(self._create(script, run))
             )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import time
 from typing import Any, NamedTuple
 
 import msgspec
@@ -14,11 +15,13 @@ from app.history.run_file import FORMAT, RunFile, RunFileError, TimedCommand, en
 from app.i18n import translate
 from app.runs.acceptance import version_number
 from app.runs.info import Origin
+from app.runs.lane import BUSY_SLEEP_S
 from app.runs.outcomes import UNKNOWN, Outcome
 from app.runs.ports import Engine
+from app.runs.registry import RunNotFoundError
 from app.runs.report import ReplayPlan, ReplayReport
 from app.scenarios import scenario_from
-from app.server.offload import parse_in_thread
+from app.server.offload import call_in_thread, parse_in_thread
 from app.server.omissions import omitted_secrets
 from app.server.replays import report_fields
 from app.server.scenario_text import text_of
@@ -43,7 +46,7 @@ def save(
     """Write a run as a file, up to the end of its stored log. Raises RunFileError if that file could not be opened."""
     commands = [
         item if include_secrets else replace(item, secrets={})
-        for item in archive.commands(stored.run)
+        for item in _read_commands(archive, stored.run)
         if item.seq <= stored.head_seq and item.at_us <= stored.head_us
     ]
     outcomes = stored_outcomes(Reader(archive.database), stored, commands)
@@ -59,12 +62,20 @@ def save(
         scenario=msgspec.json.decode(stored.scenario_text),
         cursor_us=cursor_us,
         run_name=stored.name,
-        omitted_secrets=omitted_secrets(commands),
+        omitted_secrets=call_in_thread(lambda: omitted_secrets(commands)),
         clock=tuple(
             item for item in ClockAnchors(archive.database).of(stored.run) if item[0] <= stored.head_us
         ),
     )
-    return SavedRun(encode(file), file.omitted_secrets)
+    return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
+
+
+def _read_commands(archive: Archive, run: str) -> list[StoredCommand]:
+    """Read a run's commands, in batches unless a replay may renumber them meanwhile. Raises RunNotFoundError."""
+    commands = archive.commands(run, None if archive.replay_plan(run) else lambda: time.sleep(BUSY_SLEEP_S))
+    if archive.get(run) is None:
+        raise RunNotFoundError(translate("error-run-not-found", run=repr(run)))
+    return commands
 
 
 def _timed(item: StoredCommand, outcome: Outcome) -> TimedCommand:

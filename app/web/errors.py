@@ -16,6 +16,7 @@ from pydantic import BaseModel, Field, ValidationError
 from werkzeug.exceptions import HTTPException
 
 from app.experiments.workers.client import WorkerError
+from app.formats.large_json import decode_text_field
 from app.history.ownership import creator
 from app.i18n import has_message, translate, translate_code
 from app.server.errors import RETRY_AFTER_S, with_operator_hint
@@ -104,6 +105,8 @@ class ShallowJson(DefaultJSONProvider):
 
     def loads(self, s: str | bytes, **options: Any) -> Any:
         """Parse JSON. Raises ValueError."""
+        if isinstance(s, bytes) and (field := convert_in_thread(partial(decode_text_field, s), len(s))):
+            return field
         try:
             value = convert_in_thread(partial(super().loads, s, **options), len(s))
             if _SURROGATE.search(s.encode(errors="surrogatepass") if isinstance(s, str) else s):

@@ -14,6 +14,7 @@ from pathlib import Path
 
 import urllib3
 
+from tests.bench import upload_cases  # noqa: F401 (it registers its cases)
 from tests.bench.limit_cases import CASES, Client
 from tests.bench.measure import Row
 from tests.support.server import ServerProcess
