@@ -21,6 +21,7 @@ Offload = Callable[[Callable[[], Any]], Any]
 WAIT_S = 0.02
 """The loop waits this long for a lane, so that short work is scheduled and charged like any slice."""
 PAUSE_EVERY_S = 0.003
+REST_MAX_S = 0.05
 BUSY_SLEEP_S = 1e-6
 """The sleep that lets other greenlets and sockets be served. gevent would round a longer one up to a millisecond."""
 _THREADED_METHODS = frozenset({"start", "advance", "take", "dry_run", "view"})
@@ -89,10 +90,18 @@ class Lane:
     def pause(self) -> None:
         """Let other greenlets run, if the caller holds the lane and has not done so for a while."""
         if self.held and time.perf_counter() - self._paused_s > PAUSE_EVERY_S:
-            before_s = time.thread_time()
-            time.sleep(BUSY_SLEEP_S)
-            self._paused_s = time.perf_counter()
-            self.offloaded_s -= time.thread_time() - before_s
+            self._sleep(BUSY_SLEEP_S)
+
+    def rest(self) -> None:
+        """Like `pause`, but for as long as the work took, so that whole requests are served between two slow writes."""
+        if self.held:
+            self._sleep(min(REST_MAX_S, max(BUSY_SLEEP_S, time.perf_counter() - self._paused_s)))
+
+    def _sleep(self, seconds: float) -> None:
+        before_s = time.thread_time()
+        time.sleep(seconds)
+        self._paused_s = time.perf_counter()
+        self.offloaded_s -= time.thread_time() - before_s
 
     def cpu_s(self) -> float:
         """Return a CPU clock that counts the lane's computations, and not the greenlets that ran meanwhile."""

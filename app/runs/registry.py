@@ -170,7 +170,7 @@ class RunRegistry:
             )
             try:
                 return self.archive.store_commands(
-                    run, commands, reached_us, shared, name, plan, lane.compute, lane.pause
+                    run, commands, reached_us, shared, name, plan, lane.compute, lane.rest
                 )
             except Exception:
                 with suppress(OSError):

@@ -80,7 +80,7 @@ class Replay(Rebuild):
             self.progress.seqs,
             msgspec.json.encode(report).decode(),
             report.warnings,
-            self._run_state.lane.pause,
+            self._run_state.lane.rest,
         )
         responses, seqs = ResponseCache(()), self.progress.seqs
         for item in self._all:

@@ -14,11 +14,12 @@ from pathlib import Path
 
 import urllib3
 
-from tests.bench import upload_cases  # noqa: F401 (it registers its cases)
 from tests.bench.limit_cases import CASES, Client
 from tests.bench.measure import Row
+from tests.bench.upload_cases import ON_REQUEST
 from tests.support.server import ServerProcess
 
+DEFAULT_CASES = [name for name in CASES if name not in ON_REQUEST]
 TARGET_MS = 250
 POLL_S = 0.02
 AFTERMATH_S = 3
@@ -63,10 +64,10 @@ def measure(name: str) -> tuple[Row, list[str]]:
 
 def run() -> list[Row]:
     """Measure the longest wait of another client during each case."""
-    return [measure(name)[0] for name in CASES]
+    return [measure(name)[0] for name in DEFAULT_CASES]
 
 
 if __name__ == "__main__":
-    for case in sys.argv[1:] or CASES:
+    for case in sys.argv[1:] or DEFAULT_CASES:
         row, logged = measure(case)
         print(f"{case}: {row.figure:,.0f} ms", *logged, sep="\n    ", flush=True)

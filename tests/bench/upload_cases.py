@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 import json
 import tempfile
 import time
@@ -16,6 +17,8 @@ from app.history.models import Run
 from tests.bench.limit_cases import CONFIG_MAPS, Client, case, config_map
 from tests.docs.limits import LIMITS
 
+ON_REQUEST = ("full-run-file", "full-database-upload")
+"""These run only when named. They take minutes, because the run has to execute every write."""
 WRITE_BYTES = 1_000_000
 WRITE_INTERVAL_US = 100_000
 
@@ -43,15 +46,39 @@ def wait_for_import(client: Client, opening: dict[str, Any]) -> None:
 
 
 @case
-def run_file(client: Client) -> None:
+def scenario_file(client: Client) -> None:
+    client.start()
+    text = json.dumps(client.get("/api/v1/runs/{run}/file")["scenario"])
+    padding = "# comment\n" * ((LIMITS["Scenario file, bytes"] - len(text)) // 10)
+    client.start(scenario_yaml=padding + text)
+
+
+@case
+def compressed_upload(client: Client) -> None:
+    data = b"a,b\r\n" * (LIMITS["Decompressed input file over REST, bytes"] // 5)
+    client.send("POST", "/api/v1/texts", 200, body=gzip.compress(data))
+
+
+@case
+def full_run_file(client: Client) -> None:
     file = file_of_writes(client, LIMITS["Run file, bytes"])
     wait_for_import(client, client.post("/api/v1/openings", {"file": json.dumps(file)}, 202))
 
 
 @case
 def database_upload(client: Client) -> None:
-    """One run, whose commands fill the database."""
-    file = file_of_writes(client, LIMITS["Uploaded database, decompressed bytes"] - 2 * WRITE_BYTES)
+    """A tenth of the limit."""
+    upload_database(client, LIMITS["Uploaded database, decompressed bytes"] // 10)
+
+
+@case
+def full_database_upload(client: Client) -> None:
+    upload_database(client, LIMITS["Uploaded database, decompressed bytes"])
+
+
+def upload_database(client: Client, size: int) -> None:
+    """Upload one run, whose commands fill the database."""
+    file = file_of_writes(client, size - 2 * WRITE_BYTES)
     commands = [
         StoredCommand(n, str(n), item["at_us"], n, item["command"])
         for n, item in enumerate(file["commands"], 1)
