@@ -82,17 +82,15 @@ class LiveRun:
         self._stored_seq = stored.head_seq
         self._position = stored_position(stored, promised_seq(stored, commands[-1].seq if commands else -1))
         self._responses = ResponseCache(commands)
-        self.secrets = lane.compute(
-            lambda: SecretValues(Sealed(one.command, one.secrets) for one in commands)
-        )
+        sealed = (Sealed(one.command, one.secrets) for one in commands)
+        self.secrets = lane.compute(lambda: SecretValues(sealed))
         self._unrecorded: UnrecordedCommand | None = None
         self._outage = Outage(stored.run)
         self._sent_condition: dict[str, Any] = {}
-        self._step = Step()
+        self._step, self._intervals = Step(), Intervals()
         self.used_s = clock()
         self.awaited = self.diverged = self._busy = False
         self._turned_s = self._commanded_s = -math.inf
-        self._intervals = Intervals()
         self._rebuild: Rebuild | None = None
         self._monitor = InvariantMonitor(
             stored.run, self._journal, sink, slices.pause_on_violation, self._on_verdict
