@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Any
+import time
+from typing import IO, Any
 
 from flask import Response, jsonify, make_response, request
 from pydantic import Field
 
+from app.history.importer import COPY_BYTES, PAUSE_S
 from app.history.run_file import EXTENSION, FILE_BYTES_MAX, UNTIL_US_MAX, too_large_message
 from app.i18n import translate_code
 from app.server.permissions import read_only
@@ -42,6 +44,17 @@ class OpenedRun(RunMeta, ReplayReportModel):
     identical: bool
 
 
+class _PausingInput:
+    """A request body that lets other greenlets run. Reading from a fast client would never wait by itself."""
+
+    def __init__(self, stream: IO[bytes]) -> None:
+        self._stream = stream
+
+    def read(self, size: int = -1) -> bytes:
+        time.sleep(PAUSE_S)
+        return self._stream.read(size)
+
+
 def allow_large_file() -> Response | None:
     """Raise the request size limit for users who may open files. Runs before the body is read."""
     if not request.is_json or read_only.get():
@@ -49,6 +62,8 @@ def allow_large_file() -> Response | None:
     request.max_content_length = FILE_BODY_BYTES_MAX
     if (request.content_length or 0) > FILE_BODY_BYTES_MAX:
         return error_response(413, "request-entity-too-large", too_large_message())
+    if (request.content_length or 0) > COPY_BYTES:
+        request.environ["wsgi.input"] = _PausingInput(request.environ["wsgi.input"])
     return None
 
 
