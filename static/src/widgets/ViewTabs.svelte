@@ -8,6 +8,7 @@ The tabs of a region that several views share. Each view puts them at the start 
 </script>
 
 <script lang="ts">
+  import { onMount } from 'svelte';
   import { useApp } from '../page/app.svelte';
   import { viewShortcut, showView, currentView, availableViews, type Region } from '../page/views.svelte';
   import { ui } from '../i18n';
@@ -26,9 +27,13 @@ The tabs of a region that several views share. Each view puts them at the start 
   $effect(() => {
     const tab = document.getElementById(`view-${region}-${current.id}`);
     if (root === undefined || tab === null) return;
-    if (tab.id === tabToFocus) tab.focus();
-    if (tabToFocus.startsWith(`view-${region}-`)) tabToFocus = '';
     root.scrollLeft += Math.max(0, tab.getBoundingClientRect().right - root.getBoundingClientRect().right);
+  });
+
+  onMount(() => {
+    if (!tabToFocus.startsWith(`view-${region}-`)) return;
+    root?.querySelector<HTMLElement>(`#${tabToFocus}`)?.focus();
+    tabToFocus = '';
   });
 
   function onKeyDown(event: KeyboardEvent): void {
