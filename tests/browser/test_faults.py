@@ -37,8 +37,8 @@ def test_fault_is_injected_listed_and_healed(dashboard: Page, shot: Shot) -> Non
     dashboard.keyboard.press("k")
     expect(active_faults(panel)).to_contain_text(
         [
-            text("ui-fault-at", title=text("fault-slow-disk"), where="s2"),
             text("ui-active-fault-down", node="s5"),
+            text("ui-fault-at", title=text("fault-slow-disk"), where="s2"),
         ]
     )
     shot(dashboard, "faults-in-force")
