@@ -172,8 +172,8 @@ def serve(settings: Settings, open_page: bool = False, guest: Guest | None = Non
         gevent.signal_handler(number, stopping.set)
     moved = _publish_port(settings, port)
     address = announce_class(synod, port) if settings.class_mode else announce(settings, port)
-    if guest is None:
-        _warn_if_resuming(settings, synod.registry.meta(synod.registry.default)["scenario"])
+    if guest is None and (default := synod.registry.live.get(synod.registry.default)) is not None:
+        _warn_if_resuming(settings, default.stored.scenario)
     if open_page:
         gevent.spawn(webbrowser.open, address)
     synod.watch_process()
