@@ -1,23 +1,21 @@
-"""A PostgreSQL server for the tests, on a free port in a temporary directory, shared by all xdist workers.
+"""A PostgreSQL server for the tests, on a free port in a temporary directory.
 
 PostgreSQL does not run as root, so root starts it as the user `postgres`, which Debian's package creates.
 """
 
 from __future__ import annotations
 
-import json
 import os
 import shutil
 import subprocess
 import tempfile
 from collections.abc import Iterator
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
 from pathlib import Path
 from uuid import uuid4
 
 import psycopg
 import pytest
-from filelock import FileLock
 
 from tests.support.ports import reserve_port
 
@@ -30,11 +28,10 @@ NO_DURABILITY = "-c fsync=off -c full_page_writes=off -c synchronous_commit=off"
 
 @dataclass(frozen=True)
 class Server:
-    """A running server. `folder` holds its data and socket, and `users` counts the test processes that use it."""
+    """A running server. `folder` holds its data and socket."""
 
     folder: str
     port: int
-    users: int = 1
 
     def url(self, database: str = "postgres") -> str:
         return f"postgresql://postgres@127.0.0.1:{self.port}/{database}"
@@ -93,40 +90,17 @@ def stop(bin_dir: Path, server: Server) -> None:
     shutil.rmtree(server.folder, ignore_errors=True)
 
 
-def acquire(bin_dir: Path, state_file: Path) -> Server:
-    """Reuse the server described in `state_file`, or start one. The caller holds the lock."""
-    if state_file.exists():
-        earlier = Server(**json.loads(state_file.read_text()))
-        server = Server(earlier.folder, earlier.port, earlier.users + 1)
-    else:
-        server = start(bin_dir)
-    state_file.write_text(json.dumps(asdict(server)))
-    return server
-
-
-def release(bin_dir: Path, state_file: Path) -> None:
-    """Release the server and stop it if this was its last user. The caller holds the lock."""
-    server = Server(**json.loads(state_file.read_text()))
-    if server.users > 1:
-        state_file.write_text(json.dumps(asdict(Server(server.folder, server.port, server.users - 1))))
-    else:
-        state_file.unlink()
-        stop(bin_dir, server)
-
-
 @pytest.fixture(scope="session")
-def postgres_server(common_directory: Path) -> Iterator[Server]:
+def postgres_server() -> Iterator[Server]:
+    """Start a server for this worker alone, because some tests crash it."""
     bin_dir = binaries()
     if bin_dir is None:
         if os.environ.get("CI"):
             pytest.fail(INSTALL_HINT)
         pytest.skip(INSTALL_HINT)
-    state_file, lock = common_directory / "postgres.json", FileLock(common_directory / "postgres.lock")
-    with lock:
-        server = acquire(bin_dir, state_file)
+    server = start(bin_dir)
     yield server
-    with lock:
-        release(bin_dir, state_file)
+    stop(bin_dir, server)
 
 
 @pytest.fixture
