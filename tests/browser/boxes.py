@@ -49,8 +49,8 @@ DEPLOYMENT: dict[str, Any] = {
 
 
 def play_until(server: ServerProcess, run: str, at_s: int) -> None:
-    """Play the run until at least `at_s` virtual seconds, then pause it."""
-    server.set_playback(run, playing=True, speed=100)
+    """Play the run until exactly `at_s` virtual seconds, so that the page is the same on every machine."""
+    server.set_playback(run, speed=100, until=f"{at_s}s")
     eventually(lambda: server.request("GET", f"/api/v1/runs/{run}")["now_us"] >= at_s * 1e6, f"{at_s} s")
     server.set_playback(run, playing=False, speed=1)
 

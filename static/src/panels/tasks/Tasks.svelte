@@ -108,6 +108,9 @@ Jobs with their progress and pods, pending pods with their reasons, and the task
 {/if}
 
 <style>
+  /* Long counts wrap, so that they never push the button out. */
+  .ph h2 { line-height: 1.2; white-space: normal; }
+  .ph .btn { flex: none; }
   .in { display: grid; grid-template-columns: minmax(0, 1fr) minmax(190px, 28%) minmax(194px, 22%); flex: 1; min-height: 0; padding-bottom: 6px; }
   .in > * { contain: content; padding: 0 var(--s-4); min-height: 0; overflow: auto; scrollbar-width: thin; scrollbar-color: var(--line-strong) transparent; }
   .in > * + * { border-left: 1px solid var(--line); }
