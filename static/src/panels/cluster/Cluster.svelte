@@ -13,13 +13,13 @@ The overview, lessons, presenter mode and embeds all use it. During a lesson, `a
   import { hasComputeNodes, TILES_MAX } from './tasks';
 
   interface Props {
-    /** Leave out the Kubernetes layer. */
-    consensusOnly?: boolean;
+    /** Show only the layers that this topic needs. */
+    topic?: 'votes' | 'pods' | undefined;
     /** Do not scale text below this size. It has no effect below 14. */
     minFontPx?: number;
   }
 
-  let { consensusOnly = false, minFontPx = 14 }: Props = $props();
+  let { topic, minFontPx = 14 }: Props = $props();
   /** The size at which text is 14 px. It never gets smaller. */
   const BASE = { layerWidth: 540, decreeWidth: 840, height: 440 };
   const STACKED_BELOW = 700;
@@ -29,7 +29,7 @@ The overview, lessons, presenter mode and embeds all use it. During a lesson, `a
   let width = $state(0);
   let height = $state(0);
   const decree = $derived((app.kind('run'), !hasLeaders(app.timeline.state)));
-  const kubernetes = $derived((app.kind('node'), !decree && !consensusOnly && app.look?.panel !== 'log' && hasComputeNodes(app.timeline.state)));
+  const kubernetes = $derived((app.kind('node'), !decree && topic !== 'votes' && app.look?.panel !== 'log' && hasComputeNodes(app.timeline.state)));
   const consensus = $derived(!kubernetes || app.look?.panel !== 'tasks');
   const both = $derived(consensus && kubernetes);
   const baseWidth = $derived(decree ? BASE.decreeWidth : BASE.layerWidth * (both ? 2 : 1));

@@ -156,7 +156,7 @@ demo's captions and the queued demos, or else between key events. Esc exits.
 
 <div class="present" class:idle class:captioned={demoPlayer.caption !== null || hasUpNext || course.lesson !== null || storyOpen} bind:clientWidth={width}>
   {#if shown.id === 'map'}<main class="pmap" aria-label={ui('keys-cluster')}>{#if podView}<Board of={podView.board} />
-    {:else if drawing === 'map'}<MapCanvas {view} />{:else}<Cluster consensusOnly={drawing === 'consensus'} minFontPx={Math.min(18, (18 * width) / 1920)} />{/if}</main>
+    {:else if drawing === 'map'}<MapCanvas {view} />{:else}<Cluster topic={drawing === 'consensus' ? 'votes' : undefined} minFontPx={Math.min(18, (18 * width) / 1920)} />{/if}</main>
   {:else}<main class="pmap" aria-label={shown.label}><div class="enlarged" style:zoom><LazyView of={shown.component} /></div></main>{/if}
   <aside>
     <div class="lead" data-stat={metrics.leaderless ? 'decision' : 'leader'}>
