@@ -30,20 +30,20 @@ function folderOf(path: string): string {
 const BASE_FOLDERS = ['geometry', 'i18n', 'contract', 'history', 'wire', 'model', 'page', 'widgets'];
 /** Allowed imports between panels. Keep this list short. */
 const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
-  breakit: ['events'],
-  caption: ['breakit', 'properties'],
-  checks: ['breakit', 'events', 'properties'],
+  bugs: ['events'],
+  caption: ['bugs', 'properties'],
+  checks: ['bugs', 'events', 'properties'],
   cluster: ['caption', 'log', 'map'],
   inspector: ['faults', 'program'],
   map: ['faults', 'inspector'],
   nodes: ['map'],
   operations: ['spacetime'],
-  overview: ['caption', 'log', 'transport'],
-  presenter: ['breakit', 'caption', 'cluster', 'header', 'log', 'map', 'properties', 'transport'],
+  overview: ['caption', 'log'],
+  presenter: ['bugs', 'caption', 'cluster', 'header', 'log', 'map', 'properties', 'playback'],
   program: ['checks', 'events', 'properties'],
-  spacetime: ['events', 'map', 'transport'],
+  spacetime: ['events', 'map', 'playback'],
   tasks: ['why'],
-  transport: ['breakit'],
+  playback: ['bugs'],
   workloads: ['tasks'],
 };
 

@@ -17,7 +17,7 @@ import Result from './program/Result.svelte';
 import Statistics from './program/Statistics.svelte';
 import Properties from './properties/Properties.svelte';
 import Tasks from './tasks/Tasks.svelte';
-import Transport from './transport/Transport.svelte';
+import Transport from './playback/Transport.svelte';
 import { Lazy } from '../page/lazy.svelte';
 import { registerViews, type View } from '../page/views.svelte';
 import { ui } from '../i18n';
@@ -89,7 +89,7 @@ export const MAP_VIEWS: readonly View[] = [
 export const SIDE_VIEWS: readonly View[] = [
   view('events', Events),
   view('checks', new Lazy(() => import('./checks/Checks.svelte'))),
-  view('breakit', new Lazy(() => import('./breakit/BreakIt.svelte'))),
+  view('breakit', new Lazy(() => import('./bugs/Bugs.svelte'))),
   view('faults', new Lazy(() => import('./faults/Faults.svelte'))),
   view('clients', new Lazy(() => import('./clients/Clients.svelte'))),
 ];

@@ -6,7 +6,7 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   import { onMount, untrack } from 'svelte';
   import { CURVES, MAP_VIEWS, PANELS } from '../panels';
   import Cluster from '../panels/cluster/Cluster.svelte';
-  import { spansOf } from '../panels/transport/scene';
+  import { spansOf } from '../panels/playback/scene';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { preferences } from '../page/address';
   import { curves } from '../page/curves.svelte';

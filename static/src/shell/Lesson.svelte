@@ -21,11 +21,11 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import QuickActions from '../panels/overview/QuickActions.svelte';
   import Status from '../panels/overview/Status.svelte';
   import Properties from '../panels/properties/Properties.svelte';
-  import { transportKeys } from '../panels/transport/keys';
-  import TimeBar from '../panels/transport/TimeBar.svelte';
+  import { transportKeys } from '../panels/playback/keys';
+  import TimeBar from '../panels/playback/TimeBar.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Disconnected from './Disconnected.svelte';
-  import Navigation from './Navigation.svelte';
+  import Navigation from '../panels/header/Navigation.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
 
@@ -47,7 +47,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
 </script>
 
 <div class="lesson-view">
-  <Navigation lesson><Autoplay /></Navigation>
+  <Navigation current="learn"><Autoplay /></Navigation>
   <div class="banner">{#if app.connection === 'lost'}<Disconnected />{:else if app.stallReason !== ''}<p role="status">{app.stallReason}</p>{/if}</div>
   <main>
     <div class="figure">

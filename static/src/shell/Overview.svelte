@@ -16,12 +16,12 @@ The default view: the drawing of both layers, one status sentence, a few actions
   import Cluster from '../panels/cluster/Cluster.svelte';
   import { mapKeys } from '../panels/map/keys';
   import { MapView } from '../panels/map/view.svelte';
-  import Playback from '../panels/overview/Playback.svelte';
+  import Playback from '../panels/playback/Playback.svelte';
   import QuickActions from '../panels/overview/QuickActions.svelte';
   import Status from '../panels/overview/Status.svelte';
   import Properties from '../panels/properties/Properties.svelte';
   import Disconnected from './Disconnected.svelte';
-  import Navigation from './Navigation.svelte';
+  import Navigation from '../panels/header/Navigation.svelte';
   import Recording from './Recording.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
@@ -47,30 +47,29 @@ The default view: the drawing of both layers, one status sentence, a few actions
       {#if app.loaded}{#if guided}<Caption />{:else}<Status />{/if}<QuickActions />{/if}
       <Toasts />
     </div>
-    <section class="properties" aria-label={ui('properties-title')}>{#if app.loaded}<Properties asList />{/if}</section>
+    <section class="properties" aria-label={ui('properties-title')}>{#if app.loaded}<Properties />{/if}</section>
   </main>
   <footer>{#if app.loaded}<Playback />{/if}</footer>
 </div>
 
 <style>
-  .overview { display: grid; grid-template: auto auto minmax(0, 1fr) calc(88px * var(--zoom)) / minmax(0, 1fr); height: 100dvh; min-height: 600px; background: var(--surface); font-size: var(--t-14); }
+  .overview { display: grid; grid-template: auto auto minmax(0, 1fr) calc(76px * var(--zoom)) / minmax(0, 1fr); height: 100dvh; min-height: 600px; background: var(--surface); font-size: var(--t-14); }
   .banner > :global(*) { position: static !important; }
   .banner > p { padding: var(--s-2); background: var(--raise); font-weight: 600; text-align: center; }
-  main { display: grid; grid-template: 'stage properties' minmax(0, 1fr) 'controls properties' auto / minmax(0, 1fr) calc(250px * var(--zoom)); }
+  main { display: grid; grid-template: 'stage' minmax(0, 1fr) 'controls' auto 'properties' auto / minmax(0, 1fr); }
   .stage { grid-area: stage; position: relative; display: flex; flex-direction: column; min-height: 0; }
   .controls :global(.toasts) { bottom: 10px; max-width: calc(100% - 640px * var(--zoom)); }
-  .controls { grid-area: controls; position: relative; display: grid; grid-template-columns: minmax(0, 1fr); gap: 2px; min-height: calc(88px * var(--zoom)); padding: 0 calc(20px * var(--zoom)) 10px; }
-  .properties { grid-area: properties; position: relative; border-left: 1px solid var(--line); }
+  .controls { grid-area: controls; position: relative; display: grid; grid-template-columns: minmax(0, 1fr); min-height: calc(78px * var(--zoom)); padding: 0 calc(20px * var(--zoom)) 7px; }
+  .properties { grid-area: properties; min-height: calc(48px * var(--zoom)); border-top: 1px solid var(--line); }
   footer { border-top: 1px solid var(--line); background: var(--surface); }
   .lost :is(main, footer) { filter: grayscale(1) opacity(.72); pointer-events: none; }
   /* Narrow windows scroll. The status, the buttons and the timeline stay in view. */
   @media (max-width: 1023px) {
-    .overview { --footer: 88px; display: block; height: auto; }
+    .overview { --footer: 76px; display: block; height: auto; }
     main { display: block; }
     .stage { min-height: 460px; }
     .controls { position: sticky; bottom: var(--footer); z-index: 6; padding: 0 10px 8px; border-top: 1px solid var(--line); background: var(--surface); }
     .controls :global(.toasts) { bottom: calc(100% + 6px); max-width: calc(100% - 32px); }
-    .properties { border: 0; border-top: 1px solid var(--line); }
     footer { position: sticky; bottom: 0; z-index: 6; height: var(--footer); }
   }
   @media (max-width: 700px) { .overview { --footer: 66px; } }

@@ -12,7 +12,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   import { type AppState, provideApp } from '../page/app.svelte';
   import { curves } from '../page/curves.svelte';
   import { Lockstep, type FrameStatus } from '../page/lockstep';
-  import { isStartup, type Span } from '../panels/transport/scene';
+  import { isStartup, type Span } from '../panels/playback/scene';
   import { retryWithBackoff } from '../wire/retry';
   import { fetchRun, getJson, postJson, runPath } from '../wire/rest';
   import { countText, scenarioName, spanText, ui } from '../i18n';

@@ -422,6 +422,7 @@ ui-property-fault-tolerance = Fault tolerance
 ui-property-scalability = Scalability
 ui-property-security = Security
 ui-property-load-balance = Load balance
+ui-property-first-violation = Go to the first violation
 ui-properties-title = The seven properties
 ui-log-title = Log
 ui-log-key = Log legend

@@ -395,6 +395,7 @@ ui-property-fault-tolerance = 容错
 ui-property-scalability = 可扩展性
 ui-property-security = 安全性
 ui-property-load-balance = 负载均衡
+ui-property-first-violation = 跳到首次违反处
 ui-properties-title = 七项特性
 ui-log-title = 日志
 ui-log-key = 日志图例

@@ -9,8 +9,8 @@ The status line: any outage and its cause, then the latest key event, with keybo
   import AttemptBand from '../../challenges/AttemptBand.svelte';
   import { course } from '../../lessons/course.svelte';
   import LessonBar from '../../lessons/LessonBar.svelte';
-  import { story } from '../breakit/story.svelte';
-  import StoryBar from '../breakit/StoryBar.svelte';
+  import { story } from '../bugs/story.svelte';
+  import StoryBar from '../bugs/StoryBar.svelte';
   import { currentStatus } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
   import { currentView } from '../../page/views.svelte';

@@ -5,7 +5,7 @@ Explains why the current step of a counterexample matters, based on its kind (se
 <script lang="ts">
   import { toNamedEntry } from '../../history/entry';
   import { useApp } from '../../page/app.svelte';
-  import { story } from '../breakit/story.svelte';
+  import { story } from '../bugs/story.svelte';
   import { polledDataOf } from '../properties/polled_data.svelte';
   import { markOfStep, reasonOf, reasonOfMark, reasonOfVerdict } from './reason';
 

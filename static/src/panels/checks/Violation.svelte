@@ -8,7 +8,7 @@ The banner for a violation at or before the cursor, with buttons to see the evid
   import Icon from '../../widgets/Icon.svelte';
   import { showView } from '../../page/views.svelte';
   import { ui } from '../../i18n';
-  import { story } from '../breakit/story.svelte';
+  import { story } from '../bugs/story.svelte';
   import { polledDataOf } from '../properties/polled_data.svelte';
   import { dismissedViolations, goTo } from './state.svelte';
   import { bannerVerdict, assumptionText } from './scene';

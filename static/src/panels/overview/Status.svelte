@@ -35,12 +35,12 @@ One sentence about the state of the cluster. "Why?" opens an explanation and the
 </div>
 
 <style>
-  .status { position: relative; display: flex; align-items: center; gap: var(--s-3); height: 2.5em; font-size: var(--t-16); line-height: 1.25; }
+  .status { position: relative; display: flex; align-items: center; gap: var(--s-3); min-height: 2.25em; font-size: var(--t-16); line-height: 1.125; }
   .alarming { color: var(--bad); }
   .why { color: var(--ink-2); text-decoration: underline; text-underline-offset: 3px; white-space: nowrap; }
   h3 { margin: var(--s-3) 0 var(--s-1); color: var(--ink-3); }
   li button { display: flex; gap: var(--s-3); width: 100%; padding: 3px 0; text-align: left; }
   li button:hover span { text-decoration: underline; }
   time { flex: none; min-width: 3.6em; color: var(--ink-3); text-align: right; }
-  @media (max-width: 1023px) { .status { height: auto; min-height: 3.75em; font-size: var(--t-14); } }
+  @media (max-width: 1023px) { .status { min-height: 3.75em; font-size: var(--t-14); } }
 </style>

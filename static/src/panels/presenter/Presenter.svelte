@@ -25,8 +25,8 @@ demo's captions and the queued demos, or else between key events. Esc exits.
   import { termName, ui, formatMessage } from '../../i18n';
   import { punctuation } from '../../i18n/language';
   import Term from '../../i18n/Term.svelte';
-  import { story } from '../breakit/story.svelte';
-  import StoryBar from '../breakit/StoryBar.svelte';
+  import { story } from '../bugs/story.svelte';
+  import StoryBar from '../bugs/StoryBar.svelte';
   import { captionOf, latestLandmark } from '../caption/latest';
   import { reasonOfMark } from '../caption/reason';
   import StoryReason from '../caption/StoryReason.svelte';
@@ -42,7 +42,7 @@ demo's captions and the queued demos, or else between key events. Esc exits.
   import MapCanvas from '../map/MapCanvas.svelte';
   import { MapView } from '../map/view.svelte';
   import Properties from '../properties/Properties.svelte';
-  import { transportKeys } from '../transport/keys';
+  import { transportKeys } from '../playback/keys';
   import { boardOf, workOf } from './board';
   import Board from './Board.svelte';
   import Ownership from '../../classroom/Ownership.svelte';
@@ -53,8 +53,8 @@ demo's captions and the queued demos, or else between key events. Esc exits.
   import Work from './Work.svelte';
   import { paceLock, playOrPause, shownSpeed } from '../../page/steps';
   import Icon from '../../widgets/Icon.svelte';
-  import More from '../transport/More.svelte';
-  import TimeBar from '../transport/TimeBar.svelte';
+  import More from '../playback/More.svelte';
+  import TimeBar from '../playback/TimeBar.svelte';
 
   const app = useApp();
   const locked = $derived(paceLock(app));

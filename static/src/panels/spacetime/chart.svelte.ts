@@ -3,7 +3,7 @@ import { duration } from '../../geometry/time_text';
 import type { AppState } from '../../page/app.svelte';
 import { countText, ui } from '../../i18n';
 import { hasLeaders } from '../../model/state';
-import { spansOf } from '../transport/scene';
+import { spansOf } from '../playback/scene';
 import { UNKNOWN_LEADER } from '../../history/timeline';
 import { bandsOf, bandsWithin, packRows, type Band, type Row } from './bands';
 import { coneOf, placeOf, stepsOf } from './causal';

@@ -12,7 +12,7 @@ acts as a slider for keyboards and screen readers.
   import { has, ui } from '../../i18n';
   import { fitCanvas, CanvasTheme, pixelRatio } from '../../widgets/canvas.svelte';
   import { hasLeaders } from '../../model/state';
-  import { story } from '../breakit/story.svelte';
+  import { story } from '../bugs/story.svelte';
   import { faultTitle } from '../../i18n/faults';
   import { bandsOf, FaultSpanCache } from './bands';
   import { barFont, paintBar, paintOverview } from './paint';
@@ -207,8 +207,8 @@ acts as a slider for keyboards and screen readers.
 </div>
 
 <style>
-  .timebar { contain: content; flex: 1; min-width: 0; display: flex; flex-direction: column; gap: 2px; touch-action: none; }
+  .timebar { contain: content; flex: 1; min-width: 0; display: flex; flex-direction: column; touch-action: none; }
   .slider { cursor: pointer; border-radius: var(--r-1); }
-  .strip { padding: 4px 0; margin: -4px 0; cursor: pointer; }
+  .strip { margin-top: -5px; cursor: pointer; }
   canvas { display: block; width: 100%; }
 </style>

@@ -12,7 +12,7 @@ The playback controls: play, step, speed, the time bar, the cursor's time and a 
   import { dialogs } from '../../page/dialogs.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { showView } from '../../page/views.svelte';
-  import { breakIt } from '../breakit/state.svelte';
+  import { breakIt } from '../bugs/state.svelte';
   import { keys } from '../../page/keys.svelte';
   import { ui } from '../../i18n';
   import { transportKeys } from './keys';

@@ -10,9 +10,9 @@ The overview's playback controls: play or pause, a menu with speeds and steps, t
   import { branchHere } from '../../page/branch';
   import { keys } from '../../page/keys.svelte';
   import { paceLock, playOrPause } from '../../page/steps';
-  import { transportKeys } from '../transport/keys';
-  import More from '../transport/More.svelte';
-  import TimeBar from '../transport/TimeBar.svelte';
+  import { transportKeys } from './keys';
+  import More from './More.svelte';
+  import TimeBar from './TimeBar.svelte';
 
   const app = useApp();
   const locked = $derived(paceLock(app));

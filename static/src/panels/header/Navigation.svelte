@@ -1,43 +1,49 @@
 <!--
 @component
-The header of the overview and the lesson view: the four destinations, the current run, and the switches for layout, sharing, theme and language.
+The header of every view: the destinations, the current run, and the switches for Details, sharing, theme and language.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { openClass } from '../classroom/open';
-  import Ownership from '../classroom/Ownership.svelte';
-  import { LANGUAGES, ui } from '../i18n';
-  import { course } from '../lessons/course.svelte';
-  import { switchLanguage } from '../page/address';
-  import { useApp } from '../page/app.svelte';
-  import { dialogs } from '../page/dialogs.svelte';
-  import { chooseLayout } from '../page/layout';
-  import { setPresenterMode, toggleTheme } from '../page/present';
-  import RunMenu from '../panels/header/RunMenu.svelte';
-  import Icon from '../widgets/Icon.svelte';
+  import { openClass } from '../../classroom/open';
+  import Ownership from '../../classroom/Ownership.svelte';
+  import { LANGUAGES, ui } from '../../i18n';
+  import { course } from '../../lessons/course.svelte';
+  import { switchLanguage } from '../../page/address';
+  import { useApp } from '../../page/app.svelte';
+  import { dialogs } from '../../page/dialogs.svelte';
+  import { chooseLayout } from '../../page/layout';
+  import { setPresenterMode, toggleTheme } from '../../page/present';
+  import RunMenu from './RunMenu.svelte';
+  import Icon from '../../widgets/Icon.svelte';
 
   interface Props {
-    /** Whether this is the lesson view, whose `children` replace the controls for the run. */
-    lesson?: boolean;
+    current?: 'explore' | 'learn' | 'present' | 'runs';
+    /** Replaces the controls for the run. */
     children?: Snippet;
   }
 
-  let { lesson = false, children }: Props = $props();
+  let { current = 'explore', children }: Props = $props();
   const app = useApp();
   const otherLanguage = document.documentElement.lang === 'zh' ? 'en' : 'zh';
   const offline = $derived(app.connection === 'none');
+
+  function explore(): void {
+    if (current === 'learn') void course.exit(app);
+    else if (current === 'present') setPresenterMode(app, false);
+    else app.select(null);
+  }
 </script>
 
 <header>
   <h1>Synod</h1>
   <nav>
-    <button aria-current={lesson ? undefined : 'page'} onclick={() => (lesson ? course.exit(app) : app.select(null))}>{ui('nav-explore')}</button>
-    <button aria-current={lesson ? 'page' : undefined} disabled={offline} onclick={() => dialogs.open('lessons')}>{ui('nav-learn')}</button>
-    <button onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>
-    <button disabled={offline} onclick={() => dialogs.open('runs')}>{ui('runs')}</button>
+    <button aria-current={current === 'explore' && 'page'} onclick={explore}>{ui('nav-explore')}</button>
+    <button aria-current={current === 'learn' && 'page'} disabled={offline} onclick={() => dialogs.open('lessons')}>{ui('nav-learn')}</button>
+    {#if !app.isNeutral}<button aria-current={current === 'present' && 'page'} onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>{/if}
+    <button aria-current={current === 'runs' && 'page'} disabled={offline} onclick={() => dialogs.open('runs')}>{ui('runs')}</button>
     {#if app.access?.in_class}<button onclick={() => openClass(app)}>{ui('class')}</button>{/if}
   </nav>
-  {#if lesson}{@render children?.()}{:else}
+  {#if children}{@render children()}{:else}
     <div class="run-menu"><Ownership /><RunMenu /></div>
     <button class="big-button" onclick={() => chooseLayout(app, 'panels')}>{ui('nav-all-panels')}</button>
     <button class="big-button" disabled={offline} onclick={() => dialogs.open('share')}>{ui('nav-share')}</button>
@@ -47,13 +53,13 @@ The header of the overview and the lesson view: the four destinations, the curre
 </header>
 
 <style>
-  header { display: flex; align-items: center; gap: var(--s-3); height: calc(52px * var(--zoom)); padding: 0 calc(20px * var(--zoom)); border-bottom: 1px solid var(--line); white-space: nowrap; }
+  header { display: flex; align-items: center; gap: var(--s-3); height: calc(48px * var(--zoom)); padding: 0 calc(20px * var(--zoom)); border-bottom: 1px solid var(--line); white-space: nowrap; }
   h1 { font-size: var(--t-20); letter-spacing: -.01em; }
   nav { display: flex; align-self: stretch; margin-right: auto; }
   nav button { padding: 0 var(--s-3); border-block: 2px solid transparent; color: var(--ink-2); font-size: var(--t-16); }
   nav button:hover:enabled { color: var(--ink); }
   nav button:disabled { color: var(--ink-3); }
-  nav [aria-current] { border-bottom-color: var(--ink); color: var(--ink); }
+  nav [aria-current='page'] { border-bottom-color: var(--ink); color: var(--ink); }
   .run-menu { display: flex; align-items: center; gap: var(--s-2); }
   .run-menu :global(.ownership) { font-size: var(--t-14); line-height: 1.2; }
   .run-menu :global(.panel) { left: auto; right: 0; white-space: normal; }
