@@ -28,10 +28,6 @@ FOLDER = ROOT / "static" / "pictures"
 SIZE: ViewportSize = {"width": 1440, "height": 900}
 OVERVIEW_SIZE: ViewportSize = {"width": 1366, "height": 650}
 FRAME_MS = 100
-# Simulate a returning visitor, so that neither the tour nor the demos are offered.
-RETURNING_VISITOR_SCRIPT = (
-    "localStorage.setItem('synod-tour', 'seen'); localStorage.setItem('synod-demos', 'away')"
-)
 
 
 @dataclass
@@ -204,7 +200,6 @@ def main() -> int:
                 run.advance_to("leader-ready")
                 page = browser.new_page(viewport=SIZE, color_scheme="dark")
                 page.set_default_timeout(1_000 * PATIENCE_S)
-                page.add_init_script(RETURNING_VISITOR_SCRIPT)
                 page.goto(f"{server.url}/r/{run.id}?view=panels")
                 page.locator("[data-stat=leader]").wait_for()
                 prepare(run)

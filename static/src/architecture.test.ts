@@ -57,14 +57,13 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   model: ['contract', 'i18n'],
   page: ['contract', 'geometry', 'history', 'model', 'wire', 'i18n'],
   widgets: ['model', 'page', 'i18n'],
-  tour: ['page', 'wire', 'i18n'],
   demos: BASE_FOLDERS,
   lessons: BASE_FOLDERS,
   challenges: BASE_FOLDERS,
   audience: [...BASE_FOLDERS, 'lessons'],
   classroom: [...BASE_FOLDERS, 'lessons'],
   phone: [...BASE_FOLDERS, 'panels/caption'],
-  dialogs: [...BASE_FOLDERS, 'audience', 'classroom', 'lessons', 'challenges', 'tour', 'panels/compare', 'panels/runs'],
+  dialogs: [...BASE_FOLDERS, 'audience', 'classroom', 'lessons', 'challenges', 'panels/compare', 'panels/runs'],
 };
 
 const allowed = (folder: string): readonly string[] =>

@@ -83,7 +83,7 @@ def memory_use(browser: Browser, server: ServerProcess) -> list[Row]:
     name = server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 1})["run"]
     context = browser.new_context(viewport={"width": 1440, "height": 900})
     page = context.new_page()
-    page.goto(f"{server.url}/r/{name}?tour=off&view=panels")
+    page.goto(f"{server.url}/r/{name}?view=panels")
     page.wait_for_selector("#region-panel canvas")
     devtools = context.new_cdp_session(page)
     server.request("POST", f"/api/v1/runs/{name}/pace", {"playing": True, "speed": 100})
@@ -132,7 +132,6 @@ def run() -> list[Row]:
 def trace_view(browser: Browser, server: ServerProcess, run: str, query: str) -> tuple[Any, float, float]:
     """Trace a view for a few seconds. Return (browser trace events, virtual seconds shown, new log entries)."""
     context = browser.new_context(viewport={"width": 1440, "height": 900})
-    context.add_init_script("if (location.protocol === 'http:') localStorage.setItem('synod-tour', 'seen')")
     page = context.new_page()
     page.goto(f"{server.url}/r/{run}?{query}")
     page.get_by_role("slider", name=text("ui-time"), exact=True).wait_for(timeout=60_000)

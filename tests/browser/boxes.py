@@ -23,10 +23,11 @@ SIZES = {390: 844, 1024: 768, 1440: 900, 1920: 1080, 3840: 2160}
 VIEWS = {
     "Map, Events": "1 Shift+1",
     "Space-time, Checks": "2 Shift+2",
-    "Operations, Break it": "3 Shift+3",
+    "Operations, Bugs": "3 Shift+3",
     "Nodes, Faults": "4 Shift+4",
-    "Workloads, Tasks": "5 Shift+5",
-    "Why, Inspector": "6 Shift+6",
+    "Workloads, kubectl": "5 Shift+5",
+    "Why, Tasks": "6 Shift+6",
+    "Log, Inspector": "7 Shift+7",
 }
 # Presenter mode shows either the pods or the votes first; "v" switches to the other.
 PRESENTER_VIEWS = {"Presenter": "f", "Presenter, second view": "v"}

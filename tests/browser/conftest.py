@@ -32,11 +32,8 @@ FLAGS = (
     "--no-sandbox --disable-gpu --disable-quic --no-first-run "
     "--disable-background-networking --disable-component-update --disable-sync"
 ).split()
-RETURNING_VISITOR = (
-    "if (location.protocol === 'http:') {"
-    " localStorage.setItem('synod-tour', 'seen'); localStorage['synod-layout'] ??= 'panels'; }"
-)
-"""A script for a visitor who has seen the tour and prefers all panels. `?view=overview` opens the default view."""
+RETURNING_VISITOR = "if (location.protocol === 'http:') localStorage['synod-layout'] ??= 'panels';"
+"""A script for a visitor who prefers Details open, with the map and the events. `?view=overview` closes it."""
 FEWER_FRAMES = """{
     let waiting = new Map(), last = 0;
     const nextFrame = requestAnimationFrame.bind(window);

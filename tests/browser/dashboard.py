@@ -10,7 +10,13 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.messages import pattern, text
 
-NOW = "parseFloat(document.querySelector('.transport .clock').textContent.replaceAll(',', ''))"
+NOW = "parseFloat(document.querySelector('.playback .clock').textContent.replaceAll(',', ''))"
+
+OPEN_PANEL = """(view) => {
+    if (document.querySelector('.playback') === null) return false;
+    document.querySelector(`[role=tab][id^=view-][id$=-${view}]`)?.click();
+    return true;
+}"""
 
 # Record every caption: each is shown for about a second, which polling could miss on a busy machine.
 CAPTIONS = """() => {
@@ -40,27 +46,51 @@ class NodeRow:
 
 
 class Dashboard:
-    """The dashboard, open on a run."""
+    """The dashboard, open on a run with Details. Reading `map`, `tasks` and so on opens that panel."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
         self.header = page.get_by_role("banner")
-        self.map = page.get_by_role("region", name=text("ui-keys-cluster"))
-        self.tasks = page.get_by_role("region", name=text("ui-tasks-title"), exact=True)
-        self.log = page.locator("section").and_(
-            page.get_by_role("region", name=text("ui-log-title"), exact=True)
-        )
-        self.events_panel = page.locator("section").and_(
-            page.get_by_role("region", name=text("ui-view-events"), exact=True)
-        )
-        self.inspector = page.get_by_role("region", name=text("ui-inspector-title"), exact=True)
+        self.summary = page.locator("dl.stats")
         self.properties = page.get_by_role("region", name=text("ui-properties-title"))
-        self.transport = page.get_by_role("contentinfo")
+        self.playback = page.get_by_role("contentinfo")
         self.speed = page.get_by_role("slider", name=text("ui-side-by-side-speed"))
         self.time = page.get_by_role("slider", name=text("ui-time"))
-        self.clock = page.locator(".transport .clock")
-        self.task_counts = self.header.locator("[data-stat=tasks] dd")
+        self.clock = page.locator(".playback .clock")
+        self.task_counts = self.summary.locator("[data-stat=tasks] dd")
         self.table = page.get_by_role("table", name=text("ui-diagram-lanes"))
+
+    # Panels
+
+    def panel(self, view: str) -> Locator:
+        """Locate a panel without opening it."""
+        return self.page.locator(f"[data-panel={view}]")
+
+    def open(self, view: str) -> Locator:
+        """Open a panel and locate it. The pointer and the focus stay where they are."""
+        self.wait_for(OPEN_PANEL, view)
+        return self.panel(view)
+
+    @property
+    def map(self) -> Locator:
+        """The zone map. In a test or a plugin's run it is the stage."""
+        return self.open("map").or_(self.page.locator("[data-stage]:has(.legend-slot)"))
+
+    @property
+    def tasks(self) -> Locator:
+        return self.open("tasks")
+
+    @property
+    def log(self) -> Locator:
+        return self.open("log")
+
+    @property
+    def events_panel(self) -> Locator:
+        return self.open("events")
+
+    @property
+    def inspector(self) -> Locator:
+        return self.open("inspector")
 
     # Time
 
@@ -88,7 +118,7 @@ class Dashboard:
 
     def pause(self) -> None:
         self.page.keyboard.press("Space")
-        expect(self.transport.get_by_role("button", name=text("ui-play"), exact=True)).to_be_visible()
+        expect(self.playback.get_by_role("button", name=text("ui-play"), exact=True)).to_be_visible()
         # The button changes at once, but frames may arrive until the server has paused the run.
         self.page.wait_for_function(
             f"() => {{ const was = window.wasAt; window.wasAt = {NOW}; return was === window.wasAt; }}",
@@ -98,17 +128,17 @@ class Dashboard:
     # Cluster
 
     def leader(self) -> str:
-        """Return the leader shown in the header, or ""."""
-        match = re.search(r"\b[a-z]\d+\b", self.header.locator("[data-stat=leader] dd").inner_text())
+        """Return the leader shown in the summary, or ""."""
+        match = re.search(r"\b[a-z]\d+\b", self.summary.locator("[data-stat=leader] dd").inner_text())
         return match.group() if match else ""
 
     def wait_leader(self, other_than: str = "") -> str:
-        """Wait until the header shows a leader that can commit (a filled crown)."""
+        """Wait until the summary shows a leader that can commit."""
         self.wait_for(
             """(other) => {
-                const told = document.querySelector('[data-stat=leader] dd');
+                const told = document.querySelector('[data-stat=leader]:not(.idle) dd');
                 const name = told?.textContent.match(/s\\d/)?.[0];
-                return name && name !== other && told.querySelector('path[fill=currentColor]');
+                return name && name !== other;
             }""",
             other_than,
         )
@@ -126,7 +156,7 @@ class Dashboard:
 
     def open_list(self) -> None:
         """Show the node list instead of the map."""
-        if not self.table.is_visible():
+        if self.map.get_by_role("button", name=text("ui-map-list"), pressed=False).count() > 0:
             self.page.keyboard.press("m")
         expect(self.table).to_be_visible()
 
@@ -165,7 +195,7 @@ class Dashboard:
         """Wait for an event after `after_s` that matches `fragment`, and return its virtual time."""
         field = self._filter(fragment)
         match = self.page.wait_for_function(
-            """(after) => [...document.querySelectorAll('.r-events ol > li time')]
+            """(after) => [...document.querySelectorAll('[data-panel=events] ol > li time')]
                 .map((time) => time.textContent.replaceAll(',', ''))
                 .findLast((at) => parseFloat(at) > after)""",
             arg=after_s,
@@ -178,12 +208,17 @@ class Dashboard:
         field = self.events_panel.get_by_role("textbox", name=text("ui-filter-events"))
         field.fill(fragment)
         self.wait_for(
-            """(words) => [...document.querySelectorAll('.r-events ol > li:has(time) p')]
+            """(words) => [...document.querySelectorAll('[data-panel=events] ol > li:has(time) p')]
                 .map((said) => said.textContent.toLowerCase())
                 .every((said) => words.every((word) => said.includes(word)))""",
             fragment.lower().split(),
         )
         return field
+
+    def play_demo(self, title: str) -> None:
+        """Start a demo from the run menu."""
+        self.header.locator("[aria-haspopup=dialog]").click()
+        self.page.get_by_role("dialog").get_by_role("button", name=title, exact=True).click()
 
     def record_captions(self) -> None:
         """Record captions for `wait_for_caption`, until the page is reloaded."""

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.boxes import find_text_problems, populate_run
-from tests.browser.conftest import NewRun, Shot
+from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 from tests.scenarios.kubectl_dump import dump_yaml
@@ -53,7 +53,7 @@ def ui(page: Page, server: ServerProcess, shared_run: str) -> Dashboard:
     page.goto(f"{server.url}/r/{shared_run}")
     ui = Dashboard(page)
     ui.wait_leader()
-    if ui.transport.get_by_role("button", name=text("ui-pause"), exact=True).is_visible():
+    if ui.playback.get_by_role("button", name=text("ui-pause"), exact=True).is_visible():
         set_up_busy_cluster(ui)
     return ui
 
@@ -97,7 +97,7 @@ def test_imported_cluster_names_are_not_clipped(page: Page, server: ServerProces
     now_s = server.request("GET", f"/api/v1/runs/{run}")["now_us"] / 1e6
     server.set_playback(run, until=f"{now_s + 0.05:.3f}s")
     page.goto(f"{server.url}/r/{run}")
-    expect(page.get_by_role("row", name=re.compile(f"^slot .*{node}")).first).to_be_visible()
+    expect(Dashboard(page).log.get_by_role("row", name=re.compile(f"^slot .*{node}")).first).to_be_visible()
     problems = find_text_problems(page)
     assert not problems, "\n".join(problems)
 
@@ -139,21 +139,3 @@ def test_nothing_in_present_mode_is_too_small_to_read(ui: Dashboard) -> None:
     page.keyboard.press("v")
     expect(page.get_by_role("heading", name=text("ui-votes"))).to_be_visible()
     assert too_small(page) == []
-
-
-@pytest.mark.parametrize(("height", "stops"), [(900, 6), (753, 5)])
-def test_first_visit_tour(
-    page: Page, server: ServerProcess, new_run: NewRun, shot: Shot, height: int, stops: int
-) -> None:
-    """Uses only the keyboard. A short window hides the tasks panel, so the tour skips that stop."""
-    page.set_viewport_size({"width": 1440, "height": height})
-    page.goto(f"{server.url}/r/{new_run()}?tour=on")
-    card = page.get_by_role("region", name=text("ui-tour"))
-    for stop in range(1, stops + 1):
-        expect(card).to_contain_text(f"{stop}/{stops}")
-        expect(
-            card.get_by_role("button", name=text("ui-tour-end") if stop == stops else text("ui-tour-next"))
-        ).to_be_focused()
-        shot(page, f"tour-{height}-{stop}")
-        page.keyboard.press("Enter")
-    expect(card).to_be_hidden()

@@ -16,8 +16,8 @@ from tests.support.workload_views import open_view
 
 def play(ui: Dashboard, title: str) -> None:
     ui.wait_leader()
-    ui.map.get_by_role("group", name=text("ui-demos")).get_by_role("button", name=title).click()
-    expect(ui.map.get_by_role("group", name=f"Demo {title}")).to_be_visible()
+    ui.play_demo(title)
+    expect(ui.page.get_by_role("group", name=f"Demo {title}")).to_be_visible()
 
 
 # The panel requests the explanation for a pending pod, which may have been deleted by then.
@@ -31,7 +31,7 @@ def test_cluster_scales_with_the_load_and_shows_why(
     ui.record_captions()
     nodes = open_view(ui, text("ui-view-nodes"))
     # The demo stays visible in every view and after a reload.
-    playing = nodes.get_by_role("group", name="Demo Grow and shrink")
+    playing = dashboard.get_by_role("group", name="Demo Grow and shrink")
     expect(playing.get_by_role("button", name=text("ui-demo-stop"))).to_be_visible()
     ui.wait_event(keywords("event-manifest-submitted", objects="HorizontalPodAutoscaler/shop", idle=""))
     ui.wait_for_caption("Unschedulable pods make the cluster autoscaler add nodes")

@@ -30,7 +30,7 @@ def test_a_killed_leader_is_replaced(dashboard: Page, shot: Shot) -> None:
         ui.wait_event(keywords("event-leader-ready", node=second, ballot=...), killed_s) - killed_s
         <= ELECTION_S_MAX
     )
-    expect(ui.header.locator("[data-stat=storage]")).to_contain_text("4/5")
+    expect(ui.summary.locator("[data-stat=storage]")).to_contain_text("4/5")
 
     ui.open_list()
     ui.click_action(text("ui-action-kill"), second)
@@ -44,7 +44,7 @@ def test_a_killed_leader_is_replaced(dashboard: Page, shot: Shot) -> None:
     for node in (first, second):
         ui.click_action(text("ui-action-restart"), node)
         ui.wait_event(text("event-node-restarted", node=node))
-    expect(ui.header.locator("[data-stat=storage]")).to_contain_text("5/5")
+    expect(ui.summary.locator("[data-stat=storage]")).to_contain_text("5/5")
     expect(ui.no_violations()).to_be_visible()
 
 
@@ -142,7 +142,7 @@ def test_no_pod_is_evicted_after_a_quorum_outage(dashboard: Page) -> None:
 def test_forged_prepare_is_rejected_and_counted(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()
-    ballot = ui.header.locator("[data-stat=leader]").inner_text()
+    ballot = ui.summary.locator("[data-stat=leader]").inner_text()
     expect(ui.property("security", f"0 {text('ui-unit-refused')}")).to_be_visible()
     ui.node("x1").click(button="right")
     dashboard.get_by_role("menu").get_by_role("menuitem", name=text("ui-action-forge")).click()
@@ -151,7 +151,7 @@ def test_forged_prepare_is_rejected_and_counted(dashboard: Page) -> None:
     rejected = keywords("event-message-refused", dst=..., reason="forged", kind="prepare", claims=...)
     assert ui.event(rejected)[1].startswith(leader)
     # The forged Prepare had a higher ballot than all others, but the leader's ballot is unchanged.
-    assert ui.header.locator("[data-stat=leader]").inner_text() == ballot
+    assert ui.summary.locator("[data-stat=leader]").inner_text() == ballot
 
     ui.open_list()
     ui.table.get_by_role("button", name=text("ui-action-forge")).click()
@@ -174,7 +174,7 @@ def test_a_line_drawn_across_a_link_cuts_it(dashboard: Page) -> None:
     dashboard.mouse.up()
     expect(ui.toast(pattern("ui-toast-cut-link", src=..., dst=...))).to_be_visible()
     ui.wait_event(text("event-link-cut", src="s1", dst="s2"))
-    expect(ui.header.locator("[data-stat=storage]")).to_contain_text("5/5")
+    expect(ui.summary.locator("[data-stat=storage]")).to_contain_text("5/5")
 
     dashboard.keyboard.press("z")
     ui.wait_event(text("event-link-healed", src="s1", dst="s2"))

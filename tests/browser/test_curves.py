@@ -28,7 +28,7 @@ def test_charts_are_shown_in_every_view_and_in_side_by_side_runs(
     expect(curve).to_be_visible()
     shot(dashboard, "curves")
 
-    dashboard.goto(f"{server.url}/beside/{run}/{run}?curve=sent.s2")
+    dashboard.goto(f"{server.url}/beside/{run}/{run}?view=panels&curve=sent.s2")
     for side in (0, 1):
         expect(dashboard.frame_locator("iframe").nth(side).get_by_role("figure")).to_have_count(1)
     first = dashboard.frame_locator("iframe").first
@@ -37,4 +37,4 @@ def test_charts_are_shown_in_every_view_and_in_side_by_side_runs(
     expect(
         dashboard.frame_locator("iframe").nth(1).get_by_role("figure", name=text("ui-chart-commits"))
     ).to_be_visible()
-    assert dashboard.url.endswith("?curve=sent.s2&curve=commits")
+    assert dashboard.url.endswith("&curve=sent.s2&curve=commits")

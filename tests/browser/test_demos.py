@@ -14,8 +14,8 @@ from tests.support.accessibility import axe_violations, too_small
 def test_demo_plays_to_its_end(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     first = ui.wait_leader()
-    ui.map.get_by_role("group", name=text("ui-demos")).get_by_role("button", name="Kill the leader").click()
-    playing = ui.map.get_by_role("group", name=text("ui-demo-plays", title="Kill the leader"))
+    ui.play_demo("Kill the leader")
+    playing = dashboard.get_by_role("group", name=text("ui-demo-plays", title="Kill the leader"))
     expect(playing).to_be_visible()
     ui.record_captions()
     ui.set_speed(5)
@@ -25,7 +25,7 @@ def test_demo_plays_to_its_end(dashboard: Page, shot: Shot) -> None:
     expect(dashboard.locator(".toast.refused")).to_have_count(0)
     ui.wait_event(text("event-node-killed", node=first))
     assert ui.leader() not in ("", first)
-    expect(ui.header.locator("[data-stat=storage]")).to_contain_text("5/5")
+    expect(ui.summary.locator("[data-stat=storage]")).to_contain_text("5/5")
     expect(ui.no_violations()).to_be_visible()
 
 
@@ -33,8 +33,8 @@ def test_keys_control_the_demo_and_other_viewers_see_their_own_language(dashboar
     ui = Dashboard(dashboard)
     ui.wait_leader()
     viewer = dashboard.context.new_page()
-    viewer.goto(f"{dashboard.url.partition('?')[0]}?lang=zh&tour=off")
-    ui.map.get_by_role("button", name="Kill the leader").click()
+    viewer.goto(f"{dashboard.url.partition('?')[0]}?lang=zh")
+    ui.play_demo("Kill the leader")
     band, caption = dashboard.locator(".demo"), dashboard.locator(".demo .caption")
     expect(band.locator("[aria-pressed=true]")).to_be_visible()
     dashboard.keyboard.press("a")

@@ -90,21 +90,20 @@ def hover_over_a_message(ui: Dashboard) -> bool:
 def test_message_can_be_held_edited_and_released_on_the_map(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    panel = side_panel(dashboard, text("ui-view-faults"))
     while not hover_over_a_message(ui):
         dashboard.keyboard.press("ArrowRight")
     dashboard.mouse.down()
     dashboard.mouse.up()
     # A message's contents are only available while it is held, so editing holds it first.
     dashboard.get_by_role("menuitem", name=text("fault-edit-message")).click()
-    expect(active_faults(panel)).to_contain_text([starting("ui-active-fault-held", message=...)])
-    form = ui.inspector.get_by_role("form", name=text("fault-edit-message"))
+    form = ui.panel("inspector").get_by_role("form", name=text("fault-edit-message"))
     expect(form.get_by_role("combobox").locator("option")).not_to_have_count(0)
+    expect(active_faults(ui.open("faults"))).to_contain_text([starting("ui-active-fault-held", message=...)])
     actions = ui.inspector.get_by_role("group", name=text("ui-message-actions"))
     expect(ui.inspector).to_contain_text(text("ui-edit-refused"))
     shot(dashboard, "message-held")
     actions.get_by_role("button", name=text("ui-action-release")).click()
-    expect(active_faults(panel)).to_have_text([text("ui-nothing-broken")])
+    expect(active_faults(ui.open("faults"))).to_have_text([text("ui-nothing-broken")])
 
 
 def test_message_can_be_held_and_released_in_the_list(dashboard: Page) -> None:
@@ -129,7 +128,7 @@ def test_axe_finds_nothing_in_the_side_views(dashboard: Page, shot: Shot) -> Non
     problems = []
     for theme in ("dark", "light"):
         expect(dashboard.locator("html")).to_have_attribute("data-theme", theme)
-        for view in ("checks", "breakit", "faults"):
+        for view in ("checks", "bugs", "faults"):
             panel = side_panel(dashboard, text(f"ui-view-{view}"))
             expect(panel.locator("li button").first).to_be_visible()
             panel.locator("li button[aria-expanded]").first.click()

@@ -33,7 +33,7 @@ def test_full_disks_are_an_outage_until_they_are_healed(dashboard, server, run):
     )
     cause = pattern("ui-health-cause", cause=full)
     uptime = pattern("ui-uptime", share=NUMBER)
-    expect(dashboard.locator(".band .health")).to_have_text(
+    expect(dashboard.locator("[data-status] > p")).to_have_text(
         re.compile(rf"^{down.pattern}\. {cause.pattern}\.$")
     )
     expect(
@@ -43,7 +43,7 @@ def test_full_disks_are_an_outage_until_they_are_healed(dashboard, server, run):
     expect(ui.property("performance", text("ui-no-commits"))).to_be_visible()
     expect(dashboard.locator("[data-stat=storage] dd")).to_have_text("2/5" + text("ui-stat-needed", needed=3))
     disk, leader = text("ui-mark-disk"), text("ui-mark-leader")
-    expect(dashboard.locator("th.rep")).to_have_text(
+    expect(ui.log.locator("th.rep")).to_have_text(
         [f"s1{disk}{leader}", f"s2{disk}", f"s3{disk}", "s4", "s5"]
     )
 
@@ -52,7 +52,7 @@ def test_full_disks_are_an_outage_until_they_are_healed(dashboard, server, run):
     answered = re.compile(pattern("ui-ops-answered", share=NUMBER).pattern + "$")
     expect(ui.property("availability", text("ui-status-healthy"), uptime, answered)).to_be_visible()
     expect(ui.property("fault-tolerance", f"2 {text('ui-unit-may-fail')}")).to_be_visible()
-    expect(dashboard.locator(".band .health")).to_have_count(0)
+    expect(dashboard.locator("[data-status] .alarming")).to_have_count(0)
 
 
 @pytest.mark.run(speed=1)
@@ -63,16 +63,16 @@ def test_panels_agree_on_who_is_cut_off(dashboard, server, run):
     send(server, run, {"type": "partition", "groups": groups}, {"type": "kill-node", "node": "s4"})
     problems = [text("ui-problem-cut-off", nodes=["s1", "s2"]), text("ui-problem-down", nodes="s4")]
     cause = text("ui-health-cause", cause=text("ui-health-separator").join(problems))
-    expect(dashboard.locator(".band .health")).to_contain_text(f"{cause}.")
+    expect(dashboard.locator("[data-status] > p")).to_contain_text(f"{cause}.")
     cut, down = text("ui-mark-cut"), text("ui-mark-down")
-    expect(dashboard.locator("th.rep")).to_have_text(
+    expect(ui.log.locator("th.rep")).to_have_text(
         [re.compile(f"^s1{cut}"), f"s2{cut}", "s3", f"s4{down}", "s5"]
     )
     expect(dashboard.locator("[data-stat=compute]")).to_contain_text(f"2 {text('name-cut-off')}")
 
 
 @pytest.mark.run(speed=5)
-def test_header_and_tile_show_the_same_latency(dashboard):
+def test_summary_and_property_show_the_same_latency(dashboard):
     ui = Dashboard(dashboard)
     ui.wait_leader()
     ui.set_speed(10)
@@ -81,7 +81,7 @@ def test_header_and_tile_show_the_same_latency(dashboard):
     ui.wait_for(
         """() => {
           const latency = document.querySelector('[data-stat=latency] dd').textContent.match(/\\d+ \\/ \\d+/);
-          return latency && document.querySelector('.props').textContent.includes(`p50 / p99: ${latency[0]} ms`);
+          return latency && document.querySelector('[data-property=performance] button').ariaLabel.includes(`p50 / p99: ${latency[0]} ms`);
         }"""
     )
 
@@ -92,7 +92,7 @@ def test_an_outage_is_readable_on_a_laptop_a_phone_and_a_projector(page, server,
     down = pattern("ui-health-down", locale=lang, span=..., quorum="")
     fill_disks(server, run)
     page.goto(f"{server.url}/r/{run}?lang={lang}&theme={theme}")
-    status = page.locator(".band .health")
+    status = page.locator("[data-status] > p")
     for width, height in ((390, 844), (1366, 650)):
         page.set_viewport_size({"width": width, "height": height})
         expect(status).to_contain_text(down)

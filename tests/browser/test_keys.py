@@ -28,9 +28,9 @@ def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
         expect(ui.map.get_by_role("button", name=f"{c3}, {state}")).to_be_visible()
     keys.press("k")
     expect(ui.map.get_by_role("button", name=f"{c3}, {text('name-down')}")).to_be_visible()
-    expect(ui.header.locator("[data-stat=compute]")).to_contain_text("5/6")
+    expect(ui.summary.locator("[data-stat=compute]")).to_contain_text("5/6")
     keys.press("z")
-    expect(ui.header.locator("[data-stat=compute]")).to_contain_text("6/6")
+    expect(ui.summary.locator("[data-stat=compute]")).to_contain_text("6/6")
     expect(ui.toast(text("ui-toast-restart-node", node="c3")).last).to_be_visible()
 
     keys.press("i")
@@ -78,14 +78,14 @@ def test_view_and_playback_shortcuts(dashboard: Page) -> None:
     keys.press("Escape")
 
     keys.press("/")
-    field = ui.events_panel.get_by_role("textbox", name=text("ui-filter-events"))
+    field = ui.panel("events").get_by_role("textbox", name=text("ui-filter-events"))
     expect(field).to_be_focused()
     field.press_sequentially("kpfinlrzm ?")
     expect(field).to_have_value("kpfinlrzm ?")
     keys.press("Escape")
     expect(field).to_have_value("")
     # None of the typed characters triggered a shortcut.
-    expect(ui.header.locator("[data-stat=storage]")).to_contain_text("5/5")
+    expect(ui.summary.locator("[data-stat=storage]")).to_contain_text("5/5")
     expect(dashboard.locator(".toast")).to_have_count(0)
     expect(ui.table).to_be_hidden()
     expect(dashboard.get_by_role("dialog")).to_have_count(0)
@@ -99,13 +99,13 @@ def test_view_and_playback_shortcuts(dashboard: Page) -> None:
     expect(dashboard.locator("html")).to_have_attribute("data-theme", "light")
 
     keys.press("Space")
-    expect(ui.transport.get_by_role("button", name=text("ui-play"), exact=True)).to_be_visible()
+    expect(ui.playback.get_by_role("button", name=text("ui-play"), exact=True)).to_be_visible()
     keys.press("ArrowLeft")
-    expect(ui.transport).to_contain_text(pattern("ui-ago", span=...))
+    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     keys.press("l")
-    expect(ui.transport).to_contain_text(text("ui-live"))
+    expect(ui.playback).to_contain_text(text("ui-live"))
     keys.press("Space")
-    expect(ui.transport.get_by_role("button", name=text("ui-pause"), exact=True)).to_be_visible()
+    expect(ui.playback.get_by_role("button", name=text("ui-pause"), exact=True)).to_be_visible()
 
     before = dashboard.url
     keys.press("Shift+R")

@@ -61,7 +61,7 @@ def node(page: Page, name: str) -> Locator:
 @pytest.mark.quick
 def test_lesson_is_taken_by_keyboard_alone(page: Page, server: ServerProcess) -> None:
     page.goto(f"{server.url}/?view=panels")
-    expect(page.get_by_role("group", name=text("ui-demos"))).to_be_visible()
+    expect(page.locator("[data-panel=map] [data-node=s1]")).to_be_visible()
     page.keyboard.press("e")
     page.get_by_role("dialog").get_by_role("button", name="Test quorums").press("Enter")
     expect(at_step(page, 1).locator(".say b")).to_have_text("chosen")
@@ -132,7 +132,7 @@ def test_shortcut_branches_and_the_reader_can_leave_and_return(page: Page, serve
     button(page, "ui-lesson-show").click()
     at_step(page, 1)
     button(page, "ui-nav-explore").click()
-    expect(page.locator(".dash [data-node=s1]")).to_be_visible()
+    expect(page.locator("[data-stage] [data-replica=s1]")).to_be_visible()
     expect(page).to_have_url(f"{server.url}/")
     page.go_back()
     at_step(page, 1)

@@ -22,7 +22,7 @@ RECORD = """
 window.shown = [];
 new MutationObserver(() => {
     const text = (selector) => document.querySelector(selector)?.textContent ?? null;
-    const now = {leader: text('[data-stat=leader] dd'), emptyLog: text('.r-log td.empty'), toast: text('.toast')};
+    const now = {leader: text('[data-stat=leader] dd'), emptyLog: text('[data-panel=log] td.empty'), toast: text('.toast')};
     if (JSON.stringify(now) !== JSON.stringify(window.shown.at(-1))) window.shown.push(now);
 }).observe(document, {subtree: true, childList: true, characterData: true});
 """
@@ -37,6 +37,7 @@ class DelayedPage:
         self._kinds: tuple[str, ...] = ()
         self._held: list[Callable[[], None]] = []
         page.add_init_script(RECORD)
+        page.add_init_script("if (location.protocol === 'http:') localStorage['synod-panels'] = 'log,events'")
         page.route_web_socket(re.compile("socket.io"), self._connect)
 
     def _connect(self, client: WebSocketRoute) -> None:
@@ -76,7 +77,7 @@ class DelayedPage:
 
     def expect_loading(self, language: str = "en") -> None:
         self.wait_until_held()
-        assert self.page.locator("[data-stat], .r-log table, p.caption").count() == 0
+        assert self.page.locator("[data-stat], [data-panel=log] table, p.caption").count() == 0
         expect(self.page.get_by_role("status").filter(has_text=LOADING[language])).to_be_visible()
 
     def expect_only_true_values(self) -> None:
@@ -174,7 +175,7 @@ def test_link_to_an_earlier_moment(delayed: DelayedPage, server: ServerProcess, 
     delayed.page.goto(f"{server.url}/r/{settled}?at_us=9000000")
     delayed.expect_loading()
     delayed.expect_only_true_values()
-    expect(delayed.page.locator(".transport .clock")).to_contain_text("9.0")
+    expect(delayed.page.locator(".playback .clock")).to_contain_text("9.0")
 
 
 def test_reconnecting(delayed: DelayedPage, server: ServerProcess, settled: str) -> None:

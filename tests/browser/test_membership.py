@@ -14,16 +14,16 @@ from tests.support.side_panels import active_faults, side_panel
 def test_spare_node_can_be_added_and_removed_as_a_voter(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    head = dashboard.locator("thead th.spare button").first
+    head = ui.log.locator("thead th.spare button").first
     spare = head.evaluate("(button) => button.firstChild.textContent")
     ui.select(spare)
     ui.inspector.get_by_role("button", name=text("ui-action-add-replica")).click()
     ui.wait_event(keywords("event-configuration-in-force", number=1, members=spare, q1=..., q2=...))
     # The log now shows the node as a voter, and it can be removed again.
-    expect(dashboard.locator("thead th.spare").filter(has_text=spare)).to_have_count(0)
+    expect(ui.log.locator("thead th.spare").filter(has_text=spare)).to_have_count(0)
     ui.inspector.get_by_role("button", name=text("ui-action-remove-replica")).click()
     ui.wait_event(keywords("event-configuration-in-force", number=2, members=..., q1=..., q2=...))
-    expect(dashboard.locator("thead th.spare").filter(has_text=spare)).to_have_count(1)
+    expect(ui.log.locator("thead th.spare").filter(has_text=spare)).to_have_count(1)
 
 
 def test_compute_node_has_no_membership_actions(dashboard: Page) -> None:
@@ -39,8 +39,8 @@ def test_compute_node_has_no_membership_actions(dashboard: Page) -> None:
 def test_playback_bar_opens_what_if_runs(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.transport.get_by_role("button", name=text("ui-what-if-open")).click()
-    expect(dashboard.get_by_role("tab", name=text("ui-view-breakit"))).to_have_attribute(
+    ui.playback.get_by_role("button", name=text("ui-what-if-open")).click()
+    expect(dashboard.get_by_role("tab", name=text("ui-view-bugs"))).to_have_attribute(
         "aria-selected", "true"
     )
     futures = dashboard.get_by_role("region", name=text("ui-what-if"))
@@ -61,6 +61,7 @@ def test_fault_description_is_the_same_everywhere(dashboard: Page) -> None:
     form.get_by_role("button", name=text("ui-fault-begin")).click()
     expect(ui.toast(delayed)).to_be_visible()
     expect(active_faults(panel).first).to_contain_text("1.5 s")
-    expect(ui.page.locator(".caption")).to_contain_text(delayed)
+    dashboard.get_by_role("button", name=text("ui-why-short"), exact=True).click()
+    expect(dashboard.locator("[data-status] ol")).to_contain_text(delayed)
     side_panel(dashboard, text("ui-view-events"))
     assert text("fault-link-delay") in ui.event(delayed)[1]

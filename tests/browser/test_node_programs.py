@@ -31,9 +31,9 @@ def live_test(tmp_path: Path) -> Iterator[ServerProcess]:
 def test_user_kills_a_node_reads_its_stderr_and_follows_the_violation(
     page: Page, live_test: ServerProcess, tmp_path: Path
 ) -> None:
-    page.goto(f"{live_test.url}/?view=overview")
+    page.goto(live_test.url)
     ui = Dashboard(page)
-    expect(ui.header.locator("[data-stat=mode] dd")).to_have_text(text("program-mode-deterministic"))
+    expect(ui.summary.locator("[data-stat=mode] dd")).to_have_text(text("program-mode-deterministic"))
     inputs = page.get_by_role("region", name=text("program-inputs"))
     inputs.get_by_role("combobox", name=text("program-node-filter")).select_option("n1")
     stored = inputs.get_by_role("listitem").filter(has_text="<b>stored</b> 0").first
@@ -41,13 +41,13 @@ def test_user_kills_a_node_reads_its_stderr_and_follows_the_violation(
 
     ui.select("n1")
     page.keyboard.press("k")
-    expect(ui.header.locator("[data-stat=nodes] dd")).to_have_text("1/2")
+    expect(ui.summary.locator("[data-stat=nodes] dd")).to_have_text("1/2")
     expect(page.locator("body")).not_to_contain_text(re.compile("quorum|leader|ballot|tasks", re.IGNORECASE))
     ui.set_speed(100)
 
     page.get_by_role("alert").get_by_role("button", name=text("program-show-invalid")).click()
     expect(page.get_by_text(text("program-anomaly-lost"))).to_be_visible()
-    expect(ui.header.locator("[data-stat=phase] dd")).to_have_text(text("program-phase-final-reads"))
+    expect(ui.summary.locator("[data-stat=phase] dd")).to_have_text(text("program-phase-final-reads"))
     expect(ui.inspector.get_by_role("button", name=text("ui-action-kill"))).to_be_disabled()
     proof = page.get_by_role("list", name=text("program-proof"))
     expect(proof).to_contain_text("n1: final read → ok []")

@@ -91,7 +91,7 @@ def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Sh
     ui.submit_tasks("words", count=12, seconds=3000)
     expect(ui.task_counts).to_contain_text(re.compile(f"^12 *{text('name-run')}"))
     # Twelve equal tasks over six equal nodes: two each.
-    expect(ui.header.locator("[data-stat=balance] dd")).to_have_text("1.00\n·\n1.00", use_inner_text=True)
+    expect(ui.summary.locator("[data-stat=balance] dd")).to_have_text(re.compile(r"1\.00 .*1\.00 Jain"))
     nodes = open_view(ui, text("ui-view-nodes"))
     expect(
         nodes.get_by_text(re.compile(r"\b12 \S+ " + pattern("ui-over-nodes", nodes=6, out="").pattern))
@@ -126,16 +126,15 @@ def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Sh
     dashboard.keyboard.press("k")
     expect(ui.toast(text("ui-toast-kill-node", node="c7"))).to_be_visible()
     for key, selected in (
-        ("Shift+3", text("ui-view-breakit")),
+        ("Shift+3", text("ui-view-bugs")),
         ("5", text("ui-view-workloads")),
         ("Shift+1", text("ui-view-events")),
+        ("Shift+6", text("ui-view-tasks")),
     ):
         dashboard.keyboard.press(key)
         expect(dashboard.get_by_role("tab", name=selected, exact=True)).to_have_attribute(
             "aria-selected", "true"
         )
-    dashboard.keyboard.press("Shift+6")
-    expect(ui.tasks.locator(":focus")).to_have_count(1)
 
 
 @pytest.mark.run(speed=10)
@@ -220,7 +219,7 @@ def test_axe_finds_nothing_in_nodes_workloads_and_why(
     send_command(server, run, type="cordon-node", node="c2")
     expect(ui.task_counts).to_contain_text(re.compile(f"^2 *{text('name-run')}"))
     server.request("POST", f"/api/v1/runs/{run}/pace", {"playing": False})
-    paused = ui.transport.get_by_role("button", name=text("ui-play"), exact=True)
+    paused = ui.playback.get_by_role("button", name=text("ui-play"), exact=True)
     expect(paused).to_be_visible()
     if theme == "light":
         dashboard.keyboard.press("t")

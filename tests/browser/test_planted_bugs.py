@@ -1,4 +1,4 @@
-"""The Break it panel: built-in counterexamples, searches for planted bugs and what-if runs."""
+"""The Bugs panel: built-in counterexamples, searches for planted bugs and what-if runs."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ AT_THE_STEP = f"() => Math.abs({NOW} - parseFloat(document.querySelector('.story
 def test_builtin_counterexample_is_shown_step_by_step(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    panel = side_panel(dashboard, text("ui-view-breakit"))
+    panel = side_panel(dashboard, text("ui-view-bugs"))
     panel.get_by_role("searchbox", name=text("ui-filter-bugs")).fill("C01")
     panel.get_by_role("button", name=re.compile(text("ui-bug-has-story") + "$")).click()
     panel.get_by_role("button", name=text("ui-bug-story")).click()
@@ -59,7 +59,7 @@ def test_builtin_counterexample_is_shown_step_by_step(dashboard: Page, shot: Sho
 def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    panel = side_panel(dashboard, text("ui-view-breakit"))
+    panel = side_panel(dashboard, text("ui-view-bugs"))
     panel.get_by_role("searchbox", name=text("ui-filter-bugs")).fill("C06")
     panel.get_by_role("button", name=re.compile("promise but does not record it")).click()
     panel.get_by_role("button", name=text("ui-search-start"), exact=True).click()
@@ -73,14 +73,14 @@ def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) 
     shot(dashboard, "search-found")
     finding.click()
     expect(dashboard.get_by_role("group", name=starting("ui-counterexample-of", title=...))).to_be_visible()
-    assert "side=breakit" in dashboard.url
+    assert "side=bugs" in dashboard.url
 
 
 def test_what_if_runs_are_summarised_and_can_be_opened(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
     original_url = dashboard.url
-    panel = side_panel(dashboard, text("ui-view-breakit"))
+    panel = side_panel(dashboard, text("ui-view-bugs"))
     futures = panel.get_by_role("region", name=text("ui-what-if"))
     futures.get_by_label(text("ui-what-if-count")).select_option("20")
     futures.get_by_label(text("ui-what-if-horizon")).select_option("20")
@@ -94,6 +94,6 @@ def test_what_if_runs_are_summarised_and_can_be_opened(dashboard: Page, shot: Sh
     shot(dashboard, "futures")
     futures.get_by_role("button", name=text("ui-what-if-run-open")).click()
     dashboard.wait_for_url(lambda url: url.split("?")[0] != original_url)
-    expect(ui.header).to_contain_text(text("ui-connection-connected"))
+    expect(dashboard.locator("[data-connection]")).to_contain_text(text("ui-connection-connected"))
     # The run opens at the point where the what-if run branched off, before its faults.
-    expect(ui.transport).to_contain_text(text("ui-ago", span="20.0 s"))
+    expect(ui.playback).to_contain_text(text("ui-ago", span="20.0 s"))

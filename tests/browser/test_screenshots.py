@@ -53,6 +53,7 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str,
     ui.wait_leader()
     dashboard.get_by_role("tab", name=text(view)).click()
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
+    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text(view))
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-image-save")).click()
     assert saved.value.suggested_filename.endswith("s.png")
@@ -69,14 +70,14 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str,
 @pytest.mark.parametrize(
     ("part", "words"),
     [
-        ("ui-keys-cluster", {"s1", text("name-leads"), text("name-accept")}),
-        ("ui-log-title", {text("ui-log-slot"), text("ui-log-command"), text("ui-state-applied")}),
+        ("map", {"s1", text("name-leads"), text("name-accept")}),
+        ("log", {text("ui-log-slot"), text("ui-log-command"), text("ui-state-applied")}),
     ],
 )
 def test_svg_contains_text_and_paths(dashboard: Page, part: str, words: set[str], tmp_path: Path) -> None:
-    Dashboard(dashboard).wait_leader()
+    expect(Dashboard(dashboard).open(part)).to_be_visible()
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
-    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text(part))
+    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text(f"ui-view-{part}"))
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-svg-save")).click()
     saved.value.save_as(tmp_path / "slide.svg")
@@ -104,7 +105,7 @@ def test_video_and_gif_export_and_cancellation(dashboard: Page, tmp_path: Path) 
     assert data.startswith(b"\x1aE\xdf\xa3"), "WebM files start with an EBML header"
     assert b"webm" in data[:64]
     assert len(data) > 10_000, "the file contains frames"
-    expect(ui.transport.get_by_text(text("ui-live"))).to_be_visible()
+    expect(ui.playback.get_by_text(text("ui-live"))).to_be_visible()
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-gif-save")).click()
     saved.value.save_as(tmp_path / "slide.gif")

@@ -12,6 +12,7 @@ from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
 pytestmark = [pytest.mark.run(scenario="intro"), pytest.mark.look(width=1366, height=650)]
+CAPTION_PX = 34  # One line of the status sentence, with its margin.
 
 
 def test_overview_is_shared_in_every_format(page: Page, server: ServerProcess, run: str) -> None:
@@ -31,7 +32,7 @@ def test_overview_is_shared_in_every_format(page: Page, server: ServerProcess, r
     size = struct.unpack(">II", saved.value.path().read_bytes()[16:24])
     stage = page.locator("[data-stage]").bounding_box()
     assert stage is not None
-    assert size == pytest.approx((2 * stage["width"], 2 * stage["height"]), abs=2)
+    assert size == pytest.approx((2 * stage["width"], 2 * (stage["height"] + CAPTION_PX)), abs=2)
     with page.expect_download() as saved:
         page.get_by_role("link", name=text("ui-share-download", file="entries.csv")).click()
     assert saved.value.suggested_filename == f"{run}-entries.csv"

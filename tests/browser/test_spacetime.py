@@ -58,7 +58,7 @@ def test_selected_views_are_stored_in_the_url(dashboard: Page) -> None:
     ui.wait_leader()
     dashboard.get_by_role("tab", name=text("ui-view-spacetime")).click()
     expect(region(ui, text("ui-view-spacetime"))).to_be_visible()
-    expect(ui.map).to_have_count(0)
+    expect(ui.panel("map")).to_have_count(0)
     assert "panel=spacetime" in dashboard.url
     dashboard.reload()
     expect(dashboard.get_by_role("tab", name=text("ui-view-spacetime"))).to_have_attribute(
@@ -69,13 +69,13 @@ def test_selected_views_are_stored_in_the_url(dashboard: Page) -> None:
     expect(region(ui, text("ui-view-operations"))).to_be_visible()
     expect(dashboard.get_by_role("tab", name=text("ui-view-operations"))).to_be_focused()
     dashboard.keyboard.press("1")
-    expect(ui.map).to_be_visible()
-    assert "panel=" not in dashboard.url
+    expect(ui.panel("map")).to_be_visible()
+    assert "panel=map" in dashboard.url
     dashboard.keyboard.press("Shift+4")
-    expect(ui.events_panel).to_have_count(0)
+    expect(ui.panel("events")).to_have_count(0)
     assert "side=" in dashboard.url
     dashboard.keyboard.press("Shift+1")
-    expect(ui.events_panel).to_be_visible()
+    expect(ui.panel("events")).to_be_visible()
 
 
 @pytest.mark.run(speed=2)
@@ -109,9 +109,9 @@ def test_the_diagram_zooms_and_moves_the_cursor(diagram: Dashboard, shot: Shot) 
     shot(page, "spacetime-causes")
     page.mouse.down()
     page.mouse.up()
-    expect(ui.transport).to_contain_text(pattern("ui-ago", span=...))
+    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     arrivals = (pattern("ui-message-arrives", span=...).pattern, pattern("ui-message-arriving").pattern)
-    expect(ui.inspector).to_contain_text(re.compile("|".join(arrivals)))
+    expect(ui.panel("inspector")).to_contain_text(re.compile("|".join(arrivals)))
     # The list shows the same entries, newest first. Zoom out, because this range may have one entry or none.
     page.keyboard.press("m")
     page.keyboard.press("0")
@@ -119,11 +119,11 @@ def test_the_diagram_zooms_and_moves_the_cursor(diagram: Dashboard, shot: Shot) 
     before = ui.now_s()
     table.locator("tbody tr").nth(100).get_by_role("button").first.click()
     ui.wait_for(
-        "(before) => parseFloat(document.querySelector('.transport .clock').textContent) < before", before
+        "(before) => parseFloat(document.querySelector('.playback .clock').textContent) < before", before
     )
     page.keyboard.press("m")
     page.keyboard.press("l")
-    expect(ui.transport).not_to_contain_text(pattern("ui-ago", span=...))
+    expect(ui.playback).not_to_contain_text(pattern("ui-ago", span=...))
 
 
 @pytest.mark.run(speed=2)
@@ -150,7 +150,7 @@ def test_operations_are_shown_as_bars_and_as_a_table(diagram: Dashboard, shot: S
     expect(detail).to_contain_text(text("ui-op-entries"))
     invocation = detail.get_by_role("button", name=re.compile(f"^{text('ui-op-invoked')} #"))
     invocation.click()
-    expect(ui.transport).to_contain_text(pattern("ui-ago", span=...))
+    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
 
 
 @REDUCED_MOTION

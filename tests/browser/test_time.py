@@ -42,14 +42,14 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     dashboard.mouse.move(box["x"] + box["width"] * 0.3, box["y"] + box["height"] / 2, steps=4)
     dashboard.mouse.move(box["x"] + 1, box["y"] + box["height"] / 2, steps=4)
     dashboard.mouse.up()
-    expect(ui.transport).to_contain_text(pattern("ui-ago", span=...))
+    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     past_s = ui.now_s()
     assert past_s < elected_s
     assert ui.leader() == ""
     expect(ui.tasks).to_contain_text(text("ui-no-work"))
     expect(ui.log).to_contain_text(text("ui-log-empty"))
     ui.wait_for(
-        "(then) => [...document.querySelectorAll('.r-events time')].every((time) => parseFloat(time.textContent) <= then)",
+        "(then) => [...document.querySelectorAll('[data-panel=events] time')].every((time) => parseFloat(time.textContent) <= then)",
         past_s,
     )
     expect(ui.property("availability", text("ui-no-leader-yet"))).to_be_visible()
@@ -79,7 +79,7 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     assert past_s < ui.now_s() < before
 
     dashboard.keyboard.press("l")
-    expect(ui.transport).to_contain_text(text("ui-live"))
+    expect(ui.playback).to_contain_text(text("ui-live"))
     assert ui.now_s() > before
     expect(ui.job("later")).to_have_attribute("aria-valuemax", "6")
     expect(ui.inspector.get_by_role("button", name=text("ui-action-kill"))).to_be_enabled()
@@ -95,15 +95,15 @@ def test_steps_move_by_entry_and_message(dashboard: Page) -> None:
         while ui.clock.inner_text() == shown:
             dashboard.keyboard.press("ArrowRight")
     # In live mode, stepping advances the run, so the cursor stays at the end of the log.
-    expect(ui.transport).to_contain_text(text("ui-live"))
+    expect(ui.playback).to_contain_text(text("ui-live"))
     dashboard.keyboard.press("ArrowLeft")
-    expect(ui.transport).to_contain_text(pattern("ui-ago", span=...))
+    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     back_s = ui.now_s()
     dashboard.keyboard.press(",")
     dashboard.keyboard.press(",")
     assert ui.now_s() <= back_s
     dashboard.keyboard.press("End")
-    expect(ui.transport).to_contain_text(text("ui-live"))
+    expect(ui.playback).to_contain_text(text("ui-live"))
 
 
 @pytest.mark.console_errors(SERVER_DOWN_ERRORS)
@@ -130,7 +130,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     expect(banner).to_contain_text(text("ui-lost"))
     frozen_s = ui.now_s()
     expect(banner).to_contain_text(text("ui-lost-frozen", at=f"{frozen_s:.3f}"))
-    expect(ui.header.get_by_role("status")).to_contain_text(text("ui-connection-lost"))
+    expect(page.locator("[data-connection]")).to_contain_text(text("ui-connection-lost"))
     expect(ui.inspector.get_by_role("button", name=text("ui-action-restart"))).to_be_disabled()
     expect(ui.tasks.get_by_role("button", name=text("ui-submit-work"))).to_be_disabled()
     page.keyboard.press("r")
@@ -150,13 +150,13 @@ def test_the_run_survives_a_killed_server_and_a_reload(
 
     # A reload and a link to an entry also work.
     page.reload()
-    expect(ui.header.locator("[data-stat=storage]")).to_contain_text("4/5")
+    expect(ui.summary.locator("[data-stat=storage]")).to_contain_text("4/5")
     ui.wait_event(events_before[-1][1])
     assert ui.events()[-len(events_before) :] == events_before
     ui.wait_until(frozen_s + 1)
     (entry,) = dedicated_server.request("GET", f"/api/v1/runs/{run}/entries?type=node-killed")["entries"]
     page.goto(f"{dedicated_server.url}/r/{run}?at={entry['seq']}")
-    expect(ui.transport).to_contain_text(pattern("ui-ago", span=...))
+    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
     expect(ui.clock).to_contain_text(f"{entry['at_us'] / 1e6:.3f}")
     shown_s, event_text = ui.events()[0]
     assert event_text == text("event-node-killed", node=leader)
@@ -164,7 +164,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
 
     # Replaying from the seed and commands gives identical bytes.
     page.keyboard.press("l")
-    expect(ui.transport).to_contain_text(text("ui-live"))
+    expect(ui.playback).to_contain_text(text("ui-live"))
     ui.header.get_by_role("button", name=re.compile("Classroom", re.IGNORECASE)).click()
     page.get_by_role("dialog", name=text("ui-runs")).get_by_role("button", name=text("ui-verify")).click()
     expect(ui.toast(pattern("ui-verified", entries=NUMBER))).to_be_visible()
@@ -194,7 +194,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
 CLOCKS = """() => {
     const seen = window.clocks = [];
     new MutationObserver(() => {
-        const clock = document.querySelector('.transport .clock')?.textContent.trim();
+        const clock = document.querySelector('.playback .clock')?.textContent.trim();
         if (clock !== undefined && seen.at(-1) !== clock) seen.push(clock);
     }).observe(document, {subtree: true, childList: true, characterData: true});
 }"""

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.messages import text
 from tests.support.server import ServerProcess
 
-VIEWS = ("map", "spacetime", "operations", "nodes", "workloads", "why")
+VIEWS = ("overview", "map", "spacetime", "operations", "nodes", "workloads", "why", "log")
 ADD_FRAME = """([id, src]) => document.body.append(
     Object.assign(document.createElement('iframe'), {id, src, width: 720, height: 600}))"""
 

@@ -117,7 +117,7 @@ def test_the_production_trace_replays_on_all_its_nodes(dashboard: Page, shared_d
     expect(dialog.locator(".note")).to_contain_text(text("ui-trace-note", gap="0.1", compress=60))
     dialog.get_by_role("button", name=text("ui-trace-replay")).click()
     dashboard.wait_for_url(lambda url: url != before)
-    expect(ui.header.locator("[data-stat=compute]")).to_contain_text("1523/1523")
+    expect(ui.summary.locator("[data-stat=compute]")).to_contain_text("1523/1523")
     expect(
         dashboard.get_by_role("group", name=starting("ui-heat-summary", nodes="1,523", zones=3))
     ).to_be_visible()

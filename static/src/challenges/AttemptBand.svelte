@@ -1,6 +1,6 @@
 <!--
 @component
-The challenge bar under the map: the goal, the remaining time and the progress.
+The challenge beside the stage: the goal, the remaining time and the progress.
 -->
 <script lang="ts">
   import { seconds } from '../geometry/time_text';
@@ -43,11 +43,11 @@ The challenge bar under the map: the goal, the remaining time and the progress.
 {/if}
 
 <style>
-  .attempt { flex: none; padding: 6px 16px 10px; border-top: 1px solid var(--line); display: flex; flex-direction: column; gap: 4px; }
+  .attempt { flex: none; padding: var(--s-2) calc(20px * var(--zoom)); display: flex; flex-direction: column; gap: var(--s-2); }
   .bar { display: flex; flex-wrap: wrap; gap: 8px; align-items: center; min-height: 28px; }
-  .left { color: var(--ink-3); font-size: var(--t-12); margin-right: auto; font-variant-numeric: tabular-nums; }
-  .btn { height: 26px; color: var(--ink); text-decoration: none; }
-  .goal { font-size: var(--t-14); line-height: 20px; max-width: 90ch; }
+  .left { color: var(--ink-3); margin-right: auto; font-variant-numeric: tabular-nums; }
+  .btn { height: var(--hit); font-size: inherit; color: var(--ink); text-decoration: none; }
+  .goal { font-size: var(--t-14); line-height: 1.45; }
   .hint { color: var(--ink-2); max-width: 90ch; }
   .score { font-weight: 600; min-height: 18px; }
   @media (max-width: 700px) { .attempt { padding: 6px 12px 10px; } }

@@ -6,10 +6,13 @@ import { hasNavigatedAway } from '../page/visit';
 import { getJson, postJson } from '../wire/rest';
 
 const POLL_INTERVAL_MS = 2_000;
+const POD_COMMANDS = /-pod$|^(un)?(cordon|taint)-node$|^drain-node$/;
 
 class Attempt {
   challenge = $state.raw<ChallengeModel | null>(null);
   score = $state.raw<ScoreModel | null>(null);
+  /** The part of the stage that the challenge is about: the pods, if the player may act on them. */
+  topic = $derived(this.challenge === null ? undefined : this.challenge.may.some((command) => POD_COMMANDS.test(command)) ? ('pods' as const) : ('votes' as const));
   #run = '';
   #polledMs = 0;
   #polledSeq = -1;

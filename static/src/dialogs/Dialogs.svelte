@@ -36,6 +36,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 
   onMount(() => {
     if (location.pathname === '/runs') dialogs.open('runs');
+    if (location.hash === '#learn') dialogs.open('lessons');
     return keys.add([
       { key: 'n', label: 'submit-work', group: 'work', notInNeutral: true, run: () => dialogs.open('submit'), when: () => app.canAct },
       { key: 'j', label: 'key-manifest', group: 'work', notInNeutral: true, run: () => dialogs.open('submit', 'manifest'), when: () => app.canAct },

@@ -5,7 +5,6 @@ Lists all shortcuts by group, with a toggle to disable them.
 <script lang="ts">
   import { keys, type KeyBinding } from '../page/keys.svelte';
   import { has, ui } from '../i18n';
-  import { tour } from '../tour/tour.svelte';
   import Dialog from '../widgets/Dialog.svelte';
 
   interface Props {
@@ -14,10 +13,6 @@ Lists all shortcuts by group, with a toggle to disable them.
 
   let { onclose }: Props = $props();
 
-  function startTour(): void {
-    onclose();
-    tour.start();
-  }
   const GROUPS = ['cluster', 'time', 'view', 'work'] as const;
   const KEY_LABELS: Readonly<Record<string, string>> = { ' ': 'Space', ArrowLeft: '←', ArrowRight: '→', ArrowUp: '↑', ArrowDown: '↓', Escape: 'Esc' };
 
@@ -51,7 +46,7 @@ Lists all shortcuts by group, with a toggle to disable them.
       {/if}
     {/each}
   </div>
-  <div class="foot"><label><input type="checkbox" checked={keys.on} onchange={(event) => keys.setEnabled(event.currentTarget.checked)} />{ui('keys-switch')}</label>{#if !keys.inNeutral}<button class="btn" onclick={startTour}>{ui('tour-take')}</button>{/if}</div>
+  <div class="foot"><label><input type="checkbox" checked={keys.on} onchange={(event) => keys.setEnabled(event.currentTarget.checked)} />{ui('keys-switch')}</label></div>
 </Dialog>
 
 <style>

@@ -5,6 +5,8 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
   import { momentLink } from '../page/address';
+  import { openPanels } from '../page/layout';
+  import { openView } from '../page/views.svelte';
   import Dialog from '../widgets/Dialog.svelte';
   import SaveRun from '../panels/runs/SaveRun.svelte';
   import { encodeRunLink } from '../wire/run_link';
@@ -29,10 +31,17 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
   // SaveRun shows the error if there is no file.
   const selfContainedLink = file.then((text) => encodeRunLink(location.origin, text), () => null);
 
-  /** Make a link open the overview if that is what the user is sharing. */
+  /** Make a link open the panels that are on screen. */
   function inCurrentLayout(link: string): string {
     const url = new URL(link);
-    if (app.layout === 'overview') url.searchParams.set('view', 'overview');
+    for (const [name, value] of Object.entries({ view: app.layout, ...openPanels(app) })) if (value !== '') url.searchParams.set(name, value);
+    return url.href;
+  }
+
+  /** Make an embed show the wide panel that is open, or else the stage. */
+  function withCurrentView(link: string): string {
+    const url = new URL(link);
+    url.searchParams.set('view', openView(app, 'panel')?.id ?? 'overview');
     return url.href;
   }
 </script>
@@ -45,7 +54,7 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
     {:catch problem}<p role="alert">{problem.message}</p>{/await}
   </ShareSection>
   <SaveImage />
-  <ShareFiles runs={[run]} label={(name) => ui('share-download', { file: name })} embedUrl={inCurrentLayout}>
+  <ShareFiles runs={[run]} label={(name) => ui('share-download', { file: name })} embedUrl={withCurrentView}>
     <SaveRun {run} driver={app.driver} {cursorUs} {file} />
   </ShareFiles>
 </Dialog>

@@ -1,6 +1,6 @@
 <!--
 @component
-The line that leads back to an open lesson while all panels are shown.
+The line that leads back to an open lesson while Details is open.
 -->
 <script lang="ts">
   import { ui } from '../i18n';

@@ -1,6 +1,6 @@
 import type { LessonList, LessonLook, LessonModel, LessonQuestion, LessonStep } from '../contract/rest.gen';
 import type { AppState } from '../page/app.svelte';
-import { preferences } from '../page/address';
+import { restoreLayout } from '../page/layout';
 import { branchHere } from '../page/branch';
 import { dialogs } from '../page/dialogs.svelte';
 import { retryWithBackoff } from '../wire/retry';
@@ -117,7 +117,7 @@ class Course {
     return this.#seeks > 0 || !app.loaded || this.isAtStep(app) ? 'step' : 'elsewhere';
   }
 
-  /** Return whether the lesson's text is on screen. All panels do not show it. */
+  /** Return whether the lesson's text is on screen. Details hides it. */
   isShown(app: AppState): boolean {
     return this.lesson !== null && (app.view === 'present' || app.layout === 'overview');
   }
@@ -280,8 +280,7 @@ class Course {
   async exit(app: AppState): Promise<void> {
     pushHome();
     this.close(app);
-    app.layout = preferences.layout();
-    app.panel = 'map';
+    restoreLayout(app);
     await app.open();
   }
 

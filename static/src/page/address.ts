@@ -8,9 +8,15 @@ export interface Route {
   view: PageView;
   /** Undefined means the user's preference. */
   layout?: Layout;
-  /** The view in each region. Undefined means the default. */
+  /** The panel in each region of Details. */
   panel?: string;
   side?: string;
+}
+
+/** The ID of the wide and of the narrow panel of Details, or "" if that region is closed. */
+export interface OpenPanels {
+  panel: string;
+  side: string;
 }
 
 /** Parse the URL: `/r/<run>?at=<seq>` or `?at_us=<us>`, and `view=overview`, `view=panels` or `view=present`. */
@@ -25,11 +31,11 @@ export function parseRoute(url: Pick<Location, 'pathname' | 'search'>): Route {
     view: query.get('view') === 'present' ? 'present' : 'dash',
     layout: layoutOf(query),
     panel: query.get('panel') ?? undefined,
-    side: query.get('side') ?? undefined,
+    side: query.get('side')?.replace(/^breakit$/, 'bugs'),
   };
 }
 
-/** Parameters that refer to a panel, so that a link with one of them opens all panels. */
+/** Parameters that refer to a panel, so that a link with one of them opens Details. */
 const PANEL_PARAMETERS = ['panel', 'side', 'pod', 'curve', 'heat'];
 
 function layoutOf(query: URLSearchParams): Layout | undefined {
@@ -53,9 +59,9 @@ function wholeNumber(text: string | null): number | undefined {
   return text !== null && /^\d{1,15}$/.test(text) ? Number(text) : undefined;
 }
 
-/** Record non-default views in the URL, as a new history entry by default. */
-export function storeViews(views: Readonly<Record<string, readonly [id: string, first: string]>>, method: 'replaceState' | 'pushState' = 'pushState'): void {
-  const url = urlWithViews(views);
+/** Record the open panels in the URL. */
+export function storeViews({ panel, side }: OpenPanels, method: 'replaceState' | 'pushState'): void {
+  const url = urlWithViews({ panel: [panel, ''], side: [side, ''] });
   if (url.href !== location.href) setUrl(url, method);
 }
 
@@ -120,6 +126,7 @@ export function switchLanguage(language: Language): void {
 
 const THEME_KEY = 'synod-theme';
 const LAYOUT_KEY = 'synod-layout';
+const PANELS_KEY = 'synod-panels';
 const LANGUAGE_KEY = 'synod-lang';
 
 export const preferences = {
@@ -138,6 +145,13 @@ export const preferences = {
   },
   saveLayout(layout: Layout): void {
     localStore.set(LAYOUT_KEY, layout);
+  },
+  panels(): OpenPanels | undefined {
+    const [, panel, side] = /^(\w*),(\w*)$/.exec(localStore.get(PANELS_KEY) ?? '') ?? [];
+    return panel || side ? { panel: panel!, side: side! } : undefined;
+  },
+  savePanels({ panel, side }: OpenPanels): void {
+    localStore.set(PANELS_KEY, `${panel},${side}`);
   },
   /** Return the language: from the URL (remembered for this tab), else the last one chosen, else the browser's preference. */
   language(): Language {

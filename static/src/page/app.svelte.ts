@@ -25,7 +25,7 @@ export interface Selection {
 
 export type Theme = 'dark' | 'light';
 export type PageView = 'dash' | 'present';
-/** The simple default view, or the dashboard with all panels. */
+/** Whether Details is closed or open. The names are the values of `?view=`. */
 export type Layout = 'overview' | 'panels';
 
 const RUN_LOST_CODES = ['run-unknown', 'sandbox-private'];
@@ -88,17 +88,16 @@ export class AppState {
   hover = $state<string | null>(null);
   theme = $state<Theme>('dark');
   view = $state<PageView>('dash');
-  layout = $state<Layout>('panels');
-  /** The views shown in the main region and the side region (see views.svelte.ts). */
-  panel = $state('map');
-  side = $state('events');
+  layout = $state<Layout>('overview');
+  /** The wide and the narrow panel of Details, or "" (see views.svelte.ts). */
+  panel = $state('');
+  side = $state('');
   /** What the current lesson step shows and highlights, or null outside a lesson. */
   look = $state.raw<LessonLook | null>(null);
   /** Machines that a lesson highlights without selecting them. */
   highlighted: ReadonlySet<string> = $derived(new Set(this.look?.machine));
   /** Set while the displayed run must not change. It starts a separate run for this viewer's command and returns whether that succeeded. */
   branchBeforeCommand = $state.raw<(() => Promise<boolean>) | null>(null);
-  inspectorOpen = $state(true);
   stepUnit = $state<StepUnit>('message');
   readonly toasts = new Toasts();
   /** The most recently requested run, whether shown or still loading. */
@@ -124,7 +123,7 @@ export class AppState {
   /** The run is a read-only recording. */
   stored = $derived(this.embedded || this.meta?.state === 'stored');
 
-  /** The run is a test or uses a plugin's protocol. It has one layout, and no consensus or Kubernetes views. */
+  /** The run is a test or uses a plugin's protocol. Its stage is the map, and it has no consensus or Kubernetes views. */
   isNeutral = $state(false);
   /** The run is a test of node programs. */
   isTest = $state(false);
@@ -164,7 +163,6 @@ export class AppState {
   select(kind: string | null, id = ''): void {
     this.selection = kind === null ? null : { kind, id };
     this.group = new Set(kind === 'node' ? [id] : []);
-    if (kind !== null) this.inspectorOpen = true;
   }
 
   /** Toggle a machine in the multi-selection (shift-click). */

@@ -41,7 +41,7 @@ async function openBranch(app: AppState, from: string, run: string, playing: boo
   setUrl(address, 'pushState');
   await app.open(run);
   if (app.meta?.run !== run) return;
-  app.toasts.add({ text: app.meta.origin || run, tone: 'done', icon: 'branch', autoDismiss: false, link: { href: sideBySideLink(from, run), text: ui('side-by-side-title') } });
+  app.toasts.add({ text: app.meta.origin || run, tone: 'done', icon: 'branch', action: true, autoDismiss: false, link: { href: sideBySideLink(from, run), text: ui('side-by-side-title') } });
 }
 
 /** Continue a read-only run in a branch, which keeps its Secret values. Show any other error. */

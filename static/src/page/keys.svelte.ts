@@ -17,6 +17,8 @@ export interface KeyBinding {
   notInNeutral?: boolean;
   /** Takes priority over other bindings of the same key. */
   first?: boolean;
+  /** Applies only if the key has no other binding. */
+  last?: boolean;
   /** The key's display name in the help dialog, if `key` is not readable. */
   shown?: string;
 }
@@ -71,7 +73,7 @@ class Keys {
 
   #findBinding(name: string): KeyBinding | undefined {
     const bound = this.bindings.filter((binding) => binding.key === name && (binding.when?.() ?? true));
-    return bound.find((binding) => binding.first) ?? bound.at(-1);
+    return bound.find((binding) => binding.first) ?? bound.findLast((binding) => !binding.last) ?? bound.at(-1);
   }
 }
 

@@ -1,21 +1,54 @@
-/** Switches between the overview and the dashboard with all panels. */
-import { preferences, pushView, storeViews } from './address';
+/** Opens and closes Details, the panels beside the stage, and keeps the URL and the user's preference in step. */
+import { parseRoute, preferences, pushView, storeViews, type OpenPanels } from './address';
 import type { AppState, Layout } from './app.svelte';
 
-/** Show a layout, as a new history entry. */
-export function setLayout(app: AppState, layout: Layout): void {
-  if (app.layout === layout || app.embedded) return;
-  if (app.view === 'dash') pushView(app.layout, layout);
-  app.layout = layout;
+const NO_PANELS: OpenPanels = { panel: '', side: '' };
+/** What the Details button opens the first time. One narrow panel leaves the stage most of its width. */
+const FIRST_PANELS: OpenPanels = { panel: '', side: 'events' };
+/** What `?view=panels` opens if the user has never chosen a panel. */
+const LINKED_PANELS: OpenPanels = { panel: 'map', side: 'events' };
+const TEST_PANELS: OpenPanels = { panel: 'log', side: 'inspector' };
+
+/** Show the layout and the panels that the URL names, or else the ones that the user last chose. */
+export function restoreLayout(app: AppState): void {
+  const { layout, view, panel, side } = parseRoute(location);
+  app.layout = layout ?? (app.isTest ? 'panels' : preferences.layout());
+  const usual = app.isTest ? TEST_PANELS : (preferences.panels() ?? LINKED_PANELS);
+  if (panel !== undefined || side !== undefined) Object.assign(app, { panel: panel ?? '', side: side ?? '' });
+  else if (app.layout === 'overview') Object.assign(app, NO_PANELS);
+  // Presenter mode shows the wide panel in place of the stage, so only the URL may choose one.
+  else Object.assign(app, usual, view === 'present' ? { panel: '' } : {});
 }
 
-/** Show a layout that the user asked for by name, and remember it for the next visit. */
-export function chooseLayout(app: AppState, layout: Layout): void {
-  preferences.saveLayout(layout);
-  setLayout(app, layout);
-  // Presenter mode shows the main view, which in the overview is the cluster.
-  if (layout === 'overview') {
-    app.panel = 'map';
-    storeViews({ panel: ['map', 'map'] }, 'replaceState');
+/** Show exactly these panels, as a new history entry. Without any, Details closes. */
+export function showPanels(app: AppState, panels: OpenPanels): void {
+  const layout = panels.panel === '' && panels.side === '' ? 'overview' : 'panels';
+  if (app.embedded || (app.layout === layout && app.panel === panels.panel && app.side === panels.side)) return;
+  const switches = app.view === 'dash' && app.layout !== layout;
+  // The current entry names its own panels first, because the preference may change.
+  storeViews(openPanels(app), 'replaceState');
+  if (switches) {
+    pushView(app.layout, layout);
+    app.layout = layout;
   }
+  Object.assign(app, panels);
+  storeViews(panels, switches ? 'replaceState' : 'pushState');
+  if (app.view === 'dash' && layout === 'panels' && !app.isNeutral) preferences.savePanels(panels);
+}
+
+/** Return the panels on screen. Presenter mode can show one while Details is closed. */
+export const openPanels = (app: AppState): OpenPanels =>
+  app.layout === 'panels' || app.view === 'present' ? { panel: app.panel, side: app.side } : NO_PANELS;
+
+/** Open Details with the panels that the user last chose, or close it. */
+export function setLayout(app: AppState, layout: Layout): void {
+  if (app.layout === layout) return;
+  const usual = app.isTest ? TEST_PANELS : app.isNeutral ? FIRST_PANELS : (preferences.panels() ?? FIRST_PANELS);
+  showPanels(app, layout === 'panels' ? usual : NO_PANELS);
+}
+
+/** Open or close Details at the user's request, and remember that for the next visit. */
+export function chooseLayout(app: AppState, layout: Layout): void {
+  setLayout(app, layout);
+  preferences.saveLayout(layout);
 }

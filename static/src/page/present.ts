@@ -1,7 +1,6 @@
 import type { AppState } from './app.svelte';
 import type { KeyBinding } from './keys.svelte';
 import { preferences, pushView } from './address';
-import { setLayout } from './layout';
 import { curves } from './curves.svelte';
 
 export function toggleTheme(app: AppState): void {
@@ -16,17 +15,12 @@ export function setPresenterMode(app: AppState, on: boolean): void {
   else pushView('present', app.layout);
 }
 
-function toggleChartPicker(app: AppState): void {
-  if (app.view === 'dash') setLayout(app, 'panels');
-  curves.pickerOpen = !curves.pickerOpen;
-}
-
 /** Return the global shortcuts. Panels register their own. */
 export function pageKeys(app: AppState): KeyBinding[] {
   return [
     { key: 'f', label: 'present', group: 'view', notInNeutral: true, run: () => setPresenterMode(app, app.view !== 'present') },
     { key: 'Escape', label: 'leave-present', group: 'view', run: () => setPresenterMode(app, false), when: () => app.view === 'present' },
-    { key: 'y', label: 'charts-choose', group: 'view', notInNeutral: true, run: () => toggleChartPicker(app) },
+    { key: 'y', label: 'charts-choose', group: 'view', notInNeutral: true, run: () => void (curves.pickerOpen = !curves.pickerOpen) },
     { key: 't', label: 'key-theme', group: 'view', run: () => toggleTheme(app) },
     { key: 'z', label: 'undo', group: 'cluster', run: () => void app.toasts.undo() },
   ];

@@ -1,20 +1,16 @@
 import type { Component } from 'svelte';
 import type { AppState } from './app.svelte';
 import type { Lazy } from './lazy.svelte';
-import { storeViews } from './address';
-import { setLayout } from './layout';
+import { preferences } from './address';
+import { openPanels, showPanels } from './layout';
 import type { KeyBinding } from './keys.svelte';
 import { ui } from '../i18n';
 
-/** One of several panels that share a page region. Only the visible one is mounted. */
+/** One of several panels that share a region of Details. Only the visible one is mounted. */
 export interface View {
   /** The ID used in the URL. */
   id: string;
   label: string;
-  /** The region's accessible name, if the label is not enough. */
-  region?: string;
-  /** The heading of the group of tabs that starts with this view. */
-  group?: string;
   component: Component | Lazy;
   /** The view says nothing about consensus or Kubernetes, so every run has it. */
   neutral?: boolean;
@@ -40,19 +36,24 @@ export const availableViews = (app: AppState, region: Region): readonly View[] =
 
 export const componentOf = (app: AppState, view: View): Component | Lazy => (app.isTest && view.inTests) || view.component;
 
-/** Return a region's current view, or its first view if the URL names an unknown one. */
+/** Return the panel that is open in a region, if the run has it. */
+export const openView = (app: AppState, region: Region): View | undefined => availableViews(app, region).find((view) => view.id === openPanels(app)[region]);
+
+/** Return the view that a lesson, an embed or presenter mode shows in place of the stage. The default is the map. */
 export function currentView(app: AppState, region: Region): View {
-  const views = availableViews(app, region);
-  return views.find((view) => view.id === app[region]) ?? views[0]!;
+  return availableViews(app, region).find((view) => view.id === app[region]) ?? viewsOf(region)[0]!;
 }
 
-/** Show a view and record it in the URL. From the overview, this opens all panels. */
+/** Show a panel, opening Details if necessary. In presenter mode, the map's ID stands for the stage. */
 export function showView(app: AppState, region: Region, id: string): void {
-  const switchesLayout = app.layout === 'overview' && app.view === 'dash' && !app.isNeutral;
-  if (switchesLayout) setLayout(app, 'panels');
-  app[region] = id;
-  const defaultId = (of: Region) => viewsOf(of)[0]!.id;
-  storeViews({ panel: [app.panel, defaultId('panel')], side: [app.side, defaultId('side')] }, switchesLayout ? 'replaceState' : 'pushState');
+  showPanels(app, { ...openPanels(app), [region]: app.view === 'present' && id === 'map' ? '' : id });
+}
+
+/** Close a panel. Closing the last one closes Details. */
+export function closeView(app: AppState, region: Region): void {
+  const remaining = (of: Region) => (of === region ? '' : (openView(app, of)?.id ?? ''));
+  showPanels(app, { panel: remaining('panel'), side: remaining('side') });
+  if (app.layout === 'overview') preferences.saveLayout('overview');
 }
 
 /** Return the view shortcuts, in tab order: 1, 2, 3, ... for the main region, and with Shift for the side region. */

@@ -4,9 +4,12 @@ A read-only view of one run with its caption and a time bar, for embedding in an
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { CURVES, MAP_VIEWS, PANELS } from '../panels';
+  import { CURVES, MAIN_VIEWS } from '../panels';
+  import Caption from '../panels/caption/Caption.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
-  import { spansOf } from '../panels/playback/scene';
+  import Playback from '../panels/playback/Playback.svelte';
+  import { spanColour, spansOf } from '../panels/playback/scene';
+  import { ui } from '../i18n';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { preferences } from '../page/address';
   import { curves } from '../page/curves.svelte';
@@ -14,9 +17,8 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   import { SeekQueue } from '../page/lockstep';
   import { startAnimationLoop } from '../page/animation_loop';
   import { playOrPause } from '../page/steps';
-  import { currentView } from '../page/views.svelte';
+  import { componentOf, currentView } from '../page/views.svelte';
   import LazyView from '../widgets/LazyView.svelte';
-  import ClockBar from './ClockBar.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
 
@@ -27,8 +29,7 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   let { app }: Props = $props();
   // svelte-ignore state_referenced_locally
   provideApp(app);
-  const Caption = PANELS.caption;
-  const parsed = parseEmbedUrl(location, [...MAP_VIEWS.map(({ id }) => id), 'overview']);
+  const parsed = parseEmbedUrl(location, ['overview', ...MAIN_VIEWS.map(({ id }) => id)]);
   const params = typeof parsed === 'string' ? undefined : parsed;
   const fromUs = params?.fromUs ?? 0;
   const view = $derived(currentView(app, 'panel'));
@@ -87,13 +88,15 @@ A read-only view of one run with its caption and a time bar, for embedding in an
 
   function onMessage({ origin, source, data }: MessageEvent): void {
     if (!params?.follows || origin !== location.origin || source !== parent) return;
+    if (data?.theme === 'dark' || data?.theme === 'light') app.theme = data.theme;
     if (Array.isArray(data?.curves)) curves.follow(data.curves.map(String));
     if (app.loaded && typeof data?.us === 'number') void seekQueue.request((targetUs = data.us));
   }
 
   function reportStatus(): void {
-    const { headUs, leaderChanges } = app.timeline;
-    parent.postMessage({ us: reportedUs, headUs, live: app.meta?.state === 'live' && app.driver, spans: spansOf(leaderChanges, headUs) }, location.origin);
+    const { headUs, leaderChanges, landmarks } = app.timeline;
+    const spans = spansOf(leaderChanges, headUs).map((span) => ({ ...span, colour: spanColour(span, landmarks) }));
+    parent.postMessage({ us: reportedUs, headUs, live: app.meta?.state === 'live' && app.driver, spans }, location.origin);
   }
 
   $effect(() => {
@@ -109,9 +112,9 @@ A read-only view of one run with its caption and a time bar, for embedding in an
 <svelte:window onmessage={onMessage} />
 
 <main class="embed">
-  <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view.region ?? view.label}>
+  <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view.id === 'map' ? ui('keys-cluster') : view.label} data-stage>
     {#if app.loaded && app.failure === null}
-      <LazyView of={params?.view === 'overview' && !app.isNeutral ? Cluster : view.component} />
+      <LazyView of={params?.view === 'overview' && !app.isNeutral ? Cluster : componentOf(app, view)} />
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
       {#if behind}<div class="loading"><Waiting /></div>{/if}
@@ -120,17 +123,17 @@ A read-only view of one run with its caption and a time bar, for embedding in an
     {/if}
     <Toasts />
   </section>
-  {#if app.loaded && !params?.follows}<ClockBar us={app.nowUs} {fromUs} {toUs} {playing} onplay={play} onseek={seek} />{/if}
+  {#if app.loaded && !params?.follows}<div class="timeline"><Playback excerpt={{ fromUs, toUs, onplay: play }} /></div>{/if}
 </main>
 
 <style>
   .embed { height: 100dvh; display: flex; flex-direction: column; }
   .r-map { flex: 1; min-height: 0; position: relative; display: flex; flex-direction: column; background: var(--surface); }
+  .timeline { flex: none; border-top: 1px solid var(--line); background: var(--surface); font-size: var(--t-14); }
   /* Hidden rather than unmounted, so that the view keeps its layout between seeks. */
   .behind > :global(:not(.loading)) { visibility: hidden; }
   .loading { position: absolute; inset: 0; display: flex; }
-  /* Hide the view tabs and shortcut hints. The parent page handles keys. */
-  .embed :global(:is(.views, .hints, kbd, [role='status'] > a[href='/runs'])) { display: none; }
-  /* Without the tabs, a header with a single button needs no row of its own. */
-  .embed :global(.ph:has(> :is(.views, .views + .curve) + .ib:last-child)) { position: absolute; right: 0; top: 0; z-index: 2; padding: 0 8px; }
+  /* Hide shortcut hints. The parent page handles keys. */
+  .embed :global(:is(kbd, [role='status'] > a[href='/runs'])) { display: none; }
+  .embed :global(.toasts) { bottom: calc(38px * var(--zoom)); }
 </style>

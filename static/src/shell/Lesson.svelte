@@ -11,13 +11,10 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import LessonText from '../lessons/LessonText.svelte';
   import { useApp } from '../page/app.svelte';
   import { keys } from '../page/keys.svelte';
-  import { setLayout } from '../page/layout';
   import { currentView } from '../page/views.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Events from '../panels/events/Events.svelte';
   import Inspector from '../panels/inspector/Inspector.svelte';
-  import { mapKeys } from '../panels/map/keys';
-  import { MapView } from '../panels/map/view.svelte';
   import QuickActions from '../panels/overview/QuickActions.svelte';
   import Status from '../panels/overview/Status.svelte';
   import Properties from '../panels/properties/Properties.svelte';
@@ -26,6 +23,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import LazyView from '../widgets/LazyView.svelte';
   import Disconnected from './Disconnected.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
+  import { stageKeys } from './stage_keys';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
 
@@ -37,7 +35,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   let buttons = $state<LessonButtons>();
   let scroller = $state<HTMLElement>();
 
-  onMount(() => keys.add([...mapKeys(app, new MapView(app, false), () => setLayout(app, 'panels')), ...transportKeys(app)]));
+  onMount(() => keys.add([...stageKeys(app), ...transportKeys(app)]));
 
   // Start each step at the top: of the text, or on a phone, of the page.
   $effect(() => {
@@ -58,8 +56,8 @@ The lesson view: the drawing, or the view that the step names, beside the step's
         <Toasts />
       </section>
       {#if app.loaded}
-        {#if panel === 'properties'}<section class="properties" aria-label={ui('properties-title')}><Properties /></section>
-        {:else if panel === 'time'}<div class="time"><TimeBar /></div>{/if}
+        {#if panel === 'properties'}<section class="properties" aria-label={ui('properties-title')}><Properties /></section>{/if}
+        <div class="time" class:named={panel === 'time'}><TimeBar faults={false} /></div>
       {/if}
     </div>
     {#if course.lesson !== null}
@@ -86,13 +84,10 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   .stage { position: relative; flex: 1; }
   .view, .panel { overflow: hidden; font-size: var(--t-13); }
   .stage :global(.toasts) { bottom: var(--s-2); }
-  main :global(:is(.views, .ph:has(> .views:only-child))) { display: none; }
   .panel, .properties, .time { flex: none; border-top: 1px solid var(--line); }
   .panel { height: 50%; border-bottom: 1px solid var(--line); }
   .properties { min-height: calc(56px * var(--zoom)); }
-  .properties :global(.p) { padding-bottom: var(--s-2); }
-  .properties :global(.pv) { flex-wrap: wrap; row-gap: 0; }
-  .time { display: flex; align-items: center; height: calc(88px * var(--zoom)); padding: 0 var(--s-4); }
+  .time { display: flex; align-items: center; height: calc(76px * var(--zoom)); padding: 0 var(--s-4); }
   .column { border-left: 1px solid var(--line); font-size: max(16px, min(1.25vw, 2.6vh)); }
   .reading { flex: 1; min-height: 0; padding: 1em 1.3em .5em; overflow: hidden auto; scrollbar-width: thin; outline-offset: -2px; }
   .actions, .footer { font-size: max(14px, .85em); }
@@ -108,7 +103,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
     .stage > :global(.cluster) { flex-basis: auto; }
     .view, .panel { height: 430px; }
     .reading { flex: 1 0 auto; padding: 8px 12px; border-top: 1px solid var(--line); overflow: visible; }
-    .properties { order: 1; }
+    .properties, .time:not(.named) { order: 1; }
     .footer { order: 2; position: sticky; bottom: 0; z-index: 6; padding: 8px 12px; border-top: 1px solid var(--line); background: var(--surface); }
   }
   /* Leave room for the first lines of the step on a short phone. */

@@ -1,37 +1,67 @@
 <!--
 @component
-The default view: the drawing of both layers, one status sentence, a few actions, the seven properties and the timeline. It fits
-1366 x 650 without scrolling.
+Explore: the stage, one status sentence, a few actions, the seven properties and the timeline. It fits 1366 x 650 without scrolling.
+Details opens one or two panels beside the stage, and a challenge puts its goal there.
 -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { attempt } from '../challenges/attempt.svelte';
-  import { demoPlayer } from '../demos/player.svelte';
+  import AttemptBand from '../challenges/AttemptBand.svelte';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
+  import { curves } from '../page/curves.svelte';
   import { keys } from '../page/keys.svelte';
-  import { setLayout } from '../page/layout';
+  import { restoreLayout } from '../page/layout';
+  import { openView, showView } from '../page/views.svelte';
+  import { CURVES } from '../panels';
   import Caption from '../panels/caption/Caption.svelte';
+  import { guideOf } from '../panels/caption/guide';
   import Violation from '../panels/checks/Violation.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
-  import { mapKeys } from '../panels/map/keys';
-  import { MapView } from '../panels/map/view.svelte';
-  import Playback from '../panels/playback/Playback.svelte';
+  import Navigation from '../panels/header/Navigation.svelte';
+  import Summary from '../panels/header/Summary.svelte';
+  import ClusterMap from '../panels/map/Map.svelte';
   import QuickActions from '../panels/overview/QuickActions.svelte';
   import Status from '../panels/overview/Status.svelte';
+  import Playback from '../panels/playback/Playback.svelte';
+  import Statistics from '../panels/program/Statistics.svelte';
+  import Verdict from '../panels/program/Verdict.svelte';
   import Properties from '../panels/properties/Properties.svelte';
+  import LazyView from '../widgets/LazyView.svelte';
+  import DetailsBar from './DetailsBar.svelte';
   import Disconnected from './Disconnected.svelte';
-  import Navigation from '../panels/header/Navigation.svelte';
+  import Panel from './Panel.svelte';
   import Recording from './Recording.svelte';
+  import { stageKeys } from './stage_keys';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
 
   const app = useApp();
   const lost = $derived(app.connection === 'lost');
-  /** A demo or challenge has its own text, which replaces the status sentence. */
-  const guided = $derived(demoPlayer.running || demoPlayer.failed || demoPlayer.caption !== null || attempt.challenge !== null);
+  const details = $derived(app.layout === 'panels');
+  const hasPanel = $derived(openView(app, 'panel') !== undefined);
+  const hasSide = $derived(openView(app, 'side') !== undefined);
 
-  onMount(() => keys.add(mapKeys(app, new MapView(app, false), () => setLayout(app, 'panels'))));
+  onMount(() => keys.add(stageKeys(app)));
+
+  // A test opens with its nodes' messages. That it is a test is known only once the run has loaded.
+  $effect(() => {
+    if (app.isTest) untrack(() => restoreLayout(app));
+  });
+
+  // Only the inspector describes a message or a log entry.
+  $effect(() => {
+    const kind = app.selection?.kind;
+    if (kind === 'message' || kind === 'slot') untrack(() => details && showView(app, 'side', 'inspector'));
+  });
+
+  // A narrow window has the panels below the stage, so scroll to the one that was just opened.
+  let previous = untrack(() => ({ panel: app.panel, side: app.side }));
+  $effect(() => {
+    const opened = (['panel', 'side'] as const).filter((region) => app[region] !== previous[region]);
+    previous = { panel: app.panel, side: app.side };
+    void tick().then(() => document.getElementById(`region-${opened[0]}`)?.scrollIntoView({ block: 'nearest' }));
+  });
 </script>
 
 <div class="overview" class:lost>
@@ -39,36 +69,75 @@ The default view: the drawing of both layers, one status sentence, a few actions
   <div class="banner">
     {#if lost}<Disconnected />{:else if app.stallReason !== ''}<p role="status">{app.stallReason}</p>{:else if app.stored && app.loaded}<Recording />{/if}
   </div>
-  <main>
+  <main class:details class:has-panel={hasPanel} class:has-side={hasSide}>
     <section class="stage" aria-label={ui('keys-cluster')} data-stage>
-      {#if app.loaded}<Cluster /><Violation />{:else}<Waiting />{/if}
+      {#if !app.loaded}<Waiting />
+      {:else if app.isNeutral}<ClusterMap />{#if !app.isTest}<Violation />{/if}
+      {:else}<Cluster topic={attempt.topic} />{#if curves.visible}<LazyView of={CURVES} />{/if}<Violation />{/if}
     </section>
+    {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
+    {#if details}<DetailsBar /><Panel region="panel" /><Panel region="side" />{/if}
     <div class="controls">
-      {#if app.loaded}{#if guided}<Caption />{:else}<Status />{/if}<QuickActions />{/if}
+      {#if app.loaded}
+        {#if app.isTest}<div class="verdict"><Verdict /></div>{/if}
+        <div class="narration" data-narration>{#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status />{/if}</div>
+        {#if app.isNeutral}<Summary />{:else}<QuickActions />{/if}
+      {/if}
       <Toasts />
     </div>
-    <section class="properties" aria-label={ui('properties-title')}>{#if app.loaded}<Properties />{/if}</section>
+    {#if app.isTest || !app.isNeutral}
+      <section class="properties" aria-label={ui('properties-title')}>{#if app.loaded}{#if app.isTest}<Statistics />{:else}<Properties />{/if}{/if}</section>
+    {/if}
   </main>
-  <footer>{#if app.loaded}<Playback />{/if}</footer>
+  <footer>{#if app.loaded}<Playback detailed={details} />{/if}</footer>
 </div>
 
 <style>
   .overview { display: grid; grid-template: auto auto minmax(0, 1fr) calc(76px * var(--zoom)) / minmax(0, 1fr); height: 100dvh; min-height: 600px; background: var(--surface); font-size: var(--t-14); }
   .banner > :global(*) { position: static !important; }
   .banner > p { padding: var(--s-2); background: var(--raise); font-weight: 600; text-align: center; }
-  main { display: grid; grid-template: 'stage' minmax(0, 1fr) 'controls' auto 'properties' auto / minmax(0, 1fr); }
-  .stage { grid-area: stage; position: relative; display: flex; flex-direction: column; min-height: 0; }
-  .controls :global(.toasts) { bottom: 10px; max-width: calc(100% - 640px * var(--zoom)); }
-  .controls { grid-area: controls; position: relative; display: grid; grid-template-columns: minmax(0, 1fr); min-height: calc(78px * var(--zoom)); padding: 0 calc(20px * var(--zoom)) 7px; }
+  main {
+    --panel: 0; --side: 0;
+    display: grid;
+    grid-template: 'bar bar bar' auto 'stage panel side' minmax(0, 1fr) 'goal goal goal' auto 'controls controls controls' auto 'properties properties properties' auto / minmax(0, 1fr) var(--panel) var(--side);
+  }
+  .has-panel { --panel: minmax(calc(600px * var(--zoom)), 1.1fr); }
+  .has-side { --side: calc(380px * var(--zoom)); }
+  .stage { grid-area: stage; position: relative; display: flex; flex-direction: column; min-width: 0; min-height: 0; }
+  .goal { grid-area: goal; overflow-y: auto; }
+  .controls { grid-area: controls; position: relative; display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s-4); min-height: calc(78px * var(--zoom)); padding: 0 calc(20px * var(--zoom)) 7px; }
+  .narration, .verdict { flex: 1 1 100%; min-width: 0; }
+  .verdict { margin: 0 calc(-20px * var(--zoom)); }
+  .narration > :global(.band) { padding: 0; }
+  .controls > :global(.stats) { flex: 1 1 30em; }
+  .controls :global(.toasts) { bottom: 7px; max-width: calc(100% - 640px * var(--zoom)); }
   .properties { grid-area: properties; min-height: calc(48px * var(--zoom)); border-top: 1px solid var(--line); }
   footer { border-top: 1px solid var(--line); background: var(--surface); }
   .lost :is(main, footer) { filter: grayscale(1) opacity(.72); pointer-events: none; }
+  @media (min-width: 1024px) {
+    /* A challenge's text has a fixed share of the page, so that the stage keeps its size when the text changes. */
+    main:not(.details):has(> .goal) { --side: calc(340px * var(--zoom)); }
+    main:not(.details) > .goal { grid-area: side; border-left: 1px solid var(--line); }
+    .details > .goal { height: calc(96px * var(--zoom)); border-bottom: 1px solid var(--line); }
+  }
+  /* The panels need the height of a short window, so the sentence and the actions share a row, and notices move down. */
+  @media (min-width: 1280px) and (max-height: 779px) {
+    .details .controls { min-height: 0; padding-block: 4px; }
+    .details .narration { flex-basis: 30em; }
+    .details:has(> .properties) .controls :global(.toasts) { bottom: -43px; }
+  }
+  @media (min-width: 1024px) and (max-width: 1279px) {
+    .has-panel.has-side { grid-template: 'bar bar' auto 'stage panel' minmax(0, 3fr) 'stage side' minmax(0, 2fr) 'goal goal' auto 'controls controls' auto 'properties properties' auto / minmax(0, 1fr) var(--panel); }
+  }
   /* Narrow windows scroll. The status, the buttons and the timeline stay in view. */
   @media (max-width: 1023px) {
     .overview { --footer: 76px; display: block; height: auto; }
-    main { display: block; }
+    main { display: flex; flex-direction: column; }
+    main :global(*) { scroll-margin-bottom: 220px; }
     .stage { min-height: 460px; }
-    .controls { position: sticky; bottom: var(--footer); z-index: 6; padding: 0 10px 8px; border-top: 1px solid var(--line); background: var(--surface); }
+    .goal { order: -1; border-bottom: 1px solid var(--line); }
+    .controls { position: sticky; bottom: var(--footer); z-index: 6; min-height: 0; padding: 0 10px 8px; border-top: 1px solid var(--line); background: var(--surface); }
+    .verdict { margin: 0 -10px; }
     .controls :global(.toasts) { bottom: calc(100% + 6px); max-width: calc(100% - 32px); }
     footer { position: sticky; bottom: 0; z-index: 6; height: var(--footer); }
   }

@@ -12,7 +12,6 @@ The root component. It opens the run in the URL, runs the animation loop and han
   import { showOfflineRun } from '../page/offline';
   import { parseRoute, preferences, type Route } from '../page/address';
   import { parseLessonPosition } from '../lessons/address';
-  import { attempt } from '../challenges/attempt.svelte';
   import { course } from '../lessons/course.svelte';
   import { demoPlayer } from '../demos/player.svelte';
   import { startRun } from '../page/new_run';
@@ -25,8 +24,8 @@ The root component. It opens the run in the URL, runs the animation loop and han
   import ImportProgress from '../dialogs/ImportProgress.svelte';
   import Lesson from './Lesson.svelte';
   import Overview from './Overview.svelte';
-  import Shell from './Shell.svelte';
-  import { viewKeys, viewsOf } from '../page/views.svelte';
+  import { restoreLayout } from '../page/layout';
+  import { viewKeys } from '../page/views.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Waiting from './Waiting.svelte';
 
@@ -37,9 +36,9 @@ The root component. It opens the run in the URL, runs the animation loop and han
   let { app }: Props = $props();
   // svelte-ignore state_referenced_locally
   provideApp(app);
-  // Set before the first render, so that the other layout is never mounted.
+  // Set before the first render, so that no other panel is ever mounted.
   // svelte-ignore state_referenced_locally
-  app.layout = parseRoute(location).layout ?? preferences.layout();
+  restoreLayout(app);
 
   onMount(() => {
     app.theme = preferences.theme();
@@ -57,10 +56,8 @@ The root component. It opens the run in the URL, runs the animation loop and han
   function showViews(): Route {
     const route = parseRoute(location);
     app.view = route.view;
-    app.layout = route.layout ?? preferences.layout();
+    restoreLayout(app);
     curves.loadFromUrl();
-    app.panel = route.panel ?? viewsOf('panel')[0]!.id;
-    app.side = route.side ?? viewsOf('side')[0]!.id;
     return route;
   }
 
@@ -104,12 +101,6 @@ The root component. It opens the run in the URL, runs the animation loop and han
     void tick().then(() => keys.setLoading(isLoading));
   });
 
-  // Challenges refer to panels that the overview does not have.
-  const needsPanels = $derived(attempt.challenge !== null);
-  $effect(() => {
-    if (needsPanels) app.layout = 'panels';
-  });
-
   /** A link to a lesson shows the lesson view at once, also while the lesson is loading or has failed. */
   const inLesson = $derived(course.lesson === null ? app.meta === null && (course.opening ?? course.failed) !== null : !demoPlayer.running);
 
@@ -125,10 +116,10 @@ The root component. It opens the run in the URL, runs the animation loop and han
 
 {#if app.view === 'present' && !app.isNeutral}
   {#if app.loaded}<LazyView of={presenter} />{:else}<Waiting />{/if}
-{:else if app.layout === 'overview' && !app.isNeutral}
-  {#if inLesson}<Lesson />{:else}<Overview />{/if}
+{:else if inLesson && app.layout === 'overview'}
+  <Lesson />
 {:else}
-  <Shell />
+  <Overview />
 {/if}
 <Drop />
 <ImportProgress />

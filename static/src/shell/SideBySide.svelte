@@ -8,10 +8,11 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   import ShareComparison from '../dialogs/ShareComparison.svelte';
   import { UNKNOWN_LEADER } from '../history/marks';
   import type { RunMeta } from '../history/types';
-  import { parseRoute, preferences, sideBySideLink } from '../page/address';
+  import { preferences, sideBySideLink } from '../page/address';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { curves } from '../page/curves.svelte';
   import { Lockstep, type FrameStatus } from '../page/lockstep';
+  import Navigation from '../panels/header/Navigation.svelte';
   import { isStartup, type Span } from '../panels/playback/scene';
   import { retryWithBackoff } from '../wire/retry';
   import { fetchRun, getJson, postJson, runPath } from '../wire/rest';
@@ -25,16 +26,22 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   let { app }: Props = $props();
   // svelte-ignore state_referenced_locally
   provideApp(app);
+  type Period = Span & { colour: string };
   const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20];
   /** Start this long before the divergence, so that the viewer sees it happen. */
   const LEAD_IN_US = 1_000_000;
   const runs = location.pathname.split('/').slice(2, 4).map(decodeURIComponent);
   const theme = preferences.theme();
   const curveQuery = curves.selected.map((curve) => `&curve=${encodeURIComponent(curve)}`).join('');
-  const isOverview = (parseRoute(location).layout ?? preferences.layout()) === 'overview';
-  const viewQuery = isOverview ? '&view=overview' : '';
-  const link = location.origin + sideBySideLink(runs[0]!, runs[1]!) + (isOverview ? '?view=overview' : '');
-  document.documentElement.dataset.theme = theme;
+  const showsMaps = new URLSearchParams(location.search).get('view') === 'panels';
+  const viewQuery = showsMaps ? '&view=map' : '';
+  const link = location.origin + sideBySideLink(runs[0]!, runs[1]!) + (showsMaps ? '?view=panels' : '');
+  // svelte-ignore state_referenced_locally
+  app.theme = theme;
+  $effect(() => {
+    document.documentElement.dataset.theme = app.theme;
+    for (const frame of frames) frame?.contentWindow?.postMessage({ theme: app.theme }, location.origin);
+  });
 
   const frames: (HTMLIFrameElement | undefined)[] = $state([undefined, undefined]);
   const clock = new Lockstep();
@@ -42,7 +49,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   let endUs = $state(0);
   let playing = $state(false);
   let speed = $state(1);
-  let spans = $state.raw<readonly (readonly Span[])[]>([[], []]);
+  let spans = $state.raw<readonly (readonly Period[])[]>([[], []]);
   let metas = $state.raw<readonly RunMeta[]>([]);
   let difference = $state.raw<Difference | null>(null);
   let problem = $state('');
@@ -93,7 +100,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
 
   const sendTime = (side: number): void => frames[side]?.contentWindow?.postMessage({ us: clock.us }, location.origin);
 
-  function onMessage({ origin, source, data }: MessageEvent<FrameStatus & { spans: readonly Span[]; curves?: readonly string[] }>): void {
+  function onMessage({ origin, source, data }: MessageEvent<FrameStatus & { spans: readonly Period[]; curves?: readonly string[] }>): void {
     const side = frames.findIndex((frame) => frame?.contentWindow === source);
     if (origin !== location.origin || side < 0) return;
     if (data.curves !== undefined) return syncCurves(data.curves);
@@ -145,12 +152,10 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
 <svelte:window onmessage={onMessage} />
 
 <div class="beside">
-  <header>
-    <h1>{ui('side-by-side-title')}</h1>
-    <a href="/runs">{ui('all-runs')}</a>
+  <Navigation current="runs" home="/r/{encodeURIComponent(runs[0]!)}">
     <button class="big-button" onclick={() => (sharing = true)}>{ui('nav-share')}</button>
-  </header>
-  <main>
+  </Navigation>
+  <main aria-label={ui('side-by-side-title')}>
     {#each runs as run, side (side)}
       <section aria-label={names[side]}>
         <h2><span class="number">{side + 1}</span> <a href="/r/{encodeURIComponent(run)}">{names[side]}</a> <small>{metas[side]?.origin || run}</small></h2>
@@ -163,13 +168,13 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
       <div class="lanes" aria-hidden="true">
         {#each spans as lane, side (side)}
           <div class="lane">
-            {#each lane.filter((span) => span.leader !== UNKNOWN_LEADER && !isStartup(span)) as span (span.fromUs)}<i class:none={span.leader === ''} style:left={percentOf(span.fromUs)} style:right="calc(100% - {percentOf(span.toUs)})"></i>{/each}
+            {#each lane.filter((span) => span.leader !== UNKNOWN_LEADER && !isStartup(span)) as span (span.fromUs)}<i style:background="var(--{span.leader === '' ? 'bad' : span.colour})" style:left={percentOf(span.fromUs)} style:right="calc(100% - {percentOf(span.toUs)})"></i>{/each}
             {#if difference !== null && !difference.same}<b style:left={percentOf(difference.at_us)}></b>{/if}
           </div>
         {/each}
       </div>
       {#snippet more()}
-        <select aria-label={ui('side-by-side-speed')} value={speed} onchange={onSpeedChange}>{#each SPEEDS as one (one)}<option value={one}>{one}×</option>{/each}</select>
+        <select class="big-button" aria-label={ui('side-by-side-speed')} value={speed} onchange={onSpeedChange}>{#each SPEEDS as one (one)}<option value={one}>{one}×</option>{/each}</select>
       {/snippet}
     </ClockBar>
     <div class="found" role="status">
@@ -198,9 +203,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
 {/if}
 
 <style>
-  .beside { min-height: 100dvh; height: 100dvh; display: flex; flex-direction: column; background: var(--bg); }
-  header { display: flex; align-items: center; gap: var(--s-4); padding: 4px var(--s-4); background: var(--surface); border-bottom: 1px solid var(--line); }
-  h1 { margin-right: auto; font-size: var(--t-16); font-weight: 600; }
+  .beside { min-height: 100dvh; height: 100dvh; display: flex; flex-direction: column; background: var(--surface); font-size: var(--t-14); }
   main { flex: 1; min-height: 0; display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 1px; background: var(--line); }
   section { display: flex; flex-direction: column; min-height: 0; background: var(--surface); }
   h2 { padding: 6px var(--s-4); font: 600 var(--t-14) var(--font-ui); white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
@@ -210,10 +213,9 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   /* The slider's thumb is inset by half its width at both ends. */
   .lanes { display: grid; gap: 4px; margin: 0 8px; }
   .lane { position: relative; height: 7px; background: var(--surface-3); border-radius: 2px; }
-  .lane i { position: absolute; top: 0; bottom: 0; background: var(--accent); }
-  .lane .none { background: var(--bad); }
+  .lane i { position: absolute; top: 0; bottom: 0; }
   .lane b { position: absolute; top: -2px; bottom: -2px; width: 2px; background: var(--ink); }
-  select { height: 28px; background: var(--surface-3); border: 0; border-radius: var(--r-1); padding: 0 6px; }
+  select { padding: 0 var(--s-1); }
   .found { display: flex; flex-wrap: wrap; gap: 8px 32px; align-items: flex-start; padding: 8px var(--s-4) 12px; background: var(--surface); }
   .found p { flex: 1 1 320px; font-size: var(--t-14); line-height: 20px; overflow-wrap: anywhere; }
   .problem { color: var(--bad); }
@@ -222,7 +224,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   thead th, th:first-child { color: var(--ink-3); }
   th:first-child { padding-left: 0; }
   .r { text-align: right; }
-  /* On narrow screens, stack the maps and keep the time bar visible. */
+  /* On narrow screens, stack the runs and keep the time bar visible. */
   @media (max-width: 799px) {
     .beside { height: auto; }
     main { grid-template-columns: minmax(0, 1fr); }

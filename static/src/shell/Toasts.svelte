@@ -1,6 +1,6 @@
 <!--
 @component
-Toasts for recent actions and errors, at the bottom of the map, with Undo.
+Toasts for recent actions and errors, in the band below the stage, with Undo.
 -->
 <script lang="ts">
   import { fly } from 'svelte/transition';
@@ -41,10 +41,6 @@ Toasts for recent actions and errors, at the bottom of the map, with Undo.
 
 <style>
   .toasts { position: absolute; right: 16px; bottom: 0; display: flex; flex-direction: column; gap: 6px; align-items: flex-end; z-index: 4; max-width: calc(100% - 32px); }
-  /* Do not cover the caption. */
-  :global(.r-map) .toasts { bottom: calc(38px * var(--zoom)); }
-  :global(.r-map:has(> .demo)) .toasts { bottom: calc(80px * var(--zoom)); }
-  :global(.r-map:has(> .story)) .toasts { bottom: calc(80px * var(--zoom)); }
   .toast { min-height: 36px; display: flex; align-items: center; gap: 10px; background: var(--raise); border-radius: var(--r-2); padding: 0 4px 0 12px; box-shadow: var(--shadow); font-weight: 600; }
   .toast:not(:has(button)) { padding-right: 12px; }
   .ti { color: var(--ink-2); display: flex; }
@@ -54,8 +50,6 @@ Toasts for recent actions and errors, at the bottom of the map, with Undo.
   .undo { flex: none; height: 28px; padding: 0 10px; border-radius: var(--r-1); font-weight: 600; display: flex; gap: 6px; align-items: center; color: var(--accent-ink); }
   a { font-weight: 600; color: var(--accent-ink); }
   .undo:hover { background: var(--surface-3); }
-  /* Show only one toast, so that a violation alert and its buttons stay visible. */
-  :global(.r-map:has(> [role='alert'])) .toast:not(:last-child) { display: none; }
-  /* The compact layout fits only one toast. An earlier, undismissed one reappears afterwards. */
+  /* A small window fits only one toast. An earlier, undismissed one reappears afterwards. */
   @media (max-width: 1279px), (max-height: 779px) { .toast:not(:last-child) { display: none; } }
 </style>

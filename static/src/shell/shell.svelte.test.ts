@@ -9,7 +9,7 @@ import { FAULTS } from '../contract/faults.gen';
 import { faultTitle } from '../i18n/faults';
 import '../panels';
 import { inverseOf, countDrops } from '../page/undo';
-import { viewShortcut, showView, currentView, viewKeys, viewsOf } from '../page/views.svelte';
+import { viewShortcut, currentView, viewKeys, viewsOf } from '../page/views.svelte';
 
 function toyTimeline(script: (run: ToyRun) => void) {
   const run = new ToyRun();
@@ -26,7 +26,7 @@ describe('URLs', () => {
     ['/', '', { run: undefined, at: undefined, view: 'dash' }],
     ['/r/ab%20c', '?at=11871', { run: 'ab c', at: { seq: 11871 }, view: 'dash' }],
     ['/r/x', '?at_us=12540000&view=present', { run: 'x', at: { us: 12540000 }, view: 'present' }],
-    ['/r/x', '?panel=spacetime&side=breakit', { run: 'x', at: undefined, view: 'dash', layout: 'panels', panel: 'spacetime', side: 'breakit' }],
+    ['/r/x', '?panel=spacetime&side=breakit', { run: 'x', at: undefined, view: 'dash', layout: 'panels', panel: 'spacetime', side: 'bugs' }],
     ['/r/x', '?view=overview&panel=nodes', { run: 'x', view: 'dash', layout: 'overview', panel: 'nodes' }],
     ['/r/x', '?at=-3', { run: 'x', at: undefined, view: 'dash' }],
   ])('%s%s', (pathname, search, expected) => expect(parseRoute({ pathname, search })).toEqual(expected));
@@ -38,14 +38,10 @@ describe('URLs', () => {
 });
 
 describe('views of a region', () => {
-  it('an unknown view falls back to the first, and the URL names only non-default views', () => {
+  it('an unknown view falls back to the first one', () => {
     const app = new AppState();
     app.panel = 'nonsense';
     expect(currentView(app, 'panel')).toBe(viewsOf('panel')[0]);
-    showView(app, 'side', 'other');
-    expect(new URL(location.href).searchParams.get('side')).toBe('other');
-    showView(app, 'side', viewsOf('side')[0]!.id);
-    expect(new URL(location.href).searchParams.has('side')).toBe(false);
   });
 
   it('each has a digit shortcut in tab order, with Shift for side views', () => {

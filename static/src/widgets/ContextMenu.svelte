@@ -23,17 +23,19 @@ ask for confirmation and describe what will be lost.
     items: readonly MenuItem[];
     x: number;
     y: number;
+    /** End at `y` instead of starting there, for a button at the bottom of the window. */
+    above?: boolean;
     onclose: () => void;
   }
 
-  let { title, items, x, y, onclose }: Props = $props();
+  let { title, items, x, y, above = false, onclose }: Props = $props();
   const id = $props.id();
   const app = useApp();
   let menu = $state<HTMLDivElement>();
   let confirming = $state.raw<{ item: MenuItem; text: string } | null>(null);
   const position = $derived.by(() => {
     const height = Math.min(40 + items.length * 30, innerHeight - 16);
-    return { left: Math.max(8, Math.min(x + 6, innerWidth - 330)), top: Math.max(8, Math.min(y + 6, innerHeight - height - 8)) };
+    return { left: Math.max(8, Math.min(above ? x : x + 6, innerWidth - 330)), top: Math.max(8, Math.min(y + 6, innerHeight - height - 8)) };
   });
 
   $effect(() => {
@@ -69,7 +71,7 @@ ask for confirmation and describe what will be lost.
 
 <svelte:window onpointerdown={(event) => !menu?.contains(event.target as Node) && onclose()} onblur={onclose} />
 
-<div class="menu" role="menu" aria-label={title} tabindex="-1" bind:this={menu} style:left="{position.left}px" style:top="{position.top}px" onkeydown={onKeyDown} data-own-keys>
+<div class="menu" role="menu" aria-label={title} tabindex="-1" bind:this={menu} style:left="{position.left}px" style:top={above ? undefined : `${position.top}px`} style:bottom={above ? `${innerHeight - y + 4}px` : undefined} onkeydown={onKeyDown} data-own-keys>
   {#if confirming !== null}{@const { item, text } = confirming}
     <p class="says" id="{id}-says">{text}</p>
     <button role="menuitem" class="bad" aria-describedby="{id}-says" disabled={item.disabled} onclick={() => (onclose(), item.run())}>{item.label}</button>

@@ -138,7 +138,6 @@ raft-name-promised = term
 raft-name-leads = leader, term
 raft-name-ballot = term
 raft-ui-cell-out = is not a voter at this index
-raft-ui-tour-log = The replicated log: each row is an entry, and each cell is a server's copy. An entry is committed when a majority has stored it in the leader's term.
 raft-ui-mark-campaign-started = { $node } requests votes
 raft-ui-key-holds = { $key } = { $value } (version { $version }, index { $slot })
 raft-ui-keys-as-of-alone = { $value } as of index { $slot }; it has not heard from a leader yet

@@ -124,7 +124,6 @@ raft-name-promised = 任期
 raft-name-leads = 领导者，任期
 raft-name-ballot = 任期
 raft-ui-cell-out = 在这个索引处没有投票权
-raft-ui-tour-log = 复制日志：每一行是一个条目，每一格是一台服务器上的副本。多数派在领导者的任期内保存条目后，它即被提交。
 raft-ui-mark-campaign-started = { $node } 竞选
 raft-ui-key-holds = { $key } 的值为 { $value }（版本 { $version }，索引 { $slot }）
 raft-ui-keys-as-of-alone = { $value }，截至索引 { $slot }；尚未收到过领导者消息

@@ -4,7 +4,7 @@ A minimal view to use as a template: copy this folder, rename it, and register i
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
+  import { ui } from '../../i18n';
   import { skeletonScene } from './scene';
 
   const app = useApp();
@@ -12,7 +12,7 @@ A minimal view to use as a template: copy this folder, rename it, and register i
   const scene = $derived((void app.kind('node'), skeletonScene(app.timeline.state)));
 </script>
 
-<div class="ph"><ViewTabs region="panel" /></div>
+<div class="ph"><h2>{ui('view-nodes')}</h2></div>
 <ul>
   {#each scene.machines as machine (machine)}
     <li><button onclick={() => app.select('node', machine)}>{machine}</button></li>

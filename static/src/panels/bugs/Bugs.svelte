@@ -1,16 +1,15 @@
 <!--
 @component
-The Break it panel: choose a planted bug, search for a fault schedule that exposes it, and open the counterexample as a story. It also
+The Bugs panel: choose a planted bug, search for a fault schedule that exposes it, and open the counterexample as a story. It also
 offers what-if runs.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
   import { useApp } from '../../page/app.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { ui } from '../../i18n';
   import { checkName } from '../../model/check_name';
   import { protocolOf } from '../../model/state';
-  import { breakIt } from './state.svelte';
+  import { bugs } from './state.svelte';
   import WhatIf from './WhatIf.svelte';
   import SearchCard from './SearchCard.svelte';
   import { filterBugs } from './scene';
@@ -23,34 +22,34 @@ offers what-if runs.
   let untilFound = $state(true);
   let workers = $state<number | null>(null);
   const protocol = $derived((app.kind('run'), protocolOf(app.timeline.state)));
-  const shown = $derived(filterBugs(breakIt.switches, filter, protocol));
-  const busy = $derived(breakIt.opening !== null);
+  const shown = $derived(filterBugs(bugs.switches, filter, protocol));
+  const busy = $derived(bugs.opening !== null);
 
   onMount(() => {
-    void breakIt.load();
-    return breakIt.watch();
+    void bugs.load();
+    return bugs.watch();
   });
 
   function search(id: string | null): void {
     // A bug implies its protocol. Without one, search the current run's protocol.
-    const protocols = breakIt.switches.map((one) => one.protocol);
+    const protocols = bugs.switches.map((one) => one.protocol);
     const isOtherProtocol = id === null && protocols.includes(protocol) && protocol !== protocols[0];
     const scenario = isOtherProtocol ? `search:${protocol}` : 'search';
-    void breakIt.search(app, { scenario, switch: id, seeds, until_found: untilFound, workers });
+    void bugs.search(app, { scenario, switch: id, seeds, until_found: untilFound, workers });
   }
 </script>
 
-<div class="ph"><ViewTabs region="side" /></div>
+<h2 class="sr">{ui('view-bugs')}</h2>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll side" tabindex="0" role="group" aria-label={ui('breakit-title')}>
-  {#if breakIt.failure !== null}<p class="none">{ui('not-offered', { what: ui('breakit-title'), sentence: breakIt.failure })}</p>{/if}
-  {#if breakIt.searches.length > 0}
+<div class="scroll side" tabindex="0" role="group" aria-label={ui('bugs-title')}>
+  {#if bugs.failure !== null}<p class="none">{ui('not-offered', { what: ui('bugs-title'), sentence: bugs.failure })}</p>{/if}
+  {#if bugs.searches.length > 0}
     <section aria-label={ui('searches')}>
-      {#each breakIt.searches.slice(0, 6) as one (one.search)}<SearchCard search={one} />{/each}
+      {#each bugs.searches.slice(0, 6) as one (one.search)}<SearchCard search={one} />{/each}
     </section>
   {/if}
   <WhatIf />
-  {#if breakIt.switches.length > 0}
+  {#if bugs.switches.length > 0}
     <section aria-label={ui('bugs')}>
       <div class="top"><h3>{ui('bugs')} <small>{shown.length}</small></h3>
         <input type="search" bind:value={filter} placeholder={ui('filter')} aria-label={ui('filter-bugs')} /></div>
@@ -65,11 +64,11 @@ offers what-if runs.
               <div class="body">
                 <p class="src">{bug.source}</p>
                 <p>{ui('bug-caught-by', { checks: bug.caught_by.map(checkName) })}</p>
-                {#if bug.trace}<button class="btn wide" disabled={busy} onclick={() => breakIt.openTrace(app, bug.id)}>{ui('bug-story')}</button>{/if}
+                {#if bug.trace}<button class="btn wide" disabled={busy} onclick={() => bugs.openTrace(app, bug.id)}>{ui('bug-story')}</button>{/if}
                 <form onsubmit={(event) => (event.preventDefault(), search(bug.id))}>
                   <label>{ui('search-seeds')} <select bind:value={seeds}>{#each SEEDS as count (count)}<option value={count}>{count.toLocaleString('en-US')}</option>{/each}</select></label>
-                  {#if breakIt.workersMax > 1}
-                    <label>{ui('search-workers')} <select bind:value={workers}><option value={null}>{ui('search-workers-auto')}</option>{#each { length: breakIt.workersMax }, n (n)}<option value={n + 1}>{n + 1}</option>{/each}</select></label>
+                  {#if bugs.workersMax > 1}
+                    <label>{ui('search-workers')} <select bind:value={workers}><option value={null}>{ui('search-workers-auto')}</option>{#each { length: bugs.workersMax }, n (n)}<option value={n + 1}>{n + 1}</option>{/each}</select></label>
                   {/if}
                   <label><input type="checkbox" bind:checked={untilFound} /> {ui('search-until-found')}</label>
                   <button class="btn" disabled={busy || !app.operator} title={app.isStudent ? ui('lecturer-only') : undefined}>{ui('search-start')}</button>

@@ -7,7 +7,7 @@ One search: its progress, its findings and a Stop button.
   import Icon from '../../widgets/Icon.svelte';
   import { plural, ui } from '../../i18n';
   import type { Search } from './api';
-  import { breakIt, isRunning } from './state.svelte';
+  import { bugs, isRunning } from './state.svelte';
   import { countsText, progressText, progressFraction } from './scene';
 
   interface Props {
@@ -17,12 +17,12 @@ One search: its progress, its findings and a Stop button.
   let { search }: Props = $props();
   const app = useApp();
   const FINDINGS_MAX = 5;
-  const name = $derived(breakIt.switches.find((one) => one.id === search.switch)?.sentence ?? (search.switch || ui('the-correct-protocol')));
+  const name = $derived(bugs.switches.find((one) => one.id === search.switch)?.sentence ?? (search.switch || ui('the-correct-protocol')));
   const clean = $derived(search.state === 'done' && search.violations === 0 && !search.incomplete);
 </script>
 
-<article aria-label={name} class:found={search.violations > 0} {@attach (card) => breakIt.revealNewSearch(search.search, card)}>
-  <div class="head"><b>{name}</b>{#if isRunning(search)}<button class="btn" disabled={!app.operator || breakIt.opening !== null} onclick={() => breakIt.stop(app, search.search)}>{ui('search-stop')}</button>{:else}<span>{ui(`search-${search.state}`)}</span>{/if}</div>
+<article aria-label={name} class:found={search.violations > 0} {@attach (card) => bugs.revealNewSearch(search.search, card)}>
+  <div class="head"><b>{name}</b>{#if isRunning(search)}<button class="btn" disabled={!app.operator || bugs.opening !== null} onclick={() => bugs.stop(app, search.search)}>{ui('search-stop')}</button>{:else}<span>{ui(`search-${search.state}`)}</span>{/if}</div>
   {#if isRunning(search)}<progress max="1" value={progressFraction(search.seeds_done, search.seeds)} aria-label={name}></progress>{/if}
   <p role="status" class="figures">{countsText(search)}</p>
   <p>{progressText(search)}</p>
@@ -34,7 +34,7 @@ One search: its progress, its findings and a Stop button.
   {#if search.findings.length > 0}
     <ul>
       {#each search.findings.slice(0, FINDINGS_MAX) as finding (finding.finding)}
-        <li><button disabled={breakIt.opening !== null} onclick={() => breakIt.openFinding(app, finding.finding)}>
+        <li><button disabled={bugs.opening !== null} onclick={() => bugs.openFinding(app, finding.finding)}>
           <span>{finding.story}</span><small>{ui('finding-of', { seed: finding.seed, steps: plural(finding.shrunk ?? finding.steps, 'command') })}{#if finding.shrunk === null}, {ui('finding-shrinking')}{/if}</small></button></li>
       {/each}
     </ul>

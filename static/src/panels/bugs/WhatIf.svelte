@@ -5,7 +5,7 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
   import { instantText, ui } from '../../i18n';
-  import { breakIt, whatIfKey, isRunning } from './state.svelte';
+  import { bugs, whatIfKey, isRunning } from './state.svelte';
   import { sortOutcomes, outcomeText, progressFraction } from './scene';
 
   const app = useApp();
@@ -13,14 +13,14 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
   let box: HTMLElement | undefined = $state();
   let count = $state(100);
   let horizonS = $state(60);
-  const whatIf = $derived(breakIt.whatIfSourceRun === app.meta?.run ? breakIt.whatIf : null);
+  const whatIf = $derived(bugs.whatIfSourceRun === app.meta?.run ? bugs.whatIf : null);
   const cells = $derived(whatIf === null ? [] : sortOutcomes(whatIf).slice(0, CELLS_MAX));
   let selectedSeed = $state<number | null>(null);
   const selected = $derived(cells.find(({ outcome }) => outcome.seed === selectedSeed) ?? cells[0]);
 
   $effect(() => {
-    if (!breakIt.focusRequested || box === undefined) return;
-    breakIt.focusRequested = false;
+    if (!bugs.focusRequested || box === undefined) return;
+    bugs.focusRequested = false;
     box.scrollIntoView({ block: 'nearest' });
     box.querySelector('select')?.focus();
   });
@@ -28,7 +28,7 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
   function start(event: SubmitEvent): void {
     event.preventDefault();
     selectedSeed = null;
-    void breakIt.startWhatIfRuns(app, { at_seq: app.live ? null : app.timeline.cursorSeq, count, horizon_s: horizonS });
+    void bugs.startWhatIfRuns(app, { at_seq: app.live ? null : app.timeline.cursorSeq, count, horizon_s: horizonS });
   }
 
   /** Handle the arrow keys. The strip is a single tab stop. */
@@ -48,7 +48,7 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
   <form onsubmit={start}>
     <label>{ui('what-if-count')} <select bind:value={count}>{#each [20, 100, 500] as option (option)}<option value={option}>{option}</option>{/each}</select></label>
     <label>{ui('what-if-horizon')} <select bind:value={horizonS}>{#each [20, 60, 300] as seconds (seconds)}<option value={seconds}>{seconds} s</option>{/each}</select></label>
-    <button class="btn" disabled={!app.operator || app.meta === null || breakIt.opening !== null || (breakIt.whatIf !== null && isRunning(breakIt.whatIf))} title={app.isStudent ? ui('lecturer-only') : undefined}>{app.live ? ui('what-if-from-now') : ui('what-if-from', { at: instantText(app.nowUs) })}</button>
+    <button class="btn" disabled={!app.operator || app.meta === null || bugs.opening !== null || (bugs.whatIf !== null && isRunning(bugs.whatIf))} title={app.isStudent ? ui('lecturer-only') : undefined}>{app.live ? ui('what-if-from-now') : ui('what-if-from', { at: instantText(app.nowUs) })}</button>
   </form>
   {#if whatIf !== null}
     {#if isRunning(whatIf)}<progress max="1" value={progressFraction(whatIf.done, whatIf.of)} aria-label={ui('what-if')}></progress>{/if}
@@ -66,8 +66,8 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
     {#if selected}
       {@const { outcome, kind } = selected}
       <div class="one"><span>{outcomeText(outcome, kind)}</span>
-        <button class="btn" disabled={breakIt.opening !== null} onclick={() => breakIt.openWhatIfRun(app, whatIf, outcome.seed)}>{ui('what-if-run-open')}</button></div>
-      <p aria-live="polite" class="about">{breakIt.opening === whatIfKey(whatIf, outcome.seed) ? ui('what-if-run-opening', { seed: outcome.seed }) : ''}</p>
+        <button class="btn" disabled={bugs.opening !== null} onclick={() => bugs.openWhatIfRun(app, whatIf, outcome.seed)}>{ui('what-if-run-open')}</button></div>
+      <p aria-live="polite" class="about">{bugs.opening === whatIfKey(whatIf, outcome.seed) ? ui('what-if-run-opening', { seed: outcome.seed }) : ''}</p>
     {/if}
   {/if}
 </section>

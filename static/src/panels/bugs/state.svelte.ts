@@ -9,8 +9,8 @@ const POLL_MS = 700;
 const IDLE_MS = 6_000;
 const LOAD_POLL_MS = 50;
 
-/** The Break it panel's state, which survives unmounting: bugs, searches, what-if runs and built-in stories. */
-class BreakItState {
+/** The Bugs panel's state, which survives unmounting: bugs, searches, what-if runs and built-in stories. */
+class BugsState {
   switches = $state.raw<readonly api.Switch[]>([]);
   searches = $state.raw<readonly api.Search[]>([]);
   /** The most processes that a search may ask for. */
@@ -150,7 +150,7 @@ class BreakItState {
   }
 }
 
-/** Return the value of `BreakItState.opening` while this what-if run is being opened. */
+/** Return the value of `BugsState.opening` while this what-if run is being opened. */
 export const whatIfKey = (whatIf: api.WhatIfRuns, seed: number): string => `${whatIf.futures}/${seed}`;
 
 export const isRunning = (one: { state: api.SearchState }): boolean => one.state === 'running';
@@ -179,4 +179,4 @@ function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-export const breakIt = new BreakItState();
+export const bugs = new BugsState();

@@ -5,7 +5,7 @@ import { Timeline } from '../../history/timeline';
 import { AppState } from '../../page/app.svelte';
 import { RequestError } from '../../wire/rest';
 import * as api from './api';
-import { breakIt } from './state.svelte';
+import { bugs } from './state.svelte';
 
 vi.mock('./api', () => ({
   fetchSearches: vi.fn(async () => ({ searches: [], workers_max: 1 })), fetchSearch: vi.fn(async (search: string) => ({ search, state: 'running' })),
@@ -31,35 +31,35 @@ function delayListResponse(): () => void {
 beforeEach(() => {
   vi.useFakeTimers();
   vi.clearAllMocks();
-  [breakIt.whatIf, breakIt.searches] = [null, []];
+  [bugs.whatIf, bugs.searches] = [null, []];
 });
 
 it('what-if runs stop if the server lost them, but not if it is only unavailable', async () => {
-  breakIt.whatIf = WHAT_IF;
-  const off = breakIt.watch();
+  bugs.whatIf = WHAT_IF;
+  const off = bugs.watch();
   vi.mocked(api.fetchWhatIfRuns).mockRejectedValueOnce(new RequestError(0, 'no-answer', 'The server is not responding.'));
   await vi.advanceTimersByTimeAsync(700);
-  expect(breakIt.whatIf).toBe(WHAT_IF);
+  expect(bugs.whatIf).toBe(WHAT_IF);
   vi.mocked(api.fetchWhatIfRuns).mockRejectedValueOnce(new RequestError(404, 'futures-unknown', 'No futures are called f.'));
   await vi.advanceTimersByTimeAsync(700);
-  expect(breakIt.whatIf).toMatchObject({ state: 'stopped', error: 'No futures are called f.' });
+  expect(bugs.whatIf).toMatchObject({ state: 'stopped', error: 'No futures are called f.' });
   off();
 });
 
 it('a search started while the list is being fetched stays in the list', async () => {
   const response = delayListResponse();
-  const off = breakIt.watch();
+  const off = bugs.watch();
   await vi.advanceTimersByTimeAsync(700);
-  await breakIt.search(new AppState(), {} as api.SearchRequest);
+  await bugs.search(new AppState(), {} as api.SearchRequest);
   response();
   await vi.advanceTimersByTimeAsync(0);
-  expect(breakIt.searches.map(({ search }) => search)).toEqual(['new']);
+  expect(bugs.searches.map(({ search }) => search)).toEqual(['new']);
   off();
 });
 
 it('a closed panel stops polling, even with a request in flight', async () => {
   const response = delayListResponse();
-  const off = breakIt.watch();
+  const off = bugs.watch();
   await vi.advanceTimersByTimeAsync(700);
   off();
   response();
@@ -70,11 +70,11 @@ it('a closed panel stops polling, even with a request in flight', async () => {
 it('navigating away while a run opens does not block opening the next', async () => {
   const app = shownRun('before');
   vi.spyOn(app, 'open').mockImplementation(async (run) => void (app.meta = { ...app.meta!, run: run! }));
-  const opened = breakIt.openTrace(app, 'bug');
+  const opened = bugs.openTrace(app, 'bug');
   await vi.advanceTimersByTimeAsync(500);
-  expect(breakIt.opening).toBe('bug');
+  expect(bugs.opening).toBe('bug');
   app.meta = { ...app.meta!, run: 'another' };
   await vi.advanceTimersByTimeAsync(100);
   await opened;
-  expect(breakIt.opening).toBeNull();
+  expect(bugs.opening).toBeNull();
 });

@@ -7,7 +7,6 @@ each invariant from the literature is covered.
   import { checkName } from '../../model/check_name';
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { getJson, runPath } from '../../wire/rest';
   import { countText, instantText, ui } from '../../i18n';
   import { polledDataOf } from '../properties/polled_data.svelte';
@@ -69,7 +68,7 @@ each invariant from the literature is covered.
   }
 </script>
 
-<div class="ph"><ViewTabs region="side" /></div>
+<h2 class="sr">{ui('view-checks')}</h2>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll side" tabindex="0" role="group" aria-label={ui('checks-title')}>
   {#if checkTable.failure !== null}

@@ -6,7 +6,6 @@ Shows the two commands that connect kubectl to this cluster, and each client's r
   import type { Kubeconfig } from '../../contract/rest.gen';
   import { useApp } from '../../page/app.svelte';
   import { Throttle } from '../../model/throttle.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { getJson, runPath } from '../../wire/rest';
   import { instantText, ui } from '../../i18n';
   import { RequestLog } from './scene';
@@ -29,7 +28,7 @@ Shows the two commands that connect kubectl to this cluster, and each client's r
   }
 </script>
 
-<div class="ph"><ViewTabs region="side" /></div>
+<h2 class="sr">{ui('view-clients')}</h2>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll side" tabindex="0" role="group" aria-label={ui('clients-title')}>
   <details open={rows.length === 0}>

@@ -7,7 +7,7 @@ Makes a node selectable, and shows its actions next to it while it is selected.
   import { ui } from '../../i18n';
   import { canPropose, PROPOSED_VALUES, valueName } from '../../model/roles';
   import { useApp } from '../../page/app.svelte';
-  import { setLayout } from '../../page/layout';
+  import { showView } from '../../page/views.svelte';
   import { actionsFor, perform } from '../map/actions';
   import { MapView } from '../map/view.svelte';
 
@@ -46,7 +46,7 @@ Makes a node selectable, and shows its actions next to it while it is selected.
       {#each actionsFor(view.nodes.get(node)?.health ?? 'up') as { code, label, enabled } (code)}
         <button disabled={!enabled || !app.canAct} onclick={(event) => (void perform(app, code, [node], view.layout), close(event))}>{label}</button>
       {/each}
-      {#if app.view === 'dash'}<button onclick={() => setLayout(app, 'panels')}>{ui('cluster-details')}</button>{/if}
+      {#if app.view === 'dash'}<button onclick={() => showView(app, 'side', 'inspector')}>{ui('cluster-details')}</button>{/if}
       {#if app.disabledReason}<p>{app.disabledReason}</p>{/if}
     </div>
   {/if}

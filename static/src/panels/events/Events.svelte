@@ -7,7 +7,6 @@ The key events, newest first, each with its cause and a link to its moment. A to
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { keys } from '../../page/keys.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { instantText, ui } from '../../i18n';
   import Sentence from '../../i18n/Sentence.svelte';
   import { Throttle } from '../../model/throttle.svelte';
@@ -78,9 +77,7 @@ The key events, newest first, each with its cause and a link to its moment. A to
   }
 </script>
 
-<div class="ph">
-  <ViewTabs region="side" />
-</div>
+<h2 class="sr">{ui('view-events')}</h2>
 <div class="sub">
   <label class="raw"><input type="checkbox" bind:checked={raw} />{ui('raw')}</label>
   <label class="filter"><Icon name="search" size={14} /><input type="text" bind:this={field} bind:value={filter} onkeydown={onFilterKeydown} aria-label={ui('filter-events')} placeholder={ui('filter')} /><kbd>/</kbd></label>

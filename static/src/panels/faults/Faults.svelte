@@ -4,7 +4,7 @@ The fault palette: active faults with buttons to end them, available faults with
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
+  import { showView } from '../../page/views.svelte';
   import { instantText, ui } from '../../i18n';
   import { Throttle } from '../../model/throttle.svelte';
   import { faultsOf, groupFaults } from './catalogue';
@@ -37,7 +37,7 @@ The fault palette: active faults with buttons to end them, available faults with
   }
 </script>
 
-<div class="ph"><ViewTabs region="side" /></div>
+<h2 class="sr">{ui('view-faults')}</h2>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll side" tabindex="0" role="group" aria-label={ui('faults-title')}>
   <section aria-label={ui('faults-active')}>
@@ -49,7 +49,7 @@ The fault palette: active faults with buttons to end them, available faults with
     <ul>
       {#each active as one (one.key)}
         <li class="acting" onpointerenter={() => highlight(one, true)} onpointerleave={() => highlight(one, false)}>
-          <div>{#if one.about}{@const { kind, id } = one.about}<button class="about" onclick={() => app.select(kind, id)}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isNeutral}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
+          <div>{#if one.about}{@const { kind, id } = one.about}<button class="about" onclick={() => (app.select(kind, id), showView(app, 'side', 'inspector'))}><b>{one.title}</b></button>{:else}<b>{one.title}</b>{/if}{#if one.outside && !app.isNeutral}{' '}<span class="tag out">{ui('fault-outside')}</span>{/if}
             <p>{[one.detail, one.sinceUs > 0 ? ui('since', { at: instantText(one.sinceUs) }) : ''].filter(Boolean).join(', ')}</p></div>
           <button class="btn" disabled={!app.canAct} aria-label={ui('end-of', { title: one.title })} onclick={() => end(one)}>{ui('fault-end')}</button>
         </li>
@@ -58,7 +58,6 @@ The fault palette: active faults with buttons to end them, available faults with
       {/each}
     </ul>
   </section>
-  {#if !app.isTest}<Nemesis />{/if}
   {#each groups as { group, faults } (group)}
     <section aria-label={ui(`fault-group-${group}`)}>
       <h3>{ui(`fault-group-${group}`)}</h3>
@@ -80,6 +79,7 @@ The fault palette: active faults with buttons to end them, available faults with
       </ul>
     </section>
   {/each}
+  {#if !app.isTest}<Nemesis />{/if}
 </div>
 
 <style>

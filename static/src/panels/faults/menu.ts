@@ -26,7 +26,7 @@ export function faultItems(app: AppState, target: Target, offered: ReadonlySet<s
 /** Open a fault's form: in the inspector for a message, otherwise in the palette. */
 export function openForm(app: AppState, fault: FaultInfo, target?: Target): void {
   if (target?.kind === 'message') app.select('message', target.id);
-  else showView(app, 'side', 'faults');
+  showView(app, 'side', target?.kind === 'message' ? 'inspector' : 'faults');
   palette.expand(fault.name, target);
   if (target?.kind === 'message' && isEdit(fault)) void holdForEditing(app, target.id);
 }

@@ -6,7 +6,6 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   import { useApp } from '../../page/app.svelte';
   import { singleClick } from '../../page/single_click';
   import { dialogs } from '../../page/dialogs.svelte';
-  import Icon from '../../widgets/Icon.svelte';
   import { spanText, ui } from '../../i18n';
   import MessageActions from '../faults/MessageActions.svelte';
   import InputDetails from '../program/InputDetails.svelte';
@@ -81,10 +80,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   }
 </script>
 
-<div class="ph">
-  <h2>{ui('inspector-title')}</h2>
-  <button class="ib" aria-label={ui('close-inspector')} onclick={() => (app.inspectorOpen = false)}><Icon name="cross" size={14} /></button>
-</div>
+<h2 class="sr">{ui('view-inspector')}</h2>
 {#if selection === null || subject === undefined}
   <div class="insp"><p class="none">{selection === null ? ui('nothing-selected') : ui('selected-gone', { id: selection.id })}</p>{#if app.isTest}<InputDetails />{:else if !app.isNeutral}<KeyValue />{/if}<NetworkConditions /></div>
 {:else}
@@ -179,5 +175,5 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   .acts button:hover:not(:disabled) { background: var(--surface-3); }
   .acts button:disabled { color: var(--ink-3); border-color: var(--line); }
   .past { color: var(--ink-3); font-size: var(--t-12); padding-bottom: 8px; }
-  @media (max-width: 1279px), (max-height: 779px) { .insp { padding-top: 8px; } }
+  .insp { padding-top: var(--s-2); }
 </style>

@@ -28,11 +28,11 @@ The legend of message families. A click hides or shows a family. Dropped message
 </ul>
 
 <style>
-  .legend { display: flex; gap: 2px; color: var(--ink-2); font-size: var(--t-12); min-width: 0; flex-wrap: nowrap; }
+  .legend { display: flex; color: var(--ink-2); font-size: var(--t-12); min-width: 0; flex-wrap: wrap; justify-content: space-between; }
   li { display: flex; }
-  button, .dropped { display: flex; align-items: center; gap: 4px; padding: 0 5px; height: 28px; border-radius: var(--r-1); white-space: nowrap; }
+  button, .dropped { display: flex; align-items: center; gap: 4px; padding: 0 3px; height: 24px; border-radius: var(--r-1); white-space: nowrap; }
   button:hover { background: var(--surface-2); }
-  @media (max-width: 700px) { .legend { flex-wrap: wrap; gap: 0; } li { flex: 0 0 25%; } button, .dropped { height: 24px; } }
+  @media (max-width: 700px) { .legend { justify-content: start; } li { flex: 0 0 25%; } }
   .off { text-decoration: line-through; color: var(--ink-3); }
   .off :global(svg) { opacity: .35; }
 </style>

@@ -220,7 +220,9 @@ for a menu.
       if (flight !== null) return messageMenu(app, flight.id);
       return cut === undefined && link !== null ? linkMenu(app, link) : mapMenu(app, cut?.view);
     };
-    menu = { build, x: event.clientX, y: event.clientY };
+    // A menu opened from the keyboard has no pointer position.
+    const box = (event.target as Element).getBoundingClientRect();
+    menu = { build, x: event.clientX || box.right, y: event.clientY || box.top };
   }
 
   function onContextMenu(event: MouseEvent): void {

@@ -49,7 +49,7 @@ function roleCommandItems(app: AppState, node: string): MenuItem[] {
     label: ui('fault-form', { title: roleCommandTitle(one) }),
     disabled: !app.canAct,
     run: () => {
-      app.inspectorOpen = true;
+      showView(app, 'side', 'inspector');
       app.select('node', node);
       void tick().then(() => document.querySelector<HTMLElement>(`form[data-ask="${one.type}"] input`)?.focus());
     },

@@ -78,9 +78,9 @@ One node: its pods as segments of its allocatable resources, its requests and us
   .flags em.held { border-color: var(--bad); color: var(--ink); }
   .acts { height: 24px; border-radius: var(--r-1); color: var(--ink-2); font-weight: 700; }
   .acts:hover { background: var(--surface-3); }
-  @media (max-width: 1279px) { li { grid-template-columns: minmax(40px, 84px) minmax(60px, 1fr) minmax(60px, 1fr) 22px 84px 26px; gap: 8px; } }
-  /* On phones, the name gets its own line, with the resources below it. */
-  @media (max-width: 700px) {
+  @container (max-width: 52em) { li { grid-template-columns: minmax(40px, 84px) minmax(60px, 1fr) minmax(60px, 1fr) 22px 84px 26px; gap: 8px; } }
+  /* In a narrow panel, the name gets its own line, with the resources below it. */
+  @container (max-width: 36em) {
     li { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) 22px 26px; gap: 2px 8px; padding-block: 4px; }
     .name { grid-area: 1 / 1; }
     .flags { grid-area: 1 / 2; }

@@ -6,7 +6,6 @@ The nodes by zone, with their pods' requests and usage and the node actions. Lar
   import { dialogs } from '../../page/dialogs.svelte';
   import { urlOption, storeUrlOption } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { plural, ui } from '../../i18n';
   import Term from '../../i18n/Term.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
@@ -56,7 +55,7 @@ The nodes by zone, with their pods' requests and usage and the node actions. Lar
 </script>
 
 <div class="ph">
-  <ViewTabs region="panel" />
+  <h2>{ui('view-nodes')}</h2>
   <div class="tools">
     {#if scene.nodes.length > 12}<button class="btn" onclick={() => (display.mode = heat ? 'bars' : 'heat')}>{ui(heat ? 'nodes-as-bars' : 'nodes-as-heat')}</button>{/if}
     {#if heat}<button class="btn" aria-pressed={display.showAutomation} onclick={() => (display.showAutomation = !display.showAutomation)}>{ui('nodes-automation')}</button>{/if}
@@ -85,7 +84,7 @@ The nodes by zone, with their pods' requests and usage and the node actions. Lar
     <div class="scroll bars" tabindex="0" role="group" aria-label={ui('nodes-bars')}>
       {#each scene.zones as zone (zone.zone)}
         <section aria-label={ui('zone-head', { zone: zone.zone || '–', nodes: zone.nodes.length, tasks: zone.tasks })}>
-          <h3><span>{ui('zone-head', { zone: zone.zone || '–', nodes: zone.nodes.length, tasks: zone.tasks })}</span><span>{ui('field-cpu')}</span><span>{ui('field-memory')}</span></h3>
+          <h3><span>{ui('zone-head', { zone: zone.zone || '–', nodes: zone.nodes.length, tasks: zone.tasks })}</span><span>{ui('field-cpu')}</span><span>{ui('field-memory')}</span><span>{ui('tasks-title')}</span></h3>
           <ul>{#each zone.nodes as { node } (node)}{@const bar = bars.get(node)}{#if bar !== undefined}<NodeRow {bar} drain={drainsByNode.get(node)} onmenu={openMenu} />{/if}{/each}</ul>
         </section>
       {/each}
@@ -109,12 +108,16 @@ The nodes by zone, with their pods' requests and usage and the node actions. Lar
   .key .r { background: var(--ink-3); }
   .key .s { background: repeating-linear-gradient(135deg, var(--ink-3) 0 2px, transparent 2px 5px); }
   .key .u { background: var(--client); height: 4px; }
-  .bars { padding: 0 var(--s-4) 40px; }
+  .bars, .looked { container-type: inline-size; }
+  .bars { padding: 0 var(--s-4) var(--s-3); }
   .explained { flex: 0 1 auto; max-height: 50%; min-height: 0; padding: 0 var(--s-4) 8px; border-bottom: 1px solid var(--line); margin-bottom: 6px; }
   .heated { contain: content; flex: 1; min-height: 0; padding: 0 var(--s-4) 8px; overflow-y: auto; scrollbar-width: thin; scrollbar-color: var(--line-strong) transparent; }
-  .looked { flex: none; border-top: 1px solid var(--line); min-height: calc(41px * var(--zoom)); padding: 6px var(--s-4) 8px; margin-bottom: 34px; }
+  .looked { flex: none; border-top: 1px solid var(--line); min-height: calc(41px * var(--zoom)); padding: 6px var(--s-4) 8px; }
   .looked p { color: var(--ink-3); font-size: var(--t-12); line-height: 26px; }
-  h3 { display: grid; grid-template-columns: minmax(40px, 1fr) 1fr 1fr; font-size: var(--t-12); color: var(--ink-3); font-weight: 500; line-height: 20px; border-bottom: 1px solid var(--line); margin-bottom: 2px; }
-  h3 span + span { display: none; }
+  h3 { display: grid; grid-template-columns: 124px 1fr 1fr 190px; gap: 0 10px; font-size: var(--t-12); color: var(--ink-3); font-weight: 500; line-height: 20px; border-bottom: 1px solid var(--line); margin-bottom: 2px; }
+  h3 span:first-child { grid-column: 1 / -1; color: var(--ink-2); }
+  h3 span:nth-child(2) { grid-column: 2; }
+  @container (max-width: 52em) { h3 { grid-template-columns: 84px 1fr 1fr 146px; gap: 0 8px; } }
+  @container (max-width: 36em) { h3 { grid-template-columns: 0 1fr 1fr auto; gap: 0; } }
   section + section { margin-top: 8px; }
 </style>

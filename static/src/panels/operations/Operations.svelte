@@ -7,7 +7,6 @@ that cannot be linearized.
   import { onMount, untrack } from 'svelte';
   import { useApp } from '../../page/app.svelte';
   import { keys } from '../../page/keys.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { countText, ui } from '../../i18n';
   import AxisControls from '../spacetime/AxisControls.svelte';
   import { axisOf } from '../spacetime/axis.svelte';
@@ -75,7 +74,7 @@ that cannot be linearized.
 </script>
 
 <div class="ph">
-  <ViewTabs region="panel" />
+  <h2>{ui('view-operations')}</h2>
   <AxisControls {axis} bind:asList />
 </div>
 <div class="bar">

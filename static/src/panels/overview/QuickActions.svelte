@@ -3,25 +3,37 @@
 The buttons below the overview's drawing: kill the leader, partition or heal the network, submit tasks and restart crashed nodes.
 -->
 <script lang="ts">
+  import { attempt } from '../../challenges/attempt.svelte';
   import { HEALTH_KINDS } from '../../model/health';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { branchHere } from '../../page/branch';
   import { singleClick } from '../../page/single_click';
-  import { quickActions } from './actions';
+  import { showView } from '../../page/views.svelte';
+  import { allowedActions, quickActions, type QuickAction } from './actions';
 
   const app = useApp();
   const canBranch = $derived(!app.live && !app.canAct && app.canCreate && app.connection === 'connected');
   const actions = $derived.by(() => {
     for (const kind of HEALTH_KINDS) app.kind(kind);
-    return quickActions(app.timeline.state);
+    return allowedActions(quickActions(app.timeline.state), attempt.challenge?.may);
   });
+
+  function perform({ id, command }: QuickAction): void {
+    if (command === undefined) return;
+    void app.send(command);
+    // On a phone the stage is taller than the screen, so show the part that will change.
+    const result = document.querySelector(`[data-stage] ${id === 'submit' ? '[data-waiting]' : '[data-replica]'}`);
+    if (matchMedia('(max-width: 1023px)').matches) (result?.closest('.layer') ?? result)?.scrollIntoView({ block: 'start' });
+  }
 </script>
 
 <div class="actions">
-  {#each actions as { id, label, command } (id)}
-    <button class="big-button" disabled={!app.canAct || command === undefined} onclick={() => command && app.send(command)}>{label}</button>
+  {#each actions as action (action.id)}
+    <button class="big-button" class:unusable={!app.canAct} disabled={!app.canAct || action.command === undefined} onclick={() => perform(action)}>{action.label}</button>
   {/each}
+  {#if attempt.topic === 'pods'}<button class="big-button" onclick={() => showView(app, 'panel', 'nodes')}>{ui('challenge-node-actions')}</button>
+  {:else if attempt.topic === 'votes'}<button class="big-button" onclick={() => showView(app, 'side', 'faults')}>{ui('challenge-faults')}</button>{/if}
   {#if canBranch}<button class="big-button" title={ui('overview-branch-about')} onclick={singleClick(() => branchHere(app))}>{ui('branch-here')}</button>
     <p>{ui('overview-in-past')}</p>
   {:else if app.disabledReason}<p>{app.disabledReason}</p>{/if}
@@ -30,5 +42,5 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
 <style>
   .actions { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s-2) var(--s-3); }
   p { color: var(--ink-2); }
-  @media (max-width: 700px) { .actions { gap: 6px; } button { flex: auto; padding: 0 8px; } }
+  @media (max-width: 700px) { .actions { gap: 6px; } button { flex: auto; padding: 0 8px; } .unusable { display: none; } }
 </style>

@@ -3,7 +3,7 @@ import { ui } from '../../i18n';
 import { healthOf } from '../../model/health';
 import { canPropose, nodesInRole, PROPOSED_VALUES, valueName } from '../../model/roles';
 import { hasLeaders, isFullyConnected, isUp, nodesOf, type Entities } from '../../model/state';
-import { batch } from '../../wire/batch';
+import { batch, unbatch } from '../../wire/batch';
 import type { Command } from '../../wire/socket';
 
 export interface QuickAction {
@@ -52,4 +52,10 @@ export function quickActions(state: Entities): QuickAction[] {
     },
   ];
   return actions.filter((action) => action !== false);
+}
+
+/** Leave out the actions that would lose a challenge, which allows only the command types in `allowed`. */
+export function allowedActions(actions: QuickAction[], allowed: readonly string[] | undefined): QuickAction[] {
+  if (allowed === undefined) return actions;
+  return actions.filter(({ command }) => command !== undefined && unbatch(command).every(({ type }) => allowed.includes(type)));
 }

@@ -1,6 +1,6 @@
 <!--
 @component
-On phones, shows the speed and a menu of the controls that do not fit.
+Shows the speed, and opens a menu of speeds, steps and other playback commands.
 -->
 <script lang="ts">
   import { speedText } from '../../geometry/time_text';
@@ -17,7 +17,7 @@ On phones, shows the speed and a menu of the controls that do not fit.
 
   let { extraItems = [] }: Props = $props();
   const app = useApp();
-  let menu = $state.raw<{ x: number; y: number } | null>(null);
+  let menu = $state.raw<DOMRect | null>(null);
   const speed = $derived((void app.tick, shownSpeed(app)));
   const items = $derived([
     ...transportMenuItems(app),
@@ -27,10 +27,9 @@ On phones, shows the speed and a menu of the controls that do not fit.
   ]);
 </script>
 
-<button class="ib more" aria-haspopup="menu" aria-label={ui('transport-more')} onclick={({ clientX, clientY }) => (menu = { x: clientX, y: clientY })}>{speedText(speed)}</button>
-{#if menu !== null}<ContextMenu title={ui('transport-more')} {items} x={menu.x} y={menu.y} onclose={() => (menu = null)} />{/if}
+<button class="big-button more" aria-haspopup="menu" aria-label={ui('transport-more')} onclick={({ currentTarget }) => (menu = currentTarget.getBoundingClientRect())}>{speedText(speed)}</button>
+{#if menu !== null}<ContextMenu title={ui('transport-more')} {items} x={menu.x} y={menu.y} above onclose={() => (menu = null)} />{/if}
 
 <style>
-  .more { display: none; }
-  @media (max-width: 700px) { .more { display: grid; flex: none; min-width: 44px; font: 700 var(--t-12) var(--font-data); border: 1px solid var(--line-strong); } }
+  .more { flex: none; min-width: 3em; padding: 0 var(--s-1); }
 </style>

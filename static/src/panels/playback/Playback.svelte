@@ -1,40 +1,82 @@
 <!--
 @component
-The overview's playback controls: play or pause, a menu with speeds and steps, the time bar and a button back to live.
+The timeline: play or pause, a menu with speeds and steps, the time bar and a button back to live.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { seconds } from '../../geometry/time_text';
+  import { duration, seconds } from '../../geometry/time_text';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { branchHere } from '../../page/branch';
   import { keys } from '../../page/keys.svelte';
-  import { paceLock, playOrPause } from '../../page/steps';
+  import { singleClick } from '../../page/single_click';
+  import { isRecorded, paceLock, playOrPause } from '../../page/steps';
+  import { showView } from '../../page/views.svelte';
+  import Icon from '../../widgets/Icon.svelte';
+  import { bugs } from '../bugs/state.svelte';
   import { transportKeys } from './keys';
   import More from './More.svelte';
+  import SpeedSlider from './SpeedSlider.svelte';
+  import Steps from './Steps.svelte';
   import TimeBar from './TimeBar.svelte';
+  import type { Window } from './window';
 
+  interface Props {
+    /** Show the menu's commands as buttons, the faults on the bar, and the time in milliseconds. */
+    detailed?: boolean;
+    /** For an embed: the part of the run that can be played, and its own way to play or pause. */
+    excerpt?: Window & { onplay: () => void };
+  }
+
+  let { detailed = false, excerpt }: Props = $props();
   const app = useApp();
   const locked = $derived(paceLock(app));
   const playing = $derived((void app.tick, app.timeline.live ? app.timeline.playing : app.timeline.replaying));
+  const position = $derived.by(() => {
+    if (app.live) return ui(isRecorded(app) ? 'recorded' : app.connection === 'lost' ? 'connection-lost' : app.stallReason !== '' ? 'run-stalled' : 'live');
+    const { loading, headUs, nowUs } = (void [app.tick, app.beat], app.timeline);
+    return loading ? ui('loading') : ui('ago', { span: duration(Math.max(0, headUs - nowUs)) });
+  });
+  const branchCommands = $derived([
+    ...(app.isTest ? [] : [{ label: ui('branch-here'), icon: 'branch' as const, run: () => void branchHere(app) }]),
+    ...(app.isNeutral || app.view === 'present' ? [] : [{ label: ui('what-if-open'), icon: 'fork' as const, run: openWhatIf }]),
+  ]);
   onMount(() => keys.add(transportKeys(app)));
+
+  function openWhatIf(): void {
+    showView(app, 'side', 'bugs');
+    bugs.focusRequested = true;
+  }
 </script>
 
-<div class="playback">
-  <button class="big-button play" title={locked} disabled={locked !== undefined} onclick={() => playOrPause(app)}>{ui(playing ? 'pause' : 'play')}</button>
-  <More extraItems={[{ label: ui('branch-here'), run: () => void branchHere(app) }]} />
-  <TimeBar faults={false} />
+<div class="playback" class:detailed>
+  <button class="big-button play" title={locked} disabled={locked !== undefined} onclick={excerpt?.onplay ?? (() => playOrPause(app))}>{ui(playing ? 'pause' : 'play')}</button>
+  {#if excerpt === undefined}<More extraItems={app.connection === 'none' ? [] : branchCommands} />{/if}
+  {#if detailed}<div class="extra"><Steps /><SpeedSlider /></div>{/if}
+  <TimeBar faults={detailed} range={excerpt} overview={excerpt === undefined} />
+  {#if detailed}
+    <div class="extra branches">
+      {#each branchCommands as { label, icon, run } (icon)}
+        <button class="ib" title={label} aria-label={label} disabled={app.connection === 'none'} onclick={singleClick(run)}><Icon name={icon} size={14} /></button>
+      {/each}
+    </div>
+  {/if}
   <div class="now">
-    <b>{seconds(app.nowUs, 1)} s</b>
-    {#if !app.live}<button onclick={() => app.seek(() => app.timeline.goLive())}>{ui(app.stored ? 'overview-to-end' : 'overview-to-live')}</button>{/if}
+    <b><span class="clock">{seconds(app.nowUs, detailed ? 3 : 1)}</span> s</b>
+    {#if detailed}<small class="extra">{position}</small>{/if}
+    {#if !app.live && excerpt === undefined}<button onclick={() => app.seek(() => app.timeline.goLive())}>{ui(isRecorded(app) ? 'overview-to-end' : 'overview-to-live')}</button>{/if}
   </div>
 </div>
 
 <style>
   .playback { display: flex; align-items: center; gap: var(--s-3); height: 100%; padding: 0 calc(20px * var(--zoom)); }
   .play { min-width: 5em; }
-  .playback :global(.more) { display: grid; flex: none; min-width: 3em; height: 2.5em; border: 1px solid var(--line-strong); font: inherit; }
+  .extra { flex: none; display: flex; align-items: center; gap: var(--s-4); }
+  .branches { flex-direction: column; gap: 0; }
   .now { contain: layout style; flex: none; display: grid; justify-items: end; width: 6.4em; white-space: nowrap; }
-  .now button { min-height: 24px; color: var(--accent-ink); font-weight: 600; text-decoration: underline; text-underline-offset: 3px; }
+  .now small { color: var(--ink-2); }
+  .now button { min-height: 24px; color: var(--ink); font-weight: 600; text-decoration: underline; text-underline-offset: 3px; }
+  @media (min-width: 1024px) { .detailed :global(.more) { display: none; } .detailed .now { width: 7.4em; } }
+  @media (max-width: 1023px) { .extra { display: none; } }
   @media (max-width: 700px) { .playback { gap: 6px; padding: 0 8px; } .play { min-width: 0; padding: 0 8px; } .playback :global(.strip) { display: none; } }
 </style>

@@ -26,9 +26,11 @@ acts as a slider for keyboards and screen readers.
     overview?: boolean;
     /** Underline the time during which each fault was active. */
     faults?: boolean;
+    /** Show exactly this part of the run, and keep the cursor inside it. */
+    range?: Window;
   }
 
-  let { unit: unitOverride, overview = true, faults = true }: Props = $props();
+  let { unit: unitOverride, overview = true, faults = true, range }: Props = $props();
   const app = useApp();
 
   let root = $state<HTMLDivElement>();
@@ -57,6 +59,8 @@ acts as a slider for keyboards and screen readers.
   let paintedMs = 0;
   /** Key events and the log's end can change in every frame, so repaint for them at most ten times a second. */
   const FOLLOW_MS = 100;
+  /** How far an arrow key moves within a fixed range, where a step to the next message could leave it. */
+  const RANGE_STEP_US = 100_000;
 
   /** Return whether the bar has visibly changed. At 1x it moves only a quarter of a pixel per frame. */
   function needsRepaint(span: number): boolean {
@@ -65,7 +69,7 @@ acts as a slider for keyboards and screen readers.
     // The loaded history can be as long as its placeholder, so compare its first entry too.
     const history = `${landmarks.length} ${leaderChanges.length} ${leaderChanges[0]?.seq}`;
     const due = live && playing && performance.now() - paintedMs < FOLLOW_MS ? '' : `${steps} ${history}`;
-    const state = [live, zoom, width, unit, app.branchBeforeCommand === null, hover, dragging, story.run, app.testEnded, theme.version, pixelRatio()].join();
+    const state = [live, zoom, width, unit, app.branchBeforeCommand === null, hover, dragging, story.run, app.testEnded, theme.version, pixelRatio(), range?.toUs].join();
     if (state === painted.slice(0, state.length) && (due === '' || painted === `${state}|${due}`)) return false;
     painted = `${state}|${due}`;
     paintedMs = performance.now();
@@ -80,6 +84,7 @@ acts as a slider for keyboards and screen readers.
 
   /** Return the bar's time span. The whole of a story or a finished test fits the bar, however short it is. */
   function spanOf(): number {
+    if (range !== undefined) return Math.max(1, range.toUs - range.fromUs);
     return fitsRun() ? Math.max(50_000, app.timeline.headUs * 1.06) / zoom : spanUs(app.timeline.speed, zoom);
   }
 
@@ -108,7 +113,8 @@ acts as a slider for keyboards and screen readers.
     const { timeline } = app;
     const span = spanOf();
     if (!needsRepaint(span)) return;
-    if (app.testEnded && zoom === 1) window = { fromUs: 0, toUs: span };
+    if (range !== undefined) window = { fromUs: range.fromUs, toUs: range.fromUs + span };
+    else if (app.testEnded && zoom === 1) window = { fromUs: 0, toUs: span };
     else if (timeline.live) window = liveWindow(timeline.nowUs, span);
     else if (dragging === null) window = showsWholeRun() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
     const scale = new TimeScale(window.fromUs, window.toUs, width);
@@ -157,8 +163,12 @@ acts as a slider for keyboards and screen readers.
   /** Seek to the pointer. The window is fixed during a drag, so that the cursor stays under the pointer. */
   function seek(event: PointerEvent): void {
     if (dragging === null) return;
-    const us = Math.max(0, usAt(event, dragging));
-    void app.seek(() => app.timeline.seekUs(us), () => dragging !== null);
+    seekTo(usAt(event, dragging));
+  }
+
+  function seekTo(us: number): void {
+    const clamped = Math.min(range?.toUs ?? Infinity, Math.max(range?.fromUs ?? 0, us));
+    void app.seek(() => app.timeline.seekUs(clamped), () => dragging !== null);
   }
 
   function drop(): void {
@@ -167,6 +177,7 @@ acts as a slider for keyboards and screen readers.
   }
 
   function onWheel(event: WheelEvent): void {
+    if (range !== undefined) return;
     event.preventDefault();
     const about = app.timeline.live ? app.timeline.nowUs : usAt(event, 'bar');
     zoom = Math.min(200, Math.max(0.02, zoom * 1.0015 ** -event.deltaY));
@@ -183,7 +194,8 @@ acts as a slider for keyboards and screen readers.
       Home: () => void app.seek(() => app.timeline.seekUs(0)),
       End: () => void app.seek(() => app.timeline.goLive()),
     };
-    const found = moves[event.key];
+    const byUs = { ArrowLeft: -RANGE_STEP_US, ArrowRight: RANGE_STEP_US, PageUp: -10 * RANGE_STEP_US, PageDown: 10 * RANGE_STEP_US, Home: -Infinity, End: Infinity }[event.key];
+    const found = range !== undefined && byUs !== undefined ? () => seekTo(app.nowUs + byUs) : moves[event.key];
     if (found === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -192,7 +204,7 @@ acts as a slider for keyboards and screen readers.
 </script>
 
 <div class="timebar" bind:this={root} bind:clientWidth={width}>
-  <div class="slider" role="slider" tabindex="0" aria-label={ui('time')} aria-valuemin="0" aria-valuemax={Math.max(valueMs, headMs)}
+  <div class="slider" role="slider" tabindex="0" aria-label={ui('time')} aria-valuemin={(range?.fromUs ?? 0) / 1000} aria-valuemax={range === undefined ? Math.max(valueMs, headMs) : range.toUs / 1000}
     aria-valuenow={valueMs} aria-valuetext={valueText} onkeydown={onKey}
     onpointerdown={(event) => start(event, 'bar')} onpointermove={move} onpointerup={drop} onpointercancel={drop}
     onpointerleave={() => (hover = null)} onwheel={onWheel}>

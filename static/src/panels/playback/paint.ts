@@ -1,7 +1,7 @@
 import type { Landmark } from '../../history/types';
 import type { Colours } from '../../widgets/colours';
 import type { Band } from './bands';
-import { isStartup, type BarScene, type Block, type Span, type Tone, type Label } from './scene';
+import { isStartup, spanColour, type BarScene, type Block, type Span, type Tone, type Label } from './scene';
 
 const TONE_COLOURS: Readonly<Record<Tone, keyof Colours>> = { bad: 'bad', accent: 'accent-ink', plain: 'ink-2', faint: 'ink-3' };
 
@@ -63,7 +63,7 @@ function paintBlock(g: CanvasRenderingContext2D, colours: Colours, block: Block,
     g.stroke();
     g.restore();
   } else {
-    g.fillStyle = colours[block.kind === 'now' ? 'accent' : 'line-strong'];
+    g.fillStyle = colours[block.colour as keyof Colours];
     g.fillRect(block.x, y, Math.max(0, block.width - 1), h);
   }
   g.globalAlpha = 1;
@@ -120,7 +120,7 @@ export function paintOverview(
   for (const span of spans) {
     if (isStartup(span)) continue;
     g.globalAlpha = span.leader === '' ? 1 : 0.8;
-    g.fillStyle = colours[span.leader === '' ? 'bad' : 'line-strong'];
+    g.fillStyle = colours[span.leader === '' ? 'bad' : (spanColour(span, landmarks) as keyof Colours)];
     const x = toX(span.fromUs);
     g.fillRect(x, 5, Math.max(span.leader === '' ? 1.5 : 0, toX(span.toUs) - x - 1), 6);
   }

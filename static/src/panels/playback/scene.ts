@@ -3,6 +3,7 @@ import { roundStep, tickText, TimeScale } from '../../geometry/time_scale';
 import { UNKNOWN_LEADER } from '../../history/timeline';
 import type { Landmark, LeaderChange } from '../../history/types';
 import { spanText, ui } from '../../i18n';
+import { termColour } from '../../model/terms';
 
 export interface Span {
   fromUs: number;
@@ -30,7 +31,9 @@ export interface Label {
 export interface Block {
   x: number;
   width: number;
-  kind: 'led' | 'now' | 'leaderless' | 'starting';
+  kind: 'led' | 'leaderless' | 'starting';
+  /** The colour token of a leader's period. */
+  colour: string;
   /** The mark is after the cursor. */
   ahead: boolean;
 }
@@ -84,7 +87,7 @@ export function barScene(input: BarInput): BarScene {
   const { marks, labels } = marksOf(input, taken);
   const gaps = leaderlessLabels(input, spans, taken);
   return {
-    blocks: spans.flatMap((span) => blocksOf(span, scale, nowUs)),
+    blocks: spans.flatMap((span) => blocksOf(span, input)),
     marks,
     labels: [...labels, ...gaps, ...ticksOf(input, taken)],
     cursorX: scale.toX(nowUs),
@@ -92,15 +95,24 @@ export function barScene(input: BarInput): BarScene {
   };
 }
 
-/** Split a span into blocks before and after the cursor. The current leader's is gold. */
-function blocksOf(span: Span, scale: TimeScale, nowUs: number): Block[] {
-  const current = span.leader !== '' && span.leader !== UNKNOWN_LEADER && span.fromUs <= nowUs && nowUs <= span.toUs;
-  const kind = isStartup(span) ? 'starting' : span.leader === '' ? 'leaderless' : current ? 'now' : 'led';
+/** Return the colour token of the term in which a span's leader was elected, or a neutral one if that is unknown. */
+export function spanColour({ leader, fromUs }: Span, landmarks: readonly Landmark[]): string {
+  if (leader === '' || leader === UNKNOWN_LEADER) return 'line-strong';
+  for (let index = firstAtOrAfter(landmarks, fromUs + 1) - 1; index >= 0; index--) {
+    const { tag, fields } = landmarks[index]!;
+    if (tag === 'leader-ready' && fields.node === leader) return termColour(fields.ballot);
+  }
+  return 'line-strong';
+}
+
+/** Split a span into blocks before and after the cursor. */
+function blocksOf(span: Span, { scale, nowUs, landmarks }: BarInput): Block[] {
+  const kind = isStartup(span) ? 'starting' : span.leader === '' ? 'leaderless' : 'led';
   const parts: Block[] = [];
   const add = (fromUs: number, toUs: number, ahead: boolean) => {
     const x = Math.max(0, scale.toX(fromUs));
     const width = Math.min(scale.width, scale.toX(toUs)) - x;
-    if (width > 0.25) parts.push({ x, width, kind: ahead && kind === 'now' ? 'led' : kind, ahead });
+    if (width > 0.25) parts.push({ x, width, kind, colour: spanColour(span, landmarks), ahead });
   };
   if (span.fromUs < nowUs) add(span.fromUs, Math.min(span.toUs, nowUs), false);
   if (span.toUs > nowUs) add(Math.max(span.fromUs, nowUs), span.toUs, true);
@@ -141,16 +153,20 @@ function ranked(inView: readonly Landmark[]): Landmark[] {
   return found.slice(0, LABELS_MAX);
 }
 
-function visible(landmarks: readonly Landmark[], scale: TimeScale): Landmark[] {
+function firstAtOrAfter(landmarks: readonly Landmark[], us: number): number {
   let low = 0;
   let high = landmarks.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (landmarks[middle]!.atUs < scale.fromUs) low = middle + 1;
+    if (landmarks[middle]!.atUs < us) low = middle + 1;
     else high = middle;
   }
+  return low;
+}
+
+function visible(landmarks: readonly Landmark[], scale: TimeScale): Landmark[] {
   const found: Landmark[] = [];
-  for (let i = low; i < landmarks.length && landmarks[i]!.atUs <= scale.toUs; i++) found.push(landmarks[i]!);
+  for (let i = firstAtOrAfter(landmarks, scale.fromUs); i < landmarks.length && landmarks[i]!.atUs <= scale.toUs; i++) found.push(landmarks[i]!);
   return found.slice(-4 * MARKS_MAX);
 }
 

@@ -7,7 +7,6 @@ A test's verdict in full, with the operations that prove it. Each operation link
   import { testStatus } from '../../model/test_run';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { goTo } from '../checks/state.svelte';
   import CausalChain from '../events/CausalChain.svelte';
   import { Causes } from '../events/causes.svelte';
@@ -26,7 +25,7 @@ A test's verdict in full, with the operations that prove it. Each operation link
   const status = $derived((app.kind('test'), testStatus(app.timeline.state)));
 </script>
 
-<div class="ph"><ViewTabs region="side" /></div>
+<h2 class="sr">{ui('view-checks')}</h2>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="scroll" tabindex="0" role="group" aria-label={ui('view-checks')}>
   {#if verdict === undefined}

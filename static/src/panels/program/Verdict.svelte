@@ -21,8 +21,6 @@ The banner with a test's verdict. It stays while the user rewinds.
     if (seq === null) return;
     showView(app, 'side', 'checks');
     await goTo(app, seq, node || programLogOf(app).operations.get(seq)?.node);
-    // On a narrow screen, the result is below the map.
-    if (matchMedia('(max-width: 1023px)').matches) document.getElementById('region-side')?.scrollIntoView({ block: 'center' });
   }
 </script>
 

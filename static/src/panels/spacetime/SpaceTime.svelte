@@ -6,7 +6,7 @@ The space-time diagram: machines as lanes, virtual time across, messages as arro
   import { onMount } from 'svelte';
   import { useApp } from '../../page/app.svelte';
   import { keys } from '../../page/keys.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
+  import { ui } from '../../i18n';
   import { familiesOf, type Family } from '../../model/message_styles';
   import Legend from '../map/Legend.svelte';
   import AxisControls from './AxisControls.svelte';
@@ -33,7 +33,7 @@ The space-time diagram: machines as lanes, virtual time across, messages as arro
 </script>
 
 <div class="ph">
-  <ViewTabs region="panel" />
+  <h2>{ui('view-spacetime')}</h2>
   <AxisControls {axis} bind:asList />
 </div>
 <div class="stage">

@@ -9,7 +9,6 @@ pending, what would have to change.
   import { useApp } from '../../page/app.svelte';
   import { singleClick } from '../../page/single_click';
   import Icon from '../../widgets/Icon.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { countText, instantText, plural, formatValue, spanText, ui } from '../../i18n';
   import { Throttle } from '../../model/throttle.svelte';
   import { podOf, podsOf } from '../../model/objects';
@@ -82,7 +81,7 @@ pending, what would have to change.
   }
 </script>
 
-<div class="ph"><ViewTabs region="panel" /><button class="btn compare" onclick={() => dialogs.open('compare')}>{ui('compare')}</button></div>
+<div class="ph"><h2>{ui('view-why')}</h2><button class="btn compare" onclick={() => dialogs.open('compare')}>{ui('compare')}</button></div>
 {#if explainedPod.pod === ''}
   <div class="scroll why">
     <label class="find">{ui('why-find')} <input type="search" bind:value={query} /></label>

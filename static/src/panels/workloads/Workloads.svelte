@@ -8,7 +8,6 @@ their Events.
   import { dialogs } from '../../page/dialogs.svelte';
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
-  import ViewTabs from '../../widgets/ViewTabs.svelte';
   import { ui } from '../../i18n';
   import { Throttle, RowCache } from '../../model/throttle.svelte';
   import { storedObjects } from '../../model/stored_objects';
@@ -53,7 +52,7 @@ their Events.
   }
 </script>
 
-<div class="ph"><ViewTabs region="panel" /><button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit', 'manifest')}>{ui('workload-apply')}</button></div>
+<div class="ph"><h2>{ui('view-workloads')}</h2><button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit', 'manifest')}>{ui('workload-apply')}</button></div>
 {#if rows.length === 0 && !showEvents && objects.length === 0 && limits.length === 0}
   <div class="blank"><p>{ui('workload-none')}</p>{#if app.disabledReason !== ''}<p class="rest">{app.disabledReason}</p>{/if}<button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit', 'manifest')}>{ui('workload-apply')}</button>
     {#if eventCount > 0}<button class="link" onclick={() => (showEvents = true)}>{ui('events-all', { count: eventCount })}</button>{/if}</div>
@@ -111,9 +110,10 @@ their Events.
   .link { color: var(--ink-3); text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; font-size: var(--t-12); }
   .rest { padding: 6px 16px; color: var(--ink-3); }
   .blank { flex: 1; display: grid; place-content: center; justify-items: center; gap: 8px; color: var(--ink-2); padding: 0 24px 24px; text-align: center; }
-  @media (max-width: 1279px) { .row { grid-template-columns: 12px 84px minmax(60px, 1fr) 48px 52px 74px minmax(60px, .8fr); } }
-  /* On phones, the kind is above the name and the status is below it. */
-  @media (max-width: 700px) {
+  .scroll { container-type: inline-size; }
+  @container (max-width: 54em) { .row { grid-template-columns: 12px 84px minmax(60px, 1fr) 48px 52px 74px minmax(60px, .8fr); } }
+  /* In a narrow panel, the kind is above the name and the status is below it. */
+  @container (max-width: 38em) {
     .row:not(.all) { grid-template-columns: 12px minmax(0, 1fr) 56px 44px; gap: 0 8px; padding-block: 5px; }
     .turn { grid-area: 1 / 1 / 3 / 2; }
     .kind { grid-area: 1 / 2; }

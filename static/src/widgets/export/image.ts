@@ -10,9 +10,9 @@ export const RATIO = 2;
 export const MARGIN = 12;
 const LINE = 22;
 
-/** Return the visible panels, with the main view first. */
+/** Return the visible panels, with the stage first. */
 export const visiblePanels = (): HTMLElement[] =>
-  [...document.querySelectorAll<HTMLElement>('.dash section[aria-label], [data-stage]')].filter(({ offsetWidth, offsetHeight }) => offsetWidth > 0 && offsetHeight > 0);
+  [...document.querySelectorAll<HTMLElement>('[data-stage], [data-panel], section.properties')].filter(({ offsetWidth, offsetHeight }) => offsetWidth > 0 && offsetHeight > 0);
 
 export const nextFrame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(resolve));
 
@@ -98,11 +98,16 @@ export function layOut(panel: HTMLElement, reservedLines?: number): Sheet {
   }
   const ruler = document.createElement('canvas').getContext('2d')!;
   ruler.font = fontOf(colours);
-  const captionText = panel.querySelector<HTMLElement>('.caption')?.innerText.replace(/\s+/g, ' ').trim() ?? '';
+  const source = captionOf(panel);
+  const captionText = source?.innerText.replace(/\s+/g, ' ').trim() ?? '';
   const caption = wrapText(captionText, width - 2 * MARGIN, (text) => ruler.measureText(text).width).slice(0, reservedLines);
-  const lines = panel.querySelector('.caption') === null ? 0 : (reservedLines ?? caption.length);
+  const lines = source === null ? 0 : (reservedLines ?? caption.length);
   return { width, height: Math.max(1, top) + (lines === 0 ? 0 : lines * LINE + MARGIN), blocks, caption, captionTop: top, colours };
 }
+
+/** Return the panel's own caption, or else the sentence that the page shows below the stage. */
+const captionOf = (panel: HTMLElement): HTMLElement | null =>
+  panel.querySelector('.caption') ?? panel.ownerDocument.querySelector('[data-narration] :is(.caption, [data-status] > p, .story > p)');
 
 /** Return an element's height, or its content's height for a partly filled list. */
 function heightOf(element: Element): number {

@@ -4,7 +4,7 @@ import { SvgBrush } from './svg_brush';
 export type Brush = CanvasRenderingContext2D;
 
 /** Selects the controls that are omitted from exported images. */
-export const OMITTED = '.ph, .sr, .hints, .toasts, kbd, [role=tooltip], [role=menu], [data-off-slides]';
+export const OMITTED = '.ph, .sr, .toasts, kbd, [role=tooltip], [role=menu], [data-off-slides]';
 const CLIPPING_OVERFLOW = new Set(['hidden', 'clip', 'auto', 'scroll']);
 
 /** `recordingOf` returns a canvas's SVG recording, for vector export. */

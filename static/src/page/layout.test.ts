@@ -1,0 +1,62 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import '../panels';
+import { localStore } from '../wire/storage';
+import { AppState } from './app.svelte';
+import { chooseLayout, restoreLayout } from './layout';
+import { closeView, openView, showView } from './views.svelte';
+
+/** Load the page at a URL. */
+function visit(search: string, run: Partial<AppState> = {}): AppState {
+  history.replaceState(null, '', `/r/x${search}`);
+  const app = Object.assign(new AppState(), run, { view: search.includes('present') ? 'present' : 'dash' });
+  restoreLayout(app);
+  return app;
+}
+
+const shown = (app: AppState): string => [openView(app, 'panel')?.id, openView(app, 'side')?.id].join(' ').trim();
+
+beforeEach(() => ['synod-layout', 'synod-panels'].forEach((key) => localStore.set(key, '')));
+
+describe('Details', () => {
+  it.each([
+    ['', '', '', ''],
+    ['', 'panels', '', 'map events'],
+    ['', 'panels', 'nodes,', 'nodes'],
+    ['', 'panels', 'not a choice', 'map events'],
+    ['?view=panels', '', '', 'map events'],
+    ['?view=panels&panel=spacetime&side=breakit', '', 'nodes,', 'spacetime bugs'],
+    ['?side=faults', '', 'nodes,', 'faults'],
+    ['?view=overview&panel=nodes', 'panels', '', ''],
+    ['?view=present', 'panels', 'nodes,', ''],
+  ])('URL "%s" with the preferences "%s" and "%s" shows "%s"', (search, layout, panels, expected) => {
+    localStore.set('synod-layout', layout);
+    localStore.set('synod-panels', panels);
+    expect(shown(visit(search))).toBe(expected);
+  });
+
+  it('opens one panel the first time, and afterwards the panels that were last open', () => {
+    const app = visit('');
+    chooseLayout(app, 'panels');
+    expect(shown(app)).toBe('events');
+    showView(app, 'panel', 'log');
+    expect(location.search).toBe('?view=panels&side=events&panel=log');
+    expect(shown(visit(''))).toBe('log events');
+    chooseLayout(app, 'overview');
+    expect(shown(visit(''))).toBe('');
+    chooseLayout(app, 'panels');
+    expect(shown(app)).toBe('log events');
+  });
+
+  it('closes with its last panel', () => {
+    const app = visit('?panel=nodes&side=faults');
+    closeView(app, 'panel');
+    expect([app.layout, shown(app)]).toEqual(['panels', 'faults']);
+    closeView(app, 'side');
+    expect([app.layout, location.search]).toEqual(['overview', '?view=overview']);
+  });
+
+  it('has only the panels that a test or a plugin can fill', () => {
+    expect(shown(visit('', { isTest: true, isNeutral: true }))).toBe('log inspector');
+    expect(shown(visit('?panel=log&side=faults', { isNeutral: true }))).toBe('faults');
+  });
+});

@@ -1,0 +1,93 @@
+"""Details, the panels beside the stage, and the menus and notices of Explore."""
+
+from __future__ import annotations
+
+import pytest
+from playwright.sync_api import FloatRect, Locator, Page, expect
+
+from tests.browser.dashboard import Dashboard
+from tests.browser.messages import text
+from tests.support.server import ServerProcess
+
+pytestmark = pytest.mark.look(width=1366, height=650)
+
+
+def box(locator: Locator) -> FloatRect:
+    found = locator.bounding_box()
+    assert found is not None
+    return found
+
+
+@pytest.fixture
+def explore(page: Page, server: ServerProcess, run: str) -> Page:
+    """Open Explore with Details closed."""
+    page.goto(f"{server.url}/r/{run}?view=overview")
+    expect(page.locator("[data-state=leader]")).to_be_visible()
+    return page
+
+
+@pytest.mark.quick
+def test_two_panels_fit_beside_the_stage_on_a_small_laptop(explore: Page) -> None:
+    ui, stage = Dashboard(explore), explore.locator("[data-stage]")
+    assert box(stage)["width"] == 1366
+    assert box(stage)["height"] >= 395
+    ui.header.get_by_role("button", name=text("ui-nav-details")).click()
+    for view in ("nodes", "faults"):
+        explore.get_by_role("tab", name=text(f"ui-view-{view}")).click()
+    expect(ui.panel("faults").locator("button.row").nth(4)).to_be_in_viewport(ratio=1)
+    for heading in ("ui-field-cpu", "ui-field-memory", "ui-tasks-title"):
+        expect(ui.panel("nodes").get_by_text(text(heading), exact=True).first).to_be_in_viewport(ratio=1)
+    assert box(stage)["width"] >= 380
+    assert explore.evaluate("document.documentElement.scrollHeight") == 650
+    for view in ("nodes", "faults"):
+        explore.get_by_role("button", name=text("ui-close-panel", view=text(f"ui-view-{view}"))).click()
+    expect(explore.get_by_role("tab")).to_have_count(0)
+
+
+def test_shortcuts_open_the_panel_that_handles_them(explore: Page) -> None:
+    explore.keyboard.press("m")
+    expect(Dashboard(explore).table).to_be_visible()
+    explore.keyboard.press("/")
+    expect(explore.get_by_role("textbox", name=text("ui-filter-events"))).to_be_focused()
+
+
+def test_speed_menu_opens_at_its_button_from_the_keyboard(explore: Page) -> None:
+    button = explore.get_by_role("button", name=text("ui-transport-more"))
+    button.press("Enter")
+    menu, anchor = box(explore.get_by_role("menu")), box(button)
+    assert menu["x"] == pytest.approx(anchor["x"], abs=8)
+    assert menu["y"] + menu["height"] == pytest.approx(anchor["y"], abs=8)
+
+
+def test_branch_notice_closes_when_another_run_opens(explore: Page) -> None:
+    explore.keyboard.press("b")
+    notice = explore.locator(".toast").get_by_role("link", name=text("ui-side-by-side-title"))
+    expect(notice).to_be_visible()
+    explore.go_back()
+    expect(notice).to_be_hidden()
+
+
+@pytest.mark.look(width=390, height=750)
+def test_phone_scrolls_to_the_result_of_an_action(explore: Page) -> None:
+    explore.get_by_role("button", name=text("ui-overview-submit", count=6)).click()
+    queue = box(explore.locator("[data-waiting='6']"))
+    assert queue["y"] >= 0
+    assert queue["y"] + queue["height"] <= box(explore.locator("[data-status]"))["y"]
+    explore.get_by_role("button", name=text("ui-overview-kill-leader")).click()
+    expect(explore.locator("[data-replica][data-state=down]")).to_be_in_viewport()
+
+
+def test_challenge_opens_on_its_subject_and_keeps_the_stage_size(page: Page, server: ServerProcess) -> None:
+    run = server.request("POST", "/api/v1/challenges/make-room/open", {})["run"]
+    page.goto(f"{server.url}/r/{run}?view=overview")
+    hint, stage = page.get_by_role("button", name=text("ui-challenge-hint")), page.locator("[data-stage]")
+    expect(hint).to_be_visible()
+    expect(stage.locator("[data-compute]")).to_have_count(4)
+    expect(page.get_by_role("tab")).to_have_count(0)
+    expect(page.get_by_role("button", name=text("ui-overview-kill-leader"))).to_have_count(0)
+    before = box(stage)
+    hint.click()
+    expect(hint).to_have_attribute("aria-expanded", "true")
+    assert box(stage) == before
+    page.get_by_role("button", name=text("ui-challenge-node-actions")).click()
+    expect(page.get_by_role("button", name=text("ui-node-actions", node="c1"))).to_be_visible()
