@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { TimeScale } from '../../geometry/time_scale';
 import type { Landmark, LeaderChange } from '../../history/types';
+import { termColour } from '../../model/terms';
 import { LABEL_GAP, barScene, spansOf, type BarInput } from './scene';
 import { stableWindow, LIVE_AT, liveWindow, spanUs, zoomWindow } from './window';
 
@@ -12,10 +13,10 @@ const leaderChanges: LeaderChange[] = [
 ];
 const mark = (seq: number, atS: number, tag: string, fields = {}): Landmark => ({ seq, atUs: atS * S, tag, fields });
 const landmarks = [
-  mark(4, 4, 'leader-ready', { node: 's2' }),
+  mark(4, 4, 'leader-ready', { node: 's2', ballot: [1, 's2'] }),
   mark(89, 12.3, 'node-killed', { node: 's2' }),
   mark(120, 16.2, 'campaign-started', { node: 's4' }),
-  mark(139, 17, 'leader-ready', { node: 's4' }),
+  mark(139, 17, 'leader-ready', { node: 's4', ballot: [3, 's4'] }),
   mark(150, 17.4, 'network-partitioned', { label: 'zone b' }),
 ];
 const input = (over: Partial<BarInput> = {}): BarInput => ({
@@ -35,14 +36,18 @@ describe('leadership periods', () => {
 
   it('before the first leader', () => expect(spansOf([], S)).toEqual([{ fromUs: 0, toUs: S, leader: '' }]));
 
-  it('only the current period is gold', () => {
-    const kinds = barScene(input()).blocks.map((block) => block.kind);
-    expect(kinds).toEqual(['starting', 'led', 'leaderless', 'now']);
+  it('each has the colour of its term', () => {
+    const shown = barScene(input()).blocks.map(({ kind, colour }) => (kind === 'led' ? colour : kind));
+    expect(shown).toEqual(['starting', termColour(1), 'leaderless', termColour(3)]);
   });
 
-  it('in the past, later blocks are distinguished and the period at the cursor is gold', () => {
+  it('a period whose election has not loaded has no term colour', () => {
+    expect(barScene(input({ landmarks: landmarks.slice(1) })).blocks[1]!.colour).toBe('line-strong');
+  });
+
+  it('in the past, later blocks are distinguished', () => {
     const { blocks, cursorX, live } = barScene(input({ nowUs: 8 * S, live: false }));
-    expect(blocks.filter((block) => block.kind === 'now')).toMatchObject([{ ahead: false, x: 100, width: 100 }]);
+    expect(blocks.filter((block) => block.kind === 'led' && !block.ahead)).toMatchObject([{ ahead: false, x: 100, width: 100 }]);
     expect(blocks.filter((block) => block.ahead).map((block) => block.kind)).toEqual(['led', 'leaderless', 'led']);
     expect([cursorX, live]).toEqual([200, false]);
   });
