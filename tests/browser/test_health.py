@@ -43,9 +43,7 @@ def test_full_disks_are_an_outage_until_they_are_healed(dashboard, server, run):
     expect(ui.property("performance", text("ui-no-commits"))).to_be_visible()
     expect(dashboard.locator("[data-stat=storage] dd")).to_have_text("2/5" + text("ui-stat-needed", needed=3))
     disk, leader = text("ui-mark-disk"), text("ui-mark-leader")
-    expect(ui.log.locator("th.rep")).to_have_text(
-        [f"s1{disk}{leader}", f"s2{disk}", f"s3{disk}", "s4", "s5"]
-    )
+    expect(ui.log.locator("th.rep")).to_have_text([f"s1{disk}{leader}", f"s2{disk}", f"s3{disk}", "s4", "s5"])
 
     send(server, run, {"type": "heal-everything"})
     ui.set_speed(10)
@@ -81,7 +79,8 @@ def test_summary_and_property_show_the_same_latency(dashboard):
     ui.wait_for(
         """() => {
           const latency = document.querySelector('[data-stat=latency] dd').textContent.match(/\\d+ \\/ \\d+/);
-          return latency && document.querySelector('[data-property=performance] button').ariaLabel.includes(`p50 / p99: ${latency[0]} ms`);
+          const label = document.querySelector('[data-property=performance] button').ariaLabel;
+          return latency && label.includes(`p50 / p99: ${latency[0]} ms`);
         }"""
     )
 

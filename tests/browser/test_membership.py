@@ -40,9 +40,7 @@ def test_playback_bar_opens_what_if_runs(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
     ui.playback.get_by_role("button", name=text("ui-what-if-open")).click()
-    expect(dashboard.get_by_role("tab", name=text("ui-view-bugs"))).to_have_attribute(
-        "aria-selected", "true"
-    )
+    expect(dashboard.get_by_role("tab", name=text("ui-view-bugs"))).to_have_attribute("aria-selected", "true")
     futures = dashboard.get_by_role("region", name=text("ui-what-if"))
     expect(futures.get_by_label(text("ui-what-if-count"))).to_be_focused()
 

@@ -100,7 +100,9 @@ def test_allowed_origin_can_frame_only_the_embed_view(
         (folder / "index.html").write_text("".join(frames).replace("{run}", run))
         page.goto(origin)
         embedded = page.frame_locator("#run")
-        expect(embedded.get_by_role("slider", name=text("ui-time"))).to_have_attribute("aria-valuemin", "1000")
+        expect(embedded.get_by_role("slider", name=text("ui-time"))).to_have_attribute(
+            "aria-valuemin", "1000"
+        )
         expect(embedded.get_by_role("region", name=text("ui-keys-cluster"))).to_be_visible()
         expect(page.frame_locator("#page").get_by_role("banner")).to_have_count(0)
     finally:

@@ -48,8 +48,10 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     assert ui.leader() == ""
     expect(ui.tasks).to_contain_text(text("ui-no-work"))
     expect(ui.log).to_contain_text(text("ui-log-empty"))
+    expect(ui.events_panel).to_be_visible()
     ui.wait_for(
-        "(then) => [...document.querySelectorAll('[data-panel=events] time')].every((time) => parseFloat(time.textContent) <= then)",
+        "(then) => [...document.querySelectorAll('[data-panel=events] time')]"
+        ".every((time) => parseFloat(time.textContent) <= then)",
         past_s,
     )
     expect(ui.property("availability", text("ui-no-leader-yet"))).to_be_visible()

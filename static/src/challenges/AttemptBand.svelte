@@ -26,8 +26,13 @@ The challenge beside the stage: the goal, the remaining time and the progress.
 {#if challenge !== null}
   <section class="attempt" aria-label={ui('challenge', { title: challenge.title })}>
     <div class="bar">
-      <b>{challenge.title}</b>
+      <h2>{challenge.title}</h2>
       <span class="left">{#if !isOver}{ui('challenge-left', { left: `${seconds(attempt.remainingUs(app.nowUs), 0)} s`, used: score?.used ?? 0, most: challenge.most })}{/if}</span>
+    </div>
+    <p class="goal">{won ? challenge.explanation : challenge.goal}</p>
+    {#if !won && hintShownFor === challenge.id}<p class="hint">{challenge.hint}</p>{/if}
+    <p class="score" role="status">{isOver || app.playing || !app.driver ? (score?.sentence ?? '') : ui('challenge-begin')}</p>
+    <div class="buttons">
       {#if won}
         <a class="btn" href={savedLink(app.meta?.run ?? '', undefined)} download>{ui('challenge-save')}</a>
         {#if challenge.next !== ''}<button class="btn" disabled={busy || !app.canCreate} onclick={() => restart(challenge.next)}>{ui('challenge-next')}</button>{/if}
@@ -36,19 +41,23 @@ The challenge beside the stage: the goal, the remaining time and the progress.
       {/if}
       <button class="btn" disabled={busy || !app.canCreate} onclick={() => restart(challenge.id)}>{ui('challenge-again')}</button>
     </div>
-    <p class="goal">{won ? challenge.explanation : challenge.goal}</p>
-    {#if !won && hintShownFor === challenge.id}<p class="hint">{challenge.hint}</p>{/if}
-    <p class="score" role="status">{isOver || app.playing || !app.driver ? (score?.sentence ?? '') : ui('challenge-begin')}</p>
   </section>
 {/if}
 
 <style>
   .attempt { flex: none; padding: var(--s-2) calc(20px * var(--zoom)); display: flex; flex-direction: column; gap: var(--s-2); }
-  .bar { display: flex; flex-wrap: wrap; gap: 8px; align-items: center; min-height: 28px; }
+  .bar, .buttons { display: flex; flex-wrap: wrap; gap: 0 var(--s-2); align-items: baseline; }
+  h2 { font-size: var(--t-16); }
   .left { color: var(--ink-3); margin-right: auto; font-variant-numeric: tabular-nums; }
   .btn { height: var(--hit); font-size: inherit; color: var(--ink); text-decoration: none; }
   .goal { font-size: var(--t-14); line-height: 1.45; }
-  .hint { color: var(--ink-2); max-width: 90ch; }
+  .hint { color: var(--ink-2); }
   .score { font-weight: 600; min-height: 18px; }
+  /* Below the panels of Details, the attempt is a band with its buttons beside the title. */
+  @container (min-width: 64em) {
+    .attempt { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0 var(--s-4); padding-block: var(--s-1); }
+    .buttons { grid-area: 1 / 2; }
+    p { grid-column: 1 / -1; }
+  }
   @media (max-width: 700px) { .attempt { padding: 6px 12px 10px; } }
 </style>

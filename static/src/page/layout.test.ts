@@ -13,7 +13,8 @@ function visit(search: string, run: Partial<AppState> = {}): AppState {
   return app;
 }
 
-const shown = (app: AppState): string => [openView(app, 'panel')?.id, openView(app, 'side')?.id].join(' ').trim();
+const shown = (app: AppState): string =>
+  [openView(app, 'panel')?.id, openView(app, 'side')?.id].join(' ').trim();
 
 beforeEach(() => ['synod-layout', 'synod-panels'].forEach((key) => localStore.set(key, '')));
 

@@ -23,7 +23,8 @@ export function restoreLayout(app: AppState): void {
 /** Show exactly these panels, as a new history entry. Without any, Details closes. */
 export function showPanels(app: AppState, panels: OpenPanels): void {
   const layout = panels.panel === '' && panels.side === '' ? 'overview' : 'panels';
-  if (app.embedded || (app.layout === layout && app.panel === panels.panel && app.side === panels.side)) return;
+  if (app.embedded || (app.layout === layout && app.panel === panels.panel && app.side === panels.side))
+    return;
   const switches = app.view === 'dash' && app.layout !== layout;
   // The current entry names its own panels first, because the preference may change.
   storeViews(openPanels(app), 'replaceState');
@@ -43,7 +44,11 @@ export const openPanels = (app: AppState): OpenPanels =>
 /** Open Details with the panels that the user last chose, or close it. */
 export function setLayout(app: AppState, layout: Layout): void {
   if (app.layout === layout) return;
-  const usual = app.isTest ? TEST_PANELS : app.isNeutral ? FIRST_PANELS : (preferences.panels() ?? FIRST_PANELS);
+  const usual = app.isTest
+    ? TEST_PANELS
+    : app.isNeutral
+      ? FIRST_PANELS
+      : (preferences.panels() ?? FIRST_PANELS);
   showPanels(app, layout === 'panels' ? usual : NO_PANELS);
 }
 

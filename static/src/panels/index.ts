@@ -20,7 +20,11 @@ import Tasks from './tasks/Tasks.svelte';
 export const CURVES = new Lazy(() => import('./curves/Curves.svelte'));
 
 /** Define a panel. Its label is the `view-<id>` message, looked up on access. */
-const view = (id: string, component: View['component'], options: Pick<View, 'neutral' | 'inTests'> = {}): View => ({
+const view = (
+  id: string,
+  component: View['component'],
+  options: Pick<View, 'neutral' | 'inTests'> = {},
+): View => ({
   id,
   component,
   ...options,
@@ -55,4 +59,11 @@ registerViews('panel', MAIN_VIEWS);
 registerViews('side', SIDE_VIEWS);
 
 /** Rendered once above the page: dialogs, and the components that keep shared state current. */
-export const OVERLAYS: readonly Component[] = [DemoSync, LessonGuide, AttemptGuide, Dialogs, SessionSync, ClassSync];
+export const OVERLAYS: readonly Component[] = [
+  DemoSync,
+  LessonGuide,
+  AttemptGuide,
+  Dialogs,
+  SessionSync,
+  ClassSync,
+];

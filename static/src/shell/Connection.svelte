@@ -13,14 +13,33 @@ The state of the connection, and how many people are watching the run.
 </script>
 
 {#if app.loaded || app.failure === null}
-  <span class="connection" role="status" data-connection={app.connection} title={ui(`connection-${app.connection}`)}>
+  <span
+    class="connection"
+    role="status"
+    data-connection={app.connection}
+    title={ui(`connection-${app.connection}`)}
+  >
     <span class:sr={connected}>{ui(`connection-${app.connection}`)}</span>
-    {#if connected}<small title={ui('viewers')}><Icon name="people" />{viewers} <span class="sr">{termName('watching')}</span></small>{/if}
+    {#if connected}<small title={ui('viewers')}>
+        <Icon name="people" />{viewers} <span class="sr">{termName('watching')}</span>
+      </small>{/if}
   </span>
 {/if}
 
 <style>
-  .connection { margin-right: var(--s-1); color: var(--ink-3); white-space: nowrap; }
-  [data-connection='lost'], [data-connection='refused'] { color: var(--bad); font-weight: 600; }
-  small { display: flex; align-items: center; gap: var(--s-1); }
+  .connection {
+    margin-right: var(--s-1);
+    color: var(--ink-3);
+    white-space: nowrap;
+  }
+  [data-connection='lost'],
+  [data-connection='refused'] {
+    color: var(--bad);
+    font-weight: 600;
+  }
+  small {
+    display: flex;
+    align-items: center;
+    gap: var(--s-1);
+  }
 </style>

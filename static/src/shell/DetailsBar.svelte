@@ -16,31 +16,80 @@ The toolbar of Details: the run's key figures, the tabs that choose its two pane
 </script>
 
 <section class="bar" aria-label={ui('nav-details')} id="details">
-  <div class="figures">{#if app.loaded && !app.isNeutral}<Summary />{/if}</div>
+  <div class="figures">
+    {#if app.loaded && !app.isNeutral}<Summary />{/if}
+  </div>
   <ViewTabs region="panel" />
   <ViewTabs region="side" />
   <div class="tools">
     <Connection />
     {#if !app.isNeutral}
-      <button class="ib" aria-label={ui('submit-work')} title="{ui('submit-work')} (N)" onclick={() => dialogs.open('submit')}><Icon name="plus" /></button>
-      <button class="ib" aria-label={ui('charts-choose')} title="{ui('charts-choose')} (Y)" aria-pressed={curves.pickerOpen} onclick={() => (curves.pickerOpen = !curves.pickerOpen)}><Icon name="curve" /></button>
+      <button
+        class="ib"
+        aria-label={ui('submit-work')}
+        title="{ui('submit-work')} (N)"
+        onclick={() => dialogs.open('submit')}
+      >
+        <Icon name="plus" />
+      </button>
+      <button
+        class="ib"
+        aria-label={ui('charts-choose')}
+        title="{ui('charts-choose')} (Y)"
+        aria-pressed={curves.pickerOpen}
+        onclick={() => (curves.pickerOpen = !curves.pickerOpen)}
+      >
+        <Icon name="curve" />
+      </button>
     {/if}
-    <button class="ib" aria-label={ui('keys')} title="{ui('keys')} (?)" onclick={() => dialogs.open('keys')}>?</button>
+    <button class="ib" aria-label={ui('keys')} title="{ui('keys')} (?)" onclick={() => dialogs.open('keys')}>
+      ?
+    </button>
   </div>
 </section>
 
 <style>
-  .bar { grid-area: bar; display: flex; align-items: center; gap: 0 var(--s-2); min-height: calc(38px * var(--zoom)); padding: 0 var(--s-3); border-bottom: 1px solid var(--line); font-size: var(--t-13); }
-  .figures { flex: 1 1 0; min-width: 0; }
-  .tools { flex: none; display: flex; align-items: center; }
-  .ib[aria-pressed='true'] { background: var(--surface-3); }
+  .bar {
+    grid-area: bar;
+    display: flex;
+    align-items: center;
+    gap: 0 var(--s-2);
+    min-height: calc(38px * var(--zoom));
+    padding: 0 var(--s-3);
+    border-bottom: 1px solid var(--line);
+    font-size: var(--t-13);
+  }
+  .figures {
+    flex: 1 1 0;
+    min-width: 0;
+  }
+  .tools {
+    flex: none;
+    display: flex;
+    align-items: center;
+  }
+  .ib[aria-pressed='true'] {
+    background: var(--surface-3);
+  }
   @media (max-width: 1279px) {
-    .bar { flex-wrap: wrap; }
-    .figures { flex-basis: calc(100% - 240px); }
-    .bar > :global(.tabs) { order: 1; min-height: 36px; max-width: 100%; }
+    .bar {
+      flex-wrap: wrap;
+    }
+    .figures {
+      flex-basis: calc(100% - 240px);
+    }
+    .bar > :global(.tabs) {
+      order: 1;
+      min-height: 36px;
+      max-width: 100%;
+    }
   }
   @media (max-width: 1023px) {
-    .bar { border-top: 1px solid var(--line); }
-    .figures { flex-basis: 100%; }
+    .bar {
+      border-top: 1px solid var(--line);
+    }
+    .figures {
+      flex-basis: 100%;
+    }
   }
 </style>

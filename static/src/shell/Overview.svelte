@@ -60,86 +60,223 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
   $effect(() => {
     const opened = (['panel', 'side'] as const).filter((region) => app[region] !== previous[region]);
     previous = { panel: app.panel, side: app.side };
-    void tick().then(() => document.getElementById(`region-${opened[0]}`)?.scrollIntoView({ block: 'nearest' }));
+    void tick().then(() =>
+      document.getElementById(`region-${opened[0]}`)?.scrollIntoView({ block: 'nearest' }),
+    );
   });
 </script>
 
 <div class="overview" class:lost>
   <Navigation />
   <div class="banner">
-    {#if lost}<Disconnected />{:else if app.stallReason !== ''}<p role="status">{app.stallReason}</p>{:else if app.stored && app.loaded}<Recording />{/if}
+    {#if lost}<Disconnected />{:else if app.stallReason !== ''}<p role="status">
+        {app.stallReason}
+      </p>{:else if app.stored && app.loaded}<Recording />{/if}
   </div>
   <main class:details class:has-panel={hasPanel} class:has-side={hasSide}>
     <section class="stage" aria-label={ui('keys-cluster')} data-stage>
       {#if !app.loaded}<Waiting />
       {:else if app.isNeutral}<ClusterMap />{#if !app.isTest}<Violation />{/if}
-      {:else}<Cluster topic={attempt.topic} />{#if curves.visible}<LazyView of={CURVES} />{/if}<Violation />{/if}
+      {:else}<Cluster topic={attempt.topic} />{#if curves.visible}<LazyView of={CURVES} />{/if}<Violation
+        />{/if}
     </section>
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
     {#if details}<DetailsBar /><Panel region="panel" /><Panel region="side" />{/if}
     <div class="controls">
       {#if app.loaded}
         {#if app.isTest}<div class="verdict"><Verdict /></div>{/if}
-        <div class="narration" data-narration>{#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status />{/if}</div>
+        <div class="narration" data-narration>
+          {#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status />{/if}
+        </div>
         {#if app.isNeutral}<Summary />{:else}<QuickActions />{/if}
       {/if}
       <Toasts />
     </div>
     {#if app.isTest || !app.isNeutral}
-      <section class="properties" aria-label={ui('properties-title')}>{#if app.loaded}{#if app.isTest}<Statistics />{:else}<Properties />{/if}{/if}</section>
+      <section class="properties" aria-label={ui('properties-title')}>
+        {#if app.loaded}{#if app.isTest}<Statistics />{:else}<Properties />{/if}{/if}
+      </section>
     {/if}
   </main>
-  <footer>{#if app.loaded}<Playback detailed={details} />{/if}</footer>
+  <footer>
+    {#if app.loaded}<Playback detailed={details} />{/if}
+  </footer>
 </div>
 
 <style>
-  .overview { display: grid; grid-template: auto auto minmax(0, 1fr) calc(76px * var(--zoom)) / minmax(0, 1fr); height: 100dvh; min-height: 600px; background: var(--surface); font-size: var(--t-14); }
-  .banner > :global(*) { position: static !important; }
-  .banner > p { padding: var(--s-2); background: var(--raise); font-weight: 600; text-align: center; }
-  main {
-    --panel: 0; --side: 0;
+  .overview {
     display: grid;
-    grid-template: 'bar bar bar' auto 'stage panel side' minmax(0, 1fr) 'goal goal goal' auto 'controls controls controls' auto 'properties properties properties' auto / minmax(0, 1fr) var(--panel) var(--side);
+    grid-template: auto auto minmax(0, 1fr) calc(76px * var(--zoom)) / minmax(0, 1fr);
+    height: 100dvh;
+    min-height: 600px;
+    background: var(--surface);
+    font-size: var(--t-14);
   }
-  .has-panel { --panel: minmax(calc(600px * var(--zoom)), 1.1fr); }
-  .has-side { --side: calc(380px * var(--zoom)); }
-  .stage { grid-area: stage; position: relative; display: flex; flex-direction: column; min-width: 0; min-height: 0; }
-  .goal { grid-area: goal; overflow-y: auto; }
-  .controls { grid-area: controls; position: relative; display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s-4); min-height: calc(78px * var(--zoom)); padding: 0 calc(20px * var(--zoom)) 7px; }
-  .narration, .verdict { flex: 1 1 100%; min-width: 0; }
-  .verdict { margin: 0 calc(-20px * var(--zoom)); }
-  .narration > :global(.band) { padding: 0; }
-  .controls > :global(.stats) { flex: 1 1 30em; }
-  .controls :global(.toasts) { bottom: 7px; max-width: calc(100% - 640px * var(--zoom)); }
-  .properties { grid-area: properties; min-height: calc(48px * var(--zoom)); border-top: 1px solid var(--line); }
-  footer { border-top: 1px solid var(--line); background: var(--surface); }
-  .lost :is(main, footer) { filter: grayscale(1) opacity(.72); pointer-events: none; }
+  .banner > :global(*) {
+    position: static !important;
+  }
+  .banner > p {
+    padding: var(--s-2);
+    background: var(--raise);
+    font-weight: 600;
+    text-align: center;
+  }
+  main {
+    --panel: 0;
+    --side: 0;
+    display: grid;
+    grid-template: 'bar bar bar' auto 'stage panel side' minmax(
+        0,
+        1fr
+      ) 'goal goal goal' auto 'controls controls controls' auto 'properties properties properties' auto / minmax(
+        0,
+        1fr
+      ) var(--panel) var(--side);
+  }
+  .has-panel {
+    --panel: minmax(calc(600px * var(--zoom)), 1.1fr);
+  }
+  .has-side {
+    --side: calc(380px * var(--zoom));
+  }
+  .stage {
+    grid-area: stage;
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .goal {
+    grid-area: goal;
+    container-type: inline-size;
+    overflow-y: auto;
+  }
+  .controls {
+    grid-area: controls;
+    position: relative;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--s-4);
+    min-height: calc(78px * var(--zoom));
+    padding: 0 calc(20px * var(--zoom)) 7px;
+  }
+  .narration,
+  .verdict {
+    flex: 1 1 100%;
+    min-width: 0;
+  }
+  .verdict {
+    margin: 0 calc(-20px * var(--zoom));
+  }
+  .narration > :global(.band) {
+    padding: 0;
+  }
+  .controls > :global(.stats) {
+    flex: 1 1 30em;
+  }
+  .controls :global(.toasts) {
+    bottom: 7px;
+    max-width: calc(100% - 640px * var(--zoom));
+  }
+  .properties {
+    grid-area: properties;
+    min-height: calc(48px * var(--zoom));
+    border-top: 1px solid var(--line);
+  }
+  footer {
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .lost :is(main, footer) {
+    filter: grayscale(1) opacity(0.72);
+    pointer-events: none;
+  }
   @media (min-width: 1024px) {
     /* A challenge's text has a fixed share of the page, so that the stage keeps its size when the text changes. */
-    main:not(.details):has(> .goal) { --side: calc(340px * var(--zoom)); }
-    main:not(.details) > .goal { grid-area: side; border-left: 1px solid var(--line); }
-    .details > .goal { height: calc(96px * var(--zoom)); border-bottom: 1px solid var(--line); }
+    main:not(.details):has(> .goal) {
+      --side: calc(340px * var(--zoom));
+    }
+    main:not(.details) > .goal {
+      grid-area: side;
+      border-left: 1px solid var(--line);
+    }
+    .details > .goal {
+      height: calc(96px * var(--zoom));
+      border-bottom: 1px solid var(--line);
+    }
   }
   /* The panels need the height of a short window, so the sentence and the actions share a row, and notices move down. */
   @media (min-width: 1280px) and (max-height: 779px) {
-    .details .controls { min-height: 0; padding-block: 4px; }
-    .details .narration { flex-basis: 30em; }
-    .details:has(> .properties) .controls :global(.toasts) { bottom: -43px; }
+    .details .controls {
+      min-height: 0;
+      padding-block: 4px;
+    }
+    .details .narration {
+      flex-basis: 30em;
+    }
+    .details:has(> .properties) .controls :global(.toasts) {
+      bottom: -43px;
+    }
   }
   @media (min-width: 1024px) and (max-width: 1279px) {
-    .has-panel.has-side { grid-template: 'bar bar' auto 'stage panel' minmax(0, 3fr) 'stage side' minmax(0, 2fr) 'goal goal' auto 'controls controls' auto 'properties properties' auto / minmax(0, 1fr) var(--panel); }
+    .has-panel.has-side {
+      grid-template: 'bar bar' auto 'stage panel' minmax(0, 3fr) 'stage side' minmax(
+          0,
+          2fr
+        ) 'goal goal' auto 'controls controls' auto 'properties properties' auto / minmax(0, 1fr) var(
+          --panel
+        );
+    }
   }
   /* Narrow windows scroll. The status, the buttons and the timeline stay in view. */
   @media (max-width: 1023px) {
-    .overview { --footer: 76px; display: block; height: auto; }
-    main { display: flex; flex-direction: column; }
-    main :global(*) { scroll-margin-bottom: 220px; }
-    .stage { min-height: 460px; }
-    .goal { order: -1; border-bottom: 1px solid var(--line); }
-    .controls { position: sticky; bottom: var(--footer); z-index: 6; min-height: 0; padding: 0 10px 8px; border-top: 1px solid var(--line); background: var(--surface); }
-    .verdict { margin: 0 -10px; }
-    .controls :global(.toasts) { bottom: calc(100% + 6px); max-width: calc(100% - 32px); }
-    footer { position: sticky; bottom: 0; z-index: 6; height: var(--footer); }
+    .overview {
+      --footer: 76px;
+      display: block;
+      height: auto;
+    }
+    main {
+      display: flex;
+      flex-direction: column;
+    }
+    main :global(*) {
+      scroll-margin-bottom: 220px;
+    }
+    .stage {
+      min-height: 460px;
+    }
+    .goal {
+      order: -1;
+      border-bottom: 1px solid var(--line);
+    }
+    .controls {
+      position: sticky;
+      bottom: var(--footer);
+      z-index: 6;
+      min-height: 0;
+      padding: 0 10px 8px;
+      border-top: 1px solid var(--line);
+      background: var(--surface);
+    }
+    .verdict {
+      margin: 0 -10px;
+    }
+    .controls :global(.toasts) {
+      bottom: calc(100% + 6px);
+      max-width: calc(100% - 32px);
+    }
+    footer {
+      position: sticky;
+      bottom: 0;
+      z-index: 6;
+      height: var(--footer);
+    }
   }
-  @media (max-width: 700px) { .overview { --footer: 66px; } }
+  @media (max-width: 700px) {
+    .overview {
+      --footer: 66px;
+    }
+  }
 </style>

@@ -23,7 +23,26 @@ One of the two panels of Details. It renders nothing while its region is closed.
 {/if}
 
 <style>
-  section { position: relative; display: flex; flex-direction: column; min-width: 0; min-height: 0; overflow: hidden; border: solid var(--line); border-width: 0 0 1px 1px; font-size: var(--t-13); }
-  @media (max-width: 1023px) { section { height: 480px; border-left: 0; } }
-  @media (pointer: coarse), (max-width: 700px) { section :global(kbd) { display: none; } }
+  section {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden;
+    border: solid var(--line);
+    border-width: 0 0 1px 1px;
+    font-size: var(--t-13);
+  }
+  @media (max-width: 1023px) {
+    section {
+      height: 480px;
+      border-left: 0;
+    }
+  }
+  @media (pointer: coarse), (max-width: 700px) {
+    section :global(kbd) {
+      display: none;
+    }
+  }
 </style>

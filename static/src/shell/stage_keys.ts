@@ -9,7 +9,9 @@ import { MapView } from '../panels/map/view.svelte';
 async function passToPanel(app: AppState, region: Region, view: string, key: string): Promise<void> {
   showView(app, region, view);
   await tick();
-  keys.bindings.findLast((binding) => binding.key === key && !binding.last)?.run(new KeyboardEvent('keydown', { key }));
+  keys.bindings
+    .findLast((binding) => binding.key === key && !binding.last)
+    ?.run(new KeyboardEvent('keydown', { key }));
 }
 
 /** Return the shortcuts that work with Details closed. An open panel's own bindings override them. */

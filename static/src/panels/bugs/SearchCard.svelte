@@ -17,48 +17,153 @@ One search: its progress, its findings and a Stop button.
   let { search }: Props = $props();
   const app = useApp();
   const FINDINGS_MAX = 5;
-  const name = $derived(bugs.switches.find((one) => one.id === search.switch)?.sentence ?? (search.switch || ui('the-correct-protocol')));
+  const name = $derived(
+    bugs.switches.find((one) => one.id === search.switch)?.sentence ??
+      (search.switch || ui('the-correct-protocol')),
+  );
   const clean = $derived(search.state === 'done' && search.violations === 0 && !search.incomplete);
 </script>
 
-<article aria-label={name} class:found={search.violations > 0} {@attach (card) => bugs.revealNewSearch(search.search, card)}>
-  <div class="head"><b>{name}</b>{#if isRunning(search)}<button class="btn" disabled={!app.operator || bugs.opening !== null} onclick={() => bugs.stop(app, search.search)}>{ui('search-stop')}</button>{:else}<span>{ui(`search-${search.state}`)}</span>{/if}</div>
-  {#if isRunning(search)}<progress max="1" value={progressFraction(search.seeds_done, search.seeds)} aria-label={name}></progress>{/if}
+<article
+  aria-label={name}
+  class:found={search.violations > 0}
+  {@attach (card) => bugs.revealNewSearch(search.search, card)}
+>
+  <div class="head">
+    <b>{name}</b>{#if isRunning(search)}<button
+        class="btn"
+        disabled={!app.operator || bugs.opening !== null}
+        onclick={() => bugs.stop(app, search.search)}
+      >
+        {ui('search-stop')}
+      </button>{:else}<span>{ui(`search-${search.state}`)}</span>{/if}
+  </div>
+  {#if isRunning(search)}<progress
+      max="1"
+      value={progressFraction(search.seeds_done, search.seeds)}
+      aria-label={name}
+    ></progress>{/if}
   <p role="status" class="figures">{countsText(search)}</p>
   <p>{progressText(search)}</p>
   {#if search.error}<p class="bad">{search.error}</p>{/if}
   {#if search.first_incomplete}
-    <p class="incomplete"><Icon name="warning" size={14} /> {ui('search-incomplete', { count: search.incomplete, seed: String(search.first_incomplete.seed), message: search.first_incomplete.message })} ({search.scenario})</p>
+    <p class="incomplete">
+      <Icon name="warning" size={14} />
+      {ui('search-incomplete', {
+        count: search.incomplete,
+        seed: String(search.first_incomplete.seed),
+        message: search.first_incomplete.message,
+      })} ({search.scenario})
+    </p>
   {/if}
   {#if clean}<p class="clean"><Icon name="check" size={14} /> {ui('search-clean')}</p>{/if}
   {#if search.findings.length > 0}
     <ul>
       {#each search.findings.slice(0, FINDINGS_MAX) as finding (finding.finding)}
-        <li><button disabled={bugs.opening !== null} onclick={() => bugs.openFinding(app, finding.finding)}>
-          <span>{finding.story}</span><small>{ui('finding-of', { seed: finding.seed, steps: plural(finding.shrunk ?? finding.steps, 'command') })}{#if finding.shrunk === null}, {ui('finding-shrinking')}{/if}</small></button></li>
+        <li>
+          <button disabled={bugs.opening !== null} onclick={() => bugs.openFinding(app, finding.finding)}>
+            <span>{finding.story}</span><small>
+              {ui('finding-of', {
+                seed: finding.seed,
+                steps: plural(finding.shrunk ?? finding.steps, 'command'),
+              })}{#if finding.shrunk === null}, {ui('finding-shrinking')}{/if}
+            </small>
+          </button>
+        </li>
       {/each}
     </ul>
   {/if}
 </article>
 
 <style>
-  article { padding: 8px var(--s-4); border-bottom: 1px solid var(--line); font-size: var(--t-12); line-height: 17px; color: var(--ink-3); }
-  article:last-child { border: 0; }
-  .found { box-shadow: inset 3px 0 0 var(--bad); }
-  .head { display: flex; gap: 10px; justify-content: space-between; align-items: baseline; }
-  b { color: var(--ink); font-weight: 600; font-size: var(--t-13); overflow-wrap: anywhere; }
-  .btn, .head span { flex: none; }
-  progress { display: block; width: 100%; height: 4px; margin: 4px 0; appearance: none; border: 0; background: var(--surface-3); border-radius: 2px; overflow: hidden; }
-  progress::-webkit-progress-bar { background: var(--surface-3); }
-  progress::-webkit-progress-value { background: var(--ink-2); }
-  progress::-moz-progress-bar { background: var(--ink-2); }
-  p { font-variant-numeric: tabular-nums; }
-  .figures { color: var(--ink-2); }
-  .bad { color: var(--bad); }
-  .incomplete :global(.i) { flex: none; margin-top: 2px; }
-  .clean, .incomplete { display: flex; gap: 4px; color: var(--ink-2); }
-  li button { display: flex; flex-direction: column; width: 100%; text-align: left; padding: 4px 8px; margin: 2px -8px; width: calc(100% + 16px); border-radius: var(--r-1); color: var(--ink); }
-  li button:hover:not(:disabled) { background: var(--surface-2); }
-  li span { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }
-  small { color: var(--ink-3); }
+  article {
+    padding: 8px var(--s-4);
+    border-bottom: 1px solid var(--line);
+    font-size: var(--t-12);
+    line-height: 17px;
+    color: var(--ink-3);
+  }
+  article:last-child {
+    border: 0;
+  }
+  .found {
+    box-shadow: inset 3px 0 0 var(--bad);
+  }
+  .head {
+    display: flex;
+    gap: 10px;
+    justify-content: space-between;
+    align-items: baseline;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+    font-size: var(--t-13);
+    overflow-wrap: anywhere;
+  }
+  .btn,
+  .head span {
+    flex: none;
+  }
+  progress {
+    display: block;
+    width: 100%;
+    height: 4px;
+    margin: 4px 0;
+    appearance: none;
+    border: 0;
+    background: var(--surface-3);
+    border-radius: 2px;
+    overflow: hidden;
+  }
+  progress::-webkit-progress-bar {
+    background: var(--surface-3);
+  }
+  progress::-webkit-progress-value {
+    background: var(--ink-2);
+  }
+  progress::-moz-progress-bar {
+    background: var(--ink-2);
+  }
+  p {
+    font-variant-numeric: tabular-nums;
+  }
+  .figures {
+    color: var(--ink-2);
+  }
+  .bad {
+    color: var(--bad);
+  }
+  .incomplete :global(.i) {
+    flex: none;
+    margin-top: 2px;
+  }
+  .clean,
+  .incomplete {
+    display: flex;
+    gap: 4px;
+    color: var(--ink-2);
+  }
+  li button {
+    display: flex;
+    flex-direction: column;
+    width: 100%;
+    text-align: left;
+    padding: 4px 8px;
+    margin: 2px -8px;
+    width: calc(100% + 16px);
+    border-radius: var(--r-1);
+    color: var(--ink);
+  }
+  li button:hover:not(:disabled) {
+    background: var(--surface-2);
+  }
+  li span {
+    text-decoration: underline;
+    text-decoration-color: var(--line-strong);
+    text-underline-offset: 2px;
+  }
+  small {
+    color: var(--ink-3);
+  }
 </style>

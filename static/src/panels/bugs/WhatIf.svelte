@@ -28,7 +28,11 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
   function start(event: SubmitEvent): void {
     event.preventDefault();
     selectedSeed = null;
-    void bugs.startWhatIfRuns(app, { at_seq: app.live ? null : app.timeline.cursorSeq, count, horizon_s: horizonS });
+    void bugs.startWhatIfRuns(app, {
+      at_seq: app.live ? null : app.timeline.cursorSeq,
+      count,
+      horizon_s: horizonS,
+    });
   }
 
   /** Handle the arrow keys. The strip is a single tab stop. */
@@ -46,48 +50,170 @@ What-if runs: random continuations from the cursor and their outcomes. Each can 
   <h3>{ui('what-if')}</h3>
   <p class="about">{ui('what-if-about')}</p>
   <form onsubmit={start}>
-    <label>{ui('what-if-count')} <select bind:value={count}>{#each [20, 100, 500] as option (option)}<option value={option}>{option}</option>{/each}</select></label>
-    <label>{ui('what-if-horizon')} <select bind:value={horizonS}>{#each [20, 60, 300] as seconds (seconds)}<option value={seconds}>{seconds} s</option>{/each}</select></label>
-    <button class="btn" disabled={!app.operator || app.meta === null || bugs.opening !== null || (bugs.whatIf !== null && isRunning(bugs.whatIf))} title={app.isStudent ? ui('lecturer-only') : undefined}>{app.live ? ui('what-if-from-now') : ui('what-if-from', { at: instantText(app.nowUs) })}</button>
+    <label>
+      {ui('what-if-count')}
+      <select bind:value={count}>
+        {#each [20, 100, 500] as option (option)}<option value={option}>{option}</option>{/each}
+      </select>
+    </label>
+    <label>
+      {ui('what-if-horizon')}
+      <select bind:value={horizonS}>
+        {#each [20, 60, 300] as seconds (seconds)}<option value={seconds}>{seconds} s</option>{/each}
+      </select>
+    </label>
+    <button
+      class="btn"
+      disabled={!app.operator ||
+        app.meta === null ||
+        bugs.opening !== null ||
+        (bugs.whatIf !== null && isRunning(bugs.whatIf))}
+      title={app.isStudent ? ui('lecturer-only') : undefined}
+    >
+      {app.live ? ui('what-if-from-now') : ui('what-if-from', { at: instantText(app.nowUs) })}
+    </button>
   </form>
   {#if whatIf !== null}
-    {#if isRunning(whatIf)}<progress max="1" value={progressFraction(whatIf.done, whatIf.of)} aria-label={ui('what-if')}></progress>{/if}
-    <p role="status">{isRunning(whatIf) ? ui('what-if-running', { done: whatIf.done, of: whatIf.of }) : whatIf.error || whatIf.sentence || ui(`search-${whatIf.state}`)}</p>
+    {#if isRunning(whatIf)}<progress
+        max="1"
+        value={progressFraction(whatIf.done, whatIf.of)}
+        aria-label={ui('what-if')}
+      ></progress>{/if}
+    <p role="status">
+      {isRunning(whatIf)
+        ? ui('what-if-running', { done: whatIf.done, of: whatIf.of })
+        : whatIf.error || whatIf.sentence || ui(`search-${whatIf.state}`)}
+    </p>
     {#if cells.length > 0}
-      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-      <div class="strip" role="listbox" tabindex="0" aria-label={ui('what-if-strip')} onkeydown={onKeydown} aria-activedescendant={selected ? `future-${selected.outcome.seed}` : undefined}>
+      <div
+        class="strip"
+        role="listbox"
+        tabindex="0"
+        aria-label={ui('what-if-strip')}
+        onkeydown={onKeydown}
+        aria-activedescendant={selected ? `future-${selected.outcome.seed}` : undefined}
+      >
         {#each cells as { outcome, kind } (outcome.seed)}
           <!-- svelte-ignore a11y_click_events_have_key_events -->
-          <i id="future-{outcome.seed}" class={kind} class:on={selected?.outcome.seed === outcome.seed} role="option" tabindex="-1" aria-selected={selected?.outcome.seed === outcome.seed}
-            aria-label={outcomeText(outcome, kind)} onclick={() => (selectedSeed = outcome.seed)}></i>
+          <i
+            id="future-{outcome.seed}"
+            class={kind}
+            class:on={selected?.outcome.seed === outcome.seed}
+            role="option"
+            tabindex="-1"
+            aria-selected={selected?.outcome.seed === outcome.seed}
+            aria-label={outcomeText(outcome, kind)}
+            onclick={() => (selectedSeed = outcome.seed)}
+          ></i>
         {/each}
       </div>
     {/if}
     {#if selected}
       {@const { outcome, kind } = selected}
-      <div class="one"><span>{outcomeText(outcome, kind)}</span>
-        <button class="btn" disabled={bugs.opening !== null} onclick={() => bugs.openWhatIfRun(app, whatIf, outcome.seed)}>{ui('what-if-run-open')}</button></div>
-      <p aria-live="polite" class="about">{bugs.opening === whatIfKey(whatIf, outcome.seed) ? ui('what-if-run-opening', { seed: outcome.seed }) : ''}</p>
+      <div class="one">
+        <span>{outcomeText(outcome, kind)}</span>
+        <button
+          class="btn"
+          disabled={bugs.opening !== null}
+          onclick={() => bugs.openWhatIfRun(app, whatIf, outcome.seed)}
+        >
+          {ui('what-if-run-open')}
+        </button>
+      </div>
+      <p aria-live="polite" class="about">
+        {bugs.opening === whatIfKey(whatIf, outcome.seed)
+          ? ui('what-if-run-opening', { seed: outcome.seed })
+          : ''}
+      </p>
     {/if}
   {/if}
 </section>
 
 <style>
-  section { border-bottom: 1px solid var(--line); padding: 8px var(--s-4); font-size: var(--t-12); line-height: 17px; color: var(--ink-2); }
-  h3 { font-size: var(--t-13); color: var(--ink); }
-  .about { color: var(--ink-3); }
-  form { display: flex; flex-wrap: wrap; gap: 2px 12px; align-items: center; }
-  label { display: flex; gap: 5px; align-items: center; min-height: 28px; color: var(--ink-3); }
-  select { background: var(--surface-2); border: 1px solid var(--line-strong); border-radius: var(--r-1); height: 24px; }
-  .btn { height: 26px; flex: none; }
-  progress { display: block; width: 100%; height: 4px; margin: 4px 0; appearance: none; border: 0; background: var(--surface-3); border-radius: 2px; overflow: hidden; }
-  progress::-webkit-progress-bar { background: var(--surface-3); }
-  progress::-webkit-progress-value { background: var(--ink-2); }
-  progress::-moz-progress-bar { background: var(--ink-2); }
-  .strip { display: flex; flex-wrap: wrap; gap: 2px; margin: 6px 0; }
-  .strip i { width: 9px; height: 12px; border-radius: 1.5px; background: var(--surface-3); cursor: pointer; }
-  .strip .stalled { background: repeating-linear-gradient(135deg, var(--line-strong) 0 2px, var(--surface-3) 2px 4px); }
-  .strip .unsafe { background: var(--bad); }
-  .strip .on { outline: 2px solid var(--ink); outline-offset: 1px; }
-  .one { display: flex; gap: 10px; align-items: center; justify-content: space-between; }
+  section {
+    border-bottom: 1px solid var(--line);
+    padding: 8px var(--s-4);
+    font-size: var(--t-12);
+    line-height: 17px;
+    color: var(--ink-2);
+  }
+  h3 {
+    font-size: var(--t-13);
+    color: var(--ink);
+  }
+  .about {
+    color: var(--ink-3);
+  }
+  form {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px 12px;
+    align-items: center;
+  }
+  label {
+    display: flex;
+    gap: 5px;
+    align-items: center;
+    min-height: 28px;
+    color: var(--ink-3);
+  }
+  select {
+    background: var(--surface-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-1);
+    height: 24px;
+  }
+  .btn {
+    height: 26px;
+    flex: none;
+  }
+  progress {
+    display: block;
+    width: 100%;
+    height: 4px;
+    margin: 4px 0;
+    appearance: none;
+    border: 0;
+    background: var(--surface-3);
+    border-radius: 2px;
+    overflow: hidden;
+  }
+  progress::-webkit-progress-bar {
+    background: var(--surface-3);
+  }
+  progress::-webkit-progress-value {
+    background: var(--ink-2);
+  }
+  progress::-moz-progress-bar {
+    background: var(--ink-2);
+  }
+  .strip {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px;
+    margin: 6px 0;
+  }
+  .strip i {
+    width: 9px;
+    height: 12px;
+    border-radius: 1.5px;
+    background: var(--surface-3);
+    cursor: pointer;
+  }
+  .strip .stalled {
+    background: repeating-linear-gradient(135deg, var(--line-strong) 0 2px, var(--surface-3) 2px 4px);
+  }
+  .strip .unsafe {
+    background: var(--bad);
+  }
+  .strip .on {
+    outline: 2px solid var(--ink);
+    outline-offset: 1px;
+  }
+  .one {
+    display: flex;
+    gap: 10px;
+    align-items: center;
+    justify-content: space-between;
+  }
 </style>

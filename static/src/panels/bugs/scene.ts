@@ -6,8 +6,17 @@ import type { Finding, WhatIfRuns, Outcome, Search, Step, Switch } from './api';
 
 /** "312 seeds/s, 14.2 h of virtual time, 28 s left" */
 export function progressText(search: Search): string {
-  const parts = [ui('search-rate', { rate: search.seeds_per_s > 0 && search.seeds_per_s < 1 ? search.seeds_per_s.toFixed(2) : countText(Math.round(search.seeds_per_s)) }), ui('search-virtual', { hours: hoursText(search.virtual_h) })];
-  if (search.state === 'running' && search.left_s !== null) parts.push(ui('search-left', { span: remainingText(search.left_s) }));
+  const parts = [
+    ui('search-rate', {
+      rate:
+        search.seeds_per_s > 0 && search.seeds_per_s < 1
+          ? search.seeds_per_s.toFixed(2)
+          : countText(Math.round(search.seeds_per_s)),
+    }),
+    ui('search-virtual', { hours: hoursText(search.virtual_h) }),
+  ];
+  if (search.state === 'running' && search.left_s !== null)
+    parts.push(ui('search-left', { span: remainingText(search.left_s) }));
   return parts.join(', ');
 }
 
@@ -24,7 +33,11 @@ export function remainingText(seconds: number): string {
 
 /** "1,240 of 10,000 seeds, 2 violations" */
 export function countsText(search: Search): string {
-  return ui('search-counts', { done: countText(search.seeds_done), of: countText(search.seeds), violations: plural(search.violations, 'violation') });
+  return ui('search-counts', {
+    done: countText(search.seeds_done),
+    of: countText(search.seeds),
+    violations: plural(search.violations, 'violation'),
+  });
 }
 
 export function progressFraction(done: number, of: number): number {
@@ -35,7 +48,17 @@ export function progressFraction(done: number, of: number): number {
 export function filterBugs(switches: readonly Switch[], filter: string, protocol = ''): Switch[] {
   const terms = filter.toLowerCase().split(/\s+/).filter(Boolean);
   const found = switches.filter((one) => {
-    const haystack = [one.id, one.number ?? '', one.sentence, one.source, one.kind, one.protocol, ...one.caught_by].join(' ').toLowerCase();
+    const haystack = [
+      one.id,
+      one.number ?? '',
+      one.sentence,
+      one.source,
+      one.kind,
+      one.protocol,
+      ...one.caught_by,
+    ]
+      .join(' ')
+      .toLowerCase();
     return terms.every((word) => haystack.includes(word));
   });
   return found.toSorted((a, b) => Number(b.protocol === protocol) - Number(a.protocol === protocol));
@@ -70,24 +93,48 @@ export function buildStory({ finding, landmarks, verdict, proof, formatLandmark 
   const eventSteps = new Map<number, StoryStep>();
   for (const one of proof) eventSteps.set(one.seq, { kind: 'event', ...one });
   for (const mark of landmarks) {
-    if (NARRATED_TAGS.has(mark.tag) && mark.fields.number !== 0 && mark.seq <= last && !eventSteps.has(mark.seq)) eventSteps.set(mark.seq, { kind: 'event', seq: mark.seq, atUs: mark.atUs, text: formatLandmark(mark) });
+    if (
+      NARRATED_TAGS.has(mark.tag) &&
+      mark.fields.number !== 0 &&
+      mark.seq <= last &&
+      !eventSteps.has(mark.seq)
+    )
+      eventSteps.set(mark.seq, { kind: 'event', seq: mark.seq, atUs: mark.atUs, text: formatLandmark(mark) });
   }
   for (const step of commandSteps) if (step.seq !== null) eventSteps.delete(step.seq);
   eventSteps.delete(last);
-  const middle = [...commandSteps, ...eventSteps.values()].sort((a, b) => a.atUs - b.atUs || (a.seq ?? 0) - (b.seq ?? 0));
-  const end: StoryStep = { kind: 'verdict', seq: last, atUs: endUs(finding, landmarks, proof, last), text: verdict?.sentence ?? finding.sentence };
+  const middle = [...commandSteps, ...eventSteps.values()].sort(
+    (a, b) => a.atUs - b.atUs || (a.seq ?? 0) - (b.seq ?? 0),
+  );
+  const end: StoryStep = {
+    kind: 'verdict',
+    seq: last,
+    atUs: endUs(finding, landmarks, proof, last),
+    text: verdict?.sentence ?? finding.sentence,
+  };
   return [...middle, end];
 }
 
-function endUs(finding: StoryInput['finding'], landmarks: readonly Landmark[], proof: StoryInput['proof'], seq: number): number {
-  return proof.find((one) => one.seq === seq)?.atUs ?? landmarks.find((mark) => mark.seq === seq)?.atUs ?? finding.until_us;
+function endUs(
+  finding: StoryInput['finding'],
+  landmarks: readonly Landmark[],
+  proof: StoryInput['proof'],
+  seq: number,
+): number {
+  return (
+    proof.find((one) => one.seq === seq)?.atUs ??
+    landmarks.find((mark) => mark.seq === seq)?.atUs ??
+    finding.until_us
+  );
 }
 
 /** Match each step to the first unmatched command of its type that was accepted at its time. */
 function matchCommands(steps: readonly Step[], commandEntries: readonly Landmark[]): StoryStep[] {
   const claimed = new Set<number>();
   return steps.map((step) => {
-    const entry = commandEntries.find((mark) => !claimed.has(mark.seq) && mark.atUs === step.at_us && sameType(mark, step));
+    const entry = commandEntries.find(
+      (mark) => !claimed.has(mark.seq) && mark.atUs === step.at_us && sameType(mark, step),
+    );
     if (entry !== undefined) claimed.add(entry.seq);
     return { kind: 'act', seq: entry?.seq ?? null, atUs: step.at_us, text: capitalize(step.sentence) };
   });
@@ -109,14 +156,25 @@ export function classifyOutcome(outcome: Outcome, stalledAfterS: number): Outcom
 }
 
 /** Sort outcomes worst first: unsafe ones, then by stall duration. */
-export function sortOutcomes(whatIf: Pick<WhatIfRuns, 'outcomes' | 'stalled_after_s'>): { outcome: Outcome; kind: OutcomeKind }[] {
+export function sortOutcomes(
+  whatIf: Pick<WhatIfRuns, 'outcomes' | 'stalled_after_s'>,
+): { outcome: Outcome; kind: OutcomeKind }[] {
   const rank: Readonly<Record<OutcomeKind, number>> = { unsafe: 0, stalled: 1, safe: 2 };
   return whatIf.outcomes
     .map((outcome) => ({ outcome, kind: classifyOutcome(outcome, whatIf.stalled_after_s) }))
-    .sort((a, b) => rank[a.kind] - rank[b.kind] || b.outcome.stalled_us - a.outcome.stalled_us || a.outcome.seed - b.outcome.seed);
+    .sort(
+      (a, b) =>
+        rank[a.kind] - rank[b.kind] ||
+        b.outcome.stalled_us - a.outcome.stalled_us ||
+        a.outcome.seed - b.outcome.seed,
+    );
 }
 
 /** Describe a what-if run's fault and outcome. */
 export function outcomeText(outcome: Outcome, kind: OutcomeKind): string {
-  return ui(`what-if-run-${kind}`, { seed: outcome.seed, fault: outcome.mishap ?? '', span: spanText(outcome.stalled_us) });
+  return ui(`what-if-run-${kind}`, {
+    seed: outcome.seed,
+    fault: outcome.mishap ?? '',
+    span: spanText(outcome.stalled_us),
+  });
 }

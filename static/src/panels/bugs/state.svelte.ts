@@ -31,7 +31,9 @@ class BugsState {
     if (this.#loadStarted) return;
     this.#loadStarted = true;
     try {
-      const [switches, listed] = await retryWithBackoff(() => Promise.all([api.fetchSwitches(), api.fetchSearches()]));
+      const [switches, listed] = await retryWithBackoff(() =>
+        Promise.all([api.fetchSwitches(), api.fetchSearches()]),
+      );
       [this.switches, this.searches, this.workersMax] = [switches, listed.searches, listed.workers_max];
       this.failure = null;
     } catch (error) {
@@ -64,7 +66,9 @@ class BugsState {
     // Discard the response if a search was started meanwhile, because it would be missing.
     if (found !== undefined && this.searches === searches) this.searches = found.searches;
     if (whatIf === null || !isRunning(whatIf)) return;
-    const latest = await api.fetchWhatIfRuns(whatIf.futures).catch((error: unknown) => markStoppedIfGone(whatIf, error));
+    const latest = await api
+      .fetchWhatIfRuns(whatIf.futures)
+      .catch((error: unknown) => markStoppedIfGone(whatIf, error));
     if (this.whatIf === whatIf) this.whatIf = latest;
   }
 
@@ -72,7 +76,10 @@ class BugsState {
     await this.#runExclusive(app, 'search', async () => {
       const { search } = await api.startSearch(params);
       this.#newSearchId = search;
-      this.searches = [await api.fetchSearch(search), ...this.searches.filter((one) => one.search !== search)];
+      this.searches = [
+        await api.fetchSearch(search),
+        ...this.searches.filter((one) => one.search !== search),
+      ];
     });
   }
 
@@ -116,7 +123,10 @@ class BugsState {
     await story.start(app, run, title, finding);
   }
 
-  async startWhatIfRuns(app: AppState, params: { at_seq: number | null; count: number; horizon_s: number }): Promise<void> {
+  async startWhatIfRuns(
+    app: AppState,
+    params: { at_seq: number | null; count: number; horizon_s: number },
+  ): Promise<void> {
     const run = app.meta?.run;
     if (run === undefined) return;
     await this.#runExclusive(app, 'what-if', async () => {
@@ -166,13 +176,16 @@ async function showRun(app: AppState, run: string, us = -1): Promise<boolean> {
   history.pushState(null, '', address);
   await app.open(run);
   const isCurrent = () => app.meta?.run === run && app.failure === null && app.meta.state !== 'failed';
-  while (isCurrent() && (app.timeline.headSeq < 0 || app.timeline.headUs <= us)) await new Promise((resolve) => setTimeout(resolve, LOAD_POLL_MS));
+  while (isCurrent() && (app.timeline.headSeq < 0 || app.timeline.headUs <= us))
+    await new Promise((resolve) => setTimeout(resolve, LOAD_POLL_MS));
   return app.meta?.run === run;
 }
 
 /** Mark what-if runs as stopped on a 404, which means that the server restarted. Other errors may be transient. */
 function markStoppedIfGone(whatIf: api.WhatIfRuns, error: unknown): api.WhatIfRuns {
-  return error instanceof RequestError && error.status === 404 ? { ...whatIf, state: 'stopped', error: error.message } : whatIf;
+  return error instanceof RequestError && error.status === 404
+    ? { ...whatIf, state: 'stopped', error: error.message }
+    : whatIf;
 }
 
 function errorMessage(error: unknown): string {

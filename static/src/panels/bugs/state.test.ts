@@ -8,8 +8,12 @@ import * as api from './api';
 import { bugs } from './state.svelte';
 
 vi.mock('./api', () => ({
-  fetchSearches: vi.fn(async () => ({ searches: [], workers_max: 1 })), fetchSearch: vi.fn(async (search: string) => ({ search, state: 'running' })),
-  startSearch: vi.fn(async () => ({ search: 'new' })), fetchWhatIfRuns: vi.fn(), openTrace: vi.fn(async () => ({ run: 'found' })), fetchTraces: vi.fn(async () => []),
+  fetchSearches: vi.fn(async () => ({ searches: [], workers_max: 1 })),
+  fetchSearch: vi.fn(async (search: string) => ({ search, state: 'running' })),
+  startSearch: vi.fn(async () => ({ search: 'new' })),
+  fetchWhatIfRuns: vi.fn(),
+  openTrace: vi.fn(async () => ({ run: 'found' })),
+  fetchTraces: vi.fn(async () => []),
 }));
 
 const WHAT_IF = { futures: 'f', state: 'running', error: '' } as api.WhatIfRuns;
@@ -37,10 +41,14 @@ beforeEach(() => {
 it('what-if runs stop if the server lost them, but not if it is only unavailable', async () => {
   bugs.whatIf = WHAT_IF;
   const off = bugs.watch();
-  vi.mocked(api.fetchWhatIfRuns).mockRejectedValueOnce(new RequestError(0, 'no-answer', 'The server is not responding.'));
+  vi.mocked(api.fetchWhatIfRuns).mockRejectedValueOnce(
+    new RequestError(0, 'no-answer', 'The server is not responding.'),
+  );
   await vi.advanceTimersByTimeAsync(700);
   expect(bugs.whatIf).toBe(WHAT_IF);
-  vi.mocked(api.fetchWhatIfRuns).mockRejectedValueOnce(new RequestError(404, 'futures-unknown', 'No futures are called f.'));
+  vi.mocked(api.fetchWhatIfRuns).mockRejectedValueOnce(
+    new RequestError(404, 'futures-unknown', 'No futures are called f.'),
+  );
   await vi.advanceTimersByTimeAsync(700);
   expect(bugs.whatIf).toMatchObject({ state: 'stopped', error: 'No futures are called f.' });
   off();

@@ -28,12 +28,23 @@ class Story {
 
   /** Start a finding's story. The run created from it must already be open. */
   async start(app: AppState, run: string, title: string, finding: Finding): Promise<void> {
-    const [landmarks, verdicts] = await Promise.all([fetchLandmarks(run), getPages<VerdictRow>(`${runPath(run)}/verdicts`, 'verdicts', 'after')]);
+    const [landmarks, verdicts] = await Promise.all([
+      fetchLandmarks(run),
+      getPages<VerdictRow>(`${runPath(run)}/verdicts`, 'verdicts', 'after'),
+    ]);
     const invalid = verdicts.filter((row) => row.verdict === 'invalid').sort((a, b) => a.seq - b.seq);
     const verdict = invalid.find((row) => row.check === finding.verdict.check) ?? invalid[0];
-    const proof = await Promise.all((verdict?.proof ?? finding.verdict.entries ?? []).slice(-PROOF_MAX).map((seq) => this.#entry(app, seq)));
+    const proof = await Promise.all(
+      (verdict?.proof ?? finding.verdict.entries ?? []).slice(-PROOF_MAX).map((seq) => this.#entry(app, seq)),
+    );
     if (app.meta?.run !== run) return;
-    this.steps = buildStory({ finding, landmarks, verdict, proof: proof.flatMap((one) => one ?? []), formatLandmark: (mark) => eventText(mark.tag, mark.fields) });
+    this.steps = buildStory({
+      finding,
+      landmarks,
+      verdict,
+      proof: proof.flatMap((one) => one ?? []),
+      formatLandmark: (mark) => eventText(mark.tag, mark.fields),
+    });
     [this.run, this.title, this.commandLine] = [run, title, finding.command_line];
     await this.goToStep(app, 0);
   }
@@ -41,7 +52,13 @@ class Story {
   async #entry(app: AppState, seq: number): Promise<{ seq: number; atUs: number; text: string } | undefined> {
     const entry = await app.timeline.fetchEntry(seq).catch(() => undefined);
     if (entry === undefined) return undefined;
-    return { seq, atUs: entry[1], text: entryParts(toNamedEntry(entry)).map((part) => part.text).join('') };
+    return {
+      seq,
+      atUs: entry[1],
+      text: entryParts(toNamedEntry(entry))
+        .map((part) => part.text)
+        .join(''),
+    };
   }
 
   async goToStep(app: AppState, to: number): Promise<void> {

@@ -40,46 +40,158 @@ The header of every view: the destinations, the current run, and the switches fo
   <h1>Synod</h1>
   <nav>
     {#if home !== undefined}
-      <a href={home}>{ui('nav-explore')}</a><a href="{home}#learn">{ui('nav-learn')}</a><a href="{home}?view=present">{ui('present')}</a>
+      <a href={home}>{ui('nav-explore')}</a><a href="{home}#learn">{ui('nav-learn')}</a><a
+        href="{home}?view=present"
+      >
+        {ui('present')}
+      </a>
       <a href="/runs" aria-current={current === 'runs' && 'page'}>{ui('runs')}</a>
     {:else}
-    <button aria-current={current === 'explore' && 'page'} onclick={explore}>{ui('nav-explore')}</button>
-    <button aria-current={current === 'learn' && 'page'} disabled={offline} onclick={() => dialogs.open('lessons')}>{ui('nav-learn')}</button>
-    {#if !app.isNeutral}<button aria-current={current === 'present' && 'page'} onclick={() => setPresenterMode(app, true)}>{ui('present')}</button>{/if}
-    <button aria-current={current === 'runs' && 'page'} disabled={offline} onclick={() => dialogs.open('runs')}>{ui('runs')}</button>
-    {#if app.access?.in_class}<button onclick={() => openClass(app)}>{ui('class')}</button>{/if}
+      <button aria-current={current === 'explore' && 'page'} onclick={explore}>{ui('nav-explore')}</button>
+      <button
+        aria-current={current === 'learn' && 'page'}
+        disabled={offline}
+        onclick={() => dialogs.open('lessons')}
+      >
+        {ui('nav-learn')}
+      </button>
+      {#if !app.isNeutral}<button
+          aria-current={current === 'present' && 'page'}
+          onclick={() => setPresenterMode(app, true)}
+        >
+          {ui('present')}
+        </button>{/if}
+      <button
+        aria-current={current === 'runs' && 'page'}
+        disabled={offline}
+        onclick={() => dialogs.open('runs')}
+      >
+        {ui('runs')}
+      </button>
+      {#if app.access?.in_class}<button onclick={() => openClass(app)}>{ui('class')}</button>{/if}
     {/if}
   </nav>
   {#if children}{@render children()}{:else}
     <div class="run-menu"><Ownership /><RunMenu /></div>
-    <button class="big-button" aria-expanded={app.layout === 'panels'} onclick={() => chooseLayout(app, app.layout === 'panels' ? 'overview' : 'panels')}>{ui('nav-details')}</button>
-    <button class="big-button" disabled={offline} onclick={() => dialogs.open('share')}>{ui('nav-share')}</button>
+    <button
+      class="big-button"
+      aria-expanded={app.layout === 'panels'}
+      onclick={() => chooseLayout(app, app.layout === 'panels' ? 'overview' : 'panels')}
+    >
+      {ui('nav-details')}
+    </button>
+    <button class="big-button" disabled={offline} onclick={() => dialogs.open('share')}>
+      {ui('nav-share')}
+    </button>
   {/if}
-  <button class="ib" aria-label={ui(app.theme === 'dark' ? 'theme-light' : 'theme-dark')} onclick={() => toggleTheme(app)}><Icon name="theme" /></button>
-  <button class="ib" lang={otherLanguage} aria-label={LANGUAGES[otherLanguage]} onclick={() => switchLanguage(otherLanguage)}>{otherLanguage === 'en' ? 'EN' : LANGUAGES[otherLanguage]}</button>
+  <button
+    class="ib"
+    aria-label={ui(app.theme === 'dark' ? 'theme-light' : 'theme-dark')}
+    onclick={() => toggleTheme(app)}
+  >
+    <Icon name="theme" />
+  </button>
+  <button
+    class="ib"
+    lang={otherLanguage}
+    aria-label={LANGUAGES[otherLanguage]}
+    onclick={() => switchLanguage(otherLanguage)}
+  >
+    {otherLanguage === 'en' ? 'EN' : LANGUAGES[otherLanguage]}
+  </button>
 </header>
 
 <style>
-  header { display: flex; align-items: center; gap: var(--s-3); height: calc(48px * var(--zoom)); padding: 0 calc(20px * var(--zoom)); border-bottom: 1px solid var(--line); white-space: nowrap; }
-  h1 { font-size: var(--t-20); letter-spacing: -.01em; }
-  nav { display: flex; align-self: stretch; margin-right: auto; }
-  nav > * { display: flex; align-items: center; text-decoration: none; padding: 0 var(--s-3); border-block: 2px solid transparent; color: var(--ink-2); font-size: var(--t-16); }
-  nav > :hover:not(:disabled) { color: var(--ink); }
-  nav button:disabled { color: var(--ink-3); }
-  nav [aria-current='page'] { border-bottom-color: var(--ink); color: var(--ink); }
-  .run-menu { display: flex; align-items: center; gap: var(--s-2); }
-  .run-menu :global(.ownership) { font-size: var(--t-14); line-height: 1.2; }
-  .run-menu :global(.panel) { left: auto; right: 0; white-space: normal; }
-  .big-button[aria-expanded='true'] { border-color: var(--ink); background: var(--surface-3); box-shadow: inset 0 0 0 1px var(--ink); }
-  header:has(> [aria-expanded='false']) :global(.run small) { display: none; }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    height: calc(48px * var(--zoom));
+    padding: 0 calc(20px * var(--zoom));
+    border-bottom: 1px solid var(--line);
+    white-space: nowrap;
+  }
+  h1 {
+    font-size: var(--t-20);
+    letter-spacing: -0.01em;
+  }
+  nav {
+    display: flex;
+    align-self: stretch;
+    margin-right: auto;
+  }
+  nav > * {
+    display: flex;
+    align-items: center;
+    text-decoration: none;
+    padding: 0 var(--s-3);
+    border-block: 2px solid transparent;
+    color: var(--ink-2);
+    font-size: var(--t-16);
+  }
+  nav > :hover:not(:disabled) {
+    color: var(--ink);
+  }
+  nav button:disabled {
+    color: var(--ink-3);
+  }
+  nav [aria-current='page'] {
+    border-bottom-color: var(--ink);
+    color: var(--ink);
+  }
+  .run-menu {
+    display: flex;
+    align-items: center;
+    gap: var(--s-2);
+  }
+  .run-menu :global(.ownership) {
+    font-size: var(--t-14);
+    line-height: 1.2;
+  }
+  .run-menu :global(.panel) {
+    left: auto;
+    right: 0;
+    white-space: normal;
+  }
+  .big-button[aria-expanded='true'] {
+    border-color: var(--ink);
+    background: var(--surface-3);
+    box-shadow: inset 0 0 0 1px var(--ink);
+  }
+  header:has(> [aria-expanded='false']) :global(.run small) {
+    display: none;
+  }
   @media (max-width: 860px) {
-    header { flex-wrap: wrap; height: auto; gap: 0 var(--s-2); padding: 6px 10px 0; }
-    h1 { margin-right: auto; }
-    nav { order: 1; flex: 1 0 60%; height: 40px; }
-    nav > * { padding: 0 7px; font-size: var(--t-14); }
-    .run-menu { order: 2; flex: auto; }
-    .run-menu > :global(:last-child) { margin-left: auto; }
-    .run-menu :global(.panel) { width: calc(100vw - 20px); }
-    .big-button { padding: 0 8px; }
+    header {
+      flex-wrap: wrap;
+      height: auto;
+      gap: 0 var(--s-2);
+      padding: 6px 10px 0;
+    }
+    h1 {
+      margin-right: auto;
+    }
+    nav {
+      order: 1;
+      flex: 1 0 60%;
+      height: 40px;
+    }
+    nav > * {
+      padding: 0 7px;
+      font-size: var(--t-14);
+    }
+    .run-menu {
+      order: 2;
+      flex: auto;
+    }
+    .run-menu > :global(:last-child) {
+      margin-left: auto;
+    }
+    .run-menu :global(.panel) {
+      width: calc(100vw - 20px);
+    }
+    .big-button {
+      padding: 0 8px;
+    }
   }
 </style>

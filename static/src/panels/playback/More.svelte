@@ -27,9 +27,27 @@ Shows the speed, and opens a menu of speeds, steps and other playback commands.
   ]);
 </script>
 
-<button class="big-button more" aria-haspopup="menu" aria-label={ui('transport-more')} onclick={({ currentTarget }) => (menu = currentTarget.getBoundingClientRect())}>{speedText(speed)}</button>
-{#if menu !== null}<ContextMenu title={ui('transport-more')} {items} x={menu.x} y={menu.y} above onclose={() => (menu = null)} />{/if}
+<button
+  class="big-button more"
+  aria-haspopup="menu"
+  aria-label={ui('transport-more')}
+  onclick={({ currentTarget }) => (menu = currentTarget.getBoundingClientRect())}
+>
+  {speedText(speed)}
+</button>
+{#if menu !== null}<ContextMenu
+    title={ui('transport-more')}
+    {items}
+    x={menu.x}
+    y={menu.y}
+    above
+    onclose={() => (menu = null)}
+  />{/if}
 
 <style>
-  .more { flex: none; min-width: 3em; padding: 0 var(--s-1); }
+  .more {
+    flex: none;
+    min-width: 3em;
+    padding: 0 var(--s-1);
+  }
 </style>

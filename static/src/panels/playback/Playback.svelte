@@ -31,15 +31,30 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   let { detailed = false, excerpt }: Props = $props();
   const app = useApp();
   const locked = $derived(paceLock(app));
-  const playing = $derived((void app.tick, app.timeline.live ? app.timeline.playing : app.timeline.replaying));
+  const playing = $derived(
+    (void app.tick, app.timeline.live ? app.timeline.playing : app.timeline.replaying),
+  );
   const position = $derived.by(() => {
-    if (app.live) return ui(isRecorded(app) ? 'recorded' : app.connection === 'lost' ? 'connection-lost' : app.stallReason !== '' ? 'run-stalled' : 'live');
+    if (app.live)
+      return ui(
+        isRecorded(app)
+          ? 'recorded'
+          : app.connection === 'lost'
+            ? 'connection-lost'
+            : app.stallReason !== ''
+              ? 'run-stalled'
+              : 'live',
+      );
     const { loading, headUs, nowUs } = (void [app.tick, app.beat], app.timeline);
     return loading ? ui('loading') : ui('ago', { span: duration(Math.max(0, headUs - nowUs)) });
   });
   const branchCommands = $derived([
-    ...(app.isTest ? [] : [{ label: ui('branch-here'), icon: 'branch' as const, run: () => void branchHere(app) }]),
-    ...(app.isNeutral || app.view === 'present' ? [] : [{ label: ui('what-if-open'), icon: 'fork' as const, run: openWhatIf }]),
+    ...(app.isTest
+      ? []
+      : [{ label: ui('branch-here'), icon: 'branch' as const, run: () => void branchHere(app) }]),
+    ...(app.isNeutral || app.view === 'present'
+      ? []
+      : [{ label: ui('what-if-open'), icon: 'fork' as const, run: openWhatIf }]),
   ]);
   onMount(() => keys.add(transportKeys(app)));
 
@@ -50,33 +65,104 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
 </script>
 
 <div class="playback" class:detailed>
-  <button class="big-button play" title={locked} disabled={locked !== undefined} onclick={excerpt?.onplay ?? (() => playOrPause(app))}>{ui(playing ? 'pause' : 'play')}</button>
+  <button
+    class="big-button play"
+    title={locked}
+    disabled={locked !== undefined}
+    onclick={excerpt?.onplay ?? (() => playOrPause(app))}
+  >
+    {ui(playing ? 'pause' : 'play')}
+  </button>
   {#if excerpt === undefined}<More extraItems={app.connection === 'none' ? [] : branchCommands} />{/if}
   {#if detailed}<div class="extra"><Steps /><SpeedSlider /></div>{/if}
   <TimeBar faults={detailed} range={excerpt} overview={excerpt === undefined} />
   {#if detailed}
     <div class="extra branches">
       {#each branchCommands as { label, icon, run } (icon)}
-        <button class="ib" title={label} aria-label={label} disabled={app.connection === 'none'} onclick={singleClick(run)}><Icon name={icon} size={14} /></button>
+        <button
+          class="ib"
+          title={label}
+          aria-label={label}
+          disabled={app.connection === 'none'}
+          onclick={singleClick(run)}
+        >
+          <Icon name={icon} size={14} />
+        </button>
       {/each}
     </div>
   {/if}
   <div class="now">
     <b><span class="clock">{seconds(app.nowUs, detailed ? 3 : 1)}</span> s</b>
     {#if detailed}<small class="extra">{position}</small>{/if}
-    {#if !app.live && excerpt === undefined}<button onclick={() => app.seek(() => app.timeline.goLive())}>{ui(isRecorded(app) ? 'overview-to-end' : 'overview-to-live')}</button>{/if}
+    {#if !app.live && excerpt === undefined}<button onclick={() => app.seek(() => app.timeline.goLive())}>
+        {ui(isRecorded(app) ? 'overview-to-end' : 'overview-to-live')}
+      </button>{/if}
   </div>
 </div>
 
 <style>
-  .playback { display: flex; align-items: center; gap: var(--s-3); height: 100%; padding: 0 calc(20px * var(--zoom)); }
-  .play { min-width: 5em; }
-  .extra { flex: none; display: flex; align-items: center; gap: var(--s-4); }
-  .branches { flex-direction: column; gap: 0; }
-  .now { contain: layout style; flex: none; display: grid; justify-items: end; width: 6.4em; white-space: nowrap; }
-  .now small { color: var(--ink-2); }
-  .now button { min-height: 24px; color: var(--ink); font-weight: 600; text-decoration: underline; text-underline-offset: 3px; }
-  @media (min-width: 1024px) { .detailed :global(.more) { display: none; } .detailed .now { width: 7.4em; } }
-  @media (max-width: 1023px) { .extra { display: none; } }
-  @media (max-width: 700px) { .playback { gap: 6px; padding: 0 8px; } .play { min-width: 0; padding: 0 8px; } .playback :global(.strip) { display: none; } }
+  .playback {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    height: 100%;
+    padding: 0 calc(20px * var(--zoom));
+  }
+  .play {
+    min-width: 5em;
+  }
+  .extra {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: var(--s-4);
+  }
+  .branches {
+    flex-direction: column;
+    gap: 0;
+  }
+  .now {
+    contain: layout style;
+    flex: none;
+    display: grid;
+    justify-items: end;
+    width: 6.4em;
+    white-space: nowrap;
+  }
+  .now small {
+    color: var(--ink-2);
+  }
+  .now button {
+    min-height: 24px;
+    color: var(--ink);
+    font-weight: 600;
+    text-decoration: underline;
+    text-underline-offset: 3px;
+  }
+  @media (min-width: 1024px) {
+    .detailed :global(.more) {
+      display: none;
+    }
+    .detailed .now {
+      width: 7.4em;
+    }
+  }
+  @media (max-width: 1023px) {
+    .extra {
+      display: none;
+    }
+  }
+  @media (max-width: 700px) {
+    .playback {
+      gap: 6px;
+      padding: 0 8px;
+    }
+    .play {
+      min-width: 0;
+      padding: 0 8px;
+    }
+    .playback :global(.strip) {
+      display: none;
+    }
+  }
 </style>

@@ -47,24 +47,71 @@ The playback speed slider: 0.05x to 100x on a log scale. It also shows the actua
 
 <div class="speed" title={locked}>
   <b>{speedText(requested)}</b>
-  <svg width="92" height="20" viewBox="0 0 92 20" role="slider" aria-disabled={locked !== undefined} tabindex="0" aria-label={ui('side-by-side-speed')} aria-valuemin={0.05} aria-valuemax={100} aria-valuenow={Number(requested.toPrecision(2))} aria-valuetext="{speedText(requested)}{actualSpeed === null ? '' : `, ${termName('really')} ${speedText(actualSpeed)}`}"
-    onkeydown={key} onpointerdown={(event) => (event.currentTarget.setPointerCapture(event.pointerId), drag(event))}
-    onpointermove={(event) => dragValue !== null && drag(event)} onpointerup={() => (dragValue !== null && setSpeed(app, dragValue), (dragValue = null))} onpointercancel={() => (dragValue = null)}>
+  <svg
+    width="92"
+    height="20"
+    viewBox="0 0 92 20"
+    role="slider"
+    aria-disabled={locked !== undefined}
+    tabindex="0"
+    aria-label={ui('side-by-side-speed')}
+    aria-valuemin={0.05}
+    aria-valuemax={100}
+    aria-valuenow={Number(requested.toPrecision(2))}
+    aria-valuetext="{speedText(requested)}{actualSpeed === null
+      ? ''
+      : `, ${termName('really')} ${speedText(actualSpeed)}`}"
+    onkeydown={key}
+    onpointerdown={(event) => (event.currentTarget.setPointerCapture(event.pointerId), drag(event))}
+    onpointermove={(event) => dragValue !== null && drag(event)}
+    onpointerup={() => (dragValue !== null && setSpeed(app, dragValue), (dragValue = null))}
+    onpointercancel={() => (dragValue = null)}
+  >
     <rect width="92" height="20" fill="transparent" />
     <path d="M4 10H88" stroke="var(--line-strong)" stroke-width="2" stroke-linecap="round" />
     <path d="M4 6v8M37.1 7v6M62.5 7v6M88 6v8" stroke="var(--line-strong)" stroke-width="1.6" />
     <circle cx={x} cy="10" r="6" fill="var(--ink)" />
   </svg>
-  {#if actualSpeed !== null}<small class="true" title={ui('speed-behind')}>{termName('really')} {speedText(actualSpeed)}</small>
+  {#if actualSpeed !== null}<small class="true" title={ui('speed-behind')}>
+      {termName('really')}
+      {speedText(actualSpeed)}
+    </small>
   {:else}<small aria-hidden="true"><span>0.05</span><span class="one">1</span><span>100×</span></small>{/if}
 </div>
 
 <style>
-  .speed { width: 92px; flex: none; position: relative; }
-  b { font: 700 var(--t-16) var(--font-data); }
-  svg { touch-action: none; cursor: pointer; overflow: visible; border-radius: var(--r-1); }
-  svg[aria-disabled='true'] { opacity: .5; cursor: default; }
-  small { display: flex; justify-content: space-between; color: var(--ink-3); font-size: 11px; position: relative; }
-  small.true { color: var(--ink); font-weight: 600; white-space: nowrap; }
-  .one { position: absolute; left: 34px; }
+  .speed {
+    width: 92px;
+    flex: none;
+    position: relative;
+  }
+  b {
+    font: 700 var(--t-16) var(--font-data);
+  }
+  svg {
+    touch-action: none;
+    cursor: pointer;
+    overflow: visible;
+    border-radius: var(--r-1);
+  }
+  svg[aria-disabled='true'] {
+    opacity: 0.5;
+    cursor: default;
+  }
+  small {
+    display: flex;
+    justify-content: space-between;
+    color: var(--ink-3);
+    font-size: 11px;
+    position: relative;
+  }
+  small.true {
+    color: var(--ink);
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  .one {
+    position: absolute;
+    left: 34px;
+  }
 </style>

@@ -25,17 +25,50 @@ Buttons that step through the run, the choice of what one step is, and "Run unti
   <div class="row">
     {#each BUTTONS as { label, icon, by, unit } (label)}
       {@const locked = by > 0 ? paceLock(app) : undefined}
-      <button class="ib" aria-label={ui(label)} title={locked ?? ui(label)} disabled={locked !== undefined} onclick={() => step(app, by, unit ?? app.stepUnit)}><Icon name={icon} /></button>
+      <button
+        class="ib"
+        aria-label={ui(label)}
+        title={locked ?? ui(label)}
+        disabled={locked !== undefined}
+        onclick={() => step(app, by, unit ?? app.stepUnit)}
+      >
+        <Icon name={icon} />
+      </button>
     {/each}
   </div>
   <div class="row">
-    <select aria-label={ui('step-by')} bind:value={app.stepUnit}>{#each UNITS as unit (unit)}<option value={unit}>{ui(`step-by-${unit}`)}</option>{/each}</select>
-    {#if !app.isTest}<button class="until" disabled={!app.canAct} title="{ui('until-title')} (U)" onclick={() => dialogs.open('until')}>{ui('until')}</button>{/if}
+    <select aria-label={ui('step-by')} bind:value={app.stepUnit}>
+      {#each UNITS as unit (unit)}<option value={unit}>{ui(`step-by-${unit}`)}</option>{/each}
+    </select>
+    {#if !app.isTest}<button
+        class="until"
+        disabled={!app.canAct}
+        title="{ui('until-title')} (U)"
+        onclick={() => dialogs.open('until')}
+      >
+        {ui('until')}
+      </button>{/if}
   </div>
 </div>
 
 <style>
-  .row { display: flex; align-items: center; justify-content: space-between; gap: var(--s-2); color: var(--ink-3); font-size: var(--t-12); }
-  select, .until { min-height: 24px; border: 0; background: var(--surface); white-space: nowrap; }
-  .until:hover:enabled { color: var(--ink); text-decoration: underline; }
+  .row {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: var(--s-2);
+    color: var(--ink-3);
+    font-size: var(--t-12);
+  }
+  select,
+  .until {
+    min-height: 24px;
+    border: 0;
+    background: var(--surface);
+    white-space: nowrap;
+  }
+  .until:hover:enabled {
+    color: var(--ink);
+    text-decoration: underline;
+  }
 </style>

@@ -39,7 +39,10 @@ acts as a slider for keyboards and screen readers.
   let width = $state(0);
   let zoom = $state(1);
   let hover = $state<number | null>(null);
-  const theme = new CanvasTheme(() => root, () => app.theme);
+  const theme = new CanvasTheme(
+    () => root,
+    () => app.theme,
+  );
   const unit = $derived(unitOverride ?? theme.unit);
   let window: Window = { fromUs: 0, toUs: 40_000_000 };
   let dragging = $state<'bar' | 'strip' | null>(null);
@@ -65,12 +68,28 @@ acts as a slider for keyboards and screen readers.
   /** Return whether the bar has visibly changed. At 1x it moves only a quarter of a pixel per frame. */
   function needsRepaint(span: number): boolean {
     const { nowUs, headUs, live, playing, landmarks, leaderChanges } = app.timeline;
-    const steps = live ? Math.round(nowUs / (span / width / 2)) : `${nowUs} ${Math.round(headUs / (span / width))}`;
+    const steps = live
+      ? Math.round(nowUs / (span / width / 2))
+      : `${nowUs} ${Math.round(headUs / (span / width))}`;
     // The loaded history can be as long as its placeholder, so compare its first entry too.
     const history = `${landmarks.length} ${leaderChanges.length} ${leaderChanges[0]?.seq}`;
     const due = live && playing && performance.now() - paintedMs < FOLLOW_MS ? '' : `${steps} ${history}`;
-    const state = [live, zoom, width, unit, app.branchBeforeCommand === null, hover, dragging, story.run, app.testEnded, theme.version, pixelRatio(), range?.toUs].join();
-    if (state === painted.slice(0, state.length) && (due === '' || painted === `${state}|${due}`)) return false;
+    const state = [
+      live,
+      zoom,
+      width,
+      unit,
+      app.branchBeforeCommand === null,
+      hover,
+      dragging,
+      story.run,
+      app.testEnded,
+      theme.version,
+      pixelRatio(),
+      range?.toUs,
+    ].join();
+    if (state === painted.slice(0, state.length) && (due === '' || painted === `${state}|${due}`))
+      return false;
     painted = `${state}|${due}`;
     paintedMs = performance.now();
     return true;
@@ -90,12 +109,15 @@ acts as a slider for keyboards and screen readers.
 
   /** During a lesson, hide what comes after the cursor, because the lesson asks the reader to predict it. */
   const visibleUntilUs = () => (app.branchBeforeCommand === null ? app.timeline.headUs : app.timeline.nowUs);
-  const visibleOnly = <T extends { atUs: number }>(all: readonly T[]) => (app.branchBeforeCommand === null ? all : all.filter(({ atUs }) => atUs <= visibleUntilUs()));
+  const visibleOnly = <T extends { atUs: number }>(all: readonly T[]) =>
+    app.branchBeforeCommand === null ? all : all.filter(({ atUs }) => atUs <= visibleUntilUs());
 
   /** Return the leadership changes. A leaderless protocol shows no leadership gaps. */
   function visibleLeaderChanges(): readonly LeaderChange[] {
     const { timeline } = app;
-    return hasLeaders(timeline.state) ? visibleOnly(timeline.leaderChanges) : [{ seq: -1, atUs: 0, leader: UNKNOWN_LEADER }];
+    return hasLeaders(timeline.state)
+      ? visibleOnly(timeline.leaderChanges)
+      : [{ seq: -1, atUs: 0, leader: UNKNOWN_LEADER }];
   }
 
   function nameOf(mark: Landmark): string {
@@ -116,14 +138,27 @@ acts as a slider for keyboards and screen readers.
     if (range !== undefined) window = { fromUs: range.fromUs, toUs: range.fromUs + span };
     else if (app.testEnded && zoom === 1) window = { fromUs: 0, toUs: span };
     else if (timeline.live) window = liveWindow(timeline.nowUs, span);
-    else if (dragging === null) window = showsWholeRun() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
+    else if (dragging === null)
+      window = showsWholeRun() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
     const scale = new TimeScale(window.fromUs, window.toUs, width);
     g.font = barFont(colours, unit, 600);
     const scene = barScene({
-      scale, nowUs: timeline.nowUs, headUs: Math.max(timeline.nowUs, timeline.live ? timeline.nowUs : visibleUntilUs()), live: timeline.live,
-      leaderChanges: visibleLeaderChanges(), landmarks: visibleOnly(timeline.landmarks), name: nameOf, measure: (text) => g.measureText(text).width,
+      scale,
+      nowUs: timeline.nowUs,
+      headUs: Math.max(timeline.nowUs, timeline.live ? timeline.nowUs : visibleUntilUs()),
+      live: timeline.live,
+      leaderChanges: visibleLeaderChanges(),
+      landmarks: visibleOnly(timeline.landmarks),
+      name: nameOf,
+      measure: (text) => g.measureText(text).width,
     });
-    const bands = !faults ? [] : bandsOf(spans.of(visibleOnly(timeline.landmarks)), scale, timeline.live ? timeline.nowUs : visibleUntilUs());
+    const bands = !faults
+      ? []
+      : bandsOf(
+          spans.of(visibleOnly(timeline.landmarks)),
+          scale,
+          timeline.live ? timeline.nowUs : visibleUntilUs(),
+        );
     paintBar(g, colours, scene, { width, unit, hover: dragging === null ? hover : null, bands });
   });
 
@@ -136,7 +171,13 @@ acts as a slider for keyboards and screen readers.
     if (g === null) return;
     const { timeline } = app;
     const { headUs, nowUs } = timeline;
-    paintOverview(g, colours, spansOf(visibleLeaderChanges(), visibleUntilUs()), visibleOnly(timeline.landmarks), { width: width / unit, headUs, nowUs, ...window });
+    paintOverview(
+      g,
+      colours,
+      spansOf(visibleLeaderChanges(), visibleUntilUs()),
+      visibleOnly(timeline.landmarks),
+      { width: width / unit, headUs, nowUs, ...window },
+    );
   });
 
   function usAt(event: PointerEvent | WheelEvent, on: 'bar' | 'strip'): number {
@@ -168,7 +209,10 @@ acts as a slider for keyboards and screen readers.
 
   function seekTo(us: number): void {
     const clamped = Math.min(range?.toUs ?? Infinity, Math.max(range?.fromUs ?? 0, us));
-    void app.seek(() => app.timeline.seekUs(clamped), () => dragging !== null);
+    void app.seek(
+      () => app.timeline.seekUs(clamped),
+      () => dragging !== null,
+    );
   }
 
   function drop(): void {
@@ -194,8 +238,16 @@ acts as a slider for keyboards and screen readers.
       Home: () => void app.seek(() => app.timeline.seekUs(0)),
       End: () => void app.seek(() => app.timeline.goLive()),
     };
-    const byUs = { ArrowLeft: -RANGE_STEP_US, ArrowRight: RANGE_STEP_US, PageUp: -10 * RANGE_STEP_US, PageDown: 10 * RANGE_STEP_US, Home: -Infinity, End: Infinity }[event.key];
-    const found = range !== undefined && byUs !== undefined ? () => seekTo(app.nowUs + byUs) : moves[event.key];
+    const byUs = {
+      ArrowLeft: -RANGE_STEP_US,
+      ArrowRight: RANGE_STEP_US,
+      PageUp: -10 * RANGE_STEP_US,
+      PageDown: 10 * RANGE_STEP_US,
+      Home: -Infinity,
+      End: Infinity,
+    }[event.key];
+    const found =
+      range !== undefined && byUs !== undefined ? () => seekTo(app.nowUs + byUs) : moves[event.key];
     if (found === undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -204,23 +256,59 @@ acts as a slider for keyboards and screen readers.
 </script>
 
 <div class="timebar" bind:this={root} bind:clientWidth={width}>
-  <div class="slider" role="slider" tabindex="0" aria-label={ui('time')} aria-valuemin={(range?.fromUs ?? 0) / 1000} aria-valuemax={range === undefined ? Math.max(valueMs, headMs) : range.toUs / 1000}
-    aria-valuenow={valueMs} aria-valuetext={valueText} onkeydown={onKey}
-    onpointerdown={(event) => start(event, 'bar')} onpointermove={move} onpointerup={drop} onpointercancel={drop}
-    onpointerleave={() => (hover = null)} onwheel={onWheel}>
+  <div
+    class="slider"
+    role="slider"
+    tabindex="0"
+    aria-label={ui('time')}
+    aria-valuemin={(range?.fromUs ?? 0) / 1000}
+    aria-valuemax={range === undefined ? Math.max(valueMs, headMs) : range.toUs / 1000}
+    aria-valuenow={valueMs}
+    aria-valuetext={valueText}
+    onkeydown={onKey}
+    onpointerdown={(event) => start(event, 'bar')}
+    onpointermove={move}
+    onpointerup={drop}
+    onpointercancel={drop}
+    onpointerleave={() => (hover = null)}
+    onwheel={onWheel}
+  >
     <canvas bind:this={bar} style:height="{64 * unit}px" aria-hidden="true"></canvas>
   </div>
   {#if overview}
-    <div class="strip" aria-hidden="true" onpointerdown={(event) => start(event, 'strip')} onpointermove={(event) => dragging === 'strip' && seek(event)}
-      onpointerup={drop} onpointercancel={drop}>
+    <div
+      class="strip"
+      aria-hidden="true"
+      onpointerdown={(event) => start(event, 'strip')}
+      onpointermove={(event) => dragging === 'strip' && seek(event)}
+      onpointerup={drop}
+      onpointercancel={drop}
+    >
       <canvas bind:this={strip} style:height="{16 * unit}px"></canvas>
     </div>
   {/if}
 </div>
 
 <style>
-  .timebar { contain: content; flex: 1; min-width: 0; display: flex; flex-direction: column; touch-action: none; }
-  .slider { cursor: pointer; border-radius: var(--r-1); }
-  .strip { margin-top: -5px; cursor: pointer; }
-  canvas { display: block; width: 100%; }
+  .timebar {
+    contain: content;
+    flex: 1;
+    min-width: 0;
+    display: flex;
+    flex-direction: column;
+    touch-action: none;
+  }
+  .slider {
+    margin-top: -5px;
+    outline-offset: -7px;
+    cursor: pointer;
+    border-radius: var(--r-1);
+  }
+  .strip {
+    cursor: pointer;
+  }
+  canvas {
+    display: block;
+    width: 100%;
+  }
 </style>

@@ -24,14 +24,43 @@ export const LANES = 2;
 
 const COLOURS: ReadonlyMap<string, string> = new Map(FAULTS.map((fault) => [fault.name, fault.band]));
 /** Faults with dedicated events: the tags that begin and end each, and the field that pairs them. */
-const DEDICATED_FAULTS: readonly { fault: string; begins: string; ends: readonly string[]; by: (fields: Fields) => string }[] = [
-  { fault: 'kill', begins: 'node-killed', ends: ['node-restarted', 'machine-removed'], by: (fields) => String(fields.node) },
-  { fault: 'pause', begins: 'node-paused', ends: ['node-resumed', 'node-killed', 'machine-removed'], by: (fields) => String(fields.node) },
-  { fault: 'partition', begins: 'network-partitioned', ends: ['partition-healed'], by: (fields) => String(fields.partition) },
-  { fault: 'cut-link', begins: 'link-cut', ends: ['link-healed'], by: (fields) => `${String(fields.src)}>${String(fields.dst)}` },
+const DEDICATED_FAULTS: readonly {
+  fault: string;
+  begins: string;
+  ends: readonly string[];
+  by: (fields: Fields) => string;
+}[] = [
+  {
+    fault: 'kill',
+    begins: 'node-killed',
+    ends: ['node-restarted', 'machine-removed'],
+    by: (fields) => String(fields.node),
+  },
+  {
+    fault: 'pause',
+    begins: 'node-paused',
+    ends: ['node-resumed', 'node-killed', 'machine-removed'],
+    by: (fields) => String(fields.node),
+  },
+  {
+    fault: 'partition',
+    begins: 'network-partitioned',
+    ends: ['partition-healed'],
+    by: (fields) => String(fields.partition),
+  },
+  {
+    fault: 'cut-link',
+    begins: 'link-cut',
+    ends: ['link-healed'],
+    by: (fields) => `${String(fields.src)}>${String(fields.dst)}`,
+  },
 ];
 
-const FAULT_TAGS: ReadonlySet<string> = new Set(['fault-began', 'fault-ended', ...DEDICATED_FAULTS.flatMap(({ begins, ends }) => [begins, ...ends])]);
+const FAULT_TAGS: ReadonlySet<string> = new Set([
+  'fault-began',
+  'fault-ended',
+  ...DEDICATED_FAULTS.flatMap(({ begins, ends }) => [begins, ...ends]),
+]);
 
 /** Return the faults' time ranges, in start order. Instantaneous faults are omitted. */
 export function faultSpans(landmarks: readonly Landmark[]): FaultSpan[] {
@@ -88,7 +117,8 @@ export class FaultSpanCache {
   of(landmarks: readonly Landmark[]): readonly FaultSpan[] {
     const longer = landmarks === this.#landmarks && landmarks.length >= this.#length;
     let changed = !longer;
-    for (let at = this.#length; !changed && at < landmarks.length; at++) changed = FAULT_TAGS.has(landmarks[at]!.tag);
+    for (let at = this.#length; !changed && at < landmarks.length; at++)
+      changed = FAULT_TAGS.has(landmarks[at]!.tag);
     if (changed) this.#spans = faultSpans(landmarks);
     [this.#landmarks, this.#length] = [landmarks, landmarks.length];
     return this.#spans;

@@ -10,18 +10,42 @@ export function transportKeys(app: AppState): KeyBinding[] {
   return [
     { key: ' ', shown: 'Space', label: 'key-play', group: 'time', run: () => playOrPause(app) },
     { key: 'ArrowRight', shown: '→', label: 'step', group: 'time', run: () => step(app, 1, app.stepUnit) },
-    { key: 'ArrowLeft', shown: '←', label: 'step-back', group: 'time', run: () => step(app, -1, app.stepUnit) },
+    {
+      key: 'ArrowLeft',
+      shown: '←',
+      label: 'step-back',
+      group: 'time',
+      run: () => step(app, -1, app.stepUnit),
+    },
     { key: '.', label: 'key-entry-on', group: 'time', run: () => step(app, 1, 'entry') },
     { key: ',', label: 'key-entry-back', group: 'time', run: () => step(app, -1, 'entry') },
     { key: 'PageDown', label: 'next-landmark', group: 'time', run: () => step(app, 1, 'landmark') },
     { key: 'PageUp', label: 'previous-landmark', group: 'time', run: () => step(app, -1, 'landmark') },
     { key: ']', label: 'faster', group: 'time', run: () => stepSpeed(app, 1) },
     { key: '[', label: 'slower', group: 'time', run: () => stepSpeed(app, -1) },
-    { key: 'Home', label: 'key-begin', group: 'time', run: () => void app.seek(() => app.timeline.seekUs(0)) },
+    {
+      key: 'Home',
+      label: 'key-begin',
+      group: 'time',
+      run: () => void app.seek(() => app.timeline.seekUs(0)),
+    },
     { key: 'End', label: 'key-live', group: 'time', run: () => void app.seek(() => app.timeline.goLive()) },
     { key: 'l', label: 'key-live', group: 'time', run: () => void app.seek(() => app.timeline.goLive()) },
-    { key: 'b', label: 'key-branch', group: 'time', notInTests: true, run: () => void branchHere(app), when: () => app.connection !== 'none' },
-    { key: 'Shift+R', label: 'key-restart-run', group: 'time', notInTests: true, run: () => void restart(app) },
+    {
+      key: 'b',
+      label: 'key-branch',
+      group: 'time',
+      notInTests: true,
+      run: () => void branchHere(app),
+      when: () => app.connection !== 'none',
+    },
+    {
+      key: 'Shift+R',
+      label: 'key-restart-run',
+      group: 'time',
+      notInTests: true,
+      run: () => void restart(app),
+    },
   ];
 }
 

@@ -3,7 +3,12 @@ import type { Colours } from '../../widgets/colours';
 import type { Band } from './bands';
 import { isStartup, spanColour, type BarScene, type Block, type Span, type Tone, type Label } from './scene';
 
-const TONE_COLOURS: Readonly<Record<Tone, keyof Colours>> = { bad: 'bad', accent: 'accent-ink', plain: 'ink-2', faint: 'ink-3' };
+const TONE_COLOURS: Readonly<Record<Tone, keyof Colours>> = {
+  bad: 'bad',
+  accent: 'accent-ink',
+  plain: 'ink-2',
+  faint: 'ink-3',
+};
 
 export interface BarOptions {
   width: number;
@@ -13,7 +18,12 @@ export interface BarOptions {
 }
 
 /** Paint the bar: its blocks, ticks and cursor, with labels above and below. It is 62 px high at unit 1. */
-export function paintBar(g: CanvasRenderingContext2D, colours: Colours, scene: BarScene, options: BarOptions): void {
+export function paintBar(
+  g: CanvasRenderingContext2D,
+  colours: Colours,
+  scene: BarScene,
+  options: BarOptions,
+): void {
   const u = options.unit;
   g.clearRect(0, 0, options.width, 64 * u);
   g.fillStyle = colours['surface-3'];
@@ -30,7 +40,12 @@ export function paintBar(g: CanvasRenderingContext2D, colours: Colours, scene: B
   for (const mark of scene.marks) {
     const faint = mark.tone === 'faint';
     g.fillStyle = colours[TONE_COLOURS[mark.tone]];
-    g.fillRect(mark.x - (faint ? 0.6 : 1), (faint ? 25 : 22) * u, (faint ? 1.2 : 2) * u, (faint ? 5 : 23) * u);
+    g.fillRect(
+      mark.x - (faint ? 0.6 : 1),
+      (faint ? 25 : 22) * u,
+      (faint ? 1.2 : 2) * u,
+      (faint ? 5 : 23) * u,
+    );
   }
   for (const label of scene.labels) paintLabel(g, colours, label, u);
   if (options.hover !== null) {
@@ -109,7 +124,11 @@ export interface OverviewOptions {
 
 /** Paint the 6 px overview of the whole run: leadership periods and gaps, ticks, and a frame around the visible range. */
 export function paintOverview(
-  g: CanvasRenderingContext2D, colours: Colours, spans: readonly Span[], landmarks: readonly Landmark[], options: OverviewOptions,
+  g: CanvasRenderingContext2D,
+  colours: Colours,
+  spans: readonly Span[],
+  landmarks: readonly Landmark[],
+  options: OverviewOptions,
 ): void {
   const { width, headUs } = options;
   const toX = (us: number) => (headUs === 0 ? 0 : (us / headUs) * width);

@@ -11,7 +11,12 @@ const leaderChanges: LeaderChange[] = [
   { seq: 90, atUs: 12.3 * S, leader: '' },
   { seq: 140, atUs: 17 * S, leader: 's4' },
 ];
-const mark = (seq: number, atS: number, tag: string, fields = {}): Landmark => ({ seq, atUs: atS * S, tag, fields });
+const mark = (seq: number, atS: number, tag: string, fields = {}): Landmark => ({
+  seq,
+  atUs: atS * S,
+  tag,
+  fields,
+});
 const landmarks = [
   mark(4, 4, 'leader-ready', { node: 's2', ballot: [1, 's2'] }),
   mark(89, 12.3, 'node-killed', { node: 's2' }),
@@ -20,8 +25,15 @@ const landmarks = [
   mark(150, 17.4, 'network-partitioned', { label: 'zone b' }),
 ];
 const input = (over: Partial<BarInput> = {}): BarInput => ({
-  scale: new TimeScale(0, 40 * S, 1000), nowUs: 20 * S, headUs: 20 * S, live: true, leaderChanges, landmarks,
-  name: (one) => `${Object.values(one.fields).join()} ${one.tag}`, measure: (text) => text.length * 7, ...over,
+  scale: new TimeScale(0, 40 * S, 1000),
+  nowUs: 20 * S,
+  headUs: 20 * S,
+  live: true,
+  leaderChanges,
+  landmarks,
+  name: (one) => `${Object.values(one.fields).join()} ${one.tag}`,
+  measure: (text) => text.length * 7,
+  ...over,
 });
 
 describe('leadership periods', () => {
@@ -47,8 +59,14 @@ describe('leadership periods', () => {
 
   it('in the past, later blocks are distinguished', () => {
     const { blocks, cursorX, live } = barScene(input({ nowUs: 8 * S, live: false }));
-    expect(blocks.filter((block) => block.kind === 'led' && !block.ahead)).toMatchObject([{ ahead: false, x: 100, width: 100 }]);
-    expect(blocks.filter((block) => block.ahead).map((block) => block.kind)).toEqual(['led', 'leaderless', 'led']);
+    expect(blocks.filter((block) => block.kind === 'led' && !block.ahead)).toMatchObject([
+      { ahead: false, x: 100, width: 100 },
+    ]);
+    expect(blocks.filter((block) => block.ahead).map((block) => block.kind)).toEqual([
+      'led',
+      'leaderless',
+      'led',
+    ]);
     expect([cursorX, live]).toEqual([200, false]);
   });
 });
@@ -61,15 +79,22 @@ describe('labels', () => {
         expect(a.x).toBeGreaterThanOrEqual(0);
         for (const b of labels.slice(i + 1)) {
           if (a.row !== b.row) continue;
-          expect(a.x + a.width + LABEL_GAP <= b.x || b.x + b.width + LABEL_GAP <= a.x, `${a.text} | ${b.text} at ${width}`).toBe(true);
+          expect(
+            a.x + a.width + LABEL_GAP <= b.x || b.x + b.width + LABEL_GAP <= a.x,
+            `${a.text} | ${b.text} at ${width}`,
+          ).toBe(true);
         }
       }
     }
   });
 
   it('the most important one stays when space is short', () => {
-    const { labels } = barScene(input({ scale: new TimeScale(16 * S, 18 * S, 200), landmarks: landmarks.slice(2) }));
-    expect(labels.filter((label) => label.row === 'above').map((label) => label.text)).toEqual(['zone b network-partitioned']);
+    const { labels } = barScene(
+      input({ scale: new TimeScale(16 * S, 18 * S, 200), landmarks: landmarks.slice(2) }),
+    );
+    expect(labels.filter((label) => label.row === 'above').map((label) => label.text)).toEqual([
+      'zone b network-partitioned',
+    ]);
   });
 
   it('a leadership gap shows its duration', () =>
@@ -78,11 +103,15 @@ describe('labels', () => {
   it('the time before the first leader is not an outage, as in the uptime', () => {
     const { blocks, labels } = barScene(input());
     expect(blocks[0]!.kind).toBe('starting');
-    expect(labels.filter((label) => label.row === 'below' && label.tone !== 'faint').map((label) => label.text)).toEqual(['unavailable for 4.7 s', 'no leader yet']);
+    expect(
+      labels.filter((label) => label.row === 'below' && label.tone !== 'faint').map((label) => label.text),
+    ).toEqual(['unavailable for 4.7 s', 'no leader yet']);
   });
 
   it('ticks in one pixel merge into the most severe', () => {
-    const { marks } = barScene(input({ landmarks: [mark(1, 5, 'pod-bound'), mark(2, 5, 'node-killed'), mark(3, 5.001, 'pod-bound')] }));
+    const { marks } = barScene(
+      input({ landmarks: [mark(1, 5, 'pod-bound'), mark(2, 5, 'node-killed'), mark(3, 5.001, 'pod-bound')] }),
+    );
     expect(marks).toMatchObject([{ tone: 'bad', seq: 2 }]);
   });
 });
@@ -106,6 +135,10 @@ describe('the window', () => {
     expect(window).toEqual({ fromUs: 5 * S, toUs: 25 * S });
   });
 
-  it.each([[0.05, 2 * S], [1, 40 * S], [10, 400 * S], [100, 1000 * S]])('at %dx it spans %i us', (speed, span) =>
-    expect(spanUs(speed, 1)).toBe(span));
+  it.each([
+    [0.05, 2 * S],
+    [1, 40 * S],
+    [10, 400 * S],
+    [100, 1000 * S],
+  ])('at %dx it spans %i us', (speed, span) => expect(spanUs(speed, 1)).toBe(span));
 });

@@ -119,11 +119,31 @@ function blocksOf(span: Span, { scale, nowUs, landmarks }: BarInput): Block[] {
   return parts;
 }
 
-const BAD = new Set(['node-killed', 'network-partitioned', 'link-cut', 'leader-stepped-down', 'handler-failed', 'message-refused', 'conflicting-accept-seen', 'fault-began', 'program-failed']);
+const BAD = new Set([
+  'node-killed',
+  'network-partitioned',
+  'link-cut',
+  'leader-stepped-down',
+  'handler-failed',
+  'message-refused',
+  'conflicting-accept-seen',
+  'fault-began',
+  'program-failed',
+]);
 const WEIGHT: Readonly<Record<string, number>> = {
-  'node-killed': 9, 'network-partitioned': 9, 'leader-ready': 8, 'link-cut': 8, 'partition-healed': 7, 'node-restarted': 7,
-  'fault-began': 6, 'node-paused': 7, 'node-resumed': 6, 'campaign-started': 5, 'leader-elected': 4,
-  'program-failed': 9, 'test-phase-changed': 6,
+  'node-killed': 9,
+  'network-partitioned': 9,
+  'leader-ready': 8,
+  'link-cut': 8,
+  'partition-healed': 7,
+  'node-restarted': 7,
+  'fault-began': 6,
+  'node-paused': 7,
+  'node-resumed': 6,
+  'campaign-started': 5,
+  'leader-elected': 4,
+  'program-failed': 9,
+  'test-phase-changed': 6,
 };
 
 /** Return a tick for each visible key event, and as many labels as fit: the most important first, then the latest. */
@@ -132,14 +152,25 @@ function marksOf(input: BarInput, taken: Label[]): { marks: Mark[]; labels: Labe
   const inView = visible(input.landmarks, scale);
   const lastLead = inView.findLast((mark) => mark.tag === 'leader-ready' && mark.atUs <= nowUs)?.seq;
   const toneOf = (mark: Landmark): Tone =>
-    BAD.has(mark.tag) ? 'bad' : mark.seq === lastLead ? 'accent' : (WEIGHT[mark.tag] ?? 0) > 0 ? 'plain' : 'faint';
-  const marks = thinned(inView.map((mark) => ({ x: scale.toX(mark.atUs), tone: toneOf(mark), seq: mark.seq })));
+    BAD.has(mark.tag)
+      ? 'bad'
+      : mark.seq === lastLead
+        ? 'accent'
+        : (WEIGHT[mark.tag] ?? 0) > 0
+          ? 'plain'
+          : 'faint';
+  const marks = thinned(
+    inView.map((mark) => ({ x: scale.toX(mark.atUs), tone: toneOf(mark), seq: mark.seq })),
+  );
   const labels: Label[] = [];
   for (const mark of ranked(inView)) {
     const text = input.name(mark);
     if (text === '') continue;
     const width = input.measure(text);
-    const x = Math.min(scale.width - width, Math.max(0, scale.toX(mark.atUs) - (toneOf(mark) === 'plain' ? width / 2 : 1)));
+    const x = Math.min(
+      scale.width - width,
+      Math.max(0, scale.toX(mark.atUs) - (toneOf(mark) === 'plain' ? width / 2 : 1)),
+    );
     place({ text, x, width, tone: toneOf(mark), row: 'above' }, taken, labels);
   }
   return { marks, labels };
@@ -148,8 +179,11 @@ function marksOf(input: BarInput, taken: Label[]): { marks: Mark[]; labels: Labe
 /** Rank label candidates by weight, then by recency. Most have zero weight and need no sorting. */
 function ranked(inView: readonly Landmark[]): Landmark[] {
   const weightOf = (mark: Landmark) => WEIGHT[mark.tag] ?? 0;
-  const found = inView.filter((mark) => weightOf(mark) > 0).sort((a, b) => weightOf(b) - weightOf(a) || b.seq - a.seq);
-  for (let at = inView.length - 1; at >= 0 && found.length < LABELS_MAX; at--) if (weightOf(inView[at]!) === 0) found.push(inView[at]!);
+  const found = inView
+    .filter((mark) => weightOf(mark) > 0)
+    .sort((a, b) => weightOf(b) - weightOf(a) || b.seq - a.seq);
+  for (let at = inView.length - 1; at >= 0 && found.length < LABELS_MAX; at--)
+    if (weightOf(inView[at]!) === 0) found.push(inView[at]!);
   return found.slice(0, LABELS_MAX);
 }
 
@@ -166,7 +200,12 @@ function firstAtOrAfter(landmarks: readonly Landmark[], us: number): number {
 
 function visible(landmarks: readonly Landmark[], scale: TimeScale): Landmark[] {
   const found: Landmark[] = [];
-  for (let i = firstAtOrAfter(landmarks, scale.fromUs); i < landmarks.length && landmarks[i]!.atUs <= scale.toUs; i++) found.push(landmarks[i]!);
+  for (
+    let i = firstAtOrAfter(landmarks, scale.fromUs);
+    i < landmarks.length && landmarks[i]!.atUs <= scale.toUs;
+    i++
+  )
+    found.push(landmarks[i]!);
   return found.slice(-4 * MARKS_MAX);
 }
 
@@ -190,7 +229,9 @@ function leaderlessLabels(input: BarInput, spans: readonly Span[], taken: Label[
     const x0 = Math.max(0, input.scale.toX(span.fromUs));
     const x1 = Math.min(input.scale.width, input.scale.toX(toUs));
     const starting = isStartup(span);
-    const text = starting ? ui('band-starting') : ui('band-no-leader', { span: spanText(toUs - span.fromUs) });
+    const text = starting
+      ? ui('band-starting')
+      : ui('band-no-leader', { span: spanText(toUs - span.fromUs) });
     const width = input.measure(text);
     if (x1 - x0 < 12 || x1 <= 0 || x0 >= input.scale.width) continue;
     const x = Math.min(input.scale.width - width, Math.max(0, (x0 + x1 - width) / 2));
@@ -216,7 +257,9 @@ function ticksOf(input: BarInput, taken: Label[]): Label[] {
 function place(label: Label, taken: Label[], labels: Label[]): void {
   if (label.x < 0) return;
   const touches = (other: Label) =>
-    other.row === label.row && label.x < other.x + other.width + LABEL_GAP && other.x < label.x + label.width + LABEL_GAP;
+    other.row === label.row &&
+    label.x < other.x + other.width + LABEL_GAP &&
+    other.x < label.x + label.width + LABEL_GAP;
   if (taken.some(touches)) return;
   taken.push(label);
   labels.push(label);

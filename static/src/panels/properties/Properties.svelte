@@ -44,7 +44,18 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
     const fromUs = Math.max(0, nowUs - WINDOW_US, whole && !truncated ? 0 : firstUs);
     const bins = Math.max(2, Math.min(BINS_MAX, Math.floor((nowUs - fromUs) / BIN_US)));
     const verdicts = polled.verdicts.filter((row) => row.seq <= cursorSeq);
-    return { firstSeq, whole, state: cluster, nowUs, stats: lastValid.update(app.timeline, windowStats(entries, fromUs, nowUs, bins)), verdicts, scale: polled.scale, measuring: polled.measuring, leaderChanges, load: currentLoad(app) };
+    return {
+      firstSeq,
+      whole,
+      state: cluster,
+      nowUs,
+      stats: lastValid.update(app.timeline, windowStats(entries, fromUs, nowUs, bins)),
+      verdicts,
+      scale: polled.scale,
+      measuring: polled.measuring,
+      leaderChanges,
+      load: currentLoad(app),
+    };
   });
   const outage = $derived(currentStatus(app).outage);
   const shown = $derived(tiles({ ...input, rates: currentRates(app), outage }));
@@ -65,7 +76,9 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
 
   function definition(tile: Tile): string {
     const description = formatMessage('property', tile.code);
-    return tile.code === 'scalability' && tile.chart.kind === 'line' ? `${description} ${ui('measured', { curve: curveText(polled.scale) })}` : description;
+    return tile.code === 'scalability' && tile.chart.kind === 'line'
+      ? `${description} ${ui('measured', { curve: curveText(polled.scale) })}`
+      : description;
   }
 
   const showViolation = (): void => void app.seek(() => app.timeline.seekSeq(violationSeqs[0]!));
@@ -75,10 +88,16 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
   {#each shown as tile, index (tile.code)}
     {@const name = ui(`property-${tile.code}`)}
     <li data-property={tile.code}>
-      <Popover label={name} buttonLabel={tileAriaLabel(tile)} placement={index < 4 ? 'above-start' : 'above-end'}>
+      <Popover
+        label={name}
+        buttonLabel={tileAriaLabel(tile)}
+        placement={index < 4 ? 'above-start' : 'above-end'}
+      >
         {#snippet trigger()}
           <span class="item {tile.sign}">
-            <span class="name">{#if tile.sign === 'warn' || tile.sign === 'bad'}<Icon name="warning" size={14} />{/if}{name}</span>
+            <span class="name">
+              {#if tile.sign === 'warn' || tile.sign === 'bad'}<Icon name="warning" size={14} />{/if}{name}
+            </span>
             <span><b>{tile.value}</b> {tile.unit}</span>
           </span>
         {/snippet}
@@ -95,20 +114,72 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
 </ul>
 
 <style>
-  .props { display: flex; flex-wrap: wrap; padding: 0 var(--s-3); font-size: var(--t-14); }
-  li { position: relative; flex: 1 0 0; min-width: max-content; }
-  .item { contain: layout style; display: grid; padding: calc(4px * var(--zoom)) var(--s-2); color: var(--ink-2); line-height: calc(19px * var(--zoom)); white-space: nowrap; }
-  .item:hover { background: var(--surface-2); }
-  .item b { color: var(--ink); font-size: var(--t-16); font-weight: 600; }
-  .name { display: flex; gap: 6px; align-items: center; color: var(--ink-3); }
-  .item.bad b, .item:is(.warn, .bad) :global(.i) { color: var(--bad); }
-  .summary { color: var(--ink-2); }
-  .btn { margin-top: var(--s-2); }
-  .chart :global(svg.at) { position: static; width: 70%; height: auto; margin: var(--s-2) auto; overflow: visible; }
-  .chart :global(path) { vector-effect: non-scaling-stroke; }
-  @media (max-width: 1023px) {
-    .props { position: relative; padding: var(--s-1) 2px; }
-    li { position: static; flex: 0 0 25%; }
+  .props {
+    display: flex;
+    flex-wrap: wrap;
+    padding: 0 var(--s-3);
+    font-size: var(--t-14);
   }
-  @media (max-width: 700px) { li { flex-basis: 50%; } }
+  li {
+    position: relative;
+    flex: 1 0 0;
+    min-width: max-content;
+  }
+  .item {
+    contain: layout style;
+    display: grid;
+    padding: calc(4px * var(--zoom)) var(--s-2);
+    color: var(--ink-2);
+    line-height: calc(19px * var(--zoom));
+    white-space: nowrap;
+  }
+  .item:hover {
+    background: var(--surface-2);
+  }
+  .item b {
+    color: var(--ink);
+    font-size: var(--t-16);
+    font-weight: 600;
+  }
+  .name {
+    display: flex;
+    gap: 6px;
+    align-items: center;
+    color: var(--ink-3);
+  }
+  .item.bad b,
+  .item:is(.warn, .bad) :global(.i) {
+    color: var(--bad);
+  }
+  .summary {
+    color: var(--ink-2);
+  }
+  .btn {
+    margin-top: var(--s-2);
+  }
+  .chart :global(svg.at) {
+    position: static;
+    width: 70%;
+    height: auto;
+    margin: var(--s-2) auto;
+    overflow: visible;
+  }
+  .chart :global(path) {
+    vector-effect: non-scaling-stroke;
+  }
+  @media (max-width: 1023px) {
+    .props {
+      position: relative;
+      padding: var(--s-1) 2px;
+    }
+    li {
+      position: static;
+      flex: 0 0 25%;
+    }
+  }
+  @media (max-width: 700px) {
+    li {
+      flex-basis: 50%;
+    }
+  }
 </style>
