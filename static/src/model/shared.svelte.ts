@@ -1,5 +1,6 @@
 /** Metrics that several panels show, computed once per page. Panels refresh at different times and would otherwise disagree. */
 import type { AppState } from '../page/app.svelte';
+import { nodeFailures, type NodeFailures } from './evictions';
 import { healthOf } from './health';
 import { outageText, statusLine, type StatusLine } from './health/text';
 import { LastValidStats } from './last_valid_stats';
@@ -30,6 +31,9 @@ function perPage<T>(start: (app: AppState) => () => T, everyFrame = false): (app
 
 /** Return how the tasks are spread over the nodes. */
 export const currentLoad: (app: AppState) => Load = perPage((app) => () => loadOf(app.timeline.state));
+
+/** Return the failed compute nodes and their countdowns. */
+export const currentNodeFailures: (app: AppState) => NodeFailures = perPage((app) => () => (void app.historyLoaded, nodeFailures(app.timeline)));
 
 /** Return the status line and the duration of the current outage. */
 export const currentStatus: (app: AppState) => { line: StatusLine | undefined; outage: string } = perPage((app) => () => {

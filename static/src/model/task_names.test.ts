@@ -10,7 +10,8 @@ describe('taskName', () => {
   it.each([
     ['default/job-1-0', /^A0$/],
     ['default/job-2-13', /^B13$/],
-    ['default/job-1-3-r2', /^A3b$/],
+    ['default/job-1-3-r2', /^A[a-z]3$/],
+    ['default/job-54-0', /^Fc0$/],
     ['default/web-848c7d5bd8-t7ms7', /^t7m$/],
     ['default/db', /^db$/],
     ['default/report-3', /^R[a-z]3$/],
@@ -21,7 +22,12 @@ describe('taskName', () => {
   });
 
   it.each([
-    ['unnamed jobs', numbered('default/job', 13).flatMap((job) => numbered(job, 12))],
+    [
+      'unnamed jobs',
+      numbered('default/job', 200)
+        .slice(1)
+        .flatMap((job) => numbered(job, 12)),
+    ],
     ['one large job', numbered('default/job-1', 1000)],
     ['jobs with one initial', [...numbered('default/count', 30), ...numbered('default/crowd', 30)]],
     [

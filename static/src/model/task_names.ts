@@ -11,6 +11,8 @@ const CAPITALS = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
 const LETTERS = 'abcdefghijkmnpqrstuvwxyz';
 const SYMBOLS = `0123456789${LETTERS}${CAPITALS}`;
 const LENGTH_MAX = 3;
+/** Keeps the names of a Job's retries away from those of the Jobs that follow it. */
+const ATTEMPT_STRIDE = 5;
 
 /** `words-5`, or `words-5-r2` for the second attempt at index 5. */
 const NUMBERED = /^(.+?)-(\d{1,9})(?:-r(\d{1,9}))?$/;
@@ -28,11 +30,16 @@ function hash(text: string): number {
 
 const pick = (alphabet: string, index: number): string => alphabet.charAt(index % alphabet.length);
 
-/** Name a pod of an unnamed Job: `A3` for `job-1-3`, and `A3b` for its second attempt. */
-function unnamedJobTask(stem: string, index: string, attempt: string): string {
-  const job = UNNAMED_JOB.exec(stem)?.[1];
-  if (job === undefined) return '';
-  return pick(CAPITALS, Number(job) - 1) + index + (attempt && pick(LETTERS, Number(attempt) - 1));
+/** Return two characters that number a workload's pods consecutively. */
+function serialText(workload: number, index: number): string {
+  return pick(LETTERS, workload + Math.floor(index / SYMBOLS.length)) + pick(SYMBOLS, index);
+}
+
+/** Name a pod of an unnamed Job: `A3` for `job-1-3`, and `Ab3` for `job-25-3`. */
+function unnamedJobTask(job: number, index: number, attempt: number): string {
+  const [letter, round] = [pick(CAPITALS, job - 1), Math.floor((job - 1) / CAPITALS.length)];
+  if (round === 0 && attempt === 0 && index < 100) return letter + String(index);
+  return letter + serialText(round + ATTEMPT_STRIDE * attempt, index);
 }
 
 /**
@@ -47,10 +54,9 @@ export function taskName(_state: Entities, podId: string): string {
   const suffix = GENERATED_SUFFIX.exec(name)?.[1];
   if (suffix !== undefined) return suffix.slice(0, LENGTH_MAX);
   const [, stem = podId, index = '', attempt = ''] = NUMBERED.exec(podId) ?? [];
-  const short = unnamedJobTask(stem, index, attempt);
-  if (short !== '' && short.length <= LENGTH_MAX) return short;
-  const serial = index === '' ? hash(podId) : (hash(stem) + Number(attempt)) * SYMBOLS.length + Number(index);
-  return (
-    name.charAt(0).toUpperCase() + pick(LETTERS, Math.floor(serial / SYMBOLS.length)) + pick(SYMBOLS, serial)
-  );
+  const job = UNNAMED_JOB.exec(stem)?.[1];
+  if (job !== undefined && index !== '') return unnamedJobTask(Number(job), Number(index), Number(attempt));
+  const serial =
+    index === '' ? serialText(0, hash(podId)) : serialText(hash(stem) + Number(attempt), Number(index));
+  return name.charAt(0).toUpperCase() + serial;
 }

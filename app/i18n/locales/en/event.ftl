@@ -129,11 +129,11 @@ event-node-unreachable = { $node } is unreachable: it stopped renewing its lease
 event-node-reachable = { $node } is renewing its lease again
 event-disruption-began = All { $nodes } compute nodes became unreachable at once: evictions are suspended
 event-disruption-ended = Compute nodes are reachable again; the others get a new grace period
-event-job-started = { $job } started: { $completions } { $completions ->
+event-job-started = Job '{ $job }' started: { $completions } { $completions ->
     [one] completion
    *[other] completions
   }, { $parallelism } in parallel
-event-job-finished = { $job } finished: { $condition }, { $succeeded } succeeded, { $failed } failed
+event-job-finished = Job '{ $job }' finished: { $condition }, { $succeeded } succeeded, { $failed } failed
 event-kubelet-started = The kubelet on { $node } started
 event-usage-measured = { $node } measured the resource usage of its pods
 event-node-pressed = { $node } is under memory pressure: it is evicting pods and accepts no new ones
@@ -173,8 +173,8 @@ event-client-answered = { $node } responded{ OPTIONAL($key, before: ": ") }{ $st
    *[other] { "" }
   }{ OPTIONAL($why, before: ": ") }{ OPTIONAL($message, before: ": ") }
 event-submission-failed = The store rejected a request: { $why }{ OPTIONAL($message, before: ": ") }
-event-result-returned = { $job } returned its result: { $answer }
-event-result-missing = { $job } finished without a result: { $why }
+event-result-returned = Job '{ $job }' returned its result: { $answer }
+event-result-missing = Job '{ $job }' finished without a result: { $why }
 event-program-input = { $node } received from { $src }: { $body }
 event-program-logged = { $node } logged: { $text }
 event-program-ready = The program on { $node } is ready

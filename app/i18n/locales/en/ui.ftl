@@ -9,7 +9,8 @@ ui-nav-learn = Learn
 ui-nav-details = Details
 ui-nav-share = Share
 ui-cluster-consensus = Storage nodes agree by { $protocol }
-ui-cluster-kubernetes = Kubernetes schedules tasks on compute nodes
+ui-cluster-kubernetes = Kubernetes runs the tasks
+ui-cluster-kubernetes-continued = …that tells Kubernetes what to run where
 ui-cluster-crashed = crashed
 ui-cluster-stale-leader = leader without a quorum
 ui-cluster-elected = elected
@@ -25,23 +26,85 @@ ui-cluster-response-ok = { $operation } ✓
 ui-cluster-response-read = read { $key }: { $value }
 ui-cluster-response-failed = failed: { $operation }
 ui-cluster-response-unknown = timed out: { $operation }
-ui-cluster-queue = Task queue: { $count }
+ui-cluster-queue = Queue
 ui-cluster-queue-down = No quorum: scheduling has stopped
 ui-cluster-queue-no-leader = Waiting for a leader
-ui-cluster-queue-full = No node fits
-ui-cluster-queue-committing = Committing to the log
+ui-cluster-queue-full = { $task } fits on no node
+ui-cluster-queue-committing = Pods are created when their Job commits
+ui-cluster-queue-binding = { $task } goes to { $node } when entry { $slot } commits
+ui-cluster-queue-undecided = { $task } waits for its binding to commit
+ui-cluster-queue-gated = { $task } is held by a scheduling gate
+ui-cluster-queue-api-cut-off = The API server cannot reach the leader
 ui-cluster-queue-why = Why is a task waiting?
 ui-cluster-queue-explanation = { $pod } is waiting because no node can take it. It requests { $cores } CPU and { $memory } MiB of memory. The scheduler retries when the cluster changes, and last reported:
 ui-cluster-queue-details = Show the result for each node
 ui-cluster-key-running = running
 ui-cluster-key-waiting = not started
+ui-cluster-key-stopped = stopped
+ui-cluster-key-terminating = terminating
+ui-cluster-key-uncommitted = not committed
+ui-cluster-key-guarded = protected by a disruption budget
 ui-cluster-key-cpu = CPU requested
 ui-cluster-response-none = writes blocked
 ui-cluster-cpu = { $percent } % of the CPU is requested
 ui-cluster-tasks-on = Tasks: { $count }
+ui-cluster-zone-name = Zone { $zone }
+ui-task-list = Tasks. Choose one with the arrow keys to follow it.
+ui-task-description = { $task } ({ $pod }){ OPTIONAL($node, before: " on ") }: { $state }
+ui-task-state-pending = pending
+ui-task-state-starting = starting
+ui-task-state-unready = not ready
+ui-task-state-running = running
+ui-task-state-stopped = stopped
+ui-task-state-terminating = terminating
+ui-task-score = scored { $total }
+ui-task-passed = passed filters
+ui-task-score-about = When { $task } was scheduled, { $node } { $result }.
+ui-task-filtered-about = The scheduler filtered out { $node } for { $task }: { $reasons }.
+ui-eviction-unmarked = still “Ready”
+ui-eviction-marked = unreachable
+ui-eviction-short-unnoticed = { $timing ->
+    [exact] noticed in { $seconds } s
+    [earliest] noticed in { $seconds }+ s
+    [due] being marked
+   *[unknown] not noticed yet
+  }
+ui-eviction-short-evicting = { $timing ->
+    [exact] evicts in { $seconds } s
+    [earliest] evicts in { $seconds }+ s
+    [due] evicting now
+   *[unknown] eviction ahead
+  }
+ui-eviction-short-evicted = tasks evicted
+ui-eviction-short-empty = no tasks
+ui-eviction-short-tolerated = tasks stay
+ui-eviction-short-returning = reconnecting
+ui-eviction-short-no-leader = needs a leader
+ui-eviction-short-all-silent = eviction on hold
+ui-eviction-short-zone-silent = eviction on hold
+ui-eviction-short-rate-limited = eviction queued
+ui-eviction-unnoticed = { $timing ->
+    [exact] Kubernetes will notice the silence of { $node } in { $seconds } s.
+    [earliest] Kubernetes will notice the silence of { $node } in { $seconds } s at the earliest.
+    [due] Kubernetes is marking { $node } unreachable.
+   *[unknown] Kubernetes has not noticed yet; when it will is unknown.
+  }
+ui-eviction-evicting = { $timing ->
+    [exact] { $node } is marked unreachable, and eviction starts in { $seconds } s.
+    [due] The eviction of the tasks on { $node } is being committed.
+   *[unknown] { $node } is marked unreachable. The eviction time is unknown, because of a changed clock, another taint or missing history.
+  }
+ui-eviction-evicted = The tasks on { $node } were evicted, so their controllers can replace them elsewhere.
+ui-eviction-empty = { $node } is marked unreachable, and gets no new tasks.
+ui-eviction-tolerated = The tasks on { $node } tolerate an unreachable node, so they are not evicted.
+ui-eviction-returning = { $node } stays marked unreachable until its next heartbeat commits.
+ui-eviction-no-leader = The tasks on { $node } cannot be evicted until a leader can commit.
+ui-eviction-all-silent = Every node is silent, so Kubernetes suspects its own network and evicts nothing.
+ui-eviction-zone-silent = Most nodes in the zone of { $node } are silent, so Kubernetes evicts nothing there.
+ui-eviction-rate-limited = { $node } waits for its turn, because Kubernetes limits the eviction rate in each zone.
 ui-cluster-zone-summary =
     Nodes: { $nodes }
-    Down: { $down }
+    Unavailable: { $down }
     Running tasks: { $running }
 ui-cluster-details = Details
 ui-decree-proposers = Proposers
@@ -77,6 +140,17 @@ ui-overview-timers-running = The followers' election timers are running down.
 ui-overview-candidate = { $node } timed out and started an election.
 ui-overview-elected = { $node } won the election and is taking over.
 ui-overview-tasks-continue = Running tasks continue.
+ui-overview-compute-failed = { $condition ->
+    [down] { $node } crashed.
+    [paused] { $node } is paused.
+    [back] { $node } is back.
+   *[cut] { $node } is cut off.
+  }
+ui-overview-compute-failures = { $count } compute { $count ->
+    [one] node is
+   *[other] nodes are
+  } unavailable.
+ui-overview-why-eviction = Each compute node renews a lease as its heartbeat. After { $grace_us } without a renewal, Kubernetes marks the node unreachable. Pods tolerate that for { $toleration_us } by default, and are then evicted and replaced. Each of these steps is a log entry, so it needs a quorum.
 ui-overview-why-leader = The leader appends every write and every scheduling decision to a replicated log. An entry commits once a quorum, { $q2 } of { $members } replicas, has stored it. Every election needs at least one of those replicas, so no committed entry is lost. The leader's heartbeats reset the followers' election timers.
 ui-overview-why-election = A follower that receives no heartbeat before its election timer expires starts an election, and needs { $q1 } of { $members } replicas to win. Until then nothing commits, so new tasks are not scheduled. Tasks that are already running do not need the log.
 ui-overview-why-down = A quorum is { $needed } of { $members } replicas that can reach each other. Without one, nothing can commit and no task can be scheduled. The cluster stops rather than risk two different histories. Restart nodes or end the faults to recover.

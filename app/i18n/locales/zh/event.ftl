@@ -117,8 +117,8 @@ event-node-unreachable = { $node } 不可达：已停止续租
 event-node-reachable = { $node } 恢复续租
 event-disruption-began = { $nodes } 个计算节点同时失联：暂停驱逐
 event-disruption-ended = 计算节点恢复联系；仍失联的节点重新获得宽限期
-event-job-started = { $job } 已启动：需完成 { $completions } 个，并行度 { $parallelism }
-event-job-finished = { $job } 结束：{ $condition }，成功 { $succeeded } 个，失败 { $failed } 个
+event-job-started = Job“{ $job }”已启动：需完成 { $completions } 个，并行度 { $parallelism }
+event-job-finished = Job“{ $job }”结束：{ $condition }，成功 { $succeeded } 个，失败 { $failed } 个
 event-kubelet-started = { $node } 的 kubelet 已启动
 event-usage-measured = { $node } 测量了其 Pod 的资源用量
 event-node-pressed = { $node } 存在内存压力：开始驱逐 Pod，不再接收新 Pod
@@ -149,8 +149,8 @@ event-client-answered = { $node } 响应{ OPTIONAL($key, before: "：") }{ $stat
    *[other] { "" }
   }{ OPTIONAL($why, before: "：") }{ OPTIONAL($message, before: "：") }
 event-submission-failed = 存储拒绝了一个请求：{ $why }{ OPTIONAL($message, before: "：") }
-event-result-returned = { $job } 返回了结果：{ $answer }
-event-result-missing = { $job } 已结束，但没有结果：{ $why }
+event-result-returned = Job“{ $job }”返回了结果：{ $answer }
+event-result-missing = Job“{ $job }”已结束，但没有结果：{ $why }
 event-program-input = { $node } 收到来自 { $src } 的消息：{ $body }
 event-program-logged = { $node } 的日志：{ $text }
 event-program-ready = { $node } 上的程序已就绪

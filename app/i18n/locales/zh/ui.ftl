@@ -10,6 +10,7 @@ ui-nav-details = 详情
 ui-nav-share = 分享
 ui-cluster-consensus = 存储节点通过 { $protocol } 达成共识
 ui-cluster-kubernetes = Kubernetes 把任务调度到计算节点
+ui-cluster-kubernetes-continued = ……它决定 Kubernetes 在哪里运行任务
 ui-cluster-crashed = 已宕机
 ui-cluster-stale-leader = 失去法定人数的领导者
 ui-cluster-elected = 已当选
@@ -25,23 +26,85 @@ ui-cluster-response-ok = { $operation } ✓
 ui-cluster-response-read = 读取 { $key }：{ $value }
 ui-cluster-response-failed = 失败：{ $operation }
 ui-cluster-response-unknown = 超时：{ $operation }
-ui-cluster-queue = 任务队列：{ $count }
+ui-cluster-queue = 队列
 ui-cluster-queue-down = 没有法定人数，调度已停止
 ui-cluster-queue-no-leader = 正在等待领导者
-ui-cluster-queue-full = 没有合适的节点
-ui-cluster-queue-committing = 正在提交到日志
+ui-cluster-queue-full = 没有节点能容纳 { $task }
+ui-cluster-queue-committing = Job 提交到日志后才会创建 Pod
+ui-cluster-queue-binding = 条目 { $slot } 提交后，{ $task } 将前往 { $node }
+ui-cluster-queue-undecided = { $task } 正在等待绑定提交到日志
+ui-cluster-queue-gated = { $task } 被调度门控阻止
+ui-cluster-queue-api-cut-off = API 服务器无法连接领导者
 ui-cluster-queue-why = 任务为什么在等待？
 ui-cluster-queue-explanation = 没有节点能容纳 { $pod }，所以它在等待。它请求 { $cores } 个 CPU 和 { $memory } MiB 内存。集群变化时调度器会重试，上次的结果是：
 ui-cluster-queue-details = 查看每个节点的结果
 ui-cluster-key-running = 运行中
 ui-cluster-key-waiting = 未启动
+ui-cluster-key-stopped = 已停止
+ui-cluster-key-terminating = 终止中
+ui-cluster-key-uncommitted = 未提交
+ui-cluster-key-guarded = 受干扰预算保护
 ui-cluster-key-cpu = 已请求的 CPU
 ui-cluster-response-none = 写入受阻
 ui-cluster-cpu = 已请求 { $percent }% 的 CPU
 ui-cluster-tasks-on = 任务数：{ $count }
+ui-cluster-zone-name = 可用区 { ZONE($zone) }
+ui-task-list = 任务。用方向键选择要跟踪的任务。
+ui-task-description = { $task }（{ $pod }）{ OPTIONAL($node, before: "位于 ") }：{ $state }
+ui-task-state-pending = 等待调度
+ui-task-state-starting = 启动中
+ui-task-state-unready = 未就绪
+ui-task-state-running = 运行中
+ui-task-state-stopped = 已停止
+ui-task-state-terminating = 终止中
+ui-task-score = 得分 { $total }
+ui-task-passed = 通过过滤
+ui-task-score-about = 调度 { $task } 时，{ $node } { $result }。
+ui-task-filtered-about = 调度 { $task } 时，{ $node } 被过滤：{ $reasons }。
+ui-eviction-unmarked = 状态仍为就绪
+ui-eviction-marked = 已标记不可达
+ui-eviction-short-unnoticed = { $timing ->
+    [exact] { $seconds } 秒后察觉
+    [earliest] 至少 { $seconds } 秒察觉
+    [due] 正在标记
+   *[unknown] 尚未察觉
+  }
+ui-eviction-short-evicting = { $timing ->
+    [exact] { $seconds } 秒后驱逐
+    [earliest] 至少 { $seconds } 秒驱逐
+    [due] 正在驱逐
+   *[unknown] 驱逐时间未知
+  }
+ui-eviction-short-evicted = 任务已驱逐
+ui-eviction-short-empty = 没有任务
+ui-eviction-short-tolerated = 任务保留
+ui-eviction-short-returning = 正在重连
+ui-eviction-short-no-leader = 等待领导者
+ui-eviction-short-all-silent = 驱逐已暂停
+ui-eviction-short-zone-silent = 驱逐已暂停
+ui-eviction-short-rate-limited = 排队等待驱逐
+ui-eviction-unnoticed = { $timing ->
+    [exact] Kubernetes 将在 { $seconds } 秒后察觉 { $node } 没有心跳。
+    [earliest] Kubernetes 最早在 { $seconds } 秒后察觉 { $node } 没有心跳。
+    [due] Kubernetes 正在把 { $node } 标记为不可达。
+   *[unknown] Kubernetes 尚未察觉，何时察觉未知。
+  }
+ui-eviction-evicting = { $timing ->
+    [exact] { $node } 已被标记为不可达，{ $seconds } 秒后开始驱逐。
+    [due] 正在提交对 { $node } 上任务的驱逐。
+   *[unknown] { $node } 已被标记为不可达。由于时钟被修改、存在其他污点或缺少历史记录，驱逐时间未知。
+  }
+ui-eviction-evicted = { $node } 上的任务已被驱逐，控制器可以在其他节点上重建它们。
+ui-eviction-empty = { $node } 已被标记为不可达，不再接收新任务。
+ui-eviction-tolerated = { $node } 上的任务容忍节点不可达，因此不会被驱逐。
+ui-eviction-returning = 在下一次心跳提交之前，{ $node } 仍被标记为不可达。
+ui-eviction-no-leader = 在领导者能够提交之前，{ $node } 上的任务无法被驱逐。
+ui-eviction-all-silent = 所有节点都没有心跳，Kubernetes 怀疑是自身网络故障，因此不驱逐任务。
+ui-eviction-zone-silent = { $node } 所在可用区的多数节点没有心跳，Kubernetes 暂停在该可用区驱逐。
+ui-eviction-rate-limited = Kubernetes 限制每个可用区的驱逐速率，{ $node } 正在排队。
 ui-cluster-zone-summary =
     { $nodes } 个节点
-    { $down } 个宕机
+    { $down } 个不可用
     { $running } 个任务运行中
 ui-cluster-details = 详情
 ui-decree-proposers = 提案者
@@ -77,6 +140,14 @@ ui-overview-timers-running = 跟随者的选举计时器正在倒计时。
 ui-overview-candidate = { $node } 选举超时，发起了选举。
 ui-overview-elected = { $node } 已当选，正在接管。
 ui-overview-tasks-continue = 运行中的任务不受影响。
+ui-overview-compute-failed = { $condition ->
+    [down] { $node } 已宕机。
+    [paused] { $node } 已暂停。
+    [back] { $node } 已恢复。
+   *[cut] { $node } 已失联。
+  }
+ui-overview-compute-failures = { $count } 个计算节点不可用。
+ui-overview-why-eviction = 每个计算节点通过续租来发送心跳。{ $grace_us } 内没有续租，Kubernetes 就把该节点标记为不可达。Pod 默认容忍 { $toleration_us }，之后被驱逐并重建。每一步都是一条日志，因此都需要法定人数。
 ui-overview-why-leader = 领导者把每次写入和每个调度决定追加到复制日志中。法定人数（{ $members } 个副本中的 { $q2 } 个）保存后，条目即提交。每次选举都至少需要其中一个副本参与，因此已提交的条目不会丢失。领导者的心跳会重置跟随者的选举计时器。
 ui-overview-why-election = 跟随者如果在选举计时器到期前没有收到心跳，就会发起选举，需要 { $members } 个副本中的 { $q1 } 个支持才能当选。在此之前无法提交任何内容，因此新任务不会被调度。已在运行的任务不依赖日志。
 ui-overview-why-down = 法定人数是 { $members } 个副本中能够互相通信的 { $needed } 个。达不到法定人数时，无法提交，也无法调度任务。集群宁可停止服务，也不会产生两份不同的历史。重启节点或结束故障即可恢复。

@@ -48,7 +48,7 @@ The overview, lessons, presenter mode and embeds all use it. During a lesson, `a
   {#if decree}<Decree {unit} />
   {:else}
     {#if consensus}<Replicas {unit} />{/if}
-    {#if kubernetes}<Scheduling {unit} />{/if}
+    {#if kubernetes}<Scheduling {unit} named={topic === 'pods'} />{/if}
     {#if app.look !== null}<Key drawn={[...(consensus ? ['storage', 'client'] : []), ...(hasTiles ? ['compute'] : [])]} />{/if}
   {/if}
 </div>

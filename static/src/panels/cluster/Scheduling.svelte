@@ -5,116 +5,232 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
 <script lang="ts">
   import type { Rect } from '../../geometry/plane';
   import { ui } from '../../i18n';
+  import { currentNodeFailures } from '../../model/shared.svelte';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { explainPlacement } from '../../page/explained_pod.svelte';
   import { showView } from '../../page/views.svelte';
   import Popover from '../../widgets/Popover.svelte';
-  import { captionOf } from '../caption/latest';
+  import ComputeTile from './ComputeTile.svelte';
   import NodeButton from './NodeButton.svelte';
   import { outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
+  import { taskKey } from './task_key';
   import { taskLayout } from './task_layout';
-  import { isPod, latestResult, queueOf, tilesOf } from './tasks';
+  import { queueOf } from './task_queue';
+  import TaskMark from './TaskMark.svelte';
+  import { podId, tilesOf } from './tasks';
+  import Tasks from './Tasks.svelte';
 
   interface Props {
     unit: number;
+    /** Group the nodes by zone, and show each pod's workload, version and state. */
+    named?: boolean;
+    /** The heading ends a sentence that the other layers' headings begin. */
+    continued?: boolean;
   }
 
-  let { unit }: Props = $props();
+  let { unit, named = false, continued = false }: Props = $props();
   const app = useApp();
   const throttle = new Throttle(app, 200);
   let width = $state(0);
   let height = $state(0);
 
-  const scene = $derived.by(() => {
+  const followed = $derived(app.selection?.kind === 'Pod' ? app.selection.id : podId(app.look?.pod ?? ''));
+  const { queue, tiles } = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
     const { state, landmarks, cursorSeq } = app.timeline;
     const past = landmarks.slice(0, landmarks.findLastIndex(({ seq }) => seq <= cursorSeq) + 1);
-    return { queue: queueOf(state, past), tiles: tilesOf(state), result: latestResult(past) };
+    return {
+      queue: queueOf(state, past, followed),
+      tiles: tilesOf(state, currentNodeFailures(app), followed),
+    };
   });
-  const layout = $derived(taskLayout(scene.queue, scene.tiles, width, height, unit));
+  const layout = $derived(taskLayout(queue, tiles, { width, height, unit, named, followed }));
+  const key = $derived(taskKey(layout));
   const outlines = $derived.by(() => {
     if (app.look === null) return [];
-    const extents = new Map(layout.tiles.map((box, index) => [scene.tiles[index]!.id, { boxes: [box], core: { x: box.x + box.w / 4, y: box.y + box.h / 4, w: box.w / 2, h: box.h / 2 } }]));
-    return app.look.groups.map(({ machine }, index) => outlineOf(machine, extents, (4 + 3 * index) * unit));
+    const core = ({ x, y, w, h }: Rect): Rect => ({ x: x + w / 4, y: y + h / 4, w: w / 2, h: h / 2 });
+    const extents = new Map(
+      layout.tiles.map((box, index) => [tiles[index]!.id, { boxes: [box], core: core(box) }]),
+    );
+    return app.look.groups.map(({ machine }, index) => outlineOf(machine, extents, (2 + 2 * index) * unit));
   });
-  const waiting = $derived(scene.queue.tasks.length + scene.queue.uncommitted);
-  const result = $derived(scene.result === undefined ? '' : captionOf(scene.result).map(({ text }) => text).join(''));
+  const waiting = $derived(queue.pending + queue.uncommitted);
   const box = ({ x, y, w, h }: Rect): string => `left: ${x}px; top: ${y}px; width: ${w}px; height: ${h}px`;
 </script>
 
 <section class="layer" aria-labelledby="cluster-kubernetes">
-  <h2 id="cluster-kubernetes">{ui('cluster-kubernetes')}</h2>
-  <div class="drawing" bind:clientWidth={width} bind:clientHeight={height} style:--size="{layout.size}px">
+  <h2 id="cluster-kubernetes">{ui(continued ? 'cluster-kubernetes-continued' : 'cluster-kubernetes')}</h2>
+  <div class="drawing" bind:clientWidth={width} bind:clientHeight={height}>
     {#if height > 0}
-      <div class="queue" class:blocked={scene.queue.blocked} style={box(layout.queue)} data-waiting={waiting}>
-        <b>{ui('cluster-queue', { count: waiting })}</b><span>{scene.queue.reason}</span>
-        {#if scene.queue.unschedulable && !scene.queue.blocked}
-          {@const pod = scene.queue.unschedulable}
-          <Popover label={ui('cluster-queue-why')} placement="below">
-            {#snippet trigger()}<u aria-hidden="true">{ui('why-short')}</u><span class="sr">{ui('cluster-queue-why')}</span>{/snippet}
-            <p>{ui('cluster-queue-explanation', { pod: pod.name, cores: String(pod.cpuMilli / 1000), memory: Math.round(pod.memoryMib) })}</p>
-            <p class="message" lang="en">{pod.message.split(' preemption:')[0]}</p>
-            {#if !app.embedded}<button class="big-button" onclick={() => explainPlacement(app, pod.id)}>{ui('cluster-queue-details')}</button>{/if}
-          </Popover>
-        {/if}
+      <div class="queue" class:blocked={queue.blocked} style={box(layout.queue)} data-waiting={waiting}>
+        <b>{ui('cluster-queue')}</b>
+        <div class="reason">
+          <span title={queue.reason}>{queue.reason}</span>
+          {#if queue.unschedulable}
+            {@const { id, name, cpuMilli, memoryMib, message } = queue.unschedulable}
+            {@const requests = { cores: String(cpuMilli / 1000), memory: Math.round(memoryMib) }}
+            <Popover label={ui('cluster-queue-why')} placement="below">
+              {#snippet trigger()}
+                <u aria-hidden="true">{ui('why-short')}</u><span class="sr">{ui('cluster-queue-why')}</span>
+              {/snippet}
+              <p>{ui('cluster-queue-explanation', { pod: name, ...requests })}</p>
+              <p class="message" lang="en">{message.split(' preemption:')[0]}</p>
+              {#if !app.embedded}
+                <button class="big-button" onclick={() => explainPlacement(app, id)}>
+                  {ui('cluster-queue-details')}
+                </button>
+              {/if}
+            </Popover>
+          {/if}
+        </div>
       </div>
-      {#each scene.tiles as tile, index (tile.id)}
+      {#each layout.zones as heading (heading.zone)}
+        <h3 style={box(heading)} title={ui('cluster-zone-name', { zone: heading.zone })}>
+          {heading.zone && ui('cluster-zone-name', { zone: heading.zone })}
+        </h3>
+      {/each}
+      {#each tiles as tile, index (tile.id)}
         {@const place = layout.tiles[index]!}
-        {#snippet face()}
-          <span class="face {tile.state}" class:zone={tile.isZone} class:highlighted={app.highlighted.has(tile.id)}><b>{tile.title}</b> <span class="label">{tile.label}</span>
-            <span class="cpu" title={ui('cluster-cpu', { percent: Math.round(100 * tile.cpu) })}><i style:width="{100 * tile.cpu}%"></i></span></span>
-        {/snippet}
+        {#snippet face()}<ComputeTile
+            {tile}
+            lines={place.lines}
+            highlighted={app.highlighted.has(tile.id)}
+          />{/snippet}
         <div class="tile" style={box(place)} data-compute={tile.id} data-tasks={tile.tasks.length}>
-          {#if tile.isZone}<button disabled={app.embedded} onclick={() => showView(app, 'panel', 'nodes')}>{@render face()}</button>
+          {#if tile.isZone}
+            <button disabled={app.embedded} onclick={() => showView(app, 'panel', 'nodes')}>
+              {@render face()}
+            </button>
           {:else}
-            <NodeButton node={tile.id} description="{tile.label} {ui('cluster-tasks-on', { count: tile.tasks.length })}" above={place.y > height / 2} alignRight={place.x > width / 3}>{@render face()}</NodeButton>
+            {@const count = ui('cluster-tasks-on', { count: tile.tasks.length })}
+            <NodeButton
+              node={tile.id}
+              description="{tile.label} {count} {tile.note?.description ?? ''}"
+              above={place.y > height / 2}
+              alignRight={place.x > width / 3}
+            >
+              {@render face()}
+            </NodeButton>
           {/if}
         </div>
       {/each}
       <Outlines {outlines} />
-      {#each layout.placeholders as { x, y }, index (index)}<i class="task uncommitted" style:translate="{x}px {y}px"></i>{/each}
-      {#each layout.tasks as { task, x, y } (task.id)}
-        <i class="task {task.state}" class:highlighted={isPod(task.id, app.look?.pod ?? '')} title={task.description} style:translate="{x}px {y}px" style:--hue="var(--family-{task.hue})"></i>
+      {#each layout.placeholders as place, index (index)}
+        <span class="placeholder" style={box(place)}><TaskMark shape="uncommitted" /></span>
       {/each}
-      {#each layout.overflows as { x, y, count }, index (index)}<span class="more" style:translate="{x}px {y}px">+{count}</span>{/each}
+      <Tasks {layout} {followed} />
+      {#each layout.overflows as place, index (index)}<span class="more" style={box(place)}>
+          +{place.count}
+        </span>{/each}
     {/if}
   </div>
-  {#if result}<p class="result" title={result}>{result}</p>
-  {:else}<p class="result key"><i class="filled"></i>{ui('cluster-key-running')}<i></i>{ui('cluster-key-waiting')}<i class="bar"></i>{ui('cluster-key-cpu')}</p>{/if}
+  <div class="task-key">
+    <p>
+      {#each key.colours as { hue, label } (hue)}
+        <i style:--hue="var(--family-{hue})"><TaskMark shape="running" /></i><span title={label}>
+          {label}
+        </span>
+      {/each}
+      <i class="bar"></i><span title={ui('cluster-key-cpu')}>{ui('cluster-key-cpu')}</span>
+    </p>
+    <p>
+      {#each key.shapes as { shape, label } (shape)}<i><TaskMark {shape} /></i><span title={label}>
+          {label}
+        </span>{/each}
+    </p>
+  </div>
 </section>
 
 <style>
-  .drawing { margin-top: .5em; }
-  .queue, .tile, .task, .more { position: absolute; }
-  .queue { display: flex; gap: .7em; align-items: start; padding: .45em .7em; border: 1px solid var(--line-strong); border-radius: var(--r-3); white-space: nowrap; }
-  .queue > span { color: var(--ink-2); overflow: hidden; text-overflow: ellipsis; }
-  .queue u { text-underline-offset: 3px; }
-  .queue :global(.popover > button) { min-height: 0; }
-  .message { margin-block: .6em; font-family: var(--font-data); }
-  .key { display: flex; align-items: center; gap: .4em; color: var(--ink-3); }
-  .key i { width: .9em; height: .9em; border: 2px solid var(--ink-3); border-radius: 22%; }
-  .key i:not(:first-child) { margin-left: .8em; }
-  .key .filled { background: var(--ink-3); }
-  .key .bar { width: 1.6em; height: 0; }
-  .blocked { border-color: var(--bad); background: var(--bad-soft); }
-  .tile > :global(*), .tile :global(.node) { width: 100%; height: 100%; border-radius: var(--r-3); }
-  .face { position: relative; display: block; height: 100%; padding: .35em .7em; border: 1px solid var(--zone-line); border-radius: var(--r-3); background: var(--node); text-align: left; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
-  .face b { font-size: 1.15em; }
-  .tile .face.highlighted { box-shadow: 0 0 0 .25em var(--accent); }
-  .label { color: var(--ink-2); }
-  .zone .label { display: block; white-space: pre-line; }
-  .down, .cut, .paused { border: 1.5px dashed var(--bad); }
-  :is(.down, .cut, .paused) .label { color: var(--bad); font-weight: 600; }
-  .down { background: var(--surface); color: var(--ink-3); }
-  .cpu { position: absolute; inset: auto .7em .6em; height: .3em; border-radius: 1em; background: var(--surface-3); overflow: hidden; }
-  .cpu i { display: block; height: 100%; background: var(--ink-3); }
-  .task { left: 0; top: 0; width: var(--size); height: var(--size); border: 2px solid var(--hue); border-radius: 22%; transition: translate var(--d-die) var(--ease-out), background var(--d-calm); }
-  .task:not(.pending) { pointer-events: none; }
-  .running { background: var(--hue); }
-  .stopped { border-style: dashed; opacity: .5; }
-  .uncommitted { border: 2px dashed var(--line-strong); }
-  .more { left: 0; top: 0; line-height: var(--size); color: var(--ink-2); pointer-events: none; }
-  .result { height: 1.9em; padding-top: .5em; color: var(--ink-2); white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
+  .drawing {
+    margin-top: 0.4em;
+  }
+  .queue,
+  .tile,
+  .placeholder,
+  .more,
+  h3 {
+    position: absolute;
+  }
+  .queue {
+    display: grid;
+    grid-template: 1fr auto / minmax(0, 1fr);
+    align-items: center;
+    padding: 0.2em 0.5em;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-3);
+    white-space: nowrap;
+  }
+  .blocked {
+    border-color: var(--bad);
+    background: var(--bad-soft);
+  }
+  .reason {
+    display: flex;
+    align-items: center;
+    gap: 0.7em;
+    height: 1.6em;
+  }
+  .reason > span,
+  .task-key span,
+  h3 {
+    color: var(--ink-2);
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .reason u {
+    text-underline-offset: 3px;
+  }
+  .reason :global(.popover > button) {
+    min-height: 0;
+  }
+  .message {
+    margin-block: 0.6em;
+    font-family: var(--font-data);
+  }
+  h3 {
+    border-bottom: 1px solid var(--line-strong);
+    font-size: 1em;
+    line-height: 1.25;
+  }
+  .tile > :global(*),
+  .tile :global(.node) {
+    width: 100%;
+    height: 100%;
+    border-radius: var(--r-3);
+  }
+  .more {
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    color: var(--ink-2);
+    pointer-events: none;
+  }
+  .task-key {
+    padding-top: 0.25em;
+  }
+  .task-key p {
+    display: flex;
+    align-items: center;
+    gap: 0.3em;
+    height: 1.35em;
+    line-height: 1.35;
+  }
+  .task-key i {
+    flex: none;
+    width: 0.9em;
+    height: 0.9em;
+  }
+  .task-key i:not(:first-child) {
+    margin-left: 0.45em;
+  }
+  .task-key .bar {
+    width: 1.2em;
+    height: 0.25em;
+    border-radius: 1em;
+    background: var(--ink-3);
+  }
 </style>

@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Landmark, WireEntry } from '../../history/types';
-import { largeCluster, machine, pod, stateOf, storage } from '../../model/fixture';
+import type { WireEntry } from '../../history/types';
+import { machine, stateOf, storage } from '../../model/fixture';
 import type { Fields } from '../../model/state';
 import { latestResponse } from './client';
 import { partitionSides, replicaScene, timerLeft } from './replicas';
 import { firstCrossing, ringOf } from './ring';
-import { taskLayout } from './task_layout';
-import { queueOf, tilesOf } from './tasks';
 import { packetsOf } from './traffic';
 
 const NODES = ['s1', 's2', 's3', 's4', 's5'];
@@ -101,49 +99,4 @@ it.each([
 ])('describes the response to %j (%s)', (operation, status, result, expected) => {
   const entries: WireEntry[] = [[1, 0, null, ['operation-invoked', 'w1', 'a', 1, operation], []], [2, 5, 1, ['operation-ended', 'w1', 'a', 1, status, result], []]];
   expect(latestResponse(entries)).toBe(expected);
-});
-
-describe('the task queue', () => {
-  const events = (...rows: [tag: string, fields: Fields][]): Landmark[] => rows.map(([tag, fields], seq) => ({ seq, atUs: seq, tag, fields }));
-  const submitted: [string, Fields] = ['tasks-submitted', { job: '', count: 6 }];
-  const started: [string, Fields] = ['job-started', { job: 'default/job-1' }];
-  const job = (status: Fields) => ({ Job: { 'default/job-1': { metadata: { name: 'job-1' }, status } } });
-
-  it.each([
-    ['submitted', events(submitted), {}, 6],
-    ['submitted twice, one Job created and reconciled', events(submitted, submitted, started), job({ startTime: 5 }), 6],
-    ['Job created but not reconciled', events(submitted, started), job({}), 6],
-    ['Job deleted', events(submitted, started), {}, 0],
-    ['submission failed', events(submitted, ['submission-failed', { operation: ['create', 'Job', 'job-'] }]), {}, 0],
-    ['API server crashed', events(submitted, ['node-killed', { node: 'api1' }]), {}, 0],
-  ])('counts uncommitted tasks: %s', (_name, landmarks, kinds, expected) => {
-    expect(queueOf(cluster(kinds), landmarks).uncommitted).toBe(expected);
-  });
-
-  it.each([
-    [[], 'Committing to the log', false],
-    [['s1'], 'Waiting for a leader', true],
-    [['s1', 's2', 's3'], 'No quorum: scheduling has stopped', true],
-  ])('with %j down, says "%s"', (down, reason, blocked) => {
-    expect(queueOf(cluster({}, down), events(submitted))).toMatchObject({ reason, blocked });
-  });
-
-  it('moves a pod from the queue to its node when it is bound', () => {
-    const place = (node: string) => {
-      const state = cluster({ Pod: { 'default/a': pod('a', node, 'Pending', '1') } });
-      const layout = taskLayout(queueOf(state, []), tilesOf(state), 450, 400, 1);
-      const { x, y } = layout.tasks[0]!;
-      return [layout.queue, ...layout.tiles].findIndex((box) => x >= box.x && x < box.x + box.w && y >= box.y && y < box.y + box.h);
-    };
-    expect([place(''), place('c1'), place('c2')]).toEqual([0, 1, 2]);
-  });
-
-  it('counts the tasks that do not fit', () => {
-    const layout = taskLayout(queueOf(cluster(), events(['tasks-submitted', { job: 'many', count: 500 }])), [], 450, 400, 1);
-    expect(layout.placeholders.length + layout.overflows[0]!.count).toBe(500);
-  });
-
-  it('aggregates a large cluster by zone', () => {
-    expect(tilesOf(largeCluster(1_500)).map(({ title, label }) => `${title}: ${label.split('\n')[0]}`)).toEqual(['Zone a: Nodes: 500', 'Zone b: Nodes: 500', 'Zone c: Nodes: 500']);
-  });
 });

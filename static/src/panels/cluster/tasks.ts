@@ -1,17 +1,35 @@
-/** What the Kubernetes drawing shows: the queue, the compute nodes and their pods. Pure. */
-import type { Landmark } from '../../history/types';
+/** What the Kubernetes drawing shows of pods and compute nodes. Pure. */
 import { ui } from '../../i18n';
-import { healthOf } from '../../model/health';
+import { failureLines, failureSentence } from '../../model/eviction_text';
+import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { boundPods, loadOf, type NodeLoad } from '../../model/load';
-import { podsOf, type Pod } from '../../model/objects';
+import type { Pod } from '../../model/objects';
 import { familyStyles } from '../../model/pod_colours';
-import { at, byName, list, nodesOf, number, text, type Entities, type Fields } from '../../model/state';
+import { at, byName, list, nodesOf, number, record, text, type Entities } from '../../model/state';
+import { taskName } from '../../model/task_names';
+import { selectorOf } from '../../model/workloads';
+import { attemptsOf, type Verdict } from '../why/scene';
 
 export interface Task {
   id: string;
+  /** The short name that its log entries also show. */
+  name: string;
+  /** Its workload and version, such as `shop:2`. */
+  workload: string;
   /** The index of its workload's colour. */
   hue: number;
-  state: 'pending' | 'starting' | 'running' | 'stopped';
+  state: 'pending' | 'starting' | 'unready' | 'running' | 'stopped' | 'terminating';
+  /** Its state unless it is running or just waiting, or the node that it is nominated for. */
+  detail: string;
+  /** A disruption budget currently forbids evicting it. */
+  guarded: boolean;
+  description: string;
+}
+
+/** The lines at the bottom of a tile, the most important one last. */
+export interface Note {
+  kind: 'failure' | 'chosen' | 'scored' | 'filtered';
+  lines: string[];
   description: string;
 }
 
@@ -20,50 +38,130 @@ export interface Tile {
   id: string;
   isZone: boolean;
   title: string;
+  zone: string;
   state: NodeLoad['state'];
   label: string;
   tasks: Task[];
   /** The share of its CPU that pods have requested. */
   cpu: number;
-}
-
-export interface Queue {
-  tasks: Task[];
-  /** Tasks that were submitted, but whose pods are not in the log yet. */
-  uncommitted: number;
-  /** Why tasks wait, or "". */
-  reason: string;
-  /** Nothing can be committed, so nothing can be scheduled. */
-  blocked: boolean;
-  /** A pod that the scheduler has tried and failed to place. */
-  unschedulable: Pod | undefined;
+  note?: Note | undefined;
 }
 
 /** Larger clusters are drawn by zone. */
 export const TILES_MAX = 12;
-/** Only this many key events are searched for uncommitted submissions. */
-const LOOKBACK = 500;
-/** The start of the name that the API server gives to a Job submitted without one. */
-const GENERATED_PREFIX = 'job-';
 
-const byAge = (a: Pod, b: Pod): number => a.sinceUs - b.sinceUs || byName(a.name, b.name);
+export const byAge = (a: Pod, b: Pod): number => a.sinceUs - b.sinceUs || byName(a.name, b.name);
 
-function taskOf(state: Entities, pod: Pod, host: NodeLoad['state']): Task {
-  const stopped = host === 'down' || host === 'paused' || pod.deleting;
-  const phase = pod.node === '' ? 'pending' : stopped ? 'stopped' : pod.phase === 'Running' && pod.ready ? 'running' : 'starting';
-  return { id: pod.id, hue: familyStyles(state).get(pod.id)!.hue, state: phase, description: `${pod.name}: ${pod.status}` };
+/** Return a pod's workload with its image's tag: `shop:2`, or `shop nginx:2` if the image has another name. */
+function workloadOf(state: Entities, pod: Pod): string {
+  const { family } = familyStyles(state).get(pod.id)!;
+  const image = text(at(list(at(state.get('Pod', pod.id), 'spec', 'containers'))[0], 'image'));
+  const [, name, tag] = /([^/:@]+):([^/:@]+)$/.exec(image) ?? [];
+  if (tag === undefined) return family;
+  return name === family ? `${family}:${tag}` : `${family} ${name}:${tag}`;
+}
+
+function isGuarded(state: Entities, pod: Pod): boolean {
+  const labels = record(at(state.get('Pod', pod.id), 'metadata', 'labels'));
+  return [...state.kind('PodDisruptionBudget')].some(
+    ([id, budget]) =>
+      id.split('/')[0] === pod.id.split('/')[0] &&
+      number(at(budget, 'status', 'disruptionsAllowed')) === 0 &&
+      selectorOf(at(budget, 'spec', 'selector'))(labels),
+  );
+}
+
+function stateOf(state: Entities, pod: Pod): Task['state'] {
+  if (pod.node === '') return 'pending';
+  if (pod.deleting) return 'terminating';
+  if (['down', 'paused'].includes(text(state.get('node', pod.node)?.state))) return 'stopped';
+  return pod.phase !== 'Running' ? 'starting' : pod.ready ? 'running' : 'unready';
+}
+
+export function taskOf(cluster: Entities, pod: Pod): Task {
+  const state = stateOf(cluster, pod);
+  const name = taskName(cluster, pod.id);
+  const nominated = text(at(cluster.get('Pod', pod.id), 'status', 'nominatedNodeName'));
+  const stateText = ui(`task-state-${state}`);
+  return {
+    id: pod.id,
+    name,
+    workload: workloadOf(cluster, pod),
+    hue: familyStyles(cluster).get(pod.id)!.hue,
+    state,
+    detail: state === 'pending' ? nominated && `→ ${nominated}` : state === 'running' ? '' : stateText,
+    guarded: state !== 'pending' && isGuarded(cluster, pod),
+    // Most tasks of a crowded cluster are only counted, so format this on demand.
+    get description() {
+      return ui('task-description', { task: name, pod: pod.name, node: pod.node, state: stateText });
+    },
+  };
 }
 
 function cpuShare(state: Entities, nodes: readonly string[]): number {
-  const requested = nodes.flatMap((node) => boundPods(state).get(node) ?? []).reduce((sum, pod) => sum + pod.cpuMilli, 0);
+  const pods = nodes.flatMap((node) => boundPods(state).get(node) ?? []);
+  const requested = pods.reduce((sum, pod) => sum + pod.cpuMilli, 0);
   const capacity = nodes.reduce((sum, node) => sum + number(state.get('node', node)?.cpu_milli), 0);
   return capacity === 0 ? 0 : Math.min(1, requested / capacity);
 }
 
-function nodeTile(state: Entities, load: NodeLoad): Tile {
-  const label = load.state === 'up' ? '' : load.state === 'down' ? ui('cluster-crashed') : ui(`load-${load.state}`);
-  const tasks = (boundPods(state).get(load.node) ?? []).toSorted(byAge).map((pod) => taskOf(state, pod, load.state));
-  return { id: load.node, isZone: false, title: load.node, state: load.state, label, tasks, cpu: cpuShare(state, [load.node]) };
+/** Describe how the scheduler filtered or scored a node for a pod. */
+function verdictNote({ node, refusals, total, won }: Verdict, task: string): Note {
+  const reasons = refusals.flatMap(([, texts]) => texts);
+  if (reasons.length > 0) {
+    const description = ui('task-filtered-about', { node, task, reasons });
+    return { kind: 'filtered', lines: [reasons[0]!], description };
+  }
+  // The scheduler skips scoring if only one node passes the filters.
+  const line = total === undefined ? ui('task-passed') : ui('task-score', { total });
+  const description = ui('task-score-about', { node, task, result: line });
+  return { kind: won ? 'chosen' : 'scored', lines: [won ? `${line} ✓` : line], description };
+}
+
+function notesOf(state: Entities, { nowUs, failures }: NodeFailures, pod: string): Map<string, Note> {
+  const verdicts = attemptsOf(state.get('placement', pod) ?? {}).at(-1)?.rows ?? [];
+  const notes = new Map(
+    verdicts.map((verdict) => [verdict.node, verdictNote(verdict, taskName(state, pod))]),
+  );
+  for (const failure of failures) {
+    const description = failureSentence(failure, nowUs);
+    notes.set(failure.node, { kind: 'failure', lines: failureLines(failure, nowUs), description });
+  }
+  return notes;
+}
+
+function nodeTile(state: Entities, { node, state: condition }: NodeLoad, note: Note | undefined): Tile {
+  return {
+    id: node,
+    isZone: false,
+    title: node,
+    zone: text(state.get('node', node)?.zone),
+    state: condition,
+    label: condition === 'up' ? '' : ui(condition === 'down' ? 'cluster-crashed' : `load-${condition}`),
+    tasks: (boundPods(state).get(node) ?? []).toSorted(byAge).map((pod) => taskOf(state, pod)),
+    cpu: cpuShare(state, [node]),
+    note,
+  };
+}
+
+function zoneTile(state: Entities, zone: string, members: readonly NodeLoad[]): Tile {
+  const nodes = members.map(({ node }) => node);
+  const label = ui('cluster-zone-summary', {
+    nodes: members.length,
+    running: members.reduce((sum, load) => sum + load.tasks, 0),
+    down: members.filter((load) => ['down', 'paused', 'cut'].includes(load.state)).length,
+  });
+  const title = zone === '' ? ui('view-nodes') : ui('cluster-zone-name', { zone });
+  return {
+    id: `zone ${zone}`,
+    isZone: true,
+    title,
+    zone: '',
+    state: 'up',
+    label,
+    tasks: [],
+    cpu: cpuShare(state, nodes),
+  };
 }
 
 function zoneTiles(state: Entities, loads: readonly NodeLoad[]): Tile[] {
@@ -72,59 +170,22 @@ function zoneTiles(state: Entities, loads: readonly NodeLoad[]): Tile[] {
     const zone = text(state.get('node', load.node)?.zone);
     (zones.get(zone) ?? zones.set(zone, []).get(zone)!).push(load);
   }
-  const groups: [string, readonly NodeLoad[]][] = zones.size > TILES_MAX ? [['', loads]] : [...zones].sort(([a], [b]) => byName(a, b));
-  return groups.map(([zone, members]) => ({
-    id: `zone ${zone}`, isZone: true, title: zone === '' ? ui('view-nodes') : ui('board-zone', { zone }), state: 'up', tasks: [],
-    label: ui('cluster-zone-summary', {
-      nodes: members.length,
-      running: members.reduce((sum, load) => sum + load.tasks, 0),
-      down: members.filter((load) => load.state === 'down').length,
-    }),
-    cpu: cpuShare(state, members.map((load) => load.node)),
-  }));
+  if (zones.size > TILES_MAX) return [zoneTile(state, '', loads)];
+  return [...zones].sort(([a], [b]) => byName(a, b)).map(([zone, members]) => zoneTile(state, zone, members));
 }
 
-export function tilesOf(state: Entities): Tile[] {
+/** Describe the compute nodes. `followed` is the ID of a pod whose filter results and scores they show, or "". */
+export function tilesOf(state: Entities, failures = NO_FAILURES, followed = ''): Tile[] {
   const { nodes } = loadOf(state);
-  return nodes.length > TILES_MAX ? zoneTiles(state, nodes) : nodes.map((load) => nodeTile(state, load));
+  if (nodes.length > TILES_MAX) return zoneTiles(state, nodes);
+  const notes = notesOf(state, failures, followed);
+  return nodes.map((load) => nodeTile(state, load, notes.get(load.node)));
 }
 
-/** Count the submitted tasks whose pods do not exist yet. `landmarks` are the key events up to the cursor. */
-function uncommittedTasks(state: Entities, landmarks: readonly Landmark[]): number {
-  let submissions: { name: string; count: number }[] = [];
-  const created: { key: string; count: number }[] = [];
-  const take = (name: string): number | undefined => {
-    const index = submissions.findIndex((submission) => submission.name === name || (submission.name === '' && name.startsWith(GENERATED_PREFIX)));
-    return index < 0 ? undefined : submissions.splice(index, 1)[0]!.count;
-  };
-  for (const { tag, fields } of landmarks.slice(-LOOKBACK)) {
-    if (tag === 'tasks-submitted') submissions.push({ name: text(fields.job), count: number(fields.count) });
-    else if (tag === 'job-started') created.push({ key: text(fields.job), count: take(text(fields.job).split('/').at(-1)!) ?? 0 });
-    else if (tag === 'submission-failed' && list(fields.operation)[1] === 'Job') take(text(list(fields.operation)[2]));
-    // A crashed API server loses the requests that it was holding.
-    else if (tag === 'node-killed' && state.get('node', text(fields.node))?.role === 'api') submissions = [];
-  }
-  // The Job controller creates the pods in a later log entry, when it first sees the Job.
-  const withPods = new Set(podsOf(state).map((pod) => pod.job));
-  const isNew = (job: Fields | undefined): boolean => job !== undefined && !at(job, 'status', 'startTime') && !withPods.has(text(at(job, 'metadata', 'name')));
-  return [...submissions, ...created.filter(({ key }) => isNew(state.get('Job', key)))].reduce((sum, { count }) => sum + count, 0);
-}
-
-export function queueOf(state: Entities, landmarks: readonly Landmark[]): Queue {
-  const pods = podsOf(state).filter((pod) => pod.node === '' && !pod.deleting && pod.phase === 'Pending').sort(byAge);
-  const { status } = healthOf(state);
-  const blocked = status === 'down' || status === 'no-leader';
-  const uncommitted = uncommittedTasks(state, landmarks);
-  const unschedulable = pods.find((pod) => pod.reason === 'Unschedulable');
-  const reason = blocked ? `cluster-queue-${status}` : unschedulable ? 'cluster-queue-full' : uncommitted + pods.length > 0 ? 'cluster-queue-committing' : '';
-  return { tasks: pods.map((pod) => taskOf(state, pod, 'up')), uncommitted, reason: reason && ui(reason), blocked, unschedulable };
-}
+/** Return the ID of a pod that is named with or without its namespace, or "" for an empty name. */
+export const podId = (name: string): string => (name === '' || name.includes('/') ? name : `default/${name}`);
 
 /** Return whether `name`, with or without its namespace, refers to the pod with this ID. */
-export const isPod = (id: string, name: string): boolean => name !== '' && (id === name || id === `default/${name}`);
+export const isPod = (id: string, name: string): boolean => id === podId(name);
 
 export const hasComputeNodes = (state: Entities): boolean => nodesOf(state, 'compute').length > 0;
-
-/** Return the key event in which a finished job or a computed result last reached the client. */
-export const latestResult = (landmarks: readonly Landmark[]): Landmark | undefined =>
-  landmarks.slice(-LOOKBACK).findLast(({ tag }) => tag === 'result-returned' || tag === 'job-finished');

@@ -5,7 +5,7 @@ One sentence about the state of the cluster. "Why?" opens an explanation and the
 <script lang="ts">
   import { seconds } from '../../geometry/time_text';
   import { ui } from '../../i18n';
-  import { currentStatus } from '../../model/shared.svelte';
+  import { currentNodeFailures, currentStatus } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import { captionOf } from '../caption/latest';
@@ -13,7 +13,7 @@ One sentence about the state of the cluster. "Why?" opens an explanation and the
 
   const app = useApp();
   let open = $state(false);
-  const status = $derived(statusOf(app.timeline.state, currentStatus(app).line));
+  const status = $derived(statusOf(app.timeline.state, currentStatus(app).line, currentNodeFailures(app)));
   const causes = $derived((void app.beat, void app.jumps, recentCauses(app.timeline.landmarks, app.timeline.cursorSeq)));
 </script>
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { stateOf, storage } from '../../model/fixture';
+import { machine, stateOf, storage } from '../../model/fixture';
 import { statusLine } from '../../model/health/text';
 import type { Fields } from '../../model/state';
 import { quickActions } from './actions';
@@ -28,6 +28,15 @@ describe('the status sentence', () => {
   ])('case %#', (state, expected) => {
     const { headline, detail } = statusOf(state, statusLine(state, [], 0));
     expect(`${headline} ${detail}`).toBe(expected);
+  });
+
+  it.each([
+    [1, 'c1 crashed. c1 is marked unreachable, and eviction starts in 4 s.'],
+    [2, '2 compute nodes are unavailable. c1 is marked unreachable, and eviction starts in 4 s.'],
+  ])('narrates the failure of %d compute nodes', (count, detail) => {
+    const state = cluster('s1', [], { run: { run: { constants: { heartbeat_us: 1, grace_us: 6e6, toleration_us: 5e6 } } }, node: { ...storage(...NODES.map((node): [string] => [node])), c1: machine('a', 'down') } });
+    const failures = [{ node: 'c1', marked: true, stage: 'evicting', deadline: { atUs: 5e6, exact: true } }] as const;
+    expect(statusOf(state, undefined, { failures, count, nowUs: 1e6 })).toMatchObject({ headline: 's1 is the leader.', detail, explanation: expect.stringContaining('After 6.0 s without a renewal') });
   });
 
   it('explains a lost quorum', () => {

@@ -2,12 +2,14 @@
 import type { Landmark } from '../../history/types';
 import { ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
+import { failureSentence } from '../../model/eviction_text';
+import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { healthOf } from '../../model/health';
 import { problemsText, type StatusLine } from '../../model/health/text';
 import { loadOf } from '../../model/load';
 import { configurationsOf } from '../../model/quorums';
 import { decisionOf } from '../../model/roles';
-import { hasLeaders, type Entities } from '../../model/state';
+import { hasLeaders, record, type Entities } from '../../model/state';
 import { electionOf } from '../log/election';
 
 export interface Status {
@@ -35,8 +37,25 @@ function electionProgress(state: Entities): string {
   return prevote === undefined ? ui('overview-timers-running') : ui('overview-candidate', { node: prevote.kind === 'prevote' ? prevote.src : prevote.dst });
 }
 
+/** Say which compute nodes have failed, and what happens next to one of them, preferring one with a countdown. */
+function computeText(state: Entities, { failures, count, nowUs }: NodeFailures): string {
+  const failure = failures.find(({ deadline }) => deadline !== undefined) ?? failures[0]!;
+  const condition = failure.stage === 'returning' ? 'back' : state.get('node', failure.node)?.state;
+  const event = count > 1 ? ui('overview-compute-failures', { count }) : ui('overview-compute-failed', { node: failure.node, condition });
+  return join(event, failureSentence(failure, nowUs));
+}
+
 /** Describe the cluster. `line` is the status line that the other views show, if there is one. */
-export function statusOf(state: Entities, line: StatusLine | undefined): Status {
+export function statusOf(state: Entities, line: StatusLine | undefined, compute = NO_FAILURES): Status {
+  const status = consensusStatus(state, line);
+  const health = healthOf(state);
+  if (compute.count === 0 || health.leader === '' || status.alarming) return status;
+  const routine = line === undefined && problemsText(health) === '';
+  const explanation = ui('overview-why-eviction', record(state.get('run', 'run')?.constants));
+  return { ...status, detail: join(routine ? '' : status.detail, computeText(state, compute)), explanation: routine ? explanation : join(status.explanation, explanation) };
+}
+
+function consensusStatus(state: Entities, line: StatusLine | undefined): Status {
   const health = healthOf(state);
   const { q1, q2, members } = configurationsOf(state).at(-1)!;
   const quorum = { needed: health.needed, q1, q2, members: members.length };

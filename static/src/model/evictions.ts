@@ -1,0 +1,246 @@
+/**
+ * Predicts what the control plane does about a failed compute node, and when.
+ *
+ * It follows app/orchestration/controllers/node_lifecycle.py, whose timers are not in the cluster state. A deadline is
+ * when the leader decides; the decision takes effect when it commits. `evictions.test.ts` compares both with real runs.
+ */
+import type { Landmark, WireEntry } from '../history/types';
+import { healthOf } from './health';
+import { linksOf } from './health/links';
+import { boundPods, loadOf } from './load';
+import { at, canReach, isUp, list, number, record, text, type Entities, type Fields } from './state';
+
+export type Stage =
+  /** The lease has not expired. The deadline is when the node is marked unreachable. */
+  | 'unnoticed'
+  /** The node is marked unreachable. The deadline is when its first pod is evicted. */
+  | 'evicting'
+  /** Its pods are terminating, and their controllers replace them. */
+  | 'evicted'
+  /** It has no pods. */
+  | 'empty'
+  /** Its pods tolerate an unreachable node indefinitely. */
+  | 'tolerated'
+  /** It is marked unreachable, but its heartbeats can reach the leader. */
+  | 'returning'
+  /** Nothing can commit. */
+  | 'no-leader'
+  /** Every node is silent, so the control plane suspects itself. */
+  | 'all-silent'
+  /** Most of a small zone is silent. */
+  | 'zone-silent'
+  /** It waits for its turn, because evictions are rate-limited per zone. */
+  | 'rate-limited';
+
+export interface Deadline {
+  atUs: number;
+  /** False if `atUs` is only a lower bound. */
+  exact: boolean;
+}
+
+export interface NodeFailure {
+  node: string;
+  /** The Node's Ready condition is Unknown. */
+  marked: boolean;
+  stage: Stage;
+  /** Undefined if the stage has no deadline, or if it cannot be known. */
+  deadline?: Deadline | undefined;
+}
+
+/** The part of the timeline that predictions read. */
+export interface History {
+  state: Entities;
+  nowUs: number;
+  cursorSeq: number;
+  landmarks: readonly Landmark[];
+  between(fromUs: number, toUs: number): readonly WireEntry[];
+}
+
+const UNREACHABLE = 'node.kubernetes.io/unreachable';
+const NO_EXECUTE = 'NoExecute';
+/** A zone is partially disrupted if more than this many nodes, and at least this share, are silent. */
+const DISRUPTION = { nodes: 2, share: 0.55 };
+const SECOND_US = 1_000_000;
+
+const setting = (state: Entities, name: string): number =>
+  number(at(state.get('run', 'run'), 'constants', name));
+const hasChangedClock = (state: Entities, node: string): boolean =>
+  state.get('node', node)?.drift_ppm !== undefined;
+const zoneOf = (node: Fields | undefined): unknown =>
+  at(node, 'metadata', 'labels', 'topology.kubernetes.io/zone');
+
+const isMarked = (node: Fields | undefined): boolean =>
+  list(at(node, 'status', 'conditions')).some(
+    (one) => at(one, 'type') === 'Ready' && at(one, 'status') === 'Unknown',
+  );
+
+/** Return how long a pod tolerates an unreachable node, which may be Infinity. */
+function tolerationUs(pod: Fields | undefined): number {
+  const matching = list(at(pod, 'spec', 'tolerations'))
+    .map(record)
+    .filter(
+      ({ key, effect }) => ['', UNREACHABLE].includes(text(key)) && ['', NO_EXECUTE].includes(text(effect)),
+    )
+    .filter(({ operator, value }) => operator === 'Exists' || text(value) === '');
+  const seconds = matching.map(({ tolerationSeconds }) => number(tolerationSeconds, Infinity));
+  return matching.length === 0 ? 0 : Math.max(0, Math.min(...seconds)) * SECOND_US;
+}
+
+/** When each version of a lease was committed. State objects are replaced, never mutated. */
+const commitTimes = new WeakMap<Fields, number>();
+
+/** The node lifecycle controller of the current leader. */
+class Lifecycle {
+  readonly #state: Entities;
+  /** When the leader started its controllers. Undefined if that is not loaded, or a replica's clock was changed. */
+  readonly #startUs: number | undefined;
+  /** No grace period started before this time. */
+  readonly #graceFromUs: number;
+  #recent: readonly WireEntry[] | undefined;
+
+  constructor(
+    private history: History,
+    private leader: string,
+  ) {
+    const { state, landmarks, cursorSeq } = history;
+    const lastUs = (matches: (mark: Landmark) => boolean) =>
+      landmarks.findLast((mark) => mark.seq <= cursorSeq && matches(mark))?.atUs;
+    const readyUs = lastUs(({ tag, fields }) => tag === 'leader-ready' && fields.node === leader);
+    this.#state = state;
+    this.#startUs = healthOf(state).members.some((node) => hasChangedClock(state, node))
+      ? undefined
+      : readyUs;
+    this.#graceFromUs = Math.max(readyUs ?? 0, lastUs(({ tag }) => tag === 'disruption-ended') ?? 0);
+  }
+
+  failureOf(node: string): NodeFailure {
+    const marked = isMarked(this.#state.get('Node', node));
+    if (!marked) return { node, marked, stage: 'unnoticed', deadline: this.#detection(node) };
+    if (!this.#isSilent(node)) return { node, marked, stage: 'returning' };
+    const pods = boundPods(this.#state).get(node) ?? [];
+    const remaining = pods.filter((pod) => !pod.deleting);
+    const delayUs = Math.min(...remaining.map((pod) => tolerationUs(this.#state.get('Pod', pod.id))));
+    if (delayUs < Infinity) return { node, marked, ...this.#eviction(node, delayUs) };
+    const stage = remaining.length < pods.length ? 'evicted' : pods.length > 0 ? 'tolerated' : 'empty';
+    return { node, marked, stage };
+  }
+
+  #isSilent(node: string): boolean {
+    return !isUp(this.#state, node) || !canReach(this.#state, node, this.leader);
+  }
+
+  /** Return the first lease check after a node's grace period. */
+  #detection(node: string): Deadline | undefined {
+    const [state, startUs] = [this.#state, this.#startUs];
+    const lease = state.get('Lease', node);
+    if (startUs === undefined || lease === undefined || !this.#isSilent(node)) return undefined;
+    const committedUs = this.#commitTime(node, lease);
+    const sentUs = hasChangedClock(state, node) ? 0 : number(at(lease, 'spec', 'renewTime'));
+    const expiresUs = Math.max(this.#graceFromUs, committedUs ?? sentUs) + setting(state, 'grace_us');
+    // A pause shifts the leader's checks by an unknown amount.
+    if (number(state.get('node', this.leader)?.since_us) > startUs) return { atUs: expiresUs, exact: false };
+    const periodUs = setting(state, 'monitor_us');
+    const atUs = startUs + (Math.floor((expiresUs - startUs) / periodUs) + 1) * periodUs;
+    return { atUs, exact: committedUs !== undefined && !this.#mayRenew(node) };
+  }
+
+  /** Return when a lease was committed, or undefined if that part of the log is not in memory. */
+  #commitTime(node: string, lease: Fields): number | undefined {
+    if (!commitTimes.has(lease)) {
+      const { nowUs } = this.history;
+      this.#recent ??= this.history.between(nowUs - 2 * setting(this.#state, 'grace_us'), nowUs);
+      const version = at(lease, 'metadata', 'resourceVersion');
+      const entry = this.#recent.findLast(([, , , , changes]) =>
+        changes.some(
+          ([kind, id, fields]) =>
+            kind === 'Lease' && id === node && at(fields, 'metadata', 'resourceVersion') === version,
+        ),
+      );
+      if (entry !== undefined) commitTimes.set(lease, entry[1]);
+    }
+    return commitTimes.get(lease);
+  }
+
+  /** Return whether a renewal that the node sent before it failed may still commit. */
+  #mayRenew(node: string): boolean {
+    for (const { src } of this.#state.kind('message').values()) if (src === node) return true;
+    // A message that arrived after the last commit may be a renewal that is still being replicated.
+    const { state, nowUs } = this.history;
+    const arrived = this.history.between(nowUs - setting(state, 'lease_us'), nowUs);
+    const lastUs = arrived.findLast(
+      ([, , , event]) => event[0] === 'message-delivered' && event[3] === node,
+    )?.[1];
+    return lastUs !== undefined && lastUs > (commitTimes.get(state.get('Lease', node)!) ?? 0);
+  }
+
+  #eviction(node: string, delayUs: number): Pick<NodeFailure, 'stage' | 'deadline'> {
+    const taints = list(at(this.#state.get('Node', node), 'spec', 'taints')).map(record);
+    const evicting = taints.filter(({ effect }) => effect === NO_EXECUTE);
+    const taint = evicting.find(({ key }) => key === UNREACHABLE);
+    const suspendedUs = this.#fullDisruptionUs();
+    if (taint === undefined) return { stage: suspendedUs < Infinity ? 'all-silent' : this.#zoneStage(node) };
+    if (this.#startUs === undefined || evicting.length > 1) return { stage: 'evicting' };
+    // A new leader restarts the toleration period.
+    const atUs = Math.max(number(taint.timeAdded), this.#startUs) + delayUs;
+    return atUs >= suspendedUs
+      ? { stage: 'all-silent' }
+      : { stage: 'evicting', deadline: { atUs, exact: true } };
+  }
+
+  /** Return when the last lease expires, which suspends evictions, or Infinity if a node still renews its lease. */
+  #fullDisruptionUs(): number {
+    const nodes = [...this.#state.kind('Node')];
+    if (!nodes.every(([node]) => this.#isSilent(node))) return Infinity;
+    return Math.max(
+      ...nodes.map(([node, fields]) => (isMarked(fields) ? 0 : (this.#detection(node)?.atUs ?? 0))),
+    );
+  }
+
+  #zoneStage(node: string): Stage {
+    const zone = zoneOf(this.#state.get('Node', node));
+    const members = [...this.#state.kind('Node').values()].filter((other) => zoneOf(other) === zone);
+    const silent = members.filter(isMarked).length;
+    const disrupted =
+      silent > DISRUPTION.nodes && silent >= DISRUPTION.share * members.length && silent < members.length;
+    return disrupted && members.length <= setting(this.#state, 'large_zone') ? 'zone-silent' : 'rate-limited';
+  }
+}
+
+export interface NodeFailures {
+  failures: readonly NodeFailure[];
+  /** The number of failed nodes, which may exceed those described. */
+  count: number;
+  nowUs: number;
+}
+
+export const NO_FAILURES: NodeFailures = { failures: [], count: 0, nowUs: 0 };
+/** Only this many failed nodes are described. */
+const DESCRIBED_MAX = 12;
+
+/** Describe a failed node while nothing can commit. */
+function withoutLeader(state: Entities, node: string): NodeFailure {
+  const marked = isMarked(state.get('Node', node));
+  const pods = boundPods(state).get(node) ?? [];
+  if (!marked || pods.some((pod) => !pod.deleting)) return { node, marked, stage: 'no-leader' };
+  return { node, marked, stage: pods.length > 0 ? 'evicted' : 'empty' };
+}
+
+/** Describe the compute nodes that have failed or are marked unreachable. */
+export function nodeFailures(history: History): NodeFailures {
+  const { state, nowUs } = history;
+  const { leader } = healthOf(state);
+  const { connected } = linksOf(state);
+  const failed = loadOf(state).nodes.filter(({ node, state: condition }) => {
+    if (state.get('Node', node) === undefined) return false;
+    if (condition === 'down' || condition === 'paused' || condition === 'cut') return true;
+    return (
+      (condition !== 'up' && isMarked(state.get('Node', node))) || (leader !== '' && !connected(node, leader))
+    );
+  });
+  if (failed.length === 0) return NO_FAILURES;
+  const lifecycle = leader === '' ? undefined : new Lifecycle(history, leader);
+  const failures = failed
+    .slice(0, DESCRIBED_MAX)
+    .map(({ node }) => lifecycle?.failureOf(node) ?? withoutLeader(state, node));
+  return { failures, count: failed.length, nowUs };
+}

@@ -1,0 +1,132 @@
+/** The tasks that have no node yet, and why. Pure. */
+import type { Landmark } from '../../history/types';
+import { ui } from '../../i18n';
+import { healthOf } from '../../model/health';
+import { podOf, podsOf, type Pod } from '../../model/objects';
+import { at, isUp, list, nodesOf, number, text, type Entities, type Fields } from '../../model/state';
+import { taskName } from '../../model/task_names';
+import { captionOf } from '../caption/latest';
+import { byAge, podId, taskOf, type Task } from './tasks';
+
+export interface Queue {
+  /** The oldest waiting tasks, and the followed one. */
+  tasks: Task[];
+  /** The number of pods without a node. */
+  pending: number;
+  /** Tasks that were submitted, but whose pods are not in the log yet. */
+  uncommitted: number;
+  /** Why tasks wait. If none does, the followed task's state or the latest result. */
+  reason: string;
+  /** Nothing can be committed, so nothing can be scheduled. */
+  blocked: boolean;
+  /** The pod that `reason` is about, if the scheduler has tried and failed to place it. */
+  unschedulable: Pod | undefined;
+}
+
+/** More tasks than this never fit in the queue's box. */
+const TASKS_MAX = 100;
+/** Only this many key events are searched for submissions and results. */
+const LOOKBACK = 500;
+/** The start of the name that the API server gives to a Job submitted without one. */
+const GENERATED_PREFIX = 'job-';
+
+/** Count the submitted tasks whose pods do not exist yet. */
+function uncommittedTasks(state: Entities, landmarks: readonly Landmark[]): number {
+  let submissions: { name: string; count: number }[] = [];
+  const created: { key: string; count: number }[] = [];
+  const take = (job: string): number => {
+    const index = submissions.findIndex(
+      ({ name }) => name === job || (name === '' && job.startsWith(GENERATED_PREFIX)),
+    );
+    return index < 0 ? 0 : submissions.splice(index, 1)[0]!.count;
+  };
+  for (const { tag, fields } of landmarks) {
+    const job = text(fields.job);
+    const [, kind, name] = list(fields.operation);
+    if (tag === 'tasks-submitted') submissions.push({ name: job, count: number(fields.count) });
+    else if (tag === 'job-started') created.push({ key: job, count: take(job.split('/').at(-1)!) });
+    else if (tag === 'submission-failed' && kind === 'Job') take(text(name));
+    // A crashed API server loses the requests that it was holding.
+    else if (tag === 'node-killed' && state.get('node', text(fields.node))?.role === 'api') submissions = [];
+  }
+  // The Job controller creates the pods in a later log entry, when it first sees the Job.
+  const withPods = new Set(podsOf(state).map((pod) => pod.job));
+  const isNew = (job: Fields | undefined): boolean =>
+    job !== undefined && !at(job, 'status', 'startTime') && !withPods.has(text(at(job, 'metadata', 'name')));
+  const waiting = [...submissions, ...created.filter(({ key }) => isNew(state.get('Job', key)))];
+  return waiting.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** Return the bindings that the leader has stored but not applied, by pod. The state lists only the start of a batch. */
+function proposedBindings(state: Entities, leader: string): Map<string, { node: string; slot: number }> {
+  const bindings = new Map<string, { node: string; slot: number }>();
+  const memory = state.get('memory', leader);
+  for (let slot = number(memory?.applied) + 1; slot <= number(memory?.last); slot++) {
+    for (const [operation, pod, node] of list(state.get('vote', `${slot}/${leader}`)?.value).map(list)) {
+      if (operation === 'bind') bindings.set(podId(text(pod)), { node: text(node), slot });
+    }
+  }
+  return bindings;
+}
+
+/** Explain the first of these pods that is about to move, or else the first that cannot. */
+function explainWait(state: Entities, pods: readonly Pod[]): Pick<Queue, 'reason' | 'unschedulable'> {
+  const bindings = proposedBindings(state, healthOf(state).leader);
+  const moving = pods.find(({ id }) => bindings.has(id));
+  const pod = moving ?? pods.find(({ reason }) => reason === 'Unschedulable') ?? pods[0]!;
+  const task = taskName(state, pod.id);
+  if (moving)
+    return {
+      reason: ui('cluster-queue-binding', { task, ...bindings.get(pod.id) }),
+      unschedulable: undefined,
+    };
+  if (pod.reason === 'Unschedulable')
+    return { reason: ui('cluster-queue-full', { task }), unschedulable: pod };
+  const code = pod.status === 'SchedulingGated' ? 'gated' : 'undecided';
+  return { reason: ui(`cluster-queue-${code}`, { task }), unschedulable: undefined };
+}
+
+function submissionText(state: Entities): string {
+  const { cutOffClients } = healthOf(state);
+  const reachable = nodesOf(state, 'api').some((node) => isUp(state, node) && !cutOffClients.includes(node));
+  return ui(reachable ? 'cluster-queue-committing' : 'cluster-queue-api-cut-off');
+}
+
+/** Describe the followed pod, or else the latest Job that finished. */
+function idleText(state: Entities, landmarks: readonly Landmark[], followed: string): string {
+  const object = state.get('Pod', followed);
+  if (object !== undefined) {
+    const pod = podOf(followed, object);
+    if (pod.phase !== 'Succeeded' && pod.phase !== 'Failed') return taskOf(state, pod).description;
+    return ui('task-description', {
+      task: taskName(state, followed),
+      pod: pod.name,
+      node: pod.node,
+      state: pod.status,
+    });
+  }
+  const result = landmarks.findLast(({ tag }) => tag === 'result-returned' || tag === 'job-finished');
+  return (result === undefined ? [] : captionOf(result)).map((part) => part.text).join('');
+}
+
+/** Describe the queue. `landmarks` are the key events up to the cursor, and `followed` is a pod's ID or "". */
+export function queueOf(state: Entities, landmarks: readonly Landmark[], followed = ''): Queue {
+  const recent = landmarks.slice(-LOOKBACK);
+  const pods = podsOf(state).filter((pod) => pod.node === '' && !pod.deleting && pod.phase === 'Pending');
+  const shown = pods.sort(byAge).filter(({ id }, index) => index < TASKS_MAX || id === followed);
+  const { status } = healthOf(state);
+  const queue = {
+    tasks: shown.map((pod) => taskOf(state, pod)),
+    pending: pods.length,
+    uncommitted: uncommittedTasks(state, recent),
+    blocked: status === 'down' || status === 'no-leader',
+    unschedulable: undefined,
+  };
+  if (queue.blocked) return { ...queue, reason: ui(`cluster-queue-${status}`) };
+  const subject = pods.filter(({ id }) => id === followed);
+  if (pods.length > 0) return { ...queue, ...explainWait(state, subject.length > 0 ? subject : pods) };
+  return {
+    ...queue,
+    reason: queue.uncommitted > 0 ? submissionText(state) : idleText(state, recent, followed),
+  };
+}

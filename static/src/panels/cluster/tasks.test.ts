@@ -1,0 +1,209 @@
+import { describe, expect, it } from 'vitest';
+import type { Rect } from '../../geometry/plane';
+import { ClusterState } from '../../history/state';
+import type { Landmark } from '../../history/types';
+import { NO_FAILURES } from '../../model/evictions';
+import { largeCluster, machine, pod, READY, storage } from '../../model/fixture';
+import type { Entities, Fields } from '../../model/state';
+import { taskKey } from './task_key';
+import { taskLayout, type Canvas } from './task_layout';
+import { queueOf } from './task_queue';
+import { tilesOf } from './tasks';
+
+type Kinds = Record<string, Record<string, Fields>>;
+const REPLICAS = ['s1', 's2', 's3', 's4', 's5'];
+const CANVAS: Canvas = { width: 370, height: 320, unit: 1, named: false, followed: '' };
+
+/** Return a cluster that s1 leads unless it is down. s1 has applied entry 45 and stored entry 46. */
+function cluster(kinds: Kinds = {}, down: string[] = []): Entities {
+  const leader = { role: 'leader', ballot: [1, 's1'], leading: true, applied: 45, last: 46 };
+  const up = REPLICAS.filter((node) => !down.includes(node));
+  return ClusterState.of({
+    tally: { leadership: { leader: down.includes('s1') ? '' : 's1' } },
+    memory: Object.fromEntries(up.map((node) => [node, node === 's1' ? leader : { role: 'follower' }])),
+    ...kinds,
+    node: {
+      ...storage(...REPLICAS.map((node): [string, string] => [node, up.includes(node) ? 'up' : 'down'])),
+      api1: { role: 'api', state: down.includes('api1') ? 'down' : 'up' },
+      ...(kinds.node ?? { c1: machine('a'), c2: machine('b') }),
+    },
+  });
+}
+
+const events = (...rows: [tag: string, fields: Fields][]): Landmark[] =>
+  rows.map(([tag, fields], seq) => ({ seq, atUs: seq, tag, fields }));
+const layoutOf = (state: Entities, canvas: Partial<Canvas> = {}, landmarks: Landmark[] = []) =>
+  taskLayout(queueOf(state, landmarks, canvas.followed), tilesOf(state), { ...CANVAS, ...canvas });
+const contains = (box: Rect, { x, y, w, h }: Rect): boolean =>
+  x >= box.x && x + w <= box.x + box.w + 0.01 && y >= box.y && y + h <= box.y + box.h + 0.01;
+const overlap = (a: Rect, b: Rect): boolean =>
+  a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
+
+describe('the task queue', () => {
+  const submitted: [string, Fields] = ['tasks-submitted', { job: '', count: 6 }];
+  const started: [string, Fields] = ['job-started', { job: 'default/job-1' }];
+  const job = (status: Fields) => ({ Job: { 'default/job-1': { metadata: { name: 'job-1' }, status } } });
+
+  it.each([
+    ['submitted', events(submitted), {}, 6],
+    ['submitted twice, one Job reconciled', events(submitted, submitted, started), job({ startTime: 5 }), 6],
+    ['Job created but not reconciled', events(submitted, started), job({}), 6],
+    ['Job deleted', events(submitted, started), {}, 0],
+    [
+      'submission failed',
+      events(submitted, ['submission-failed', { operation: ['create', 'Job', 'job-'] }]),
+      {},
+      0,
+    ],
+    ['API server crashed', events(submitted, ['node-killed', { node: 'api1' }]), {}, 0],
+  ])('counts uncommitted tasks: %s', (_name, landmarks, kinds, expected) => {
+    expect(queueOf(cluster(kinds), landmarks).uncommitted).toBe(expected);
+  });
+
+  it.each([
+    [[], 'Pods are created when their Job commits', false],
+    [['api1'], 'The API server cannot reach the leader', false],
+    [['s1'], 'Waiting for a leader', true],
+    [['s1', 's2', 's3'], 'No quorum: scheduling has stopped', true],
+  ])('with %j down, says "%s"', (down, reason, blocked) => {
+    expect(queueOf(cluster({}, down), events(submitted))).toMatchObject({ reason, blocked });
+  });
+
+  const held = (name: string, reason: string) => ({
+    ...pod(name, '', 'Pending', '1'),
+    status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason }] },
+  });
+  const Pod = {
+    'default/a': held('a', 'Unschedulable'),
+    'default/b': pod('b', '', 'Pending', '1'),
+    'default/g': held('g', 'SchedulingGated'),
+  };
+
+  it.each([
+    ['46/s1', '', 'b goes to c2 when entry 46 commits'],
+    ['46/s1', 'default/a', 'a fits on no node'],
+    ['46/s1', 'default/g', 'g is held by a scheduling gate'],
+    ['46/s2', '', 'a fits on no node'],
+    ['45/s1', 'default/b', 'b waits for its binding to commit'],
+  ])('with a binding in vote %s and "%s" followed, says "%s"', (id, followed, reason) => {
+    const vote = {
+      [id]: {
+        value: [
+          ['lease', 'c1'],
+          ['bind', 'b', 'c2'],
+        ],
+      },
+    };
+    expect(queueOf(cluster({ Pod, vote }), [], followed).reason).toBe(reason);
+  });
+
+  it.each([
+    ['', "Job 'count' finished: Complete, 6 succeeded, 0 failed"],
+    ['default/a', 'a (a) on c1: starting'],
+  ])('when empty, with "%s" followed, says "%s"', (followed, reason) => {
+    const finished = events([
+      'job-finished',
+      { job: 'default/count', condition: 'Complete', succeeded: 6, failed: 0 },
+    ]);
+    const state = cluster({ Pod: { 'default/a': pod('a', 'c1', 'Pending', '1') } });
+    expect(queueOf(state, finished, followed).reason).toBe(reason);
+  });
+});
+
+describe('the tiles', () => {
+  it("show the followed pod's filter results and scores", () => {
+    const rows = [
+      ['c1', { NodeResourcesFit: ['Insufficient cpu'] }, {}, 0],
+      ['c2', null, {}, 187],
+      ['c3', null, {}, 90],
+    ];
+    const placement = { 'default/a': { 1: { attempt: 1, node: 'c2', rows } } };
+    const state = cluster({ placement, node: { c1: machine('a'), c2: machine('a'), c3: machine('a') } });
+    const lines = (followed: string) =>
+      tilesOf(state, NO_FAILURES, followed).flatMap(({ note }) => note?.lines ?? []);
+    expect([lines('default/a'), lines('')]).toEqual([['Insufficient cpu', 'scored 187 ✓', 'scored 90'], []]);
+  });
+
+  it('aggregate a large cluster by zone', () => {
+    const summaries = tilesOf(largeCluster(1_500)).map(
+      ({ title, label }) => `${title}: ${label.split('\n')[0]}`,
+    );
+    expect(summaries).toEqual(['Zone a: Nodes: 500', 'Zone b: Nodes: 500', 'Zone c: Nodes: 500']);
+  });
+});
+
+describe('the layout', () => {
+  /** Return `nodes` nodes in three zones, with `each` pods on every node and as many in the queue. */
+  function filled(nodes: number, each: number): Entities {
+    const names = Array.from({ length: nodes }, (_, index) => `c${index + 1}`);
+    const pods = ['', ...names].flatMap((node) =>
+      Array.from({ length: each }, (_, index) => [
+        `default/p${node}-${index}`,
+        pod(`p${node}-${index}`, node, 'Pending', '1'),
+      ]),
+    );
+    const node = Object.fromEntries(names.map((name, index) => [name, machine('abc'[index % 3]!)]));
+    return cluster({ node, Pod: Object.fromEntries(pods) });
+  }
+  const CASES = [1, 2, 6, 7, 12].flatMap((nodes) =>
+    [{}, { named: true, width: 900, height: 420, unit: 1.3 }].map((canvas) => [nodes, canvas] as const),
+  );
+
+  it.each(CASES)(
+    'keeps %d nodes in place, and draws or counts every task in its box (%j)',
+    (nodes, canvas) => {
+      for (const each of [1, 5, 20, 150]) {
+        const state = filled(nodes, each);
+        const { queue, tiles, tasks, overflows } = layoutOf(state, canvas);
+        expect(tiles).toEqual(layoutOf(filled(nodes, 0), canvas).tiles);
+        for (const box of [queue, ...tiles]) {
+          const marks = [...tasks, ...overflows].filter((mark) => contains(box, mark));
+          expect(marks.reduce((sum, mark) => sum + ('count' in mark ? mark.count : 1), 0)).toBe(each);
+          expect(marks.some((a, index) => marks.slice(0, index).some((b) => overlap(a, b)))).toBe(false);
+        }
+      }
+    },
+  );
+
+  it('moves a pod from the queue to its node when it is bound', () => {
+    const place = (node: string) => {
+      const { queue, tiles, tasks } = layoutOf(
+        cluster({ Pod: { 'default/a': pod('a', node, 'Pending', '1') } }),
+      );
+      return [queue, ...tiles].findIndex((box) => contains(box, tasks[0]!));
+    };
+    expect([place(''), place('c1'), place('c2')]).toEqual([0, 1, 2]);
+  });
+
+  it.each(['default/p-149', 'default/pc3-149'])('never leaves out the followed pod %s', (followed) => {
+    expect(layoutOf(filled(6, 150), { followed }).tasks.map(({ task }) => task.id)).toContain(followed);
+  });
+
+  it('counts the uncommitted tasks that do not fit', () => {
+    const layout = layoutOf(cluster(), {}, events(['tasks-submitted', { job: 'many', count: 500 }]));
+    expect(layout.placeholders.length + layout.overflows[0]!.count).toBe(500);
+  });
+
+  it('puts each node under the heading of its zone', () => {
+    const { tiles, zones } = layoutOf(filled(6, 1), { named: true, width: 900 });
+    expect(tiles.map((tile) => zones.find(({ x }) => x === tile.x)?.zone).join('')).toBe('abcabc');
+  });
+});
+
+it('has a key for every colour and shape that is drawn', () => {
+  const running = (name: string, node: string, image: string) => ({
+    metadata: { name },
+    spec: { nodeName: node, containers: [{ image }] },
+    status: { phase: 'Running', ...READY },
+  });
+  const Pod = {
+    'default/shop': running('shop', 'c1', 'shop:2'),
+    'default/db': running('db', 'c2', 'a.io:5000/pg'),
+  };
+  const state = cluster({ Pod, node: { c1: machine('a'), c2: machine('a', 'down') } });
+  const { colours, shapes } = taskKey(
+    layoutOf(state, {}, events(['tasks-submitted', { job: '', count: 1 }])),
+  );
+  expect(colours.map(({ label }) => label)).toEqual(['db', 'shop:2']);
+  expect(shapes.map(({ label }) => label)).toEqual(['running', 'stopped', 'not committed']);
+});

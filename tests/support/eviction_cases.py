@@ -1,0 +1,111 @@
+"""Print runs in which compute nodes fail, one JSON line each, for static/src/model/evictions.test.ts."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from typing import Any
+
+import msgspec
+
+from app.scripting import Run
+
+Script = Callable[[Run], object]
+SETTLE_S = 20
+
+
+def kill(run: Run, *nodes: str) -> None:
+    for node in nodes:
+        run.do("kill-node", node=node)
+
+
+def kill_leader_during_toleration(run: Run) -> None:
+    kill(run, "c1")
+    run.advance(9)
+    kill(run, run.health.leader)
+
+
+def kill_leader_during_grace_period(run: Run) -> None:
+    kill(run, "c1")
+    run.advance(3)
+    kill(run, run.health.leader)
+
+
+def pause_leader(run: Run) -> None:
+    leader = run.health.leader
+    run.do("pause-node", node=leader)
+    run.advance(1.3)
+    run.do("resume-node", node=leader)
+    kill(run, "c1")
+
+
+def drift_leader(run: Run) -> None:
+    run.do("drift-clock", node=run.health.leader, drift_ppm=300_000)
+    kill(run, "c1")
+
+
+def lose_quorum(run: Run) -> None:
+    kill(run, "c1", "s1", "s2", "s3")
+
+
+def lose_most_of_a_zone(run: Run) -> None:
+    for node in ("c7", "c8"):
+        run.do("add-node", node=node, zone="a")
+    run.advance(8)
+    kill(run, "c1", "c2", "c7")
+
+
+def tolerate(seconds: int | None) -> Script:
+    """Return a script that kills a node whose only pod has its own toleration."""
+
+    def script(run: Run) -> None:
+        toleration: dict[str, Any] = {"operator": "Exists", "effect": "NoExecute"}
+        toleration |= {} if seconds is None else {"tolerationSeconds": seconds}
+        spec = {"nodeName": "c7", "tolerations": [toleration], "containers": [{"name": "a", "image": "a"}]}
+        run.do("add-node", node="c7", zone="b")
+        run.advance(8)
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "own"}, "spec": spec}
+        run.do("submit-manifest", manifest=msgspec.json.encode(pod).decode())
+        run.advance(3)
+        kill(run, "c7")
+
+    return script
+
+
+def return_in_time(run: Run) -> None:
+    run.do("pause-node", node="c1")
+    run.advance(9)
+    run.do("resume-node", node="c1")
+
+
+SCRIPTS: dict[str, Script] = {
+    "crash": lambda run: kill(run, "c1"),
+    "pause": lambda run: run.do("pause-node", node="c1"),
+    "isolation": lambda run: run.do("isolate-node", node="c1"),
+    "cut from the leader": lambda run: run.do("cut-link", src="c1", dst=run.health.leader),
+    "two nodes of a zone": lambda run: kill(run, "c1", "c2"),
+    "every node": lambda run: kill(run, *(f"c{number}" for number in range(1, 7))),
+    "new leader during the toleration": kill_leader_during_toleration,
+    "new leader during the grace period": kill_leader_during_grace_period,
+    "paused leader": pause_leader,
+    "drifting leader": drift_leader,
+    "no quorum": lose_quorum,
+    "most of a zone": lose_most_of_a_zone,
+    "own toleration": tolerate(9),
+    "unlimited toleration": tolerate(None),
+    "return in time": return_in_time,
+}
+
+
+def main() -> None:
+    for seed, (name, script) in enumerate(SCRIPTS.items()):
+        run = Run("intro:raft" if seed % 2 else "intro", seed)
+        run.advance(SETTLE_S + seed / 7)
+        script(run)
+        run.advance(25)
+        entries = [(it.seq, it.at_us, it.cause, it.event, it.changes()) for it in run.entries]
+        sys.stdout.buffer.write(msgspec.json.encode({"name": name, "entries": entries}) + b"\n")
+
+
+if __name__ == "__main__":
+    main()
