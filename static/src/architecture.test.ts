@@ -33,7 +33,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   bugs: ['events'],
   caption: ['bugs', 'properties'],
   checks: ['bugs', 'events', 'properties'],
-  cluster: ['caption', 'log', 'map', 'why'],
+  cluster: ['caption', 'checks', 'log', 'map', 'properties', 'why'],
   inspector: ['faults', 'program'],
   map: ['faults', 'inspector'],
   nodes: ['map'],

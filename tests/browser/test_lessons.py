@@ -142,8 +142,8 @@ def test_shortcut_branches_and_the_reader_can_leave_and_return(page: Page, serve
 def test_each_step_shows_the_panel_or_view_that_it_names(page: Page, server: ServerProcess) -> None:
     page.goto(f"{server.url}/?lesson=test-replicas")
     at_step(page, 1)
-    expect(page.locator(".replica li.slot")).to_have_count(5)
-    expect(page.locator(".cluster .highlighted b, .cluster .disc.highlighted")).to_have_text(["w1", "s2"])
+    expect(page.locator(".entry.slot")).to_have_count(5)
+    expect(page.locator(".cluster .highlighted b, .cluster .disc.highlighted")).to_contain_text(["w1", "s2"])
     expect(page.locator("ul.key li")).to_have_text([re.compile("A quorum"), "api1 API server"])
     expect(page.locator("[data-compute]")).to_have_count(0)
     shown = [

@@ -50,10 +50,10 @@ def test_builtin_counterexample_is_shown_step_by_step(dashboard: Page, shot: Sho
         )
     ).to_have_attribute("aria-expanded", "true")
     expect(checks.locator(".proof button")).not_to_have_count(0)
-    # The run resumes and may immediately violate another promise.
+    # The violation stays on screen when the run resumes.
     _, result, *_ = banner.locator("p").inner_text().split(". ")
     banner.get_by_role("button", name=text("ui-violation-resume")).click()
-    expect(banner.filter(has_text=result)).to_be_hidden()
+    expect(banner.filter(has_text=result)).to_be_visible()
 
 
 def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) -> None:

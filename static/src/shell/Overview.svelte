@@ -77,8 +77,7 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
     <section class="stage" aria-label={ui('keys-cluster')} data-stage>
       {#if !app.loaded}<Waiting />
       {:else if app.isNeutral}<ClusterMap />{#if !app.isTest}<Violation />{/if}
-      {:else}<Cluster topic={attempt.topic} />{#if curves.visible}<LazyView of={CURVES} />{/if}<Violation
-        />{/if}
+      {:else}<Cluster topic={attempt.topic} />{#if curves.visible}<LazyView of={CURVES} />{/if}{/if}
     </section>
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
     {#if details}<DetailsBar /><Panel region="panel" /><Panel region="side" />{/if}
@@ -125,13 +124,13 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
     --panel: 0;
     --side: 0;
     display: grid;
-    grid-template: 'bar bar bar' auto 'stage panel side' minmax(
+    grid-template:
+      'bar bar bar' auto 'stage panel side' minmax(0, 1fr)
+      'goal goal goal' auto 'controls controls controls' auto 'properties properties properties' auto / minmax(
         0,
         1fr
-      ) 'goal goal goal' auto 'controls controls controls' auto 'properties properties properties' auto / minmax(
-        0,
-        1fr
-      ) var(--panel) var(--side);
+      )
+      var(--panel) var(--side);
   }
   .has-panel {
     --panel: minmax(calc(600px * var(--zoom)), 1.1fr);
@@ -222,12 +221,9 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
   }
   @media (min-width: 1024px) and (max-width: 1279px) {
     .has-panel.has-side {
-      grid-template: 'bar bar' auto 'stage panel' minmax(0, 3fr) 'stage side' minmax(
-          0,
-          2fr
-        ) 'goal goal' auto 'controls controls' auto 'properties properties' auto / minmax(0, 1fr) var(
-          --panel
-        );
+      grid-template:
+        'bar bar' auto 'stage panel' minmax(0, 3fr) 'stage side' minmax(0, 2fr)
+        'goal goal' auto 'controls controls' auto 'properties properties' auto / minmax(0, 1fr) var(--panel);
     }
   }
   /* Narrow windows scroll. The status, the buttons and the timeline stay in view. */

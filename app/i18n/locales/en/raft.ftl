@@ -76,10 +76,7 @@ raft-verdict-two-leaders = { $other } still acts as leader long after { $node } 
 raft-verdict-lease-outlived = { $other } served a lease read although { $node } is leader in the later term { ROUND($ballot) }
 raft-verdict-voted-below-promise = { $node } stored entry { $slot } for the leader of term { ROUND($ballot) }, although it was in term { ROUND($higher) }
 raft-verdict-two-values-chosen = Two different entries were committed at index { $slot }: one in term { ROUND($before) }, another in term { ROUND($ballot) }
-raft-verdict-chosen-without-majority = Entry { $slot } was declared committed in term { ROUND($ballot) } with { $votes } { $votes ->
-    [one] server
-   *[other] servers
-  }; the quorum is { $majority }
+raft-verdict-chosen-without-majority = Entry { $slot } was declared committed in term { ROUND($ballot) }, but only copies with an entry of that term count: { $votes } of the { $majority } needed
 raft-verdict-promise-went-back = { $node } went back from term { ROUND($before) } to term { ROUND($ballot) }
 raft-verdict-vote-not-safe = { $node } stored entry { $slot } of term { ROUND($ballot) } while { $others } can still commit a different entry in an earlier term
 raft-verdict-chosen-slot-not-heard-of = { $node } was elected in term { ROUND($ballot) }, but none of its voters has the committed entry { $slot }
@@ -195,5 +192,9 @@ raft-ui-replicas-differ = replicas differ at index { $slot }
 raft-ui-chart-behind = Entries behind
 raft-ui-election-has = elected; committing earlier entries in term
 raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
-raft-ui-cluster-promises-for = Votes for { $node }
-raft-ui-cluster-votes-for = Copies of { $entry }
+raft-ui-grid-is-committed = Entry { $slot } is committed
+raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } copies it needs
+raft-ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: entry { $slot } of term { $ballot } is committed instead
+raft-ui-grid-committed-lost = { $entry } was committed as entry { $slot }, and is lost: { $winner } of term { $ballot } replaced it
+raft-ui-grid-learned = committed, on a crashed disk
+raft-ui-entry-leader-started = no-op

@@ -25,21 +25,6 @@ class CheckTable {
 
 export const checkTable = new CheckTable();
 
-/** The dismissed violation banners, by run and entry. */
-class DismissedViolations {
-  #dismissed = $state.raw<ReadonlySet<string>>(new Set());
-
-  has(run: string, seq: number): boolean {
-    return this.#dismissed.has(`${run}/${seq}`);
-  }
-
-  add(run: string, seq: number): void {
-    this.#dismissed = new Set([...this.#dismissed, `${run}/${seq}`]);
-  }
-}
-
-export const dismissedViolations = new DismissedViolations();
-
 /** Move the cursor to an entry and select its machine. */
 export async function goTo(app: AppState, seq: number, node = ''): Promise<void> {
   if (node !== '' && app.kind('node').has(node)) app.select('node', node);

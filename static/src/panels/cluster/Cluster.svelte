@@ -1,16 +1,19 @@
 <!--
 @component
-The simple drawing of a cluster: consensus on the left and Kubernetes on the right. It fills its container and scales with it.
-The overview, lessons, presenter mode and embeds all use it. During a lesson, `app.look` selects its layers and highlights.
+The stage of every view: the replicas, the log that they agree on, and the compute nodes that it drives. It fills its container and scales
+with it. During a lesson, `app.look` selects its layers and highlights.
 -->
 <script lang="ts">
   import { hasLeaders, nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
+  import Violation from '../checks/Violation.svelte';
   import Decree from './Decree.svelte';
   import Key from './Key.svelte';
+  import LogGrid from './LogGrid.svelte';
   import Replicas from './Replicas.svelte';
   import Scheduling from './Scheduling.svelte';
   import { hasComputeNodes, TILES_MAX } from './tasks';
+  import { Violations } from './violations.svelte';
 
   interface Props {
     /** Show only the layers that this topic needs. */
@@ -20,23 +23,45 @@ The overview, lessons, presenter mode and embeds all use it. During a lesson, `a
   }
 
   let { topic, minFontPx = 14 }: Props = $props();
-  /** The size at which text is 14 px. It never gets smaller. */
-  const BASE = { layerWidth: 540, decreeWidth: 840, height: 440 };
-  const STACKED_BELOW = 700;
+  /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
+  const BASE = { replicas: 410, log: 520, tasks: 390, namedTasks: 800, decree: 840, height: 390 };
+  /** A layer can be this much narrower before it wraps to the next row. */
+  const SHRINK = 0.72;
 
   const app = useApp();
+  const violations = new Violations(app);
   let root = $state<HTMLElement>();
   let width = $state(0);
   let height = $state(0);
   const decree = $derived((app.kind('run'), !hasLeaders(app.timeline.state)));
-  const kubernetes = $derived((app.kind('node'), !decree && topic !== 'votes' && app.look?.panel !== 'log' && hasComputeNodes(app.timeline.state)));
-  const consensus = $derived(!kubernetes || app.look?.panel !== 'tasks');
-  const both = $derived(consensus && kubernetes);
-  const baseWidth = $derived(decree ? BASE.decreeWidth : BASE.layerWidth * (both ? 2 : 1));
-  const unit = $derived(Math.max(1, minFontPx / 14, Math.min(width / baseWidth, height / BASE.height)));
-  const hasTiles = $derived((app.kind('node'), kubernetes && nodesOf(app.timeline.state, 'compute').length <= TILES_MAX));
+  const kubernetes = $derived(
+    (app.kind('node'),
+    !decree && topic !== 'votes' && app.look?.panel !== 'log' && hasComputeNodes(app.timeline.state)),
+  );
+  const consensus = $derived(!kubernetes || (topic !== 'pods' && app.look?.panel !== 'tasks'));
+  const widths = $derived(
+    decree
+      ? [BASE.decree]
+      : [
+          ...(consensus ? [BASE.replicas] : []),
+          BASE.log,
+          ...(kubernetes ? [topic === 'pods' ? BASE.namedTasks : consensus ? BASE.tasks : BASE.log] : []),
+        ],
+  );
+  const widthOf = (layers: number): number => widths.slice(0, layers).reduce((sum, one) => sum + one, 0);
+  const unit = $derived(
+    Math.max(1, minFontPx / 14, Math.min(width / widthOf(widths.length), height / BASE.height)),
+  );
+  const columns = $derived(
+    [3, 2].find((count) => count <= widths.length && width >= SHRINK * unit * widthOf(count)) ?? 1,
+  );
+  const wraps = $derived(columns < widths.length);
+  const hasTiles = $derived(
+    (app.kind('node'), kubernetes && nodesOf(app.timeline.state, 'compute').length <= TILES_MAX),
+  );
+  const replicas = $derived((app.kind('node'), nodesOf(app.timeline.state, 'storage').length));
 
-  // Stacked layers may not both fit, so scroll to the one that a lesson step highlights.
+  // Stacked layers may not all fit, so scroll to the one that a lesson step highlights.
   $effect(() => {
     if (app.look === null || root === undefined || height === 0) return;
     const layer = root.querySelector('.highlighted')?.closest('.layer');
@@ -44,29 +69,112 @@ The overview, lessons, presenter mode and embeds all use it. During a lesson, `a
   });
 </script>
 
-<div class="cluster" class:both class:decree class:stacked={width < STACKED_BELOW} style:font-size="{14 * unit}px" bind:this={root} bind:offsetWidth={width} bind:offsetHeight={height}>
-  {#if decree}<Decree {unit} />
-  {:else}
-    {#if consensus}<Replicas {unit} />{/if}
-    {#if kubernetes}<Scheduling {unit} named={topic === 'pods'} />{/if}
-    {#if app.look !== null}<Key drawn={[...(consensus ? ['storage', 'client'] : []), ...(hasTiles ? ['compute'] : [])]} />{/if}
-  {/if}
+<div class="cluster" style:font-size="{14 * unit}px" bind:offsetWidth={width} bind:offsetHeight={height}>
+  <div
+    class="layers"
+    class:decree
+    class:wraps
+    class:stacked={columns === 1 && width < 700}
+    style:--replicas={replicas}
+    style:grid-template-columns={widths
+      .slice(0, columns)
+      .map((one) => `minmax(0, ${one}fr)`)
+      .join(' ')}
+    bind:this={root}
+  >
+    {#if decree}<Decree {unit} />
+    {:else}
+      {#if consensus}<Replicas {unit} continued={columns > 1} />{/if}
+      <LogGrid {unit} {violations} continues={consensus && columns > 1} />
+      {#if kubernetes}<Scheduling
+          {unit}
+          named={topic === 'pods'}
+          continued={consensus && columns === 3}
+        />{/if}
+      {#if app.look !== null}<Key
+          drawn={['storage', ...(consensus ? ['client'] : []), ...(hasTiles ? ['compute'] : [])]}
+        />{/if}
+    {/if}
+  </div>
+  <Violation />
 </div>
 
 <style>
-  .cluster { flex: 1; min-width: 0; min-height: 0; display: grid; gap: 0 2em; padding: .8em 1.4em 0; grid-template: minmax(0, 1fr) / minmax(0, 1fr); }
-  .both { grid-template-columns: minmax(0, 1.25fr) minmax(0, 1fr); }
-  .decree { overflow: hidden auto; }
-  .stacked { padding-inline: .8em; grid-template: minmax(340px, 1fr) / minmax(0, 1fr); overflow: hidden auto; }
-  .stacked.both { grid-template-rows: 390px 374px; }
-  .stacked.both :global(.layer + .layer) { padding-top: 1em; }
-  .stacked.decree { grid-template-rows: minmax(420px, max-content); }
-  .cluster :global(.layer) { display: flex; flex-direction: column; min-height: 0; }
-  .cluster :global(.layer h2) { font-size: 1.15em; }
-  .cluster :global(.drawing) { flex: 1; min-height: 0; position: relative; }
-  .cluster :global(.highlighted) { box-shadow: 0 0 0 .15em var(--surface), 0 0 0 .5em var(--accent); }
-  .cluster :global(.group-0) { --group: var(--ink); --dashes: none; }
-  .cluster :global(.group-1) { --group: var(--p1); --dashes: 8 5; }
-  .cluster :global(.group-2) { --group: var(--family-3); --dashes: 2 4; }
-  @media (forced-colors: active) { .cluster :global(.highlighted) { outline: 3px solid Highlight; } }
+  .cluster {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .layers {
+    flex: 1 1 auto;
+    display: grid;
+    grid-template-rows: minmax(0, 1fr);
+    gap: 0 1.6em;
+    min-height: 0;
+    padding: 0.7em 1.4em 0;
+  }
+  .decree,
+  .wraps {
+    overflow: hidden auto;
+  }
+  .wraps {
+    grid-template-rows: none;
+    row-gap: 0.6em;
+    align-content: start;
+  }
+  .wraps > :global(.layer) {
+    height: 25em;
+  }
+  .wraps:not(.stacked) > :global(.layer:nth-child(3)) {
+    grid-column: 1 / -1;
+    height: 20em;
+  }
+  .stacked {
+    padding-inline: 0.8em;
+  }
+  .stacked > :global(.layer.log) {
+    height: calc(8em + max(9em, 1.5em * var(--replicas)));
+  }
+  .stacked.decree {
+    grid-template-rows: minmax(420px, max-content);
+  }
+  .cluster :global(.layer) {
+    display: flex;
+    flex-direction: column;
+    min-width: 0;
+    min-height: 0;
+  }
+  .cluster :global(.layer h2) {
+    font-size: 1.15em;
+    line-height: 1.3;
+  }
+  .cluster :global(.drawing) {
+    flex: 1;
+    min-height: 0;
+    position: relative;
+  }
+  .cluster :global(.highlighted) {
+    box-shadow:
+      0 0 0 0.15em var(--surface),
+      0 0 0 0.4em var(--highlight);
+  }
+  .cluster :global(.group-0) {
+    --group: var(--ink);
+    --dashes: none;
+  }
+  .cluster :global(.group-1) {
+    --group: var(--p1);
+    --dashes: 8 5;
+  }
+  .cluster :global(.group-2) {
+    --group: var(--family-3);
+    --dashes: 2 4;
+  }
+  @media (forced-colors: active) {
+    .cluster :global(.highlighted) {
+      outline: 3px solid Highlight;
+    }
+  }
 </style>

@@ -62,7 +62,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   <div class="drawing" bind:clientWidth={width} bind:clientHeight={height} style:min-height="{minHeight}px" style:font-size="{rows.fontPx}px" style:line-height={LINE_HEIGHT}>
     {#if height > 0}
       <Outlines {outlines} />
-      <Traffic ring={{ places: rows.nodes, barriers: [] }} ports={{ client: { x: 0, y: 0 }, kubernetes: { x: width, y: 0 } }} {pairs} {unit} {throttle}
+      <Traffic ring={{ places: rows.nodes, barriers: [] }} ports={{ client: () => ({ x: 0, y: 0 }), kubernetes: { x: width, y: 0 } }} {pairs} {unit} {throttle}
         space={{ ...space, obstacles: [...space.obstacles, ...placedLabels, ...halos] }} inset={Math.max(...[...rows.nodes.values()].map(({ radius }) => radius)) + 10 * unit}
         describe={(message) => messageText(app.timeline.state, message)} />
       {#each rows.titles as title (title.role)}<h3 style={box(title)}>{ui(`decree-${title.role}s`)}</h3>{/each}
@@ -103,6 +103,6 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   .left { text-align: right; }
   .right { text-align: left; }
   .above { justify-content: end; }
-  .slot > :first-child > span { border-radius: var(--r-1); background: var(--accent-soft); font-weight: 600; }
+  .slot > :first-child > span { border-radius: var(--r-1); background: var(--highlight-soft); font-weight: 600; }
   .label { display: grid; place-items: center; color: var(--group); font-weight: 600; white-space: nowrap; }
 </style>

@@ -50,6 +50,6 @@ The key below the drawing during a lesson. It names the groups, the highlighted 
   svg { flex: none; width: 2em; }
   rect { fill: none; stroke: currentColor; stroke-width: 2; stroke-dasharray: var(--dashes); }
   b { font-weight: 600; }
-  .item { padding: 0 .6em; border: 2px solid var(--accent); border-radius: 1em; background: var(--accent-soft); }
+  .item { padding: 0 .6em; border: 2px solid var(--highlight); border-radius: 1em; background: var(--highlight-soft); }
   em { color: var(--bad); font-style: normal; font-weight: 600; }
 </style>

@@ -19,6 +19,8 @@ The network of the consensus layer: messages in flight with their labels, droppe
     ports: Ports;
     /** The pairs of nodes that exchange messages. */
     pairs: readonly (readonly [string, string])[];
+    /** Shaded bands that join the machines on the smaller sides of a partition. */
+    bands?: readonly Segment[];
     space: Space;
     unit: number;
     /** The distance from a node's centre at which its messages start and end. */
@@ -27,20 +29,26 @@ The network of the consensus layer: messages in flight with their labels, droppe
     describe?: (message: MessageEntity) => string;
   }
 
-  let { ring, ports, pairs, space, unit, inset, throttle, describe = ({ label }) => formatLabel(label).verb }: Props = $props();
+  let { ring, ports, pairs, bands = [], space, unit, inset, throttle, describe = ({ label }) => formatLabel(label).verb }: Props = $props();
   /** Above this speed, messages are too fast to follow, so their links light up instead. */
   const SPEED_MAX = 5;
   const DROP_US = 400_000;
+  const OPEN_LINKS_MAX = 21;
 
   const app = useApp();
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
 
-  /** Blocked links that no partition line explains. */
-  const cuts = $derived.by(() => {
+  /** Blocked links that no partition line explains and, if there are any, the links that still work. */
+  const links = $derived.by(() => {
     for (const kind of ['cut', 'fault', 'partition']) app.kind(kind);
     const { state } = app.timeline;
-    const blocked = pairs.filter(([a, b]) => ring.places.has(a) && ring.places.has(b) && (!canReach(state, a, b) || !canReach(state, b, a)));
-    return blocked.map(([a, b]): Segment => [ring.places.get(a)!, ring.places.get(b)!]).filter((link) => firstCrossing(link, ring.barriers) === undefined);
+    const all = pairs.filter(([a, b]) => ring.places.has(a) && ring.places.has(b)).map(([a, b]) => {
+      const link: Segment = [ring.places.get(a)!, ring.places.get(b)!];
+      return { link, open: canReach(state, a, b) && canReach(state, b, a), crosses: firstCrossing(link, ring.barriers) !== undefined };
+    });
+    const cuts = all.filter(({ open, crosses }) => !open && !crosses);
+    const open = all.filter(({ open }) => open && cuts.length > 0 && all.length <= OPEN_LINKS_MAX);
+    return { cuts: cuts.map(({ link }) => link), open: open.map(({ link }) => link) };
   });
 
   /** A lesson step labels only the message types that it names. */
@@ -63,11 +71,13 @@ The network of the consensus layer: messages in flight with their labels, droppe
 {/snippet}
 
 <svg class="links" width={space.width} height={space.height} aria-hidden="true">
+  <g stroke-width={0.7 * inset}>{#each bands as band, index (index)}{@render line(band, 'band')}{/each}</g>
   {#each frame.packets as packet (packet.id)}
-    {#if !packet.style.faint || app.look?.messages.includes(packet.message.kind)}{@render line(packet.link, animated ? 'link' : 'busy', animated ? undefined : `var(--${packet.style.hue})`)}{/if}
+    {#if !packet.style.faint || app.look?.messages.includes(packet.message.kind)}{#each packet.route as part, index (index)}{@render line(part, animated ? 'link' : 'busy', animated ? undefined : `var(--${packet.style.hue})`)}{/each}{/if}
   {/each}
-  {#each cuts as cut, index (index)}{@render line(cut, 'cut')}{/each}
-  {#each ring.barriers as barrier, index (index)}{@render line(barrier, 'barrier')}{/each}
+  {#each links.open as link, index (index)}{@render line(link, 'open')}{/each}
+  {#each links.cuts as cut, index (index)}{@render line(cut, 'cut')}{/each}
+  {#if ring.barriers.length > 0}<path class="barrier" d={ring.barriers.map(([from, to]) => `M${from.x} ${from.y}L${to.x} ${to.y}`).join('')} />{/if}
   {#each frame.drops as { id, x, y } (id)}<path class="drop" d="M-5 -5L5 5M5 -5L-5 5" transform="translate({x} {y}) scale({unit})" />{/each}
   {#if animated}
     {#each frame.packets as { id, x, y, angle, style } (id)}
@@ -84,9 +94,11 @@ The network of the consensus layer: messages in flight with their labels, droppe
 <style>
   .links { position: absolute; inset: 0; overflow: visible; }
   .link { stroke: var(--link); }
+  .open { stroke: var(--line-strong); stroke-width: 2; }
+  .band { stroke: var(--bad-soft); stroke-linecap: round; }
   .busy { stroke-width: 2; }
   .cut { stroke: var(--bad); stroke-width: 1.5; stroke-dasharray: 2 6; }
-  .barrier { stroke: var(--bad); stroke-width: 3; stroke-dasharray: 10 7; }
+  .barrier { fill: none; stroke: var(--bad); stroke-width: 3; stroke-dasharray: 10 7; }
   .drop { stroke: var(--bad); stroke-width: 2.5; stroke-linecap: round; }
   rect { fill: var(--surface); stroke: currentColor; }
   text { fill: currentColor; font-weight: 500; text-anchor: middle; dominant-baseline: central; }

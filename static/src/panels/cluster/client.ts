@@ -1,20 +1,103 @@
-/** The latest response that a key-value client received. Pure. */
+/** What each key-value client is doing: waiting for a response and why, or the last response that it received. Pure. */
 import type { WireEntry } from '../../history/types';
 import { formatLabel, formatValue, ui } from '../../i18n';
-import { list, record } from '../../model/state';
+import { healthOf } from '../../model/health';
+import { list, number, record, text, type Entities } from '../../model/state';
 
-/** Describe the last completed operation among `entries`, or return "" if its request is not among them. `client` may limit the search. */
-export function latestResponse(entries: readonly WireEntry[], client?: string): string {
-  const ended = entries.findLast(([, , , event]) => event[0] === 'operation-ended' && (client === undefined || event[1] === client))?.[3];
-  if (ended === undefined) return '';
-  const [, , session, number, status, result] = ended;
-  const invoked = entries.findLast(([, , , event]) => event[0] === 'operation-invoked' && event[2] === session && event[3] === number)?.[3];
-  if (invoked === undefined) return '';
-  const operation = list(invoked[4]);
+export interface Client {
+  node: string;
+  state: 'idle' | 'waiting' | 'answered' | 'failed' | 'down';
+  text: string;
+  /** Why it cannot be served, or "". */
+  problem: string;
+}
+
+/** A response stays in view for this long although other requests are waiting. */
+const RESPONSE_US = 700_000;
+
+function operationText(operation: readonly unknown[]): string {
+  const [code, key, value] = operation;
+  if (code === 'put') return `${key}=${value}`;
+  if (code === 'get' || code === 'get-as-is') return ui('cluster-request-read', { key });
   const { verb, rest } = formatLabel(operation);
-  if (status !== 'ok') return ui(status === 'failed' ? 'cluster-response-failed' : 'cluster-response-unknown', { operation: `${verb} ${rest}` });
+  return code === 'cas' ? `${verb} ${key}` : `${verb} ${rest}`;
+}
+
+function responseOf(
+  operation: readonly unknown[],
+  status: unknown,
+  result: unknown,
+): Pick<Client, 'state' | 'text'> {
+  const fields = { operation: operationText(operation) };
+  if (status !== 'ok')
+    return {
+      state: 'failed',
+      text: ui(status === 'unknown' ? 'cluster-response-unknown' : 'cluster-response-failed', fields),
+    };
+  if (operation[0] !== 'get' && operation[0] !== 'get-as-is')
+    return { state: 'answered', text: ui('cluster-response-ok', fields) };
   // A stale read returns a record, which contains the value.
   const value = operation[0] === 'get-as-is' ? record(result).value : result;
-  if (operation[0] === 'get' || operation[0] === 'get-as-is') return ui('cluster-response-read', { key: operation[1], value: value === null ? ui('absent') : formatValue(value) });
-  return ui('cluster-response-ok', { operation: operation[0] === 'put' ? rest : `${verb} ${rest}` });
+  return {
+    state: 'answered',
+    text: ui('cluster-response-read', {
+      key: operation[1],
+      value: value === null ? ui('absent') : formatValue(value),
+    }),
+  };
+}
+
+function activityOf(
+  state: Entities,
+  node: string,
+  entries: readonly WireEntry[],
+  nowUs: number,
+): Pick<Client, 'state' | 'text'> {
+  const open = new Map<string, WireEntry>();
+  let last: { ended: WireEntry; operation: readonly unknown[] } | undefined;
+  for (const entry of entries) {
+    const [tag, client, session, id] = entry[3];
+    if (client !== node) continue;
+    const key = `${session}/${id}`;
+    if (tag === 'operation-invoked') open.set(key, entry);
+    else if (tag === 'client-started') open.clear();
+    else if (tag === 'operation-ended') {
+      last = open.has(key) ? { ended: entry, operation: list(open.get(key)![3][4]) } : undefined;
+      open.delete(key);
+    }
+  }
+  const waiting = [...open.values()];
+  const isFresh =
+    last !== undefined && nowUs - last.ended[1] < RESPONSE_US && (waiting.at(-1)?.[0] ?? 0) < last.ended[0];
+  if (number(state.get('memory', node)?.busy) > 0 && !isFresh) {
+    const operation = waiting[0] === undefined ? '' : operationText(list(waiting[0][3][4]));
+    return { state: 'waiting', text: ui('cluster-request-waits', { operation }).trim() };
+  }
+  return last === undefined
+    ? { state: 'idle', text: '' }
+    : responseOf(last.operation, last.ended[3][4], last.ended[3][5]);
+}
+
+function problemOf(state: Entities, node: string): string {
+  const { status, leader, cutOffClients } = healthOf(state);
+  if (cutOffClients.includes(node)) return ui('cluster-client-cut-off', { leader });
+  return status === 'down' || status === 'no-leader' ? ui(`cluster-client-${status}`) : '';
+}
+
+/** Describe a client. `entries` are the recent ones up to the cursor. */
+export function clientOf(
+  state: Entities,
+  node: string,
+  entries: readonly WireEntry[],
+  nowUs: number,
+): Client {
+  const power = text(state.get('node', node)?.state);
+  if (power !== 'up')
+    return {
+      node,
+      state: 'down',
+      text: ui(power === 'down' ? 'cluster-crashed' : 'mark-paused'),
+      problem: '',
+    };
+  return { node, ...activityOf(state, node, entries, nowUs), problem: problemOf(state, node) };
 }

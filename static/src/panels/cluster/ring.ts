@@ -1,5 +1,5 @@
 /** Places the storage nodes on a ring, and finds where a partition crosses it. Pure geometry. */
-import { intersection, type Point } from '../../geometry/plane';
+import { distance, intersection, type Point } from '../../geometry/plane';
 
 export type Segment = readonly [from: Point, to: Point];
 
@@ -7,6 +7,8 @@ export interface Ring {
   places: ReadonlyMap<string, Point>;
   /** The lines that separate the sides of a partition. */
   barriers: readonly Segment[];
+  /** The side with the most nodes, which has no line around it. */
+  largest?: number | undefined;
 }
 
 export interface Ellipse extends Point {
@@ -14,32 +16,28 @@ export interface Ellipse extends Point {
   ry: number;
 }
 
-/** How far a barrier extends beyond the ring at each end, in pixels. */
-const OVERHANG = 36;
+/** How far a barrier extends beyond the ring, in pixels. */
+const OVERHANG = 30;
 
-/** Place nodes clockwise from the top. `sideOf` numbers the sides of a partition; each side becomes one arc of the ring. */
+/** Place nodes clockwise from the top. They keep their places: a barrier surrounds each arc outside the largest side. */
 export function ringOf(nodes: readonly string[], sideOf: (node: string) => number, { x, y, rx, ry }: Ellipse): Ring {
-  const order = isContiguous(nodes.map(sideOf)) ? nodes : nodes.toSorted((a, b) => sideOf(a) - sideOf(b));
-  const pointAt = (position: number): Point => {
-    const angle = (2 * Math.PI * position) / order.length;
-    return { x: x + rx * Math.sin(angle), y: y - ry * Math.cos(angle) };
+  const pointAt = (position: number, scale = 1): Point => {
+    const angle = (2 * Math.PI * position) / nodes.length;
+    return { x: x + scale * rx * Math.sin(angle), y: y - scale * ry * Math.cos(angle) };
   };
-  const starts = arcStarts(order.map(sideOf));
-  // Two sides share one barrier. With more, each side has its own.
-  const arcs = starts.length === 2 ? starts.slice(0, 1) : starts;
-  return {
-    places: new Map(order.map((node, index) => [node, order.length === 1 ? { x, y } : pointAt(index)])),
-    barriers: arcs.map((start, index) => extend([pointAt(start - 0.5), pointAt(starts[(index + 1) % starts.length]! - 0.5)])),
-  };
-}
-
-const arcStarts = (sides: readonly number[]): number[] => [...sides.keys()].filter((index) => sides[index] !== sides.at(index - 1));
-
-const isContiguous = (sides: readonly number[]): boolean => arcStarts(sides).length <= new Set(sides).size;
-
-function extend([from, to]: Segment): Segment {
-  const share = OVERHANG / Math.hypot(to.x - from.x, to.y - from.y);
-  return [pointAlong([from, to], -share), pointAlong([from, to], 1 + share)];
+  const sides = nodes.map(sideOf);
+  const sizeOf = (side: number): number => sides.filter((other) => other === side).length;
+  const largest = sides.toSorted((a, b) => sizeOf(b) - sizeOf(a))[0];
+  const starts = [...sides.keys()].filter((index) => sides[index] !== sides.at(index - 1));
+  const barriers = starts.flatMap((start, index): Segment[] => {
+    if (sides[start] === largest) return [];
+    const length = (starts[(index + 1) % starts.length]! - start + nodes.length) % nodes.length;
+    // The tip lies between the arc and the link that joins its two neighbours.
+    const depthOf = (count: number): number => Math.cos((Math.PI * count) / nodes.length);
+    const tip = pointAt(start + (length - 1) / 2, 0.8 * depthOf(length + 1) + 0.2 * depthOf(length - 1));
+    return [pointAt(start - 0.5), pointAt(start + length - 0.5)].map((end) => [tip, pointAlong([tip, end], 1 + OVERHANG / (distance(tip, end) || 1))]);
+  });
+  return { places: new Map(nodes.map((node, index) => [node, nodes.length === 1 ? { x, y } : pointAt(index)])), barriers, largest };
 }
 
 export const pointAlong = ([from, to]: Segment, share: number): Point => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share });

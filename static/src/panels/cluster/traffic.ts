@@ -1,6 +1,6 @@
 /** Positions the messages in flight and the dropped ones in the consensus drawing. Pure. */
 import type { MessageEntity } from '../../contract/entities.gen';
-import { distance, type Point } from '../../geometry/plane';
+import { distance, distanceToSegment, type Point } from '../../geometry/plane';
 import type { WireEntry } from '../../history/types';
 import { messageStyle, type MessageStyle } from '../../model/message_styles';
 import { canReach, text, type Entities } from '../../model/state';
@@ -10,30 +10,50 @@ import { firstCrossing, pointAlong, type Ring, type Segment } from './ring';
 export interface Packet extends Point {
   id: string;
   style: MessageStyle;
+  /** Its route, and the part of that on which it is. */
+  route: readonly Segment[];
   link: Segment;
   /** The direction of travel, in degrees. */
   angle: number;
-  /** The share of the link that it has travelled. */
+  /** The share of that part that it has travelled. */
   share: number;
   message: MessageEntity;
 }
 
 /** Where messages to and from machines outside the ring start and end. */
 export interface Ports {
-  client: Point;
+  client: (node: string) => Point;
   kubernetes: Point;
 }
 
 const PACKETS_MAX = 60;
+/** The distances of a route's bend from the straight line, in multiples of the clearance. */
+const DETOURS = [0, 1, -1, 1.5, -1.5, 2, -2, 3, -3];
 
 const roleOf = (state: Entities, node: string): string => text(state.get('node', node)?.role);
 
-function linkOf(state: Entities, ring: Ring, ports: Ports, src: string, dst: string, inset: number): Segment | undefined {
-  if (src === dst || !(ring.places.has(src) || ring.places.has(dst))) return undefined;
-  const placeOf = (node: string): Point => ring.places.get(node) ?? (['api', 'compute'].includes(roleOf(state, node)) ? ports.kubernetes : ports.client);
-  const link: Segment = [placeOf(src), placeOf(dst)];
-  const margin = Math.min(0.4, inset / (distance(...link) || 1));
-  return [pointAlong(link, ring.places.has(src) ? margin : 0), pointAlong(link, ring.places.has(dst) ? 1 - margin : 1)];
+/** Return a straight line or, if that would pass through one of `others`, the smallest detour with one bend. */
+export function routeBetween(from: Point, to: Point, others: readonly Point[], clearance: number): Segment[] {
+  const length = distance(from, to) || 1;
+  const routes = DETOURS.map((offset): Segment[] => {
+    const bend = { x: (from.x + to.x) / 2 + (offset * clearance * (to.y - from.y)) / length, y: (from.y + to.y) / 2 - (offset * clearance * (to.x - from.x)) / length };
+    return offset === 0 ? [[from, to]] : [[from, bend], [bend, to]];
+  });
+  return routes.find((route) => route.every((part) => others.every((other) => distanceToSegment(other, ...part) >= clearance))) ?? routes[0]!;
+}
+
+/** Return the route between two machines, at least one of which is on the ring. It stays `inset` away from the centres of nodes. */
+function routeOf(state: Entities, ring: Ring, ports: Ports, src: string, dst: string, inset: number): Segment[] | undefined {
+  const [leaves, arrives] = [ring.places.has(src), ring.places.has(dst)];
+  if (src === dst || !(leaves || arrives)) return undefined;
+  const placeOf = (node: string): Point => ring.places.get(node) ?? (['api', 'compute'].includes(roleOf(state, node)) ? ports.kubernetes : ports.client(node));
+  const others = leaves && arrives ? [] : [...ring.places].flatMap(([node, place]) => (node === src || node === dst ? [] : place));
+  // A request and its response take the same route.
+  const route = leaves && !arrives ? routeBetween(placeOf(dst), placeOf(src), others, inset).map(([a, b]): Segment => [b, a]).reverse() : routeBetween(placeOf(src), placeOf(dst), others, inset);
+  return route.map((part, index) => {
+    const margin = Math.min(0.4, inset / (distance(...part) || 1));
+    return [pointAlong(part, leaves && index === 0 ? margin : 0), pointAlong(part, arrives && index === route.length - 1 ? 1 - margin : 1)];
+  });
 }
 
 /** Convert a share of a message's delay to a share of its link, so that a blocked message stops at the barrier. */
@@ -49,11 +69,13 @@ export function packetsOf(state: Entities, ring: Ring, ports: Ports, nowUs: numb
     const { kind, src, dst } = message;
     const style = messageStyle(kind, roleOf(state, src), roleOf(state, dst), message.label);
     // Leave out routine kubelet traffic, which would hide everything else.
-    const link = style.family === 'kube' && style.faint ? undefined : linkOf(state, ring, ports, src, dst, inset);
-    if (link === undefined) continue;
-    const share = travelled(progressOf(message, nowUs), link, ring, !canReach(state, src, dst));
+    const route = style.family === 'kube' && style.faint ? undefined : routeOf(state, ring, ports, src, dst, inset);
+    if (route === undefined) continue;
+    const progress = route.length * travelled(progressOf(message, nowUs), route[0]!, ring, !canReach(state, src, dst));
+    const part = Math.min(route.length - 1, Math.floor(progress));
+    const [link, share] = [route[part]!, progress - part];
     const angle = (Math.atan2(link[1].y - link[0].y, link[1].x - link[0].x) * 180) / Math.PI;
-    packets.push({ id, style, link, angle, share, message, ...pointAlong(link, share) });
+    packets.push({ id, style, route, link, angle, share, message, ...pointAlong(link, share) });
     if (packets.length === PACKETS_MAX) break;
   }
   return packets;

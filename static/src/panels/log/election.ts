@@ -51,7 +51,7 @@ export function electionOf(state: Entities): Election | undefined {
 }
 
 /** Collect a ballot's promises. With `countOnReceipt`, a promise counts once the candidate receives it, not once it is on disk. */
-function promisesOf(state: Entities, candidate: string, ballot: Ballot, countOnReceipt = false): Pick<Election, 'promisers' | 'promises' | 'promisedBy' | 'needed' | 'tally'> {
+export function promisesOf(state: Entities, candidate: string, ballot: Ballot, countOnReceipt = false): Pick<Election, 'promisers' | 'promises' | 'promisedBy' | 'needed' | 'tally'> {
   const configurations = configurationsOf(state);
   const { members, q1 } = configurations.at(-1)!;
   const preparePending = new Set<string>();

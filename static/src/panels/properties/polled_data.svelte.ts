@@ -25,6 +25,14 @@ export class PolledData {
 
   /** Call on every beat. */
   refresh(nowMs: number): void {
+    this.refreshVerdicts(nowMs);
+    if (!this.#complete && !this.app.isNeutral && nowMs - this.#scaleMs >= SCALE_MS) {
+      this.#scaleMs = nowMs;
+      void this.#fetchScale();
+    }
+  }
+
+  refreshVerdicts(nowMs: number): void {
     const run = this.app.meta?.run ?? '';
     if (run !== this.#run) {
       this.#run = run;
@@ -36,10 +44,6 @@ export class PolledData {
       this.#verdictsMs = nowMs;
       this.#verdictCount = verdictCount;
       void this.#fetchVerdicts(run);
-    }
-    if (!this.#complete && !this.app.isNeutral && nowMs - this.#scaleMs >= SCALE_MS) {
-      this.#scaleMs = nowMs;
-      void this.#fetchScale();
     }
   }
 

@@ -1,0 +1,113 @@
+<!--
+@component
+The key to every shape and colour of the replicas, their messages and the log.
+-->
+<script lang="ts">
+  import { ballotText, termName, ui, type Ballot } from '../../i18n';
+  import { familiesOf, LEGEND } from '../../model/message_styles';
+  import { ballotName, termColour } from '../../model/terms';
+  import { useApp } from '../../page/app.svelte';
+  import MessageGlyph from '../../widgets/MessageGlyph.svelte';
+
+  interface Props {
+    ballots: readonly Ballot[];
+  }
+
+  let { ballots }: Props = $props();
+  const CELLS = ['committed', 'stored', 'lost', 'learned', 'snapshot', 'hole'];
+  const SHAPES = ['marker', 'violated', 'leader', 'stale', 'timer', 'cut', 'side', 'link'];
+  const app = useApp();
+  const families = $derived((app.kind('node'), familiesOf(app.timeline.state)));
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<ul tabindex="0" aria-label={ui('cluster-key')}>
+  {#each ballots as ballot (ballotText(ballot))}
+    <li><i style:background="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
+  {/each}
+  {#each CELLS as cell (cell)}<li><i class={cell}></i>{ui(`grid-${cell}`)}</li>{/each}
+  {#each SHAPES as shape (shape)}<li><i class={shape}></i>{ui(`cluster-key-${shape}`)}</li>{/each}
+  {#each LEGEND.filter(({ family }) => families.has(family)) as { family, style, label } (family)}
+    <li><MessageGlyph look={style} />{termName(label)}</li>
+  {/each}
+  <li><MessageGlyph dropped />{ui('cluster-key-dropped')}</li>
+  <li>{ui('cluster-key-hollow')}</li>
+  <li>{ui('cluster-key-routine')}</li>
+</ul>
+
+<style>
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(13em, 1fr));
+    gap: 0.15em 1em;
+    max-height: 21em;
+    color: var(--ink);
+    line-height: 1.25;
+    overflow: auto;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 0.5em;
+  }
+  i {
+    flex: none;
+    width: 18px;
+    height: 14px;
+    border-radius: 3px;
+  }
+  .committed {
+    background: var(--ink-2);
+  }
+  .stored {
+    border: 1.5px dashed var(--ink-2);
+  }
+  .lost {
+    border: 1.5px dashed var(--ink-2);
+    background: linear-gradient(var(--bad) 0 0) center / 100% 2px no-repeat var(--bad-soft);
+  }
+  .learned {
+    border: 1.5px solid var(--ink-2);
+    background: var(--surface-3);
+  }
+  .snapshot {
+    background: var(--zone-line);
+  }
+  .hole {
+    border: 1.5px dotted var(--line-strong);
+  }
+  .marker {
+    background: linear-gradient(var(--ink) 0 0) center / 3px 100% no-repeat;
+  }
+  .violated {
+    border: 2px solid var(--bad);
+  }
+  .leader,
+  .stale,
+  .timer {
+    height: 18px;
+    border-radius: 50%;
+  }
+  .leader {
+    background: var(--accent);
+  }
+  .stale {
+    border: 2px dashed var(--accent-ink);
+    background: var(--accent-soft);
+  }
+  .timer {
+    border: 2px solid var(--ink-2);
+    border-left-color: transparent;
+  }
+  .cut,
+  .link {
+    height: 0;
+    border-top: 2px dashed var(--bad);
+  }
+  .side {
+    background: var(--bad-soft);
+  }
+  .link {
+    border-top: 2px solid var(--line-strong);
+  }
+</style>

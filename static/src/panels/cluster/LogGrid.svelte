@@ -1,0 +1,365 @@
+<!--
+@component
+The replicated log as an aligned grid: one row per replica, one column per slot, and one colour per term or ballot.
+-->
+<script lang="ts">
+  import { ballotText, ui } from '../../i18n';
+  import { healthOf } from '../../model/health';
+  import { number, text } from '../../model/state';
+  import { ballotName, termColour } from '../../model/terms';
+  import { Throttle } from '../../model/throttle.svelte';
+  import { useApp } from '../../page/app.svelte';
+  import Popover from '../../widgets/Popover.svelte';
+  import Legend from './Legend.svelte';
+  import { logGrid } from './log_grid';
+  import { lossOf, progressOf } from './log_summary';
+  import Pips from './Pips.svelte';
+  import type { Violations } from './violations.svelte';
+
+  interface Props {
+    /** The scale of text and shapes. */
+    unit: number;
+    violations: Violations;
+    /** Whether the heading continues that of the replicas beside it. */
+    continues: boolean;
+  }
+
+  let { unit, violations, continues }: Props = $props();
+  /** Widths and heights at a scale of 1. */
+  const [NAME, CELL, NOTE, HEADER, ROW_MAX, TWO_LINES] = [28, 64, 78, 22, 56, 40];
+  const COLUMNS_MAX = 10;
+
+  const app = useApp();
+  const throttle = new Throttle(app, 100);
+  let width = $state(0);
+  let height = $state(0);
+
+  const count = $derived(Math.max(2, Math.min(COLUMNS_MAX, Math.floor((width / unit - NAME - NOTE) / CELL))));
+  const slot = $derived(Number(app.look?.slot) || 0);
+  const pod = $derived(app.selection?.kind === 'Pod' ? app.selection.id : (app.look?.pod ?? ''));
+  const snapshots = $derived.by(() => {
+    void [app.beat, app.jumps];
+    const { landmarks, cursorSeq } = app.timeline;
+    const received = landmarks.filter(({ tag, seq }) => tag === 'state-received' && seq <= cursorSeq);
+    return new Map(received.map(({ fields }) => [text(fields.node), number(fields.slot)]));
+  });
+  const scene = $derived.by(() => {
+    void throttle.stamp;
+    const { state } = app.timeline;
+    const grid = logGrid(state, { columns: count, slot, pod, snapshots, disputed: violations.slots });
+    const progress = progressOf(state, grid, slot || grid.podSlot);
+    return {
+      ...grid,
+      progress,
+      loss: lossOf(state, grid, violations.claims),
+      leader: healthOf(state).leader,
+    };
+  });
+  const rowHeight = $derived(
+    Math.min(ROW_MAX * unit, (height - HEADER * unit) / Math.max(1, scene.rows.length)),
+  );
+  const isMarked = (column: number): boolean => column === slot || column === scene.podSlot;
+</script>
+
+<section class="layer log" aria-labelledby="cluster-log">
+  <h2 id="cluster-log">{ui(continues ? 'cluster-log-continued' : 'cluster-log')}</h2>
+  <div
+    class="drawing"
+    style:max-height="{(HEADER + ROW_MAX * scene.rows.length) * unit}px"
+    bind:clientWidth={width}
+    bind:clientHeight={height}
+  >
+    <table
+      class:tall={rowHeight >= TWO_LINES * unit}
+      style:--row="{rowHeight}px"
+      aria-labelledby="cluster-log"
+    >
+      <colgroup>
+        <col style:width="{NAME * unit}px" /><col span={count} /><col style:width="{NOTE * unit}px" />
+      </colgroup>
+      <thead>
+        <tr>
+          <td></td>
+          {#each scene.columns as column, index (index)}
+            <th
+              scope="col"
+              class:gap={column.afterGap}
+              class:marked={isMarked(column.slot)}
+              class:violated={violations.slots.includes(column.slot)}
+            >
+              {column.slot}
+            </th>
+          {/each}
+          <td colspan={count - scene.columns.length + 1}></td>
+        </tr>
+      </thead>
+      <tbody>
+        {#each scene.rows as { node, down, cells, committed, note, cutFromPrevious } (node)}
+          <tr class:down class:cut={cutFromPrevious} data-log={node}>
+            <th scope="row" class:leader={node === scene.leader} class:marker={committed === 0} title={node}>
+              {node}
+            </th>
+            {#each cells as { state, label, description, ballot, startsBallot }, index (index)}
+              {@const column = scene.columns[index]!}
+              <td
+                class:marker={committed === index + 1}
+                class:gap={column.afterGap}
+                data-slot={column.slot}
+                data-cell={state}
+              >
+                <div
+                  class="entry {state}"
+                  class:slot={isMarked(column.slot)}
+                  class:violated={violations.slots.includes(column.slot)}
+                  style:--term="var(--{termColour(ballot)})"
+                  title="{label} {ballot ? ballotText(ballot) : ''} · {description}"
+                  role="img"
+                  aria-label={description}
+                >
+                  <b>{label}</b>
+                  {#if ballot && startsBallot}<small>
+                      {rowHeight >= TWO_LINES * unit
+                        ? ui('stat-ballot', { ballot: ballotText(ballot) })
+                        : ballot[0]}
+                    </small>{/if}
+                </div>
+              </td>
+            {/each}
+            <td class="note" colspan={count - cells.length + 1} title={note}>{note}</td>
+          </tr>
+        {/each}
+      </tbody>
+    </table>
+  </div>
+  <div class="summary">
+    {#if scene.loss}<p class="loss" data-loss title={scene.loss}>{scene.loss}</p>
+    {:else if scene.progress}
+      {@const { text, outage, ...votes } = scene.progress}
+      <p class:outage data-progress title={text}>{text} <Pips {...votes} /></p>
+    {/if}
+  </div>
+  <div class="key">
+    <ul>
+      {#each scene.ballots.slice(count < 5 ? -1 : -2) as ballot (ballotText(ballot))}
+        <li><i style:--term="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
+      {/each}
+      <li><i class="stored"></i>{ui('grid-key-stored')}</li>
+      {#if scene.foldsRoutine && count > 5}<li>{ui('grid-routine-hidden')}</li>{/if}
+    </ul>
+    <Popover label={ui('cluster-key')} placement="above">
+      {#snippet trigger()}<u>{ui('cluster-key')}</u>{/snippet}
+      <Legend ballots={scene.ballots} />
+    </Popover>
+  </div>
+</section>
+
+<style>
+  table {
+    position: absolute;
+    inset: 0 0 auto;
+    width: 100%;
+    table-layout: fixed;
+    border-spacing: 0;
+    white-space: nowrap;
+  }
+  th,
+  td {
+    position: relative;
+    padding: 0;
+    line-height: 1.15;
+  }
+  thead th {
+    height: 1.55em;
+    color: var(--ink-3);
+    font-weight: 400;
+    font-variant-numeric: tabular-nums;
+  }
+  thead .marked {
+    color: var(--ink);
+    font-weight: 700;
+  }
+  thead .violated {
+    color: var(--bad);
+    font-weight: 700;
+  }
+  thead .gap::before {
+    content: '⋯';
+    position: absolute;
+    left: -0.5em;
+  }
+  tbody th {
+    text-align: left;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .leader {
+    color: var(--accent-ink);
+  }
+  .down th {
+    color: var(--bad);
+  }
+  tbody td {
+    height: var(--row);
+  }
+  .cut > * {
+    background: repeating-linear-gradient(to right, var(--bad) 0 7px, transparent 0 12px) top / 100% 2px
+      no-repeat;
+  }
+  .marker::after {
+    content: '';
+    position: absolute;
+    inset: 4% -0.11em 4% auto;
+    z-index: 1;
+    width: 0.22em;
+    background: var(--ink);
+  }
+  th.marker::after {
+    right: 0;
+  }
+  .entry {
+    position: absolute;
+    inset: 1px 2px;
+    display: flex;
+    flex-direction: row-reverse;
+    align-items: center;
+    justify-content: center;
+    gap: 0 2px;
+    border: 1.5px solid var(--term);
+    border-radius: var(--r-1);
+    background: var(--surface);
+    color: var(--term);
+  }
+  .tall .entry {
+    inset-block: 3px;
+    flex-direction: column;
+  }
+  .gap .entry {
+    left: 5px;
+  }
+  b {
+    max-width: 100%;
+    font-weight: 600;
+    letter-spacing: -0.03em;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  small {
+    flex: none;
+    font-size: 0.75em;
+  }
+  .tall small {
+    max-width: 100%;
+    font-size: 1em;
+    letter-spacing: -0.03em;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .committed {
+    background: var(--term);
+    color: var(--surface);
+  }
+  .entry.stored,
+  .lost {
+    border-style: dashed;
+  }
+  .lost b {
+    color: var(--ink);
+    text-decoration: line-through 1px var(--bad);
+  }
+  .lost {
+    background: var(--bad-soft);
+  }
+  .learned,
+  .down .committed {
+    background: color-mix(in srgb, var(--term) 20%, var(--surface));
+    color: var(--ink);
+  }
+  .snapshot {
+    border-color: transparent;
+    background: var(--surface-3);
+    color: var(--ink-2);
+  }
+  .snapshot b {
+    font-weight: 400;
+    letter-spacing: -0.06em;
+  }
+  .hole {
+    border: 1.5px dotted var(--line-strong);
+  }
+  .empty {
+    border: 0;
+  }
+  .entry.slot {
+    outline: 2px solid var(--highlight);
+  }
+  .entry.violated {
+    outline: 2px solid var(--bad);
+  }
+  .note {
+    padding-left: 0.4em;
+    color: var(--ink-2);
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .summary {
+    display: flex;
+    align-items: center;
+    height: 2.6em;
+    line-height: 1.25;
+  }
+  .summary p {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow: hidden;
+  }
+  .loss,
+  .outage {
+    color: var(--bad);
+    font-weight: 600;
+  }
+  .key {
+    position: relative;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 1em;
+    height: 2em;
+    color: var(--ink-3);
+    white-space: nowrap;
+  }
+  ul {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 0.9em;
+    height: 2em;
+    overflow: clip;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 0.35em;
+    height: 2em;
+  }
+  li i {
+    width: 0.9em;
+    height: 0.9em;
+    border-radius: 3px;
+    background: var(--term);
+  }
+  li .stored {
+    border: 1.5px dashed var(--ink-3);
+  }
+  u {
+    text-underline-offset: 3px;
+  }
+  @media (forced-colors: active) {
+    .committed {
+      border-width: 3px;
+    }
+    .marker::after {
+      background: CanvasText;
+    }
+  }
+</style>

@@ -1,0 +1,185 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import { useProtocolTerms } from '../../i18n';
+import { stateOf } from '../../model/fixture';
+import type { Entities, Fields } from '../../model/state';
+import { entryLabel } from './entry_label';
+import { logGrid, type GridOptions } from './log_grid';
+import { lossOf, progressOf } from './log_summary';
+
+const MARKS = { committed: '', stored: '?', lost: '!', learned: '*', snapshot: '', hole: '_', empty: '' };
+
+function commandOf(text: string): string[] {
+  const [key, value] = text.split('=');
+  return value !== undefined ? ['put', key!, value] : text === 'bind' ? ['bind', 'db', 'c1'] : [text];
+}
+
+/**
+ * Build a state from one line per replica. `x=1@2` is a write in term 2, `_` a slot without an entry, and `|` the
+ * commit index. A line without `|` is a crashed replica.
+ */
+function cluster(
+  protocol: 'raft' | 'multipaxos',
+  lines: string[],
+  leader: [number, string] = [1, 's1'],
+): Entities {
+  useProtocolTerms(protocol);
+  const kinds: Record<string, Record<string, Fields>> = { node: {}, memory: {}, vote: {} };
+  for (const [index, line] of lines.entries()) {
+    const node = `s${index + 1}`;
+    const words = line.split(' ');
+    kinds.node![node] = { role: 'storage', state: words.includes('|') ? 'up' : 'down' };
+    const role = node === leader[1] ? 'leader' : 'follower';
+    if (words.includes('|')) kinds.memory![node] = { chosen: words.indexOf('|'), role, ballot: leader };
+    for (const [at, word] of words.filter((one) => one !== '|').entries()) {
+      const [command, round = 1] = word.split('@');
+      if (word !== '_')
+        kinds.vote![`${at + 1}/${node}`] = {
+          node,
+          slot: at + 1,
+          ballot: [Number(round), 's1'],
+          value: [commandOf(command!)],
+        };
+    }
+  }
+  const constants = { heartbeat_us: 1, terms: protocol === 'raft' };
+  return stateOf({ ...kinds, run: { run: { constants } }, tally: { leadership: { leader: leader[1] } } });
+}
+
+/** Return the column numbers, and one line per replica with its cells, its commit marker and its note. */
+function drawn(state: Entities, options: Partial<GridOptions> = {}): string[] {
+  const { columns, rows } = logGrid(state, { columns: 4, ...options });
+  const lines = rows.map(({ cells, committed, note }) => {
+    const words = cells.map(({ label, state }) => label + MARKS[state]);
+    if (committed !== undefined) words.splice(committed, 0, '|');
+    return [...words, note && `(${note})`].join(' ').trim();
+  });
+  return [columns.map(({ slot, afterGap }) => (afterGap ? `… ${slot}` : slot)).join(' '), ...lines];
+}
+
+afterEach(() => useProtocolTerms(''));
+
+describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
+  it('gives each replica its own commit marker, and folds lease renewals away', () => {
+    const state = cluster(protocol, ['a=1 lease b=2 | c=3', 'a=1 lease | b=2', 'a=1 |']);
+    expect(drawn(state)).toEqual(['1 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (2 behind)']);
+  });
+
+  it("keeps the end of a crashed replica's disk in view", () => {
+    const full = 'a=1 b=2 c=3 d=4 e=5 f=6 g=7 |';
+    expect(drawn(cluster(protocol, [full, full, 'a=1 b=2']))).toEqual([
+      '2 … 5 6 7',
+      'b=2 e=5 f=6 g=7 |',
+      'b=2 e=5 f=6 g=7 |',
+      'b=2 (5 behind)',
+    ]);
+  });
+
+  it('keeps an entry that will be overwritten in view', () => {
+    const majority = 'a=1 b=2@2 c=3@2 d=4@2 e=5@2 f=6@2 |';
+    const state = cluster(protocol, ['a=1 | x=7', majority, majority], [2, 's2']);
+    expect(drawn(state).slice(0, 3)).toEqual(['2 … 4 5 6', '| x=7! (5 behind)', 'b=2 d=4 e=5 f=6 |']);
+    expect(lossOf(state, logGrid(state, { columns: 4 }))).toMatch(/^x=7 on s1 will be overwritten: .*2/);
+  });
+
+  it('does not call an entry lost while the one that conflicts with it is uncommitted', () => {
+    const state = cluster(protocol, ['a=1 | x=7', 'a=1 | y=2@2', 'a=1 |'], [2, 's2']);
+    expect(drawn(state).slice(1, 3)).toEqual(['a=1 | x=7?', 'a=1 | y=2?']);
+  });
+
+  it.each([[{ slot: 1 }], [{ disputed: [1] }], [{ pod: 'default/db' }]])(
+    'goes back to the entry named by %j',
+    (options) => {
+      expect(drawn(cluster(protocol, ['bind b=2 c=3 d=4 e=5 f=6 |']), options)).toEqual([
+        '1 … 4 5 6',
+        'db→c1 d=4 e=5 f=6 |',
+      ]);
+    },
+  );
+
+  it('shows a received snapshot', () => {
+    const state = cluster(protocol, ['a=1 b=2 c=3 |', 'a=1 b=2 c=3 |', '_ _ c=3 |']);
+    expect(drawn(state, { snapshots: new Map([['s3', 2]]) })[3]).toBe('snapshot snapshot c=3 |');
+  });
+
+  it('counts the replicas that can vote, not an old entry, while there is no quorum', () => {
+    const state = cluster(protocol, ['a=1 |', 'a=1', 'a=1']);
+    expect(progressOf(state, logGrid(state, { columns: 4 }))).toMatchObject({
+      outage: true,
+      votes: 1,
+      needed: 2,
+    });
+  });
+});
+
+describe('Raft', () => {
+  it.each([
+    [['| x=1', '|', '|'], 1, 'Entry 1 has 1 of the 2 copies it needs'],
+    [['| x=1', '| x=1', '|'], 1, 'Entry 1 has enough copies, but the leader does not know that yet'],
+    [
+      ['| x=1', '| x=1', '|'],
+      3,
+      "Entry 1 has 2 copies, but commits only with an entry of the leader's own term",
+    ],
+    [['x=1 |', '| x=1', '|'], 1, 'Entry 1 is committed'],
+  ])('describes %j in term %d', (lines, term, expected) => {
+    const state = cluster('raft', lines, [term, 's1']);
+    expect(progressOf(state, logGrid(state, { columns: 4 }))?.text).toBe(expected);
+  });
+
+  it('loses everything after a conflict', () => {
+    const state = cluster('raft', ['| lease x=7 y=8', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
+    expect(drawn(state)[1]).toBe('| lease! x=7! y=8! (1 behind)');
+    expect(lossOf(state, logGrid(state, { columns: 4 }))).toBe(
+      'x=7 on s1 will be overwritten: entry 1 of term 2 is committed instead',
+    );
+  });
+
+  it('names a committed entry that no log holds any more', () => {
+    const state = cluster('raft', ['no-op@2 |', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
+    const claims = [{ slot: 1, ballot: [1, 's1'] as const, value: [['put', 'x', '1']] }];
+    expect(lossOf(state, logGrid(state, { columns: 4 }), claims)).toBe(
+      'x=1 was committed as entry 1, and is lost: no-op of term 2 replaced it',
+    );
+  });
+});
+
+describe('Multi-Paxos', () => {
+  it('shows holes, and values that a replica fetched in place of its own vote', () => {
+    const state = cluster('multipaxos', ['a=1@2 b=2@2 c=3@2 |', 'a=1@2 b=2@2 c=3@2 |', 'x=7 | _ c=3@2']);
+    expect(drawn(state)[3]).toBe('a=1* | _ c=3? (1 behind)');
+  });
+
+  it('does not call a vote lost if a later ballot chose the same value', () => {
+    expect(drawn(cluster('multipaxos', ['x=7@2 |', 'x=7@2 |', '| x=7']))[3]).toBe('| x=7?');
+  });
+});
+
+it.each([
+  [[['put', 'x', '2']], 'x=2'],
+  [[['put', 'k6', 'w1-1234']], 'k6=…234'],
+  [[['put', 'customers/4711', 'a']], 'put'],
+  [[['cas', 'x', '1', '2']], 'x:1→2'],
+  [
+    [
+      ['lease', 'c1'],
+      ['bind', 'job-1-3', 'c2'],
+    ],
+    'A3→c2',
+  ],
+  [[['bind', 'job-1-3', 'gpu-worker-42']], 'bind A3'],
+  [[['status', 'job-1-3', 'Succeeded']], 'A3 done'],
+  [[['create', 'Job', 'job-']], '+Job'],
+  [[['reconfigure', 1, 'remove', 's2']], '−s2'],
+  [
+    [
+      ['lease', 'c1'],
+      ['lease', 'c2'],
+      ['lease', 'c3'],
+      ['more', 5],
+    ],
+    '8 ops',
+  ],
+  [[], 'no-op'],
+])('labels %j as %s', (value, expected) => {
+  expect(entryLabel(stateOf({}), value)).toBe(expected);
+});

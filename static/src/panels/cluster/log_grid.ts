@@ -1,0 +1,205 @@
+/** The log grid: one row per replica, and the few slots that matter as columns. Pure. */
+import { ballotText, compareBallots, ui, type Ballot } from '../../i18n';
+import { replicaMarksOf } from '../../model/health';
+import { canReach, type Entities } from '../../model/state';
+import { ballotName } from '../../model/terms';
+import { bindsPod, entryLabel, entryText, isRoutine } from './entry_label';
+import { ReplicatedLog, type Copy } from './replicated_log';
+
+/**
+ * committed: the replica knows that its entry is committed or, if it is down, the others know it.
+ * stored: it does not know that yet.
+ * lost: another entry is committed in this slot.
+ * learned: it fetched the chosen value without voting for it.
+ * snapshot: it has applied the slot, but keeps no entry for it.
+ * hole: it lacks this entry but has later ones.
+ */
+export type CellState = 'committed' | 'stored' | 'lost' | 'learned' | 'snapshot' | 'hole' | 'empty';
+
+export interface Cell {
+  state: CellState;
+  label: string;
+  description: string;
+  ballot?: Ballot;
+  /** The ballot differs from that of the cell before it. */
+  startsBallot?: boolean;
+}
+
+export interface GridRow {
+  node: string;
+  down: boolean;
+  /** Without the empty cells at the end, whose space is for the note. */
+  cells: Cell[];
+  /** The number of columns before the replica's commit marker, or undefined if it is down. */
+  committed: number | undefined;
+  note: string;
+  /** It cannot exchange messages with the replica in the row above. */
+  cutFromPrevious: boolean;
+}
+
+export interface Column {
+  slot: number;
+  /** Entries that are not routine are left out before it. */
+  afterGap: boolean;
+}
+
+export interface LogGrid {
+  log: ReplicatedLog;
+  columns: Column[];
+  rows: GridRow[];
+  /** The first entry of each replica that will be overwritten, by replica. */
+  lost: ReadonlyMap<string, number>;
+  /** The slot that binds the followed pod, or 0. */
+  podSlot: number;
+  ballots: Ballot[];
+  foldsRoutine: boolean;
+}
+
+export interface GridOptions {
+  columns: number;
+  /** A slot that a lesson refers to. */
+  slot?: number;
+  /** The slots in which a rule was violated. There, cells show only what is on the disks. */
+  disputed?: readonly number[];
+  /** The ID of the followed pod. */
+  pod?: string;
+  /** The slot of the last snapshot that each replica received. */
+  snapshots?: ReadonlyMap<string, number>;
+}
+
+/** This many columns always show the end of the log. */
+const LATEST_MIN = 2;
+
+/** Choose the latest of `slots`, giving up the oldest columns for `pinned` slots, which are in order of importance. */
+function chooseColumns(slots: readonly number[], pinned: readonly number[], count: number): Column[] {
+  const chosen = new Set(slots.slice(-Math.min(LATEST_MIN, count - 1)));
+  for (const slot of [...pinned, ...slots.slice(-count).reverse()]) if (chosen.size < count) chosen.add(slot);
+  return [...chosen]
+    .sort((a, b) => a - b)
+    .map((slot, index, all) => ({
+      slot,
+      afterGap: index > 0 && slots.some((other) => other > all[index - 1]! && other < slot),
+    }));
+}
+
+function describe(slot: number, state: CellState, copy?: Copy): string {
+  const entry = copy === undefined ? '' : `${entryText(copy.value)}, ${ballotName(copy.ballot)}: `;
+  return `${ui('slot-title', { slot })}: ${entry}${ui(`grid-${state}`)}`;
+}
+
+/** Return a cell's state and the entry that it shows. */
+function contentOf(log: ReplicatedLog, node: string, slot: number, options: GridOptions): [CellState, Copy?] {
+  const [own, decided, commitIndex] = [log.copyOf(node, slot), log.decided(slot), log.commitIndexOf(node)];
+  const agrees = own !== undefined && decided !== undefined && log.isSame(own, decided);
+  if (slot > (commitIndex ?? 0)) {
+    if (own !== undefined) return [commitIndex === undefined && agrees ? 'committed' : 'stored', own];
+    // A Raft log has no holes, so what precedes it on a crashed replica's disk is a snapshot.
+    const hasLater = [...log.slots].some(([other, copies]) => other > slot && copies.has(node));
+    const saved = commitIndex === undefined && slot <= (options.snapshots?.get(node) ?? 0);
+    return [saved || (hasLater && log.hasTerms) ? 'snapshot' : hasLater ? 'hole' : 'empty'];
+  }
+  if (own !== undefined && (agrees || log.hasTerms || options.disputed?.includes(slot)))
+    return ['committed', own];
+  const fetched = !log.hasTerms && decided !== undefined && slot > (options.snapshots?.get(node) ?? 0);
+  return fetched ? ['learned', decided] : ['snapshot'];
+}
+
+function cellsOf(
+  state: Entities,
+  log: ReplicatedLog,
+  node: string,
+  columns: readonly Column[],
+  lost: readonly number[],
+  options: GridOptions,
+): Cell[] {
+  let previous: Ballot | undefined;
+  const cells = columns.map(({ slot }): Cell => {
+    const [kind, copy] = lost.includes(slot)
+      ? (['lost', log.copyOf(node, slot)] as const)
+      : contentOf(log, node, slot, options);
+    const description = describe(slot, kind, copy);
+    if (copy === undefined)
+      return { state: kind, label: kind === 'snapshot' ? ui('entry-snapshot') : '', description };
+    const startsBallot = previous === undefined || compareBallots(previous, copy.ballot) !== 0;
+    previous = copy.ballot;
+    return {
+      state: kind,
+      label: entryLabel(state, copy.value),
+      description,
+      ballot: copy.ballot,
+      startsBallot,
+    };
+  });
+  return cells.slice(0, cells.findLastIndex((cell) => cell.state !== 'empty') + 1);
+}
+
+function noteOf(state: Entities, log: ReplicatedLog, node: string, lag: number): string {
+  const mark = replicaMarksOf(state)(node);
+  if (mark === 'blank') return ui('mark-blank');
+  if (!log.quorumOf(Infinity).members.includes(node) && state.get('learner', node) === undefined)
+    return ui('mark-spare');
+  return lag > 0 ? ui('grid-behind', { count: lag }) : mark === 'down' ? ui('grid-on-disk') : '';
+}
+
+/** Return the slots to keep in view although newer ones follow: what a replica will lose, or else where its log ends. */
+function pinnedSlots(
+  log: ReplicatedLog,
+  shown: readonly number[],
+  lost: ReadonlyMap<string, number>,
+): number[] {
+  const ends = log.nodes.flatMap((node) => {
+    const known = log.commitIndexOf(node) ?? 0;
+    return lost.has(node)
+      ? []
+      : (shown.findLast((slot) => slot <= known || log.copyOf(node, slot) !== undefined) ?? []);
+  });
+  return [...lost.values(), ...ends.sort((a, b) => a - b)];
+}
+
+export function logGrid(state: Entities, options: GridOptions): LogGrid {
+  const log = new ReplicatedLog(state);
+  const all = [...log.slots];
+  const notable = all.filter(([, copies]) => [...copies.values()].some(({ value }) => !isRoutine(value)));
+  const slots = (notable.length > 0 ? notable : all).map(([slot]) => slot);
+  const lostSlots = new Map(log.nodes.map((node) => [node, log.lostSlots(node)]));
+  const lost = new Map<string, number>();
+  for (const [node, own] of lostSlots) {
+    const first = own.find((slot) => !isRoutine(log.copyOf(node, slot)!.value)) ?? own[0];
+    if (first !== undefined) lost.set(node, first);
+  }
+  const { pod = '' } = options;
+  const podSlot =
+    pod === ''
+      ? 0
+      : (slots.findLast((slot) => bindsPod((log.decided(slot) ?? log.newest(slot)!).value, pod)) ?? 0);
+  const requested = [options.slot ?? 0, ...(options.disputed ?? []), podSlot].filter((slot) =>
+    log.slots.has(slot),
+  );
+  const columns = chooseColumns(slots, [...requested, ...pinnedSlots(log, slots, lost)], options.columns);
+  const rows = log.nodes.map((node, index): GridRow => {
+    const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
+    return {
+      node,
+      down: state.get('node', node)?.state === 'down',
+      cells: cellsOf(state, log, node, columns, lostSlots.get(node)!, options),
+      committed:
+        commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
+      note: noteOf(state, log, node, log.lagOf(node, lostSlots.get(node)!, options.snapshots?.get(node))),
+      cutFromPrevious: state.kind('partition').size > 0 && !canReach(state, node, above),
+    };
+  });
+  const ballots = new Map(
+    rows.flatMap(({ cells }) =>
+      cells.flatMap(({ ballot }) => (ballot ? [[ballotText(ballot), ballot] as const] : [])),
+    ),
+  );
+  return {
+    log,
+    columns,
+    rows,
+    lost,
+    podSlot,
+    ballots: [...ballots.values()].sort(compareBallots),
+    foldsRoutine: slots.length < all.length,
+  };
+}

@@ -1,0 +1,78 @@
+/** The sentences below the log grid: how far an entry is from its quorum, and which entry is lost and why. Pure. */
+import { ballotText, firstNames, ui } from '../../i18n';
+import { healthOf } from '../../model/health';
+import { leaderOf, type Entities } from '../../model/state';
+import { entryLabel } from './entry_label';
+import type { LogGrid } from './log_grid';
+import type { Copy } from './replicated_log';
+
+export interface Progress {
+  text: string;
+  votes: number;
+  needed: number;
+  members: number;
+  /** Whether it counts the replicas that can vote, because they are too few. */
+  outage: boolean;
+}
+
+/** An entry that was declared committed, from the evidence of a violation. */
+export interface Claim extends Copy {
+  slot: number;
+}
+
+/** Describe `slot` if it is in view, or else the oldest entry that is not committed, or else the last one. */
+export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0): Progress | undefined {
+  const health = healthOf(state);
+  const slots = columns.map((column) => column.slot);
+  if (!slots.includes(slot)) slot = slots.find((one) => one > log.commitIndex) ?? slots.at(-1) ?? 0;
+  const leader = leaderOf(state);
+  const copy = log.decided(slot) ?? (leader && log.copyOf(leader.node, slot)) ?? log.newest(slot);
+  const isCommitted = slot <= log.commitIndex || log.decided(slot) !== undefined;
+  // The votes for an earlier entry would look like progress.
+  if (health.status === 'down' && (isCommitted || copy === undefined)) {
+    const count = { votes: health.voters.length, needed: health.needed, members: health.members.length };
+    return { ...count, text: ui('grid-no-quorum', count), outage: true };
+  }
+  if (copy === undefined) return undefined;
+  const { members, needed } = log.quorumOf(slot);
+  const votes = log.count(slot, copy);
+  const isOld = leader === undefined || leader.ballot[0] !== copy.ballot[0];
+  const message = isCommitted
+    ? 'is-committed'
+    : votes < needed
+      ? 'needs-votes'
+      : isOld
+        ? 'needs-term'
+        : 'needs-responses';
+  return {
+    text: ui(`grid-${message}`, { slot, votes, needed }),
+    votes,
+    needed,
+    members: members.length,
+    outage: false,
+  };
+}
+
+/** Explain the most important loss: of an entry that was declared committed, or else of an uncommitted one. */
+export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly Claim[] = []): string {
+  for (const claim of claims) {
+    const decided = log.decided(claim.slot);
+    if (decided === undefined || log.isSame(claim, decided)) continue;
+    const [entry, winner] = [entryLabel(state, claim.value), entryLabel(state, decided.value)];
+    return ui('grid-committed-lost', { slot: claim.slot, entry, winner, ballot: ballotText(decided.ballot) });
+  }
+  const [node, slot] = [...lost][0] ?? [];
+  if (node === undefined || slot === undefined) return '';
+  const copy = log.copyOf(node, slot)!;
+  const holders = [...lost].filter(
+    ([other, own]) => own === slot && log.isSame(log.copyOf(other, slot)!, copy),
+  );
+  // In Raft, the conflict may be in an earlier slot.
+  const conflict = log.decided(slot) === undefined ? log.lostSlots(node)[0]! : slot;
+  return ui('grid-will-be-lost', {
+    entry: entryLabel(state, copy.value),
+    nodes: firstNames(holders.map(([holder]) => holder)),
+    slot: conflict,
+    ballot: ballotText(log.decided(conflict)!.ballot),
+  });
+}

@@ -1,0 +1,135 @@
+/** Reads the replicas' logs from the cluster state, and decides which entries are committed and which are lost. Pure. */
+import { compareBallots, isBallot, type Ballot } from '../../i18n';
+import { configurationForSlot, configurationsOf } from '../../model/quorums';
+import { at, list, memoizeByKinds, nodesOf, number, text, type Entities } from '../../model/state';
+
+/** What one replica has on its disk in one slot. */
+export interface Copy {
+  ballot: Ballot;
+  /** The labels of its commands. */
+  value: readonly unknown[];
+}
+
+/** slot -> replica -> copy, in the order of the slots. */
+type Slots = ReadonlyMap<number, ReadonlyMap<string, Copy>>;
+
+const slotsOf = memoizeByKinds(['vote'], (state): Slots => {
+  const slots = new Map<number, Map<string, Copy>>();
+  for (const { slot, node, ballot, value } of state.kind('vote').values()) {
+    if (!isBallot(ballot)) continue;
+    const copies = slots.get(number(slot)) ?? new Map<string, Copy>();
+    slots.set(number(slot), copies.set(text(node), { ballot, value: list(value) }));
+  }
+  return new Map([...slots].sort(([a], [b]) => a - b));
+});
+
+export class ReplicatedLog {
+  readonly nodes: readonly string[];
+  readonly slots: Slots;
+  /** Whether an entry keeps its term when it is copied, as in Raft. */
+  readonly hasTerms: boolean;
+  /** The highest slot that a running replica knows to be committed. */
+  readonly commitIndex: number;
+  readonly #configurations;
+  readonly #decided = new Map<number, Copy | undefined>();
+
+  constructor(private state: Entities) {
+    this.nodes = nodesOf(state, 'storage');
+    this.slots = slotsOf(state);
+    this.hasTerms = at(state.get('run', 'run'), 'constants', 'terms') === true;
+    this.commitIndex = Math.max(0, ...this.nodes.map((node) => this.commitIndexOf(node) ?? 0));
+    this.#configurations = configurationsOf(state);
+  }
+
+  /** Return how far a replica knows the log to be committed. A crash erases that knowledge. */
+  commitIndexOf(node: string): number | undefined {
+    const memory = this.state.get('memory', node);
+    return memory === undefined ? undefined : number(memory.chosen);
+  }
+
+  copyOf(node: string, slot: number): Copy | undefined {
+    return this.slots.get(slot)?.get(node);
+  }
+
+  /** Return the voters of a slot and the size of its quorum. */
+  quorumOf(slot: number): { members: readonly string[]; needed: number } {
+    const { members, q2 } = configurationForSlot(this.#configurations, slot);
+    return { members, needed: q2 };
+  }
+
+  /** Count the voters that store this copy in the same ballot. */
+  count(slot: number, { ballot }: Copy): number {
+    return this.quorumOf(slot).members.filter((node) => {
+      const copy = this.copyOf(node, slot);
+      return copy !== undefined && compareBallots(copy.ballot, ballot) === 0;
+    }).length;
+  }
+
+  isSame(a: Copy, b: Copy): boolean {
+    return this.hasTerms ? a.ballot[0] === b.ballot[0] : JSON.stringify(a.value) === JSON.stringify(b.value);
+  }
+
+  /** Return the copy with the highest ballot. */
+  newest(slot: number): Copy | undefined {
+    return [...(this.slots.get(slot)?.values() ?? [])].sort((a, b) => compareBallots(b.ballot, a.ballot))[0];
+  }
+
+  /** Return the entry that is committed in a slot, if the state shows which one it is. */
+  decided(slot: number): Copy | undefined {
+    if (!this.#decided.has(slot))
+      this.#decided.set(slot, this.hasTerms ? this.#committed(slot) : this.#chosen(slot));
+    return this.#decided.get(slot);
+  }
+
+  /** In Raft, a majority of copies proves nothing (figure 8), so only a replica's commit index counts. */
+  #committed(slot: number): Copy | undefined {
+    const holder = this.nodes.find(
+      (node) => (this.commitIndexOf(node) ?? 0) >= slot && this.copyOf(node, slot),
+    );
+    return holder === undefined ? undefined : this.copyOf(holder, slot);
+  }
+
+  #chosen(slot: number): Copy | undefined {
+    const copies = [...(this.slots.get(slot)?.values() ?? [])].sort((a, b) =>
+      compareBallots(b.ballot, a.ballot),
+    );
+    const { members, needed } = this.quorumOf(slot);
+    const withQuorum = copies.find((copy) => this.count(slot, copy) >= needed);
+    // If the remaining votes intersect every quorum, the highest of them has the chosen value.
+    return (
+      withQuorum ??
+      (slot <= this.commitIndex && copies.length > members.length - needed ? copies[0] : undefined)
+    );
+  }
+
+  /** Return the slots in which a replica stores an entry that can no longer be committed, in order. */
+  lostSlots(node: string): number[] {
+    const lost: number[] = [];
+    const from = this.commitIndexOf(node) ?? 0;
+    for (const [slot, copies] of this.slots) {
+      const copy = copies.get(node);
+      if (copy === undefined || slot <= from) continue;
+      // Raft removes everything after the first conflict.
+      if ((this.hasTerms && lost.length > 0) || this.#conflicts(slot, copy, copies)) lost.push(slot);
+    }
+    return lost;
+  }
+
+  #conflicts(slot: number, copy: Copy, copies: ReadonlyMap<string, Copy>): boolean {
+    if (
+      [...copies.values()].every(({ ballot }) => ballot[0] === copy.ballot[0] && ballot[1] === copy.ballot[1])
+    )
+      return false;
+    const decided = this.decided(slot);
+    return decided !== undefined && !this.isSame(copy, decided);
+  }
+
+  /** Count the committed slots that a replica lacks. `snapshot` is the slot of the last snapshot that it received. */
+  lagOf(node: string, lost: readonly number[], snapshot = 0): number {
+    const stored = [...this.slots].filter(([, copies]) => copies.has(node)).map(([slot]) => slot);
+    const held = stored.filter((slot) => slot <= this.commitIndex && !lost.includes(slot));
+    // A crashed replica has no commit index, so only what follows the end of its disk is known to be missing.
+    const from = this.commitIndexOf(node) ?? Math.max(snapshot, held.at(-1) ?? (stored[0] ?? 1) - 1);
+    return Math.max(0, this.commitIndex - from - held.filter((slot) => slot > from).length);
+  }
+}

@@ -1,0 +1,56 @@
+/** What the stage marks about the violations up to the cursor. */
+import { fieldsOf } from '../../history/entry';
+import { isBallot } from '../../i18n';
+import { list, number } from '../../model/state';
+import type { AppState } from '../../page/app.svelte';
+import { polledDataOf } from '../properties/polled_data.svelte';
+import type { VerdictRow } from '../properties/scene';
+import type { Claim } from './log_summary';
+
+const SLOTS_MAX = 2;
+
+/** Create it during component initialisation. */
+export class Violations {
+  /** The slots of the first violations. */
+  readonly slots: readonly number[];
+  /** The entries that were declared committed in those slots, which no log may hold any more. */
+  claims = $state.raw<readonly Claim[]>([]);
+
+  constructor(private app: AppState) {
+    const polled = polledDataOf(app);
+    const all = $derived(
+      polled.verdicts
+        .filter((row) => row.verdict === 'invalid' && number(row.fields?.slot) > 0)
+        .sort((a, b) => a.seq - b.seq),
+    );
+    const reached = $derived((void app.tick, all.filter(({ seq }) => seq <= app.timeline.cursorSeq).length));
+    this.slots = $derived(
+      [...new Set(all.slice(0, reached).map((row) => number(row.fields?.slot)))].slice(0, SLOTS_MAX),
+    );
+    $effect(() => {
+      void app.beat;
+      polled.refreshVerdicts(performance.now());
+    });
+    $effect(() => {
+      let current = true;
+      void Promise.all(all.slice(0, Math.min(reached, SLOTS_MAX)).map((row) => this.#claimsOf(row))).then(
+        (claims) => {
+          if (current) this.claims = claims.flat();
+        },
+      );
+      return () => (current = false);
+    });
+  }
+
+  async #claimsOf({ proof, fields }: VerdictRow): Promise<Claim[]> {
+    const entries = await Promise.all(
+      proof.map((seq) => this.app.timeline.fetchEntry(seq).catch(() => undefined)),
+    );
+    return entries.flatMap((entry) => {
+      const { slot, ballot, value } = entry === undefined ? {} : fieldsOf(entry[3]);
+      return isBallot(ballot) && value !== undefined && slot === fields?.slot
+        ? { slot: number(slot), ballot, value: list(value) }
+        : [];
+    });
+  }
+}
