@@ -437,8 +437,11 @@ class LiveRun:
         target_us = self.pace.target_us(world.now_us, now_s)
         if self._feed is not None and self._feed.real_time and self.pace.playing:
             target_us = world.now_us + REAL_TIME_SLICE_US + 1
-        if self._step:
+        # Playing up to a time needs no check between two timestamps, so it uses whole slices.
+        deadline_us = self._step.deadline_us(world.now_us) if self.pace.playing and not self._feed else None
+        if self._step and deadline_us is None:
             return self._step_slice(target_us if self.pace.playing else None)
+        target_us = min(target_us, deadline_us or target_us)
         if target_us <= world.now_us:
             return False
         self._lease(world.now_us)
@@ -447,7 +450,7 @@ class LiveRun:
             min(target_us, self._leased_us, target_us if limit_us is None else max(limit_us, world.now_us))
         )
         self.pace.sample(world.now_us, now_s)
-        return world.now_us < target_us
+        return self._step_slice(None) if world.now_us == deadline_us else world.now_us < target_us
 
     def _step_slice(self, target_us: int | None) -> bool:
         """Advance until the step's condition is met, then pause."""

@@ -50,6 +50,10 @@ class Step:
         self._matches_entry, self._until_us = _STEPS[condition], now_us + STEP_US_MAX
         return False
 
+    def deadline_us(self, now_us: int) -> int | None:
+        """Return the time at which it ends, if that is its condition and has not come yet."""
+        return self._at_us if self and self._at_us is not None and now_us < self._at_us else None
+
     def end(self) -> None:
         self._matches_entry = None
 

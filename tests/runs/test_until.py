@@ -114,3 +114,13 @@ def test_leader_condition_matches_by_name():
     for leader, expected in (("s3", True), ("s1", False), ("", False)):
         entry.event = LeadershipTallied(leader, 0, None, 0, None)
         assert leads(entry) is expected
+
+
+def test_playing_to_a_time_uses_whole_slices(harness):
+    run = harness.new()
+    slices_before = harness.registry.slices.slices
+    run.set_pace(speed=100, step=parse_until("20s"))
+    while run.pace.playing:
+        harness.advance(0.1)
+    assert run.run_state.world.now_us == 20_000_000
+    assert harness.registry.slices.slices - slices_before < run.run_state.tail.head_seq / 10
