@@ -22,7 +22,7 @@ def box(locator: Locator) -> FloatRect:
 def explore(page: Page, server: ServerProcess, run: str) -> Page:
     """Open Explore with Details closed."""
     page.goto(f"{server.url}/r/{run}?view=overview")
-    expect(page.locator("[data-state=leader]")).to_be_visible()
+    expect(page.locator("[data-state=leader]")).to_have_count(1)
     return page
 
 
@@ -74,7 +74,7 @@ def test_phone_scrolls_to_the_result_of_an_action(explore: Page) -> None:
     assert queue["y"] >= 0
     assert queue["y"] + queue["height"] <= box(explore.locator("[data-status]"))["y"]
     explore.get_by_role("button", name=text("ui-overview-kill-leader")).click()
-    expect(explore.locator("[data-replica][data-state=down]")).to_be_in_viewport()
+    expect(explore.locator("[data-replica][data-state=down] .disc")).to_be_in_viewport()
 
 
 def test_challenge_opens_on_its_subject_and_keeps_the_stage_size(page: Page, server: ServerProcess) -> None:

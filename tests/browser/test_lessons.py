@@ -132,7 +132,7 @@ def test_shortcut_branches_and_the_reader_can_leave_and_return(page: Page, serve
     button(page, "ui-lesson-show").click()
     at_step(page, 1)
     button(page, "ui-nav-explore").click()
-    expect(page.locator("[data-stage] [data-replica=s1]")).to_be_visible()
+    expect(page.locator("[data-stage] [data-replica=s1] .disc")).to_be_visible()
     expect(page).to_have_url(f"{server.url}/")
     page.go_back()
     at_step(page, 1)
