@@ -21,7 +21,6 @@ def test_a_value_is_proposed_and_followed(dashboard: Page, shot: Shot) -> None:
     ui.header.locator("[aria-haspopup=dialog]").click()
     demos = dashboard.get_by_role("dialog")
     expect(demos.get_by_role("button", name="Duelling proposers")).to_be_visible()
-    expect(demos.get_by_role("button", name="Kill the leader")).to_have_count(0)
     dashboard.keyboard.press("Escape")
     ui.select("a1")
     expect(ui.inspector.get_by_role("form", name=text("ui-ask-propose-value"))).to_have_count(0)

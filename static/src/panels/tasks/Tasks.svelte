@@ -111,19 +111,19 @@ Jobs with their progress and pods, pending pods with their reasons, and the task
   /* Long counts wrap, so that they never push the button out. */
   .ph h2 { line-height: 1.2; white-space: normal; }
   .ph .btn { flex: none; }
-  .in { display: grid; grid-template-columns: minmax(0, 1fr) minmax(190px, 28%) minmax(194px, 22%); flex: 1; min-height: 0; padding-bottom: 6px; }
-  .in > * { contain: content; padding: 0 var(--s-4); min-height: 0; overflow: auto; scrollbar-width: thin; scrollbar-color: var(--line-strong) transparent; }
-  .in > * + * { border-left: 1px solid var(--line); }
+  .in { contain: content; flex: 1; min-height: 0; overflow: auto; scrollbar-width: thin; scrollbar-color: var(--line-strong) transparent; }
+  .in > * { padding: var(--s-1) var(--s-4) var(--s-2); }
+  .in > * + * { border-top: 1px solid var(--line); }
   .jobs:focus-visible { outline-offset: -2px; }
-  .job { display: grid; grid-template-columns: minmax(72px, 1.3fr) minmax(40px, .5fr) 52px minmax(100px, .8fr); align-items: center; min-height: calc(26px * var(--zoom)); gap: 8px; }
+  .job { display: grid; grid-template-columns: minmax(0, 3fr) minmax(40px, 2fr) auto; align-items: center; min-height: calc(26px * var(--zoom)); gap: 0 8px; }
   .jn { font-weight: 600; text-align: left; display: flex; gap: 4px; align-items: center; line-height: 15px; min-width: 0; }
   .clip { display: -webkit-box; -webkit-line-clamp: 2; line-clamp: 2; -webkit-box-orient: vertical; overflow: hidden; overflow-wrap: break-word; }
   .jn:hover { color: var(--ink-2); }
   .turn { display: flex; color: var(--ink-3); rotate: -90deg; transition: rotate var(--d-quick) var(--ease-out); }
   .turn.down { rotate: 0deg; }
   .jd { font: 500 var(--t-12) var(--font-data); text-align: right; }
-  .jx { color: var(--ink-3); font-size: var(--t-12); line-height: 15px; }
-  .failed .jx { color: var(--bad); }
+  .jx { grid-column: 1 / -1; margin: 0 0 4px 14px; color: var(--ink-3); font-size: var(--t-12); line-height: 15px; }
+  .failed .jx { grid-column: 1 / -1; margin: 0 0 4px 14px; color: var(--bad); }
   .pb { height: 8px; border-radius: 2px; background: var(--surface-3); display: flex; overflow: hidden; }
   .d { background: var(--ink-2); transition: width var(--d-quick) var(--ease-out); }
   .r { background: repeating-linear-gradient(135deg, var(--ink-2) 0 2px, transparent 2px 5px); }
@@ -155,11 +155,4 @@ Jobs with their progress and pods, pending pods with their reasons, and the task
   :is(.cut, .down, .paused) :is(.slots i.on, .bar i) { background: repeating-linear-gradient(135deg, var(--bad) 0 2px, transparent 2px 4px); }
   .blank { flex: 1; display: grid; place-content: center; justify-items: center; gap: 8px; color: var(--ink-2); padding-bottom: 24px; }
   @media (forced-colors: active) { .d, .slots i.on, .bar i { background: CanvasText; } .pb, .slots i { border: 1px solid CanvasText; } }
-  @media (max-width: 1279px), (max-height: 779px) {
-    .in { grid-template-columns: minmax(0, 1fr) 144px; grid-template-rows: minmax(0, 1fr) auto; }
-    .pending { grid-column: 1 / 3; grid-row: 2; border-left: 0 !important; border-top: 1px solid var(--line); max-height: 110px; padding-top: 4px !important; }
-    .pernode { grid-column: 2; grid-row: 1; }
-    .job { grid-template-columns: 84px minmax(20px, 1fr) 52px; }
-    .jx { grid-column: 1 / 4; margin-top: -6px; }
-  }
 </style>
