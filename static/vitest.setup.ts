@@ -21,6 +21,13 @@ globalThis.matchMedia ??= (query: string): MediaQueryList =>
     dispatchEvent: () => false,
   }) satisfies MediaQueryList;
 
+// A message that lacks an argument fails the test that formatted it.
+const logError = console.error;
+console.error = (...values: unknown[]): void => {
+  if (String(values[0]).startsWith('Missing message argument')) throw new Error(String(values[0]));
+  logError(...values);
+};
+
 // Test files share a document and a clock, so reset them before each test.
 beforeEach(() => {
   vi.useRealTimers();

@@ -70,6 +70,12 @@ def state_folder(tmp_path_factory: pytest.TempPathFactory) -> None:
 
 
 @pytest.fixture(scope="session", autouse=True)
+def strict_messages() -> None:
+    """Make a missing message argument an error in servers and commands too, as `filterwarnings` does in this process."""
+    os.environ["PYTHONWARNINGS"] = "error:Missing message argument"
+
+
+@pytest.fixture(scope="session", autouse=True)
 def cached_openapi_schemas() -> None:
     """Generate each model's JSON Schema once. It is half of the cost of `create_app`, which hundreds of tests call."""
     flask_openapi3.utils.get_model_schema = cache(flask_openapi3.utils.get_model_schema)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import warnings
 from collections.abc import Callable, Mapping
 from functools import cache
 from typing import Any
@@ -17,6 +18,7 @@ from app.i18n.values import show, with_unit
 resolver.MAX_PART_LENGTH = 1 << 30
 
 _VARIABLE = re.compile(r"\$([A-Za-z][\w-]*)")
+_OPTIONAL = re.compile(r"(?:HAS|OPTIONAL)\(\$([A-Za-z][\w-]*)")
 _INTEGER = re.compile(r"0|[1-9][0-9]{0,3}")
 
 
@@ -33,13 +35,20 @@ class _Integer(FluentType, int):
 
 
 def format_pattern(source: str, language: str, arguments: Mapping[str, Any]) -> str:
-    """Format a pattern. A missing argument appears as `{name}`."""
+    """Format a pattern. A missing argument appears as `{name}`, and raises a warning that fails any test."""
     pattern, variables = _compile(source, language)
-    values = {
-        name: _argument(name, arguments[name]) if name in arguments else FluentNone(f"{{{name}}}")
-        for name in variables
-    }
-    return str(_bundle(language).format_pattern(pattern, values)[0])
+    bundle = _bundle(language)
+    values = {name: _argument(name, arguments[name]) for name in variables if name in arguments}
+    text, errors = bundle.format_pattern(pattern, values)
+    if not errors:
+        return str(text)
+    absent = variables - values.keys()
+    for name in sorted(absent - set(_OPTIONAL.findall(source))):
+        # A variant that was not selected may use arguments that this call does not need.
+        if any(str(error) == f"Unknown external: {name}" for error in errors):
+            warnings.warn(f"Missing message argument: ${name} in {source.strip()!r}", stacklevel=2)
+    placeholders = {name: FluentNone(f"{{{name}}}") for name in absent}
+    return str(bundle.format_pattern(pattern, values | placeholders)[0])
 
 
 @cache

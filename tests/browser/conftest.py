@@ -139,6 +139,32 @@ class Tab:
 
 
 @pytest.fixture(scope="session")
+def browser(browser: Browser, missing_arguments: list[str]) -> Browser:
+    """Watch every page for missing message arguments, including those that a test opens itself."""
+
+    def record(message: ConsoleMessage) -> None:
+        if message.text.startswith("Missing message argument"):
+            missing_arguments.append(message.text)
+
+    browser.on("context", lambda context: context.on("console", record))
+    return browser
+
+
+@pytest.fixture(scope="session")
+def missing_arguments() -> list[str]:
+    return []
+
+
+@pytest.fixture(autouse=True)
+def complete_messages(missing_arguments: list[str]) -> Iterator[None]:
+    """Fail the test if any page formatted a message without one of its arguments."""
+    yield
+    found = sorted(set(missing_arguments))
+    missing_arguments.clear()
+    assert not found, "\n".join(found)
+
+
+@pytest.fixture(scope="session")
 def tabs(browser: Browser) -> list[Tab]:
     """Hold the tab that tests reuse. Creating a browser context takes longer than most tests."""
     return []

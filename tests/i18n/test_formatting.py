@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import subprocess
+import sys
 from typing import Any
 
 import pytest
@@ -24,7 +26,7 @@ CUT = 'cut{ OPTIONAL($label, before: ": ") }'
         (CUT, {}, "cut"),
         (CUT, {"label": "{ $label }"}, "cut: { $label }"),
         pytest.param(CUT, {"label": "x" * 5_000}, "cut: " + "x" * 5_000, id="a long argument"),
-        ("missing { $nod }", {"node": "s1"}, "missing {nod}"),
+        ("{ $n ->\n [1] { $unused }\n *[other] many\n }", {"n": 2}, "many"),
         ("{ $key }", {"key": "007"}, "007"),
         ("for { $rest_us } more", {"rest_us": 1_900_000}, "for 1.9 s more"),
         ("from { $at_us }", {"at_us": 60_495_000}, "from 60.495 s"),
@@ -43,6 +45,20 @@ CUT = 'cut{ OPTIONAL($label, before: ": ") }'
 )
 def test_format_pattern(template: str, fields: dict[str, Any], text: str) -> None:
     assert format_pattern(template, "en", fields) == text
+
+
+@pytest.mark.parametrize(
+    ("template", "text"), [("on { $holder }", "on {holder}"), (LEASE, "the leader of {holder}")]
+)
+def test_missing_argument_is_shown_by_name_with_a_warning(template: str, text: str) -> None:
+    with pytest.warns(UserWarning, match=r"Missing message argument: \$holder"):
+        assert format_pattern(template, "en", {}) == text
+
+
+def test_missing_argument_fails_a_subprocess_of_the_tests() -> None:
+    code = "from app.i18n import translate; translate('event-node-killed')"
+    result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=False)
+    assert result.returncode == 1 and "Missing message argument: $node" in result.stderr
 
 
 @pytest.mark.parametrize(

@@ -46,6 +46,7 @@ def test_shrinking_respects_test_budget() -> None:
         pytest.param(KillNode("s1"), "s1", id="kill"),
         pytest.param(PutKey("w1", "k0", "v1"), "k0", id="put"),
         pytest.param(CompareAndSet("w1", "k0", "", "v1"), "k0", id="cas"),
+        pytest.param(PutKey("w1", "k0", ""), "k0", id="empty value"),
         pytest.param(SetNetwork(loss_ppm=500_000), "", id="network"),
         pytest.param(SetRate(0), "", id="rate"),
         pytest.param(Partition((("s1",), ("s2", "s3"))), "", id="partition"),

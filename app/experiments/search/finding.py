@@ -15,7 +15,7 @@ from app.consensus.planted_bug import PlantedBug
 from app.experiments.execute import Timed
 from app.experiments.search.overrides import NO_OVERRIDES, Overrides, draw_overrides
 from app.experiments.search.trial import Outcome, replay, trial
-from app.i18n import show, translate, translate_code
+from app.i18n import has_message, show, translate, translate_code
 from app.release import COMMAND
 from app.vocabulary.base import Command
 from app.world.registry import decode_command, plain_command
@@ -123,7 +123,8 @@ def describe_command(command: Command) -> str:
     """Describe a command, falling back to its name and fields if it has no message."""
     plain = plain_command(command)
     code = str(plain.pop("type"))
-    fields = {name: value for name, value in plain.items() if value not in ("", None)}
+    has_text = has_message(f"command-{code}")
+    fields = {name: value for name, value in plain.items() if has_text or value not in ("", None)}
     if "groups" in fields:
         fields["groups"] = " | ".join(show(group) for group in fields["groups"])
     return translate_code("command", code, fields)

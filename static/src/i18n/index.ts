@@ -68,8 +68,8 @@ export interface CommandText {
   rest: string;
 }
 
-/** Labels whose first argument is an identifier, such as `ok` or `get`, rather than user data. */
-const IDENTIFIER_FIRST: ReadonlySet<unknown> = new Set(['reply', 'request', 'prevote-reply']);
+/** Labels whose first argument is an identifier, such as `ok` or `yes`, rather than user data. */
+const IDENTIFIER_FIRST: ReadonlySet<unknown> = new Set(['reply', 'prevote-reply', 'vote']);
 
 /** `["put", "k3", "17"]` -> put, k3 = 17. The messages in value.ftl name the arguments `$arg0`, `$arg1` and so on. */
 export function formatLabel(label: readonly unknown[]): CommandText {

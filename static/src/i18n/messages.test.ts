@@ -47,7 +47,7 @@ describe('formatting', () => {
     ['holder', { holder: [0, 's1'] }, 'nobody'],
     ['holder', { holder: [3, 's1'] }, 'the leader of 3.s1'],
     ['values', { n: 12345, flag: true }, '12,345 and yes'],
-    ['values', { n: '007' }, '007 and {$flag}'],
+    ['values', { n: '007', flag: false }, '007 and no'],
     ['tasks', { count: 1 }, '1 task'],
     ['tasks', { count: '1' }, '1 task'],
     ['tasks', { count: 2 }, '2 tasks'],

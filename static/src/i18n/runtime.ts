@@ -1,5 +1,5 @@
 /** Formats Fluent messages. The arguments and functions match those of `app/i18n/runtime.py`; see `app/i18n/README.md`. */
-import { FluentBundle, FluentNumber, FluentResource, FluentType, type FluentValue, type FluentVariable } from '@fluent/bundle';
+import { FluentBundle, FluentNone, FluentNumber, FluentResource, FluentType, type FluentValue, type FluentVariable } from '@fluent/bundle';
 
 export type FieldsOf = Readonly<Record<string, unknown>>;
 
@@ -35,14 +35,20 @@ const textOf = (value: FluentValue | undefined): string =>
 export class Catalog {
   readonly ids: readonly string[];
   #bundle: FluentBundle;
+  /** The missing arguments that HAS and OPTIONAL have accepted in the pattern that is being formatted. */
+  #optional: string[] = [];
 
   constructor(language: string, files: Readonly<Record<string, string>>) {
     const name = (value: FluentValue): FluentValue => (typeof value === 'string' ? (this.text(`name-${value}`) ?? value) : value);
+    const optional = (value: FluentValue | undefined): string => {
+      if (value instanceof FluentNone) this.#optional.push(String(value.value));
+      return textOf(value);
+    };
     this.#bundle = new FluentBundle(language, {
       useIsolating: false,
       functions: {
-        HAS: ([value]) => (textOf(value) === '' ? 'no' : 'yes'),
-        OPTIONAL: ([value], { before, after }) => (textOf(value) === '' ? '' : textOf(before) + textOf(value) + textOf(after)),
+        HAS: ([value]) => (optional(value) === '' ? 'no' : 'yes'),
+        OPTIONAL: ([value], { before, after }) => (optional(value) === '' ? '' : textOf(before) + textOf(value) + textOf(after)),
         NAME: ([value = '']) => name(value),
         ZONE: ([value = '']) => (typeof value === 'string' ? value.replace(/^zone (?=\S+$)/, `${textOf(name('zone'))} `) : value),
         ROUND: ([value]) => numberOrText(value instanceof BallotArgument ? String(value.value[0]) : textOf(value).replace(/^none$/, '0').split('.')[0]!),
@@ -61,7 +67,7 @@ export class Catalog {
   text(id: string, fields?: FieldsOf, convert?: Convert): string | undefined {
     const pattern = this.#bundle.getMessage(id)?.value;
     if (typeof pattern === 'string') return pattern;
-    return pattern ? this.#bundle.formatPattern(pattern, lazyArguments(fields, convert), []) : undefined;
+    return pattern ? this.#format(id, pattern, lazyArguments(fields, convert)) : undefined;
   }
 
   /** Formats a message piece by piece, so that its arguments can be emphasised. */
@@ -72,9 +78,24 @@ export class Catalog {
     const parts = (typeof pattern === 'string' ? [pattern] : pattern).map((element) =>
       typeof element === 'string'
         ? { text: element, strong: false }
-        : { text: this.#bundle.formatPattern([element], args, []), strong: element.type === 'var' || (element.type === 'func' && element.name !== 'OPTIONAL') },
+        : { text: this.#format(id, [element], args), strong: element.type === 'var' || (element.type === 'func' && element.name !== 'OPTIONAL') },
     );
     return parts.filter((part) => part.text !== '');
+  }
+
+  /** Formats a pattern, and logs each missing argument as an error, which fails any test. */
+  #format(id: string, pattern: Parameters<FluentBundle['formatPattern']>[0], args: Record<string, FluentVariable>): string {
+    const errors: Error[] = [];
+    // Converting an argument may format another message.
+    const outer = this.#optional;
+    const optional = (this.#optional = [] as string[]);
+    const text = this.#bundle.formatPattern(pattern, args, errors);
+    this.#optional = outer;
+    for (const { message } of errors) {
+      const name = /^Unknown variable: (.+)/.exec(message)?.[1];
+      if (name !== undefined && !optional.includes(name)) console.error(`Missing message argument: ${name} in ${id}`);
+    }
+    return text;
   }
 }
 

@@ -206,6 +206,8 @@ function resultText(command: Command): string {
   const label = typeof command.label === 'string' ? command.label.replace(/^zone/, 'Zone') : '';
   if (has('ui', code)) return ui(code, { ...command, label: label || ui('whole-network') });
   const fault = FAULTS.find((info) => info.begin === command.type);
-  const description = fault === undefined ? '' : faultDescription(fault.name, command);
-  return description === '' ? formatMessage('command', command.type, command) : `${description}.`;
+  // A command may leave out fields that have defaults.
+  const fields = { ...Object.fromEntries(fault?.form.map((field) => [field.name, field.default]) ?? []), ...command };
+  const description = fault === undefined ? '' : faultDescription(fault.name, fields);
+  return description === '' ? formatMessage('command', command.type, fields) : `${description}.`;
 }

@@ -5,7 +5,7 @@ The network of the consensus layer: messages in flight with their labels, droppe
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import type { MessageEntity } from '../../contract/entities.gen';
-  import { formatLabel } from '../../i18n';
+  import { shortMessageLabel } from '../../i18n/message_labels';
   import { canReach } from '../../model/state';
   import type { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
@@ -29,7 +29,7 @@ The network of the consensus layer: messages in flight with their labels, droppe
     describe?: (message: MessageEntity) => string;
   }
 
-  let { ring, ports, pairs, bands = [], space, unit, inset, throttle, describe = ({ label }) => formatLabel(label).verb }: Props = $props();
+  let { ring, ports, pairs, bands = [], space, unit, inset, throttle, describe = ({ label }) => shortMessageLabel(label) }: Props = $props();
   /** Above this speed, messages are too fast to follow, so their links light up instead. */
   const SPEED_MAX = 5;
   const DROP_US = 400_000;

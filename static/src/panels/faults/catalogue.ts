@@ -4,7 +4,8 @@ import { isPlugin } from '../../model/neutral';
 import { isTest } from '../../model/test_run';
 import { FAULTS, type FaultInfo as Known, type FormField } from '../../contract/faults.gen';
 import type { Command } from '../../wire/socket';
-import { formatLabel, ui } from '../../i18n';
+import { ui } from '../../i18n';
+import { messageLabel } from '../../i18n/message_labels';
 
 export type { FormField };
 export type FaultInfo = Known;
@@ -84,8 +85,7 @@ function messagesOf(state: Entities): Option[] {
 
 /** "accept 488, s4 to s1" */
 export function messageName(message: Fields): string {
-  const { verb, rest } = formatLabel(list(message.label));
-  return `${verb}${rest === '' ? '' : ` ${rest}`}, ${ui('message-between', { src: message.src, dst: message.dst })}`;
+  return `${messageLabel(list(message.label))}, ${ui('message-between', { src: message.src, dst: message.dst })}`;
 }
 
 /** Return the editable fields of a held message. */

@@ -8,11 +8,12 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
   import { useApp } from '../../page/app.svelte';
   import { singleClick } from '../../page/single_click';
   import { termName, ui } from '../../i18n';
+  import { messageLabel } from '../../i18n/message_labels';
   import { hold } from '../faults/menu';
   import { byName, nodesOf } from '../../model/state';
   import { nodeActions, forge, perform } from './actions';
   import { roleOf } from './cluster';
-  import { labelText, type MapView } from './view.svelte';
+  import type { MapView } from './view.svelte';
 
   interface Props {
     view: MapView;
@@ -91,8 +92,8 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
     <tbody>
       {#each messages.rows as { id, message, leftUs } (id)}
         <tr><td>{message.src}</td><td>{message.dst}</td><td>{message.kind}</td>
-          <td><button class="name" onclick={() => app.select('message', id)}>{labelText(message.label)}</button></td><td class="m">{message.held_us == null ? duration(leftUs) : ui('held')}</td>
-          <td class="acts"><button class="btn" disabled={!app.canAct} aria-label="{ui(message.held_us == null ? 'action-hold' : 'action-release')}: {labelText(message.label)}, {ui('message-between', { src: message.src, dst: message.dst })}" onclick={() => hold(app, id, message.held_us == null)}>{ui(message.held_us == null ? 'action-hold' : 'action-release')}</button>
+          <td><button class="name" onclick={() => app.select('message', id)}>{messageLabel(message.label)}</button></td><td class="m">{message.held_us == null ? duration(leftUs) : ui('held')}</td>
+          <td class="acts"><button class="btn" disabled={!app.canAct} aria-label="{ui(message.held_us == null ? 'action-hold' : 'action-release')}: {messageLabel(message.label)}, {ui('message-between', { src: message.src, dst: message.dst })}" onclick={() => hold(app, id, message.held_us == null)}>{ui(message.held_us == null ? 'action-hold' : 'action-release')}</button>
             <button class="btn" onclick={() => app.select('message', id)}>{ui('action-more')}</button></td></tr>
       {/each}
     </tbody>

@@ -4,12 +4,13 @@ The tooltip for the item under the pointer, shown after 300 ms without movement.
 -->
 <script lang="ts">
   import { ui } from '../../i18n';
+  import { messageLabel } from '../../i18n/message_labels';
   import { duration } from '../../geometry/time_text';
   import type { Point } from '../../geometry/plane';
   import { useApp } from '../../page/app.svelte';
   import { describeNode } from './cluster';
   import type { Flight } from './scene';
-  import { labelText, type MapView } from './view.svelte';
+  import type { MapView } from './view.svelte';
 
   interface Props {
     view: MapView;
@@ -38,7 +39,7 @@ The tooltip for the item under the pointer, shown after 300 ms without movement.
     const message = app.timeline.state.get<{ arrives_us: number }>('message', shown);
     const flight = flightOf(shown);
     if (message === undefined || flight === undefined) return null;
-    return ui('flight', { label: labelText(flight.label), src: flight.src, dst: flight.dst, span: duration(Math.max(0, message.arrives_us - app.timeline.nowUs)) });
+    return ui('flight', { label: messageLabel(flight.label), src: flight.src, dst: flight.dst, span: duration(Math.max(0, message.arrives_us - app.timeline.nowUs)) });
   });
   const left = $derived(Math.min((pointer?.x ?? 0) + 16, Math.max(8, view.width - 270)));
 </script>

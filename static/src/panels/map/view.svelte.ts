@@ -1,6 +1,6 @@
 import { untrack } from 'svelte';
 import type { AppState } from '../../page/app.svelte';
-import { formatLabel } from '../../i18n';
+import { shortMessageLabel } from '../../i18n/message_labels';
 import type { Throttle } from '../../model/throttle.svelte';
 import { byName, canReach } from '../../model/state';
 import { HEALTH_KINDS } from '../../model/health';
@@ -101,7 +101,7 @@ export class MapView {
         reducedMotion: this.reducedMotion,
         labels: this.labelled || !isPlaying || speed <= 0.1,
         keepClear: [...this.#badges, ...this.#chips],
-        labelText,
+        labelText: shortMessageLabel,
         barriers: { outlines: this.cuts.flatMap(({ boundary }) => (boundary === null ? [] : [boundary.polygon])), blocks: (src, dst) => !canReach(timeline.state, src, dst) },
         hover,
       },
@@ -118,9 +118,4 @@ export class MapView {
 function machinesOf(app: AppState): Machine[] {
   const found = [...app.kind('node')].map(([id, fields]) => ({ id, role: String(fields.role), zone: String(fields.zone ?? '') }));
   return found.sort((a, b) => byName(a.id, b.id));
-}
-
-export function labelText(label: readonly unknown[]): string {
-  const { verb, rest } = formatLabel(label);
-  return rest === '' ? verb : `${verb} ${rest}`;
 }

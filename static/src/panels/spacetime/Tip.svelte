@@ -7,7 +7,8 @@ The tooltip for an entry, a message and its outcome, or a fault.
   import { toNamedEntry } from '../../history/entry';
   import type { WireEntry } from '../../history/types';
   import { useApp } from '../../page/app.svelte';
-  import { formatLabel, ui } from '../../i18n';
+  import { ui } from '../../i18n';
+  import { messageLabel } from '../../i18n/message_labels';
   import Sentence from '../../i18n/Sentence.svelte';
   import { entryParts } from '../events/scene';
   import type { Band } from './bands';
@@ -52,8 +53,7 @@ The tooltip for an entry, a message and its outcome, or a fault.
   const label = $derived.by(() => {
     const event = entry?.[3];
     if (event === undefined || event[0] !== 'message-sent' || !Array.isArray(event[7])) return '';
-    const { verb, rest } = formatLabel(event[7]);
-    return rest === '' ? verb : `${verb} ${rest}`;
+    return messageLabel(event[7]);
   });
   const cone = $derived(target === null ? null : coneOf(indexLoaderOf(app).index, seq));
   const us = $derived(view === null ? 0 : view.scale.usAt(pointer.x / unit));
