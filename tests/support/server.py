@@ -149,6 +149,12 @@ class ServerProcess:
             if run["playing"]:
                 self.set_playback(run["run"], playing=False)
 
+    def play_to(self, run: str, at_s: float) -> None:
+        """Fast-forward to exactly this virtual time and pause there."""
+        self.set_playback(run, until=f"{at_s}s")
+        path = f"/api/v1/runs/{run}"
+        eventually(lambda: self.request("GET", path)["now_us"] >= round(at_s * 1e6), f"{at_s} s")
+
     def advance_to(self, run: str, kind: str) -> None:
         """Fast-forward to the next key event of this kind and pause there."""
         seen = -1

@@ -44,7 +44,7 @@ steps:
       en: "For each pod, the **scheduler** filters out the nodes without room, scores the rest and picks the best. It records its choice as a **binding**. It does not start the pod itself."
       zh: "对每个 Pod，**调度器**先过滤掉资源不足的节点，再给其余节点打分，选出最合适的一个，并把结果记录为一次**绑定**。它自己并不启动 Pod。"
     claim: {pending_at_most: 0, job: count, unless: {running_at_least: 6}}
-    look: {panel: tasks}
+    look: {panel: tasks, pod: count-5}
   - title: {en: "Run", zh: "运行"}
     watch: {en: "Watch the pods start on their nodes.", zh: "观察 Pod 在各自的节点上启动。"}
     until: {running_at_least: 6, pods_running_at_least: 6, job: count}
@@ -92,7 +92,7 @@ steps:
       en: "Each pod reserves the core that it asked for, its **resource request**. All 24 cores are reserved, so no node passes the filter for the last six pods."
       zh: "每个 Pod 都会预留自己申请的那个核，这就是它的**资源请求**。24 个核已全部被预留，所以对剩下的六个 Pod 来说，没有节点能通过过滤。"
     claim: {pending_at_least: 6, on_each_node: 4, job: crowd}
-    look: {panel: tasks}
+    look: {panel: tasks, pod: crowd-24}
   - title: {en: "The queue drains", zh: "队列清空"}
     watch:
       en: "Watch the pending pods when the first tasks finish."
