@@ -60,8 +60,8 @@ class StoredCommand(msgspec.Struct, frozen=True):
     secrets: dict[str, str] = {}
 
 
-LESSON_ORIGIN = '{"code":"lesson"'
-"""The start of a lesson recording's origin; see `app.runs.info.Origin`."""
+TEACHING_ORIGINS = ('{"code":"lesson"', '{"code":"demo"', '{"code":"challenge"')
+"""The starts of the origins of runs that never become the default run; see `app.runs.info.Origin`."""
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
 """A batch of commands ends at either size. It is written or read within some milliseconds."""
 COLUMNS = [getattr(Run, field) for field in StoredRun.__struct_fields__]
@@ -226,9 +226,9 @@ class Archive:
             return connection.execute(query).scalar_one()
 
     def latest(self) -> StoredRun | None:
-        """Return the most recently opened run that has not failed and is neither a sandbox nor a lesson recording."""
-        shared = (Run.owner == "") & ~Run.origin.startswith(LESSON_ORIGIN)
-        usable = select(*COLUMNS).where(shared, Run.state.not_in(("failed", GONE)))
+        """Return the most recently opened run, except failed runs, sandboxes, lessons, demos and challenges."""
+        not_teaching = [~Run.origin.startswith(origin) for origin in TEACHING_ORIGINS]
+        usable = select(*COLUMNS).where(Run.owner == "", *not_teaching, Run.state.not_in(("failed", GONE)))
         query = usable.order_by(Run.opened_at.desc()).limit(1)
         with self.database.reading() as connection:
             row = connection.execute(query).one_or_none()

@@ -17,7 +17,7 @@ import msgspec
 from app.i18n import translate, without_full_stop
 from app.runs.calls import Inbox, PendingCall
 from app.runs.capacity import STUDENT_LIVE_MAX, Capacity, is_recording
-from app.runs.info import parent_of, run_metadata
+from app.runs.info import code_of, parent_of, run_metadata
 from app.runs.lane import BUSY_SLEEP_S, Lane, Offload
 from app.runs.live import HOUSEKEEPING_S, LiveRun
 from app.runs.ports import Archive, Engine, Shared, Sink, StoredRun
@@ -262,11 +262,13 @@ class RunRegistry:
     def resume_runs(self, runs: Sequence[str]) -> None:
         """Resume the runs that were live when the last server exited, the most recently opened last.
 
-        Runs that cannot resume are logged.
+        Runs that cannot resume are logged. A demo does not survive a restart, so its run is paused.
         """
         for run in runs:
             try:
-                self.open(run)
+                live = self.open(run)
+                if code_of(live.stored.origin) == "demo":
+                    live.set_pace(playing=False)
             except ReadOnlyRunError as reason:
                 logging.getLogger(__name__).warning("%s", reason)
             except TooManyRunsError as reason:

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import logging
 import secrets
+import threading
 from typing import Any
 
 from app.checking.verdict import Verdict
 from app.i18n.language import ENGLISH, current_locale
-from app.runs.info import Origin
+from app.runs.info import Origin, code_of
 from app.runs.live import LiveRun
+from app.runs.pace import SPEED_MAX
 from app.runs.responses import CommandAccepted
 from app.server.errors import RunNotReadyError
 from app.server.permissions import writes
@@ -26,6 +28,9 @@ from app.vocabulary.base import Command, Entry, Refused
 from app.world.registry import decode_command
 
 log = logging.getLogger(__name__)
+
+PREPARE_TIMEOUT_S = 5.0
+"""How long a request to start a demo waits for its first caption. The demo continues after that."""
 
 
 class UnknownDemoError(ScriptError):
@@ -49,7 +54,7 @@ def demo_origin(file: DemoFile) -> Origin:
 
 @writes
 def start_demo(synod: Synod, run: str, demo_id: str) -> dict[str, Any]:
-    """Start a demo on `run`, or on a new run if this one is unsuitable, and return its status.
+    """Start a demo on `run`, or on a new run if this one is unsuitable, and return its status at the first caption.
 
     Any demo that is playing on `run` is stopped. Raises UnknownDemoError, RefusedError or TooManyRunsError.
     """
@@ -57,7 +62,7 @@ def start_demo(synod: Synod, run: str, demo_id: str) -> dict[str, Any]:
     scenario = file.demo.build_scenario()
     name, scenario_text = file.demo.scenario or scenario.name, text_of(scenario)
 
-    def start() -> dict[str, Any]:
+    def start() -> tuple[LiveRun, DemoDirector]:
         live = previous = synod.touch_live(run)
         if not live.ready:
             raise RunNotReadyError(run)
@@ -68,10 +73,12 @@ def start_demo(synod: Synod, run: str, demo_id: str) -> dict[str, Any]:
             previous.director.close()
         live.director = director = DemoDirector(file, live, synod.hub, language)
         director.begin()
-        return _status(live)
+        return live, director
 
     synod.load(run)
-    return synod.call_in_loop(start)
+    live, director = synod.call_in_loop(start)
+    director.prepared.wait(PREPARE_TIMEOUT_S)
+    return synod.call_in_loop(lambda: _status(live), run=live.run)
 
 
 @writes
@@ -103,6 +110,7 @@ class DemoDirector:
     """Connects a `Playback` to a live run and its viewers. All methods are called in the run loop.
 
     language: that of the `caption` event's plain `title` and `text`.
+    prepared: set once the steps before the first caption are over. They run at full speed.
     """
 
     def __init__(self, file: DemoFile, live: LiveRun, hub: Hub, language: str) -> None:
@@ -111,7 +119,8 @@ class DemoDirector:
         self._playback = Playback(file, self, self._scene)
         self._command_prefix = f"demo-{secrets.token_hex(6)}"
         self._published: dict[str, Any] | None = None
-        self._had_presenter = False
+        self._had_presenter = self._fast_forwarding = False
+        self.prepared = threading.Event()
 
     def begin(self) -> None:
         """Heal all faults and play the run at the demo's speed."""
@@ -122,7 +131,10 @@ class DemoDirector:
 
     def control(self, action: Action) -> None:
         """Apply a presenter's action."""
+        unfinished = self._playback.state == "playing"
         self._playback.control(action)
+        if action == "stop" and unfinished:
+            self._pause_own_run()
         self._publish()
 
     def status(self) -> dict[str, Any] | None:
@@ -161,11 +173,15 @@ class DemoDirector:
     def update(self, now_s: float) -> None:
         self._scene.now_us = self._live.run_state.world.now_us
         self._watch_presenter()
+        was_playing = self._playback.state == "playing"
         try:
             self._playback.update(now_s)
         except Exception:
             log.exception("Demo %s failed", self._playback.file.demo.id)
             self._playback.fail(ScriptError("script-internal-error"))
+        self._fast_forward(self._playback.preparing)
+        if was_playing and self._playback.state == "failed":
+            self._pause_own_run()
         self._publish()
 
     def close(self) -> None:
@@ -194,7 +210,20 @@ class DemoDirector:
             self._playback.continue_unattended()
         self._had_presenter = present
 
+    def _fast_forward(self, on: bool) -> None:
+        if on != self._fast_forwarding:
+            self._fast_forwarding = on
+            self._live.set_pace(speed=SPEED_MAX if on else self._playback.file.demo.speed)
+
+    def _pause_own_run(self) -> None:
+        """Pause the run if it was created for a demo. Any other run continues when its demo is cut short."""
+        if code_of(self._live.stored.origin) == "demo":
+            self.set_playing(False)
+
     def _publish(self) -> None:
+        if not self._playback.preparing:
+            self._fast_forward(False)
+            self.prepared.set()
         status = self.status()
         if status != self._published:
             self._published = status

@@ -53,7 +53,7 @@ class SimulatedRun:
         return True
 
     def start(self, file: DemoFile) -> Playback:
-        self.scene = Scene(self.world.view(), self.world.now_us)
+        self.scene, self.playing = Scene(self.world.view(), self.world.now_us), True
         return Playback(file, self, self.scene)
 
     def advance(self, until_us: int) -> None:

@@ -13,6 +13,7 @@ from app.teaching.demos.library import DIRECTORIES, known_demos
 from app.teaching.script import queries
 from app.teaching.script.cluster import DEFAULT_SCENARIO
 from app.vocabulary.ids import SECOND
+from app.world.world import World
 from tests.teaching.harness import SimulatedRun
 
 each_demo = pytest.mark.parametrize("file", known_demos().values(), ids=known_demos())
@@ -60,6 +61,24 @@ def test_incident_plays_on_its_own_cluster_and_cites_its_source(file: DemoFile) 
     assert file.localized("en")["source"] != file.localized("zh")["source"]
     # A presenter can skip a rest, which would change the run that the captions describe.
     assert not any(step.rest_s for step in file.demo.steps)
+
+
+@pytest.mark.sweep
+@each_demo
+def test_first_caption_shows_a_settled_cluster(file: DemoFile) -> None:
+    seed = file.demo.cluster.seed if file.demo.cluster else 42
+    run = SimulatedRun(world=World(file.demo.build_scenario(), seed))
+    playback = run.start(file)
+    playback.update(0)
+    while playback.preparing and playback.limit_us is not None:
+        run.advance(playback.limit_us)
+        playback.update(0)
+    state = run.world.view()
+    assert playback.caption is not None
+    assert queries.leader(state) or file.demo.scenario == "single-decree"
+    if file.demo.topic == "pods" and file.demo.scenario:
+        assert {queries.phase(pod) for pod in queries.pods(state)} == {"Running"}
+        assert queries.served(state) == 0, "no unrelated client writes"
 
 
 def test_pressing_next_does_not_change_an_incident() -> None:

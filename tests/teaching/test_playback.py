@@ -141,6 +141,13 @@ def test_stop_releases_the_run(run: SimulatedRun, held: Playback) -> None:
     assert (held.state, held.caption, held.limit_us, run.playing) == ("stopped", None, None, True)
 
 
+def test_finished_demo_leaves_the_run_paused(run: SimulatedRun) -> None:
+    playback = run.play(demo_of({"say": "end", "rest_s": 1}))
+    assert (playback.state, run.playing) == ("done", False)
+    playback.update(1e6)
+    assert (playback.state, run.playing) == ("stopped", False)
+
+
 def test_last_caption_lingers(run: SimulatedRun) -> None:
     playback = run.start(demo_of({"say": "end"}))
     assert shown_at(0, run, playback) == shown_at(READING_S, run, playback) == "end"

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from pathlib import Path
 from typing import Any
 
 import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
+from app import create_app
 from app.teaching.demos.library import known_demos
 from tests.patience import eventually
 from tests.teaching.harness import demo_of
+from tests.web.conftest import browser, settings
 
 API = "/api/v1"
 Status = dict[str, Any]
@@ -87,9 +90,58 @@ def test_demo_of_a_planted_bug_is_not_paused_by_its_violations(client: FlaskClie
     client.post(f"{API}/runs/{new}/pace", json={"speed": 100})
     eventually(lambda: control(client, new, "next")["state"] != "playing", "the demo ends")
     ended = status(client, new)
-    # The server is shared, and a run at this speed would starve the following tests.
-    client.post(f"{API}/runs/{new}/pace", json={"playing": False})
-    assert (ended["state"], ended["error"]) == ("done", None)
+    assert (ended["state"], ended["error"], is_playing(client, new)) == ("done", None, False)
+
+
+def test_demo_starts_at_its_first_caption_and_normal_speed(client: FlaskClient, run: str) -> None:
+    new = start(client, run, "cloudflare-without-pre-vote")
+    assert status(client, new)["caption"]["en"].startswith("On 2 November 2020")
+    assert client.get(f"{API}/runs/{new}").get_json()["speed"] == 1
+    control(client, new, "stop")
+
+
+@pytest.mark.parametrize("ending", ["stopped", "replaced", "failed"])
+def test_run_that_was_created_for_a_demo_pauses_when_the_demo_is_cut_short(
+    client: FlaskClient, run: str, monkeypatch: pytest.MonkeyPatch, ending: str
+) -> None:
+    step = {"claim": {"machines": 99}} if ending == "failed" else {"rest_s": 300}
+    demo = demo_of({"say": "one", **step}, cluster={"protocol": "raft", "replicas": 1})
+    monkeypatch.setitem(known_demos(), "d", demo)
+    new = start(client, run, "d")
+    if ending == "stopped":
+        control(client, new, "stop")
+    elif ending == "replaced":
+        control(client, start(client, new, "d"), "stop")
+    assert not is_playing(client, new)
+
+
+@pytest.mark.slow
+def test_restart_keeps_the_home_run_and_pauses_demos(tmp_path: Path) -> None:
+    def serve(act: Callable[[FlaskClient], Any]) -> Any:
+        app = create_app(settings(tmp_path, scenario="intro"))
+        app.extensions["synod"].start()
+        try:
+            return act(browser(app))
+        finally:
+            app.extensions["synod"].stop()
+
+    def listed(client: FlaskClient) -> Any:
+        return client.get(f"{API}/runs").get_json()
+
+    def teach(client: FlaskClient) -> str:
+        home = listed(client)["default"]
+        start(client, home, "cloudflare-with-pre-vote")
+        # A demo's run that is still playing, as after a crash.
+        client.post(f"{API}/runs", json={"scenario": "single-decree", "demo": "duelling-proposers"})
+        challenge = client.get(f"{API}/challenges").get_json()["challenges"][0]["id"]
+        assert client.post(f"{API}/challenges/{challenge}/open").status_code == 201
+        return str(home)
+
+    home = serve(teach)
+    after = serve(listed)
+    assert after["default"] == home
+    assert [run["origin_code"] for run in after["runs"]] == ["challenge", "demo", "demo", ""]
+    assert [run["playing"] for run in after["runs"][1:]] == [False, False, True]
 
 
 @pytest.mark.slow

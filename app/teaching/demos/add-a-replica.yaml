@@ -9,11 +9,12 @@ scenario: spares
 from: classroom
 shows: votes
 steps:
+  - until: {leader: true, same_ballot: true, replicas_level: true}
+    within_s: 20
   - say:
       en: "s1, s2 and s3 are voters. A majority is two, so one can fail. s4, s5 and s6 are running but do not vote."
       zh: "s1、s2 和 s3 是投票成员。多数派为两个，因此可容忍一个故障。s4、s5 和 s6 也在运行，但不参与投票。"
-    until: {leader: true}
-    within_s: 20
+    rest_s: 1
   - say:
       en: "s4 joins. The leader first brings it up to date, then commits the new configuration to the log like any other entry."
       zh: "s4 加入集群。领导者先让它追上日志，再把新配置像普通条目一样提交到日志中。"

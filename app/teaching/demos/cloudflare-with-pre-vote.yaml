@@ -8,13 +8,17 @@ about:
 source:
   en: 'Lianza and Snook, "A Byzantine failure in the real world", Cloudflare blog, 27 November 2020'
   zh: 'Lianza、Snook，《A Byzantine failure in the real world》，Cloudflare 博客，2020 年 11 月 27 日'
-cluster: {protocol: raft, replicas: 3, seed: 10}
+cluster:
+  protocol: raft
+  replicas: 3
+  seed: 10
+  workload: {per_1000_s: 1000, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
 steps:
+  # With this seed, s3 wins the first election.
+  - until: {leader: s3, same_ballot: true, slots_decided: 3}
   - say:
       en: "The same three Raft nodes, now with pre-vote: before a node starts a new term, it asks whether a majority would vote for it. This part did not happen at Cloudflare."
       zh: "同样的三个 Raft 节点，这次启用预投票：节点开始新任期之前，先询问多数派是否会投票给它。这一部分并非 Cloudflare 的真实经过。"
-    # With this seed, s3 wins the first election.
-    until: {leader: s3, same_ballot: true, slots_decided: 3}
   - say:
       en: "s3 is the leader, and the link between s1 and s3 fails again."
       zh: "s3 是领导者，s1 与 s3 之间的链路再次中断。"

@@ -9,13 +9,18 @@ source:
   en: 'Lianza and Snook, "A Byzantine failure in the real world", Cloudflare blog, 27 November 2020'
   zh: 'Lianza、Snook，《A Byzantine failure in the real world》，Cloudflare 博客，2020 年 11 月 27 日'
 then: cloudflare-with-pre-vote
-cluster: {protocol: raft, replicas: 3, switches: [raft-without-pre-vote], seed: 10}
+cluster:
+  protocol: raft
+  replicas: 3
+  switches: [raft-without-pre-vote]
+  seed: 10
+  workload: {per_1000_s: 1000, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
 steps:
+  # With this seed, s3 wins the first election.
+  - until: {leader: s3, same_ballot: true, slots_decided: 3}
   - say:
       en: "On 2 November 2020, a switch at Cloudflare partly failed and disrupted a three-node etcd cluster. Here are three Raft nodes without pre-vote."
       zh: "2020 年 11 月 2 日，Cloudflare 的一台交换机部分失效，影响了一个三节点 etcd 集群。这里是三个未启用预投票的 Raft 节点。"
-    # With this seed, s3 wins the first election.
-    until: {leader: s3, same_ballot: true, slots_decided: 3}
   - say:
       en: "s3 is the leader. The link between s1 and s3 fails, but both can still reach s2."
       zh: "s3 是领导者。s1 与 s3 之间的链路中断，但两者仍能联系到 s2。"
@@ -48,5 +53,4 @@ steps:
   - say:
       en: "One broken link interrupted writes twice, although a majority was always connected. The next part repeats this with pre-vote."
       zh: "尽管多数派始终连通，一条链路中断仍使写入停顿了两次。下一部分启用预投票，重复同样的故障。"
-    do: {type: heal-network}
     claim: {broken: 0}

@@ -2,12 +2,11 @@ id: cut-the-network-in-two
 title: {en: Partition the network, zh: 网络分区}
 subject: consensus
 order: 2
-needs_map: true
 about:
   en: "A partition leaves the leader in the minority. The majority side elects a new leader; the minority side cannot commit."
   zh: "网络分区使领导者落入少数派。多数派一侧选出新的领导者，少数派一侧无法提交。"
 steps:
-  - until: {leader: true}
+  - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
   - let: {old: $leader, zone: $zone($old), inside: $zone_of_leader, outside: $outside_zone_of_leader}
     say:

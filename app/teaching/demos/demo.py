@@ -19,6 +19,8 @@ from app.teaching.script.source import Source, check_script
 from app.vocabulary.base import ClusterState
 
 WORKLOAD_COMMANDS = frozenset({"submit-manifest", "submit-tasks", "submit-computation", "replay-trace"})
+QUIET_SCENARIO = "intro"
+"""The scenario of a new run for a demo that needs only a leader. It has few writes, with readable values."""
 LINE_DEPTH = 4
 """Errors point no deeper than `steps[i].field.name`."""
 
@@ -41,7 +43,7 @@ class Demo(Struct, frozen=True):
     source: the publication that it is based on, shown with the captions.
     then: the ID of the demo that continues it.
     subject, order: its group in the demo picker, and its position there.
-    needs_map: it refers to something that only the map draws, such as zones.
+    needs_map: presenter mode shows the zone map instead of the stage.
     """
 
     id: PlainText
@@ -69,7 +71,7 @@ class Demo(Struct, frozen=True):
     def build_scenario(self) -> Scenario:
         """Return the scenario of a new run for the demo. Raises ScenarioError."""
         if self.cluster is None:
-            return load_shipped(self.scenario or DEFAULT_SCENARIO)
+            return load_shipped(self.scenario or (DEFAULT_SCENARIO if self.compute else QUIET_SCENARIO))
         title = localize(self.title, ENGLISH)
         return self.cluster.to_scenario(DEMO_PREFIX + self.id, title)
 

@@ -7,12 +7,11 @@ about:
   zh: "用 kubectl 腾空节点，驱逐被干扰预算阻止，其间领导者宕机，但腾空最终仍会完成。"
 scenario: datacenter
 steps:
-  - until: {leader: true}
+  # Keep unrelated client writes out of the log.
+  - do: {type: set-rate, per_1000_s: 0}
+    until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-  - say:
-      en: "The web Deployment runs six pods, one per node. Its disruption budget requires all six to be available."
-      zh: "Deployment web 有六个 Pod，每个节点一个。它的干扰预算要求六个全部可用。"
-    do:
+  - do:
       - type: submit-manifest
         manifest:
           - apiVersion: policy/v1
@@ -36,6 +35,10 @@ steps:
                   containers: [{name: web, image: nginx, resources: {requests: {cpu: 500m, memory: 256Mi}}}]
     until: {of: Deployment/default/web, status: availableReplicas >= 6}
     within_s: 30
+  - say:
+      en: "The web Deployment runs six pods, one per node. Its disruption budget requires all six to be available."
+      zh: "Deployment web 有六个 Pod，每个节点一个。它的干扰预算要求六个全部可用。"
+    rest_s: 1
   - say:
       en: "Your turn: paste the two lines from the kubectl tab, then run kubectl drain c2 --ignore-daemonsets. Or just wait."
       zh: "轮到你了：粘贴 kubectl 标签页中的两行命令，再运行 kubectl drain c2 --ignore-daemonsets。也可以稍等片刻。"
@@ -77,3 +80,4 @@ steps:
       - {type: restart-node, node: $old}
     until: {all_up: true, same_ballot: true, replicas_level: true}
     within_s: 20
+  - do: {type: set-rate, per_1000_s: 2000}

@@ -8,12 +8,11 @@ about:
 scenario: autoscaling
 from: classroom
 steps:
-  - until: {leader: true}
+  # Keep unrelated client writes out of the log.
+  - do: {type: set-rate, per_1000_s: 0}
+    until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-  - say:
-      en: "The shop starts with one pod on the only node. The node pool can add up to six more nodes."
-      zh: "shop 起初只有一个 Pod，运行在唯一的节点上。节点池最多还能增加六个节点。"
-    do:
+  - do:
       - type: submit-manifest
         manifest:
           apiVersion: apps/v1
@@ -46,6 +45,10 @@ steps:
               scaleDown: {stabilizationWindowSeconds: 4}
     until: {of: HorizontalPodAutoscaler/default/shop, condition: ScalingActive=True}
     within_s: 25
+  - say:
+      en: "The shop starts with one pod on the only node. The node pool can add up to six more nodes."
+      zh: "shop 起初只有一个 Pod，运行在唯一的节点上。节点池最多还能增加六个节点。"
+    rest_s: 1
   - say:
       en: "The load rises from 0.2 to 5 CPUs, but the only pod requests 0.6. The pod autoscaler adds replicas."
       zh: "负载从 0.2 核升到 5 核，而唯一的 Pod 只请求了 0.6 核。Pod 自动扩缩器开始增加副本。"
@@ -106,3 +109,4 @@ steps:
       en: "The cluster is back to its original size. The Nodes view lists each autoscaling decision and its reason."
       zh: "集群恢复到原来的规模。“节点”视图列出了每次自动扩缩及其原因。"
     rest_s: 2
+  - do: {type: set-rate, per_1000_s: 2000}

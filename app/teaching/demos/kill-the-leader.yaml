@@ -6,7 +6,7 @@ about:
   en: "The leader crashes, a majority elects a new one, and no committed write is lost."
   zh: "领导者宕机，多数派选出新的领导者，已提交的写入不会丢失。"
 steps:
-  - until: {leader: true}
+  - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
   - let: {old: $leader}
     say:

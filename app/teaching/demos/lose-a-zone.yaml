@@ -8,12 +8,11 @@ about:
 scenario: classroom
 from: intro
 steps:
-  - until: {leader: true}
+  # Keep unrelated client writes out of the log.
+  - do: {type: set-rate, per_1000_s: 0}
+    until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-  - say:
-      en: "The shop spreads six pods over three zones, so that it survives the loss of any one zone."
-      zh: "shop 把六个 Pod 分布在三个可用区，任何一个可用区故障都不会中断服务。"
-    do:
+  - do:
       type: submit-manifest
       manifest:
         apiVersion: apps/v1
@@ -33,6 +32,9 @@ steps:
               containers: [{name: shop, image: task, resources: {requests: {cpu: 500m, memory: 256Mi}}}]
     until: {of: Deployment/default/shop, status: availableReplicas >= 6}
     within_s: 20
+  - say:
+      en: "The shop spreads six pods over three zones, so that it survives the loss of any one zone."
+      zh: "shop 把六个 Pod 分布在三个可用区，任何一个可用区故障都不会中断服务。"
     rest_s: 1
   - say:
       en: "Both nodes in zone c crash. After six seconds without a heartbeat, they are marked unreachable."
@@ -75,3 +77,4 @@ steps:
       en: "All six pods are available again on the same nodes. Evicting them would have been a mistake."
       zh: "六个 Pod 在原来的节点上恢复可用。不驱逐它们是正确的。"
     rest_s: 2
+  - do: {type: set-rate, per_1000_s: 2000}

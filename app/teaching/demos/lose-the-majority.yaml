@@ -8,7 +8,7 @@ about:
 compute: 6
 shows: votes
 steps:
-  - until: {leader: true}
+  - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
   - let: {job: $free_job_name(majority), doomed: $majority_to_lose}
     say:

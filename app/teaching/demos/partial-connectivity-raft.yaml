@@ -9,13 +9,13 @@ source:
   en: 'Ng, Haridi and Carbone, "Omni-Paxos: Breaking the Barriers of Partial Connectivity", EuroSys 2023'
   zh: 'Ng、Haridi、Carbone，《Omni-Paxos: Breaking the Barriers of Partial Connectivity》，EuroSys 2023'
 then: partial-connectivity-paxos
-cluster: {protocol: raft, replicas: 5}
+cluster:
+  protocol: raft
+  replicas: 5
+  workload: {per_1000_s: 1000, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
 steps:
-  - say:
-      en: "This is the constrained-election scenario from the Omni-Paxos paper, first with five Raft nodes. The links are set up so that s3 is elected."
-      zh: "这是 Omni-Paxos 论文中的“受限选举”场景，先用五个 Raft 节点演示。链路经过设置，使 s3 当选。"
-    # Only s3 reaches a majority, so it wins the first election.
-    do:
+  # Only s3 reaches a majority, so it wins the first election.
+  - do:
       - {type: cut-link, src: s1, dst: s2, both: true}
       - {type: cut-link, src: s1, dst: s4, both: true}
       - {type: cut-link, src: s1, dst: s5, both: true}
@@ -25,6 +25,9 @@ steps:
     until: {leader: s3}
   - do: {type: heal-network}
     until: {leader: s3, same_ballot: true, slots_decided: 2}
+  - say:
+      en: "This is the constrained-election scenario from the Omni-Paxos paper, first with five Raft nodes. s3 has been elected."
+      zh: "这是 Omni-Paxos 论文中的“受限选举”场景，先用五个 Raft 节点演示。s3 已当选为领导者。"
   - say:
       en: "s3 is the leader. Its link to s1 fails, so s1's log falls behind."
       zh: "s3 是领导者。它与 s1 之间的链路中断，s1 的日志开始落后。"

@@ -1,6 +1,7 @@
 """Play a demo on a run, pausing the run until each caption has been read.
 
 Steps take virtual time, so pausing the run pauses the demo. Reading takes real time, whatever the playback speed.
+A finished demo leaves the run paused on its result.
 """
 
 from __future__ import annotations
@@ -73,6 +74,12 @@ class Playback:
         return self._captions[-1 - self._steps_back] if self._captions else None
 
     @property
+    def preparing(self) -> bool:
+        """Whether the steps before the first caption, which set the cluster up, are still running."""
+        has_captions = any(step.say for step in self.file.demo.steps)
+        return self.state == "playing" and has_captions and not self._captions
+
+    @property
     def progress(self) -> float:
         """The fraction of the steps that are finished."""
         return 1.0 if self.state == "done" else self._player.index / len(self.file.demo.steps)
@@ -142,6 +149,7 @@ class Playback:
         effect = next(self._effects, None)
         if effect is None:
             self.state, self._read_at_s = "done", max(now_s, self._read_at_s)
+            self._run.set_playing(False)
         elif isinstance(effect, Wait) and effect.polling:
             self._effect = Wait(min(effect.until_us, self._scene.now_us + POLL_US), polling=True)
         else:

@@ -8,12 +8,11 @@ about:
 scenario: classroom
 from: intro
 steps:
-  - until: {leader: true}
+  # Keep unrelated client writes out of the log.
+  - do: {type: set-rate, per_1000_s: 0}
+    until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-  - say:
-      en: "One shop pod and one batch pod on each node fill the cluster. A disruption budget requires every shop pod to stay available."
-      zh: "每个节点各运行一个 shop Pod 和一个 batch Pod，集群已满。干扰预算要求 shop 的 Pod 全部可用。"
-    do:
+  - do:
       - type: submit-manifest
         manifest:
           - {apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: urgent}, value: 1000}
@@ -59,6 +58,9 @@ steps:
     within_s: 30
   - until: {of: Deployment/default/batch, status: availableReplicas >= 6}
     within_s: 20
+  - say:
+      en: "One shop pod and one batch pod on each node fill the cluster. A disruption budget requires every shop pod to stay available."
+      zh: "每个节点各运行一个 shop Pod 和一个 batch Pod，集群已满。干扰预算要求 shop 的 Pod 全部可用。"
     rest_s: 3
   - say:
       en: "An urgent pod arrives and fits on no node. The scheduler must preempt a pod: from shop, or from batch?"
@@ -87,3 +89,4 @@ steps:
       zh: "紧急 Pod 已运行，shop 未受影响。batch 重建的 Pod 处于 Pending 状态。"
     quote: $said(FailedScheduling)
     rest_s: 4
+  - do: {type: set-rate, per_1000_s: 2000}

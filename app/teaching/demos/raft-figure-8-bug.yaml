@@ -10,14 +10,10 @@ source:
   zh: 'Ongaro、Ousterhout，《In Search of an Understandable Consensus Algorithm》（扩展版，2014），图 8'
 then: raft-figure-8-rule
 # One entry per message, so that an old entry can be replicated without the no-op that follows it.
-cluster: {protocol: raft, replicas: 5, switches: [raft-commits-older-terms], consensus: {entries_max: 1}}
+cluster: {protocol: raft, replicas: 5, switches: [raft-commits-older-terms], consensus: {entries_max: 1}, workload: {per_1000_s: 0}}
 steps:
-  - say:
-      en: "Is an entry committed once a majority stores it? These five Raft nodes have a planted bug that assumes so. Cut links decide who wins each election."
-      zh: "条目只要存到多数派上就算提交了吗？这五个 Raft 节点植入了这样的缺陷。每次选举由谁获胜，通过切断链路来控制。"
-    # Only s1 reaches a majority, so it wins the first election.
-    do:
-      - {type: set-rate, per_1000_s: 0}
+  # Only s1 reaches a majority, so it wins the first election.
+  - do:
       - {type: cut-link, src: s2, dst: s3, both: true}
       - {type: cut-link, src: s2, dst: s4, both: true}
       - {type: cut-link, src: s2, dst: s5, both: true}
@@ -28,6 +24,9 @@ steps:
   # Open the client's session first, so that the next write is a single entry.
   - do: {type: put-key, client: w1, key: "y", value: "0"}
     until: {served: 1, applied_at_least: 3, of: s5}
+  - say:
+      en: "Is an entry committed once a majority stores it? These five Raft nodes have a planted bug that assumes so. Cut links decide who wins each election."
+      zh: "条目只要存到多数派上就算提交了吗？这五个 Raft 节点植入了这样的缺陷。每次选举由谁获胜，通过切断链路来控制。"
   - say:
       en: "(a) s1 is the leader. It appends x = 1 at index 4 (index 2 in the paper), but the entry reaches only s2."
       zh: "(a) s1 是领导者。它在索引 4（论文中为索引 2）追加 x = 1，但该条目只复制到了 s2。"

@@ -9,14 +9,10 @@ source:
   en: 'Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (extended version, 2014), figure 8'
   zh: 'Ongaro、Ousterhout，《In Search of an Understandable Consensus Algorithm》（扩展版，2014），图 8'
 # One entry per message, so that an old entry can be replicated without the no-op that follows it.
-cluster: {protocol: raft, replicas: 5, consensus: {entries_max: 1}}
+cluster: {protocol: raft, replicas: 5, consensus: {entries_max: 1}, workload: {per_1000_s: 0}}
 steps:
-  - say:
-      en: "The same steps with correct Raft. A leader counts replicas only for entries of its own term. Cut links again decide who wins each election."
-      zh: "用正确的 Raft 重复同样的步骤：领导者只对自己任期的条目统计副本数。选举结果仍通过切断链路来控制。"
-    # Only s1 reaches a majority, so it wins the first election.
-    do:
-      - {type: set-rate, per_1000_s: 0}
+  # Only s1 reaches a majority, so it wins the first election.
+  - do:
       - {type: cut-link, src: s2, dst: s3, both: true}
       - {type: cut-link, src: s2, dst: s4, both: true}
       - {type: cut-link, src: s2, dst: s5, both: true}
@@ -27,6 +23,9 @@ steps:
   # Open the client's session first, so that the next write is a single entry.
   - do: {type: put-key, client: w1, key: "y", value: "0"}
     until: {served: 1, applied_at_least: 3, of: s5}
+  - say:
+      en: "The same steps with correct Raft. A leader counts replicas only for entries of its own term. Cut links again decide who wins each election."
+      zh: "用正确的 Raft 重复同样的步骤：领导者只对自己任期的条目统计副本数。选举结果仍通过切断链路来控制。"
   - say:
       en: "(a) s1 is the leader. It appends x = 1 at index 4 (index 2 in the paper), but the entry reaches only s2."
       zh: "(a) s1 是领导者。它在索引 4（论文中为索引 2）追加 x = 1，但该条目只复制到了 s2。"

@@ -8,12 +8,11 @@ about:
 scenario: classroom
 from: intro
 steps:
-  - until: {leader: true}
+  # Keep unrelated client writes out of the log.
+  - do: {type: set-rate, per_1000_s: 0}
+    until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-  - say:
-      en: "Twelve pods request one CPU each. The scheduler spreads them evenly, two per node."
-      zh: "十二个 Pod 各请求一核 CPU。调度器把它们均匀分布，每个节点两个。"
-    do:
+  - do:
       type: submit-manifest
       manifest:
         apiVersion: apps/v1
@@ -28,6 +27,10 @@ steps:
               containers: [{name: shop, image: task, resources: {requests: {cpu: "1", memory: 256Mi}}}]
     until: {of: Deployment/default/shop, status: availableReplicas >= 12}
     within_s: 20
+  - say:
+      en: "Twelve pods request one CPU each. The scheduler spreads them evenly, two per node."
+      zh: "十二个 Pod 各请求一核 CPU。调度器把它们均匀分布，每个节点两个。"
+    rest_s: 1
   - say:
       en: "Two nodes are drained for maintenance. Their pods are replaced on the other four."
       zh: "两个节点因维护被腾空，其上的 Pod 在另外四个节点上重建。"
@@ -63,3 +66,4 @@ steps:
       en: "Every node runs two pods again."
       zh: "每个节点又各运行两个 Pod 了。"
     rest_s: 2
+  - do: {type: set-rate, per_1000_s: 2000}

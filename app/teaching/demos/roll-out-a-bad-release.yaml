@@ -8,12 +8,11 @@ about:
 scenario: classroom
 from: intro
 steps:
-  - until: {leader: true}
+  # Keep unrelated client writes out of the log.
+  - do: {type: set-rate, per_1000_s: 0}
+    until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
-  - say:
-      en: "Release 1 of the shop starts four pods, spread over the nodes."
-      zh: "shop 的版本 1 启动了四个 Pod，分布在不同节点上。"
-    do:
+  - do:
       type: submit-manifest
       manifest:
         apiVersion: apps/v1
@@ -32,6 +31,9 @@ steps:
                   readinessProbe: &probe {httpGet: {path: /, port: 80}, periodSeconds: 1}
                   resources: &resources {requests: {cpu: 500m, memory: 256Mi}}
     until: {of: Deployment/default/shop, status: availableReplicas >= 4}
+  - say:
+      en: "Release 1 of the shop runs four pods, spread over the nodes."
+      zh: "shop 的版本 1 运行着四个 Pod，分布在不同节点上。"
     rest_s: 1
   - say:
       en: "Release 2 has a bug: its pods start but never become ready. The rolling update begins to replace the old pods."
@@ -68,3 +70,4 @@ steps:
       en: "All four pods run release 1 again. At least three were available throughout."
       zh: "四个 Pod 都恢复为版本 1，全程至少有三个可用。"
     rest_s: 2
+  - do: {type: set-rate, per_1000_s: 2000}

@@ -7,7 +7,7 @@ about:
   zh: "一个节点在运行 Job 的部分任务时宕机，这些任务在其他节点上重新运行。"
 compute: 2
 steps:
-  - until: {leader: true}
+  - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
   - let: {job: $free_job_name(hello)}
     say:

@@ -8,7 +8,9 @@ about:
 scenario: classroom
 from: intro
 steps:
-  - until: {leader: true}
+  # Keep unrelated client writes out of the log.
+  - do: {type: set-rate, per_1000_s: 0}
+    until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
   - do:
       type: submit-manifest
@@ -65,3 +67,4 @@ steps:
       en: "The autoscaler waited for its 15-second stabilisation window, then scaled down to one pod."
       zh: "自动扩缩器等待 15 秒的稳定窗口结束后，缩容到一个 Pod。"
     rest_s: 2
+  - do: {type: set-rate, per_1000_s: 2000}
