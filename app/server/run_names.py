@@ -11,7 +11,7 @@ from typing import Any
 
 from app.history.archive import Archive, StoredRun
 from app.i18n import has_message, translate, translate_code, translate_or
-from app.runs.info import branched_at_us, title_of
+from app.runs.info import branched_at_us, code_of, title_of
 from app.server.scenario_text import runs_programs
 
 COMMAND_CHARS_MAX = 60
@@ -42,13 +42,13 @@ def default_name(archive: Archive, run: StoredRun) -> str:
 def with_default_names(
     archive: Archive, metas: Sequence[dict[str, Any]], stored: Sequence[StoredRun] = ()
 ) -> list[dict[str, Any]]:
-    """Add `default_name` to the metadata of each run. Runs that have been deleted meanwhile are left out.
+    """Add `default_name` and `origin_code` to each run's metadata. Runs that were deleted meanwhile are left out.
 
     stored: the same runs, if the caller has already read them.
     """
     newest = {run.run: run for run in stored or archive.runs()}
     return [
-        meta | {"default_name": default_name(archive, run)}
+        meta | {"default_name": default_name(archive, run), "origin_code": code_of(run.origin)}
         for meta in metas
         if (run := newest.get(meta["run"]) or archive.get(meta["run"])) is not None
     ]

@@ -223,7 +223,7 @@ def test_every_request_during_recovery(tmp_path: Path, servers: list[Server], ca
         else:
             synod.call_in_loop(lambda: synod.registry.close(run, "unloaded"))
             assert without(server.meta(), (*VOLATILE, "state")) == without(
-                before["GET /runs"], ("state", "default_name")
+                before["GET /runs"], ("state", "default_name", "origin_code")
             )
             synod.call_in_loop(lambda: synod.registry.load(run))
         during = observe_rebuild(server)

@@ -9,8 +9,9 @@ import msgspec
 from flask import Response, make_response, request
 
 from app.history.batching import QueryBudget
+from app.history.leaders import leaders_of
 from app.history.reader import EntryFilter
-from app.server.errors import RefusedError
+from app.server.errors import RefusedError, RunNotReadyError
 from app.server.results import require_known_node
 from app.server.service import Synod
 from app.server.verdicts import verdicts
@@ -23,6 +24,7 @@ from app.web.api.models import (
     KeyframeQuery,
     Landmarks,
     LandmarksQuery,
+    LeaderTimeline,
     RunPath,
     Verdicts,
     VerdictsQuery,
@@ -108,6 +110,16 @@ def marks_api(synod: Synod) -> Any:
         filters = (query.kind, query.node, query.after_seq, query.limit)
         found, next_page = synod.reader.landmarks(path.run, *filters, synod.reader.throttle.begin())
         return json_response({"landmarks": found, "next": next_page})
+
+    @api.get("/runs/<run>/leaders", responses={200: LeaderTimeline})
+    @run_readers
+    def list_leaders(path: RunPath) -> Response:
+        """List the leaders and outages in the recorded part of a run."""
+        # Unlike `flush_run`, this does not resume the run, so it can be called for every run in a list.
+        live = synod.registry.live.get(path.run)
+        if live is not None and not live.has_whole_log:
+            raise RunNotReadyError(path.run)
+        return json_response(leaders_of(synod.reader, synod.stored(path.run)))
 
     @api.get("/runs/<run>/verdicts", responses={200: Verdicts})
     @run_readers

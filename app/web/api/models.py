@@ -136,9 +136,32 @@ class RunName(Strict):
 
 
 class ListedRun(RunMeta):
-    """A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is ""."""
+    """A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
+
+    origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
+    """
 
     default_name: str
+    origin_code: str
+
+
+class LeaderPeriod(BaseModel):
+    """The time from `from_us` until the next period. leader: "" if none could commit. ballot: its round or term, and ID."""
+
+    from_us: int
+    leader: str
+    ballot: tuple[int, str] | None
+
+
+class LeaderTimeline(BaseModel):
+    """The periods from the first leader until `to_us`. A protocol without a leader has none.
+
+    unknown: why earlier periods are missing: retention has `trimmed` the log, or the query reached its `limit`.
+    """
+
+    periods: list[LeaderPeriod]
+    to_us: int
+    unknown: Literal["", "trimmed", "limit"]
 
 
 class RunList(BaseModel):

@@ -513,6 +513,24 @@ export interface Landmarks {
   next: number | null;
 }
 
+/** The time from `from_us` until the next period. leader: "" if none could commit. ballot: its round or term, and ID. */
+export interface LeaderPeriod {
+  ballot: readonly [number, string] | null;
+  from_us: number;
+  leader: string;
+}
+
+/**
+ * The periods from the first leader until `to_us`. A protocol without a leader has none.
+ *
+ * unknown: why earlier periods are missing: retention has `trimmed` the log, or the query reached its `limit`.
+ */
+export interface LeaderTimeline {
+  periods: readonly LeaderPeriod[];
+  to_us: number;
+  unknown: '' | 'trimmed' | 'limit';
+}
+
 /** Nodes to outline together, such as a quorum. */
 export interface LessonGroup {
   label: Readonly<Record<string, string>>;
@@ -594,7 +612,11 @@ export interface LessonStepReached {
   step: number;
 }
 
-/** A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "". */
+/**
+ * A run in the list. default_name: derived from its scenario and first command, to be shown if `name` is "".
+ *
+ * origin_code: the kind of `origin`, such as "demo", "lesson" or "branch", or "".
+ */
 export interface ListedRun {
   core_version: string;
   created_at: string;
@@ -606,6 +628,7 @@ export interface ListedRun {
   name: string;
   now_us: number;
   origin: string;
+  origin_code: string;
   owner: string;
   pace_changes: number;
   parent: string;
