@@ -123,19 +123,19 @@ def test_axe_finds_nothing_in_dialogs_and_present_mode(ui: Dashboard, shot: Shot
     page.keyboard.press("Escape")
     page.set_viewport_size({"width": 1920, "height": 1080})
     page.keyboard.press("f")
-    expect(page.get_by_role("main", name=text("ui-keys-cluster"))).to_be_visible()
+    expect(page.locator(".present [data-stage]")).to_be_visible()
     shot(page, "present")
     problems += [f"present: {problem}" for problem in axe_violations(page)]
     assert not problems, "\n".join(problems)
 
 
 def test_nothing_in_present_mode_is_too_small_to_read(ui: Dashboard) -> None:
-    """Covers both the pod view and the vote view."""
+    """Covers the whole stage, the pods and the votes."""
     page = ui.page
     page.set_viewport_size({"width": 1920, "height": 1080})
     page.keyboard.press("f")
-    expect(page.get_by_role("region", name=text("ui-board-zone", zone="a"))).to_contain_text("c1")
-    assert too_small(page) == []
-    page.keyboard.press("v")
-    expect(page.get_by_role("heading", name=text("ui-votes"))).to_be_visible()
-    assert too_small(page) == []
+    for shown, fact_lines in (("compute", 0), ("facts", 1), ("replica", 0)):
+        expect(page.locator(f".present [data-{shown}]").first).to_be_visible()
+        expect(page.locator("[data-facts]")).to_have_count(fact_lines)
+        assert too_small(page) == []
+        page.keyboard.press("v")

@@ -17,7 +17,7 @@ from tests.support.accessibility import axe_violations
 from tests.support.server import ROOT, ServerProcess
 
 SYNOD = (sys.executable, "synod.py")
-EXPECTED_ERRORS = ("status of 40[139]", "ERR_CONNECTION", "WebSocket")
+EXPECTED_ERRORS = ("status of 40[139]", "ERR_CONNECTION", "ERR_INTERNET_DISCONNECTED", "WebSocket")
 Open = Callable[[str], Page]
 
 
@@ -110,6 +110,7 @@ def test_lecturer_and_two_students(class_server: ServerProcess, open_page: Open,
     shot(lecturer, "class-results")
     row.get_by_role("button", name=text("ui-owner-action-project")).click()
     expect_owner(lecturer, text("ui-owner-student", name="Ana"))
+    expect(lecturer.locator(".present [data-replica]")).to_have_count(5)
     expect_owner(other, view_only(text("ui-owner-student", name="Ana")))
     expect_owner(ana, text("ui-owner-you-projected"))
 
@@ -125,6 +126,33 @@ def test_lecturer_and_two_students(class_server: ServerProcess, open_page: Open,
     expect_owner(other, text("ui-owner-you"))
     exported = subprocess.check_output((*SYNOD, "class-results"), cwd=ROOT, env=class_server.environment())
     assert re.search(r"^1,Ana,\S+?,1,0,", exported.decode("utf-8-sig"), re.MULTILINE)
+
+
+def test_watcher_who_was_offline_follows_a_projected_challenge(
+    class_server: ServerProcess, open_page: Open
+) -> None:
+    lecturer_link, join_link = links(class_server)
+    ana, watcher = join(open_page, join_link, "Ana"), join(open_page, join_link, "Ben")
+    watcher.set_viewport_size({"width": 390, "height": 750})
+    button(watcher, "ui-owner-action-watch").click()
+    expect_owner(watcher, view_only(text("ui-owner-lecturer")))
+    ana.get_by_role("link", name=text("ui-nav-learn")).wait_for()
+    challenge = ana.request.get(f"{class_server.url}/api/v1/challenges").json()["challenges"][0]["id"]
+    run = ana.request.post(f"{class_server.url}/api/v1/challenges/{challenge}/open").json()["run"]
+    ana.goto(f"{class_server.url}/r/{run}")
+    lecturer = open_page(lecturer_link)
+    button(lecturer, "ui-class").first.click()
+    button(lecturer, "ui-class-results").click()
+
+    watcher.context.set_offline(True)
+    expect(watcher.locator(".overview.lost")).to_be_visible()
+    lecturer.get_by_role("row", name="Ana").get_by_role(
+        "button", name=text("ui-owner-action-project")
+    ).click()
+    expect(lecturer.locator(".present [data-stage]")).to_be_visible()
+    expect(lecturer).to_have_url(re.compile(rf"/r/{run}\?view=present"))
+    watcher.context.set_offline(False)
+    expect_owner(watcher, view_only(text("ui-owner-student", name="Ana")))
 
 
 @pytest.mark.parametrize("class_server", [{"SYNOD_RUNS_MAX": "1"}], indirect=True)

@@ -80,4 +80,4 @@ def test_clicker_plays_the_queued_demos_in_presenter_mode(dashboard: Page, shot:
     page.keyboard.press("PageDown")
     expect(caption).to_contain_text("Release 1")
     page.keyboard.press("PageDown")
-    expect(page.locator("[data-headline]")).to_contain_text(text("ui-headline-rollout", image="shop:2"))
+    expect(page.locator("[data-facts]")).to_contain_text("Rolling out shop:2")

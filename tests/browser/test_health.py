@@ -98,7 +98,5 @@ def test_an_outage_is_readable_on_a_laptop_a_phone_and_a_projector(page, server,
         shot(page, f"outage-{lang}-{width}")
         assert status.evaluate("(line) => line.scrollHeight <= line.clientHeight + 1")
     page.keyboard.press("f")
-    expect(
-        page.get_by_role("heading", level=1).filter(has_text=pattern("ui-status-down", locale=lang))
-    ).to_be_visible()
+    expect(page.locator(".present [data-status]")).to_contain_text(pattern("ui-status-down", locale=lang))
     shot(page, f"outage-{lang}-presenter")

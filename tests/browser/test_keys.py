@@ -91,7 +91,7 @@ def test_view_and_playback_shortcuts(dashboard: Page) -> None:
     expect(dashboard.get_by_role("dialog")).to_have_count(0)
 
     keys.press("f")
-    expect(dashboard.get_by_role("button", name=text("ui-leave-present"))).to_be_visible()
+    expect(dashboard.locator(".present")).to_be_visible()
     assert "view=present" in dashboard.url
     keys.press("Escape")
     expect(ui.header).to_be_visible()

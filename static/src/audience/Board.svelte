@@ -18,7 +18,7 @@ Shows the audience's votes and the joining instructions on the presenter's scree
 {/if}
 
 <style>
-  .room { margin-top: calc(1.2 * var(--w)); font-size: calc(1.15 * var(--w)); color: var(--ink-2); }
+  .room { font-size: calc(1.15 * var(--w)); color: var(--ink-2); }
   .way b { color: var(--ink); font-size: calc(1.46 * var(--w)); letter-spacing: .08em; }
   .way span { color: var(--ink-3); }
 </style>

@@ -24,6 +24,16 @@ Follows the projector, and keeps a student's lesson progress on the server.
     if (projector !== null) untrack(() => follows(projector.before) && void show(app, projector.after));
   });
 
+  // A viewer who was disconnected, such as a sleeping phone, has missed any change of the projector.
+  let last: { run: string | undefined; projected: string } | undefined;
+  $effect(() => {
+    const [run, projected] = [app.meta?.run, app.access?.projected];
+    if (projected === undefined) return;
+    const missed = last !== undefined && last.run === run && last.projected !== projected && projected !== '' && untrack(() => app.projector?.projected !== projected);
+    last = { run, projected };
+    if (missed) untrack(() => !app.operator && follows('') && void show(app, projected));
+  });
+
   $effect(() => {
     if (!app.isStudent || course.moving) return;
     const reached = lesson === undefined ? undefined : { lesson, step: course.at + 1 };

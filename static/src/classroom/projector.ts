@@ -1,6 +1,8 @@
 /** The run that the class is watching: the lecturer's, or a sandbox on the projector. */
 import type { ClassStatus } from '../contract/rest.gen';
 import type { AppState } from '../page/app.svelte';
+import { setPresenterMode } from '../page/present';
+import { showView } from '../page/views.svelte';
 import { visit } from '../page/visit';
 import { getJson, postJson } from '../wire/rest';
 
@@ -21,5 +23,14 @@ async function showScreen(app: AppState, status: Promise<ClassStatus>): Promise<
 
 export const watchLecturer = (app: AppState): Promise<void> => showScreen(app, fetchClass());
 
-/** Put a sandbox on the projector, or with "" return to the lecturer's run. */
-export const project = (app: AppState, run: string): Promise<void> => showScreen(app, postJson('/class/projector', { run }));
+function presentStage(app: AppState): void {
+  setPresenterMode(app, true);
+  showView(app, 'panel', 'map');
+}
+
+/** Put a sandbox on the projector, in presenter mode, or with "" return to the lecturer's run. */
+export function project(app: AppState, run: string): Promise<void> {
+  const status = postJson<ClassStatus>('/class/projector', { run });
+  if (run !== '') status.then(() => presentStage(app), () => undefined);
+  return showScreen(app, status);
+}

@@ -32,7 +32,7 @@ presenter mode (`big`) hides the failure from the audience.
       {#if status !== null && canPresent(app)}
         <button class="btn" onclick={() => demoPlayer.control(app, 'next')}>{ui('demo-next')}{#if !big}<kbd>Space</kbd>{/if}</button>
         {#if !big}
-          <button class="btn" aria-pressed={status.auto} onclick={() => demoPlayer.toggleAuto(app)}>{ui('demo-auto')} <kbd>A</kbd></button>
+          <button class="btn auto" aria-pressed={status.auto} onclick={() => demoPlayer.toggleAuto(app)}>{ui('demo-auto')} <kbd>A</kbd></button>
         {/if}
         <button class="btn" onclick={() => demoPlayer.control(app, 'stop')}>{ui('demo-stop')}</button>
       {/if}
@@ -72,19 +72,17 @@ presenter mode (`big`) hides the failure from the audience.
   progress::-moz-progress-bar { background: var(--ink-2); }
   /* On a phone the buttons need the whole row, so the progress bar moves to the top edge. */
   @media (max-width: 599px) {
-    .demo { position: relative; }
-    .bar b { flex: 1; line-height: 15px; }
+    .demo { position: relative; padding-inline: 0; }
+    .bar b { flex: 1; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+    kbd, .source, .auto { display: none; }
     .bar .btn { flex: none; padding: 0 8px; white-space: nowrap; }
     progress { position: absolute; inset: -1px 0 auto; width: 100%; height: 2px; border-radius: 0; }
   }
   .big { border-top: 0; padding: 0; }
-  .big .bar b { font-size: max(14px, 1.15vw); color: var(--ink-2); }
-  .big .btn { font-size: max(18px, .94vw); height: auto; padding: .1vw .6vw; }
-  .big .caption { font-size: min(1.9vw, 3.6vh); line-height: 1.25; font-weight: 600; letter-spacing: -.01em; }
-  .big .source { font-size: max(12px, .94vw); margin-top: .2em; }
+  .big .bar { min-height: calc(28px * var(--zoom)); }
+  .big .bar b { color: var(--ink-2); }
+  .big .btn { height: calc(24px * var(--zoom)); }
+  .big .caption { font-size: var(--t-20); line-height: 1.25; min-height: 2.5em; font-weight: 600; letter-spacing: -.01em; }
   /* A phone does not need projector-sized type. */
-  @media (max-width: 700px) {
-    .big .caption { font-size: var(--t-16); }
-    .big .btn { font-size: var(--t-13); padding: 2px 8px; }
-  }
+  @media (max-width: 700px) { .big .caption { font-size: var(--t-14); } }
 </style>

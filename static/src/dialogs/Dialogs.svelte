@@ -7,7 +7,6 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 
   const classDialog = new Lazy(() => import('./ClassDialog.svelte'));
   const compare = new Lazy(() => import('../panels/compare/Compare.svelte'));
-  const runs = new Lazy(() => import('../panels/runs/Runs.svelte'));
   const addNodeForm = new Lazy(() => import('./AddNodeForm.svelte'));
   const autoscalerForm = new Lazy(() => import('./AutoscalerForm.svelte'));
   const clusterReport = new Lazy(() => import('./ClusterReport.svelte'));
@@ -35,7 +34,6 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   const close = () => dialogs.close();
 
   onMount(() => {
-    if (location.pathname === '/runs') dialogs.open('runs');
     if (location.hash === '#learn') dialogs.open('lessons');
     return keys.add([
       { key: 'n', label: 'submit-work', group: 'work', notInNeutral: true, run: () => dialogs.open('submit'), when: () => app.canAct },
@@ -44,14 +42,8 @@ Renders the open dialog and binds the shortcuts that open dialogs.
       { key: 'u', label: 'until-title', group: 'time', notInTests: true, run: () => dialogs.open('until'), when: () => app.canAct },
       { key: 'c', label: 'key-compare', group: 'work', run: () => dialogs.open('compare') },
       { key: 'q', label: 'key-invite', group: 'view', notInNeutral: true, run: () => dialogs.open('invite'), when: () => app.operator && !app.stored },
-      { key: 'g', label: 'key-runs', group: 'view', run: () => dialogs.open('runs') },
     ]);
   });
-
-  function closeRuns(): void {
-    close();
-    if (location.pathname === '/runs') history.replaceState(null, '', app.meta === null ? '/' : `/r/${encodeURIComponent(app.meta.run)}`);
-  }
 </script>
 
 {#if dialogs.opened?.name === 'submit'}
@@ -85,8 +77,6 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   <LazyView of={learn} challengesOnly onclose={close} />
 {:else if dialogs.opened?.name === 'lessons'}
   <LazyView of={learn} onclose={close} />
-{:else if dialogs.opened?.name === 'runs'}
-  <LazyView of={runs} onclose={closeRuns} />
 {/if}
 {#if dialogs.imported !== null}<LazyView of={clusterReport} notes={dialogs.imported} onclose={() => (dialogs.imported = null)} />{/if}
 {#if dialogs.replayed.length > 0}<LazyView of={replayReport} runs={dialogs.replayed} onclose={() => (dialogs.replayed = [])} />{/if}

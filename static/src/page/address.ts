@@ -28,7 +28,7 @@ export function parseRoute(url: Pick<Location, 'pathname' | 'search'>): Route {
   return {
     run: run === undefined ? undefined : decodeURIComponent(run),
     at: seq !== undefined ? { seq } : us !== undefined ? { us } : undefined,
-    view: query.get('view') === 'present' ? 'present' : 'dash',
+    view: url.pathname === '/runs' ? 'runs' : query.get('view') === 'present' ? 'present' : 'dash',
     layout: layoutOf(query),
     panel: query.get('panel') ?? undefined,
     side: query.get('side')?.replace(/^breakit$/, 'bugs'),

@@ -1,4 +1,5 @@
 /** Which runs are the viewer's own. A class server knows; any other has no owners, so the browser remembers the runs that it created. */
+import type { ListedRun } from '../contract/rest.gen';
 import type { RunMeta } from '../history/types';
 import type { Access } from '../wire/socket';
 import { localStore } from '../wire/storage';
@@ -13,6 +14,9 @@ export const rememberOwnRun = (run: string): void => localStore.set(KEY, [...cre
 export const wasCreatedHere = (run: string): boolean => createdHere().includes(run);
 
 export const isOwnRun = (meta: RunMeta, access: Access | null): boolean => (access?.role === 'student' ? meta.owner === access.student : !access?.in_class && wasCreatedHere(meta.run));
+
+/** Return whether a run was recorded for a lesson or demo. Naming it makes it an ordinary run. */
+export const isTeachingRun = ({ origin_code, name }: Pick<ListedRun, 'origin_code' | 'name'>): boolean => ['lesson', 'demo'].includes(origin_code) && name === '';
 
 /** Split runs into the viewer's own and the others, keeping their order. */
 export function splitByOwner<Run extends RunMeta>(runs: readonly Run[], access: Access | null): [own: Run[], others: Run[]] {

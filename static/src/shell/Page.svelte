@@ -27,6 +27,7 @@ The root component. It opens the run in the URL, runs the animation loop and han
   import { restoreLayout } from '../page/layout';
   import { viewKeys } from '../page/views.svelte';
   import LazyView from '../widgets/LazyView.svelte';
+  import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
 
   interface Props {
@@ -78,8 +79,8 @@ The root component. It opens the run in the URL, runs the animation loop and han
 
   /** Handle the browser's back and forward buttons by restoring the views and the run. */
   function onPopState(): void {
-    if (location.pathname === '/runs') location.reload();
-    else void open(showViews());
+    const route = showViews();
+    if (route.view !== 'runs') void open(route);
   }
 
   /** Blur a button after a mouse click, so that Space still toggles playback. */
@@ -89,6 +90,7 @@ The root component. It opens the run in the URL, runs the animation loop and han
   }
 
   const presenter = new Lazy(() => import('../panels/presenter/Presenter.svelte'));
+  const runs = new Lazy(() => import('../panels/runs/Runs.svelte'));
   const loaded = $derived(app.loaded);
   $effect(() => {
     if (loaded) afterPaint(() => void preloadAll());
@@ -114,7 +116,9 @@ The root component. It opens the run in the URL, runs the animation loop and han
 
 <svelte:window onclick={blurClickedButton} onpopstate={onPopState} onkeydown={(event) => keys.handle(event)} />
 
-{#if app.view === 'present' && !app.isNeutral}
+{#if app.view === 'runs'}
+  <LazyView of={runs}><Toasts /></LazyView>
+{:else if app.view === 'present' && !app.isNeutral}
   {#if app.loaded}<LazyView of={presenter} />{:else}<Waiting />{/if}
 {:else if inLesson && app.layout === 'overview'}
   <Lesson />

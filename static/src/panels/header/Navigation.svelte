@@ -11,6 +11,7 @@ The header of every view: the destinations, the current run, and the switches fo
   import { switchLanguage } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
+  import { showRuns } from '../../page/runs_page';
   import { chooseLayout } from '../../page/layout';
   import { setPresenterMode, toggleTheme } from '../../page/present';
   import RunMenu from './RunMenu.svelte';
@@ -31,7 +32,7 @@ The header of every view: the destinations, the current run, and the switches fo
 
   function explore(): void {
     if (current === 'learn') void course.exit(app);
-    else if (current === 'present') setPresenterMode(app, false);
+    else if (current !== 'explore') setPresenterMode(app, false);
     else app.select(null);
   }
 </script>
@@ -61,11 +62,7 @@ The header of every view: the destinations, the current run, and the switches fo
         >
           {ui('present')}
         </button>{/if}
-      <button
-        aria-current={current === 'runs' && 'page'}
-        disabled={offline}
-        onclick={() => dialogs.open('runs')}
-      >
+      <button aria-current={current === 'runs' && 'page'} disabled={offline} onclick={() => showRuns(app)}>
         {ui('runs')}
       </button>
       {#if app.access?.in_class}<button onclick={() => openClass(app)}>{ui('class')}</button>{/if}

@@ -13,8 +13,9 @@ The run menu: shows the current run, and can open another, create one, restart w
   import { openClass } from '../../classroom/open';
   import { demoPlayer } from '../../demos/player.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
+  import { showRuns } from '../../page/runs_page';
   import { restart, scenarioWithProtocol, openNewRun } from '../../page/new_run';
-  import { isOwnRun, splitByOwner } from '../../page/own_runs';
+  import { isOwnRun, isTeachingRun, splitByOwner } from '../../page/own_runs';
   import { displayName, stateText } from '../../model/run_name';
 
   const app = useApp();
@@ -83,7 +84,7 @@ The run menu: shows the current run, and can open another, create one, restart w
     <div class="panel" role="dialog" aria-label={ui('runs')} data-own-keys>
       <h3>{ui('runs')}</h3>
       <ul>
-        {#each splitByOwner(runs ?? [], app.access).flat() as one (one.run)}
+        {#each splitByOwner(runs?.filter((one) => !isTeachingRun(one) || one.run === app.meta?.run) ?? [], app.access).flat() as one (one.run)}
           <li><button class:on={one.run === app.meta?.run} aria-current={one.run === app.meta?.run} onclick={() => show(one.run)}>
             <b>{displayName(one)}</b><span>{termName('seed')} {one.seed}</span><span class="m">{seconds(one.now_us, 1)} s</span><span class="state">{stateText(one)}</span>
             {#if isOwnRun(one, app.access)}<small>{ui('owner-you')}</small>{/if}
@@ -112,7 +113,7 @@ The run menu: shows the current run, and can open another, create one, restart w
         {#if app.access?.in_class}<button class="btn" onclick={() => (close(), openClass(app))}>{ui('class')}</button>{/if}
         <button class="btn" onclick={() => (close(), dialogs.open('lessons'))}>{ui('lessons')} <kbd>E</kbd></button>
         <button class="btn" onclick={() => (close(), dialogs.open('challenges'))}>{ui('challenges')}</button>
-        <button class="btn" onclick={() => (close(), dialogs.open('runs'))}>{ui('all-runs')} <kbd>G</kbd></button>
+        <button class="btn" onclick={() => (close(), showRuns(app))}>{ui('all-runs')} <kbd>G</kbd></button>
         {#if !app.isTest}<button class="btn" disabled={busy} onclick={() => (close(), restart(app))}>{ui('restart-same-seed')} <kbd>Shift R</kbd></button>{/if}
         <button class="btn" onclick={() => (close(), dialogs.open('compare'))}>{ui('compare')} <kbd>C</kbd></button>
         <button class="btn" disabled={busy || !app.driver} onclick={verify}>{ui('verify')}</button>

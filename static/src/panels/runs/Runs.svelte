@@ -1,20 +1,23 @@
 <!--
 @component
-The list of recorded runs at /runs. Each can be opened, or verified against its seed and commands, and new runs can be created.
+The page at /runs, which lists the recorded runs with the viewer's own first. Each can be opened, or verified against its seed and commands, and new runs can be created.
 -->
 <script lang="ts">
-  import { onMount } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import { SvelteMap } from 'svelte/reactivity';
   import type { ListedRun } from '../../contract/rest.gen';
   import { displayName } from '../../model/run_name';
-  import { sideBySideLink } from '../../page/address';
+  import { parseRoute, sideBySideLink } from '../../page/address';
   import { startRun as beginRun, scenarioWithProtocol, compareProtocols, paramsOf, type NewRunRequest } from '../../page/new_run';
-  import { isOwnRun, splitByOwner } from '../../page/own_runs';
+  import { isOwnRun, isTeachingRun, splitByOwner } from '../../page/own_runs';
+  import { leaveRuns } from '../../page/runs_page';
   import { FormSubmission } from '../../page/submission.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import Protocol from '../../widgets/Protocol.svelte';
+  import Navigation from '../header/Navigation.svelte';
+  import LeaderStrip from './LeaderStrip.svelte';
   import ReplayWarnings from './ReplayWarnings.svelte';
   import SaveRun from './SaveRun.svelte';
   import { ui } from '../../i18n';
@@ -24,7 +27,8 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
   import { asTree, byPurpose, runRow, searchRuns, verifiedText, withAncestorsFirst } from './scene';
 
   interface Props {
-    onclose: () => void;
+    /** The page's notices. */
+    children?: Snippet;
   }
 
   interface Result {
@@ -32,13 +36,16 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
     good: boolean | null;
   }
 
-  let { onclose }: Props = $props();
+  let { children }: Props = $props();
   const app = useApp();
 
   let runs = $state.raw<readonly ListedRun[] | null>(null);
   let scenarios = $state.raw<readonly ScenarioRow[]>([]);
   let query = $state('');
-  const matching = $derived(searchRuns(runs ?? [], query));
+  let showTeaching = $state(false);
+  const found = $derived(searchRuns(runs ?? [], query));
+  const teachingCount = $derived(found.filter(isTeachingRun).length);
+  const matching = $derived(showTeaching ? found : found.filter((run) => !isTeachingRun(run)));
   const rows = $derived.by(() => {
     const [own, others] = splitByOwner(matching, app.access);
     // Without a class, a branch stays under its parent, whoever created that.
@@ -48,7 +55,7 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
   /** A self-contained link, possibly from another server. */
   let link = $state('');
   let problem = $state('');
-  const submission = new FormSubmission(app, () => onclose());
+  const submission = new FormSubmission(app, leaveIfNavigated);
   let scenario = $state('classroom');
   let protocol = $state('');
   let seed = $state(42);
@@ -66,6 +73,21 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
 
   onMount(() => void load());
 
+  /** Whatever opens another run, such as a lesson or a dropped file, also changes the address. */
+  function leaveIfNavigated(): void {
+    if (app.view === 'runs') app.view = parseRoute(location).view;
+  }
+  $effect(() => {
+    void [app.timeline, app.look];
+    leaveIfNavigated();
+  });
+
+  function onKey(event: KeyboardEvent): void {
+    if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
+    event.preventDefault();
+    leaveRuns(app);
+  }
+
   async function load(): Promise<void> {
     try {
       [runs, scenarios] = await Promise.all([fetchRuns(), fetchScenarios()]);
@@ -78,7 +100,7 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     history.pushState(null, '', `/r/${encodeURIComponent(run)}`);
-    onclose();
+    leaveIfNavigated();
     await app.open(run);
   }
 
@@ -102,11 +124,18 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
     }
   }
 
+  function onRenameKey(event: KeyboardEvent & { currentTarget: HTMLInputElement }): void {
+    if (event.key !== 'Enter' && event.key !== 'Escape') return;
+    event.preventDefault();
+    if (event.key === 'Escape') event.currentTarget.value = runs?.find(({ run }) => run === renaming)?.name ?? '';
+    event.currentTarget.blur();
+  }
+
   async function verify(run: string): Promise<void> {
     results.set(run, { text: ui('verifying'), good: null });
     try {
-      const found = await verifyRun(run);
-      results.set(run, { text: verifiedText(found), good: found.identical });
+      const result = await verifyRun(run);
+      results.set(run, { text: verifiedText(result), good: result.identical });
     } catch (error) {
       results.set(run, { text: error instanceof Error ? error.message : String(error), good: false });
     }
@@ -145,14 +174,15 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
   }
 </script>
 
-<svelte:window onkeydown={(event) => event.key === 'Escape' && (event.preventDefault(), onclose())} />
+<svelte:window onkeydown={onKey} />
 
-<div class="page" role="dialog" aria-modal="true" aria-labelledby="runs-title" data-own-keys>
-  <div class="in">
+<div class="page">
+  <Navigation current="runs"><!-- No run is shown, so there are no controls for one. --><span></span></Navigation>
+  <main class="in" aria-labelledby="runs-title" data-own-keys>
     <div class="head">
-      <h1 id="runs-title">{ui('runs')}</h1>
+      <h2 id="runs-title">{ui('runs')}</h2>
+      <label class="filter"><input type="checkbox" bind:checked={showTeaching} />{ui('runs-show-teaching', { count: teachingCount })}</label>
       <input type="search" aria-label={ui('runs-search')} placeholder={ui('runs-search')} bind:value={query} />
-      <button class="ib" {@attach (button) => button.focus()} onclick={onclose} aria-label={ui('close')}><Icon name="cross" size={16} /></button>
     </div>
     {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem} {#if submission.retry}<button class="btn" onclick={submission.retry} {@attach (button) => button.focus()}>{ui('retry')}</button>{/if}</p>{/if}
     {#if runs === null}
@@ -166,7 +196,7 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
       <div class="wide" tabindex="0" role="group" aria-label={ui('runs')}>
         <table>
           <thead>
-            <tr><th scope="col">{ui('run')}</th><th scope="col">{ui('run-scenario')}</th><th scope="col" class="r">{ui('run-seed')}</th><th scope="col" class="r">{ui('lasted')}</th><th scope="col" class="r">{ui('entries')}</th><th scope="col">{ui('state')}</th><th scope="col">{ui('began')}</th><th scope="col"><span class="sr">{ui('verify')}</span></th></tr>
+            <tr><th scope="col">{ui('run')}</th><th scope="col">{ui('runs-leaders-head')} <span class="key"></span> {ui('runs-outage-key')}</th><th scope="col">{ui('run-scenario')}</th><th scope="col" class="r">{ui('run-seed')}</th><th scope="col" class="r">{ui('lasted')}</th><th scope="col" class="r">{ui('entries')}</th><th scope="col">{ui('state')}</th><th scope="col">{ui('began')}</th><th scope="col"><span class="sr">{ui('verify')}</span></th></tr>
           </thead>
           <tbody>
             {#each rows as { meta, depth } (meta.run)}
@@ -174,17 +204,18 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
               {@const result = results.get(row.run)}
               <tr class:here={row.run === app.meta?.run}>
                 <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href="/r/{encodeURIComponent(row.run)}" onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
-                  {#if renaming === row.run}<input value={row.name} maxlength="100" aria-label={ui('run-name')} {@attach (field) => field.focus()} onblur={(event) => rename(row.run, event.currentTarget.value)} onkeydown={(event) => event.key === 'Enter' && event.currentTarget.blur()} />
-                  {:else if controls(meta)}<button class="link" aria-label={ui('run-name-of', { run: displayName(meta) })} onclick={() => (renaming = row.run)}>{ui('run-name')}</button>{/if}<small>{row.run}{#if isOwnRun(meta, app.access)}{' · '}{ui('owner-you')}{:else if app.isStudent && !meta.owner}{' · '}{ui('owner-lecturer')}{/if}</small></th>
+                  {#if renaming === row.run}<input value={row.name} maxlength="100" aria-label={ui('run-name')} {@attach (field) => field.focus()} onblur={(event) => rename(row.run, event.currentTarget.value)} onkeydown={onRenameKey} />
+                  {:else if controls(meta)}<button class="link" aria-label={ui('run-rename-of', { run: displayName(meta) })} onclick={() => (renaming = row.run)}>{ui('run-rename')}</button>{/if}<small>{row.run}{#if isOwnRun(meta, app.access)}{' · '}{ui('owner-you')}{:else if app.isStudent && !meta.owner}{' · '}{ui('owner-lecturer')}{/if}</small></th>
+                <td class="leaders"><LeaderStrip run={row.run} /></td>
                 <td class="what">{row.scenario}{#if row.origin !== ''}<small>{row.origin}{#if runs.some(({ run }) => run === meta.parent)}{' · '}<a href={sideBySideLink(meta.parent, row.run)}>{ui('side-by-side-title')}</a>{/if}</small>{/if}
                   {#if meta.replay_warnings}<small><button class="link" aria-expanded={warningsShownFor === row.run} onclick={() => (warningsShownFor = warningsShownFor === row.run ? '' : row.run)}>{ui('replay-warnings', { count: meta.replay_warnings })}</button></small>{/if}</td><td class="r" data-of={ui('run-seed')}>{row.seed}</td><td class="r" data-of={ui('lasted')}>{row.duration}</td><td class="r" data-of={ui('entries')}>{row.entries}</td><td>{row.state}</td><td>{row.createdAt}</td>
                 <td class="v"><button class="btn" disabled={(app.isStudent && !controls(meta)) || (result?.good === null && result !== undefined)} onclick={() => verify(row.run)}>{ui('verify')}</button>
                   <button class="btn" aria-expanded={saving === row.run} onclick={() => save(row.run)}>{ui('save-as')}</button>
                   <span role="status" class:bad={result?.good === false}>{#if result?.good === true}<Icon name="check" size={13} /> {/if}{result?.text ?? ''}</span></td>
               </tr>
-              {#if warningsShownFor === row.run}<tr><td colspan="8" class="files"><div class="warnings"><ReplayWarnings run={row.run} /></div></td></tr>{/if}
+              {#if warningsShownFor === row.run}<tr><td colspan="9" class="files"><div class="warnings"><ReplayWarnings run={row.run} /></div></td></tr>{/if}
               {#if saving === row.run}
-                <tr><td colspan="8" class="files"><dl>
+                <tr><td colspan="9" class="files"><dl>
                   <dt>{ui('save-synod')}</dt><dd><SaveRun run={row.run} driver={controls(meta)} /></dd>
                   {#each exports as [about, files] (about)}
                     <dt>{about}</dt><dd>{#each files as file (file)}<a href={exportLink(row.run, file)} download>{file}</a>{/each}</dd>
@@ -209,33 +240,38 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
       <p class="quiet">{ui('cluster-from')}</p>
       <p class="quiet">{ui('new-run-trace')} <button type="button" class="link" disabled={!app.canCreate} onclick={() => dialogs.open('submit', 'trace')}>{ui('new-run-trace-do')}</button></p>
     </form>
-  </div>
+  </main>
+  <div class="notices">{@render children?.()}</div>
 </div>
 
 <style>
-  .page { position: fixed; inset: 0; z-index: 30; background: var(--bg); overflow: auto; }
-  .in { max-width: 1240px; margin: 0 auto; padding: 24px; display: flex; flex-direction: column; gap: 16px; }
-  .head { display: flex; justify-content: space-between; align-items: center; gap: 16px; }
-  .head input { flex: 0 1 340px; margin-left: auto; }
-  h1 { font-size: var(--t-20); font-weight: 600; white-space: nowrap; }
+  .page { min-height: 100dvh; background: var(--surface); font-size: var(--t-14); }
+  .notices { position: fixed; inset: auto 0 16px; }
+  .in { max-width: calc(1600px * var(--zoom)); margin: 0 auto; padding: 20px; display: flex; flex-direction: column; gap: 16px; }
+  .head { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 16px; }
+  .head > input { flex: 0 1 340px; }
+  .head h2 { width: auto; margin-right: auto; font-size: var(--t-20); }
+  .filter { flex-direction: row; align-items: center; gap: 6px; min-height: var(--hit); font-size: inherit; }
+  .leaders { width: 18%; }
+  .key { display: inline-block; width: 1.4em; height: .8em; margin-left: 1em; background: repeating-linear-gradient(135deg, var(--bad) 0 2px, var(--bad-soft) 2px 5px); }
   h2 { font-size: var(--t-14); width: 100%; }
   .wide { overflow-x: auto; background: var(--surface); border: 1px solid var(--line); border-radius: var(--r-3); }
   table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
-  th, td { text-align: left; padding: 8px 12px; white-space: nowrap; }
+  th, td { text-align: left; padding: 8px 10px; white-space: nowrap; }
   thead th { color: var(--ink-3); font-weight: 500; font-size: var(--t-12); border-bottom: 1px solid var(--line); }
   tbody tr + tr > * { border-top: 1px solid var(--line); }
-  tbody th { min-width: 270px; font-weight: 600; white-space: normal; overflow-wrap: anywhere; padding-left: calc(12px + var(--in)); }
+  tbody th { min-width: 240px; font-weight: 600; white-space: normal; overflow-wrap: anywhere; padding-left: calc(12px + var(--in)); }
   tbody th .link { margin-left: 6px; font-weight: 400; }
   tbody th small { display: block; font: 400 var(--t-12) var(--font-data); color: var(--ink-3); }
   /* Stays visible when the table scrolls horizontally. */
   dl { position: sticky; left: 12px; width: fit-content; max-width: calc(100vw - 76px); display: grid; grid-template-columns: minmax(0, max-content) auto; gap: 4px 16px; white-space: normal; }
   .warnings { position: sticky; left: 12px; max-width: calc(100vw - 76px); }
   dd > a { display: inline-block; margin-right: 12px; }
-  .what { white-space: normal; min-width: 180px; }
+  .what { white-space: normal; min-width: 140px; }
   .what small { display: block; color: var(--ink-3); font-size: var(--t-12); }
   .here { background: var(--surface-2); }
   .r { text-align: right; }
-  .v { white-space: normal; min-width: 220px; }
+  .v { white-space: normal; min-width: 200px; }
   .v span { margin-left: 8px; color: var(--ink-2); font-size: var(--t-12); }
   .v .bad, .problem { color: var(--bad); }
   form { display: flex; flex-wrap: wrap; gap: 12px; align-items: end; }
@@ -252,7 +288,7 @@ The list of recorded runs at /runs. Each can be opened, or verified against its 
     tbody tr + tr { border-top: 1px solid var(--line); }
     tbody tr + tr > * { border: 0; }
     tbody :is(th, td) { padding: 0; white-space: normal; overflow-wrap: anywhere; }
-    tbody th, .what, .v, .files { flex: 1 0 100%; min-width: 0; }
+    tbody th, .leaders, .what, .v, .files { flex: 1 0 100%; min-width: 0; }
     tbody th { padding-left: var(--in); }
     [data-of]::before { content: attr(data-of) ' '; color: var(--ink-3); font-size: var(--t-12); }
     dl { max-width: 100%; grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); }

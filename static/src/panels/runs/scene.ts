@@ -60,7 +60,8 @@ export function runRow(meta: RunMeta): RunRow {
   return {
     run: meta.run,
     name: meta.name ?? '',
-    scenario: meta.scenario,
+    // The origin already names a dedicated cluster's demo or lesson.
+    scenario: meta.origin && /^(demo|lesson)-/.test(meta.scenario) ? '' : meta.scenario,
     origin: meta.origin ?? '',
     seed: String(meta.seed),
     duration: spanText(meta.now_us),

@@ -1,0 +1,77 @@
+<!--
+@component
+A small timeline of a run's leaders and outages. It loads when it scrolls into view, and stays empty where nothing is known.
+-->
+<script lang="ts">
+  import type { LeaderTimeline } from '../../contract/rest.gen';
+  import { getJson, runPath } from '../../wire/rest';
+  import { segmentsOf, stripText } from './leader_strip';
+
+  interface Props {
+    run: string;
+  }
+
+  let { run }: Props = $props();
+  /** The fraction of the width that a node's name needs. */
+  const LABEL_MIN = 0.12;
+  let timeline = $state.raw<LeaderTimeline>();
+
+  function loadWhenVisible(element: HTMLElement): () => void {
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      getJson<LeaderTimeline>(`${runPath(run)}/leaders`).then(
+        (found) => (timeline = found),
+        () => undefined,
+      );
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  }
+</script>
+
+<div class="slot" {@attach loadWhenVisible}>
+  {#if timeline?.periods.length}
+    {@const label = stripText(timeline)}
+    <div class="strip" role="img" aria-label={label} title={label}>
+      {#each segmentsOf(timeline) as { left, width, leader, colour }, at (at)}
+        <span
+          class:outage={leader === ''}
+          style:left="{100 * left}%"
+          style:width="{100 * width}%"
+          style:--term={colour && `var(--${colour})`}
+        >
+          {width >= LABEL_MIN ? leader : ''}
+        </span>
+      {/each}
+    </div>
+  {/if}
+</div>
+
+<style>
+  .slot {
+    min-width: calc(200px * var(--zoom));
+    height: calc(18px * var(--zoom));
+  }
+  .strip {
+    position: relative;
+    height: 100%;
+  }
+  span {
+    position: absolute;
+    inset-block: 0;
+    display: grid;
+    place-items: center;
+    min-width: 2px;
+    overflow: hidden;
+    background: var(--term, var(--ink-3));
+    color: var(--surface);
+    font-size: var(--t-12);
+    font-weight: 600;
+  }
+  .outage {
+    z-index: 1;
+    min-width: 3px;
+    background: repeating-linear-gradient(135deg, var(--bad) 0 2px, var(--bad-soft) 2px 5px);
+  }
+</style>

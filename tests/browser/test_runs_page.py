@@ -1,0 +1,73 @@
+"""The Runs page: its order, filter, timelines and navigation."""
+
+from __future__ import annotations
+
+import re
+
+from playwright.sync_api import Page, expect
+
+from tests.browser.boxes import play_until
+from tests.browser.conftest import NewRun, Shot
+from tests.browser.messages import pattern, text
+from tests.support.accessibility import axe_violations
+from tests.support.server import ServerProcess
+
+
+def test_own_run_comes_first_with_its_leaders_and_outage(
+    page: Page, server: ServerProcess, new_run: NewRun, shot: Shot
+) -> None:
+    own = new_run()
+    key_events = server.request("GET", f"/api/v1/runs/{own}/landmarks?kind=leader-ready")["landmarks"]
+    first = key_events[0][3]["node"]
+    kill = {"id": "kill", "command": {"type": "kill-node", "node": first}}
+    server.request("POST", f"/api/v1/runs/{own}/commands", kill)
+    play_until(server, own, at_s=20)
+    second = server.request("GET", f"/api/v1/runs/{own}/landmarks?kind=leader-ready")["landmarks"][1][3][
+        "node"
+    ]
+    newer = new_run("single-decree")
+    page.evaluate("run => localStorage.setItem('synod-own-runs', run)", own)
+
+    page.goto(f"{server.url}/runs")
+    expect(page.get_by_role("rowheader").first).to_contain_text(own)
+    strip = page.get_by_role("row").filter(has_text=own).get_by_role("img")
+    expect(strip).to_have_accessible_name(re.compile(rf"^Led by {first} and {second}\. 1 outage of"))
+    expect(page.get_by_role("row").filter(has_text=newer).get_by_role("img")).to_have_count(0)
+    assert axe_violations(page) == []
+    shot(page, "runs")
+
+
+def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, server: ServerProcess) -> None:
+    params = {"scenario": "single-decree", "demo": "duelling-proposers"}
+    demo = server.request("POST", "/api/v1/runs", params)["run"]
+    page.goto(f"{server.url}/runs")
+    row = page.get_by_role("row").filter(has_text=demo)
+    recordings = page.get_by_label(pattern("ui-runs-show-teaching", count=re.compile(r"\d+")))
+    expect(page.get_by_role("rowheader").first).to_be_visible()
+    expect(row).to_have_count(0)
+    recordings.check()
+    row.get_by_text("Rename", exact=True).click()
+    page.keyboard.type("Lecture 3")
+    page.keyboard.press("Enter")
+    recordings.uncheck()
+    expect(row.get_by_role("link")).to_have_text("Lecture 3")
+
+
+def test_runs_is_a_page_with_the_shared_header(dashboard: Page, run: str) -> None:
+    page, current = dashboard, dashboard.locator("nav [aria-current=page]")
+    expect(page.locator("[data-replica]").first).to_be_visible()
+    page.get_by_role("button", name=text("ui-runs"), exact=True).click()
+    expect(current).to_have_text(text("ui-runs"))
+    expect(page).to_have_url(re.compile("/runs$"))
+    page.go_back()
+    expect(current).to_have_text(text("ui-nav-explore"))
+    page.go_forward()
+    expect(current).to_have_text(text("ui-runs"))
+    for destination in ("ui-present", "ui-nav-explore"):
+        page.get_by_role("button", name=text(destination), exact=True).click()
+        expect(current).to_have_text(text(destination))
+        expect(page).to_have_url(re.compile(f"/r/{run}"))
+        page.keyboard.press("g")
+        expect(current).to_have_text(text("ui-runs"))
+    page.get_by_role("row").filter(has_text=run).get_by_role("link").first.click()
+    expect(current).to_have_text(text("ui-nav-explore"))
