@@ -134,7 +134,7 @@ def test_nothing_in_present_mode_is_too_small_to_read(ui: Dashboard) -> None:
     page = ui.page
     page.set_viewport_size({"width": 1920, "height": 1080})
     page.keyboard.press("f")
-    for shown, fact_lines in (("compute", 0), ("facts", 1), ("replica", 0)):
+    for shown, fact_lines in (("compute", 0), ("facts", 1), ("log", 0)):
         expect(page.locator(f".present [data-{shown}]").first).to_be_visible()
         expect(page.locator("[data-facts]")).to_have_count(fact_lines)
         assert too_small(page) == []

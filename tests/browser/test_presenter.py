@@ -82,7 +82,7 @@ def test_caption_does_not_cover_the_replicas_on_a_phone(
 ) -> None:
     page.goto(f"{server.url}/r/{hold_demo(server, run, 'cloudflare-without-pre-vote')}?view={view}")
     expect(page.locator(".demo .caption")).not_to_be_empty()
-    replicas = page.locator("[data-replica]")
+    replicas = page.locator("[data-replica] .disc")
     expect(replicas).to_have_count(3)
     shot(page, f"phone-demo-{view}")
     assert max(edges(replica)[3] for replica in replicas.all()) <= edges(page.locator(".demo"))[1]

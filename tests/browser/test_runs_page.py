@@ -55,7 +55,7 @@ def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, ser
 
 def test_runs_is_a_page_with_the_shared_header(dashboard: Page, run: str) -> None:
     page, current = dashboard, dashboard.locator("nav [aria-current=page]")
-    expect(page.locator("[data-replica]").first).to_be_visible()
+    expect(page.locator("[data-replica] .disc").first).to_be_visible()
     page.get_by_role("button", name=text("ui-runs"), exact=True).click()
     expect(current).to_have_text(text("ui-runs"))
     expect(page).to_have_url(re.compile("/runs$"))
