@@ -70,7 +70,7 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str,
 @pytest.mark.parametrize(
     ("part", "words"),
     [
-        ("map", {"s1", text("name-leads"), text("name-accept")}),
+        ("map", {text("name-accept"), *text("ui-overview-leader", node="s1").split()}),
         ("log", {text("ui-log-slot"), text("ui-log-command"), text("ui-state-applied")}),
     ],
 )

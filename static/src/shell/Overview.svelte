@@ -219,10 +219,14 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
       bottom: -43px;
     }
   }
+  /* Three columns do not fit, so the narrow panel moves below the stage. */
   @media (min-width: 1024px) and (max-width: 1279px) {
+    .has-panel.has-side > .stage {
+      border-bottom: 1px solid var(--line);
+    }
     .has-panel.has-side {
       grid-template:
-        'bar bar' auto 'stage panel' minmax(0, 3fr) 'stage side' minmax(0, 2fr)
+        'bar bar' auto 'stage panel' minmax(0, 1fr) 'side panel' minmax(0, 1fr)
         'goal goal' auto 'controls controls' auto 'properties properties' auto / minmax(0, 1fr) var(--panel);
     }
   }

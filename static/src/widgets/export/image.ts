@@ -85,7 +85,7 @@ export interface Sheet {
 /** Lay out a panel for export. `reservedLines` is the number of caption lines to reserve (by default, as many as needed). */
 export function layOut(panel: HTMLElement, reservedLines?: number): Sheet {
   const colours = coloursOf(panel);
-  const { width } = panel.getBoundingClientRect();
+  const width = panel.getBoundingClientRect().width - panel.clientLeft;
   const blocks: { element: Element; top: number; height: number }[] = [];
   let top = 0;
   // Unwrap drawn views, because omitting the controls around them would leave a gap.
