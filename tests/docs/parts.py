@@ -208,7 +208,7 @@ def keys() -> str:
     found: dict[tuple[str, str], list[str]] = {}
     for path in sorted((ROOT / "static/src").rglob("*")):
         if path.suffix in {".ts", ".svelte"} and ".test." not in path.name:
-            for key, shown, label, group, late in BINDING.findall(path.read_text()):
+            for key, shown, label, group, late in BINDING.findall(" ".join(path.read_text().split())):
                 name = (
                     shown
                     or late
