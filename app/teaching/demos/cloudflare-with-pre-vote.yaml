@@ -12,7 +12,7 @@ cluster:
   protocol: raft
   replicas: 3
   seed: 10
-  workload: {per_1000_s: 1000, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
+  workload: {per_1000_s: 1000, sessions: 1, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
 steps:
   # With this seed, s3 wins the first election.
   - until: {leader: s3, same_ballot: true, slots_decided: 3}
@@ -28,12 +28,16 @@ steps:
   - say:
       en: "s1 times out and asks for a pre-vote. s2 still hears from the leader and refuses, so no new term begins."
       zh: "s1 超时后请求预投票。s2 仍能收到领导者的消息，于是拒绝，新任期不会开始。"
-    until: {slots_decided: 20, happened: prevote-started}
+    until: {flying: prevote-reply, proposer: s2}
+  - say:
+      en: "s1 keeps asking in vain, while s3 and s2 keep committing writes."
+      zh: "s1 反复请求却无济于事，s3 和 s2 则持续提交写入。"
+    until: {slots_decided: 10, happened: prevote-started}
     within_s: 30
     claim: {leader: s3, answered_at_least: 100, unless: {happened: campaign-started}}
   - say:
-      en: "s3 and s2 have kept committing writes. The link recovers, and s1 catches up."
-      zh: "s3 和 s2 一直在提交写入。链路恢复后，s1 补齐日志。"
+      en: "The link recovers, and s1 catches up."
+      zh: "链路恢复，s1 追上了进度。"
     do: {type: heal-network}
     until: {same_ballot: true, replicas_level: true}
     claim: {unless: {happened: campaign-started}}

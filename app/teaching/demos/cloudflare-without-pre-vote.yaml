@@ -14,7 +14,7 @@ cluster:
   replicas: 3
   switches: [raft-without-pre-vote]
   seed: 10
-  workload: {per_1000_s: 1000, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
+  workload: {per_1000_s: 1000, sessions: 1, key_names: [x, y, z], value_max: 9, get_pct: 0, cas_pct: 0}
 steps:
   # With this seed, s3 wins the first election.
   - until: {leader: s3, same_ballot: true, slots_decided: 3}
@@ -37,18 +37,18 @@ steps:
       zh: "s1 的日志落后，无法当选。所有节点都在运行，却没有领导者，任何写入都无法提交。"
     until: {stalled_at_least: 2}
     claim: {all_up: true, nobody_leads: true, log_shorter_than: s2, of: s1}
-  - until: {leader: true}
-    claim: {leader: s3}
   - say:
       en: "s3 is elected again. But s1 still cannot hear it, and deposes it a second time."
       zh: "s3 再次当选。但 s1 仍然收不到它的消息，又一次迫使它退位。"
-    until: {nobody_leads: true, happened: campaign-started}
+    until: {leader: true}
+    claim: {leader: s3}
+  - until: {nobody_leads: true, happened: campaign-started}
   - say:
       en: "Cloudflare's etcd stayed read-only until the switch recovered after six minutes. Synod differs: its elections end once s2, which reaches both nodes, wins."
       zh: "Cloudflare 的 etcd 一直处于只读状态，直到六分钟后交换机恢复。Synod 与此不同：能联系到双方的 s2 一旦当选，选举就会结束。"
     until: {leader: s2}
     within_s: 40
-  - until: {slots_decided: 12}
+  - until: {slots_decided: 6}
     claim: {leader: s2, whole_network: false, unless: {happened: campaign-started}}
   - say:
       en: "One broken link interrupted writes twice, although a majority was always connected. The next part repeats this with pre-vote."

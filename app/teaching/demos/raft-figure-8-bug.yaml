@@ -9,8 +9,14 @@ source:
   en: 'Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (extended version, 2014), figure 8'
   zh: 'Ongaro、Ousterhout，《In Search of an Understandable Consensus Algorithm》（扩展版，2014），图 8'
 then: raft-figure-8-rule
-# One entry per message, so that an old entry can be replicated without the no-op that follows it.
-cluster: {protocol: raft, replicas: 5, switches: [raft-commits-older-terms], consensus: {entries_max: 1}, workload: {per_1000_s: 0}}
+cluster:
+  protocol: raft
+  replicas: 5
+  switches: [raft-commits-older-terms]
+  # One entry per message, so that an old entry can be replicated without the no-op that follows it.
+  # Cut links prevent split votes, so the election timeouts can be short.
+  consensus: {entries_max: 1, election_us_max: 3500000}
+  workload: {per_1000_s: 0, session: {retry_us: 2000000, busy_us: 500000, timeout_us: 60000000}}
 steps:
   # Only s1 reaches a majority, so it wins the first election.
   - do:
@@ -63,13 +69,13 @@ steps:
     within_s: 30
   # s3's acknowledgement still arrives, but the no-op of s1's new term is not delivered.
   - do: {type: cut-link, src: s1, dst: s3}
-    until: {applied_at_least: 4, of: s1, bugs_at_least: 1}
-    within_s: 2
-    claim: {stored_on: [s1, s2, s3], value: x}
   - say:
       en: "Three of five nodes store x = 1, so the faulty leader commits and applies it. Synod's checker already reports a violation."
       zh: "五个节点中有三个存有 x = 1，有缺陷的领导者于是提交并应用了它。Synod 的检查器此时已报告违规。"
-    claim: {key: x, value: "1", bugs_at_least: 1}
+    until: {applied_at_least: 4, of: s1, bugs_at_least: 1}
+    within_s: 2
+    claim: {key: x, value: "1"}
+  - claim: {stored_on: [s1, s2, s3], value: x}
   - say:
       en: "(d) s1 crashes and s5 restarts. Its last entry has a later term than x = 1, so s3 and s4 elect it, and it overwrites index 4."
       zh: "(d) s1 宕机，s5 重启。它最后一个条目的任期比 x = 1 的更新，所以 s3 和 s4 选它为领导者，它随即覆盖索引 4。"
@@ -79,8 +85,12 @@ steps:
       - {type: heal-link, src: s5, dst: $each, each: [s3, s4]}
     until: {leader: s5, stored_on: [s1, s2], value: x}
     within_s: 30
-  - do: [{type: restart-node, node: s1}, {type: heal-link, src: s5, dst: $each, each: [s1, s2], both: true}]
+  - say:
+      en: "Only the crashed s1 and the disconnected s2 still store x = 1. Now they rejoin, and s5 overwrites their entries too."
+      zh: "只有宕机的 s1 和失联的 s2 还存有 x = 1。现在它们重新加入，s5 也覆盖了它们的条目。"
+    do: [{type: restart-node, node: s1}, {type: heal-link, src: s5, dst: $each, each: [s1, s2], both: true}]
     until: {stored_on: [], value: x, same_ballot: true}
+  - until: {stalled_at_least: 2}
   - say:
       en: "s1 has restarted and follows s5. x = 1 was committed, yet no log contains it. The next part repeats these steps without the bug."
       zh: "s1 已重启并跟随 s5。x = 1 曾被提交，如今却不在任何日志中。下一部分去掉缺陷，重复这些步骤。"

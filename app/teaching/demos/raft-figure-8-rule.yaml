@@ -8,8 +8,13 @@ about:
 source:
   en: 'Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (extended version, 2014), figure 8'
   zh: 'Ongaro、Ousterhout，《In Search of an Understandable Consensus Algorithm》（扩展版，2014），图 8'
-# One entry per message, so that an old entry can be replicated without the no-op that follows it.
-cluster: {protocol: raft, replicas: 5, consensus: {entries_max: 1}, workload: {per_1000_s: 0}}
+cluster:
+  protocol: raft
+  replicas: 5
+  # One entry per message, so that an old entry can be replicated without the no-op that follows it.
+  # Cut links prevent split votes, so the election timeouts can be short.
+  consensus: {entries_max: 1, election_us_max: 3500000}
+  workload: {per_1000_s: 0, session: {retry_us: 2000000, busy_us: 500000, timeout_us: 60000000}}
 steps:
   # Only s1 reaches a majority, so it wins the first election.
   - do:
@@ -76,8 +81,12 @@ steps:
       - {type: heal-link, src: s5, dst: $each, each: [s3, s4]}
     until: {leader: s5, stored_on: [s1, s2], value: x}
     within_s: 30
-  - do: [{type: restart-node, node: s1}, {type: heal-link, src: s5, dst: $each, each: [s1, s2], both: true}]
+  - say:
+      en: "Only the crashed s1 and the disconnected s2 still store x = 1. Now they rejoin, and s5 overwrites their entries too."
+      zh: "只有宕机的 s1 和失联的 s2 还存有 x = 1。现在它们重新加入，s5 也覆盖了它们的条目。"
+    do: [{type: restart-node, node: s1}, {type: heal-link, src: s5, dst: $each, each: [s1, s2], both: true}]
     until: {stored_on: [], value: x, same_ballot: true}
+  - until: {stalled_at_least: 2}
   - say:
       en: "s1 has restarted and follows s5. x = 1 is gone again, but it was never committed or applied. No invariant is violated."
       zh: "s1 已重启并跟随 s5。x = 1 同样消失了，但它从未被提交或应用，没有违反任何不变式。"

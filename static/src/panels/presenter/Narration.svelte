@@ -44,12 +44,20 @@ The text below the presenter's stage: a lesson's step, a demo's caption, a count
     display: flex;
     flex-direction: column;
     justify-content: center;
-    min-height: calc(92px * var(--zoom));
+    min-height: calc(98px * var(--zoom));
   }
   .narration :global(.status) {
     height: auto;
     min-height: 0;
     font-size: var(--t-20);
+  }
+  /* These buttons take the place of the demo's controls. */
+  .narration :global(.up-next) {
+    order: -1;
+    align-items: center;
+    min-height: calc(28px * var(--zoom));
+    padding: 0;
+    font-size: var(--t-12);
   }
   p {
     color: var(--ink-2);

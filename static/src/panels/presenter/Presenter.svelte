@@ -195,6 +195,7 @@ the stage. No text is under 18 px at 1920 x 1080.
     padding: var(--s-1) calc(20px * var(--zoom));
   }
   footer {
+    padding-bottom: var(--s-1);
     border-top: 1px solid var(--line);
   }
   @media (hover: hover) {
