@@ -196,5 +196,4 @@ raft-ui-grid-is-committed = Entry { $slot } is committed
 raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } copies it needs
 raft-ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: entry { $slot } of term { $ballot } is committed instead
 raft-ui-grid-committed-lost = { $entry } was committed as entry { $slot }, and is lost: { $winner } of term { $ballot } replaced it
-raft-ui-grid-learned = committed, on a crashed disk
 raft-ui-entry-leader-started = no-op

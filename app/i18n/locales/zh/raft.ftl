@@ -176,5 +176,4 @@ raft-ui-grid-is-committed = 条目 { $slot } 已提交
 raft-ui-grid-needs-votes = 条目 { $slot } 有 { $votes } 份副本，需要 { $needed } 份
 raft-ui-grid-will-be-lost = { $nodes } 上的 { $entry } 将被覆盖：已提交的是任期 { $ballot } 的条目 { $slot }
 raft-ui-grid-committed-lost = { $entry } 已作为条目 { $slot } 提交，却丢失了：被任期 { $ballot } 的 { $winner } 取代
-raft-ui-grid-learned = 已提交，在宕机节点的磁盘上
 raft-ui-entry-leader-started = 空操作

@@ -5,13 +5,12 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
 <script lang="ts">
   import { ballotText, ui } from '../../i18n';
   import { healthOf } from '../../model/health';
-  import { number, text } from '../../model/state';
   import { ballotName, termColour } from '../../model/terms';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import Legend from './Legend.svelte';
-  import { logGrid } from './log_grid';
+  import { logGrid, receivedSnapshots } from './log_grid';
   import { lossOf, progressOf } from './log_summary';
   import Pips from './Pips.svelte';
   import type { Violations } from './violations.svelte';
@@ -37,15 +36,10 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   const count = $derived(Math.max(2, Math.min(COLUMNS_MAX, Math.floor((width / unit - NAME - NOTE) / CELL))));
   const slot = $derived(Number(app.look?.slot) || 0);
   const pod = $derived(app.selection?.kind === 'Pod' ? app.selection.id : (app.look?.pod ?? ''));
-  const snapshots = $derived.by(() => {
-    void [app.beat, app.jumps];
-    const { landmarks, cursorSeq } = app.timeline;
-    const received = landmarks.filter(({ tag, seq }) => tag === 'state-received' && seq <= cursorSeq);
-    return new Map(received.map(({ fields }) => [text(fields.node), number(fields.slot)]));
-  });
   const scene = $derived.by(() => {
-    void throttle.stamp;
-    const { state } = app.timeline;
+    void [throttle.stamp, app.historyLoaded];
+    const { state, landmarks, cursorSeq } = app.timeline;
+    const snapshots = receivedSnapshots(landmarks, cursorSeq);
     const grid = logGrid(state, { columns: count, slot, pod, snapshots, disputed: violations.slots });
     const progress = progressOf(state, grid, slot || grid.podSlot);
     return {
@@ -242,6 +236,10 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
     letter-spacing: -0.03em;
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+  table:not(.tall) small {
+    padding-right: 2px;
+    border-right: 1px solid;
   }
   small {
     flex: none;

@@ -5,7 +5,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { distance, type Rect } from '../../geometry/plane';
-  import { ui } from '../../i18n';
+  import { termName, ui } from '../../i18n';
   import { nodesOf, protocolOf } from '../../model/state';
   import { termColour } from '../../model/terms';
   import { Throttle } from '../../model/throttle.svelte';
@@ -43,7 +43,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const clientNodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'client')));
   const hasApiServer = $derived((app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0));
   const detailed = $derived(nodes.length <= DETAILED_MAX);
-  const radius = $derived((nodes.length <= 5 ? 29 : detailed ? 27 : 17) * unit);
+  const radius = $derived((nodes.length <= 5 ? 29 : detailed ? 26 : 17) * unit);
   const replicas = $derived((void throttle.stamp, replicasOf(app.timeline.state)));
   const protocol = $derived((app.kind('run'), protocolOf(app.timeline.state)));
 
@@ -224,7 +224,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
                   </small>{/if}
               </span>
             </NodeButton>
-            {#if detailed}<span class="role">
+            {#if detailed && (nodes.length <= 5 || label !== termName('follower'))}<span class="role">
                 {label}{#if tally}<Pips {...tally} />{/if}
               </span>{/if}
           </div>

@@ -1,7 +1,8 @@
 /** The log grid: one row per replica, and the few slots that matter as columns. Pure. */
+import type { Landmark } from '../../history/types';
 import { ballotText, compareBallots, ui, type Ballot } from '../../i18n';
 import { replicaMarksOf } from '../../model/health';
-import { canReach, type Entities } from '../../model/state';
+import { canReach, number, text, type Entities } from '../../model/state';
 import { ballotName } from '../../model/terms';
 import { bindsPod, entryLabel, entryText, isRoutine } from './entry_label';
 import { ReplicatedLog, type Copy } from './replicated_log';
@@ -10,7 +11,7 @@ import { ReplicatedLog, type Copy } from './replicated_log';
  * committed: the replica knows that its entry is committed or, if it is down, the others know it.
  * stored: it does not know that yet.
  * lost: another entry is committed in this slot.
- * learned: it fetched the chosen value without voting for it.
+ * learned: it has applied the committed entry, but that is not on its disk.
  * snapshot: it has applied the slot, but keeps no entry for it.
  * hole: it lacks this entry but has later ones.
  */
@@ -67,6 +68,17 @@ export interface GridOptions {
   snapshots?: ReadonlyMap<string, number>;
 }
 
+/** Return the slot of the last snapshot that each replica received and has not lost with its disk. */
+export function receivedSnapshots(landmarks: readonly Landmark[], cursorSeq: number): Map<string, number> {
+  const snapshots = new Map<string, number>();
+  for (const { seq, tag, fields } of landmarks) {
+    if (seq > cursorSeq) break;
+    if (tag === 'state-received') snapshots.set(text(fields.node), number(fields.slot));
+    else if (tag === 'replica-blank') snapshots.delete(text(fields.node));
+  }
+  return snapshots;
+}
+
 /** This many columns always show the end of the log. */
 const LATEST_MIN = 2;
 
@@ -91,17 +103,16 @@ function describe(slot: number, state: CellState, copy?: Copy): string {
 function contentOf(log: ReplicatedLog, node: string, slot: number, options: GridOptions): [CellState, Copy?] {
   const [own, decided, commitIndex] = [log.copyOf(node, slot), log.decided(slot), log.commitIndexOf(node)];
   const agrees = own !== undefined && decided !== undefined && log.isSame(own, decided);
+  const hasLater = (): boolean => [...log.slots].some(([other, copies]) => other > slot && copies.has(node));
   if (slot > (commitIndex ?? 0)) {
     if (own !== undefined) return [commitIndex === undefined && agrees ? 'committed' : 'stored', own];
-    // A Raft log has no holes, so what precedes it on a crashed replica's disk is a snapshot.
-    const hasLater = [...log.slots].some(([other, copies]) => other > slot && copies.has(node));
-    const saved = commitIndex === undefined && slot <= (options.snapshots?.get(node) ?? 0);
-    return [saved || (hasLater && log.hasTerms) ? 'snapshot' : hasLater ? 'hole' : 'empty'];
+    if (commitIndex === undefined && slot <= log.snapshotOf(node)) return ['snapshot'];
+    // A Raft log has no holes, so what precedes it is a snapshot.
+    return [!hasLater() ? 'empty' : log.hasTerms ? 'snapshot' : 'hole'];
   }
-  if (own !== undefined && (agrees || log.hasTerms || options.disputed?.includes(slot)))
-    return ['committed', own];
-  const fetched = !log.hasTerms && decided !== undefined && slot > (options.snapshots?.get(node) ?? 0);
-  return fetched ? ['learned', decided] : ['snapshot'];
+  if (own !== undefined && (agrees || options.disputed?.includes(slot))) return ['committed', own];
+  if (slot <= log.snapshotOf(node) || (log.hasTerms && own === undefined && hasLater())) return ['snapshot'];
+  return decided !== undefined ? ['learned', decided] : own !== undefined ? ['stored', own] : ['snapshot'];
 }
 
 function cellsOf(
@@ -157,7 +168,7 @@ function pinnedSlots(
 }
 
 export function logGrid(state: Entities, options: GridOptions): LogGrid {
-  const log = new ReplicatedLog(state);
+  const log = new ReplicatedLog(state, options.snapshots);
   const all = [...log.slots];
   const notable = all.filter(([, copies]) => [...copies.values()].some(({ value }) => !isRoutine(value)));
   const slots = (notable.length > 0 ? notable : all).map(([slot]) => slot);
@@ -184,7 +195,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
       cells: cellsOf(state, log, node, columns, lostSlots.get(node)!, options),
       committed:
         commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
-      note: noteOf(state, log, node, log.lagOf(node, lostSlots.get(node)!, options.snapshots?.get(node))),
+      note: noteOf(state, log, node, log.lagOf(node, lostSlots.get(node)!)),
       cutFromPrevious: state.kind('partition').size > 0 && !canReach(state, node, above),
     };
   });

@@ -33,7 +33,11 @@ export class ReplicatedLog {
   readonly #configurations;
   readonly #decided = new Map<number, Copy | undefined>();
 
-  constructor(private state: Entities) {
+  /** `snapshots` has the slot of the last snapshot that each replica received. */
+  constructor(
+    private state: Entities,
+    private snapshots: ReadonlyMap<string, number> = new Map(),
+  ) {
     this.nodes = nodesOf(state, 'storage');
     this.slots = slotsOf(state);
     this.hasTerms = at(state.get('run', 'run'), 'constants', 'terms') === true;
@@ -48,7 +52,14 @@ export class ReplicatedLog {
   }
 
   copyOf(node: string, slot: number): Copy | undefined {
-    return this.slots.get(slot)?.get(node);
+    // A replica installs a snapshot before it discards the entries that the snapshot replaces, which may differ.
+    const isReplaced =
+      this.hasTerms && slot <= Math.min(this.snapshotOf(node), this.commitIndexOf(node) ?? 0);
+    return isReplaced ? undefined : this.slots.get(slot)?.get(node);
+  }
+
+  snapshotOf(node: string): number {
+    return this.snapshots.get(node) ?? 0;
   }
 
   /** Return the voters of a slot and the size of its quorum. */
@@ -81,12 +92,17 @@ export class ReplicatedLog {
     return this.#decided.get(slot);
   }
 
-  /** In Raft, a majority of copies proves nothing (figure 8), so only a replica's commit index counts. */
+  /** In Raft, a majority of copies proves nothing (figure 8), so a replica's commit index must have reached the slot. */
   #committed(slot: number): Copy | undefined {
-    const holder = this.nodes.find(
-      (node) => (this.commitIndexOf(node) ?? 0) >= slot && this.copyOf(node, slot),
+    const copies = this.nodes.flatMap((node) => this.copyOf(node, slot) ?? []);
+    const known = this.nodes.flatMap((node) =>
+      (this.commitIndexOf(node) ?? 0) >= slot ? (this.copyOf(node, slot) ?? []) : [],
     );
-    return holder === undefined ? undefined : this.copyOf(holder, slot);
+    // A follower can apply an entry before it has replaced an older one on its disk.
+    return (
+      known.find((copy) => this.count(slot, copy) >= this.quorumOf(slot).needed) ??
+      (copies.every((copy) => this.isSame(copy, copies[0]!)) ? known[0] : undefined)
+    );
   }
 
   #chosen(slot: number): Copy | undefined {
@@ -124,12 +140,13 @@ export class ReplicatedLog {
     return decided !== undefined && !this.isSame(copy, decided);
   }
 
-  /** Count the committed slots that a replica lacks. `snapshot` is the slot of the last snapshot that it received. */
-  lagOf(node: string, lost: readonly number[], snapshot = 0): number {
+  /** Count the committed slots that a replica lacks. */
+  lagOf(node: string, lost: readonly number[]): number {
     const stored = [...this.slots].filter(([, copies]) => copies.has(node)).map(([slot]) => slot);
     const held = stored.filter((slot) => slot <= this.commitIndex && !lost.includes(slot));
     // A crashed replica has no commit index, so only what follows the end of its disk is known to be missing.
-    const from = this.commitIndexOf(node) ?? Math.max(snapshot, held.at(-1) ?? (stored[0] ?? 1) - 1);
+    const from =
+      this.commitIndexOf(node) ?? Math.max(this.snapshotOf(node), held.at(-1) ?? (stored[0] ?? 1) - 1);
     return Math.max(0, this.commitIndex - from - held.filter((slot) => slot > from).length);
   }
 }

@@ -18,6 +18,8 @@ export interface Ellipse extends Point {
 
 /** How far a barrier extends beyond the ring, in pixels. */
 const OVERHANG = 30;
+/** The largest distance of a barrier's tip from the centre, as a share of the radius. */
+const TIP_MAX = 0.6;
 
 /** Place nodes clockwise from the top. They keep their places: a barrier surrounds each arc outside the largest side. */
 export function ringOf(nodes: readonly string[], sideOf: (node: string) => number, { x, y, rx, ry }: Ellipse): Ring {
@@ -34,7 +36,7 @@ export function ringOf(nodes: readonly string[], sideOf: (node: string) => numbe
     const length = (starts[(index + 1) % starts.length]! - start + nodes.length) % nodes.length;
     // The tip lies between the arc and the link that joins its two neighbours.
     const depthOf = (count: number): number => Math.cos((Math.PI * count) / nodes.length);
-    const tip = pointAt(start + (length - 1) / 2, 0.8 * depthOf(length + 1) + 0.2 * depthOf(length - 1));
+    const tip = pointAt(start + (length - 1) / 2, Math.min(TIP_MAX, 0.8 * depthOf(length + 1) + 0.2 * depthOf(length - 1)));
     return [pointAt(start - 0.5), pointAt(start + length - 0.5)].map((end) => [tip, pointAlong([tip, end], 1 + OVERHANG / (distance(tip, end) || 1))]);
   });
   return { places: new Map(nodes.map((node, index) => [node, nodes.length === 1 ? { x, y } : pointAt(index)])), barriers, largest };
