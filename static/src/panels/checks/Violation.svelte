@@ -37,9 +37,11 @@ The banner for the first violation at or before the cursor, which names the rule
 
 <!-- A story's last step already shows this message. -->
 {#if violation !== undefined && !(story.open && story.run === run)}
+  {@const rule = violation.assumption ? assumptionText(violation.assumption) : ui('violation-of', { check: checkName(violation.check) })}
+  {@const sentence = violation.sentence + punctuation('stop')}
   <div class="alarm" class:outside={!!violation.assumption} role="alert">
     <Icon name="warning" size={16} />
-    <p><b>{violation.assumption ? assumptionText(violation.assumption) : ui('violation-of', { check: checkName(violation.check) })}</b> {violation.sentence}{punctuation('stop')}
+    <p title="{rule} {sentence} {isPaused ? ui('violation-paused') : ''}"><b>{rule}</b> {sentence}
       {#if isPaused}<span>{ui('violation-paused')}</span>{/if}</p>
     {#if hasButtons}<button onclick={showEvidence}>{ui('violation-evidence')}</button>{/if}
     {#if isPaused}<button onclick={resume}>{ui('violation-resume')}</button>{/if}

@@ -27,6 +27,8 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   const BASE = { replicas: 410, log: 520, tasks: 390, namedTasks: 800, decree: 840, height: 390 };
   /** A layer can be this much narrower before it wraps to the next row. */
   const SHRINK = 0.72;
+  /** From this width, a violation fits on one line. */
+  const BANNER_WIDTH = 1000;
 
   const app = useApp();
   const violations = new Violations(app);
@@ -69,7 +71,13 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   });
 </script>
 
-<div class="cluster" style:font-size="{14 * unit}px" bind:offsetWidth={width} bind:offsetHeight={height}>
+<div
+  class="cluster"
+  class:wide={!decree && !wraps && width >= BANNER_WIDTH * unit}
+  style:font-size="{14 * unit}px"
+  bind:offsetWidth={width}
+  bind:offsetHeight={height}
+>
   <div
     class="layers"
     class:decree
@@ -106,6 +114,28 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+  }
+  /* A violation takes the place of the headings, so that nothing moves. */
+  .wide {
+    position: relative;
+  }
+  .wide > :global(.alarm) {
+    position: absolute;
+    inset: 0.1em 1.4em auto;
+    height: 2.1em;
+    margin: 0;
+    padding-block: 0;
+  }
+  .wide > :global(.alarm p) {
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .wide > :global(.alarm button) {
+    min-height: 24px;
+  }
+  .wide:has(> :global(.alarm)) :global(h2) {
+    opacity: 0;
   }
   .layers {
     flex: 1 1 auto;

@@ -111,7 +111,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
                   aria-label={description}
                 >
                   <b>{label}</b>
-                  {#if ballot && startsBallot}<small>
+                  {#if ballot && (startsBallot || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
                       {rowHeight >= TWO_LINES * unit
                         ? ui('stat-ballot', { ballot: ballotText(ballot) })
                         : ballot[0]}
@@ -134,7 +134,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   </div>
   <div class="key">
     <ul>
-      {#each scene.ballots.slice(count < 5 ? -1 : -2) as ballot (ballotText(ballot))}
+      {#each scene.ballots.slice(count < 5 ? -2 : -4) as ballot (ballotText(ballot))}
         <li><i style:--term="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
       {/each}
       <li><i class="stored"></i>{ui('grid-key-stored')}</li>

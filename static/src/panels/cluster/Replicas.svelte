@@ -179,7 +179,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
           data-client={node}
           data-activity={state}
         >
-          <b>{ui('cluster-client', { node })}</b><span>{text}</span>{#if problem}<em>{problem}</em>{/if}
+          <b>{ui('cluster-client', { node })}</b>{#if text}<span>{text}</span>{/if}{#if problem}<em>
+              {problem}
+            </em>{/if}
         </p>
       {/each}
       {#if clients.length < boxes.length}
@@ -260,7 +262,6 @@ The consensus layer: the storage nodes with their roles, terms and election time
     font-weight: 400;
   }
   .client span {
-    min-height: 1.22em;
     font-weight: 600;
   }
   .client em {

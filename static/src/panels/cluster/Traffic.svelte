@@ -94,10 +94,10 @@ The network of the consensus layer: messages in flight with their labels, droppe
 <style>
   .links { position: absolute; inset: 0; overflow: visible; }
   .link { stroke: var(--link); }
-  .open { stroke: var(--line-strong); stroke-width: 2; }
+  .open { stroke: var(--ink-2); stroke-width: 3; }
   .band { stroke: var(--bad-soft); stroke-linecap: round; }
   .busy { stroke-width: 2; }
-  .cut { stroke: var(--bad); stroke-width: 1.5; stroke-dasharray: 2 6; }
+  .cut { stroke: var(--bad); stroke-width: 1; stroke-dasharray: 2 6; }
   .barrier { fill: none; stroke: var(--bad); stroke-width: 3; stroke-dasharray: 10 7; }
   .drop { stroke: var(--bad); stroke-width: 2.5; stroke-linecap: round; }
   rect { fill: var(--surface); stroke: currentColor; }

@@ -2,15 +2,18 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { useProtocolTerms } from '../../i18n';
 import { stateOf } from '../../model/fixture';
 import type { Entities, Fields } from '../../model/state';
+import { logScene } from '../log/scene';
 import { entryLabel } from './entry_label';
 import { logGrid, type GridOptions } from './log_grid';
 import { lossOf, progressOf } from './log_summary';
 
 const MARKS = { committed: '', stored: '?', lost: '!', learned: '*', snapshot: '', hole: '_', empty: '' };
 
+const COMMANDS: Record<string, string[]> = { bind: ['bind', 'db', 'c1'], lease: ['lease', 'c1'] };
+
 function commandOf(text: string): string[] {
   const [key, value] = text.split('=');
-  return value !== undefined ? ['put', key!, value] : text === 'bind' ? ['bind', 'db', 'c1'] : [text];
+  return value !== undefined ? ['put', key!, value] : (COMMANDS[text] ?? [text]);
 }
 
 /**
@@ -126,6 +129,20 @@ describe('Raft', () => {
     expect(progressOf(state, logGrid(state, { columns: 4 }))?.text).toBe(expected);
   });
 
+  it('does not call an entry of an earlier term committed in the Log panel because a majority stores it', () => {
+    const state = cluster('raft', ['| x=1', '| x=1', '|'], [3, 's1']);
+    expect(logScene(state, { rows: 1, hideRenewals: true }).rows[0]).toMatchObject({
+      state: 'open',
+      votes: 2,
+    });
+  });
+
+  it('predicts no loss when a faulty leader has committed an entry of an earlier term', () => {
+    const state = cluster('raft', ['x=1 |', '| x=1', 'no-op@2'], [3, 's1']);
+    const claims = [{ slot: 1, value: [['put', 'x', '1']] }];
+    expect(lossOf(state, logGrid(state, { columns: 4, disputed: [1] }), claims)).toBe('');
+  });
+
   it('loses everything after a conflict', () => {
     const state = cluster('raft', ['| lease x=7 y=8', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
     expect(drawn(state)[1]).toBe('| lease! x=7! y=8! (1 behind)');
@@ -136,7 +153,7 @@ describe('Raft', () => {
 
   it('names a committed entry that no log holds any more', () => {
     const state = cluster('raft', ['no-op@2 |', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
-    const claims = [{ slot: 1, ballot: [1, 's1'] as const, value: [['put', 'x', '1']] }];
+    const claims = [{ slot: 1, value: [['put', 'x', '1']] }];
     expect(lossOf(state, logGrid(state, { columns: 4 }), claims)).toBe(
       'x=1 was committed as entry 1, and is lost: no-op of term 2 replaced it',
     );

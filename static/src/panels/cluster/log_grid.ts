@@ -5,7 +5,7 @@ import { replicaMarksOf } from '../../model/health';
 import { canReach, number, text, type Entities } from '../../model/state';
 import { ballotName } from '../../model/terms';
 import { bindsPod, entryLabel, entryText, isRoutine } from './entry_label';
-import { ReplicatedLog, type Copy } from './replicated_log';
+import { ReplicatedLog, type Copy } from '../../model/replicated_log';
 
 /**
  * committed: the replica knows that its entry is committed or, if it is down, the others know it.
@@ -172,7 +172,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const all = [...log.slots];
   const notable = all.filter(([, copies]) => [...copies.values()].some(({ value }) => !isRoutine(value)));
   const slots = (notable.length > 0 ? notable : all).map(([slot]) => slot);
-  const lostSlots = new Map(log.nodes.map((node) => [node, log.lostSlots(node)]));
+  const lostSlots = new Map(log.nodes.map((node) => [node, log.lostSlots(node, options.disputed)]));
   const lost = new Map<string, number>();
   for (const [node, own] of lostSlots) {
     const first = own.find((slot) => !isRoutine(log.copyOf(node, slot)!.value)) ?? own[0];

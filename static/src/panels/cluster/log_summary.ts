@@ -4,7 +4,6 @@ import { healthOf } from '../../model/health';
 import { leaderOf, type Entities } from '../../model/state';
 import { entryLabel } from './entry_label';
 import type { LogGrid } from './log_grid';
-import type { Copy } from './replicated_log';
 
 export interface Progress {
   text: string;
@@ -16,8 +15,9 @@ export interface Progress {
 }
 
 /** An entry that was declared committed, from the evidence of a violation. */
-export interface Claim extends Copy {
+export interface Claim {
   slot: number;
+  value: readonly unknown[];
 }
 
 /** Describe `slot` if it is in view, or else the oldest entry that is not committed, or else the last one. */
@@ -57,7 +57,8 @@ export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0)
 export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly Claim[] = []): string {
   for (const claim of claims) {
     const decided = log.decided(claim.slot);
-    if (decided === undefined || log.isSame(claim, decided)) continue;
+    // The evidence has the ballot of the leader that committed the entry, which may not be the entry's own.
+    if (decided === undefined || JSON.stringify(claim.value) === JSON.stringify(decided.value)) continue;
     const [entry, winner] = [entryLabel(state, claim.value), entryLabel(state, decided.value)];
     return ui('grid-committed-lost', { slot: claim.slot, entry, winner, ballot: ballotText(decided.ballot) });
   }

@@ -1,7 +1,6 @@
 /** What the stage marks about the violations up to the cursor. */
 import { fieldsOf } from '../../history/entry';
-import { isBallot } from '../../i18n';
-import { list, number } from '../../model/state';
+import { number } from '../../model/state';
 import type { AppState } from '../../page/app.svelte';
 import { polledDataOf } from '../properties/polled_data.svelte';
 import type { VerdictRow } from '../properties/scene';
@@ -47,10 +46,8 @@ export class Violations {
       proof.map((seq) => this.app.timeline.fetchEntry(seq).catch(() => undefined)),
     );
     return entries.flatMap((entry) => {
-      const { slot, ballot, value } = entry === undefined ? {} : fieldsOf(entry[3]);
-      return isBallot(ballot) && value !== undefined && slot === fields?.slot
-        ? { slot: number(slot), ballot, value: list(value) }
-        : [];
+      const { slot, value } = entry === undefined ? {} : fieldsOf(entry[3]);
+      return Array.isArray(value) && slot === fields?.slot ? { slot: number(slot), value } : [];
     });
   }
 }

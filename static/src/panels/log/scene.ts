@@ -1,12 +1,13 @@
 /**
  * Builds the replicated log table from the cluster state: one row per slot and one cell per replica.
  *
- * A slot is chosen once a quorum has voted in one ballot, whether or not any node knows it. Applied is what each replica reports.
+ * A slot is chosen once a quorum has voted in one ballot, whether or not any node knows it. In Raft, a replica must know it. Applied is what each replica reports.
  */
 import { ballotText, compareBallots, isBallot, formatLabel, plural, ui, type Ballot, type CommandText } from '../../i18n';
 import { hasLeaders, leaderOf, list, nodesOf, number, record, text, type Entities } from '../../model/state';
 import { replicaMarksOf, type ReplicaMark } from '../../model/health';
 import { stepOf } from '../../model/message_styles';
+import { ReplicatedLog } from '../../model/replicated_log';
 import { rolesOf } from '../../model/roles';
 import { configurationsOf, configurationForSlot, type Configuration } from '../../model/quorums';
 import type { Change } from '../../history/types';
@@ -162,6 +163,7 @@ interface TableContext {
   nodes: readonly string[];
   configurations: readonly Configuration[];
   marks: Marks;
+  log: ReplicatedLog;
 }
 
 function cellOf(slot: number, node: string, votes: readonly Vote[], chosen: boolean, ballot: Ballot, context: TableContext, member: boolean): Cell {
@@ -206,7 +208,7 @@ function rowOf(slot: number, allVotes: readonly Vote[], context: TableContext): 
   const needed = configuration.q2;
   const votes = allVotes.filter((vote) => members.includes(vote.node));
   const { ballot, count } = countedBallot(votes.length > 0 ? votes : allVotes, needed);
-  const chosen = settled || (votes.length > 0 && count >= needed);
+  const chosen = settled || (context.log.hasTerms ? context.log.decided(slot) !== undefined : votes.length > 0 && count >= needed);
   const value = allVotes.find((vote) => compareBallots(vote.ballot, ballot) === 0)?.value ?? [];
   const cells = context.nodes.map((node) => cellOf(slot, node, allVotes, chosen, ballot, context, members.includes(node)));
   const appliers = cells.filter((cell) => cell.state === 'applied' && members.includes(cell.node)).length;
@@ -247,7 +249,7 @@ export function logScene(state: Entities, options: LogOptions): LogScene {
   const marks = new Map<string, 'accept' | 'accepted' | 'lost'>();
   marksOf(options.lost ?? [], true, marks);
   marksOf(messagesOf(state), false, marks);
-  const context: TableContext = { state, nodes, configurations, marks };
+  const context: TableContext = { state, nodes, configurations, marks, log: new ReplicatedLog(state) };
 
   const slots = [...votesBySlot(state)].sort(([a], [b]) => a - b);
   const filtered = options.hideRenewals ? slots.filter(([, votes]) => !onlyRenewals(valueOf(votes))) : slots;

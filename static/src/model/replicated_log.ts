@@ -1,7 +1,7 @@
 /** Reads the replicas' logs from the cluster state, and decides which entries are committed and which are lost. Pure. */
-import { compareBallots, isBallot, type Ballot } from '../../i18n';
-import { configurationForSlot, configurationsOf } from '../../model/quorums';
-import { at, list, memoizeByKinds, nodesOf, number, text, type Entities } from '../../model/state';
+import { compareBallots, isBallot, type Ballot } from '../i18n';
+import { configurationForSlot, configurationsOf } from './quorums';
+import { at, list, memoizeByKinds, nodesOf, number, text, type Entities } from './state';
 
 /** What one replica has on its disk in one slot. */
 export interface Copy {
@@ -118,13 +118,19 @@ export class ReplicatedLog {
     );
   }
 
-  /** Return the slots in which a replica stores an entry that can no longer be committed, in order. */
-  lostSlots(node: string): number[] {
+  /**
+   * Return the slots in which a replica stores an entry that can no longer be committed, in order.
+   *
+   * In a `disputed` slot a rule was broken, so an entry with a higher ballot may still replace the committed one.
+   */
+  lostSlots(node: string, disputed: readonly number[] = []): number[] {
     const lost: number[] = [];
     const from = this.commitIndexOf(node) ?? 0;
     for (const [slot, copies] of this.slots) {
       const copy = copies.get(node);
       if (copy === undefined || slot <= from) continue;
+      if (disputed.includes(slot) && compareBallots(copy.ballot, (this.decided(slot) ?? copy).ballot) > 0)
+        continue;
       // Raft removes everything after the first conflict.
       if ((this.hasTerms && lost.length > 0) || this.#conflicts(slot, copy, copies)) lost.push(slot);
     }
