@@ -129,12 +129,13 @@ def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Sh
         ("Shift+3", text("ui-view-bugs")),
         ("5", text("ui-view-workloads")),
         ("Shift+1", text("ui-view-events")),
-        ("Shift+6", text("ui-view-tasks")),
     ):
         dashboard.keyboard.press(key)
         expect(dashboard.get_by_role("tab", name=selected, exact=True)).to_have_attribute(
             "aria-selected", "true"
         )
+    dashboard.keyboard.press("Shift+6")
+    expect(ui.panel("tasks").locator(":focus")).to_have_count(1)
 
 
 @pytest.mark.run(speed=10)

@@ -1,4 +1,4 @@
-import type { Component } from 'svelte';
+import { tick, type Component } from 'svelte';
 import type { AppState } from './app.svelte';
 import type { Lazy } from './lazy.svelte';
 import { preferences } from './address';
@@ -12,6 +12,8 @@ export interface View {
   id: string;
   label: string;
   component: Component | Lazy;
+  /** The view's shortcut also moves the focus into it. */
+  takesFocus?: boolean;
   /** The view says nothing about consensus or Kubernetes, so every run has it. */
   neutral?: boolean;
   /** The component that replaces this view in a test of node programs. */
@@ -69,7 +71,10 @@ export function viewKeys(app: AppState): KeyBinding[] {
         return !hasView(app, view);
       },
       group: 'view' as const,
-      run: () => showView(app, region, view.id),
+      run: () => {
+        showView(app, region, view.id);
+        if (view.takesFocus) void tick().then(() => document.querySelector<HTMLElement>(`#region-${region} :is([tabindex="0"], button:enabled)`)?.focus());
+      },
     })),
   );
 }

@@ -23,7 +23,7 @@ export const CURVES = new Lazy(() => import('./curves/Curves.svelte'));
 const view = (
   id: string,
   component: View['component'],
-  options: Pick<View, 'neutral' | 'inTests'> = {},
+  options: Pick<View, 'neutral' | 'inTests' | 'takesFocus'> = {},
 ): View => ({
   id,
   component,
@@ -51,8 +51,8 @@ export const SIDE_VIEWS: readonly View[] = [
   view('bugs', new Lazy(() => import('./bugs/Bugs.svelte'))),
   view('faults', new Lazy(() => import('./faults/Faults.svelte')), { neutral: true }),
   view('clients', new Lazy(() => import('./clients/Clients.svelte'))),
-  view('tasks', Tasks),
-  view('inspector', Inspector, { neutral: true }),
+  view('tasks', Tasks, { takesFocus: true }),
+  view('inspector', Inspector, { neutral: true, takesFocus: true }),
 ];
 
 registerViews('panel', MAIN_VIEWS);

@@ -38,7 +38,9 @@ The header of every view: the destinations, the current run, and the switches fo
 </script>
 
 <header>
-  <h1>Synod</h1>
+  <h1>
+    {#if app.layout === 'panels' && !offline}<a href="/">Synod</a>{:else}Synod{/if}
+  </h1>
   <nav>
     {#if home !== undefined}
       <a href={home}>{ui('nav-explore')}</a><a href="{home}#learn">{ui('nav-learn')}</a><a
@@ -111,6 +113,9 @@ The header of every view: the destinations, the current run, and the switches fo
   h1 {
     font-size: var(--t-20);
     letter-spacing: -0.01em;
+  }
+  h1 a {
+    text-decoration: none;
   }
   nav {
     display: flex;

@@ -27,6 +27,8 @@ The run menu: shows the current run, and can open another, create one, restart w
   let protocol = $state('');
   let seed = $state(42);
   const chosen = $derived(scenarios.find((one) => one.name === scenario));
+  /** The demos that suit the open cluster come first. */
+  const demos = $derived(open ? [...new Set([...demoPlayer.availableDemos(app), ...demoPlayer.demos])] : []);
   let busy = $state(false);
   const scenarioTitle = $derived(scenarioName(app.meta?.scenario ?? 'Synod'));
   const title = $derived(app.meta?.name || (app.meta?.parent && !app.isTest ? ui('run-branch-of', { scenario: scenarioTitle }) : scenarioTitle));
@@ -106,7 +108,7 @@ The run menu: shows the current run, and can open another, create one, restart w
       {#if demoPlayer.demos.length > 0 && !app.stored && !app.isNeutral}
         <div class="acts wrap">
           <h3>{ui('demos')}</h3>
-          {#each demoPlayer.demos as demo (demo.id)}<button class="btn" disabled={!app.driver} title={demo.about} onclick={() => (close(), demoPlayer.play(app, demo.id))}>{demo.title}</button>{/each}
+          {#each demos as demo (demo.id)}<button class="btn" disabled={!app.driver} title={demo.about} onclick={() => (close(), demoPlayer.play(app, demo.id))}>{demo.title}</button>{/each}
         </div>
       {/if}
       <div class="acts">
