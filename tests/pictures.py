@@ -125,7 +125,7 @@ SCREENSHOTS: dict[str, tuple[str, Callable[[Run], None], Callable[[Page], None]]
     "space-time-dark": ("classroom", failover, press("2", "Shift+4", "+")),
     "nodes-dark": ("autoscaling", growing, press("4")),
     "why-dark": ("classroom", full, open_pod_explanation),
-    "breakit-dark": ("classroom", failover, step_through_counterexample),
+    "bugs-dark": ("classroom", failover, step_through_counterexample),
 }
 
 
