@@ -169,7 +169,7 @@ export class ToyRun {
   #becomeLeader(id: string, promisedBy: string[]): void {
     this.leader = id;
     this.emit('leader-elected', [id, this.ballot, promisedBy], [['memory', id, { role: 'leader', ballot: this.ballot, leader: id }]]);
-    this.emit('leader-ready', [id, this.ballot, this.slot], [['memory', id, { leading: true }]]);
+    this.emit('leader-ready', [id, this.ballot, this.slot], [['memory', id, { leading: true }], ['tally', 'leadership', { leader: id }]]);
     this.#heartbeat();
   }
 

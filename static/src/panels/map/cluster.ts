@@ -1,8 +1,8 @@
 import type { Fields } from '../../history/types';
 import type { NodeEntity, PartitionEntity, CutEntity, StorageMemory } from '../../contract/entities.gen';
 import { roleLines, rolesOf } from '../../model/roles';
-import { byName, hasLeaders, leaderOf, list, number, type Entities } from '../../model/state';
-import { marksOf, type Mark } from '../../model/health';
+import { byName, hasLeaders, list, number, type Entities } from '../../model/state';
+import { healthOf, marksOf, type Mark } from '../../model/health';
 import { configurationsOf } from '../../model/quorums';
 import { isNeutral } from '../../model/neutral';
 import { isTest } from '../../model/test_run';
@@ -24,7 +24,10 @@ export interface NodeView {
   neutral: boolean;
   /** Separated from the larger side by a partition or by cut links. */
   cutOff: boolean;
+  /** It is the leader that can commit, as in the status sentence and on the stage. */
   leader: boolean;
+  /** It believes that it leads, but cannot commit yet (`elected`) or any more (`stale-leader`). */
+  claim: '' | 'elected' | 'stale-leader';
   candidate: boolean;
   /** A non-voting storage machine that stores nothing until it becomes a member. */
   spare: boolean;
@@ -53,7 +56,7 @@ export interface CutView {
 
 /** Return every machine's view, unsorted: in a large cluster, sorting would cost more than everything else. */
 export function nodeViews(state: Entities): Map<string, NodeView> {
-  const leader = leaderOf(state)?.node;
+  const { leader } = healthOf(state);
   const markOf = marksOf(state);
   const loads = loadsOf(state);
   const leaderBased = hasLeaders(state);
@@ -83,13 +86,14 @@ export function roleOf(view: NodeView): string {
   if (view.role !== 'storage' || view.health !== 'up' || view.neutral) return view.role === 'api' ? ui('role-api') : termName(view.role);
   if (view.roles.length > 0) return listText(view.roles.map((part) => termName(part)));
   if (view.spare) return ui(view.learner ? 'mark-learner' : 'mark-spare');
+  if (view.claim !== '') return ui(`cluster-${view.claim}`);
   return termName(view.leader ? 'leader' : view.candidate ? 'candidate' : 'follower');
 }
 
 const percent = (share: number): string => `${Math.round(share * 100)} %`;
 
 function nodeView(
-  state: Entities, id: string, node: NodeEntity, leader: string | undefined, mark: Mark, loads: Map<string, Load>, leaderBased: boolean, voters: ReadonlySet<string>,
+  state: Entities, id: string, node: NodeEntity, leader: string, mark: Mark, loads: Map<string, Load>, leaderBased: boolean, voters: ReadonlySet<string>,
 ): NodeView {
   const memory = (state.get('memory', id) ?? {}) as Partial<StorageMemory> & Fields;
   const chosen = Math.max(number(memory.chosen), number(memory.applied));
@@ -105,6 +109,7 @@ function nodeView(
     neutral,
     cutOff: mark === 'cut',
     leader: id === leader,
+    claim: neutral || id === leader || memory.role !== 'leader' ? '' : memory.leading === true ? 'stale-leader' : 'elected',
     spare: leaderBased && !neutral && node.role === 'storage' && !voters.has(id),
     learner: state.get('learner', id) !== undefined,
     // Any machine in phase 1 is drawn as a candidate, whatever its protocol calls it.

@@ -79,10 +79,12 @@ function paintDisc(brush: Brush, place: NodePlace, view: NodeView): void {
   } else if (view.health === 'paused') {
     fillAndStroke(brush, place, colours['surface-3'], colours['line-strong'], 2.4);
     paintPauseBars(brush);
+  } else if (view.claim === 'stale-leader') {
+    fillAndStroke(brush, place, colours.node, colours['accent-ink'], 2.8, [8.6, 5.8]);
   } else if (view.cutOff) {
     const quarter = (2 * Math.PI * radius) / 4;
     fillAndStroke(brush, place, colours.node, colours.bad, 2.6, [quarter * 0.68, quarter * 0.32], quarter * 0.34, true);
-  } else if (view.candidate) {
+  } else if (view.candidate || view.claim === 'elected') {
     fillAndStroke(brush, place, colours.node, colours.p1, 2.8, [8.6, 5.8]);
   } else if (view.spare) {
     fillAndStroke(brush, place, colours.bg, colours['line-strong'], 1.2);

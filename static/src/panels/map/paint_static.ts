@@ -58,8 +58,8 @@ export class StaticPainter {
 }
 
 /** Return the fields that affect `paintNode`. A replica's log position is in its label, so it is excluded. */
-function paintedFields({ id, role, health, cutOff, leader, candidate, spare, running, cpu, memory }: NodeView, shape: NodePlace['shape']): unknown[] {
-  const drawn = [id, role, health, cutOff, leader, candidate, spare];
+function paintedFields({ id, role, health, cutOff, leader, claim, candidate, spare, running, cpu, memory }: NodeView, shape: NodePlace['shape']): unknown[] {
+  const drawn = [id, role, health, cutOff, leader, claim, candidate, spare];
   return shape === 'disc' || shape === 'pill' ? drawn : [...drawn, running, cpu, memory];
 }
 

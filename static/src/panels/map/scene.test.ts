@@ -153,6 +153,17 @@ describe('nodes', () => {
     expect(cutViews(timeline.state)).toMatchObject([{ id: 'p1', title: 'Zone b cut off' }]);
   });
 
+  it.each([
+    ['s1', true, 'up', 'leader', true],
+    ['', false, 'up', 'elected', false],
+    ['', true, 'down', 'leader without a quorum', false],
+  ])('crowns only a leader that can commit (leader "%s", leading %s, others %s)', (leader, leading, others, role, crowned) => {
+    const node = Object.fromEntries(['s1', 's2', 's3'].map((id) => [id, { role: 'storage', zone: 'a', state: id === 's1' ? 'up' : others, promised: [1, 's1'] }]));
+    const memory = { s1: { role: 'leader', ballot: [1, 's1'], leading }, s2: { role: 'follower' }, s3: { role: 'follower' } };
+    const view = nodeViews(ClusterState.of({ node, memory, tally: { leadership: { leader } } })).get('s1')!;
+    expect([describeNode(view).split(', ')[1], view.leader]).toEqual([role, crowned]);
+  });
+
   it('a non-member storage machine is a spare, labelled as non-voting', () => {
     const node = Object.fromEntries(['s1', 's2', 's3', 's4'].map((id) => [id, { role: 'storage', zone: 'a', state: 'up', promised: [0, ''] }]));
     const state = ClusterState.of({ node, configuration: { 0: { number: 0, members: ['s1', 's2', 's3'], q1: 2, q2: 2, from_slot: 0 } } });
