@@ -44,14 +44,14 @@ export function bandsOf(landmarks: readonly Landmark[]): Band[] {
 
 function openedBy({ tag, fields }: Landmark): BandStart[] {
   const node = text(fields.node);
-  const title = has('ui', `band-${tag}`) ? ui(`band-${tag}`, fields) : '';
+  const title = tag === 'network-partitioned' ? partitionTitle(fields) : has('ui', `band-${tag}`) ? ui(`band-${tag}`, fields) : '';
   switch (tag) {
     case 'node-killed':
       return [{ id: `down ${node}`, title, nodes: [node], links: [], style: 'hatched' }];
     case 'node-paused':
       return [{ id: `paused ${node}`, title, nodes: [node], links: [], style: 'grey' }];
     case 'network-partitioned':
-      return [{ id: `partition ${text(fields.partition)}`, title: partitionTitle(fields), nodes: minority(fields), links: [], style: 'outlined' }];
+      return [{ id: `partition ${text(fields.partition)}`, title, nodes: minority(fields), links: [], style: 'outlined' }];
     case 'link-cut':
       return [{ id: `cut ${text(fields.src)} ${text(fields.dst)}`, title, nodes: [], links: [[text(fields.src), text(fields.dst)]], style: 'outlined' }];
     case 'network-changed':
