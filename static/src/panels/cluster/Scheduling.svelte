@@ -36,7 +36,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   let width = $state(0);
   let height = $state(0);
 
-  const followed = $derived(app.selection?.kind === 'Pod' ? app.selection.id : podId(app.look?.pod ?? ''));
+  const followed = $derived(podId(app.selection?.kind === 'Pod' ? app.selection.id : (app.look?.pod ?? '')));
   const { queue, tiles } = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
     const { state, landmarks, cursorSeq } = app.timeline;
