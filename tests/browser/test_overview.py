@@ -26,7 +26,7 @@ FIRST_SCREEN = """() => {
     const { width, height } = document.querySelector('[data-stage]').getBoundingClientRect();
     return {
         // Log entries, message labels and responses are data, which changes all the time.
-        words: texts.filter((node) => !node.parentElement.closest('table, .summary, .packet, .client span'))
+        words: texts.filter((node) => !node.parentElement.closest('table, .summary, .task, .packet, .client'))
             .flatMap((node) => node.data.match(/\\S*[\\p{L}\\d]\\S*/gu) ?? []).length,
         smallest_px: Math.min(...texts.map((node) => parseFloat(getComputedStyle(node.parentElement).fontSize))),
         controls: [...document.querySelectorAll('button, a[href], select, input, [role=slider]')].filter(visible).length,

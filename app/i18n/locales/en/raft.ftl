@@ -193,7 +193,10 @@ raft-ui-chart-behind = Entries behind
 raft-ui-election-has = elected; committing earlier entries in term
 raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
 raft-ui-grid-is-committed = Entry { $slot } is committed
-raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } copies it needs
+raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } { $needed ->
+    [one] copy
+   *[other] copies
+  } it needs
 raft-ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: entry { $slot } of term { $ballot } is committed instead
 raft-ui-grid-committed-lost = { $entry } was committed as entry { $slot }, and is lost: { $winner } of term { $ballot } replaced it
 raft-ui-entry-leader-started = no-op

@@ -18,7 +18,7 @@ ui-cluster-log = The replicated log
 ui-cluster-log-continued = …on one log
 ui-cluster-old-leader = old leader, still claims to lead
 ui-cluster-client = client { $node }
-ui-cluster-more-clients = { $count } more clients
+ui-cluster-more-clients = More clients: { $count }
 ui-cluster-client-cut-off = cannot reach { $leader }
 ui-cluster-client-down = no quorum
 ui-cluster-client-no-leader = no leader
@@ -47,11 +47,14 @@ ui-grid-behind = { $count } behind
 ui-grid-on-disk = on disk
 ui-grid-key-stored = not committed
 ui-grid-routine-hidden = routine hidden
-ui-grid-no-quorum = Only { $votes } of the { $needed } replicas needed can vote
+ui-grid-no-quorum = Replicas that can vote: { $votes }, of { $needed } needed
 ui-grid-is-committed = Slot { $slot } is chosen
-ui-grid-needs-votes = Slot { $slot } has { $votes } of the { $needed } votes it needs
+ui-grid-needs-votes = Slot { $slot } has { $votes } of the { $needed } { $needed ->
+    [one] vote
+   *[other] votes
+  } it needs
 ui-grid-needs-responses = Entry { $slot } has enough copies, but the leader does not know that yet
-ui-grid-needs-term = Entry { $slot } has { $votes } copies, but commits only with an entry of the leader's own term
+ui-grid-needs-term = Entry { $slot } has enough copies, but commits only with an entry of the leader's own term
 ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: ballot { $ballot } chose another value for slot { $slot }
 ui-grid-committed-lost = { $entry } was committed in slot { $slot }, and is lost: { $winner } of ballot { $ballot } replaced it
 ui-entry-no-op = no-op

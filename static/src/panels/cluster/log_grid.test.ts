@@ -121,7 +121,7 @@ describe('Raft', () => {
     [
       ['| x=1', '| x=1', '|'],
       3,
-      "Entry 1 has 2 copies, but commits only with an entry of the leader's own term",
+      "Entry 1 has enough copies, but commits only with an entry of the leader's own term",
     ],
     [['x=1 |', '| x=1', '|'], 1, 'Entry 1 is committed'],
   ])('describes %j in term %d', (lines, term, expected) => {
