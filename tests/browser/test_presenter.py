@@ -77,7 +77,7 @@ def test_open_poll_appears_beside_the_stage(page: Page, server: ServerProcess, r
 
 @pytest.mark.parametrize("view", ["overview", "present"])
 @pytest.mark.look(width=390, height=750)
-def test_caption_does_not_cover_the_replicas_on_a_phone(
+def test_caption_does_not_cover_the_stage_on_a_phone(
     page: Page, server: ServerProcess, run: str, view: str, shot: Shot
 ) -> None:
     page.goto(f"{server.url}/r/{hold_demo(server, run, 'cloudflare-without-pre-vote')}?view={view}")
@@ -85,4 +85,6 @@ def test_caption_does_not_cover_the_replicas_on_a_phone(
     replicas = page.locator("[data-replica] .disc")
     expect(replicas).to_have_count(3)
     shot(page, f"phone-demo-{view}")
-    assert max(edges(replica)[3] for replica in replicas.all()) <= edges(page.locator(".demo"))[1]
+    parts = [*replicas.all(), *page.locator("[data-cell]").all()]
+    assert len(parts) > 3
+    assert max(edges(part)[3] for part in parts) <= edges(page.locator(".demo"))[1]

@@ -11,6 +11,8 @@ shows: votes
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
+    # Let a new cluster register its nodes and start its pods.
+    rest_s: 6
   - say:
       en: "s1, s2 and s3 are voters. A majority is two, so one can fail. s4, s5 and s6 are running but do not vote."
       zh: "s1、s2 和 s3 是投票成员。多数派为两个，因此可容忍一个故障。s4、s5 和 s6 也在运行，但不参与投票。"

@@ -8,6 +8,8 @@ about:
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
+    # Let a new cluster register its nodes and start its pods.
+    rest_s: 6
   - let: {old: $leader, zone: $zone($old), inside: $zone_of_leader, outside: $outside_zone_of_leader}
     say:
       en: "{old} is the leader and runs in zone {zone}. That zone is about to be cut off from the others."

@@ -8,6 +8,8 @@ about:
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
+    # Let a new cluster register its nodes and start its pods.
+    rest_s: 6
   - let: {old: $leader}
     say:
       en: "{old} is the leader. Every write goes through it and is committed once a majority has accepted it."

@@ -10,6 +10,8 @@ shows: votes
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
+    # Let a new cluster register its nodes and start its pods.
+    rest_s: 6
   - let: {job: $free_job_name(majority), doomed: $majority_to_lose}
     say:
       en: "A Job submits thirty tasks. Each binding to a node is committed to the log. Tasks that do not fit stay Pending."

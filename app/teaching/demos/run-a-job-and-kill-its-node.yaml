@@ -9,6 +9,8 @@ compute: 2
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20
+    # Let a new cluster register its nodes and start its pods.
+    rest_s: 6
   - let: {job: $free_job_name(hello)}
     say:
       en: "A Job has six tasks. The scheduler picks a node for each, and each binding is committed to the log."

@@ -29,8 +29,7 @@ The cluster on a small screen, with a card for each zone. Machines that can be c
       {#each machines as item (item.id)}
         <button class="node {item.mark}" class:storage={item.storage} class:leads={item.isLeader} class:mine={item.id === ownMachine} disabled={owners === null || (owners[item.id] !== undefined && item.id !== ownMachine)}
           aria-label={describe(item)} aria-pressed={item.id === ownMachine} onclick={() => onclaim(item.id === ownMachine ? '' : item.id)}>
-          {#if item.isLeader}<svg width="20" height="14" viewBox="-12 -9.5 24 17" aria-hidden="true"><path d="M-9 5 L-10.5 -5 L-5 -1 L0 -7.5 L5 -1 L10.5 -5 L9 5 Z" /></svg>{/if}
-          <b>{item.id}</b>{#if owners?.[item.id]}<i>{owners[item.id]}</i>{/if}
+          <b>{item.id}</b>{#if item.isLeader}<i>{termName('leader')}</i>{/if}{#if owners?.[item.id]}<i>{owners[item.id]}</i>{/if}
         </button>
       {/each}
     </div>
@@ -43,8 +42,7 @@ The cluster on a small screen, with a card for each zone. Machines that can be c
   .zone small { flex: 0 0 100%; text-align: center; color: var(--ink-3); }
   .node { position: relative; min-width: 46px; height: 44px; padding: 0 4px; border: 2px solid var(--line-strong); border-radius: 8px; background: var(--node); font-size: var(--t-14); display: flex; flex-direction: column; align-items: center; justify-content: center; opacity: 1; color: var(--ink); }
   .storage { width: 52px; height: 52px; border-radius: 50%; font-size: var(--t-16); }
-  .leads { background: var(--accent); border-color: var(--accent-ink); color: var(--on-accent); margin-top: 12px; }
-  svg { position: absolute; top: -16px; fill: var(--accent-ink); }
+  .leads { background: var(--accent); border-color: var(--accent-ink); color: var(--on-accent); }
   i { font-size: 10px; line-height: 11px; font-style: normal; max-width: 64px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   .down { background: var(--bg); border: 2px dotted var(--bad); color: var(--bad); }
   .down b { text-decoration: line-through; }

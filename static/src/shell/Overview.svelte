@@ -7,6 +7,7 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
   import { onMount, tick, untrack } from 'svelte';
   import { attempt } from '../challenges/attempt.svelte';
   import AttemptBand from '../challenges/AttemptBand.svelte';
+  import { demoPlayer } from '../demos/player.svelte';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { curves } from '../page/curves.svelte';
@@ -38,6 +39,7 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
 
   const app = useApp();
   const lost = $derived(app.connection === 'lost');
+  const demo = $derived(demoPlayer.find(demoPlayer.status?.id));
   const details = $derived(app.layout === 'panels');
   const hasPanel = $derived(openView(app, 'panel') !== undefined);
   const hasSide = $derived(openView(app, 'side') !== undefined);
@@ -77,7 +79,9 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
     <section class="stage" aria-label={ui('keys-cluster')} data-stage>
       {#if !app.loaded}<Waiting />
       {:else if app.isNeutral}<ClusterMap />{#if !app.isTest}<Violation />{/if}
-      {:else}<Cluster topic={attempt.topic} />{#if curves.visible}<LazyView of={CURVES} />{/if}{/if}
+      {:else}<Cluster topic={attempt.topic ?? demo?.shows} />{#if curves.visible}<LazyView
+            of={CURVES}
+          />{/if}{/if}
     </section>
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
     {#if details}<DetailsBar /><Panel region="panel" /><Panel region="side" />{/if}
@@ -277,6 +281,13 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
   @media (max-width: 700px) {
     .overview {
       --footer: 66px;
+    }
+    /* During a demo, the whole stage fits above the caption. */
+    main:has(:global(.demo)) .stage {
+      zoom: 0.82;
+    }
+    .controls:has(:global(.demo)) > :global(.actions) {
+      display: none;
     }
   }
 </style>

@@ -220,6 +220,9 @@ the stage. No text is under 18 px at 1920 x 1080.
     .figure {
       flex-direction: column;
     }
+    .stage > :global(.cluster) {
+      zoom: 0.85;
+    }
     aside {
       flex: 0 1 auto;
       max-height: 45%;

@@ -66,7 +66,7 @@ it.each([
   ],
   [
     stateOf(workload('PodDisruptionBudget', { minAvailable: 6 }, {})),
-    [expect.stringMatching(/^Disruption budget shop: .*6/)],
+    [expect.stringMatching(/^Disruption budget shop\. .*6/)],
   ],
   [
     stateOf({
