@@ -96,7 +96,7 @@ def test_lecturer_and_two_students(class_server: ServerProcess, open_page: Open,
     expect_owner(other, view_only(text("ui-owner-lecturer")))
     expect(other.get_by_text(text("ui-actions-disabled-not-yours"))).to_be_visible()
     finish_first_lesson(ana, join_link)
-    button(lecturer, "ui-class").first.click()
+    lecturer.get_by_role("button", name=text("ui-class"), exact=True).click()
     expect(lecturer.get_by_role("img", name=join_link)).to_be_visible()
     button(lecturer, "ui-class-results").click()
     row = lecturer.get_by_role("row", name="Ana")
@@ -141,7 +141,7 @@ def test_watcher_who_was_offline_follows_a_projected_challenge(
     run = ana.request.post(f"{class_server.url}/api/v1/challenges/{challenge}/open").json()["run"]
     ana.goto(f"{class_server.url}/r/{run}")
     lecturer = open_page(lecturer_link)
-    button(lecturer, "ui-class").first.click()
+    lecturer.get_by_role("button", name=text("ui-class"), exact=True).click()
     button(lecturer, "ui-class-results").click()
 
     watcher.context.set_offline(True)
