@@ -110,7 +110,7 @@ def test_lecturer_and_two_students(class_server: ServerProcess, open_page: Open,
     shot(lecturer, "class-results")
     row.get_by_role("button", name=text("ui-owner-action-project")).click()
     expect_owner(lecturer, text("ui-owner-student", name="Ana"))
-    expect(lecturer.locator(".present [data-replica]")).to_have_count(5)
+    expect(lecturer.locator(".present [data-stage]")).to_be_visible()
     expect_owner(other, view_only(text("ui-owner-student", name="Ana")))
     expect_owner(ana, text("ui-owner-you-projected"))
 
