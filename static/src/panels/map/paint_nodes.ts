@@ -279,10 +279,10 @@ function paintPill(brush: Brush, place: NodePlace, view: NodeView): void {
   name(brush, view, 14, view.health === 'paused' ? colours['ink-3'] : colours.ink);
 }
 
-/** Paint a node's label. */
-/** `isFree` tests that a rectangle covers no machine. A short map has no space for labels between them. */
-export function paintNodeLabel(brush: Brush, place: NodePlace, view: NodeView, isFree: (rect: Rect) => boolean = () => true): void {
+/** Paint a node's label. `reserve` takes a rectangle if it is free. A line without room is shortened, or else left out. */
+export function paintNodeLabel(brush: Brush, place: NodePlace, view: NodeView, reserve: (rect: Rect) => boolean = () => true): void {
   const lines = labelLines(view, brush.compact, place.shape);
+  const shortLines = labelLines(view, true, place.shape);
   if (lines.length === 0) return;
   const { g, colours, unit } = brush;
   const away = place.w / 2 + (place.shape === 'disc' ? 13 : 6) * unit;
@@ -296,12 +296,17 @@ export function paintNodeLabel(brush: Brush, place: NodePlace, view: NodeView, i
   lines.forEach((line, i) => {
     g.font = `${line.weight} ${12 * unit}px ${colours[line.plain ? 'font-ui' : 'font-data']}`;
     const y = top + (7.5 + 15.5 * i) * unit;
-    const { width } = g.measureText(line.text);
-    const at = clampToMap(x, align, width, brush.width);
-    if (place.label === 'below' && !isFree({ x: at - width / 2, y: y - 10 * unit, w: width, h: 12 * unit })) return;
-    paintPlate(brush, line.text, at, y, align);
-    g.fillStyle = colours[line.colour];
-    g.fillText(line.text, at, y);
+    for (const { text } of [line, shortLines[i] ?? line]) {
+      const { width } = g.measureText(text);
+      const at = clampToMap(x, align, width, brush.width);
+      const left = align === 'right' ? at - width : align === 'left' ? at : at - width / 2;
+      const needsRoom = place.shape === 'disc' || place.label === 'below';
+      if (needsRoom && !reserve({ x: left, y: y - 10 * unit, w: width, h: 12 * unit })) continue;
+      paintPlate(brush, text, at, y, align);
+      g.fillStyle = colours[line.colour];
+      g.fillText(text, at, y);
+      return;
+    }
   });
 }
 

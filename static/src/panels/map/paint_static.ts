@@ -103,9 +103,15 @@ export function paintLabels(g: CanvasRenderingContext2D, colours: Colours, scene
   g.clearRect(0, 0, layout.width, layout.height);
   const brush = { g, colours, unit: layout.unit, compact: layout.compact, width: layout.width };
   const places = [...layout.places.values()];
+  const labels: Rect[] = [];
   for (const [id, place] of layout.places) {
     const view = scene.nodes.get(id);
-    if (view !== undefined) paintNodeLabel(brush, place, view, (rect) => !places.some((one) => one !== place && overlaps(rect, boxOf(one))));
+    const reserve = (rect: Rect): boolean => {
+      const isFree = !places.some((one) => one !== place && overlaps(rect, boxOf(one))) && !labels.some((label) => overlaps(rect, label));
+      if (isFree) labels.push(rect);
+      return isFree;
+    };
+    if (view !== undefined) paintNodeLabel(brush, place, view, reserve);
   }
   paintFaultChips(g, colours, layout, scene.faults);
   for (const cut of scene.oneWay) paintOneWay(g, colours, scene, cut);
