@@ -58,7 +58,8 @@ def test_missing_argument_is_shown_by_name_with_a_warning(template: str, text: s
 def test_missing_argument_fails_a_subprocess_of_the_tests() -> None:
     code = "from app.i18n import translate; translate('event-node-killed')"
     result = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=False)
-    assert result.returncode == 1 and "Missing message argument: $node" in result.stderr
+    assert result.returncode == 1
+    assert "Missing message argument: $node" in result.stderr
 
 
 @pytest.mark.parametrize(
