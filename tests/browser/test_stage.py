@@ -40,7 +40,13 @@ def scene(request, page, server, new_run):
     scene.do("set-rate", per_1000_s=0)
     scene.do("put-key", client="w1", key="y", value="2")
     scene.advance(12)
-    page.goto(f"{server.url}/r/{scene.run}?view=overview")
+    # Arrive from another run without loading the page again, as the run menu does.
+    page.goto(f"{server.url}/r/{new_run('search')}?view=overview")
+    expect(page.locator("[data-log]")).to_have_count(4)
+    page.evaluate(
+        "url => { history.pushState(null, '', url); dispatchEvent(new PopStateEvent('popstate')); }",
+        f"/r/{scene.run}?view=overview",
+    )
     expect(page.locator("[data-log]")).to_have_count(5)
     return scene
 
@@ -65,7 +71,7 @@ def test_partition_shows_the_waiting_client_and_the_entry_that_is_lost(page, sce
 
     scene.advance(20)
     expect(cell).to_have_attribute("data-cell", "lost")
-    expect(page.locator("[data-loss]")).to_contain_text(re.compile(f"x=7 on .*{old}.* will be overwritten"))
+    expect(page.locator("[data-loss]")).to_contain_text(re.compile(f"x=7.* on .*{old}.* will be overwritten"))
     expect(page.locator(f"[data-log={old}] .note")).to_have_text(pattern("ui-grid-behind", count=...))
     expect(page.locator("[data-client=w1] em")).to_have_text(pattern("ui-cluster-client-cut-off", leader=...))
     assert places(page) == pytest.approx(before, abs=0.5)
@@ -118,3 +124,17 @@ def test_figure_8_ends_with_the_lost_entry_and_the_broken_rule(page, server, run
     expect(page.get_by_role("alert")).to_contain_text(
         "only copies with an entry of that term count: 2 of the 3"
     )
+
+
+def test_failed_compute_node_counts_down_until_its_tasks_move(page, scene):
+    tile = page.locator("[data-compute]:not([data-tasks='0'])").first
+    node = tile.get_attribute("data-compute")
+    tile = page.locator(f"[data-compute={node}]")
+    scene.do("kill-node", node=node)
+    scene.advance(2)
+    expect(tile).to_contain_text(re.compile(r"noticed in \d"))
+    scene.advance(7)
+    expect(tile).to_contain_text(re.compile(r"evicts in \d"))
+    scene.advance(15)
+    expect(tile).to_contain_text("tasks evicted")
+    expect(page.locator(".task.running")).to_have_count(8)

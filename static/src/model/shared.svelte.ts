@@ -13,10 +13,12 @@ const INTERVAL_MS = 250;
 const RATES_WINDOW_US = 12_000_000;
 const RATES_ENTRIES_MAX = 20_000;
 
+const starters: ((app: AppState) => unknown)[] = [];
+
 /** everyFrame: for what is cheap and must keep up with the clock. */
 function perPage<T>(start: (app: AppState) => () => T, everyFrame = false): (app: AppState) => T {
   const getters = new WeakMap<AppState, () => T>();
-  return (app) => {
+  const getterOf = (app: AppState): (() => T) => {
     if (!getters.has(app)) {
       const compute = start(app);
       $effect.root(() => {
@@ -25,8 +27,15 @@ function perPage<T>(start: (app: AppState) => () => T, everyFrame = false): (app
         getters.set(app, () => value);
       });
     }
-    return getters.get(app)!();
+    return getters.get(app)!;
   };
+  starters.push(getterOf);
+  return (app) => getterOf(app)();
+}
+
+/** Start the metrics in the root component. One that a panel starts would stop updating when that panel is removed. */
+export function startSharedMetrics(app: AppState): void {
+  for (const start of starters) start(app);
 }
 
 /** Return how the tasks are spread over the nodes. */

@@ -1,10 +1,12 @@
 /** The Svelte context through which components get the `AppState`. */
 import { getContext, setContext } from 'svelte';
+import { startSharedMetrics } from '../model/shared.svelte';
 import type { AppState } from './app.svelte';
 
 const APP = Symbol('app');
 
 export function provideApp(app: AppState): AppState {
+  startSharedMetrics(app);
   return setContext(APP, app);
 }
 
