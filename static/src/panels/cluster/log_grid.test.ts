@@ -147,7 +147,7 @@ describe('Raft', () => {
     const state = cluster('raft', ['| lease x=7 y=8', 'no-op@2 |', 'no-op@2 |'], [2, 's2']);
     expect(drawn(state)[1]).toBe('| lease! x=7! y=8! (1 behind)');
     expect(lossOf(state, logGrid(state, { columns: 4 }))).toBe(
-      'x=7 on s1 will be overwritten: entry 1 of term 2 is committed instead',
+      'x=7, y=8 on s1 will be overwritten: entry 1 of term 2 is committed instead',
     );
   });
 

@@ -2,7 +2,7 @@
 import { ballotText, firstNames, ui } from '../../i18n';
 import { healthOf } from '../../model/health';
 import { leaderOf, type Entities } from '../../model/state';
-import { entryLabel } from './entry_label';
+import { entryLabel, isRoutine } from './entry_label';
 import type { LogGrid } from './log_grid';
 
 export interface Progress {
@@ -68,10 +68,14 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
   const holders = [...lost].filter(
     ([other, own]) => own === slot && log.isSame(log.copyOf(other, slot)!, copy),
   );
+  const written = log
+    .lostSlots(node)
+    .map((one) => log.copyOf(node, one)!)
+    .filter(({ value }) => !isRoutine(value));
   // In Raft, the conflict may be in an earlier slot.
   const conflict = log.decided(slot) === undefined ? log.lostSlots(node)[0]! : slot;
   return ui('grid-will-be-lost', {
-    entry: entryLabel(state, copy.value),
+    entry: firstNames((written.length > 0 ? written : [copy]).map(({ value }) => entryLabel(state, value))),
     nodes: firstNames(holders.map(([holder]) => holder)),
     slot: conflict,
     ballot: ballotText(log.decided(conflict)!.ballot),
