@@ -41,6 +41,13 @@ export function leaderChangesFromKeyframe(keyframe: Keyframe): LeaderChange[] {
   ];
 }
 
+/** Return placeholders for skipped entries in which the leadership changed, so that the last known state is not extended over them. */
+export function leaderChangesInGap(lastSeq: number, lastUs: number, keyframe: Keyframe): LeaderChange[] {
+  const latest = leaderChangesFromKeyframe(keyframe).at(-1);
+  if (latest === undefined || latest.atUs <= lastUs) return [];
+  return [{ seq: lastSeq + 1, atUs: lastUs, leader: UNKNOWN_LEADER }, { ...latest, seq: keyframe.seq }];
+}
+
 export function appendNewer<T extends { seq: number }>(past: readonly T[], since: readonly T[]): T[] {
   const last = past.at(-1)?.seq ?? -1;
   return [...past, ...since.filter((item) => item.seq > last)];

@@ -150,6 +150,19 @@ describe('entries that are not in memory', () => {
     expect(timeline.state.view()).toEqual(foldUpTo(run.entries, seq));
   });
 
+  it('leadership is unknown in a gap in which it changed, until the history has loaded', () => {
+    const { run, timeline } = live(5);
+    const [head, headUs] = [timeline.headSeq, timeline.headUs];
+    run.until(9 * SECOND);
+    const seq = run.entries.length - 1;
+    const view = { tally: { leadership: { leader: 's2', since_us: 8 * SECOND } } };
+    timeline.reset({ ...keyframeAt(run, seq), view, at_us: run.nowUs, gap: [head + 1, seq] }, null, 9000);
+    const changes = () => timeline.leaderChanges.filter((change) => change.seq > head).map(({ atUs, leader }) => [atUs, leader]);
+    expect(changes()).toEqual([[headUs, '?'], [8 * SECOND, 's2']]);
+    timeline.mergeHistory([], [{ seq: head + 1, atUs: 6 * SECOND, leader: '' }, { seq, atUs: 8 * SECOND, leader: 's2' }]);
+    expect(changes()).toEqual([[6 * SECOND, ''], [8 * SECOND, 's2']]);
+  });
+
   it('a time inside a trailing gap is fetched, not mistaken for the end of the known log', async () => {
     const { run, timeline } = live(5);
     const head = timeline.headSeq;

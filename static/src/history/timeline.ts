@@ -3,7 +3,7 @@ import { PlayoutClock } from './clock';
 import { declareEventTypes } from './event_types';
 import { fetchRange, NO_SOURCE, PAGE_SIZE } from './fetch';
 import { EntryLog, type EntryRange } from './log';
-import { endsMessage, appendNewer, collectMarks, leaderChangesFromKeyframe } from './marks';
+import { endsMessage, appendNewer, collectMarks, leaderChangesFromKeyframe, leaderChangesInGap } from './marks';
 import { ClusterState } from './state';
 export { UNKNOWN_LEADER } from './marks';
 import type { Frame, HistorySource, Keyframe, Landmark, LeaderChange, RunMeta, WireEntry, PlaybackRequest } from './types';
@@ -97,6 +97,7 @@ export class Timeline {
     if (!keyframe.gap || keyframe.seq < this.headSeq) this.#clear();
     if (meta !== null) this.#applyMeta(meta);
     if (keyframe.gap) this.gaps.push([Math.max(keyframe.gap[0], this.headSeq + 1), keyframe.seq]);
+    if (keyframe.gap && this.headSeq >= 0) this.leaderChanges.push(...leaderChangesInGap(this.headSeq, this.headUs, keyframe));
     declareEventTypes(keyframe.view.run?.run);
     this.digest = keyframe.digest;
     this.headSeq = keyframe.seq;
