@@ -84,6 +84,17 @@ The face of a compute node or zone: its name and state, and its CPU bar or a not
     color: var(--ink-2);
     line-height: 1.2;
     font-variant-numeric: tabular-nums;
+    container-type: inline-size;
+  }
+  /* A narrow tile gives both lines to the countdown. */
+  @container (width < 6.5em) {
+    .failure span:not(:last-child) {
+      display: none;
+    }
+    .failure span:last-child {
+      max-height: 2.4em;
+      white-space: normal;
+    }
   }
   .failure span:last-child {
     color: var(--bad);
