@@ -45,6 +45,7 @@ RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run
         "file",
         "keyframe",
         "landmarks",
+        "leaders",
         "manifests/<seq>",
         "operations",
         "pods/<namespace>/<name>/why",
