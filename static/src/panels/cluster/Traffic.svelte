@@ -6,6 +6,7 @@ The network of the consensus layer: messages in flight with their labels, droppe
   import { MediaQuery } from 'svelte/reactivity';
   import type { MessageEntity } from '../../contract/entities.gen';
   import { shortMessageLabel } from '../../i18n/message_labels';
+  import { stepOf } from '../../model/message_styles';
   import { canReach } from '../../model/state';
   import type { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
@@ -62,7 +63,10 @@ The network of the consensus layer: messages in flight with their labels, droppe
     void (animated ? app.tick : throttle.stamp);
     const { state, nowUs } = app.timeline;
     const packets = packetsOf(state, ring, ports, nowUs, inset);
-    return { packets, labels: messageLabels(packets, textOf, space), drops: dropsOf(state, ring, app.timeline.recentDrops(nowUs, DROP_US)) };
+    // A log has many entries in flight, so only the oldest message of each type gets a label.
+    const oldest = new Map(packets.toReversed().map((packet) => [packet.message.kind, packet.message.label.join()]));
+    const isLabelled = ({ message }: Packet): boolean => app.look !== null || !stepOf(message.kind)?.startsWith('accept') || oldest.get(message.kind) === message.label.join();
+    return { packets, labels: messageLabels(packets, (packet) => (isLabelled(packet) ? textOf(packet) : ''), space), drops: dropsOf(state, ring, app.timeline.recentDrops(nowUs, DROP_US)) };
   });
 </script>
 
