@@ -193,6 +193,7 @@ raft-ui-chart-behind = Entries behind
 raft-ui-election-has = elected; committing earlier entries in term
 raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
 raft-ui-grid-is-committed = Entry { $slot } is committed
+raft-ui-grid-is-unannounced = Entry { $slot } is committed, but not applied anywhere yet
 raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } { $needed ->
     [one] copy
    *[other] copies

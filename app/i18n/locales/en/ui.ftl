@@ -49,6 +49,7 @@ ui-grid-key-stored = awaits commit
 ui-grid-routine-hidden = routine hidden
 ui-grid-no-quorum = Replicas that can vote: { $votes }, of { $needed } needed
 ui-grid-is-committed = Slot { $slot } is chosen
+ui-grid-is-unannounced = Slot { $slot } is chosen, but not applied anywhere yet
 ui-grid-needs-votes = Slot { $slot } has { $votes } of the { $needed } { $needed ->
     [one] vote
    *[other] votes

@@ -173,6 +173,7 @@ raft-ui-chart-behind = 落后的条目数
 raft-ui-election-has = 已当选，正在提交已有条目，任期
 raft-ui-nothing-selected = 请选中一台机器、一个条目、一条消息或一个 Pod。
 raft-ui-grid-is-committed = 条目 { $slot } 已提交
+raft-ui-grid-is-unannounced = 条目 { $slot } 已提交，但还没有副本应用它
 raft-ui-grid-needs-votes = 条目 { $slot } 有 { $votes } 份副本，需要 { $needed } 份
 raft-ui-grid-will-be-lost = { $nodes } 上的 { $entry } 将被覆盖：已提交的是任期 { $ballot } 的条目 { $slot }
 raft-ui-grid-committed-lost = { $entry } 已作为条目 { $slot } 提交，却丢失了：被任期 { $ballot } 的 { $winner } 取代

@@ -49,6 +49,7 @@ ui-grid-key-stored = 等待提交
 ui-grid-routine-hidden = 已隐藏例行条目
 ui-grid-no-quorum = 只有 { $votes } 个副本能投票，需要 { $needed } 个
 ui-grid-is-committed = 槽位 { $slot } 已选定
+ui-grid-is-unannounced = 槽位 { $slot } 已选定，但还没有副本应用它
 ui-grid-needs-votes = 槽位 { $slot } 有 { $votes } 票，需要 { $needed } 票
 ui-grid-needs-responses = 条目 { $slot } 的副本数已够，但领导者还不知道
 ui-grid-needs-term = 条目 { $slot } 的副本数已够，但只能随领导者本任期的条目一起提交

@@ -166,6 +166,13 @@ describe('Multi-Paxos', () => {
     expect(drawn(state)[3]).toBe('a=1* | _ c=3? (1 behind)');
   });
 
+  it('says that a slot is chosen before any replica has learned that', () => {
+    const state = cluster('multipaxos', ['| x=1', '| x=1', '|']);
+    expect(progressOf(state, logGrid(state, { columns: 4 }))?.text).toBe(
+      'Slot 1 is chosen, but not applied anywhere yet',
+    );
+  });
+
   it('does not call a vote lost if a later ballot chose the same value', () => {
     expect(drawn(cluster('multipaxos', ['x=7@2 |', 'x=7@2 |', '| x=7']))[3]).toBe('| x=7?');
   });

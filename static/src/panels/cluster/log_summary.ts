@@ -38,7 +38,9 @@ export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0)
   const votes = log.count(slot, copy);
   const isOld = leader === undefined || leader.ballot[0] !== copy.ballot[0];
   const message = isCommitted
-    ? 'is-committed'
+    ? slot <= log.commitIndex
+      ? 'is-committed'
+      : 'is-unannounced'
     : votes < needed
       ? 'needs-votes'
       : isOld
