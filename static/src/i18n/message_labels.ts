@@ -20,5 +20,7 @@ export function messageLabel(label: readonly unknown[]): string {
 /** Describe a message in few enough characters for a drawing. */
 export function shortMessageLabel(label: readonly unknown[]): string {
   const characters = [...messageLabel(label)];
-  return characters.length <= SHORT_MAX ? characters.join('') : `${characters.slice(0, SHORT_MAX - 1).join('')}…`;
+  return characters.length <= SHORT_MAX
+    ? characters.join('')
+    : `${characters.slice(0, SHORT_MAX - 1).join('')}…`;
 }
