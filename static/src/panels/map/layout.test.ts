@@ -17,6 +17,7 @@ describe('layout', () => {
     ['presenter', CLASSROOM, 1330, 816],
     ['24 compute nodes', [...CLASSROOM.slice(0, 5), ...crowd(24)], 820, 448],
     ['4K', CLASSROOM, 2000, 1400],
+    ['15 replicas', Array.from({ length: 15 }, (_, i) => ({ id: `s${i + 1}`, role: 'storage', zone: 'abc'[i % 3]! })), 600, 448],
     ['seven replicas in four zones', 'abcdabc'.split('').map((zone, i) => ({ id: `s${i + 1}`, role: 'storage', zone })), 820, 448],
   ])('%s: all machines are on the map, without overlaps', (_name, machines, width, height) => {
     const { places } = layoutOf(machines, width, height);

@@ -121,7 +121,9 @@ function placeStorage(
       const [from, span] = n > 2 ? [0.15, 0.7] : crowded ? [0.24, 0.44] : [0.28, 0.495];
       y = zone.y + zone.h * (n === 1 ? 0.5 : from + span * up);
     }
-    const size = RADIUS * 2 * unit;
+    // Many replicas in one zone are drawn smaller, so that they do not overlap.
+    const pitch = n <= 2 ? Infinity : (zone.side === 'top' ? 0.44 * zone.w : 0.7 * zone.h) / (n - 1);
+    const size = Math.min(RADIUS * 2 * unit, 0.95 * pitch);
     const label = crowded ? 'below' : zone.side === 'left' ? 'left' : 'right';
     places.set(machine.id, { ...machine, shape: 'disc', x, y, w: size, h: size, label });
   });
