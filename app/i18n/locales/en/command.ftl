@@ -99,7 +99,7 @@ command-set-nemesis = inject { $per_1000_s } random { $per_1000_s ->
     [one] fault
    *[other] faults
   } per 1,000 s
-command-api-request = { $verb } { $kind } { $name }, requested by { $client }
+command-api-request = { $verb } { $kind } { $name }{ OPTIONAL($client, before: ", requested by ") }
 command-record-output = record the output of { $node }
 command-record-failure = record a failure of the program on { $node }
 command-invoke-operation = send { $f }{ OPTIONAL($value, before: " ") } to { $to }
