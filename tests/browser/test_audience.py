@@ -65,7 +65,7 @@ def test_two_phones_predict_the_next_leader(dashboard: Page, phone: Phone, shot:
     expect(panel).not_to_contain_text("Ana")
     shot(dashboard, "room-votes")
 
-    dashboard.get_by_role("button", name=re.compile(rf"^{old}, ")).click()
+    dashboard.locator(f"[data-replica={old}] button").click()
     dashboard.keyboard.press("k")
     panel.get_by_role("button", name=text("audience-continue")).click()
     new = panel.get_by_text(re.compile(r"^✓ s\d$")).inner_text().removeprefix("✓ ")
