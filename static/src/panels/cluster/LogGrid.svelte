@@ -29,7 +29,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   const COLUMNS_MAX = 10;
 
   const app = useApp();
-  const throttle = new Throttle(app, 100);
+  const throttle = new Throttle(app, 200);
   let width = $state(0);
   let height = $state(0);
 
@@ -149,6 +149,8 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
 
 <style>
   table {
+    /* A stacking context lets the browser reuse the grid's paint while messages move. */
+    isolation: isolate;
     position: absolute;
     inset: 0 0 auto;
     width: 100%;

@@ -31,10 +31,12 @@ The consensus layer: the storage nodes with their roles, terms and election time
   /** More replicas than this are drawn smaller and without their roles. */
   const DETAILED_MAX = 7;
   const CLIENT = { width: 122, height: 58 };
+  /** Finer steps would be invisible, and each one costs a style recalculation. */
+  const TIMER_STEPS = 50;
   const RESPONSE_US = 15_000_000;
 
   const app = useApp();
-  const throttle = new Throttle(app, 100);
+  const throttle = new Throttle(app, 200);
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
   let width = $state(0);
   let height = $state(0);
@@ -120,7 +122,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     return new Map(nodes.map((node) => [node, timerLeft(state, node, nowUs)]));
   });
   const clients = $derived.by(() => {
-    void [throttle.stamp, app.beat, app.historyLoaded];
+    void [throttle.stamp, app.historyLoaded];
     const { nowUs, state, cursorSeq } = app.timeline;
     const shown = clientNodes.slice(0, boxes.length - Number(boxes.length < clientNodes.length));
     const recent =
@@ -206,7 +208,11 @@ The consensus layer: the storage nodes with their roles, terms and election time
           >
             {#if left !== undefined}
               <svg class="countdown" viewBox="-35 -35 70 70" aria-hidden="true">
-                <circle r="32" pathLength="1" stroke-dasharray="{left} 1" />
+                <circle
+                  r="32"
+                  pathLength="1"
+                  stroke-dasharray="{Math.ceil(TIMER_STEPS * left) / TIMER_STEPS} 1"
+                />
               </svg>
             {/if}
             <NodeButton

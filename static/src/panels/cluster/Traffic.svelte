@@ -68,24 +68,37 @@ The network of the consensus layer: messages in flight with their labels, droppe
     const isLabelled = ({ message }: Packet): boolean => app.look !== null || !stepOf(message.kind)?.startsWith('accept') || oldest.get(message.kind) === message.label.join();
     return { packets, labels: messageLabels(packets, (packet) => (isLabelled(packet) ? textOf(packet) : ''), space), drops: dropsOf(state, ring, app.timeline.recentDrops(nowUs, DROP_US)) };
   });
+  /** Positions are whole pixels, so that a slow message does not change the DOM in every frame. */
+  const glyphs = $derived(frame.packets.map(({ id, x, y, angle, style }) => {
+    const rotation = style.shape === 'square' ? 0 : Math.round(angle);
+    return { id, style, transform: `translate(${Math.round(x)} ${Math.round(y)}) scale(${unit.toFixed(2)}) rotate(${rotation}) translate(-10 -10)` };
+  }));
+  /** The routes in use, as one path per colour. Many messages share a route. */
+  const routes = $derived.by(() => {
+    const parts = new Map<string, Set<string>>();
+    for (const { style, message, route } of frame.packets) {
+      if (style.faint && !app.look?.messages.includes(message.kind)) continue;
+      const own = parts.get(style.hue) ?? parts.set(style.hue, new Set()).get(style.hue)!;
+      for (const [from, to] of route) own.add(`M${from.x | 0} ${from.y | 0}L${to.x | 0} ${to.y | 0}`);
+    }
+    return [...parts].map(([hue, own]) => [hue, [...own].sort().join('')] as const);
+  });
 </script>
 
-{#snippet line([from, to]: Segment, kind: string, colour?: string)}
-  <line class={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} style:stroke={colour} />
+{#snippet line([from, to]: Segment, kind: string)}
+  <line class={kind} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />
 {/snippet}
 
 <svg class="links" width={space.width} height={space.height} aria-hidden="true">
   <g stroke-width={0.7 * inset}>{#each bands as band, index (index)}{@render line(band, 'band')}{/each}</g>
-  {#each frame.packets as packet (packet.id)}
-    {#if !packet.style.faint || app.look?.messages.includes(packet.message.kind)}{#each packet.route as part, index (index)}{@render line(part, animated ? 'link' : 'busy', animated ? undefined : `var(--${packet.style.hue})`)}{/each}{/if}
-  {/each}
+  {#each routes as [hue, path] (hue)}<path class={animated ? 'link' : 'busy'} d={path} style:stroke={animated ? undefined : `var(--${hue})`} />{/each}
   {#each links.open as link, index (index)}{@render line(link, 'open')}{/each}
   {#each links.cuts as cut, index (index)}{@render line(cut, 'cut')}{/each}
   {#if ring.barriers.length > 0}<path class="barrier" d={ring.barriers.map(([from, to]) => `M${from.x} ${from.y}L${to.x} ${to.y}`).join('')} />{/if}
   {#each frame.drops as { id, x, y } (id)}<path class="drop" d="M-5 -5L5 5M5 -5L-5 5" transform="translate({x} {y}) scale({unit})" />{/each}
   {#if animated}
-    {#each frame.packets as { id, x, y, angle, style } (id)}
-      <g class="packet" transform="translate({x} {y}) scale({unit}) rotate({style.shape === 'square' ? 0 : angle}) translate(-10 -10)"><MessageGlyph look={style} size={20} /></g>
+    {#each glyphs as { id, transform, style } (id)}
+      <g class="packet" {transform}><MessageGlyph look={style} size={20} /></g>
     {/each}
   {/if}
   {#each frame.labels as { text, x, y, w, h, packet } (text)}
@@ -96,13 +109,14 @@ The network of the consensus layer: messages in flight with their labels, droppe
 </svg>
 
 <style>
-  .links { position: absolute; inset: 0; overflow: visible; }
+  .links { position: absolute; inset: 0; contain: layout size; overflow: visible; }
+  path { fill: none; }
   .link { stroke: var(--link); }
   .open { stroke: var(--ink-2); stroke-width: 3; }
   .band { stroke: var(--bad-soft); stroke-linecap: round; }
   .busy { stroke-width: 2; }
   .cut { stroke: var(--bad); stroke-width: 1; stroke-dasharray: 2 6; }
-  .barrier { fill: none; stroke: var(--bad); stroke-width: 3; stroke-dasharray: 10 7; }
+  .barrier { stroke: var(--bad); stroke-width: 3; stroke-dasharray: 10 7; }
   .drop { stroke: var(--bad); stroke-width: 2.5; stroke-linecap: round; }
   rect { fill: var(--surface); stroke: currentColor; }
   text { fill: currentColor; font-weight: 500; text-anchor: middle; dominant-baseline: central; }

@@ -28,18 +28,20 @@ export interface Ports {
 
 const PACKETS_MAX = 60;
 /** The distances of a route's bend from the straight line, in multiples of the clearance. */
-const DETOURS = [0, 1, -1, 1.5, -1.5, 2, -2, 3, -3];
+const DETOURS = [1, -1, 1.5, -1.5, 2, -2, 3, -3];
 
 const roleOf = (state: Entities, node: string): string => text(state.get('node', node)?.role);
 
 /** Return a straight line or, if that would pass through one of `others`, the smallest detour with one bend. */
 export function routeBetween(from: Point, to: Point, others: readonly Point[], clearance: number): Segment[] {
   const length = distance(from, to) || 1;
+  const isClear = (route: readonly Segment[]): boolean => route.every((part) => others.every((other) => distanceToSegment(other, ...part) >= clearance));
+  if (isClear([[from, to]])) return [[from, to]];
   const routes = DETOURS.map((offset): Segment[] => {
     const bend = { x: (from.x + to.x) / 2 + (offset * clearance * (to.y - from.y)) / length, y: (from.y + to.y) / 2 - (offset * clearance * (to.x - from.x)) / length };
-    return offset === 0 ? [[from, to]] : [[from, bend], [bend, to]];
+    return [[from, bend], [bend, to]];
   });
-  return routes.find((route) => route.every((part) => others.every((other) => distanceToSegment(other, ...part) >= clearance))) ?? routes[0]!;
+  return routes.find(isClear) ?? [[from, to]];
 }
 
 /** Return the route between two machines, at least one of which is on the ring. It stays `inset` away from the centres of nodes. */
