@@ -6,7 +6,7 @@ import logging
 import threading
 import time
 from copy import copy
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import msgspec
 from msgspec import Struct, field
@@ -15,12 +15,14 @@ from app.i18n.language import ENGLISH, current_locale, use_locale
 from app.runs.info import Origin, code_of
 from app.server.errors import RefusedError
 from app.server.scenario_text import text_of
-from app.server.service import Synod
 from app.teaching.lessons import LessonFile, known_lessons
 from app.teaching.lessons.recorder import Recording
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.schema import Text, localize
 from app.vocabulary.errors import SynodError
+
+if TYPE_CHECKING:
+    from app.server.service import Synod
 
 log = logging.getLogger(__name__)
 

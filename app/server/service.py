@@ -46,6 +46,7 @@ from app.server.comparisons import ComparisonService
 from app.server.errors import RefusedError, RunNotReadyError
 from app.server.garbage import manage_garbage_collection
 from app.server.kubernetes import Kubernetes
+from app.server.lessons import LessonService
 from app.server.measurement_store import MeasurementStore
 from app.server.measurements import MeasurementService
 from app.server.offload import offload_for_runs, parse_in_thread
@@ -100,6 +101,7 @@ class Synod:
         self.stalls = StallMonitor()
         self.replays = Replays(self)
         self.classroom = Classroom(self)
+        self.lessons = LessonService(self)
         self.quotas = Quotas(self)
         self.scores = Scores(self)
         self.attempts = AttemptRecorder(self)

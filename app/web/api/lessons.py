@@ -9,7 +9,7 @@ from flask import Response, jsonify, make_response
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from app.i18n.language import current_locale
-from app.server.lessons import LessonService, LessonStatus
+from app.server.lessons import LessonStatus
 from app.server.service import Synod
 from app.teaching.script.schema import Translations, localize, translations
 from app.web.access import driver_only, watchers
@@ -116,7 +116,7 @@ class LessonList(BaseModel):
 def lessons_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("lessons", "Scripts that are recorded once and read step by step.")
-    lessons = LessonService(synod)
+    lessons = synod.lessons
 
     @api.get("/lessons", responses={200: LessonList})
     @watchers
