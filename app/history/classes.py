@@ -1,7 +1,8 @@
-"""Store classes, their students, lesson progress and challenge attempts."""
+"""Store classes, their students, lesson progress, answers, exercises and challenge attempts."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any, TypeVar
 
 import msgspec
@@ -11,7 +12,17 @@ from sqlalchemy import Connection, Select, insert, select, update
 from app.history.archive import utc_now
 from app.history.database import Database
 from app.history.lineage import GONE
-from app.history.models import Base, ChallengeAttempt, Classroom, LessonProgress, Run, Student
+from app.history.models import (
+    Base,
+    ChallengeAttempt,
+    ClassQuestion,
+    Classroom,
+    ExerciseResult,
+    LessonProgress,
+    Run,
+    Student,
+    StudentAnswer,
+)
 
 Row = TypeVar("Row", bound=Struct)
 
@@ -44,6 +55,38 @@ class StoredProgress(Struct, frozen=True):
     lesson: str
     step: int
     finished: bool
+
+
+class StoredQuestion(Struct, frozen=True):
+    """A question as it was asked, so that results need neither the lesson's file nor the run.
+
+    question: its ID. say, answers: texts by language. right: the index of the correct answer.
+    lesson, step: where it is from, or "" and 0 for a poll about a live run.
+    """
+
+    question: str
+    say: dict[str, str]
+    answers: list[dict[str, str]]
+    right: int
+    lesson: str = ""
+    step: int = 0
+
+
+class StoredAnswer(Struct, frozen=True):
+    """See `models.StudentAnswer`."""
+
+    student: str
+    question: str
+    choice: int
+
+
+class StoredExercise(Struct, frozen=True):
+    """See `models.ExerciseResult`."""
+
+    student: str
+    lesson: str
+    step: int
+    solved: bool
 
 
 class StoredAttempt(Struct, frozen=True):
@@ -100,6 +143,40 @@ class Classes:
         with self._database.writing() as connection:
             if not connection.execute(select(LessonProgress.finished).where(key)).scalar():
                 _save(connection, LessonProgress, stored, key, updated_at=utc_now())
+
+    def questions(self, classroom: int) -> list[StoredQuestion]:
+        """Return the questions that a class has answered, oldest first."""
+        query = select(ClassQuestion.content).where(ClassQuestion.classroom == classroom)
+        with self._database.reading() as connection:
+            rows = connection.execute(query.order_by(ClassQuestion.created_at, ClassQuestion.question))
+            return [msgspec.json.decode(content, type=StoredQuestion) for content in rows.scalars()]
+
+    def answers(self, classroom: int) -> list[StoredAnswer]:
+        query = _select(StudentAnswer, StoredAnswer).join(Student).where(Student.classroom == classroom)
+        return self._read(StoredAnswer, query)
+
+    def save_answers(self, classroom: int, question: StoredQuestion, choices: Mapping[str, int]) -> None:
+        """Record the choices of the students who have not answered the question before. Calls must not overlap."""
+        key, now = {"question": question.question}, utc_now()
+        with self._database.writing() as connection:
+            if not connection.scalar(select(ClassQuestion.question).filter_by(classroom=classroom, **key)):
+                row = {"classroom": classroom, "content": msgspec.json.encode(question).decode(), **key}
+                connection.execute(insert(ClassQuestion).values(created_at=now), row)
+            answered = set(connection.scalars(select(StudentAnswer.student).filter_by(**key)))
+            if rows := [{"student": new, "choice": choices[new], **key} for new in choices.keys() - answered]:
+                connection.execute(insert(StudentAnswer).values(answered_at=now), rows)
+
+    def exercises(self, classroom: int) -> list[StoredExercise]:
+        query = _select(ExerciseResult, StoredExercise).join(Student).where(Student.classroom == classroom)
+        return self._read(StoredExercise, query.order_by(ExerciseResult.lesson, ExerciseResult.step))
+
+    def save_exercise(self, stored: StoredExercise) -> None:
+        table = ExerciseResult
+        key = (
+            (table.student == stored.student) & (table.lesson == stored.lesson) & (table.step == stored.step)
+        )
+        with self._database.writing() as connection:
+            _save(connection, table, stored, key, updated_at=utc_now())
 
     def attempts(self, classroom: int) -> list[StoredAttempt]:
         query = _select(ChallengeAttempt, StoredAttempt).join(Student).where(Student.classroom == classroom)

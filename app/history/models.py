@@ -322,6 +322,42 @@ class LessonProgress(Base):
     updated_at: Mapped[str] = mapped_column(String(32))
 
 
+class ClassQuestion(Base):
+    """A question that a class has answered. content: a `classes.StoredQuestion` as JSON."""
+
+    __tablename__ = "class_question"
+
+    classroom: Mapped[int] = mapped_column(
+        ForeignKey("classroom.number", ondelete="CASCADE"), primary_key=True
+    )
+    question: Mapped[str] = mapped_column(String(64), primary_key=True)
+    content: Mapped[str] = mapped_column(Text)
+    created_at: Mapped[str] = mapped_column(String(32))
+
+
+class StudentAnswer(Base):
+    """A student's first answer to a question. choice: the index of the option."""
+
+    __tablename__ = "student_answer"
+
+    student: Mapped[str] = mapped_column(ForeignKey("student.student", ondelete="CASCADE"), primary_key=True)
+    question: Mapped[str] = mapped_column(String(64), primary_key=True)
+    choice: Mapped[int] = mapped_column(BigInteger)
+    answered_at: Mapped[str] = mapped_column(String(32))
+
+
+class ExerciseResult(Base):
+    """Whether a student has ever solved an exercise that they attempted. step: counted from 1."""
+
+    __tablename__ = "exercise_result"
+
+    student: Mapped[str] = mapped_column(ForeignKey("student.student", ondelete="CASCADE"), primary_key=True)
+    lesson: Mapped[str] = mapped_column(String(200), primary_key=True)
+    step: Mapped[int] = mapped_column(BigInteger, primary_key=True)
+    solved: Mapped[bool] = mapped_column()
+    updated_at: Mapped[str] = mapped_column(String(32))
+
+
 class ChallengeAttempt(Base):
     """A student's attempt at a challenge; see `app.teaching.challenges.score.Score`. It outlives its run.
 

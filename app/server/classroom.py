@@ -6,20 +6,28 @@ import hashlib
 import hmac
 import secrets
 import threading
+from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from app.history.archive import utc_now
-from app.history.classes import Classes, StoredClass, StoredProgress, StoredStudent
+from app.history.archive import StoredRun, utc_now
+from app.history.classes import (
+    Classes,
+    StoredClass,
+    StoredExercise,
+    StoredProgress,
+    StoredQuestion,
+    StoredStudent,
+)
 from app.i18n import translate
 from app.runs.info import code_of
 from app.runs.registry import new_run_id
 from app.server.errors import RefusedError
 from app.server.permissions import writes
 from app.server.scenario_text import scenario_text
-from app.teaching.lessons import known_lessons
+from app.teaching.lessons.lesson import Lesson
 
 if TYPE_CHECKING:
     from app.server.service import Synod
@@ -30,6 +38,11 @@ TOKEN_PREFIX = "student."
 def display_name(student: StoredStudent) -> str:
     """Return the name that a student chose, or else one such as "Student 7"."""
     return student.name or translate("class-default-name", number=str(student.number))
+
+
+def exercise_steps(lesson: Lesson) -> list[int]:
+    """Return the steps that have a checked exercise, counted from 1."""
+    return [number for number, step in enumerate(lesson.steps, 1) if getattr(step, "goals", None)]
 
 
 class Classroom:
@@ -44,6 +57,8 @@ class Classroom:
         self._current: StoredClass | None = None
         self._students: dict[str, StoredStudent] = {}
         self._owners: dict[str, str] = {}
+        self._solved: dict[tuple[str, str, int], bool] = {}
+        """The attempted exercises, by student, lesson and step."""
         self._lecturer_run = ""
         self._lock = threading.Lock()
         self._sandbox_locks: dict[str, threading.Lock] = {}
@@ -56,6 +71,8 @@ class Classroom:
             return
         self._current = self.store.get() or self._create(1, secrets.token_urlsafe(18))
         self._students = {student.student: student for student in self.store.students(self._current.number)}
+        exercises = self.store.exercises(self._current.number)
+        self._solved = {(row.student, row.lesson, row.step): row.solved for row in exercises}
         if not synod.settings.token_drive:
             synod.settings = synod.settings.model_copy(update={"token_drive": self._current.lecturer_token})
 
@@ -78,7 +95,7 @@ class Classroom:
         """
         with self._lock:
             self._current = self._create(self.current.number + 1, self.current.lecturer_token)
-            self._students = {}
+            self._students, self._solved = {}, {}
         synod = self._synod
         synod.call_in_loop(synod.hub.dismiss_students)
         synod.quotas.stop_all()
@@ -144,18 +161,37 @@ class Classroom:
         expected = self.kubernetes_secret(student, run)
         return student if hmac.compare_digest(secret.encode(), expected.encode()) else ""
 
+    # -- results ------------------------------------------------------------------------------------
+
     def record_step(self, student: str, lesson: str, step: int) -> None:
         """Record that a student has reached a step of a lesson, counted from 1. Raises RefusedError."""
-        files, _ = known_lessons(self._synod.settings.lessons)
-        if lesson not in files:
-            raise RefusedError("lesson-unknown", 404, lesson=lesson, allowed=", ".join(files))
-        steps = len(files[lesson].lesson.steps)
-        if step > steps:
-            raise RefusedError("lesson-step", 422, most=steps)
+        script = self._synod.lessons.get(lesson).file.lesson
+        if step > len(script.steps):
+            raise RefusedError("lesson-step", 422, most=len(script.steps))
         with self._lock:
-            self.store.save_progress(
-                StoredProgress(self.require(student).student, lesson, step, step == steps)
-            )
+            self._save_progress(self.require(student).student, script, step)
+
+    def record_exercise(self, run: StoredRun, lesson: str, step: int, solved: bool) -> None:
+        """Record the server's verdict on an exercise, if the run is a student's. A solved exercise stays solved."""
+        key = run.owner, lesson, step
+        with self._lock:
+            if run.owner not in self._students or self._solved.get(key) in (True, solved):
+                return
+            self.store.save_exercise(StoredExercise(*key, solved))
+            self._solved[key] = solved
+            self._save_progress(run.owner, self._synod.lessons.get(lesson).file.lesson, step)
+
+    def _save_progress(self, student: str, lesson: Lesson, step: int) -> None:
+        """A lesson is finished when its checked exercises are solved or, if it has none, at its last step."""
+        solved = [self._solved.get((student, lesson.id, number)) for number in exercise_steps(lesson)]
+        finished = all(solved) if solved else step == len(lesson.steps)
+        self.store.save_progress(StoredProgress(student, lesson.id, step, finished))
+
+    def record_answers(self, question: StoredQuestion, choices: Mapping[str, int]) -> None:
+        """Record the option that each student chose. Only a student's first answer to a question counts."""
+        with self._lock:
+            if current := {student: choices[student] for student in choices if student in self._students}:
+                self.store.save_answers(self.current.number, question, current)
 
     # -- runs ---------------------------------------------------------------------------------------
 
