@@ -10,6 +10,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from app.checking.invariants import Checker
+from app.teaching.lessons.chart import resolve_chart
 from app.teaching.lessons.lesson import LessonFile, parse_lesson
 from app.teaching.script.conditions import first_mismatch
 from app.teaching.script.errors import ScriptError, located
@@ -156,11 +157,12 @@ class _Recorder:
 
     def _look(self, step: Step) -> Look:
         groups = [self._group(group, index) for index, group in enumerate(step.look.groups)]
+        chart = resolve_chart(step.look.chart, self._player) if step.look.chart else None
         with located("steps", self._player.index, "look"):
-            fields = self._player.resolve(msgspec.to_builtins(replace(step.look, groups=[])))
+            fields = self._player.resolve(msgspec.to_builtins(replace(step.look, groups=[], chart=None)))
             fields["machine"] = self._scene.nodes(fields["machine"] or [])
             try:
-                return replace(msgspec.convert(fields, Look), groups=groups)
+                return replace(msgspec.convert(fields, Look), groups=groups, chart=chart)
             except msgspec.ValidationError as error:
                 raise ScriptError("script-unreadable", error=error) from None
 

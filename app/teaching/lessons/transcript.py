@@ -25,6 +25,9 @@ def _paragraphs(step: RecordedStep) -> Iterator[str]:
     yield _local(step.say)
     for group in step.look.groups:
         yield translate("script-transcript-group", label=_local(group.label), nodes=group.machine)
+    if chart := step.look.chart:
+        rows = [f"| {_local(bar.label)} | {bar.value} |" for bar in chart.bars]
+        yield "\n".join([f"| | {_local(chart.title)} |", "|---|---|", *rows])
     if step.look.messages:
         yield translate("script-transcript-messages", types=step.look.messages)
     if exercise := _local(step.exercise):

@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 from msgspec import Meta, Struct
 
-from app.scenarios import Scenario, load_shipped, scenario_from, to_plain
+from app.scenarios import Scenario, load_shipped, scenario_from, to_plain, with_settings
 
 DEFAULT_SCENARIO = "classroom"
 DEMO_PREFIX, LESSON_PREFIX = "demo-", "lesson-"
@@ -14,10 +14,12 @@ DEMO_PREFIX, LESSON_PREFIX = "demo-", "lesson-"
 
 
 class DedicatedCluster(Struct, frozen=True, forbid_unknown_fields=True):
-    """Storage nodes and clients, with the timings of the default scenario.
+    """Storage nodes and clients, with the timings of the built-in scenario `timings`.
 
     switches: the planted bugs and controls to enable.
     consensus, workload: the protocol settings and client settings to override.
+    settings: scenario settings, as for `--set`, such as `regions`.
+    voters: how many of the replicas vote at first. The others are spares.
     """
 
     protocol: str
@@ -26,10 +28,13 @@ class DedicatedCluster(Struct, frozen=True, forbid_unknown_fields=True):
     switches: tuple[str, ...] = ()
     consensus: dict[str, int] = {}
     workload: dict[str, Any] = {}
+    timings: str = DEFAULT_SCENARIO
+    settings: dict[str, Any] = {}
+    voters: Annotated[int, Meta(ge=1, le=9)] | None = None
 
     def to_scenario(self, name: str, about: str) -> Scenario:
         """Return the cluster's scenario. Raises ScenarioError."""
-        plain = to_plain(load_shipped(f"{DEFAULT_SCENARIO}:{self.protocol}"))
+        plain = to_plain(load_shipped(f"{self.timings}:{self.protocol}"))
         storage = [
             {"node": f"s{number + 1}", "role": "storage", "zone": "a"} for number in range(self.replicas)
         ]
@@ -37,4 +42,9 @@ class DedicatedCluster(Struct, frozen=True, forbid_unknown_fields=True):
         plain["machines"] = [*storage, *clients]
         plain["consensus"] |= self.consensus
         plain["clients"] |= self.workload
+        if self.settings:
+            plain = to_plain(with_settings(scenario_from(plain), self.settings))
+        if self.voters is not None:
+            for machine in [one for one in plain["machines"] if one["role"] == "storage"][self.voters :]:
+                machine["spare"] = True
         return scenario_from(plain | {"name": name, "about": about, "switches": list(self.switches)})

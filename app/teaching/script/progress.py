@@ -6,7 +6,7 @@ from collections import Counter
 from typing import Any
 
 from app.vocabulary.base import Entry
-from app.vocabulary.ids import SECOND
+from app.vocabulary.ids import MS, SECOND
 
 RESPONSE_TIMEOUT_US = 5 * SECOND
 """An open operation counts as unanswered once it is older than this."""
@@ -17,6 +17,7 @@ class Progress:
 
     events: the number of entries of each type since this object was created.
     results: the value that each client's latest successful operation returned.
+    latencies: how many successful operations had each (client, latency in milliseconds).
     """
 
     def __init__(self, since_us: int) -> None:
@@ -24,6 +25,7 @@ class Progress:
         self.results: dict[str, str] = {}
         self._since_us = self._last_commit_us = since_us
         self._longest_stall_us = 0
+        self.latencies: Counter[tuple[str, int]] = Counter()
         self._open: dict[tuple[str, int], int] = {}
         self._answered = self._lost = 0
         self._command_seqs: set[int] = set()
@@ -34,6 +36,7 @@ class Progress:
         tag = event.__struct_config__.tag
         self.events[tag] += 1
         if tag == "operation-ended" and event.status == "ok":
+            self.latencies[event.client, round(event.latency_us / MS)] += 1
             # A stale read also reports the slot that it saw.
             result = event.result.get("value") if isinstance(event.result, dict) else event.result
             self.results[event.client] = "" if result is None else str(result)
@@ -51,6 +54,10 @@ class Progress:
                 self._lost += 1
             else:
                 self._answered += 1
+
+    def throughput(self, now_us: int) -> int:
+        """Return the successful client operations per second."""
+        return round(self.latencies.total() * SECOND / max(1, now_us - self._since_us))
 
     def longest_stall_us(self, now_us: int) -> int:
         """Return the longest time without a commit."""

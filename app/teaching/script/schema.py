@@ -41,6 +41,20 @@ class Group(Struct, frozen=True, forbid_unknown_fields=True):
     machine: str | list[str]
 
 
+class Bar(Struct, frozen=True, forbid_unknown_fields=True):
+    """One bar of a chart. `value` is a number, or a variable or symbol that gives one."""
+
+    label: Text
+    value: int | float | str
+
+
+class Chart(Struct, frozen=True, forbid_unknown_fields=True):
+    """A bar chart below the stage. Its title names the unit."""
+
+    title: Text
+    bars: Annotated[list[Bar], Meta(min_length=1, max_length=6)]
+
+
 class Look(Struct, frozen=True, forbid_unknown_fields=True):
     """What the dashboard highlights during a lesson step.
 
@@ -50,10 +64,13 @@ class Look(Struct, frozen=True, forbid_unknown_fields=True):
     machine: str | list[str] = ""
     slot: str | int = ""
     pod: str = ""
-    panel: Literal["", "map", "log", "events", "tasks", "inspector", "properties", "time"] = ""
+    panel: Literal[
+        "", "map", "log", "events", "tasks", "inspector", "properties", "time", "operations", "pod"
+    ] = ""
     view: Literal["", "map", "spacetime", "operations", "nodes", "workloads", "why"] = ""
     groups: Annotated[list[Group], Meta(max_length=3)] = []
     messages: list[str] = []
+    chart: Chart | None = None
 
 
 class Step(Struct, frozen=True, forbid_unknown_fields=True):

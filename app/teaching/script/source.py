@@ -73,6 +73,10 @@ def _check_step(step: Step, where: Where) -> None:
             check_names(getattr(step, field))
     for index, group in enumerate(step.look.groups):
         _check_languages(group.label, (*where, "look", "groups", index, "label"))
+    if chart := step.look.chart:
+        _check_languages(chart.title, (*where, "look", "chart", "title"))
+        for index, bar in enumerate(chart.bars):
+            _check_languages(bar.label, (*where, "look", "chart", "bars", index, "label"))
     for index, answer in enumerate(step.answers):
         for field in ("say", "feedback"):
             _check_languages(getattr(answer, field), (*where, "answers", index, field))

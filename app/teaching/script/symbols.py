@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from itertools import count
+from statistics import median_low
 from typing import Any
 
 from app.teaching.script import queries
@@ -176,6 +177,45 @@ def decision(scene: Scene, _: str) -> str:
     return queries.decision(scene.state) or _fail("script-no-decision")
 
 
+def throughput(scene: Scene, _: str) -> int:
+    """Return the successful client operations per second since the step began."""
+    return scene.progress.throughput(scene.now_us)
+
+
+def latency(scene: Scene, client: str) -> int:
+    """Return the median latency in milliseconds of the step's successful operations: `$latency`, `$latency(w1)`."""
+    clients = scene.nodes(client) if client else None
+    samples = [ms for node, ms in scene.progress.latencies.elements() if clients is None or node in clients]
+    return median_low(samples) if samples else int(_fail("script-no-operations"))
+
+
+def rejected_nodes(scene: Scene, pod: str) -> list[str]:
+    """Return the nodes that the scheduler last filtered out for a pod: `$rejected_nodes(words-0)`."""
+    nodes = sorted(node for node, reasons, _, _ in _verdicts(scene, pod) if reasons)
+    return nodes or _fail("script-no-placement", pod=pod)
+
+
+def scores(scene: Scene, pod: str) -> list[int]:
+    """Return the scores of the nodes that passed the filters for a pod, lowest first: `$scores(words-0)`."""
+    totals = [total for _, reasons, _, total in _verdicts(scene, pod) if not reasons and total is not None]
+    return sorted(totals) or _fail("script-no-placement", pod=pod)
+
+
+def node_of_pod(scene: Scene, pod: str) -> str:
+    """Return the node that the scheduler chose for a pod: `$node_of_pod(words-0)`."""
+    return _placement(scene, pod).get("node") or str(_fail("script-no-placement", pod=pod))
+
+
+def _placement(scene: Scene, pod: str) -> Mapping[str, Any]:
+    return scene.state.get("placement", {}).get(pod if "/" in pod else f"default/{pod}", {})
+
+
+def _verdicts(scene: Scene, pod: str) -> list[Any]:
+    """Return (node, rejections, scores, total) for each node. An attempt that repeats earlier results has none."""
+    attempts = [one for key, one in _placement(scene, pod).items() if key.isdigit() and one.get("rows")]
+    return list(max(attempts, key=lambda one: one["attempt"])["rows"]) if attempts else []
+
+
 def _fail(message_id: str, **arguments: str) -> Any:
     raise ScriptError(message_id, **arguments)
 
@@ -188,6 +228,7 @@ SYMBOLS: dict[str, Callable[[Scene, str], Any]] = {
         zone, leader_zone, zone_of_leader, outside_zone_of_leader, down, paused,
         node_of_job, free_job_name, running, max_mean, jain, said,
         slot, slot_of, key, decision,
+        throughput, latency, rejected_nodes, scores, node_of_pod,
     )
 }  # fmt: skip
 

@@ -43,6 +43,20 @@ class LessonGroup(BaseModel):
     machine: list[str]
 
 
+class LessonBar(BaseModel):
+    """One bar of a chart."""
+
+    label: Translations
+    value: float
+
+
+class LessonChart(BaseModel):
+    """A bar chart of values that the lesson has measured."""
+
+    title: Translations
+    bars: list[LessonBar]
+
+
 class LessonLook(BaseModel):
     """What to highlight: nodes, a log slot, a pod, a panel, and a view to show instead of the map. "" means none.
 
@@ -56,6 +70,7 @@ class LessonLook(BaseModel):
     view: str
     groups: list[LessonGroup]
     messages: list[str]
+    chart: LessonChart | None = None
 
 
 class LessonQuestion(BaseModel):

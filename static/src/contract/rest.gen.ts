@@ -554,6 +554,18 @@ export interface LeaderTimeline {
   unknown: '' | 'trimmed' | 'limit';
 }
 
+/** One bar of a chart. */
+export interface LessonBar {
+  label: Readonly<Record<string, string>>;
+  value: number;
+}
+
+/** A bar chart of values that the lesson has measured. */
+export interface LessonChart {
+  bars: readonly LessonBar[];
+  title: Readonly<Record<string, string>>;
+}
+
 /** Nodes to outline together, such as a quorum. */
 export interface LessonGroup {
   label: Readonly<Record<string, string>>;
@@ -572,6 +584,7 @@ export interface LessonList {
  * messages: the message types to label.
  */
 export interface LessonLook {
+  chart?: LessonChart | null;
   groups: readonly LessonGroup[];
   machine: readonly string[];
   messages: readonly string[];

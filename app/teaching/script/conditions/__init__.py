@@ -11,6 +11,7 @@ from msgspec import Struct
 from app.teaching.script.conditions.base import Condition, Result, Scope
 from app.teaching.script.conditions.cluster import CLUSTER
 from app.teaching.script.conditions.consensus import CONSENSUS
+from app.teaching.script.conditions.figures import FIGURES
 from app.teaching.script.conditions.kubernetes import KUBERNETES
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.scene import Scene
@@ -59,7 +60,7 @@ def _nested(scene: Scene, conditions: Conditions) -> list[Check]:
 
 CONDITIONS: dict[str, Condition] = {
     condition.evaluate.__name__: condition
-    for condition in (*CLUSTER, *CONSENSUS, *KUBERNETES, Condition(unless, _nested))
+    for condition in (*CLUSTER, *CONSENSUS, *KUBERNETES, *FIGURES, Condition(unless, _nested))
 }
 
 
