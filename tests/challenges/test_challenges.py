@@ -12,7 +12,7 @@ from app.cli.challenge import challenge as command
 from app.i18n.language import use_locale
 from app.teaching.challenges.attempt import challenge_of
 from app.teaching.challenges.challenge import Challenge, builtin_challenges
-from app.teaching.challenges.replay import Replays
+from app.teaching.challenges.replay import ChallengeReplay, Replays
 from app.teaching.challenges.score import MISSED, PLAYING, VOID, WON, score
 from app.teaching.challenges.summary import describe_score
 from app.vocabulary.base import Entry, Refused
@@ -101,7 +101,10 @@ def test_polling_continues_the_previous_replay() -> None:
     challenge, replays = builtin_challenges()["two-faults"], Replays(2)
     score(challenge, challenge.commands(), 11 * SECOND, replays=replays)
     later = challenge.commands() + two_groups_too_small(challenge)
-    assert replays.take(challenge, later, 20 * SECOND).world.now_us == 11 * SECOND
+    assert (
+        replays.take(challenge, later, 20 * SECOND, lambda: ChallengeReplay(challenge)).world.now_us
+        == 11 * SECOND
+    )
 
 
 @pytest.mark.parametrize("name", ALL)

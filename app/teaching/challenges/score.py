@@ -10,7 +10,7 @@ from msgspec import Struct
 
 from app.teaching.challenges.attempt import moves_in
 from app.teaching.challenges.challenge import Challenge, builtin_challenges
-from app.teaching.challenges.replay import Replays
+from app.teaching.challenges.replay import ChallengeReplay, Replays
 
 Plain = dict[str, Any]
 PLAYING, WON, MISSED, VOID = "playing", "won", "missed", "void"
@@ -58,9 +58,9 @@ def score(
     reason, fields = _rule_violation(challenge, player_commands, used)
     now_us = min(until_us, challenge.ends_us)
     replays = replays or Replays(0)
-    replay = replays.take(challenge, commands, now_us)
+    replay = replays.take(challenge, commands, now_us, lambda: ChallengeReplay(challenge))
     reached_us = replay.advance(commands, now_us)
-    reached, metric = replay.goal.evaluate(now_us if reached_us is None else reached_us)
+    reached, metric = replay.evaluate(now_us if reached_us is None else reached_us)
     replays.put(replay)
     if reason:
         state = VOID
