@@ -10,8 +10,9 @@ from app.scenarios import Scenario, ScenarioError, load_shipped
 from app.scenarios.document import BYTES_MAX, Where, read_document
 from app.scenarios.kinds import wrong_kind_message
 from app.teaching.script.cluster import LESSON_PREFIX, DedicatedCluster
+from app.teaching.script.conditions import SCOPE_FIELDS
 from app.teaching.script.errors import ScriptError
-from app.teaching.script.schema import Name, Step, Text
+from app.teaching.script.schema import EXERCISE_FIELDS, Name, Step, Text
 from app.teaching.script.source import Source, check_script, unreadable
 from app.world.registry import MESSAGES
 
@@ -68,6 +69,7 @@ def parse_lesson(text: str, name: str) -> LessonFile:
         check_script(lesson.title, lesson.about, lesson.steps, unsupported=("quote",))
         for index, step in enumerate(lesson.steps):
             _check_step(step, ("steps", index), is_last=index + 1 == len(lesson.steps))
+            _check_exercise(step, ("steps", index))
         return LessonFile(lesson, _build_scenario(lesson), source)
 
 
@@ -91,7 +93,7 @@ def _check_step(step: Step, where: Where, is_last: bool) -> None:
         raise ScriptError("script-question-incomplete").at(*where)
     if step.ask and len(step.answers) < 2:
         raise ScriptError("script-too-few-answers").at(*where, "answers")
-    if step.ask and is_last:
+    if step.ask and is_last and not step.goals:
         raise ScriptError("script-question-in-last-step").at(*where, "ask")
     for index, kind in enumerate(step.look.messages):
         if kind not in MESSAGE_TYPES:
@@ -99,3 +101,20 @@ def _check_step(step: Step, where: Where, is_last: bool) -> None:
             raise error.at(*where, "look", "messages", index)
     for name in sorted(RESERVED_NAMES & step.let.keys()):
         raise ScriptError("script-name-reserved", symbol=f"${name}").at(*where, "let", name)
+
+
+def _check_exercise(step: Step, where: Where) -> None:
+    if step.goals and not step.exercise:
+        raise ScriptError("script-field-requires", field="goals", other="exercise").at(*where, "goals")
+    for field in EXERCISE_FIELDS:
+        if getattr(step, field) and not step.goals:
+            raise ScriptError("script-field-requires", field=field, other="goals").at(*where, field)
+    if step.goals and not any(goal.solution for goal in step.goals):
+        raise ScriptError("script-solution-missing").at(*where, "goals")
+    for index, goal in enumerate(step.goals):
+        if not {*goal.when, *goal.during}.difference(SCOPE_FIELDS):
+            raise ScriptError("script-goal-empty").at(*where, "goals", index)
+        for name in sorted(RESERVED_NAMES & goal.let.keys()):
+            raise ScriptError("script-name-reserved", symbol=f"${name}").at(
+                *where, "goals", index, "let", name
+            )

@@ -11,12 +11,13 @@ from msgspec.structs import replace
 
 from app.checking.invariants import Checker
 from app.teaching.lessons.chart import resolve_chart
+from app.teaching.lessons.checklist import Checklist
 from app.teaching.lessons.lesson import LessonFile, parse_lesson
 from app.teaching.script.conditions import first_mismatch
 from app.teaching.script.errors import ScriptError, located
 from app.teaching.script.player import Caption, Player, Submit, Wait
 from app.teaching.script.scene import Scene
-from app.teaching.script.schema import Group, Look, Step, Translations
+from app.teaching.script.schema import Goal, Group, Look, Step, Translations, as_list
 from app.vocabulary.base import Command, Entry
 from app.vocabulary.ids import SECOND
 from app.world.runner import Runner
@@ -24,6 +25,9 @@ from app.world.world import World
 
 ENTRIES_MAX = 2_000_000
 """Bounds the memory and time that one lesson can use."""
+MOVE_PAUSE_US = SECOND // 2
+"""The pause before each command of a solution. A student cannot act at once either."""
+GOAL_TIMEOUT_S = 60
 
 
 class Question(Struct, frozen=True):
@@ -36,6 +40,33 @@ class Question(Struct, frozen=True):
     answers: list[Translations]
     right: int
     feedback: list[Translations]
+
+
+class RecordedGoal(Struct, frozen=True):
+    """An item of the checklist, which the solution meets at `met_us`. solution: `{at_us, seq, command}` for each command."""
+
+    say: Translations
+    met_us: int
+    solution: list[dict[str, Any]]
+
+
+class RecordedCheck(Struct, frozen=True):
+    """A checked exercise. The recording plays its solution from the step's time to `until_us`."""
+
+    goals: list[RecordedGoal]
+    hint: Translations
+    explanation: Translations
+    actions: list[dict[str, Any]]
+    until_us: int
+
+
+class ExerciseStart(Struct, frozen=True):
+    """Where attempts at the exercise of step index `step` branch off: after entry `seq`, whose time is `at_us`."""
+
+    step: int
+    seq: int
+    at_us: int
+    variables: dict[str, Any]
 
 
 class RecordedStep(Struct, frozen=True):
@@ -54,6 +85,7 @@ class RecordedStep(Struct, frozen=True):
     title: Translations
     watch: Translations
     exercise: Translations
+    check: RecordedCheck | None = None
 
 
 class Recording(Struct, frozen=True):
@@ -66,6 +98,7 @@ class Recording(Struct, frozen=True):
     commands: list[dict[str, Any]]
     until_us: int
     steps: list[RecordedStep]
+    exercises: list[ExerciseStart] = []
 
 
 def record_lesson(file: LessonFile) -> Recording:
@@ -99,10 +132,12 @@ class _Recorder:
         self._runner.max_entries = None
         self._commands: list[dict[str, Any]] = []
         self._steps: list[RecordedStep] = []
-        self._entries = 0
+        self._exercises: list[ExerciseStart] = []
+        self._checklist: Checklist | None = None
+        self._entries = self._last_entry_us = 0
 
     def recording(self) -> Recording:
-        return Recording(self._commands, self._world.now_us + SECOND, self._steps)
+        return Recording(self._commands, self._world.now_us + SECOND, self._steps, self._exercises)
 
     def play(self) -> Iterator[int]:
         """Perform the player's effects, yielding the number of finished steps."""
@@ -132,7 +167,12 @@ class _Recorder:
     def _apply(self, entries: list[Entry]) -> None:
         for entry in entries:
             self._scene.apply(entry)
-        self._scene.add_verdicts(self._checker.on_entries(entries))
+            self._last_entry_us = entry.at_us
+        verdicts = list(self._checker.on_entries(entries))
+        self._scene.add_verdicts(verdicts)
+        if self._checklist is not None and entries:
+            self._checklist.scene.apply_instant(entries, verdicts)
+            self._checklist.update()
         self._scene.now_us = self._world.now_us
         self._entries += len(entries)
         if self._world.failure is not None:
@@ -147,13 +187,65 @@ class _Recorder:
     def _record_step(self, caption: Caption) -> None:
         player = self._player
         step = self._lesson.steps[player.index]
-        if self._steps and (question := self._steps[-1].question):
+        if self._steps and (question := self._steps[-1].question) and not self._steps[-1].check:
             self._steps[-1] = replace(self._steps[-1], question=self._answered(question, player.index - 1))
         answers = [player.format(answer.say) for answer in step.answers]
         question = Question(player.format(step.ask), answers, -1, []) if step.ask else None
         at_us, seq = self._world.now_us - 1, self._entries - 1
         texts = (player.format(text) for text in (step.title, step.watch, step.exercise))
         self._steps.append(RecordedStep(at_us, seq, caption.text, self._look(step), question, *texts))
+        if step.goals:
+            check = self._record_exercise(step)
+            question = self._answered(question, player.index) if question else None
+            self._steps[-1] = replace(self._steps[-1], check=check, question=question)
+
+    def _record_exercise(self, step: Step) -> RecordedCheck:
+        """Play the solution. The texts are formatted first, because they must also fit a student's own solution."""
+        player = self._player
+        start = ExerciseStart(player.index, self._entries - 1, self._last_entry_us, dict(player.variables))
+        self._exercises.append(start)
+        texts = [player.format(goal.say) for goal in step.goals]
+        hint, explanation = player.format(step.hint), player.format(step.explanation)
+        with located("steps", player.index, "actions"):
+            actions = [command for template in as_list(step.actions) for command in player.expand(template)]
+        # The checklist restarts the progress counters at every goal, so it has a scene of its own.
+        scene = Scene(self._scene.state, start.at_us)
+        scene.add_verdicts(self._scene.violations)
+        self._scene.begin_step(self._scene.now_us)
+        self._checklist = checklist = Checklist(step.goals, player.variables, scene)
+        goals = []
+        for index, (goal, text) in enumerate(zip(step.goals, texts, strict=True)):
+            first = len(self._commands)
+            with located("steps", player.index, "goals", index):
+                self._solve(goal, index, checklist)
+            goals.append(RecordedGoal(text, checklist.met_us[index], self._commands[first:]))
+        self._checklist = None
+        return RecordedCheck(goals, hint, explanation, msgspec.to_builtins(actions), self._world.now_us - 1)
+
+    def _solve(self, goal: Goal, index: int, checklist: Checklist) -> None:
+        """Submit the solution of a goal, and wait until it is met."""
+        commands = [
+            command for template in as_list(goal.solution) for command in self._player.expand(template)
+        ]
+        for command in commands:
+            self._pause(MOVE_PAUSE_US)
+            if len(checklist.met_us) > index and command is commands[0]:
+                raise ScriptError("script-goal-met-early")
+            self._submit(command)
+            self._pause(1)
+        timeout_s = GOAL_TIMEOUT_S + goal.for_s
+        deadline_us = self._world.now_us + int(timeout_s * SECOND)
+        while len(checklist.met_us) <= index:
+            if self._world.now_us >= deadline_us:
+                raise ScriptError(
+                    "script-goal-not-met", seconds=f"{timeout_s:g}", reason=checklist.obstacle()
+                )
+            self._advance(Wait(deadline_us, polling=True))
+
+    def _pause(self, duration_us: int) -> None:
+        end_us = self._world.now_us + duration_us
+        while self._world.now_us < end_us:
+            self._advance(Wait(end_us, polling=True))
 
     def _look(self, step: Step) -> Look:
         groups = [self._group(group, index) for index, group in enumerate(step.look.groups)]

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from app.i18n import translate
 from app.i18n.language import current_locale
 from app.teaching.lessons.lesson import Lesson
-from app.teaching.lessons.recorder import Question, RecordedStep, Recording
+from app.teaching.lessons.recorder import Question, RecordedCheck, RecordedStep, Recording
 from app.teaching.script.schema import Text, localize
 
 
@@ -35,6 +35,16 @@ def _paragraphs(step: RecordedStep) -> Iterator[str]:
     if step.question:
         yield _local(step.question.say)
         yield "\n".join(_answers(step.question))
+    if step.check:
+        yield from _checklist(step.check)
+
+
+def _checklist(check: RecordedCheck) -> Iterator[str]:
+    yield "\n".join(f"{number}. {_local(goal.say)}" for number, goal in enumerate(check.goals, 1))
+    if hint := _local(check.hint):
+        yield translate("script-transcript-hint", text=hint)
+    if explanation := _local(check.explanation):
+        yield translate("script-transcript-explanation", text=explanation)
 
 
 def _answers(question: Question) -> Iterator[str]:

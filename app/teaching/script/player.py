@@ -56,6 +56,7 @@ class Player:
     announce: whether a caption announces its step, as in a demo (let, say, do, until, rest_s, claim), or describes the
         result, as in a lesson (do, until, rest_s, let, claim, say).
     index: the current step.
+    variables: those that `let` has defined so far.
     skip_rests: set this to ignore `rest_s` until the next caption.
     """
 
@@ -63,7 +64,7 @@ class Player:
         self.index = 0
         self.skip_rests = False
         self._steps, self._scene, self._announce = steps, scene, announce
-        self._variables: dict[str, Any] = {}
+        self.variables: dict[str, Any] = {}
 
     def play(self) -> Iterator[Effect]:
         """Yield the effects of all steps. Update the scene before requesting the next one. Raises ScriptError."""
@@ -74,7 +75,7 @@ class Player:
 
     def resolve(self, value: Any) -> Any:
         """Replace the symbols and variables in `value`."""
-        return resolve(value, self._variables, self._scene)
+        return resolve(value, self.variables, self._scene)
 
     def compile(self, conditions: Conditions) -> list[Check]:
         """Resolve the symbols in `conditions` and validate the result."""
@@ -85,7 +86,7 @@ class Player:
         formatted = {}
         for language in LANGUAGES:
             with use_locale(language):
-                formatted[language] = fill(localize(text, language), self._variables)
+                formatted[language] = fill(localize(text, language), self.variables)
         return formatted
 
     def rejection(self, refused: Refused) -> ScriptError:
@@ -112,7 +113,7 @@ class Player:
     def _bind(self, step: Step) -> None:
         for name, value in step.let.items():
             with located("steps", self.index, "let", name):
-                self._variables[name] = self.resolve(value)
+                self.variables[name] = self.resolve(value)
 
     def _show_caption(self, step: Step) -> Iterator[Effect]:
         if step.say:
@@ -123,7 +124,7 @@ class Player:
 
     def _submit(self, step: Step) -> Iterator[Effect]:
         with located("steps", self.index, "do"):
-            commands = [command for template in step.commands for command in self._expand(template)]
+            commands = [command for template in step.commands for command in self.expand(template)]
             if not commands:
                 return
             together = {"type": Together.__struct_config__.tag, "commands": msgspec.to_builtins(commands)}
@@ -134,12 +135,12 @@ class Player:
         while self._scene.now_us < end_us:
             yield Wait(end_us)
 
-    def _expand(self, template: CommandTemplate) -> Iterator[Command]:
+    def expand(self, template: CommandTemplate) -> Iterator[Command]:
         """Yield the template's command once, or once for every item of its `each` field."""
         fields = {name: value for name, value in template.items() if name != "each"}
         each = self.resolve(template.get("each", [""]))
         for item in each if isinstance(each, list) else [name.strip() for name in str(each).split(",")]:
-            self._variables["each"] = item
+            self.variables["each"] = item
             yield self._decode(self.resolve(fields))
 
     def _decode(self, fields: dict[str, Any]) -> Command:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from app.checking.verdict import INVALID, Verdict
@@ -42,6 +42,13 @@ class Scene:
         """Apply one log entry."""
         fold(self.state, entry.changes())
         self.progress.add(entry)
+
+    def apply_instant(self, entries: Sequence[Entry], verdicts: Iterable[Verdict]) -> None:
+        """Apply entries that have the same time, and move to that time."""
+        for entry in entries:
+            self.apply(entry)
+        self.add_verdicts(verdicts)
+        self.now_us = entries[-1].at_us
 
     def add_verdicts(self, verdicts: Iterable[Verdict]) -> None:
         """Record the invariant violations among `verdicts`."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any, Literal
 
-from msgspec import Meta, Struct
+from msgspec import Meta, Struct, field
 
 from app.i18n.language import ENGLISH, LANGUAGES
 
@@ -19,12 +19,14 @@ Conditions = dict[str, Any]
 CommandTemplate = dict[str, Any]
 """A command whose fields may contain symbols."""
 Seconds = Annotated[float, Meta(ge=0, le=300)]
-LESSON_FIELDS = ("look", "ask", "answers", "title", "watch", "exercise")
+EXERCISE_FIELDS = ("hint", "explanation", "actions")
+"""The step fields that require `goals`."""
+LESSON_FIELDS = ("look", "ask", "answers", "title", "watch", "exercise", "goals", *EXERCISE_FIELDS)
 """The step fields that demos do not support."""
 
 
 class Answer(Struct, frozen=True, forbid_unknown_fields=True):
-    """One choice of a question. It is correct if `when` holds after the next step.
+    """One choice of a question. It is correct if `when` holds after the next step, or after the exercise's solution.
 
     feedback: shown to a student who chose it, once the next step has played.
     """
@@ -32,6 +34,22 @@ class Answer(Struct, frozen=True, forbid_unknown_fields=True):
     say: Text
     when: Conditions
     feedback: Text = ""
+
+
+class Goal(Struct, frozen=True, forbid_unknown_fields=True):
+    """One item of an exercise's checklist. It is met once `during` has held for `for_s` seconds, and `when` holds.
+
+    during: written `while`. Conditions in `when` count events only since it last became true.
+    let: variables for later goals, defined when this one is met.
+    solution: commands that meet it, submitted one at a time.
+    """
+
+    say: Text
+    when: Conditions = {}
+    during: Conditions = field(default_factory=dict, name="while")
+    for_s: Seconds = 0
+    let: dict[str, Any] = {}
+    solution: CommandTemplate | list[CommandTemplate] = []
 
 
 class Group(Struct, frozen=True, forbid_unknown_fields=True):
@@ -86,6 +104,9 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     quote: a Kubernetes message to show under the caption. Demos only.
     look, ask, answers: what to highlight, and a question about the next step. Lessons only.
     title, watch, exercise: a heading, what to watch while the step plays, and a task for the student. Lessons only.
+    goals: the checklist of the exercise. The lesson continues from the end of their solutions.
+    hint, explanation: shown on request, and once the exercise is solved.
+    actions: the commands that the exercise offers as buttons.
     """
 
     say: Text = ""
@@ -103,11 +124,20 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     title: Text = ""
     watch: Text = ""
     exercise: Text = ""
+    goals: Annotated[list[Goal], Meta(max_length=6)] = []
+    hint: Text = ""
+    explanation: Text = ""
+    actions: CommandTemplate | list[CommandTemplate] = []
 
     @property
     def commands(self) -> list[CommandTemplate]:
         """`do` as a list."""
-        return self.do if isinstance(self.do, list) else [self.do] if self.do else []
+        return as_list(self.do)
+
+
+def as_list(commands: CommandTemplate | list[CommandTemplate]) -> list[CommandTemplate]:
+    """Return a field that holds one command or several as a list."""
+    return commands if isinstance(commands, list) else [commands] if commands else []
 
 
 def localize(text: Text, language: str) -> str:

@@ -66,7 +66,7 @@ def check_script(title: Text, about: Text, steps: Sequence[Step], unsupported: S
 def _check_step(step: Step, where: Where) -> None:
     if step.wait and step.until:
         raise ScriptError("script-wait-and-until").at(*where, "wait")
-    for field in ("say", "ask", "title", "watch", "exercise"):
+    for field in ("say", "ask", "title", "watch", "exercise", "hint", "explanation"):
         _check_languages(getattr(step, field), (*where, field))
     for field in ("until", "wait", "claim"):
         with located(*where, field):
@@ -77,6 +77,11 @@ def _check_step(step: Step, where: Where) -> None:
         _check_languages(chart.title, (*where, "look", "chart", "title"))
         for index, bar in enumerate(chart.bars):
             _check_languages(bar.label, (*where, "look", "chart", "bars", index, "label"))
+    for index, goal in enumerate(step.goals):
+        _check_languages(goal.say, (*where, "goals", index, "say"))
+        for field, conditions in (("when", goal.when), ("while", goal.during)):
+            with located(*where, "goals", index, field):
+                check_names(conditions)
     for index, answer in enumerate(step.answers):
         for field in ("say", "feedback"):
             _check_languages(getattr(answer, field), (*where, "answers", index, field))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from app.checking.health import assess
 from app.checking.health.effects import effect_of
+from app.checking.health.links import Links
 from app.teaching.script import queries
 from app.teaching.script.conditions.base import Condition, Result, Scope, flag, nodes, number, text, texts
 from app.teaching.script.scene import Scene
@@ -39,6 +40,19 @@ def paused(scene: Scene, names: list[str], scope: Scope) -> Result:
     """The given nodes are paused."""
     states = {node: queries.node_state(scene.state, node) for node in names}
     return all(state == "paused" for state in states.values()), states
+
+
+def alive(scene: Scene, names: list[str], scope: Scope) -> Result:
+    """The given nodes are neither down nor paused."""
+    states = {node: queries.node_state(scene.state, node) for node in names}
+    return all(state == "up" for state in states.values()), states
+
+
+def isolated(scene: Scene, names: list[str], scope: Scope) -> Result:
+    """The given nodes are running, but have no working link to any other node."""
+    links, others = Links(scene.state), [node for node in scene.state["node"] if node not in names]
+    reached = [other for other in others if any(links.connected(node, other) for node in names)]
+    return (False, reached) if reached else alive(scene, names, scope)
 
 
 def voters(scene: Scene, count: int, scope: Scope) -> Result:
@@ -98,6 +112,8 @@ CLUSTER = (
     Condition(up, number),
     Condition(down, nodes),
     Condition(paused, nodes),
+    Condition(alive, nodes),
+    Condition(isolated, nodes),
     Condition(voters, number),
     Condition(may_fail, number),
     Condition(whole_network, flag),

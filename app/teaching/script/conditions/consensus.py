@@ -155,6 +155,12 @@ def reached(scene: Scene, phase: str, scope: Scope) -> Result:
     return observed == phase or later, observed or "idle"
 
 
+def wants(scene: Scene, value: str, scope: Scope) -> Result:
+    """`proposer` has been asked to propose this value since it last started."""
+    observed = queries.value_text(queries.memory(scene.state, scope.proposer).get("wants"))
+    return observed == value, observed
+
+
 def promised_at_least(scene: Scene, count: int, scope: Scope) -> Result:
     """At least N acceptors have promised the latest ballot of `proposer`."""
     observed = len(queries.promisers(scene.state, scope.proposer))
@@ -214,6 +220,7 @@ CONSENSUS = (
     Condition(answered_at_least, number),
     Condition(key, text, needs="value"),
     Condition(reached, text, needs="proposer"),
+    Condition(wants, text, needs="proposer"),
     Condition(promised_at_least, number, needs="proposer"),
     Condition(ballot, text, needs="proposer"),
     Condition(voted_in, text, needs="of"),

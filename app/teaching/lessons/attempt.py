@@ -1,0 +1,93 @@
+"""Check a student's attempt at an exercise by replaying its commands."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import lru_cache
+from itertools import groupby
+from typing import Any, Literal
+
+import msgspec
+from msgspec import Struct
+
+from app.checking.invariants import Checker
+from app.teaching.lessons.checklist import Checklist
+from app.teaching.lessons.lesson import LessonFile, parse_lesson
+from app.teaching.lessons.recorder import ExerciseStart
+from app.teaching.script.replay import Replay, ReplayCache, TimedCommand
+from app.teaching.script.scene import Scene
+from app.vocabulary.base import Entry
+from app.vocabulary.ids import SECOND
+from app.world.world import World
+
+DURATION_MAX_US = 900 * SECOND
+ENTRIES_PER_CHECK = 50_000
+"""A check that has replayed this many entries returns, so that the other students' checks need not wait."""
+
+
+class AttemptResult(Struct, frozen=True):
+    """state: `checking` if the replay has not caught up yet, and `expired` once the time limit has passed.
+
+    met_us: the time at which each goal so far was met.
+    """
+
+    state: Literal["open", "checking", "solved", "expired"]
+    met_us: list[int]
+
+
+class ExerciseReplay(Replay):
+    """The lesson up to an exercise, followed by the student's commands."""
+
+    def __init__(self, file: LessonFile, start: ExerciseStart) -> None:
+        self.checklist: Checklist | None = None
+        self.entries = 0
+        self._goals, self._start = file.lesson.steps[start.step].goals, start
+        self._scene, self._checker = Scene(), Checker()
+        super().__init__((file, start), World(file.scenario, file.lesson.seed))
+
+    def add(self, entries: list[Entry]) -> None:
+        for _, instant in groupby(entries, lambda entry: entry.at_us):
+            batch = list(instant)
+            self._scene.apply_instant(batch, self._checker.on_entries(batch))
+            self.entries += len(batch)
+            if self.checklist is not None:
+                self.checklist.update()
+            elif self.entries > self._start.seq:
+                self.checklist = Checklist(self._goals, dict(self._start.variables), self._scene)
+
+    def is_decided(self) -> bool:
+        return self.checklist is not None and self.checklist.solved
+
+
+def check_attempt(
+    file: LessonFile,
+    start: ExerciseStart,
+    commands: Sequence[TimedCommand],
+    until_us: int,
+    replays: ReplayCache[ExerciseReplay],
+) -> AttemptResult:
+    """Check an attempt up to `until_us`. `commands` begins with those of the lesson before the exercise."""
+    end_us = min(until_us, start.at_us + DURATION_MAX_US)
+    replay = replays.take((file, start), commands, end_us, lambda: ExerciseReplay(file, start))
+    world, entries_max = replay.world, replay.entries + ENTRIES_PER_CHECK
+    while (
+        world.now_us < end_us and replay.entries < entries_max and not (replay.is_decided() or world.failure)
+    ):
+        replay.advance(commands, min(end_us, world.now_us + SECOND))
+    replays.put(replay)
+    met_us = list(replay.checklist.met_us) if replay.checklist else []
+    if replay.is_decided():
+        return AttemptResult("solved", met_us)
+    if world.now_us < end_us and not world.failure:
+        return AttemptResult("checking", met_us)
+    return AttemptResult("expired" if end_us < until_us else "open", met_us)
+
+
+_WORKER_REPLAYS: ReplayCache[ExerciseReplay] = ReplayCache(100)
+_parse_once = lru_cache(maxsize=64)(parse_lesson)
+
+
+def check_attempt_job(text: str, name: str, start: Any, commands: list[TimedCommand], until_us: int) -> Any:
+    """Check an attempt in a worker process. `start` and the result are plain data."""
+    file, exercise = _parse_once(text, name), msgspec.convert(start, ExerciseStart)
+    return msgspec.to_builtins(check_attempt(file, exercise, commands, until_us, _WORKER_REPLAYS))
