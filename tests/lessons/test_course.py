@@ -63,6 +63,8 @@ def all_texts(recording: Recording) -> Iterator[Translations]:
         texts += [translations(group.label) for group in step.look.groups]
         if step.question:
             texts += [step.question.say, *step.question.answers, *step.question.feedback]
+        if step.check:
+            texts += [step.check.hint, step.check.explanation, *(goal.say for goal in step.check.goals)]
         yield from (text for text in texts if text["en"])
 
 
@@ -114,7 +116,8 @@ def test_lesson_has_a_prediction_an_exercise_and_a_recap(file: LessonFile) -> No
     steps = file.lesson.steps
     assert 8 <= len(steps) <= 14
     assert any(step.ask for step in steps)
-    assert sum(bool(step.exercise) for step in steps) == 1
+    (exercise,) = (step for step in steps if step.exercise)
+    assert all((exercise.ask, exercise.goals, exercise.hint, exercise.explanation))
     assert translations(steps[-1].title) == {"en": "Recap", "zh": "小结"}
 
 
@@ -149,7 +152,7 @@ def test_labelled_messages_are_in_flight_during_their_step(file: LessonFile) -> 
     for step in recording.steps:
         seen = {one.kind for one in sent if one.sent_us <= step.at_us and one.arrives_us >= from_us}
         assert set(step.look.messages) <= seen, step.title
-        from_us = step.at_us
+        from_us = step.check.until_us if step.check else step.at_us
 
 
 @each

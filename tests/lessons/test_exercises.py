@@ -1,4 +1,4 @@
-"""Every exercise in the course has the outcome that its text describes."""
+"""Every exercise in the course accepts its solution, and rejects a plausible wrong attempt."""
 
 from __future__ import annotations
 
@@ -9,31 +9,167 @@ import pytest
 import yaml
 from msgspec.structs import replace
 
-from app.teaching.lessons import builtin_lessons
-from app.teaching.lessons.lesson import LessonFile
+from app.teaching.lessons import attempt, builtin_lessons, recorder
+from app.teaching.lessons.attempt import AttemptResult, check_attempt
+from app.teaching.lessons.lesson import parse_lesson
 from app.teaching.lessons.recorder import record_lesson
+from app.teaching.script.errors import ScriptError
+from app.teaching.script.replay import ReplayCache
 from app.teaching.script.schema import Step
+from app.vocabulary.ids import SECOND
 
-SOLUTIONS = yaml.safe_load((Path(__file__).parent / "exercises.yaml").read_text("utf-8"))
-STUDENT_COMMANDS = {
-    "kill-node",
-    "restart-node",
-    "partition",
-    "isolate-node",
-    "heal-network",
-    "submit-tasks",
-    "propose-value",
-}
+WRONG = yaml.safe_load((Path(__file__).parent / "wrong_attempts.yaml").read_text("utf-8"))
+each = pytest.mark.parametrize("file", builtin_lessons(), ids=lambda file: file.lesson.id)
 
 
-@pytest.mark.parametrize("file", builtin_lessons(), ids=lambda file: file.lesson.id)
-@pytest.mark.parametrize("pause_s", [0.3, 2], ids=["quick", "slow"])
-def test_exercise_has_the_described_outcome(file: LessonFile, pause_s: float) -> None:
-    """`record_lesson` raises if a claim is false or a wait times out. The student pauses before each action."""
-    steps = file.lesson.steps
-    index = next(index for index, step in enumerate(steps) if step.exercise)
-    played = [*steps[:index], replace(steps[index], ask="", answers=[])]
-    for step in msgspec.convert(SOLUTIONS[file.lesson.id], list[Step]):
-        assert {command["type"] for command in step.commands} <= STUDENT_COMMANDS
-        played += [Step(rest_s=pause_s), step]
-    record_lesson(replace(file, lesson=replace(file.lesson, steps=played)))
+def with_steps(file, steps):
+    return replace(file, lesson=replace(file.lesson, steps=steps))
+
+
+def up_to_exercise(file):
+    index = next(index for index, step in enumerate(file.lesson.steps) if step.goals)
+    return with_steps(file, file.lesson.steps[: index + 1])
+
+
+def checked(file, start, commands, until_us):
+    replays = ReplayCache(1)
+    while (result := check_attempt(file, start, commands, until_us, replays)).state == "checking":
+        pass
+    return result
+
+
+def attempted(file, steps, rest_s=25):
+    """Check the attempt that `steps` make in place of the solution."""
+    file = up_to_exercise(file)
+    *before, exercise = file.lesson.steps
+    played = [*before, replace(exercise, goals=[], ask=""), *msgspec.convert(steps, list[Step])]
+    run = record_lesson(with_steps(file, played))
+    return checked(file, record_lesson(file).exercises[0], run.commands, run.until_us + rest_s * SECOND)
+
+
+@pytest.mark.sweep
+@each
+def test_solution_passes_at_any_pace_with_the_same_outcome(file, monkeypatch):
+    file, answers = up_to_exercise(file), set()
+    for pause_s in (0.2, 0.5, 2):
+        monkeypatch.setattr(recorder, "MOVE_PAUSE_US", int(pause_s * SECOND))
+        run = record_lesson(file)
+        step = run.steps[-1]
+        expected = AttemptResult("solved", [goal.met_us for goal in step.check.goals])
+        assert checked(file, run.exercises[0], run.commands, run.until_us) == expected
+        answers.add(step.question.right)
+    assert len(answers) == 1
+
+
+@pytest.mark.sweep
+@each
+def test_wrong_attempt_does_not_pass(file):
+    wrong = WRONG[file.lesson.id]
+    result = attempted(file, wrong["steps"])
+    assert (result.state, len(result.met_us)) == ("open", wrong["met"])
+
+
+@pytest.mark.sweep
+@each
+def test_waiting_meets_no_goal(file):
+    assert attempted(file, []) == AttemptResult("open", [])
+
+
+@pytest.mark.sweep
+@each
+def test_buttons_offer_every_command_of_the_solution(file):
+    def button(command):
+        """One button both kills and restarts a node."""
+        return command | {"type": command["type"].replace("restart-", "kill-")}
+
+    check = record_lesson(up_to_exercise(file)).steps[-1].check
+    offered = [button(command) for command in check.actions]
+    assert [
+        move for goal in check.goals for move in goal.solution if button(move["command"]) not in offered
+    ] == []
+
+
+LESSON = """
+format: 1
+id: small
+title: Small
+about: Small.
+cluster: {protocol: raft, replicas: 3, workload: {per_1000_s: 1000}}
+steps:
+  - say: Ready.
+    until: {leader: true}
+    let: {one: $follower}
+"""
+KILL, RESTART = ({"do": {"type": kind, "node": "$one"}} for kind in ("kill-node", "restart-node"))
+SOLUTION = "solution: {type: kill-node, node: $one}"
+
+
+def lesson(*goals, fields="exercise: Try."):
+    lines = [
+        f"    {fields}",
+        "    goals:" if goals else "",
+        *(f"      - {{say: Goal, {goal}}}" for goal in goals),
+    ]
+    return parse_lesson(LESSON + "\n".join(lines), "small.yaml")
+
+
+@pytest.mark.parametrize("goal", ["for_s: 6", "when: {served: 6}"])
+def test_progress_counts_only_while_its_conditions_hold(goal):
+    file = lesson(f"while: {{down: $one}}, {goal}, {SOLUTION}")
+    interrupted = [KILL, {"rest_s": 2}, RESTART, {"rest_s": 15}, KILL]
+    assert attempted(file, interrupted, rest_s=1).state == "open"
+    assert attempted(file, interrupted, rest_s=15).state == "solved"
+
+
+def test_goals_are_met_in_order():
+    file = lesson(
+        f"when: {{down: $one}}, {SOLUTION}", "when: {all_up: true}, solution: {type: heal-everything}"
+    )
+    met = [len(attempted(file, steps, rest_s=0).met_us) for steps in ([], [KILL], [KILL, RESTART])]
+    assert met == [0, 1, 2]
+
+
+def test_goal_waits_until_its_symbols_can_be_resolved():
+    file = lesson(f"when: {{up: 2}}, let: {{head: $leader}}, {SOLUTION}")
+    kill_leader = [{"do": {"type": "kill-node", "node": "$leader"}}]
+    assert [attempted(file, kill_leader, rest_s).state for rest_s in (0, 20)] == ["open", "solved"]
+
+
+def test_result_does_not_depend_on_when_it_was_polled(monkeypatch):
+    file = lesson(f"while: {{down: $one}}, for_s: 2, when: {{flying: append}}, {SOLUTION}")
+    run, replays = record_lesson(file), ReplayCache(1)
+    start = run.exercises[0]
+    for until_us in range(start.at_us, run.until_us, 137_001):
+        polled = check_attempt(file, start, run.commands, until_us, replays)
+    monkeypatch.setattr(attempt, "ENTRIES_PER_CHECK", 1)
+    assert check_attempt(file, start, run.commands, run.until_us, ReplayCache(0)).state == "checking"
+    assert polled.state == "solved"
+    assert polled == checked(file, start, run.commands, run.until_us)
+
+
+def test_attempt_expires_at_the_time_limit(monkeypatch):
+    monkeypatch.setattr(attempt, "DURATION_MAX_US", 3 * SECOND)
+    file = lesson(f"when: {{down: $one}}, {SOLUTION}")
+    assert attempted(file, [{"rest_s": 4}, KILL]) == AttemptResult("expired", [])
+
+
+@pytest.mark.parametrize(
+    ("goal", "message"),
+    [
+        ("when: {up: 2}", "At least one goal needs a solution"),
+        (f"when: {{of: s1}}, {SOLUTION}", "line 13: A goal needs a condition"),
+        (f"while: {{dwn: s1}}, {SOLUTION}", 'line 13: Unknown condition "dwn"'),
+        (f"when: {{leader: true}}, {SOLUTION}", "line 13: The goal is met before its solution"),
+        (f"when: {{up: 1}}, {SOLUTION}", 'line 13: The solution did not .* Expected "up: 1", but observed 2'),
+        (f"when: {{down: s9}}, {SOLUTION}", 'line 13: .* Node "s9" not found'),
+        ("when: {up: 2}, solution: {type: kill-node, node: s9}", "line 13: Command rejected"),
+    ],
+)
+def test_invalid_goal_is_reported_with_its_line(goal, message):
+    with pytest.raises(ScriptError, match=message):
+        record_lesson(lesson(goal))
+
+
+def test_hint_requires_goals():
+    with pytest.raises(ScriptError, match="line 11: The field hint requires the field goals"):
+        lesson(fields="hint: Think.")

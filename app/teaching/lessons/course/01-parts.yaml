@@ -98,13 +98,50 @@ steps:
     do: {type: set-rate, per_1000_s: 500}
     until: {served: 1}
     say:
-      en: "w1 now writes every few seconds, and only three replicas are taking part. How many more failures can the cluster survive?"
-      zh: "现在 w1 每隔几秒写入一次，而参与工作的副本只剩三个。集群还能再承受几个故障？"
-    exercise:
-      en: "Kill one of {stored}. With only two replicas left in touch, writes stop. Then restart it and watch them resume."
-      zh: "让 {stored} 中的任意一个宕机。只剩两个副本能互相通信时，写入就会停止。再重启它，观察写入恢复。"
+      en: "w1 now writes every few seconds, and only three replicas are taking part."
+      zh: "现在 w1 每隔几秒写入一次，而参与工作的副本只剩三个。"
     claim: {may_fail: 0, leader: $head}
     look: {panel: log, machine: $stored}
+    exercise:
+      en: "Take one more replica out of the group, then repair the cluster."
+      zh: "让参与工作的副本再少一个，然后修复集群。"
+    ask:
+      en: "What happens to writes when only two replicas are in touch?"
+      zh: "只剩两个副本能互相通信时，写入会怎样？"
+    answers:
+      - say: {en: "They continue on those two.", zh: "由这两个副本继续处理。"}
+        when: {unless: {stalled_at_least: 4}}
+        feedback:
+          en: "Two replicas cannot tell whether the other three have crashed or are working without them."
+          zh: "两个副本无法判断另外三个是宕机了，还是正在另一边继续工作。"
+      - say: {en: "They stop until a third is back.", zh: "暂停，直到第三个副本恢复。"}
+        when: {stalled_at_least: 4, served: 1}
+        feedback: {en: "Two of five are not a majority.", zh: "五个中的两个不是多数。"}
+      - say: {en: "They stop for good.", zh: "永远停止。"}
+        when: {unless: {served: 1}}
+        feedback:
+          en: "Nothing was lost, so the cluster can continue later."
+          zh: "数据没有丢失，所以集群之后还能继续工作。"
+    goals:
+      - say:
+          en: "Leave only two replicas in touch, and watch w1 for a while"
+          zh: "只留两个副本互相通信，并观察 w1 一会儿"
+        while: {leader: false}
+        when: {stalled_at_least: 4}
+        solution: {type: kill-node, node: $head}
+      - say: {en: "Repair the cluster so that a write succeeds", zh: "修复集群，让一次写入成功"}
+        while: {leader: true}
+        when: {served: 1}
+        solution: {type: restart-node, node: $head}
+    actions:
+      - {type: kill-node, each: [s1, s2, s3, s4, s5], node: $each}
+      - {type: heal-network}
+    hint:
+      en: "{alone} is already cut off, so killing it changes nothing. Choose one of {stored}."
+      zh: "{alone} 已被隔离，让它宕机不会有任何影响。请从 {stored} 中选一个。"
+    explanation:
+      en: "Every write needs three of the five replicas. With fewer, w1 waits. Any repair that brings three together again is enough."
+      zh: "每次写入都需要五个副本中的三个。不足三个时，w1 只能等待。只要让三个副本重新连通，写入就会恢复。"
   - title: {en: "Recap", zh: "小结"}
     watch: {en: "{dead} restarts and the partition heals.", zh: "{dead} 重启，网络分区恢复。"}
     do: {type: heal-everything}

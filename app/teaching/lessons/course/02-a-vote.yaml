@@ -123,13 +123,41 @@ steps:
     look: {machine: p2, messages: [prepare, promise, accept]}
   - title: {en: "Try to overwrite blue", zh: "试着覆盖蓝色"}
     say:
-      en: "A proposer that crashes forgets which value was chosen. Can it overwrite blue by accident?"
-      zh: "提案者宕机后会忘记哪个值已被选定。它会不会无意中覆盖蓝色？"
-    exercise:
-      en: "Kill p1, restart it, and make it propose green. It uses a higher ballot, but ends up proposing blue again."
-      zh: "让 p1 宕机后重启，再让它提议绿色。它会使用更高的提案编号，但最终提议的仍是蓝色。"
+      en: "A proposer that crashes forgets which value was chosen."
+      zh: "提案者宕机后会忘记哪个值已被选定。"
     claim: {decision: blue}
     look: {machine: p1}
+    exercise: {en: "Make p1 forget, and then ask it for green.", zh: "先让 p1 失去记忆，再让它提议绿色。"}
+    ask: {en: "Which colour will the acceptors hold afterwards?", zh: "之后接受者持有的会是哪种颜色？"}
+    answers:
+      - say: {en: "Green, because its ballot is the highest.", zh: "绿色，因为它的提案编号最高。"}
+        when: {voted: 3, value: green}
+        feedback:
+          en: "A higher ballot wins promises, but it does not give the proposer a free choice of value."
+          zh: "更高的提案编号能赢得承诺，但并不意味着提案者可以随意选值。"
+      - say: {en: "Still blue.", zh: "仍然是蓝色。"}
+        when: {voted: 3, value: blue}
+        feedback: {en: "p1 forgot, but the acceptors did not.", zh: "p1 忘记了，但接受者没有忘记。"}
+    goals:
+      - say: {en: "Erase p1's memory", zh: "清空 p1 的内存"}
+        when: {down: p1}
+        solution: {type: kill-node, node: p1}
+      - say: {en: "Make p1 propose green", zh: "让 p1 提议绿色"}
+        when: {wants: green, proposer: p1}
+        solution:
+          - {type: restart-node, node: p1}
+          - {type: propose-value, node: p1, value: green}
+      - say: {en: "Let p1 finish all five steps", zh: "等 p1 完成全部五个步骤"}
+        when: {reached: done, wants: green, proposer: p1}
+    actions:
+      - {type: kill-node, node: p1}
+      - {type: propose-value, node: p1, value: green}
+    hint:
+      en: "A node loses its memory when it is killed. It must be restarted before it can propose."
+      zh: "节点宕机时会丢失内存。重启之后它才能再次提议。"
+    explanation:
+      en: "p1 used a higher ballot, but the promises reported the votes for blue, so it adopted blue. The acceptors protect a chosen value, whatever the proposers remember."
+      zh: "p1 使用了更高的提案编号，但承诺中报告了投给蓝色的票，于是它沿用了蓝色。无论提案者记得什么，已选定的值都由接受者守护。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "A proposer sends prepare, and a quorum promises. It then asks the acceptors to accept a value. When a quorum has done so, the value is chosen. The proposer sends the decision, and the learners learn it."

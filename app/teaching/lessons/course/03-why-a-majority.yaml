@@ -151,13 +151,37 @@ steps:
           machine: $promisers(p1)
   - title: {en: "Restore the quorum", zh: "恢复多数派"}
     say:
-      en: "p1 needs one more promise. Does it matter which acceptor gives it?"
-      zh: "p1 还差一个承诺。由哪个接受者给出，会影响结果吗？"
-    exercise:
-      en: "Restart a1, a2 or a3. Whichever you pick, p1 gets its quorum and proposes blue, not red."
-      zh: "重启 a1、a2、a3 中的任意一个。无论选哪个，p1 都能凑齐多数派，并且提议蓝色而不是红色。"
+      en: "p1 still wants red, and is still asking for promises."
+      zh: "p1 仍想提议红色，也仍在请求承诺。"
     claim: {down: [a1, a2, a3]}
     look: {machine: [a1, a2, a3]}
+    exercise:
+      en: "Help p1 to finish, with as few acceptors as possible."
+      zh: "用尽可能少的接受者，帮助 p1 完成提案。"
+    ask: {en: "Which colour will p1 ask them to accept?", zh: "p1 会请求它们接受哪种颜色？"}
+    answers:
+      - say: {en: "Blue.", zh: "蓝色。"}
+        when: {voted: 3, value: blue}
+        feedback: {en: "It does not matter which acceptor you restart.", zh: "重启哪个接受者都一样。"}
+      - say: {en: "Red.", zh: "红色。"}
+        when: {voted: 1, value: red}
+        feedback:
+          en: "p1 may use its own value only if no promise reports a vote."
+          zh: "只有当所有承诺都没有报告投票时，p1 才能使用自己的值。"
+    goals:
+      - say: {en: "Give p1 the smallest possible quorum", zh: "为 p1 凑出最小的多数派"}
+        when: {up: 3, promised_at_least: 3, proposer: p1}
+        solution: {type: restart-node, node: a2}
+      - say: {en: "Let p1 finish with that quorum", zh: "让 p1 用这个多数派完成提案"}
+        when: {up: 3, reached: decided, proposer: p1}
+    actions:
+      - {type: restart-node, each: [a1, a2, a3], node: $each}
+    hint:
+      en: "Count the acceptors that are running. How many more make a majority of five?"
+      zh: "数一数正在运行的接受者。还差几个才是五个中的多数？"
+    explanation:
+      en: "One restart is enough. Every group of three includes an acceptor that voted for blue, so p1 hears of blue and adopts it."
+      zh: "重启一个就够了。任意三个接受者中都有投票给蓝色的，所以 p1 一定会得知蓝色并沿用它。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "Any two majorities overlap, so a new proposer always hears about a chosen value. Five acceptors tolerate two failures; in general, 2f + 1 tolerate f. With more failures, Paxos waits rather than risk a wrong answer."

@@ -133,13 +133,48 @@ steps:
     look: {machine: [p1, p2], messages: [accept, nack]}
   - title: {en: "A rematch", zh: "再竞争一次"}
     say:
-      en: "A value is now chosen. Can a new contest between the proposers change it?"
-      zh: "现在已经选定了一个值。提案者之间再竞争一次，能改变它吗？"
-    exercise:
-      en: "Kill and restart both proposers, then make them propose different colours in quick succession. The ballots rise, but the chosen colour stays the same."
-      zh: "让两个提案者都宕机并重启，然后让它们紧接着提议不同的颜色。提案编号会升高，但选定的颜色不会改变。"
+      en: "A value is now chosen. Suppose that both proposers forget it, and both want red."
+      zh: "现在已经选定了一个值。假设两个提案者都忘记了它，并且都想要红色。"
     claim: {decision: $winner}
     look: {machine: [p1, p2]}
+    exercise: {en: "Make both proposers ask for red.", zh: "让两个提案者都提议红色。"}
+    ask: {en: "Can they change the chosen value together?", zh: "它们联手能改变已选定的值吗？"}
+    answers:
+      - say: {en: "Yes, because nobody wants the old value.", zh: "能，因为已经没有人想要旧值了。"}
+        when: {voted: 3, value: red}
+        feedback:
+          en: "Once a value is chosen, it no longer matters what the proposers want."
+          zh: "值一旦被选定，提案者想要什么就不再重要了。"
+      - say: {en: "No, both adopt the old value.", zh: "不能，它们都会沿用旧值。"}
+        when: {voted: 5, value: $winner, reached: done, proposer: p1}
+        feedback: {en: "Each of them hears of it in the promises.", zh: "它们都会从承诺中得知旧值。"}
+      - say: {en: "No, they interrupt each other forever.", zh: "不能，它们会永远互相打断。"}
+        when: {unless: {reached: done, proposer: p1}}
+        feedback: {en: "Random waits let one finish, and then the other.", zh: "随机等待让它们先后完成。"}
+    goals:
+      - say: {en: "Make p1 propose red", zh: "让 p1 提议红色"}
+        when: {wants: red, proposer: p1}
+        solution:
+          - {type: kill-node, each: [p1, p2], node: $each}
+          - {type: restart-node, each: [p1, p2], node: $each}
+          - {type: propose-value, node: p1, value: red}
+      - say: {en: "Make p2 propose red", zh: "让 p2 提议红色"}
+        when: {wants: red, proposer: p2}
+        solution: {type: propose-value, node: p2, value: red}
+      - say: {en: "Let p1 finish", zh: "等 p1 完成"}
+        when: {reached: done, proposer: p1}
+      - say: {en: "Let p2 finish", zh: "等 p2 完成"}
+        when: {reached: done, proposer: p2}
+    actions:
+      - {type: kill-node, each: [p1, p2], node: $each}
+      - {type: propose-value, node: p1, value: red}
+      - {type: propose-value, node: p2, value: red}
+    hint:
+      en: "A proposer takes a new value only after it has been killed and restarted."
+      zh: "提案者只有宕机并重启之后，才能提议新的值。"
+    explanation:
+      en: "The ballots rose, but the colour stayed the same. A contest between proposers decides who finishes first. It cannot undo a choice."
+      zh: "提案编号升高了，颜色却没有变。提案者之间的竞争只决定谁先完成，无法推翻已有的选择。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "A higher ballot interrupts a lower one. Competing proposers can delay a decision, but they never produce two. Backoff makes livelock unlikely, and practical systems go further: they elect one leader to do all the proposing."

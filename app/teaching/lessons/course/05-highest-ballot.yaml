@@ -125,13 +125,42 @@ steps:
     look: {machine: a3}
   - title: {en: "Try another quorum", zh: "换一个多数派"}
     say:
-      en: "Try to get a different colour chosen by using a different quorum."
-      zh: "换一个多数派，看看能否让别的颜色被选定。"
-    exercise:
-      en: "Restart a4, a5 and p2. Kill any two acceptors, then make p2 propose blue. Whichever quorum remains, p2 adopts green."
-      zh: "重启 a4、a5 和 p2。任选两个接受者使其宕机，再让 p2 提议蓝色。无论剩下哪个多数派，p2 都会沿用绿色。"
+      en: "a3 was the only member of p1's quorum that knew about green."
+      zh: "在 p1 的多数派中，当时只有 a3 知道绿色。"
     claim: {down: [p2, a4, a5]}
     look: {machine: [p2, a4, a5]}
+    exercise: {en: "Try to get blue chosen by a quorum without a3.", zh: "试着用不含 a3 的多数派来选定蓝色。"}
+    ask: {en: "Which colour will that quorum accept?", zh: "这个多数派会接受哪种颜色？"}
+    answers:
+      - say: {en: "Blue, because a1 and a2 once voted for it.", zh: "蓝色，因为 a1 和 a2 曾投票给它。"}
+        when: {voted: 3, value: blue}
+        feedback:
+          en: "An acceptor reports only its latest vote, and theirs are now for green."
+          zh: "接受者只报告最近一次投票，而它们最近投的都是绿色。"
+      - say: {en: "Green.", zh: "绿色。"}
+        when: {voted: 5, value: green}
+        feedback: {en: "No quorum can miss it.", zh: "任何多数派都不会漏掉它。"}
+    goals:
+      - say: {en: "Take a3 out", zh: "让 a3 宕机"}
+        when: {down: a3}
+        solution: {type: kill-node, node: a3}
+      - say: {en: "Make p2 propose blue", zh: "让 p2 提议蓝色"}
+        when: {down: a3, wants: blue, proposer: p2}
+        solution:
+          - {type: restart-node, node: p2}
+          - {type: propose-value, node: p2, value: blue}
+      - say: {en: "Get a quorum to accept p2's proposal", zh: "让多数派接受 p2 的提案"}
+        when: {down: a3, reached: decided, wants: blue, proposer: p2}
+        solution: {type: restart-node, node: a4}
+    actions:
+      - {type: kill-node, each: [a3, a4, a5, p2], node: $each}
+      - {type: propose-value, node: p2, value: blue}
+    hint:
+      en: "Without a3, only a1 and a2 are running. p2 needs a third acceptor."
+      zh: "没有 a3，就只剩 a1 和 a2 在运行。p2 还需要第三个接受者。"
+    explanation:
+      en: "In every quorum, the vote with the highest ballot is for green, so p2 adopts it. The rule depends on no single acceptor."
+      zh: "在任何多数派中，提案编号最高的票都投给了绿色，所以 p2 沿用绿色。这条规则不依赖任何单个接受者。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "Accepted is not the same as chosen. If any promise reports a vote, the proposer adopts the value with the highest ballot. Otherwise it may propose its own. Together with quorum intersection, this guarantees agreement."

@@ -125,13 +125,41 @@ steps:
     look: {panel: log, machine: $one, messages: [catchup, catchup-reply]}
   - title: {en: "Change the quorum", zh: "更换多数派"}
     say:
-      en: "Each slot needs a quorum, but not always the same one."
-      zh: "每个槽位都需要一个多数派，但不必是同一个。"
-    exercise:
-      en: "Kill two followers and let a few writes commit. Restart them, then kill the other two. Commits continue with the new quorum."
-      zh: "让两个跟随者宕机，等待几次写入提交。重启它们，再让另外两个宕机。新的多数派会继续提交。"
+      en: "Each slot needs a quorum: here, {head} and two followers."
+      zh: "每个槽位都需要一个多数派：在这里就是 {head} 加上两个跟随者。"
     claim: {leader: $head, may_fail: 2}
     look: {panel: log, machine: $followers}
+    exercise:
+      en: "Commit writes with one pair of followers, and then with the other pair."
+      zh: "先只用两个跟随者提交写入，再换成另外两个。"
+    ask: {en: "Does the change of quorum need a new election?", zh: "更换多数派需要重新选举吗？"}
+    answers:
+      - say: {en: "Yes, a leader is tied to one quorum.", zh: "需要，领导者只能使用同一个多数派。"}
+        when: {happened: leader-elected}
+        feedback:
+          en: "Any acceptor may accept the leader's ballot, unless it has promised a higher one."
+          zh: "只要没有承诺过更高的提案编号，任何接受者都可以接受领导者的提案。"
+      - say: {en: "No, if three replicas are always running.", zh: "不需要，只要始终有三个副本在运行。"}
+        when: {unless: {happened: leader-elected}}
+        feedback: {en: "The leader counts whichever votes arrive.", zh: "哪些票先到，领导者就统计哪些。"}
+    goals:
+      - say: {en: "Commit two slots with two followers down", zh: "在两个跟随者宕机时提交两个槽位"}
+        while: {up: 3, leader: $head}
+        when: {slots_decided: 2}
+        let: {rest: $followers}
+        solution: {type: kill-node, each: [$follower, $last_follower], node: $each}
+      - say: {en: "Commit two more with the other two down", zh: "换成另外两个宕机，再提交两个槽位"}
+        while: {down: $rest, leader: true}
+        when: {slots_decided: 2}
+        solution:
+          - {type: restart-node, each: $down, node: $each}
+          - {type: kill-node, each: $rest, node: $each}
+    actions:
+      - {type: kill-node, each: $followers, node: $each}
+    hint: {en: "Restart the first pair before you kill the second.", zh: "先重启前两个，再让后两个宕机。"}
+    explanation:
+      en: "Different slots can be chosen by different quorums. The followers that returned vote on new slots and fetch the ones that they missed."
+      zh: "不同的槽位可以由不同的多数派选定。恢复的跟随者一边为新槽位投票，一边补上错过的槽位。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "Multi-Paxos chooses one command per slot. The leader prepares once, then commits each command in a single round trip. Every replica applies the same log in the same order, so all reach the same state."

@@ -119,14 +119,46 @@ steps:
     watch: {en: "w1 starts to write continuously.", zh: "w1 开始持续写入。"}
     do: {type: set-rate, per_1000_s: 500}
     until: {served: 1}
-    say:
-      en: "All five replicas are running again. How many leaders in a row can this cluster lose?"
-      zh: "五个副本都已恢复运行。这个集群能连续失去几个领导者？"
-    exercise:
-      en: "Kill the leader, wait for its successor, and repeat. Failover works twice. After the third crash, the two survivors cannot elect anyone."
-      zh: "让领导者宕机，等继任者出现后再让它宕机，如此反复。前两次故障转移都会成功；第三次之后，剩下的两个副本就选不出领导者了。"
+    say: {en: "All five replicas are running again.", zh: "五个副本都已恢复运行。"}
     claim: {may_fail: 2}
     look: {panel: log, machine: $leader}
+    exercise: {en: "Kill one leader after another, and restart none.", zh: "让领导者一个接一个地宕机，不要重启。"}
+    ask: {en: "How many times will failover succeed?", zh: "故障转移能成功几次？"}
+    answers:
+      - say: {en: "Once.", zh: "一次。"}
+        when: {up: 3, leader: false}
+        feedback:
+          en: "After two crashes, three replicas are still a quorum."
+          zh: "两次宕机之后，剩下的三个副本仍是多数派。"
+      - say: {en: "Twice.", zh: "两次。"}
+        when: {up: 2, leader: false}
+        feedback: {en: "Five replicas tolerate two failures.", zh: "五个副本可以容忍两个故障。"}
+      - say: {en: "Four times, until one replica is left.", zh: "四次，直到只剩一个副本。"}
+        when: {up: 0}
+        feedback:
+          en: "A quorum is a majority of all five replicas, not of the survivors."
+          zh: "多数派指全部五个副本中的多数，而不是幸存者中的多数。"
+    goals:
+      - say: {en: "Kill the leader and wait for its successor", zh: "让领导者宕机，并等待继任者"}
+        when: {down: $new, leader_other_than: $new}
+        let: {second: $leader}
+        solution: {type: kill-node, node: $leader}
+      - say: {en: "Do the same to the successor", zh: "对继任者再做一次"}
+        when: {down: [$new, $second], leader_other_than: $second}
+        let: {third: $leader}
+        solution: {type: kill-node, node: $leader}
+      - say: {en: "Continue until no successor appears", zh: "继续下去，直到不再出现继任者"}
+        while: {down: [$new, $second, $third], leader: false, unless: {up: 3}}
+        for_s: 6
+        solution: {type: kill-node, node: $leader}
+    actions:
+      - {type: kill-node, each: [s1, s2, s3, s4, s5], node: $each}
+    hint:
+      en: "Wait until a new leader appears before you kill again. If you were too quick, start again."
+      zh: "等新的领导者出现之后再动手。如果操作太快，请重新开始。"
+    explanation:
+      en: "An election needs promises from three replicas. After the third crash, the two survivors keep trying, but neither can win."
+      zh: "选举需要三个副本的承诺。第三次宕机之后，剩下的两个副本会不断尝试，但谁也无法当选。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "When heartbeats stop, a follower reaches its election timeout and starts an election with a higher ballot. Clients wait a few seconds, but quorum intersection preserves every committed write."

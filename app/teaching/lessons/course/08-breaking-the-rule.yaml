@@ -89,20 +89,14 @@ steps:
     do: {type: kill-node, node: $second}
     until: {served: 1}
     say:
-      en: "w2 has been told that its write succeeded. {second} crashed before telling {third} that the slot is committed. The cluster needs one more replica. Does it matter which?"
-      zh: "w2 已得知写入成功。{second} 还没来得及告诉 {third} 该槽位已提交，就宕机了。集群需要再恢复一个副本，恢复哪一个有区别吗？"
-    exercise:
-      en: "Restart {second} and leave {first} down. The new leader hears only of x = 2 for slot {place}, so the write survives and the bug stays hidden."
-      zh: "重启 {second}，让 {first} 保持宕机。对于槽位 {place}，新领导者只会得知 x = 2，所以写入得以保留，缺陷也不会暴露。"
+      en: "w2 has been told that its write succeeded. {second} crashed before telling {third} that the slot is committed. The cluster needs one more replica."
+      zh: "w2 已得知写入成功。{second} 还没来得及告诉 {third} 该槽位已提交，就宕机了。集群需要再恢复一个副本。"
     claim: {up: 1, of: $third, unless: {applied_at_least: $place}}
     look: {panel: log, machine: [$second, $third], messages: [client-reply]}
   - title: {en: "Two votes for one slot", zh: "同一个槽位上的两张票"}
-    watch: {en: "In our run, it is {first} that restarts.", zh: "在我们这次运行中，重启的是 {first}。"}
-    do: {type: restart-node, node: $first}
-    rest_s: 1
     say:
-      en: "{first} and {third} will elect the next leader. For slot {place}, {first} will report x = 1 with ballot {first_ballot}, and {third} will report x = 2 with ballot {second_ballot}."
-      zh: "下一任领导者将由 {first} 和 {third} 选出。对于槽位 {place}，{first} 会报告 x = 1（提案编号 {first_ballot}），{third} 会报告 x = 2（提案编号 {second_ballot}）。"
+      en: "For slot {place}, {first} has x = 1 on its disk and {third} has x = 2."
+      zh: "对于槽位 {place}，{first} 的磁盘上是 x = 1，{third} 的是 x = 2。"
     claim: {voted_in: $second_ballot, of: $third, stored_on: $first, value: "1", leader: false}
     look:
       panel: log
@@ -113,8 +107,8 @@ steps:
         - label: {en: "x = 2 in {second_ballot}", zh: "x = 2，提案编号 {second_ballot}"}
           machine: $third
     ask:
-      en: "With the planted bug, what will w2 get when it reads x?"
-      zh: "在有这个缺陷的情况下，w2 读取 x 会得到什么？"
+      en: "If the faulty leader hears of both votes, what will w2 read?"
+      zh: "如果有缺陷的领导者同时得知这两张票，w2 会读到什么？"
     answers:
       - say: {en: "2, because a committed write cannot be lost.", zh: "2，因为已提交的写入不可能丢失。"}
         when: {returned: "2", of: w2}
@@ -131,17 +125,29 @@ steps:
         feedback:
           en: "The faulty leader revives a write that had failed, in place of one that had succeeded."
           zh: "有缺陷的领导者让一次未成功的写入复活，顶替了已经成功的那一次。"
+    exercise: {en: "Expose the bug by restarting one replica.", zh: "只重启一个副本，让缺陷暴露出来。"}
+    goals:
+      - say: {en: "Elect a leader that hears of both votes", zh: "选出一个同时得知这两张票的领导者"}
+        when: {leader: true, violated: agreement}
+        solution: {type: restart-node, node: $first}
+      - say: {en: "Make w2 read x", zh: "让 w2 读取 x"}
+        when: {returned: "1", of: w2}
+        solution: {type: get-key, client: w2, key: x}
+    actions:
+      - {type: restart-node, each: [$first, $second], node: $each}
+      - {type: get-key, client: w2, key: x}
+    hint:
+      en: "If every replica in the quorum reports the same vote, even a faulty leader picks it. In that case, start again."
+      zh: "如果多数派中每个副本报告的都是同一张票，有缺陷的领导者也不会选错。遇到这种情况，请重新开始。"
+    explanation:
+      en: "Only a quorum with {first} reports two different votes. If {second} restarts instead, the write survives and the bug stays hidden."
+      zh: "只有包含 {first} 的多数派才会报告两张不同的票。如果重启的是 {second}，写入会得以保留，缺陷也不会暴露。"
   - title: {en: "A committed write is lost", zh: "已提交的写入丢失了"}
-    watch:
-      en: "Watch slot {place} after the election, and then the read by w2."
-      zh: "注意选举之后的槽位 {place}，以及随后 w2 的读取。"
-    do: {type: get-key, client: w2, key: x}
-    until: {served: 1}
     say:
       en: "The new leader adopted x = 1 and committed it in slot {place}. w2 wrote 2, was told that it had succeeded, and now reads 1."
       zh: "新领导者沿用了 x = 1，并在槽位 {place} 提交了它。w2 写入的是 2，也得到了成功的答复，现在读到的却是 1。"
-    claim: {returned: "1", of: w2, stored_on: $second, value: "2"}
-    look: {panel: log, machine: w2, slot: $place, messages: [promise, accept, client-reply]}
+    claim: {violated: agreement, stored_on: $second, value: "2"}
+    look: {panel: log, machine: w2, slot: $place}
   - title: {en: "Agreement is violated", zh: "共识一致性被破坏"}
     say:
       en: "Two quorums have chosen different values for slot {place}. Agreement is an **invariant**, a rule that must hold at every moment. Synod checks its invariants in every run, and it reports this violation."

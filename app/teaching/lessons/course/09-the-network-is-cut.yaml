@@ -124,13 +124,48 @@ steps:
     look: {panel: log, machine: $last}
   - title: {en: "Cut off a follower", zh: "隔离一个跟随者"}
     say:
-      en: "The first partition left the leader in the minority. What if the leader is in the majority?"
-      zh: "第一次分区时，领导者落在了少数派一侧。如果它在多数派一侧呢？"
-    exercise:
-      en: "Select a follower and isolate it. {last} keeps committing, with no election. Heal the network and watch the follower catch up."
-      zh: "选中一个跟随者并隔离它。{last} 会继续提交，不需要重新选举。然后恢复网络，观察这个跟随者追上进度。"
+      en: "The first partition left the leader in the minority. This time it will be in the majority."
+      zh: "第一次分区时，领导者落在了少数派一侧。这一次它将留在多数派一侧。"
+    let: {alone: $follower}
     claim: {leader: $last, may_fail: 2}
-    look: {panel: log, machine: $followers}
+    look: {panel: log, machine: $alone}
+    exercise:
+      en: "Cut off the follower {alone}, and then bring it back."
+      zh: "隔离跟随者 {alone}，再让它回到集群。"
+    ask: {en: "What will the other four replicas do?", zh: "另外四个副本会怎么做？"}
+    answers:
+      - say: {en: "Elect a new leader.", zh: "选出新的领导者。"}
+        when: {happened: leader-elected}
+        feedback:
+          en: "They still hear the heartbeats of {last}, so they have no reason to."
+          zh: "它们仍能收到 {last} 的心跳，没有理由重新选举。"
+      - say: {en: "Wait for {alone}.", zh: "等待 {alone}。"}
+        when: {unless: {slots_decided: 1}}
+        feedback: {en: "A commit needs a quorum, not every replica.", zh: "提交只需要多数派，不需要全部副本。"}
+      - say: {en: "Keep committing under {last}.", zh: "在 {last} 的领导下继续提交。"}
+        when: {slots_decided: 1, unless: {happened: leader-elected}}
+        feedback: {en: "Four of five are a quorum.", zh: "五个中的四个已是多数派。"}
+    goals:
+      - say: {en: "Isolate {alone}", zh: "隔离 {alone}"}
+        when: {isolated: $alone}
+        solution: {type: isolate-node, node: $alone}
+      - say: {en: "Watch the logs for a while", zh: "观察一会儿日志"}
+        while: {isolated: $alone}
+        for_s: 4
+        when: {slots_decided: 3}
+      - say: {en: "Bring {alone} up to date", zh: "让 {alone} 追上进度"}
+        while: {whole_network: true}
+        when: {decides: $alone}
+        solution: {type: heal-network}
+    actions:
+      - {type: isolate-node, node: $alone}
+      - {type: heal-network}
+    hint:
+      en: "Leave {alone} running, and heal the network only after the second item is ticked."
+      zh: "让 {alone} 保持运行，等第二项打勾之后再恢复网络。"
+    explanation:
+      en: "A partition interrupts commits only if it separates the leader from a quorum. {alone} fell behind, and fetched the missing slots when it could."
+      zh: "只有当分区把领导者与多数派隔开时，提交才会中断。{alone} 只是落后了，网络恢复后就补上了缺失的槽位。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "In a partition, a side with a quorum continues and every other side waits. If no side has a quorum, the whole cluster waits. Either way there is no split brain, and the replicas catch up afterwards."

@@ -116,14 +116,43 @@ steps:
     watch: {en: "w1 starts to write continuously.", zh: "w1 开始持续写入。"}
     do: {type: set-rate, per_1000_s: 500}
     until: {served: 1}
-    say:
-      en: "After a power cut, how many replicas must come back before the cluster works again?"
-      zh: "全部断电之后，至少要恢复几个副本，集群才能重新工作？"
-    exercise:
-      en: "Kill all five replicas, then restart any three. They elect a leader and continue the same log."
-      zh: "让五个副本全部宕机，再任意重启三个。它们会选出领导者，接着原来的日志继续提交。"
+    say: {en: "After a power cut, not every machine comes back.", zh: "断电之后，并不是每台机器都能恢复。"}
     claim: {may_fail: 2}
     look: {panel: log}
+    exercise:
+      en: "Cut the power, then recover with as few replicas as possible."
+      zh: "切断电源，再用尽可能少的副本恢复服务。"
+    ask: {en: "How many replicas must come back?", zh: "至少要恢复几个副本？"}
+    answers:
+      - say: {en: "One, because it has the whole log.", zh: "一个，因为它有完整的日志。"}
+        when: {up: 1}
+        feedback:
+          en: "One replica cannot know whether it missed a write."
+          zh: "单个副本无法知道自己是否错过了某次写入。"
+      - say: {en: "Any three.", zh: "任意三个。"}
+        when: {up: 3}
+        feedback: {en: "The old leader need not be among them.", zh: "其中不必包含原来的领导者。"}
+      - say: {en: "All five.", zh: "全部五个。"}
+        when: {up: 5}
+        feedback:
+          en: "Every committed write is on three disks, so any three replicas include a copy."
+          zh: "每次已提交的写入都保存在三块磁盘上，任意三个副本中必有一份。"
+    goals:
+      - say: {en: "Kill all five replicas", zh: "让五个副本全部宕机"}
+        when: {up: 0}
+        solution: {type: kill-node, each: [s1, s2, s3, s4, s5], node: $each}
+      - say: {en: "Complete a write with the fewest replicas", zh: "用最少的副本完成一次写入"}
+        while: {up: 3, leader: true}
+        when: {served: 1}
+        solution: {type: restart-node, each: [s1, s3, s5], node: $each}
+    actions:
+      - {type: kill-node, each: [s1, s2, s3, s4, s5], node: $each}
+    hint:
+      en: "Restart one replica at a time, and give them a few seconds for an election."
+      zh: "每次只重启一个副本，并留出几秒钟让它们选举。"
+    explanation:
+      en: "Three replicas read their promises and votes from disk, elect a leader and continue the same log."
+      zh: "三个副本从磁盘读回承诺和投票，选出领导者，接着原来的日志继续提交。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "A replica saves each promise and vote before it replies, so committed writes survive even if every replica crashes. A replica that loses its disk must not vote until it has rejoined as a new member."

@@ -150,16 +150,48 @@ steps:
           machine: [s1, s2, s3, s4, s5]
   - title: {en: "A disruptive follower", zh: "干扰集群的跟随者"}
     say:
-      en: "Here, a replica raises its term at every timeout, even if it cannot win. Many implementations avoid that with a trial round called **pre-vote**. This cluster has it switched off."
-      zh: "在这里，副本每次超时都会提高任期，即使它根本不可能当选。许多实现会先进行一轮试探性的**预投票**来避免这种情况，这个集群关闭了预投票。"
-    exercise:
-      en: "Select a follower and isolate it. Wait until its timer has run out twice, then heal the network. Its higher term forces a needless election."
-      zh: "选中一个跟随者并隔离它，等它的计时器到期两次后再恢复网络。它更高的任期会引发一次本无必要的选举。"
+      en: "Many implementations hold a trial round, called **pre-vote**, before a replica raises its term. This cluster has it switched off."
+      zh: "许多实现会在副本提高任期之前，先进行一轮试探性的**预投票**。这个集群关闭了预投票。"
+    let: {alone: $follower}
     claim: {leader: $new, all_up: true}
-    look: {panel: log, machine: $followers}
+    look: {panel: log, machine: $alone}
+    exercise:
+      en: "Cut off {alone} until it times out, and then bring it back."
+      zh: "隔离 {alone} 直到它超时，再让它回到集群。"
+    ask:
+      en: "What happens to {new} when {alone} returns?"
+      zh: "{alone} 回来时，{new} 会怎样？"
+    answers:
+      - say: {en: "Nothing, because it still has a quorum.", zh: "不受影响，因为它仍有多数派支持。"}
+        when: {unless: {happened: leader-stepped-down}}
+        feedback:
+          en: "A higher term overrides a lower one, even if it comes from a single replica."
+          zh: "更高的任期总是优先，即使它只来自一个副本。"
+      - say: {en: "It steps down.", zh: "它会卸任。"}
+        when: {happened: leader-stepped-down}
+        feedback: {en: "It sees a higher term.", zh: "它看到了更高的任期。"}
+    goals:
+      - say: {en: "Isolate {alone}", zh: "隔离 {alone}"}
+        when: {isolated: $alone}
+        solution: {type: isolate-node, node: $alone}
+      - say: {en: "Wait until its term rises", zh: "等待它的任期升高"}
+        when: {isolated: $alone, unless: {term: $new_term, of: $alone}}
+      - say: {en: "Heal the network, and watch {new}", zh: "恢复网络，并观察 {new}"}
+        while: {whole_network: true}
+        when: {happened: [leader-stepped-down, leader-elected]}
+        solution: {type: heal-network}
+    actions:
+      - {type: isolate-node, node: $alone}
+      - {type: heal-network}
+    hint:
+      en: "A crashed replica has no timer. {alone} must keep running while it hears no heartbeats."
+      zh: "宕机的副本没有计时器。{alone} 必须保持运行，同时收不到心跳。"
+    explanation:
+      en: "{alone} raised its term although it could not win, and that term forced a needless election. With pre-vote, it would have kept its term and rejoined quietly."
+      zh: "{alone} 虽然无法当选却提高了任期，这个任期引发了一次本无必要的选举。如果开启预投票，它会保持原任期，平静地回到集群。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "A follower that times out becomes a candidate in a new term. Each replica votes once per term, and a quorum of votes makes a leader. Random timeouts resolve split votes, and a higher term overrides a lower one."
       zh: "跟随者超时后，进入新的任期并成为候选人。每个副本在一个任期内只投一票，得到多数派选票的候选人成为领导者。随机超时化解选票瓜分，更高的任期总是取代更低的任期。"
-    claim: {leader: $new, broken: 0}
+    claim: {broken: 0}
     look: {panel: log}

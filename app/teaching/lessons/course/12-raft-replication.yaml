@@ -179,13 +179,36 @@ steps:
     look: {panel: log, machine: $heir, messages: [prevote, request-vote, append]}
   - title: {en: "Replace the leader again", zh: "再换一次领导者"}
     say:
-      en: "{heir} has copied z = 3 to both followers. Is it still the only replica that can lead?"
-      zh: "{heir} 已把 z = 3 复制给两个跟随者。现在仍然只有它能当领导者吗？"
-    exercise:
-      en: "Restart the two crashed replicas, then kill {heir}. Another replica takes over, and z = 3 is still in its log."
-      zh: "重启两个宕机的副本，再让 {heir} 宕机。另一个副本会接任，它的日志里仍然有 z = 3。"
+      en: "{heir} has copied z = 3 to both followers."
+      zh: "{heir} 已把 z = 3 复制给两个跟随者。"
     claim: {up: 3, stored_on: [s1, s2, s3, s4, s5], value: z}
     look: {panel: log, machine: $heir}
+    exercise: {en: "Replace {heir} with another leader.", zh: "用另一个领导者取代 {heir}。"}
+    ask: {en: "Will the next leader have z = 3?", zh: "下一任领导者会有 z = 3 吗？"}
+    answers:
+      - say: {en: "Yes, whoever wins.", zh: "会，无论谁当选。"}
+        when: {stored_on: [s1, s2, s3, s4, s5], value: z}
+        feedback:
+          en: "A candidate without it could not get three votes."
+          zh: "没有这个条目的候选人得不到三张选票。"
+      - say: {en: "No, entries of older terms are discarded.", zh: "不会，旧任期的条目会被丢弃。"}
+        when: {unless: {stored_on: [s1, s2, s3, s4, s5], value: z}}
+        feedback: {en: "Only uncommitted entries can be overwritten.", zh: "只有未提交的条目才可能被覆盖。"}
+    goals:
+      - say: {en: "Kill {heir}", zh: "让 {heir} 宕机"}
+        when: {down: $heir}
+        solution: {type: kill-node, node: $heir}
+      - say: {en: "Get another replica elected", zh: "让另一个副本当选"}
+        when: {leader_other_than: $heir}
+        solution: {type: restart-node, node: $new}
+    actions:
+      - {type: kill-node, each: [s1, s2, s3, s4, s5], node: $each}
+    hint:
+      en: "Without {heir}, only two replicas are running. An election needs three."
+      zh: "没有 {heir}，就只剩两个副本在运行，而选举需要三个。"
+    explanation:
+      en: "A committed entry is on a quorum, and a winner needs votes from a quorum. At least one voter is in both, and it rejects any candidate that lacks the entry."
+      zh: "已提交的条目保存在一个多数派上，当选也需要一个多数派的选票。至少有一个投票者同属两者，它会拒绝缺少该条目的候选人。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "The leader appends an entry, replicates it and commits it once a quorum has it. Conflicting uncommitted entries are overwritten. A new Paxos leader collects the values it lacks; Raft elects only a leader that already has them."

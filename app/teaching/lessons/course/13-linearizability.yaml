@@ -139,14 +139,42 @@ steps:
       zh: "两个客户端开始持续发送请求，其中大部分是线性一致读。"
     do: {type: set-rate, per_1000_s: 400}
     until: {served: 2}
-    say:
-      en: "The leader has all the data. Can it serve linearizable reads by itself?"
-      zh: "领导者拥有全部数据。它能独自处理线性一致读吗？"
-    exercise:
-      en: "Kill both followers. Even reads stop, because {head} cannot rule out a newer leader. Restart one follower and they resume."
-      zh: "让两个跟随者都宕机。连读取也会停止，因为 {head} 无法排除已有新领导者的可能。重启一个跟随者，读取就会恢复。"
+    say: {en: "The leader, {head}, has all the data.", zh: "领导者 {head} 拥有全部数据。"}
     claim: {leader: $head, all_up: true}
     look: {panel: log, machine: $followers}
+    exercise:
+      en: "Leave {head} on its own, and then give it the least help that it needs."
+      zh: "只留下 {head}，再给它最少的必要帮助。"
+    ask: {en: "Can {head} serve linearizable reads by itself?", zh: "{head} 能独自处理线性一致读吗？"}
+    answers:
+      - say: {en: "Yes, only writes need a quorum.", zh: "能，只有写入才需要多数派。"}
+        when: {unless: {happened: leader-stepped-down}}
+        feedback:
+          en: "For all that {head} knows, the other two have elected a leader and changed x."
+          zh: "在 {head} 看来，另外两个副本完全可能已经选出新领导者并修改了 x。"
+      - say: {en: "No, reads wait too.", zh: "不能，读取也要等待。"}
+        when: {happened: leader-stepped-down}
+        feedback: {en: "It cannot rule out a newer leader.", zh: "它无法排除已有新领导者的可能。"}
+    goals:
+      - say:
+          en: "Kill both followers, and watch the clients for a while"
+          zh: "让两个跟随者都宕机，并观察客户端一会儿"
+        while: {down: [$alone, $other], alive: $head}
+        for_s: 5
+        when: {no_longer_leads: $head}
+        solution: {type: kill-node, each: [$alone, $other], node: $each}
+      - say: {en: "Serve a request with one replica still down", zh: "在仍有一个副本宕机时完成一次请求"}
+        while: {up: 2}
+        when: {served: 1}
+        solution: {type: restart-node, node: $alone}
+    actions:
+      - {type: kill-node, each: $followers, node: $each}
+    hint:
+      en: "Keep both followers down until the first item is ticked. Two of three replicas are a quorum."
+      zh: "在第一项打勾之前，让两个跟随者保持宕机。三个副本中的两个即是多数派。"
+    explanation:
+      en: "Before it answers a read, a leader confirms with a quorum that it still leads. Alone, it cannot, so the clients wait until a second replica is back."
+      zh: "领导者在响应读取之前，要向多数派确认自己仍是领导者。独自一个无法确认，所以客户端要等到第二个副本恢复。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "A linearizable system behaves like a single copy: a read sees every write that finished before it began. That requires a quorum. A local read is faster and works during a partition, but it may be stale."

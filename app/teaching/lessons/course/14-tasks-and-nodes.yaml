@@ -105,14 +105,40 @@ steps:
     claim: {running_at_most: 0, pending_at_most: 0, job: crowd}
     look: {panel: tasks}
   - title: {en: "Scheduling around failures", zh: "调度时避开故障节点"}
-    say:
-      en: "The cluster is idle again. What does the scheduler do when some nodes are unavailable?"
-      zh: "集群又空闲下来了。如果有节点不可用，调度器会怎么做？"
-    exercise:
-      en: "Kill two compute nodes, wait about ten seconds for Kubernetes to notice, then submit some tasks. All the pods go to the other four nodes."
-      zh: "让两个计算节点宕机，等待十秒左右让 Kubernetes 察觉，然后提交一些任务。所有 Pod 都会被调度到其余四个节点上。"
+    say: {en: "The cluster is idle again.", zh: "集群又空闲下来了。"}
     claim: {all_up: true, running_at_most: 0}
     look: {panel: tasks, machine: [c1, c2, c3, c4, c5, c6]}
+    exercise:
+      en: "Run six tasks after two of the six nodes have failed."
+      zh: "在六个节点中有两个故障之后，运行六个任务。"
+    ask: {en: "How many of the six pods will start?", zh: "六个 Pod 中有几个会启动？"}
+    answers:
+      - say: {en: "Four, one on each node.", zh: "四个，每个节点一个。"}
+        when: {running_at_most: 4}
+        feedback:
+          en: "A node runs as many pods as its cores and memory allow."
+          zh: "只要核心和内存足够，一个节点可以运行多个 Pod。"
+      - say: {en: "All six.", zh: "全部六个。"}
+        when: {running_at_least: 6}
+        feedback: {en: "The other nodes have room for them.", zh: "其余节点还有足够的空间。"}
+    goals:
+      - say: {en: "Kill c1 and c2", zh: "让 c1 和 c2 宕机"}
+        when: {down: [c1, c2]}
+        solution: {type: kill-node, each: [c1, c2], node: $each}
+      - say: {en: "Wait until Kubernetes has noticed", zh: "等待 Kubernetes 察觉"}
+        when: {down: [c1, c2], tainted: [c1, c2]}
+      - say: {en: "Submit six tasks, and watch where they go", zh: "提交六个任务，观察它们的去向"}
+        when: {down: [c1, c2], running_at_least: 6, no_pods_on: [c1, c2]}
+        solution: {type: submit-tasks, count: 6, cpu_milli: 1000, memory_mib: 256, duration_ms: 30000}
+    actions:
+      - {type: kill-node, each: [c1, c2], node: $each}
+      - {type: submit-tasks, count: 6, cpu_milli: 1000, memory_mib: 256, duration_ms: 30000}
+    hint:
+      en: "If you submit too early, the scheduler still considers c1 and c2 healthy, and pods get stuck there for a while."
+      zh: "如果提交得太早，调度器仍认为 c1 和 c2 是健康的，Pod 会在那里卡上一阵。"
+    explanation:
+      en: "The scheduler filters out the nodes that it knows to be unavailable, and scores the rest. You did not have to say where the pods should run."
+      zh: "调度器会过滤掉已知不可用的节点，再为其余节点打分。你不需要指定 Pod 在哪里运行。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "You submit a desired state to the API server. The scheduler binds each pod to a node. That node's kubelet runs the pod and reports the result. A pod that fits nowhere waits until there is room."

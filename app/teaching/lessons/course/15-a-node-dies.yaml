@@ -132,14 +132,46 @@ steps:
     look: {panel: tasks, machine: c2}
   - title: {en: "Cut off, but still running", zh: "失联却仍在运行"}
     say:
-      en: "A partitioned node looks the same as a crashed one, but its pods keep running."
-      zh: "被网络分区隔开的节点看起来和宕机一样，但它上面的 Pod 仍在运行。"
-    exercise:
-      en: "Select c2, isolate it and wait about 20 seconds. Kubernetes replaces its pods, so more than eight are really running. Heal the network and c2 stops the old ones."
-      zh: "选中 c2 并隔离它，等待 20 秒左右。Kubernetes 会替换它的 Pod，于是实际运行的超过八个。恢复网络后，c2 会停止旧的 Pod。"
+      en: "To Kubernetes, a partitioned node looks the same as a crashed one."
+      zh: "在 Kubernetes 看来，被网络分区隔开的节点和宕机的节点没有区别。"
     claim: {whole_network: true, unless: {empty: c2}}
     look: {panel: tasks, machine: c2}
+    exercise:
+      en: "Cut off c2 without killing it, and count the running pods."
+      zh: "隔离 c2 但不让它宕机，数一数正在运行的 Pod。"
+    ask:
+      en: "The Deployment asks for eight. How many run after the eviction?"
+      zh: "Deployment 要求八个 Pod。驱逐之后实际会运行多少个？"
+    answers:
+      - say: {en: "Exactly eight.", zh: "正好八个。"}
+        when: {running_at_most: 8}
+        feedback: {en: "c2 cannot hear that its pods were evicted.", zh: "c2 收不到它的 Pod 已被驱逐的消息。"}
+      - say: {en: "More than eight.", zh: "超过八个。"}
+        when: {running_at_least: 9}
+        feedback:
+          en: "The old pods and their replacements run at the same time."
+          zh: "旧的 Pod 和替代它们的 Pod 在同时运行。"
+    goals:
+      - say: {en: "Isolate c2", zh: "隔离 c2"}
+        when: {isolated: c2}
+        solution: {type: isolate-node, node: c2}
+      - say:
+          en: "Wait about 20 seconds for the replacements"
+          zh: "等待 20 秒左右，直到替代的 Pod 启动"
+        when: {isolated: c2, no_pods_on: c2, running_at_least: 9}
+    actions:
+      - {type: isolate-node, node: c2}
+      - {type: heal-network}
+    hint:
+      en: "Keep c2 running and cut off until its pods have been evicted."
+      zh: "让 c2 保持运行和隔离，直到它的 Pod 被驱逐。"
+    explanation:
+      en: "Kubernetes replaced the pods of c2, but c2 keeps running them until the network heals. An application must tolerate such extra copies."
+      zh: "Kubernetes 替换了 c2 上的 Pod，但在网络恢复之前，c2 仍会继续运行它们。应用必须能够容忍这些多出来的实例。"
   - title: {en: "Recap", zh: "小结"}
+    watch: {en: "The network heals, and c2 stops the old pods.", zh: "网络恢复，c2 停止旧的 Pod。"}
+    do: {type: heal-network}
+    until: {empty: c2, running_at_least: 8}
     say:
       en: "Kubernetes detects a failed node by its missing heartbeats. It taints the node, waits, and then evicts its pods. Reconciliation creates replacements, and the scheduler places them on healthy nodes."
       zh: "Kubernetes 通过心跳中断发现节点故障。它先给节点加上污点，等待一段时间，再驱逐上面的 Pod。控制器通过调谐创建替代的 Pod，调度器把它们安排到正常的节点上。"

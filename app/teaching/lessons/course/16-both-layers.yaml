@@ -92,24 +92,21 @@ steps:
       zh: "新的 Job 无法提交，所以并不存在。虚线方框只表示这个请求，api1 会不断重试它。如果此时有计算节点出故障，它的 Pod 同样得不到替换。"
     claim: {leader: false, running_at_least: 12, job: early}
     look: {machine: api1, messages: [client-request]}
-  - title: {en: "The smallest repair", zh: "最小的修复"}
-    say:
-      en: "Two replicas are running, and a Job is waiting to be stored. What is the smallest repair that helps?"
-      zh: "现在有两个副本在运行，还有一个 Job 等着保存。最少要修复多少，才能恢复工作？"
-    exercise:
-      en: "Select one of {doomed} and restart it. Three replicas are a quorum, so they elect a leader and the six new pods start."
-      zh: "只重启 {doomed} 中的一个。三个副本即构成多数派，它们会选出领导者，六个新的 Pod 随之启动。"
-    claim: {up: 2, down: $doomed}
-    look: {machine: $doomed}
   - title: {en: "Retries", zh: "重试"}
     say:
       en: "A client that gets no reply cannot know whether its request was lost or only the reply. All it can do is send the request again, as api1 keeps doing."
       zh: "客户端收不到响应时，无法判断丢失的是请求还是响应。它唯一能做的就是重发请求，api1 也一直在这样做。"
     claim: {leader: false, unless: {job_exists: late}}
     look: {machine: api1}
+  - title: {en: "The smallest repair", zh: "最小的修复"}
+    say:
+      en: "Two replicas are running, and a Job of six tasks is waiting to be stored."
+      zh: "现在有两个副本在运行，还有一个包含六个任务的 Job 等着保存。"
+    claim: {up: 2, down: $doomed}
+    look: {machine: $doomed}
     ask:
-      en: "How many pods will the new Job have once the replicas are back?"
-      zh: "副本恢复之后，新的 Job 会有多少个 Pod？"
+      en: "After all those retries, how many pods will it have?"
+      zh: "经过这么多次重试，它会有多少个 Pod？"
     answers:
       - say: {en: "Six.", zh: "六个。"}
         when: {pods: 6, job: late}
@@ -119,12 +116,29 @@ steps:
         feedback:
           en: "Every attempt carries the same request number, so the store can recognize a repeat."
           zh: "每次重试都带有相同的请求编号，存储层能识别出重复的请求。"
+    exercise:
+      en: "Get the Job running with as few restarts as possible."
+      zh: "用尽可能少的重启，让这个 Job 运行起来。"
+    goals:
+      - say: {en: "Elect a leader with the fewest replicas", zh: "用最少的副本选出领导者"}
+        when: {up: 3, leader: true}
+        solution: {type: restart-node, node: s1}
+      - say: {en: "Let them start the new Job's pods", zh: "让它们启动新 Job 的 Pod"}
+        when: {up: 3, running_at_least: 6, job: late}
+    actions:
+      - {type: restart-node, each: $doomed, node: $each}
+    hint:
+      en: "Two of five replicas are running. How many more make a quorum?"
+      zh: "五个副本中有两个在运行。还差几个才是多数派？"
+    explanation:
+      en: "One restart restores the quorum, and with it the whole control plane. You did not have to submit the Job again."
+      zh: "只需重启一个副本，多数派就恢复了，整个控制平面也随之恢复。你不需要重新提交 Job。"
   - title: {en: "The control plane recovers", zh: "控制平面恢复"}
     watch:
-      en: "The replicas restart. Watch the election, and then the new pods."
-      zh: "副本重启了。先观察选举，再观察新的 Pod。"
-    do: {type: restart-node, each: $doomed, node: $each}
-    until: {leader: true, running_at_least: 6, pods_running_at_least: 6, job: late}
+      en: "The other two replicas restart and catch up."
+      zh: "另外两个副本也重启并追上进度。"
+    do: {type: restart-node, each: $down, node: $each}
+    until: {leader: true, replicas_level: true, running_at_least: 6, pods_running_at_least: 6, job: late}
     within_s: 40
     say:
       en: "With a quorum back, the Job is committed and its six pods run. The store applies each numbered request only once. A request that is safe to repeat is called **idempotent**."

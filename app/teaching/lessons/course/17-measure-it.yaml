@@ -113,15 +113,48 @@ steps:
     watch: {en: "Authentication is back on, and the cluster elects a leader.", zh: "认证重新开启，集群选出领导者。"}
     do: {type: set-authentication, on: true}
     until: {leader: true, same_ballot: true}
-    say:
-      en: "The cluster is healthy again. Which properties can you damage with crashes alone?"
-      zh: "集群恢复了正常。只靠宕机，你能影响哪些特性？"
-    exercise:
-      en: "Kill replicas one at a time. Fault tolerance falls to one and then zero, and the third crash takes the cluster down. Consistency still shows no violations."
-      zh: "让副本逐个宕机。容错能力会先降到一，再降到零；第三个副本宕机后，集群不再可用。但一致性始终没有出现违规。"
+    say: {en: "The cluster is healthy again.", zh: "集群恢复了正常。"}
     claim: {all_up: true, may_fail: 2}
     look: {panel: properties, machine: [s1, s2, s3, s4, s5]}
+    exercise:
+      en: "Kill replicas one at a time, and watch the seven properties."
+      zh: "让副本逐个宕机，并观察七个特性。"
+    ask: {en: "Which property survives any number of crashes?", zh: "无论多少副本宕机，哪个特性都不受影响？"}
+    answers:
+      - say: {en: "Availability.", zh: "可用性。"}
+        when: {leader: true}
+        feedback: {en: "Without a quorum, no request is answered.", zh: "没有多数派，任何请求都得不到响应。"}
+      - say: {en: "Consistency.", zh: "一致性。"}
+        when: {broken: 0}
+        feedback:
+          en: "Crashes can stop the cluster, but cannot make it disagree."
+          zh: "宕机能让集群停下来，却不能让它产生分歧。"
+      - say: {en: "Neither.", zh: "两者都会受影响。"}
+        when: {leader: false, unless: {broken: 0}}
+        feedback:
+          en: "The cluster stops precisely in order to stay consistent."
+          zh: "集群停下来，正是为了保持一致。"
+    goals:
+      - say: {en: "Serve a request with no fault tolerance left", zh: "在容错能力为零时完成一次请求"}
+        while: {may_fail: 0, leader: true}
+        when: {served: 1}
+        solution: {type: kill-node, each: [$follower, $last_follower], node: $each}
+      - say: {en: "Go one crash further, and wait five seconds", zh: "再让一个副本宕机，并等待五秒"}
+        while: {leader: false, unless: {up: 3}}
+        for_s: 5
+        solution: {type: kill-node, node: $follower}
+    actions:
+      - {type: kill-node, each: [s1, s2, s3, s4, s5], node: $each}
+    hint:
+      en: "Fault tolerance is zero when the running replicas are only just a quorum."
+      zh: "当运行中的副本刚好构成多数派时，容错能力为零。"
+    explanation:
+      en: "The first two crashes used up the fault tolerance, and the third cost availability. Consistency still shows no violation."
+      zh: "前两次宕机耗尽了容错能力，第三次让集群失去可用性。一致性则始终没有出现违规。"
   - title: {en: "Recap", zh: "小结"}
+    watch: {en: "The replicas restart, and the cluster recovers.", zh: "副本重启，集群恢复。"}
+    do: {type: restart-node, each: $down, node: $each}
+    until: {leader: true, served: 1}
     say:
       en: "The seven properties involve trade-offs. More replicas improve fault tolerance but cost performance, and consensus gives up availability before consistency. You have finished the course. Try a challenge next, or explore a cluster of your own."
       zh: "这七项特性之间需要权衡：增加副本能提高容错能力，却会牺牲性能；共识宁可放弃可用性，也要保住一致性。课程到此结束。接下来可以试试挑战，或者自由探索自己的集群。"
