@@ -9,12 +9,13 @@ from flask import Response, jsonify, make_response
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from app.i18n.language import current_locale
+from app.server.exercises import check_exercise
 from app.server.lessons import LessonStatus
 from app.server.service import Synod
 from app.teaching.script.schema import Translations, localize, translations
-from app.web.access import driver_only, watchers
+from app.web.access import driver_only, run_readers, watchers
 from app.web.api import blueprint
-from app.web.api.models import Strict
+from app.web.api.models import RunPath, Strict
 
 
 class LessonPath(Strict):
@@ -74,7 +75,7 @@ class LessonLook(BaseModel):
 
 
 class LessonQuestion(BaseModel):
-    """right: the index of the answer that the simulation confirms in the next step.
+    """right: the index of the answer that the simulation confirms in the next step, or in the step's exercise.
 
     feedback: one text per answer, which may be empty.
     """
@@ -83,6 +84,35 @@ class LessonQuestion(BaseModel):
     answers: list[Translations]
     right: int
     feedback: list[Translations]
+
+
+class LessonMove(BaseModel):
+    """A command of a recorded solution."""
+
+    at_us: int
+    seq: int
+    command: dict[str, Any]
+
+
+class LessonGoal(BaseModel):
+    """An item of an exercise's checklist. The recorded solution meets it at met_us."""
+
+    say: Translations
+    met_us: int
+    solution: list[LessonMove]
+
+
+class LessonCheck(BaseModel):
+    """A checked exercise. The lesson's run plays its solution from the step's time to until_us.
+
+    actions: the commands to offer as buttons.
+    """
+
+    goals: list[LessonGoal]
+    hint: Translations
+    explanation: Translations
+    actions: list[dict[str, Any]]
+    until_us: int
 
 
 class LessonStep(BaseModel):
@@ -99,6 +129,7 @@ class LessonStep(BaseModel):
     title: Translations
     watch: Translations
     exercise: Translations
+    check: LessonCheck | None
 
 
 class LessonModel(BaseModel):
@@ -128,6 +159,18 @@ class LessonList(BaseModel):
     problems: list[str]
 
 
+class ExerciseResult(BaseModel):
+    """An attempt at the exercise of a step, counted from 1. met_us: the time at which each goal so far was met.
+
+    state: `none` if the run is not an attempt, and `checking` if the check is incomplete and should be requested again.
+    """
+
+    lesson: str
+    step: int
+    state: Literal["none", "open", "checking", "solved", "expired"]
+    met_us: list[int]
+
+
 def lessons_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("lessons", "Scripts that are recorded once and read step by step.")
@@ -151,6 +194,15 @@ def lessons_api(synod: Synod) -> Any:
     def open_lesson(path: LessonPath, body: OpenLesson) -> Response:
         """Play a lesson once. Poll until its state is `done` or `failed`; `{"retry": true}` restarts a failed one."""
         return make_response(jsonify(_to_json(lessons.open(path.lesson, body.retry))), 202)
+
+    @api.get("/runs/<run>/exercise", responses={200: ExerciseResult})
+    @run_readers
+    def get_exercise(path: RunPath) -> Response:
+        """Replay an attempt at a lesson's exercise and return the goals that it has met."""
+        attempt = check_exercise(synod, path.run)
+        if attempt is None:
+            return jsonify(lesson="", step=0, state="none", met_us=[])
+        return jsonify(lesson=attempt.lesson, step=attempt.step, **msgspec.to_builtins(attempt.result))
 
     return api
 

@@ -380,6 +380,18 @@ export interface ErrorModel {
   error: ErrorBody;
 }
 
+/**
+ * An attempt at the exercise of a step, counted from 1. met_us: the time at which each goal so far was met.
+ *
+ * state: `none` if the run is not an attempt, and `checking` if the check is incomplete and should be requested again.
+ */
+export interface ExerciseResult {
+  lesson: string;
+  met_us: readonly number[];
+  state: 'none' | 'open' | 'checking' | 'solved' | 'expired';
+  step: number;
+}
+
 export interface ExportModel {
   about: string;
   file: string;
@@ -566,6 +578,26 @@ export interface LessonChart {
   title: Readonly<Record<string, string>>;
 }
 
+/**
+ * A checked exercise. The lesson's run plays its solution from the step's time to until_us.
+ *
+ * actions: the commands to offer as buttons.
+ */
+export interface LessonCheck {
+  actions: readonly (Readonly<Record<string, unknown>>)[];
+  explanation: Readonly<Record<string, string>>;
+  goals: readonly LessonGoal[];
+  hint: Readonly<Record<string, string>>;
+  until_us: number;
+}
+
+/** An item of an exercise's checklist. The recorded solution meets it at met_us. */
+export interface LessonGoal {
+  met_us: number;
+  say: Readonly<Record<string, string>>;
+  solution: readonly LessonMove[];
+}
+
 /** Nodes to outline together, such as a quorum. */
 export interface LessonGroup {
   label: Readonly<Record<string, string>>;
@@ -614,8 +646,15 @@ export interface LessonModel {
   title: Readonly<Record<string, string>>;
 }
 
+/** A command of a recorded solution. */
+export interface LessonMove {
+  at_us: number;
+  command: Readonly<Record<string, unknown>>;
+  seq: number;
+}
+
 /**
- * right: the index of the answer that the simulation confirms in the next step.
+ * right: the index of the answer that the simulation confirms in the next step, or in the step's exercise.
  *
  * feedback: one text per answer, which may be empty.
  */
@@ -633,6 +672,7 @@ export interface LessonQuestion {
  */
 export interface LessonStep {
   at_us: number;
+  check: LessonCheck | null;
   exercise: Readonly<Record<string, string>>;
   look: LessonLook;
   question: LessonQuestion | null;

@@ -13,7 +13,7 @@ vi.mock('../wire/rest', async (original) => ({
 
 const LOOK = { machine: ['s1'], slot: 0, pod: '', panel: '', view: '', groups: [], messages: ['accept'] };
 const QUESTION = { say: { en: 'Which?' }, answers: [{ en: 'This' }, { en: 'That' }], right: 1, feedback: [{}, {}] };
-const step = (at_us: number, say: string, question: LessonStep['question'] = null): LessonStep => ({ at_us, seq: 0, say: { en: say }, look: LOOK, question, title: {}, watch: {}, exercise: {} });
+const step = (at_us: number, say: string, question: LessonStep['question'] = null): LessonStep => ({ at_us, seq: 0, say: { en: say }, look: LOOK, question, title: {}, watch: {}, exercise: {}, check: null });
 
 async function openLesson() {
   const run = new ToyRun();

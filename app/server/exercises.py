@@ -1,0 +1,70 @@
+"""Check attempts at the exercises of lessons. An attempt is a branch of a lesson's run, made where the exercise starts."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import msgspec
+from msgspec import Struct
+
+from app.history.archive import StoredRun
+from app.runs.info import Origin, branched_at_us, code_of, parent_of
+from app.teaching.lessons.attempt import AttemptResult
+
+if TYPE_CHECKING:
+    from app.server.service import Synod
+
+
+class CheckedAttempt(Struct, frozen=True):
+    """The result of an attempt. `step` counts from 1, and is 0 while the lesson is being recorded."""
+
+    lesson: str
+    step: int
+    result: AttemptResult
+
+
+def check_exercise(synod: Synod, run: str) -> CheckedAttempt | None:
+    """Check a run, and record the result for its owner. Return None if it is not an attempt.
+
+    Raises RefusedError or WorkerError.
+    """
+    source = _lesson_source(synod, synod.stored(run))
+    if source is None:
+        return None
+    root, branched_us = source
+    lesson = str(msgspec.json.decode(root.origin, type=Origin).fields.get("lesson", ""))
+    status = synod.lessons.open(lesson)
+    if status.state == "running":
+        return CheckedAttempt(lesson, 0, AttemptResult("checking", []))
+    # An edited lesson has a new run, and a later branch would inherit the recorded solution.
+    starts = status.recording.exercises if status.recording and status.run == root.run else []
+    start = next((start for start in starts if start.at_us == branched_us), None)
+    if start is None:
+        return None
+    stored = synod.flush_run(run)
+    job = synod.processes.interactive().submit(
+        "exercise",
+        text=status.file.source.text,
+        name=status.file.source.name,
+        start=msgspec.to_builtins(start),
+        commands=[{"at_us": item.at_us, "command": item.command} for item in synod.archive.commands(run)],
+        until_us=stored.head_us + 1,
+    )
+    result = msgspec.convert(job.result(), AttemptResult)
+    synod.classroom.record_exercise(stored, lesson, start.step + 1, result.state == "solved")
+    return CheckedAttempt(lesson, start.step + 1, result)
+
+
+def _lesson_source(synod: Synod, run: StoredRun) -> tuple[StoredRun, int] | None:
+    """Return the lesson run that `run` descends from, and the time up to which it inherits that run's commands.
+
+    Returns None for a copy of another person's attempt.
+    """
+    owner, times = run.owner, []
+    while code_of(run.origin) == "branch" and run.owner == owner:
+        times.append(branched_at_us(run.origin) or 0)
+        parent = synod.archive.get(parent_of(run.origin))
+        if parent is None:
+            return None
+        run = parent
+    return (run, min(times)) if times and code_of(run.origin) == "lesson" else None
