@@ -12,13 +12,14 @@ unexport PYTHONPATH PYTHONHOME VIRTUAL_ENV PYTHONDONTWRITEBYTECODE
 
 PY := .venv/bin/python
 FRONT_END := $(shell find static/src -type f 2>/dev/null) $(wildcard app/i18n/locales/*/*.ftl static/*.ts static/svelte.config.js static/tsconfig.json)
+SERVER := $(shell find app -name '*.py' -o -name '*.yaml' -o -name '*.json*' -o -name '*.ftl' -o -name '*.txt' 2>/dev/null)
 
 .PHONY: help
 help:  ## List the targets
 	@awk -F ':.*##' '/^[a-z][a-z-]*:.*##/ {printf "  make %-14s %s\n", $$1, $$2}' $(firstword $(MAKEFILE_LIST))
 
 .PHONY: run
-run: .venv/.installed static/dist/manifest.json  ## Start the server and print its URL (OPEN=1 opens a browser)
+run: .venv/.installed static/dist/manifest.json .build/recorded  ## Start the server and print its URL (OPEN=1 opens a browser)
 	@exec $(PY) -m synod $(if $(OPEN),--open)
 
 .PHONY: test
@@ -88,7 +89,7 @@ lock: .build/node-path  ## Regenerate the lock files (UPGRADE=--upgrade selects 
 
 .PHONY: clean
 clean:  ## Remove dependencies, build output and caches; keep recorded runs
-	@rm -rf .venv .build static/node_modules static/dist tests/browser/artefacts
+	@rm -rf .venv .build static/node_modules static/dist app/teaching/recordings/built tests/browser/artefacts
 	@rm -rf .pytest_cache .mypy_cache .ruff_cache .import_linter_cache .hypothesis .coverage
 	@find app tests migrations -name __pycache__ -type d -prune -exec rm -rf {} + 2>/dev/null || true
 
@@ -116,3 +117,8 @@ static/dist/manifest.json: static/node_modules/.installed $(FRONT_END)
 	@echo "front end: building"
 	@./.ci/npm.sh run build
 	@touch $@
+
+# A lesson that fails here does not keep the server from starting.
+.build/recorded: $(SERVER) | .venv/.installed
+	@echo "lessons: recording"
+	@if $(PY) -m app.teaching.recordings; then touch $@; fi

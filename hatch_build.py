@@ -1,4 +1,4 @@
-"""Build hook: builds the front end and moves everything under the package `synod/`.
+"""Build hook: builds the front end, records the lessons and moves everything under the package `synod/`.
 
 A checkout has `app`, `migrations`, `static` and `templates` at the top level. Installed that way, they would shadow
 a user's own `app`, so the wheel puts them inside `synod` and rewrites their imports. An sdist is the checkout with
@@ -26,6 +26,7 @@ PAGE = "static/dist/manifest.json"
 OWN = ("app", "wsgi")
 """Modules that are top-level in a checkout and inside the package in a wheel."""
 PARTS = ("app", "migrations", "templates", "static/dist", "wsgi.py")
+RECORDING_NEEDS = ("fluent-runtime", "jsonpatch", "msgspec", "pyyaml", "zstandard")
 MAIN = "import sys\n\nfrom synod import main\n\nif __name__ == '__main__':\n    sys.exit(main())\n"
 
 
@@ -43,20 +44,21 @@ class Hook(BuildHookInterface[Any]):
         return (self.root_path / "PKG-INFO").exists()
 
     def dependencies(self) -> list[str]:
-        """Require Node.js from PyPI if the front end must be built and no suitable version is installed."""
-        if self.is_unpacked or own_npm(self.root_path) is not None:
-            return []
+        """Require what recording needs, and Node.js if the front end must be built and no suitable one is installed."""
         project = tomllib.loads((self.root_path / "pyproject.toml").read_text("utf-8"))
-        return list(project["dependency-groups"]["node"])
+        required = [name for name in project["project"]["dependencies"] if name.startswith(RECORDING_NEEDS)]
+        if self.is_unpacked or own_npm(self.root_path) is not None:
+            return required
+        return [*required, *project["dependency-groups"]["node"]]
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         """Prepare the files that go into the archive."""
         if version == "editable":
             return
-        root, made = self.root_path, self.root_path / ".build" / "package"
+        root, made = self.root_path, self.root_path / ".build" / "package" / PACKAGE
         if not self.is_unpacked:
             build_page(root)
-        shutil.rmtree(made, ignore_errors=True)
+        shutil.rmtree(made.parent, ignore_errors=True)
         made.mkdir(parents=True)
         number, commit = runpy.run_path(str(root / "app" / "release.py"))["release"]()
         (made / "build.json").write_text(json.dumps({"version": number, "commit": commit}) + "\n", "utf-8")
@@ -64,6 +66,7 @@ class Hook(BuildHookInterface[Any]):
             build_data["force_include"][str(made / "build.json")] = "build.json"
         else:
             lay_out(root, made)
+            record_lessons(made)
             build_data["force_include"][str(made)] = PACKAGE
 
 
@@ -82,6 +85,12 @@ def lay_out(root: Path, package: Path) -> None:
     (package / "py.typed").touch()
     for path in package.rglob("*.py"):
         path.write_bytes(renamed(path.read_text("utf-8")).encode())
+
+
+def record_lessons(package: Path) -> None:
+    """Record the built-in lessons with the package's own code, whose hash names the recordings."""
+    command = [sys.executable, "-B", "-m", f"{PACKAGE}.app.teaching.recordings"]
+    subprocess.run(command, cwd=package.parent, check=True)
 
 
 def renamed(source: str) -> str:

@@ -11,6 +11,7 @@ import msgspec
 from sqlalchemy import delete, func, insert, select, update
 
 from app.history.database import Database
+from app.history.finished_log import store_log
 from app.history.lineage import GONE, delete_run, segments, share_prefix
 from app.history.models import Chunk, Command, Keyframe, Replay, Run, Snapshot
 from app.history.ownership import creator
@@ -18,6 +19,7 @@ from app.history.recorder import RunRecorder
 from app.history.retention import Retention
 from app.history.signing import KEY_BYTES, SnapshotSigner
 from app.orchestration.api.secrets import Sealed, seal_all
+from app.teaching.recordings.log import RunLog
 
 
 class StoredRun(msgspec.Struct, frozen=True):
@@ -152,11 +154,13 @@ class Archive:
         plan: str = "",
         compute: Callable[[Callable[[], Any]], Any] = lambda work: work(),
         pause: Callable[[], None] = lambda: None,
+        log: RunLog | None = None,
     ) -> StoredRun:
         """Store the commands of an empty run. When opened, it is executed up to `reached_us` and paused there.
 
         shared: another run, and the last entry of the log prefix that this one shares with it.
         plan: see `models.Replay`.
+        log: its complete log, if it has been executed elsewhere. It can then be read without being opened.
         compute: calls a long computation. pause: called between transactions.
         """
         *earlier, last = compute(lambda: _command_batches(run, commands))
@@ -167,12 +171,19 @@ class Archive:
         with self.database.writing() as connection:
             if last:
                 connection.execute(insert(Command), last)
-            values = {"reached_us": reached_us, "playing": False, "name": name, "state": "live"}
+            values = {
+                "reached_us": reached_us,
+                "playing": False,
+                "name": name,
+                "state": GONE if log else "live",
+            }
             connection.execute(update(Run).where(Run.run == run).values(**values))
             if plan:
                 connection.execute(insert(Replay), {"run": run, "plan": plan, "report": ""})
             if shared is not None:
                 share_prefix(connection, run, *shared)
+        if log is not None:
+            store_log(self.database, run, log, pause)
         stored = self.get(run)
         assert stored is not None
         return stored

@@ -96,7 +96,7 @@ class Command(Base):
 
 
 class Chunk(Base):
-    """About 1,000 consecutive entries, encoded by `chunks.py`. digest: the log's digest after the last one."""
+    """About 1,000 consecutive entries, encoded by `app.formats.chunks`. digest: that of the log after the last."""
 
     __tablename__ = "chunk"
     __table_args__ = (Index("chunk_by_time", "run", "last_us"),)

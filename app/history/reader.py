@@ -8,8 +8,8 @@ from typing import Any
 import msgspec
 from sqlalchemy import func, select
 
+from app.formats.chunks import filter_entries, unpack_view
 from app.history.batching import QueryBudget, QueryThrottle
-from app.history.chunks import filter_entries, unpack_view
 from app.history.database import Database
 from app.history.lineage import MAX_SEQ, first_seq_of, segment_of, segments
 from app.history.models import Chunk, Keyframe, Landmark, Verdict

@@ -13,22 +13,19 @@ from sqlalchemy import Connection, delete, func, insert, select, update
 from sqlalchemy.engine import Engine as SqlEngine
 
 from app.checking.verdict import INVALID, Verdict
+from app.formats.chunks import CHUNK_BYTES, CHUNK_ENTRIES, KEYFRAME_ENTRIES, pack, pack_view
 from app.history import models
-from app.history.chunks import pack, pack_view
 from app.history.database import Database, DatabaseUnavailableError, query_timeout
 from app.history.replays import assign_seqs, finish_replay
 from app.history.signing import SnapshotSigner
 from app.history.thinning import snapshots_to_delete
 from app.i18n import translate
-from app.vocabulary.base import ClusterState, Entry, Event
+from app.vocabulary.base import ClusterState, Entry
+from app.world.wire import landmark_fields
 
-CHUNK_ENTRIES, CHUNK_BYTES = 1_000, 2_000_000
-"""A chunk is complete at either size, before compression."""
 INLINE_BYTES_MAX = 200_000
 FLUSH_INTERVAL_S = 1.0
 """By default, a partial chunk is written after at most this long, and later replaced by a fuller one."""
-KEYFRAME_ENTRIES = 4_096
-"""The minimum number of entries between keyframes. They are spaced further apart if they would outweigh the entries."""
 FILE_CHECK_INTERVAL_S = 0.5
 """How often the database files are checked, even when there is nothing to write."""
 ASSUMPTION_MAX = 200
@@ -148,7 +145,7 @@ class RunRecorder:
         self._open_wire_bytes += len(wire)
         self._head_seq, self._head_us = seq, entry.at_us
         if type(entry.event).LANDMARK:
-            self._landmarks.append(landmark_row(self.run, entry))
+            self._landmarks.append({"run": self.run, **landmark_fields(entry)})
 
     def verdict(self, verdict: Verdict) -> None:
         """Buffer a verdict about the most recently added entry."""
@@ -195,7 +192,7 @@ class RunRecorder:
             if self._landmarks:
                 connection.execute(insert(models.Landmark), self._landmarks)
             if self._verdicts:
-                self._write_verdicts(connection)
+                write_verdicts(connection, self.run, self._verdicts)
             added_bytes = len(data) - self._open_bytes
             keyframe = packed_view if self._keyframe_due(added_bytes) else b""
             if keyframe:
@@ -270,15 +267,6 @@ class RunRecorder:
         row = {"run": self.run, "first_seq": first_seq, "last_seq": self._head_seq, "first_us": first_us}
         connection.execute(insert(table), {**row, "last_us": last_us, "digest": digest, "data": data})
 
-    def _write_verdicts(self, connection: Connection) -> None:
-        # Keep one row per check and seq, which is the primary key.
-        rows = {(row["check"], row["seq"]): row for row in self._verdicts}
-        connection.execute(insert(models.Verdict), list(rows.values()))
-        invalid = sum(row["verdict"] == INVALID and not row["assumption"] for row in rows.values())
-        table = models.Run
-        total = table.violations + invalid
-        connection.execute(update(table).where(table.run == self.run).values(violations=total))
-
     def _keyframe_due(self, added_bytes: int) -> bool:
         if self._keyframe_seq < 0:
             return True
@@ -297,17 +285,14 @@ class RunRecorder:
                 raise DatabaseUnavailableError(translate("error-run-taken-over", run=self.run))
 
 
-def landmark_row(run: str, entry: Entry) -> dict[str, Any]:
-    """Build the row for a key event."""
-    event = entry.event
-    return {
-        "run": run,
-        "seq": entry.seq,
-        "at_us": entry.at_us,
-        "kind": str(type(event).__struct_config__.tag),
-        "node": subject_of(event),
-        "fields": msgspec.json.encode(named_fields(event)).decode(),
-    }
+def write_verdicts(connection: Connection, run: str, verdicts: Sequence[dict[str, Any]]) -> None:
+    """Insert verdict rows, and add their violations to the run's count."""
+    # Keep one row per check and seq, which is the primary key.
+    rows = {(row["check"], row["seq"]): row for row in verdicts}
+    connection.execute(insert(models.Verdict), list(rows.values()))
+    invalid = sum(row["verdict"] == INVALID and not row["assumption"] for row in rows.values())
+    table = models.Run
+    connection.execute(update(table).where(table.run == run).values(violations=table.violations + invalid))
 
 
 def verdict_row(run: str, verdict: Verdict) -> dict[str, Any]:
@@ -322,18 +307,3 @@ def verdict_row(run: str, verdict: Verdict) -> dict[str, Any]:
         "proof": msgspec.json.encode(verdict.entries).decode(),
         "assumption": verdict.assumption[:ASSUMPTION_MAX],
     }
-
-
-def named_fields(event: Event) -> dict[str, Any]:
-    """Return an event's fields as a dict of built-in types."""
-    plain = msgspec.to_builtins
-    return {field: plain(getattr(event, field)) for field in type(event).__struct_fields__}
-
-
-def subject_of(event: Event) -> str:
-    """Return the machine that an event concerns, or ""."""
-    for field in ("node", "dst"):
-        node = getattr(event, field, None)
-        if isinstance(node, str):
-            return node
-    return ""

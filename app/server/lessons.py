@@ -1,4 +1,7 @@
-"""Record each lesson once, in a worker process. All readers of a lesson share the resulting run."""
+"""Store each lesson's recording as one run, which all its readers share.
+
+Built-in lessons are recorded when Synod is built, and any other lesson in a worker process when it is first opened.
+"""
 
 from __future__ import annotations
 
@@ -13,10 +16,14 @@ from msgspec import Struct, field
 
 from app.i18n.language import ENGLISH, current_locale, use_locale
 from app.runs.info import Origin, code_of
+from app.runs.lane import BUSY_SLEEP_S
+from app.runs.registry import new_run_id
 from app.server.errors import RefusedError
 from app.server.scenario_text import text_of
+from app.server.scripts import to_stored_commands
 from app.teaching.lessons import LessonFile, known_lessons
 from app.teaching.lessons.recorder import Recording
+from app.teaching.recordings.lessons import BUILT, RecordedScript, input_fingerprint, prerecorded
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.schema import Text, localize
 from app.vocabulary.errors import SynodError
@@ -26,7 +33,6 @@ if TYPE_CHECKING:
 
 log = logging.getLogger(__name__)
 
-REBUILD_POLL_S = 0.05
 LONG_POLL_S = 1.0
 """How long a poll waits for a recording to finish, so that a whole class polls once a second."""
 COMPLETE_PPM = 1_000_000
@@ -52,6 +58,12 @@ class LessonService:
         self._statuses: dict[str, LessonStatus] = {}
         self._lock = threading.Lock()
 
+    def warm_up(self) -> None:
+        """Read the course's files now, so that the first reader does not stall the run loop."""
+        if BUILT.is_dir():
+            known_lessons("")
+            input_fingerprint()
+
     def all(self) -> tuple[list[LessonStatus], list[str]]:
         """Return every lesson, and an error message for each invalid file."""
         files, errors = known_lessons(self._synod.settings.lessons)
@@ -76,7 +88,6 @@ class LessonService:
                 threading.Thread(
                     target=self._record_in_thread, args=(status, current_locale()), daemon=True
                 ).start()
-                return copy(status)
         if status.state != "running":
             return status
         status.finished.wait(LONG_POLL_S)
@@ -104,7 +115,14 @@ class LessonService:
                 status.finished.set()
 
     def _record(self, status: LessonStatus) -> None:
-        lesson, source, scenario = status.file.lesson, status.file.source, status.file.scenario
+        file = status.file
+        if recorded := prerecorded(file) or self._record_in_worker(status):
+            status.run = self._find_run(file, recorded) or self._store(file, recorded)
+            status.recording, status.reached_ppm = recorded.recording, COMPLETE_PPM
+
+    def _record_in_worker(self, status: LessonStatus) -> RecordedScript | None:
+        """Record a lesson, or set its `error` and return None."""
+        lesson, source = status.file.lesson, status.file.source
 
         def on_progress(steps: int) -> bool:
             status.reached_ppm = steps * COMPLETE_PPM // (len(lesson.steps) + 1)
@@ -116,39 +134,31 @@ class LessonService:
         ).result()
         if "error" in result:
             status.error = result["error"]
-            return
-        recording, text = msgspec.convert(result, Recording), text_of(scenario)
-        run = self._find_run(text, lesson.seed, recording)
-        if not run:
-            origin = Origin("lesson", {"title": localize(lesson.title, ENGLISH), "lesson": lesson.id})
-            cluster = (scenario.name, text, lesson.seed)
-            run = self._synod.open_scripted(*cluster, recording.commands, recording.until_us, origin)["run"]
-        self._store(run)
-        status.run, status.recording, status.reached_ppm = run, recording, COMPLETE_PPM
+            return None
+        return msgspec.convert(result, RecordedScript)
 
-    def _store(self, run: str) -> None:
-        """Wait until the run's log is complete, then unload it: readers need only the log. Raises RefusedError."""
-        synod = self._synod
-        while (meta := synod.meta(run))["rebuilding"] is not None:
-            time.sleep(REBUILD_POLL_S)
-        if meta["state"] == "failed":
-            raise RefusedError("run-failed", 409, run=run)
+    def _store(self, file: LessonFile, recorded: RecordedScript) -> str:
+        """Copy a recording into the database, without simulating it, and return the new run's ID."""
+        archive, lesson, run = self._synod.archive, file.lesson, new_run_id()
+        origin = Origin("lesson", {"title": localize(lesson.title, ENGLISH), "lesson": lesson.id})
+        cluster = (file.scenario.name, text_of(file.scenario), lesson.seed)
+        archive.create(run, *cluster, self._synod.engine.core_version, origin.serialize(), hidden=True)
+        commands, until_us = to_stored_commands(recorded.log.commands), recorded.recording.until_us
+        archive.store_commands(
+            run, commands, until_us, pause=lambda: time.sleep(BUSY_SLEEP_S), log=recorded.log
+        )
+        return run
 
-        def close() -> None:
-            live = synod.registry.live.get(run)
-            if live is not None and not live.watched and run != synod.registry.default:
-                synod.registry.close(run, "unloaded")
-
-        synod.call_in_loop(close)
-
-    def _find_run(self, scenario_text: str, seed: int, recording: Recording) -> str:
+    def _find_run(self, file: LessonFile, recorded: RecordedScript) -> str:
         """Return a complete stored run of the same recording, such as one from before a restart, or ""."""
         archive, version = self._synod.archive, self._synod.engine.core_version
-        commands = [(item["at_us"], item["command"]) for item in recording.commands]
-        for run in archive.runs():
+        inputs = (file.lesson.seed, recorded.recording.until_us, text_of(file.scenario))
+        commands = [(item["at_us"], item["command"]) for item in recorded.log.commands]
+        for run in archive.runs(owner=""):
             if (
-                (run.seed, run.reached_us, run.scenario_text) == (seed, recording.until_us, scenario_text)
-                and (run.first_seq, run.core_version) == (0, version)
+                (run.seed, run.reached_us, run.scenario_text) == inputs
+                and (run.first_seq, run.core_version, run.digest)
+                == (0, version, recorded.log.chunks[-1].digest)
                 and run.state != "failed"
                 and code_of(run.origin) == "lesson"
                 and [(item.at_us, item.command) for item in archive.commands(run.run)] == commands

@@ -185,6 +185,7 @@ class Synod:
         for language in LANGUAGES:
             with use_locale(language):
                 translate("error-busy", count=1)
+        self.lessons.warm_up()
         manage_garbage_collection(self.registry.is_unused)
         self.stalls.start(self.registry)
 
@@ -377,22 +378,6 @@ class Synod:
             return self.call_in_loop(create).wait(self.settings.api_timeout_s)
         except CallTimeoutError:
             raise self._timeout_error() from None
-
-    @writes
-    def open_scripted(
-        self,
-        scenario: str,
-        text: str,
-        seed: int,
-        commands: list[Response],
-        until_us: int,
-        origin: Origin,
-        shared: Shared | None = None,
-    ) -> Response:
-        """Create a run from known commands `{at_us, seq, command}`, paused at `until_us`. Raises TooManyRunsError."""
-        return self.replays.start(
-            Script(scenario, text, seed, to_stored_commands(commands), until_us, origin, shared)
-        )
 
     def record(
         self,

@@ -74,6 +74,20 @@ def entry_as_dict(entry: Sequence[Any]) -> dict[str, Any]:
     return {**dict(zip(names, values, strict=False)), "seq": seq, "at_us": at_us, "cause": cause, "type": tag}
 
 
+def landmark_fields(entry: Entry) -> dict[str, Any]:
+    """Describe a key event as it is stored. node: the machine that it concerns, or "". fields: JSON."""
+    event = entry.event
+    fields = {name: msgspec.to_builtins(getattr(event, name)) for name in event.__struct_fields__}
+    subjects = (getattr(event, name, None) for name in ("node", "dst"))
+    return {
+        "seq": entry.seq,
+        "at_us": entry.at_us,
+        "kind": str(event.__struct_config__.tag),
+        "node": next((node for node in subjects if isinstance(node, str)), ""),
+        "fields": msgspec.json.encode(fields).decode(),
+    }
+
+
 class Digest:
     """A hash chain over a log. Equal digests at a seq mean that two runs are identical up to there.
 

@@ -16,6 +16,8 @@ from typing import Any
 import msgspec
 
 from app import ROOT
+from app.teaching.lessons.library import builtin_lessons
+from app.teaching.recordings.lessons import prerecord
 from tests.bench.frames import RawViewer, cpu_s, virtual_s
 from tests.bench.measure import Row, percentile
 from tests.bench.readers import watch_all
@@ -163,7 +165,7 @@ def teach(server: ServerProcess, code: str, students: list[Student]) -> list[Row
     with ProcessPoolExecutor(1) as pool:
         arriving = pool.submit(read_lessons, server.port, code, lessons)
         results = rows("arriving", *measure(server, students, DURATION_S))
-        results.append(Row("classroom", "lesson opens, p99", percentile(arriving.result(), 0.99), "s"))
+        results.append(Row("classroom", "lesson opens, slowest", max(arriving.result()), "s"))
         results += rows("all there", *measure(server, students, STEADY_S))
         server.request("POST", f"/api/v1/runs/{students[0].run}/pace", {"speed": 100})
         results += rows("one at 100x", *measure(server, students[1:], STEADY_S))
@@ -179,7 +181,8 @@ def teach(server: ServerProcess, code: str, students: list[Student]) -> list[Row
 
 
 def run() -> list[Row]:
-    """All clients have one address, and run on the same machine as the server."""
+    """All clients have one address, and run on the same machine as the server. The database starts empty."""
+    prerecord(builtin_lessons())  # As `make run` and the package build do.
     with tempfile.TemporaryDirectory() as folder:
         server, stop = DefaultServer(Path(folder), CLASS_MODE), threading.Event()
         server.start()

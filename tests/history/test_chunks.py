@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from app.history.chunks import pack, unpack
+from app.formats.chunks import pack, unpack
 from app.scenarios import load_scenario
 from app.world.wire import encode_entry
 from app.world.world import World

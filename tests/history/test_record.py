@@ -15,9 +15,9 @@ from sqlalchemy import func, select, update
 
 from app.checking.verdict import Verdict
 from app.experiments.workers.jobs import replay_wire_entries as execute_again
+from app.formats.chunks import pack, unpack
 from app.history.archive import Archive
 from app.history.batching import QueryThrottle
-from app.history.chunks import pack, unpack
 from app.history.database import Database, DatabaseError
 from app.history.models import Base, Chunk, Keyframe, Snapshot
 from app.history.reader import EntryFilter, Reader

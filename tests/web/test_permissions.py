@@ -76,7 +76,6 @@ WRITES = {
     "rename": ("r", "name"),
     "command": ("r", "id", {"type": "kill-node", "node": "s1"}),
     "replay": ("classroom", "{}", 1, None),
-    "open_scripted": ("classroom", "{}", 1, [], 1, None),
     "start_what_if": ("r", None, 1, 1),
     "set_pace": ("r", True, None, None),
 }

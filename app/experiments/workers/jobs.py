@@ -28,7 +28,7 @@ from app.experiments.search.shrink import shrink
 from app.scenarios import scenario_from
 from app.teaching.challenges.score import score_job
 from app.teaching.lessons.attempt import check_attempt_job
-from app.teaching.lessons.recorder import record_lesson_job
+from app.teaching.recordings.lessons import record_job
 from app.world.registry import decode_command
 from app.world.runner import CommandRejectedError, SimulationFailedError, Timed
 from app.world.scenario import ScenarioError
@@ -214,8 +214,8 @@ JOBS: dict[str, Callable[..., Any]] = {
     "balance": balance,
     "operations": check_operations,
     "side": side,
-    "lesson": record_lesson_job,
     "exercise": check_attempt_job,
+    "lesson": record_job,
     "score": score_job,
     "import_cluster": import_job,
     "cluster_targets": targets_job,

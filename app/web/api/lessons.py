@@ -186,8 +186,8 @@ def lessons_api(synod: Synod) -> Any:
     @api.get("/lessons/<lesson>", responses={200: LessonModel})
     @watchers
     def get_lesson(path: LessonPath) -> Response:
-        """Get a lesson, with its steps if it has been recorded."""
-        return jsonify(_to_json(lessons.get(path.lesson)))
+        """Get a lesson, with its steps. Poll while its state is `running`."""
+        return jsonify(_to_json(lessons.open(path.lesson)))
 
     @api.post("/lessons/<lesson>/open", responses={202: LessonModel})
     @driver_only

@@ -14,6 +14,10 @@ import msgspec
 import zstandard
 
 LEVEL = 3
+CHUNK_ENTRIES, CHUNK_BYTES = 1_000, 2_000_000
+"""A chunk is complete at either size, before compression."""
+KEYFRAME_ENTRIES = 4_096
+"""The minimum number of entries between keyframes. They are spaced further apart if they would outweigh the entries."""
 
 
 class Packed(msgspec.Struct, array_like=True, gc=False):

@@ -1,0 +1,1 @@
+"""Lessons and demos with their complete logs, for the server and the static site."""

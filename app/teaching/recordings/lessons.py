@@ -1,0 +1,80 @@
+"""Record a lesson with its log, or read the recording that was made when Synod was built."""
+
+from __future__ import annotations
+
+from collections.abc import Generator, Iterable
+from functools import cache
+from hashlib import blake2b
+from pathlib import Path
+from typing import Any
+
+import msgspec
+
+from app.teaching.lessons.lesson import LessonFile, parse_lesson
+from app.teaching.lessons.recorder import Recording, record_lesson, record_lesson_job
+from app.teaching.recordings.log import RunLog, record_log
+
+APP = Path(__file__).parents[2]
+BUILT = Path(__file__).parent / "built"
+INPUT_SUFFIXES = frozenset({".py", ".yaml", ".json", ".jsonl", ".ftl", ".txt"})
+
+
+class RecordedScript(msgspec.Struct, frozen=True):
+    """The steps of a lesson or demo, and the log that they describe."""
+
+    recording: Recording
+    log: RunLog
+
+
+def record(file: LessonFile) -> RecordedScript:
+    """Record a lesson. Raises ScriptError."""
+    return _with_log(file, record_lesson(file))
+
+
+def record_job(text: str, name: str) -> Generator[int, None, dict[str, Any]]:
+    """Record a lesson in a worker process. Like `record_lesson_job`, but the result is a `RecordedScript`."""
+    result = yield from record_lesson_job(text, name)
+    if "error" in result:
+        return result
+    return msgspec.structs.asdict(_with_log(parse_lesson(text, name), msgspec.convert(result, Recording)))
+
+
+def _with_log(file: LessonFile, recording: Recording) -> RecordedScript:
+    log = record_log(file.scenario, file.lesson.seed, recording.commands, recording.until_us)
+    return RecordedScript(recording, log)
+
+
+def prerecorded(file: LessonFile) -> RecordedScript | None:
+    """Return the recording that this code made of this lesson at build time, or None."""
+    if not BUILT.is_dir():
+        return None
+    try:
+        return msgspec.msgpack.decode(_path(file).read_bytes(), type=RecordedScript)
+    except (OSError, msgspec.DecodeError):
+        return None
+
+
+def prerecord(files: Iterable[LessonFile]) -> None:
+    """Record the lessons that have no current recording, and delete all other recordings. Raises ScriptError."""
+    BUILT.mkdir(exist_ok=True)
+    current = {_path(file): file for file in files}
+    for stale in set(BUILT.glob("*.msgpack")) - current.keys():
+        stale.unlink(missing_ok=True)
+    for path, file in current.items():
+        if prerecorded(file) is None:
+            path.write_bytes(msgspec.msgpack.encode(record(file)))
+
+
+def _path(file: LessonFile) -> Path:
+    key = blake2b(input_fingerprint() + file.source.text.encode(), digest_size=16)
+    return BUILT / f"{key.hexdigest()}.msgpack"
+
+
+@cache
+def input_fingerprint() -> bytes:
+    """Hash Synod's code, scenarios and messages. Recordings do not depend on the platform or the Python version."""
+    names = (path.relative_to(APP).as_posix() for path in APP.rglob("*") if path.suffix in INPUT_SUFFIXES)
+    total = blake2b()
+    for name in sorted(names):
+        total.update(f"{name}\0".encode() + (APP / name).read_bytes())
+    return total.digest()
