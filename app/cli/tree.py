@@ -52,6 +52,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "class-results": "classes:export_results",
             "lesson": "lesson:lesson",
             "challenge": "challenge:challenge",
+            "site": "site:site",
         },
         "setup": {"completion": "groups:completion", "db-upgrade": "database:db_upgrade"},
     },
@@ -270,6 +271,7 @@ EXAMPLES = {
     ),
     "class": ("class --open", "class --url https://synod.example.edu"),
     "class-results": ("class-results --output results.csv",),
+    "site": ("site public", "site public --lessons my-lessons"),
     "lesson": ("lesson list", "lesson show a-vote", "lesson check my-lesson.yaml"),
     "challenge": ("challenge list", "challenge score attempt.synod"),
     "completion": (

@@ -25,7 +25,7 @@ from app.teaching.lessons import LessonFile, known_lessons
 from app.teaching.lessons.recorder import Recording
 from app.teaching.recordings.lessons import BUILT, RecordedScript, input_fingerprint, prerecorded
 from app.teaching.script.errors import ScriptError
-from app.teaching.script.schema import Text, localize
+from app.teaching.script.schema import Text, localize, translations
 from app.vocabulary.errors import SynodError
 
 if TYPE_CHECKING:
@@ -48,6 +48,23 @@ class LessonStatus(Struct):
     run: str = ""
     recording: Recording | None = None
     finished: threading.Event = field(default_factory=threading.Event)
+
+    def to_json(self) -> dict[str, Any]:
+        """Describe the lesson as the API and the static site do."""
+        lesson, recording = self.file.lesson, self.recording
+        return {
+            "id": lesson.id,
+            "title": translations(lesson.title),
+            "about": translations(lesson.about),
+            "after": lesson.after,
+            "length": len(lesson.steps),
+            "speed": lesson.speed,
+            "state": self.state,
+            "reached_ppm": self.reached_ppm,
+            "sentence": localize(self.error, current_locale()),
+            "run": self.run,
+            "steps": [] if recording is None else msgspec.to_builtins(recording.steps),
+        }
 
 
 class LessonService:

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 import msgspec
 
 from app.checking.invariants import CHECKS
 from app.checking.table import TABLE
+from app.checking.verdict import Verdict
 from app.history.archive import StoredRun
 from app.history.reader import Reader
 from app.i18n import translate_code, translate_or
@@ -37,8 +39,18 @@ def verdicts(
     check, _, seq = after.partition(":")
     found, last = reader.verdicts(stored.run, (check, int(seq)) if check else None, limit)
     protocol = msgspec.json.decode(stored.scenario_text).get("protocol", "")
-    result = [
-        {**verdict, "sentence": translate_code("verdict", verdict["code"], verdict["fields"], protocol)}
-        for verdict in found
-    ]
-    return result, last and f"{last[0]}:{last[1]}"
+    return [_with_sentence(row, protocol) for row in found], last and f"{last[0]}:{last[1]}"
+
+
+def describe_verdicts(found: Iterable[Verdict], protocol: str) -> list[Plain]:
+    """Return verdicts that are not in a database, in the form and order of `verdicts`."""
+    rows: dict[tuple[str, int], Plain] = {}
+    for verdict in found:
+        row = msgspec.to_builtins(verdict)
+        row |= {"verdict": row.pop("status"), "proof": list(row.pop("entries")), "budget": 0}
+        rows[verdict.check, -verdict.seq] = _with_sentence(row, protocol)
+    return [rows[key] for key in sorted(rows)]
+
+
+def _with_sentence(row: Plain, protocol: str) -> Plain:
+    return row | {"sentence": translate_code("verdict", row["code"], row["fields"], protocol)}

@@ -64,6 +64,7 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   challenges: BASE_FOLDERS,
   audience: [...BASE_FOLDERS, 'lessons'],
   classroom: [...BASE_FOLDERS, 'lessons'],
+  site: [...BASE_FOLDERS, 'demos', 'lessons'],
   measure: [...BASE_FOLDERS, 'design', 'panels/header'],
   phone: [...BASE_FOLDERS, 'panels/caption', 'panels/cluster'],
   dialogs: [...BASE_FOLDERS, 'audience', 'classroom', 'lessons', 'challenges', 'panels/compare', 'panels/runs'],

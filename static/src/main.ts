@@ -6,7 +6,7 @@ import './base.css';
 import { preferences } from './page/address';
 import { AppState } from './page/app.svelte';
 import Page from './shell/Page.svelte';
-import { isOffline } from './wire/offline';
+import { isOffline, isSite } from './wire/offline';
 import { hooks } from './wire/rest';
 import { loadLanguage } from './i18n';
 import { answerImageRequests } from './widgets/export/frames';
@@ -23,7 +23,8 @@ function start(): void {
   hooks.onQuota = async (error) => (await import('./classroom/quota')).offerToMakeRoom(error);
   const segment = location.pathname.split('/')[1] ?? '';
   if (segment === 'embed') answerImageRequests();
-  if (segment === 'class' && !isOffline()) void import('./classroom/Start.svelte').then((page) => mount(page.default, { target }));
+  if (isSite()) void import('./shell/Site.svelte').then((site) => mount(site.default, { target, props: { app } }));
+  else if (segment === 'class' && !isOffline()) void import('./classroom/Start.svelte').then((page) => mount(page.default, { target }));
   else if (segment in OTHER_PAGES && !isOffline()) void OTHER_PAGES[segment as keyof typeof OTHER_PAGES]().then((other) => mount(other.default, { target, props: { app } }));
   else mount(Page, { target, props: { app } });
 }

@@ -8,11 +8,9 @@ import msgspec
 from flask import Response, jsonify, make_response
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
-from app.i18n.language import current_locale
 from app.server.exercises import check_exercise
-from app.server.lessons import LessonStatus
 from app.server.service import Synod
-from app.teaching.script.schema import Translations, localize, translations
+from app.teaching.script.schema import Translations
 from app.web.access import driver_only, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
@@ -181,19 +179,19 @@ def lessons_api(synod: Synod) -> Any:
     def list_lessons() -> Response:
         """List the lessons in course order."""
         found, problems = lessons.all()
-        return jsonify(lessons=[{**_to_json(status), "steps": []} for status in found], problems=problems)
+        return jsonify(lessons=[{**status.to_json(), "steps": []} for status in found], problems=problems)
 
     @api.get("/lessons/<lesson>", responses={200: LessonModel})
     @watchers
     def get_lesson(path: LessonPath) -> Response:
         """Get a lesson, with its steps. Poll while its state is `running`."""
-        return jsonify(_to_json(lessons.open(path.lesson)))
+        return jsonify(lessons.open(path.lesson).to_json())
 
     @api.post("/lessons/<lesson>/open", responses={202: LessonModel})
     @driver_only
     def open_lesson(path: LessonPath, body: OpenLesson) -> Response:
         """Play a lesson once. Poll until its state is `done` or `failed`; `{"retry": true}` restarts a failed one."""
-        return make_response(jsonify(_to_json(lessons.open(path.lesson, body.retry))), 202)
+        return make_response(jsonify(lessons.open(path.lesson, body.retry).to_json()), 202)
 
     @api.get("/runs/<run>/exercise", responses={200: ExerciseResult})
     @run_readers
@@ -205,20 +203,3 @@ def lessons_api(synod: Synod) -> Any:
         return jsonify(lesson=attempt.lesson, step=attempt.step, **msgspec.to_builtins(attempt.result))
 
     return api
-
-
-def _to_json(status: LessonStatus) -> dict[str, Any]:
-    lesson, recording = status.file.lesson, status.recording
-    return {
-        "id": lesson.id,
-        "title": translations(lesson.title),
-        "about": translations(lesson.about),
-        "after": lesson.after,
-        "length": len(lesson.steps),
-        "speed": lesson.speed,
-        "state": status.state,
-        "reached_ppm": status.reached_ppm,
-        "sentence": localize(status.error, current_locale()),
-        "run": status.run,
-        "steps": [] if recording is None else msgspec.to_builtins(recording.steps),
-    }

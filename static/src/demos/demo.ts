@@ -21,7 +21,7 @@ const SUBJECTS = ['consensus', 'kubernetes', 'incidents', 'other'] as const;
 type Subject = (typeof SUBJECTS)[number];
 
 /** Group demos by subject, easiest first. Subjects without demos are omitted. */
-export function groupBySubject(demos: readonly Demo[]): { subject: Subject; demos: Demo[] }[] {
+export function groupBySubject<T extends { subject?: string; order?: number }>(demos: readonly T[]): { subject: Subject; demos: T[] }[] {
   const sorted = demos.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0));
   return SUBJECTS.map((subject) => ({ subject, demos: sorted.filter((demo) => (demo.subject ?? 'other') === subject) })).filter((group) => group.demos.length > 0);
 }

@@ -1,5 +1,7 @@
 /** A position in a lesson, stored in the URL as `?lesson=a-vote&step=3` for links and reloads. Steps in the URL start at 1. */
 import { parseRoute, setUrl } from '../page/address';
+import { isSite } from '../wire/offline';
+import { DEMO_PREFIX, isDemo } from '../wire/site';
 
 export interface LessonPosition {
   id: string;
@@ -8,25 +10,27 @@ export interface LessonPosition {
   branch?: string;
 }
 
-const POSITION_PARAMETERS = ['lesson', 'step', 'try', 'at', 'at_us'];
+const POSITION_PARAMETERS = ['lesson', 'demo', 'step', 'try', 'at', 'at_us'];
 
 export function parseLessonPosition(url: Pick<Location, 'pathname' | 'search'>): LessonPosition | undefined {
   const query = new URLSearchParams(url.search);
-  const id = query.get('lesson');
+  const id = isSite() && query.has('demo') ? DEMO_PREFIX + query.get('demo') : query.get('lesson');
   const step = query.get('step') ?? '';
   const branch = query.get('try') === 'on' ? parseRoute(url).run : undefined;
   return id === null ? undefined : { id, stepIndex: /^[1-9]\d{0,2}$/.test(step) ? Number(step) - 1 : 0, branch };
 }
 
-export function storeLessonPosition(position: LessonPosition | null): void {
+export const storeLessonPosition = (position: LessonPosition | null): void => setUrl(lessonUrl(position));
+
+export function lessonUrl(position: LessonPosition | null): URL {
   const address = new URL(location.href);
   for (const name of POSITION_PARAMETERS) address.searchParams.delete(name);
   if (position !== null) {
-    address.searchParams.set('lesson', position.id);
+    address.searchParams.set(isDemo(position.id) ? 'demo' : 'lesson', position.id.replace(DEMO_PREFIX, ''));
     address.searchParams.set('step', String(position.stepIndex + 1));
     if (position.branch !== undefined) address.searchParams.set('try', 'on');
   }
-  setUrl(address);
+  return address;
 }
 
 const pathOf = (run: string): string => `/r/${encodeURIComponent(run)}`;

@@ -1,4 +1,5 @@
 import type { Layout, PageView, Theme } from './app.svelte';
+import { isSite } from '../wire/offline';
 import { localStore, sessionStore } from '../wire/storage';
 import { languageOf, type Language } from '../i18n';
 
@@ -101,6 +102,8 @@ export function storeUrlOptions(name: string, choices: readonly string[]): void 
 
 /** Set the URL. Browsers may block this for a local file or a frame, and then it stays unchanged. */
 export function setUrl(url: URL, method: 'replaceState' | 'pushState' = 'replaceState'): void {
+  // The static site is one page, under any path.
+  if (isSite()) url.pathname = location.pathname;
   try {
     history[method](null, '', url);
   } catch {

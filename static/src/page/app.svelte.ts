@@ -7,6 +7,8 @@ import type { Access, CommandResponse, Command, Connection, Moved, Pace, Project
 import { isWorthRetrying } from '../wire/transient';
 import { LiveSocket } from '../wire/socket';
 import { HistoryLoader } from './history_loader';
+import { isSite } from '../wire/offline';
+import { showSiteRun } from './offline';
 import { stallText } from './stall';
 import { Toasts, type SendOptions } from './toasts.svelte';
 import { batch } from '../wire/batch';
@@ -186,6 +188,7 @@ export class AppState {
    */
   async open(run?: string, at?: { seq?: number; us?: number }): Promise<void> {
     const requested = (this.requested = { run });
+    if (isSite()) return showSiteRun(this, at?.us);
     const isWanted = () => this.requested === requested;
     const onRetry = ({ message }: Error) => {
       const text = ui('run-awaited', { problem: message.replace(/[.。]$/, '') });

@@ -113,3 +113,9 @@ function isSlider(target: EventTarget | null): boolean {
 function handlesActivation(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.closest('button, a, summary, input:not([type=range]), [role=menuitem], [role=tab]') !== null;
 }
+
+/** Blur a button after a mouse click, so that Space still toggles playback. */
+export function blurClickedButton(event: MouseEvent): void {
+  const button = event.detail > 0 && event.target instanceof Element ? event.target.closest<HTMLElement>('button') : null;
+  if (button !== null && button.closest('[role=dialog], [role=menu], dialog') === null) button.blur();
+}

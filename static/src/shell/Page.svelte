@@ -19,7 +19,7 @@ The root component. It opens the run in the URL, runs the animation loop and han
   import { leaveIfNavigated, showsRun } from '../page/pages';
   import { pageKeys } from '../page/present';
   import { startAnimationLoop } from '../page/animation_loop';
-  import { keys } from '../page/keys.svelte';
+  import { blurClickedButton, keys } from '../page/keys.svelte';
   import { Lazy, preloadAll } from '../page/lazy.svelte';
   import Drop from './Drop.svelte';
   import ImportProgress from '../dialogs/ImportProgress.svelte';
@@ -82,12 +82,6 @@ The root component. It opens the run in the URL, runs the animation loop and han
   function onPopState(): void {
     const route = showViews();
     if (showsRun(route.view)) void open(route);
-  }
-
-  /** Blur a button after a mouse click, so that Space still toggles playback. */
-  function blurClickedButton(event: MouseEvent): void {
-    const button = event.detail > 0 && event.target instanceof Element ? event.target.closest<HTMLElement>('button') : null;
-    if (button !== null && button.closest('[role=dialog], [role=menu], dialog') === null) button.blur();
   }
 
   const presenter = new Lazy(() => import('../panels/presenter/Presenter.svelte'));

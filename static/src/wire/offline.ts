@@ -1,35 +1,49 @@
 /**
  * Reads the recording that `synod export --html` embeds in the page (app/history/exports/replay.py). Such a page makes no requests.
  *
- * The format is Base64 of gzipped MessagePack: the run's metadata, the initial keyframe, then each entry.
+ * The format is Base64 of gzipped MessagePack: the run's metadata, the initial keyframe, then each entry. The static site
+ * (site.ts) stores its recordings in the same way, without Base64.
  */
 import { decodeMulti } from '@msgpack/msgpack';
+import type { LessonModel } from '../contract/rest.gen';
 import type { HistorySource, Keyframe, RunMeta, WireEntry } from '../history/types';
 
+/** Recorded server responses, keyed by request path. */
+type Answers = Readonly<Record<string, unknown>>;
+
 export interface OfflineRun {
-  /** `answers` holds recorded server responses, keyed by request path. */
-  meta: RunMeta & { answers?: Readonly<Record<string, unknown>> };
+  meta: RunMeta & { answers?: Answers; answers_by_language?: Record<string, Answers>; lesson?: LessonModel };
   keyframe: Keyframe;
   entries: readonly WireEntry[];
 }
 
 const ID = 'enclosed-run';
+export const SITE_CATALOG_ID = 'site-catalog';
 
-/** Return whether this page has an embedded run. */
-export const isOffline = (): boolean => globalThis.document?.getElementById(ID) != null;
+/** Return whether this page belongs to the static site. */
+export const isSite = (): boolean => globalThis.document?.getElementById(SITE_CATALOG_ID) != null;
 
-let answers: Readonly<Record<string, unknown>> = {};
+/** Return whether this page has only recordings, and no server. */
+export const isOffline = (): boolean => isSite() || globalThis.document?.getElementById(ID) != null;
+
+let answers: Answers = {};
 
 /** Return the recorded response for a path, if any. */
-export const offlineResponse = (path: string): unknown => answers[path];
+export const offlineResponse = (path: string): unknown => (isSite() ? answers[decodeURIComponent(path)] : answers[path]);
 
 /** Decode the embedded run. Rejects if the file is corrupt or truncated. */
 export async function loadOfflineRun(): Promise<OfflineRun> {
   const packed = atob(document.getElementById(ID)!.textContent!.trim());
   const bytes = Uint8Array.from(packed, (letter) => letter.charCodeAt(0));
-  const unpacked = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
+  return decodeOfflineRun(new Blob([bytes]).stream());
+}
+
+/** Decode a gzipped recording, and answer requests about it from now on. */
+export async function decodeOfflineRun(packed: ReadableStream<BufferSource>): Promise<OfflineRun> {
+  const unpacked = packed.pipeThrough(new DecompressionStream('gzip'));
   const [meta, keyframe, ...entries] = decodeMulti(await new Response(unpacked).arrayBuffer()) as Iterable<unknown>;
-  answers = (meta as OfflineRun['meta']).answers ?? {};
+  const recorded = meta as OfflineRun['meta'];
+  answers = { ...answers, ...recorded.answers, ...recorded.answers_by_language?.[document.documentElement.lang] };
   return { meta: meta as RunMeta, keyframe: keyframe as Keyframe, entries: entries as WireEntry[] };
 }
 

@@ -4,7 +4,8 @@ import { leaderChangesFromKeyframe } from '../history/marks';
 import type { Fields, HistorySource, Keyframe, Landmark, LeaderChange, RunMeta, WireEntry } from '../history/types';
 import type { ExportModel, Exports, OpeningAnswer, ReplayReportModel, ListedRun, RunList, ScenarioModel, Scenarios } from '../contract/rest.gen';
 import { ui } from '../i18n';
-import { offlineResponse, isOffline } from './offline';
+import { offlineResponse, isOffline, isSite } from './offline';
+import { siteResponse } from './site';
 import { token } from './session';
 
 const BASE = '/api/v1';
@@ -55,6 +56,8 @@ async function request(path: string, init: RequestInit = {}): Promise<Response> 
 }
 
 async function requestOnce(path: string, init: RequestInit): Promise<Response> {
+  const recorded = isSite() ? await siteResponse(path) : undefined;
+  if (recorded !== undefined) return new Response(JSON.stringify(recorded));
   if (isOffline()) throw new RequestError(0, 'no-server', ui('no-server'));
   const headers = new Headers(init.headers);
   // Request messages in the page's language, which may differ from the browser's.

@@ -6,7 +6,7 @@ The header of every view: the destinations, the current run, and the switches fo
   import type { Snippet } from 'svelte';
   import { openClass } from '../../classroom/open';
   import Ownership from '../../classroom/Ownership.svelte';
-  import { LANGUAGES, ui } from '../../i18n';
+  import { formatMessage, LANGUAGES, ui } from '../../i18n';
   import { course } from '../../lessons/course.svelte';
   import { switchLanguage } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
@@ -16,6 +16,7 @@ The header of every view: the destinations, the current run, and the switches fo
   import { setPresenterMode, toggleTheme } from '../../page/present';
   import RunMenu from './RunMenu.svelte';
   import Icon from '../../widgets/Icon.svelte';
+  import { isSite } from '../../wire/offline';
 
   interface Props {
     current?: 'explore' | 'learn' | 'present' | 'measure' | 'runs';
@@ -42,7 +43,9 @@ The header of every view: the destinations, the current run, and the switches fo
     {#if app.layout === 'panels' && !offline}<a href="/">Synod</a>{:else}Synod{/if}
   </h1>
   <nav>
-    {#if home !== undefined}
+    {#if isSite()}
+      {#if current === 'learn'}<button onclick={explore}>{formatMessage('site', 'contents')}</button>{/if}
+    {:else if home !== undefined}
       <a href={home}>{ui('nav-explore')}</a><a href="{home}#learn">{ui('nav-learn')}</a><a
         href="{home}?view=present"
       >
@@ -82,7 +85,7 @@ The header of every view: the destinations, the current run, and the switches fo
       {#if app.access?.in_class}<button onclick={() => openClass(app)}>{ui('class')}</button>{/if}
     {/if}
   </nav>
-  {#if children}{@render children()}{:else}
+  {#if children}{@render children()}{:else if !isSite()}
     <div class="run-menu"><Ownership /><RunMenu /></div>
     <button
       class="big-button"

@@ -100,7 +100,7 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
       <div class="more"><button class="link" onclick={() => explainPlacement(app, selection.id)}>{ui('why-here')}</button></div>
       <EventList of="Pod/{selection.id}" />
     {/if}
-    {#if objectRef !== ''}<div class="more"><button class="link" onclick={() => dialogs.open('yaml', objectRef)}>YAML</button></div>{/if}
+    {#if objectRef !== ''}<div class="more"><button class="link" disabled={app.connection === 'none'} onclick={() => dialogs.open('yaml', objectRef)}>YAML</button></div>{/if}
     {#if selection.kind === 'message'}<MessageActions id={selection.id} />{/if}
     {#if selection.kind === 'node'}<RoleCommands node={selection.id} />{/if}
     {#if peers.length > 0}

@@ -81,7 +81,7 @@ pending, what would have to change.
   }
 </script>
 
-<div class="ph"><h2>{ui('view-why')}</h2><button class="btn compare" onclick={() => dialogs.open('compare')}>{ui('compare')}</button></div>
+<div class="ph"><h2>{ui('view-why')}</h2><button class="btn compare" disabled={app.connection === 'none'} onclick={() => dialogs.open('compare')}>{ui('compare')}</button></div>
 {#if explainedPod.pod === ''}
   <div class="scroll why">
     <label class="find">{ui('why-find')} <input type="search" bind:value={query} /></label>

@@ -67,7 +67,7 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
       <button class="btn" disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'undo-rollout', kind, name, namespace }))}>{ui('rollout-undo')}</button>
     {/if}
     {#if workload.pausable}<button class="btn" disabled={!app.canAct} onclick={singleClick(() => app.send({ type: workload.paused ? 'resume-rollout' : 'pause-rollout', name, namespace }))}>{ui(workload.paused ? 'rollout-resume' : 'rollout-pause')}</button>{/if}
-    <button class="btn" onclick={() => dialogs.open('yaml', `${kind}/${namespace === '' ? name : `${namespace}/${name}`}`)}>YAML</button>
+    <button class="btn" disabled={app.connection === 'none'} onclick={() => dialogs.open('yaml', `${kind}/${namespace === '' ? name : `${namespace}/${name}`}`)}>YAML</button>
     <Delete {workload} description={deletionText(workload, pods)} hasDependents={OWNERS.has(kind) && (pods.length > 0 || workload.owned.length > 0)} />
   </div>
   {#if workload.loadMilli !== undefined}

@@ -168,6 +168,7 @@ help-test = Test a node program that speaks Maelstrom's protocol.
 help-check = Check a history for linearizability or anomalies.
 help-check-suite = Check a directory of histories against known verdicts.
 help-conformance = Run test cases taken from Kubernetes.
+help-site = Write the course as a static website.
 help-lesson = List lessons, print them, or check that their claims hold.
 help-challenge = List challenges, or score saved attempts.
 help-class = Start a server for a class, with a join link.

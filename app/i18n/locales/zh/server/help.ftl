@@ -168,6 +168,7 @@ help-test = 测试使用 Maelstrom 协议的节点程序。
 help-check = 检查操作历史是否可线性化或存在异常。
 help-check-suite = 检查目录中的历史，并与已知结论比较。
 help-conformance = 运行取自 Kubernetes 的测试用例。
+help-site = 将课程生成为静态网站。
 help-lesson = 列出或输出课程，或检查课程中的陈述是否成立。
 help-challenge = 列出挑战，或为保存的尝试评分。
 help-class = 为班级启动服务器，并显示加入链接。

@@ -1,0 +1,11 @@
+site-contents = Contents
+site-title = Distributed systems, step by step
+site-start = Start the first lesson
+site-continue = Continue: { $title }
+site-progress = { $done } of { $total } lessons completed. Your progress is kept in this browser.
+site-demo-complete = This is the end of the demo.
+site-next-demo = Next demo
+site-unknown = This site has no lesson or demo named "{ $id }".
+site-recording-not-loaded = The recording could not be loaded. Check your connection, or reload the page in case the site has been updated.
+site-not-loaded = The course could not be loaded. Check your connection and reload the page. To view it from your own disk, run "python3 -m http.server" in its folder.
+site-needs-javascript = This course needs JavaScript.

@@ -1,0 +1,29 @@
+<!--
+@component
+Shows a panel that the stage has opened, such as a node's details, above the lesson.
+-->
+<script lang="ts">
+  import { useApp } from '../page/app.svelte';
+  import { setLayout } from '../page/layout';
+  import { openView } from '../page/views.svelte';
+  import Dialog from '../widgets/Dialog.svelte';
+  import LazyView from '../widgets/LazyView.svelte';
+
+  const app = useApp();
+  const view = $derived(openView(app, 'side') ?? openView(app, 'panel'));
+
+  function close(): void {
+    setLayout(app, 'overview');
+    app.panel = app.look?.view || 'map';
+  }
+</script>
+
+{#if view !== undefined}
+  <Dialog title={view.label} onclose={close} wide={app.side === ''}>
+    <div class="panel"><LazyView of={view.component} /></div>
+  </Dialog>
+{/if}
+
+<style>
+  .panel { position: relative; display: flex; flex-direction: column; height: 70dvh; overflow: auto; }
+</style>

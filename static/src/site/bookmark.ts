@@ -1,0 +1,15 @@
+/** Remembers the step that the reader last saw. */
+import type { SiteLesson } from '../wire/site';
+import { localStore } from '../wire/storage';
+
+const KEY = 'synod-site-bookmark';
+
+export const saveBookmark = (id: string, stepIndex: number): void => localStore.set(KEY, `${id} ${stepIndex}`);
+
+/** Return the bookmark if its lesson is unfinished, or else the start of the first unfinished lesson. */
+export function resumePosition(lessons: readonly SiteLesson[], completed: readonly string[]): { lesson: SiteLesson; stepIndex: number } | undefined {
+  const [savedId, step] = (localStore.get(KEY) ?? '').split(' ');
+  const unfinished = lessons.filter(({ id }) => !completed.includes(id));
+  const lesson = unfinished.find(({ id }) => id === savedId) ?? unfinished[0];
+  return lesson && { lesson, stepIndex: lesson.id === savedId ? Number(step) || 0 : 0 };
+}
