@@ -89,6 +89,10 @@ class Look(Struct, frozen=True, forbid_unknown_fields=True):
     groups: Annotated[list[Group], Meta(max_length=3)] = []
     messages: list[str] = []
     chart: Chart | None = None
+    scores: bool = True
+    property: Literal[
+        "", "availability", "performance", "consistency", "fault-tolerance", "scalability", "security", "load-balance"
+    ] = ""  # fmt: skip
 
 
 class Step(Struct, frozen=True, forbid_unknown_fields=True):

@@ -70,6 +70,8 @@ class LessonLook(BaseModel):
     groups: list[LessonGroup]
     messages: list[str]
     chart: LessonChart | None = None
+    property: str = ""
+    scores: bool = True
 
 
 class LessonQuestion(BaseModel):

@@ -622,6 +622,8 @@ export interface LessonLook {
   messages: readonly string[];
   panel: string;
   pod: string;
+  property?: string;
+  scores?: boolean;
   slot: string | number;
   view: string;
 }

@@ -7,10 +7,14 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   import { hasLeaders, nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import Violation from '../checks/Violation.svelte';
+  import Chart from './Chart.svelte';
   import Decree from './Decree.svelte';
   import Key from './Key.svelte';
+  import { layersOf } from './layers';
   import LogGrid from './LogGrid.svelte';
+  import PodProgress from './PodProgress.svelte';
   import Replicas from './Replicas.svelte';
+  import Requests from './Requests.svelte';
   import Scheduling from './Scheduling.svelte';
   import { hasComputeNodes, TILES_MAX } from './tasks';
   import { Violations } from './violations.svelte';
@@ -24,11 +28,21 @@ with it. During a lesson, `app.look` selects its layers and highlights.
 
   let { topic, minFontPx = 14 }: Props = $props();
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
-  const BASE = { replicas: 410, log: 520, tasks: 390, namedTasks: 800, decree: 840, height: 390 };
+  const BASE = {
+    replicas: 410,
+    log: 520,
+    tasks: 390,
+    namedTasks: 800,
+    decree: 840,
+    chart: 410,
+    height: 390,
+    strip: 120,
+  };
   /** A layer can be this much narrower before it wraps to the next row. */
   const SHRINK = 0.72;
   /** From this width, a violation fits on one line. */
   const BANNER_WIDTH = 1000;
+  const STACKED_WIDTH = 700;
 
   const app = useApp();
   const violations = new Violations(app);
@@ -36,26 +50,36 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   let width = $state(0);
   let height = $state(0);
   const decree = $derived((app.kind('run'), !hasLeaders(app.timeline.state)));
-  const kubernetes = $derived(
-    (app.kind('node'),
-    !decree && topic !== 'votes' && app.look?.panel !== 'log' && hasComputeNodes(app.timeline.state)),
-  );
-  const consensus = $derived(!kubernetes || (topic !== 'pods' && app.look?.panel !== 'tasks'));
+  /** A lesson on a phone shows two drawings in full, because its text must stay in view too. */
+  const compact = $derived(app.look !== null && !decree && width < STACKED_WIDTH);
+  const hasCompute = $derived((app.kind('node'), !decree && hasComputeNodes(app.timeline.state)));
+  const {
+    replicas: consensus,
+    tasks: kubernetes,
+    log,
+    chart,
+    strip,
+  } = $derived(layersOf({ look: app.look, topic, hasCompute, compact }));
   const widths = $derived(
     decree
       ? [BASE.decree]
       : [
-          ...(consensus ? [BASE.replicas] : []),
-          BASE.log,
+          ...(consensus ? [log ? BASE.replicas : BASE.log] : []),
+          ...(log ? [BASE.log] : chart ? [BASE.chart] : []),
           ...(kubernetes ? [topic === 'pods' ? BASE.namedTasks : consensus ? BASE.tasks : BASE.log] : []),
         ],
   );
   const widthOf = (layers: number): number => widths.slice(0, layers).reduce((sum, one) => sum + one, 0);
   const unit = $derived(
-    Math.max(1, minFontPx / 14, Math.min(width / widthOf(widths.length), height / BASE.height)),
+    Math.max(
+      1,
+      minFontPx / 14,
+      Math.min(width / widthOf(widths.length), height / (BASE.height + (strip ? BASE.strip : 0))),
+    ),
   );
   const columns = $derived(
-    [3, 2].find((count) => count <= widths.length && width >= SHRINK * unit * widthOf(count)) ?? 1,
+    [3, 2].find((count) => !compact && count <= widths.length && width >= SHRINK * unit * widthOf(count)) ??
+      1,
   );
   const wraps = $derived(columns < widths.length);
   const hasTiles = $derived(
@@ -73,6 +97,8 @@ with it. During a lesson, `app.look` selects its layers and highlights.
 
 <div
   class="cluster"
+  class:compact
+  class:with-strip={strip !== undefined}
   class:wide={!decree && !wraps && width >= BANNER_WIDTH * unit}
   style:font-size="{14 * unit}px"
   bind:offsetWidth={width}
@@ -81,8 +107,8 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   <div
     class="layers"
     class:decree
-    class:wraps
-    class:stacked={columns === 1 && width < 700}
+    class:wraps={wraps && !compact}
+    class:stacked={columns === 1 && width < STACKED_WIDTH && !compact}
     style:--replicas={replicas}
     style:grid-template-columns={widths
       .slice(0, columns)
@@ -92,18 +118,17 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   >
     {#if decree}<Decree {unit} />
     {:else}
-      {#if consensus}<Replicas {unit} continued={columns > 1} />{/if}
-      <LogGrid {unit} {violations} continues={consensus && columns > 1} />
-      {#if kubernetes}<Scheduling
-          {unit}
-          named={topic === 'pods'}
-          continued={consensus && columns === 3}
-        />{/if}
+      {#if consensus}<Replicas {unit} continued={log && columns > 1} />{/if}
+      {#if log}<LogGrid {unit} {violations} continues={consensus && columns > 1} />{/if}
+      {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
+      {#if kubernetes}<Scheduling {unit} named={topic === 'pods'} continued={log && columns === 3} />{/if}
       {#if app.look !== null}<Key
           drawn={['storage', ...(consensus ? ['client'] : []), ...(hasTiles ? ['compute'] : [])]}
         />{/if}
     {/if}
   </div>
+  {#if decree && app.look?.chart}<div class="strip"><Chart chart={app.look.chart} compact /></div>
+  {:else if strip === 'operations'}<Requests {unit} />{:else if strip === 'pod'}<PodProgress {compact} />{/if}
   <Violation />
 </div>
 
@@ -175,6 +200,50 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+  }
+  .cluster > :global(.strip) {
+    flex: none;
+    padding: 0 1.4em 0.4em;
+  }
+  .compact,
+  .with-strip {
+    height: 34.2em;
+  }
+  .compact > :global(.strip) {
+    padding-inline: 0.8em;
+  }
+  .compact .layers {
+    display: flex;
+    flex-direction: column;
+    padding: 0.1em 0.8em 0;
+    overflow: hidden auto;
+  }
+  .compact .layers > :global(*) {
+    flex: none;
+  }
+  .compact .layers > :global(.replicas) {
+    flex: 1 0 17em;
+  }
+  .compact .layers > :global(.compute) {
+    flex: 0.3 0 13em;
+  }
+  .compact .layers:not(:has(> :global(.replicas))) > :global(.compute) {
+    flex-grow: 1;
+  }
+  .compact .layers > :global(.log) {
+    height: calc(4.2em + 1.45em * var(--replicas));
+  }
+  .compact .layers > :global(.chart) {
+    min-height: 8.1em;
+  }
+  .compact .layers > :global(.key) {
+    min-height: 1.8em;
+  }
+  .compact .layers > :global(.chart + .key) {
+    min-height: 0;
+  }
+  .compact :global(:is(.layer > h2, .log > .key, .replicas + .compute > .task-key)) {
+    display: none;
   }
   .cluster :global(.layer h2) {
     font-size: 1.15em;

@@ -7,6 +7,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   import { ui } from '../../i18n';
   import { inLanguage } from '../../model/questions';
   import { nodesInRole } from '../../model/roles';
+  import { canReach } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { colourOf, messageText, participantsOf } from './decree';
@@ -35,10 +36,13 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   const rows = $derived(rowLayout(participants, width, height, unit));
   const minHeight = $derived(width === 0 ? 0 : rowLayout(participants, width, 0, unit).height);
   const pairs = $derived.by(() => {
-    app.kind('run');
+    for (const kind of ['run', 'cut', 'fault', 'partition']) app.kind(kind);
     const { state } = app.timeline;
-    const others = [...nodesInRole(state, 'acceptor'), ...nodesInRole(state, 'learner')];
-    return nodesInRole(state, 'proposer').flatMap((proposer) => others.map((other) => [proposer, other] as const));
+    const proposers = nodesInRole(state, 'proposer');
+    // A learner's links cross the acceptors' row, so they are drawn only if one of them is cut.
+    const isCut = (node: string): boolean => proposers.some((proposer) => !canReach(state, proposer, node) || !canReach(state, node, proposer));
+    const others = [...nodesInRole(state, 'acceptor'), ...nodesInRole(state, 'learner').filter(isCut)];
+    return proposers.flatMap((proposer) => others.map((other) => [proposer, other] as const));
   });
 
   const discOf = ({ x, y, radius }: RowNode): Rect => ({ x: x - radius, y: y - radius, w: 2 * radius, h: 2 * radius });

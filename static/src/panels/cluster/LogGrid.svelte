@@ -10,6 +10,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   import { useApp } from '../../page/app.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import Legend from './Legend.svelte';
+  import { followedPod, isAsking } from './lesson.svelte';
   import { logGrid, receivedSnapshots } from './log_grid';
   import { lossOf, progressOf } from './log_summary';
   import Pips from './Pips.svelte';
@@ -35,13 +36,21 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
 
   const count = $derived(Math.max(2, Math.min(COLUMNS_MAX, Math.floor((width / unit - NAME - NOTE) / CELL))));
   const slot = $derived(Number(app.look?.slot) || 0);
-  const pod = $derived(app.selection?.kind === 'Pod' ? app.selection.id : (app.look?.pod ?? ''));
+  const pod = $derived(followedPod(app));
+  const asking = $derived(isAsking(app));
   const scene = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
     const { state, landmarks, cursorSeq } = app.timeline;
     const snapshots = receivedSnapshots(landmarks, cursorSeq);
-    const grid = logGrid(state, { columns: count, slot, pod, snapshots, disputed: violations.slots });
-    const progress = progressOf(state, grid, slot || grid.podSlot);
+    const grid = logGrid(state, {
+      columns: count,
+      slot,
+      pod,
+      snapshots,
+      disputed: violations.slots,
+      hideLosses: asking,
+    });
+    const progress = asking ? undefined : progressOf(state, grid, slot || grid.podSlot);
     return {
       ...grid,
       progress,
@@ -51,6 +60,12 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   });
   const rowHeight = $derived(
     Math.min(ROW_MAX * unit, (height - HEADER * unit) / Math.max(1, scene.rows.length)),
+  );
+  /** A log that has no entry yet shows its first slots. */
+  const unused = $derived(
+    scene.columns.length === 0 && scene.rows.every(({ note }) => note === '') && scene.log.commitIndex === 0
+      ? Array.from({ length: count }, (_, index) => index + 1)
+      : [],
   );
   const isMarked = (column: number): boolean => column === slot || column === scene.podSlot;
 </script>
@@ -84,7 +99,8 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
               {column.slot}
             </th>
           {/each}
-          <td colspan={count - scene.columns.length + 1}></td>
+          {#each unused as number (number)}<th scope="col">{number}</th>{/each}
+          <td colspan={count - scene.columns.length - unused.length + 1}></td>
         </tr>
       </thead>
       <tbody>
@@ -119,7 +135,8 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
                 </div>
               </td>
             {/each}
-            <td class="note" colspan={count - cells.length + 1} title={note}>{note}</td>
+            {#each unused as number (number)}<td><div class="entry unused"></div></td>{/each}
+            <td class="note" colspan={count - cells.length - unused.length + 1} title={note}>{note}</td>
           </tr>
         {/each}
       </tbody>
@@ -285,6 +302,9 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   }
   .hole {
     border: 1.5px dotted var(--line-strong);
+  }
+  .unused {
+    border: 1px solid var(--line);
   }
   .empty {
     border: 0;

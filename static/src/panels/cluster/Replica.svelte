@@ -183,7 +183,10 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     background: var(--surface);
     color: var(--ink-3);
   }
+  /* The highlight goes around the timer, which would be invisible on it. */
   .replica:has(.countdown) .disc.highlighted {
-    box-shadow: 0 0 0 calc(0.42 * var(--radius)) var(--highlight);
+    box-shadow:
+      0 0 0 calc(0.32 * var(--radius)) var(--surface),
+      0 0 0 calc(0.43 * var(--radius)) var(--highlight);
   }
 </style>

@@ -10,6 +10,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { clientOf } from './client';
+  import { isAsking, loadRecentEntries } from './lesson.svelte';
   import NodeButton from './NodeButton.svelte';
   import { outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
@@ -29,7 +30,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   }
 
   let { unit, continued }: Props = $props();
-  const CLIENT = { width: 122, height: 58 };
+  const CLIENT = { width: 122, widthMin: 104, height: 58 };
   /** Finer steps would be invisible, and each one costs a style recalculation. */
   const TIMER_STEPS = 50;
   const RESPONSE_US = 15_000_000;
@@ -40,18 +41,27 @@ The consensus layer: the storage nodes with their roles, terms and election time
   let width = $state(0);
   let height = $state(0);
 
+  loadRecentEntries(app, RESPONSE_US);
+  const asking = $derived(isAsking(app));
   const nodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'storage')));
   const clientNodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'client')));
   const hasApiServer = $derived((app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0));
+  /** Its messages enter where those of the API server do. */
+  const intruder = $derived(
+    nodesOf(app.timeline.state, 'intruder').find((node) => app.highlighted.has(node)),
+  );
   const detailed = $derived(nodes.length <= DETAILED_MAX);
   const radius = $derived(radiusOf(nodes.length) * unit);
-  const replicas = $derived((void throttle.stamp, replicasOf(app.timeline.state)));
+  const replicas = $derived((void throttle.stamp, replicasOf(app.timeline.state, !asking)));
   const protocol = $derived((app.kind('run'), protocolOf(app.timeline.state)));
 
   /** The clients are along the top edge. If they do not all fit, the last box counts the rest. */
   const boxes = $derived.by(() => {
-    const count = Math.min(clientNodes.length, Math.max(2, Math.floor(width / ((CLIENT.width + 6) * unit))));
-    const [w, h] = [Math.min(CLIENT.width * unit, 0.48 * width), CLIENT.height * unit];
+    const count = Math.min(
+      clientNodes.length,
+      Math.max(2, Math.floor(width / ((CLIENT.widthMin + 6) * unit))),
+    );
+    const [w, h] = [Math.min(CLIENT.width * unit, (0.96 * width) / Math.max(2, count)), CLIENT.height * unit];
     return Array.from({ length: count }, (_, index): Rect => ({
       x: (index * (width - w)) / Math.max(1, count - 1),
       y: 0,
@@ -72,7 +82,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
     // With an odd number of nodes, none is at the bottom of the ring.
     const depth = 1 + (nodes.length % 2 === 1 && nodes.length > 1 ? Math.cos(Math.PI / nodes.length) : 1);
     const available = Math.max(0, (height - top - bottom) / depth);
-    const rx = Math.max(0, Math.min(1.5 * available, width / 2 - (detailed ? 54 : 24) * unit - margin));
+    const rx = Math.max(
+      0,
+      Math.min((app.look === null ? 1.5 : 2) * available, width / 2 - (detailed ? 54 : 24) * unit - margin),
+    );
     const ry = Math.min(available, 1.35 * rx);
     return {
       ...ringOf(nodes, partitionSides(app.timeline.state), { x: width / 2, y: top + available, rx, ry }),
@@ -164,7 +177,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const place = ({ x, y, w, h }: Rect): string => `left: ${x}px; top: ${y}px; width: ${w}px; height: ${h}px`;
 </script>
 
-<section class="layer" aria-labelledby="cluster-consensus">
+<section class="layer replicas" aria-labelledby="cluster-consensus">
   <h2 id="cluster-consensus">
     {ui('cluster-consensus', { protocol: ui(`protocol-${protocol}`) })}{continued ? '…' : ''}
   </h2>
@@ -186,7 +199,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
         >
           <b>{region ? `${node} · ${region}` : ui('cluster-client', { node })}</b>{#if text}<span>
               {text}
-            </span>{/if}{#if problem}<em>
+            </span>{/if}{#if problem && !asking}<em>
               {problem}
             </em>{/if}
         </p>
@@ -196,7 +209,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
           <b>{ui('cluster-more-clients', { count: clientNodes.length - clients.length })}</b>
         </p>
       {/if}
-      {#if hasApiServer && app.look === null}<p class="port">{ui('cluster-api-server')}</p>{/if}
+      {#if hasApiServer}<p class="port">{intruder ?? ui('cluster-api-server')}</p>{/if}
       {#each replicas as replica (replica.node)}
         {@const { node, label, ballotLabel } = replica}
         {@const at = ring.places.get(node)}

@@ -13,14 +13,16 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import { showView } from '../../page/views.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import ComputeTile from './ComputeTile.svelte';
+  import { followedPod, hidesScores, isAsking } from './lesson.svelte';
   import NodeButton from './NodeButton.svelte';
   import { outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
+  import { decisionOf } from './pod_progress';
   import { taskKey } from './task_key';
   import { taskLayout } from './task_layout';
   import { queueOf } from './task_queue';
   import TaskMark from './TaskMark.svelte';
-  import { tilesOf } from './tasks';
+  import { tilesOf, withFreeCores } from './tasks';
   import Tasks from './Tasks.svelte';
 
   interface Props {
@@ -37,14 +39,18 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   let width = $state(0);
   let height = $state(0);
 
-  const followed = $derived(podId(app.selection?.kind === 'Pod' ? app.selection.id : (app.look?.pod ?? '')));
+  const followed = $derived(podId(followedPod(app)));
+  const hidden = $derived(hidesScores(app));
+  const asking = $derived(isAsking(app));
   const { queue, tiles } = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
     const { state, landmarks, cursorSeq } = app.timeline;
     const past = landmarks.slice(0, landmarks.findLastIndex(({ seq }) => seq <= cursorSeq) + 1);
+    const decision = decisionOf(app.timeline, followed, hidden);
+    const nodes = tilesOf(state, currentNodeFailures(app), followed, { decision, hideCountdowns: asking });
     return {
-      queue: queueOf(state, past, followed),
-      tiles: tilesOf(state, currentNodeFailures(app), followed),
+      queue: queueOf(state, past, followed, hidden),
+      tiles: app.look?.panel === 'pod' ? nodes.map((tile) => withFreeCores(state, tile)) : nodes,
     };
   });
   const layout = $derived(taskLayout(queue, tiles, { width, height, unit, named, followed }));
@@ -61,7 +67,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   const box = ({ x, y, w, h }: Rect): string => `left: ${x}px; top: ${y}px; width: ${w}px; height: ${h}px`;
 </script>
 
-<section class="layer" aria-labelledby="cluster-kubernetes">
+<section class="layer compute" aria-labelledby="cluster-kubernetes">
   <h2 id="cluster-kubernetes">{ui(continued ? 'cluster-kubernetes-continued' : 'cluster-kubernetes')}</h2>
   <div class="drawing" bind:clientWidth={width} bind:clientHeight={height}>
     {#if height > 0}

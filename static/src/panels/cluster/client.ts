@@ -15,15 +15,21 @@ export interface Client {
 /** A response stays in view for this long although other requests are waiting. */
 const RESPONSE_US = 700_000;
 
-function operationText(operation: readonly unknown[]): string {
+export const isRead = ([code]: readonly unknown[]): boolean => code === 'get' || code === 'get-as-is';
+
+/** A local read returns a record, which contains the value. */
+export const valueRead = ([code]: readonly unknown[], result: unknown): unknown =>
+  code === 'get-as-is' ? record(result).value : result;
+
+export function operationText(operation: readonly unknown[]): string {
   const [code, key, value] = operation;
   if (code === 'put') return `${key}=${value}`;
-  if (code === 'get' || code === 'get-as-is') return ui('cluster-request-read', { key });
+  if (isRead(operation)) return ui('cluster-request-read', { key });
   const { verb, rest } = formatLabel(operation);
   return code === 'cas' ? `${verb} ${key}` : `${verb} ${rest}`;
 }
 
-function responseOf(
+export function responseOf(
   operation: readonly unknown[],
   status: unknown,
   result: unknown,
@@ -34,10 +40,8 @@ function responseOf(
       state: 'failed',
       text: ui(status === 'unknown' ? 'cluster-response-unknown' : 'cluster-response-failed', fields),
     };
-  if (operation[0] !== 'get' && operation[0] !== 'get-as-is')
-    return { state: 'answered', text: ui('cluster-response-ok', fields) };
-  // A stale read returns a record, which contains the value.
-  const value = operation[0] === 'get-as-is' ? record(result).value : result;
+  if (!isRead(operation)) return { state: 'answered', text: ui('cluster-response-ok', fields) };
+  const value = valueRead(operation, result);
   return {
     state: 'answered',
     text: ui('cluster-response-read', {
@@ -77,7 +81,7 @@ function activityOf(
     ? { state: 'idle', text: '' }
     : {
         ...responseOf(last.operation, last.ended[3][4], last.ended[3][5]),
-        isRelevant: isFresh || last.operation[0] !== 'put',
+        isRelevant: isFresh || last.operation[0] === 'get-as-is',
       };
 }
 
@@ -103,7 +107,7 @@ export function clientOf(
       problem: '',
     };
   const [activity, problem] = [activityOf(state, node, entries, nowUs), problemOf(state, node)];
-  // The tick of an earlier write would contradict the problem below it.
+  // An earlier response would contradict the problem below it. Only a local read succeeds despite the problem.
   if (problem !== '' && activity.state === 'answered' && !activity.isRelevant)
     return { node, state: 'idle', text: '', problem };
   return { node, state: activity.state, text: activity.text, problem };

@@ -19,9 +19,12 @@ const WIDE = /[\p{Script=Han}\u3000-\u303f\uff00-\uffef]/gu;
 /** The shares of a link at which a label is tried if it does not fit next to its message. */
 const SHARES = Array.from({ length: 19 }, (_, index) => (index + 1) / 20);
 
-/** Return a label centred on a point and moved inside the drawing. Its width is a generous estimate. */
+/** Return a generous estimate of a label's width. */
+export const labelWidth = (text: string, fontPx: number): number => (0.54 * text.length + 0.48 * (text.match(WIDE)?.length ?? 0) + 1.3) * fontPx;
+
+/** Return a label centred on a point and moved inside the drawing. */
 function labelAt(text: string, { x, y }: Point, { width, fontPx }: Space): Label {
-  const w = Math.min(width, (0.54 * text.length + 0.48 * (text.match(WIDE)?.length ?? 0) + 1.3) * fontPx);
+  const w = Math.min(width, labelWidth(text, fontPx));
   const h = 1.6 * fontPx;
   return { text, x: Math.max(0, Math.min(width - w, x - w / 2)), y: y - h / 2, w, h };
 }

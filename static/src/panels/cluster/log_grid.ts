@@ -62,6 +62,8 @@ export interface GridOptions {
   slot?: number;
   /** The slots in which a rule was violated. There, cells show only what is on the disks. */
   disputed?: readonly number[];
+  /** Do not mark the entries that will be overwritten. */
+  hideLosses?: boolean;
   /** The ID of the followed pod. */
   pod?: string;
   /** The slot of the last snapshot that each replica received. */
@@ -172,7 +174,9 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const all = [...log.slots];
   const notable = all.filter(([, copies]) => [...copies.values()].some(({ value }) => !isRoutine(value)));
   const slots = (notable.length > 0 ? notable : all).map(([slot]) => slot);
-  const lostSlots = new Map(log.nodes.map((node) => [node, log.lostSlots(node, options.disputed)]));
+  const lostSlots = new Map(
+    log.nodes.map((node) => [node, options.hideLosses ? [] : log.lostSlots(node, options.disputed)]),
+  );
   const lost = new Map<string, number>();
   for (const [node, own] of lostSlots) {
     const first = own.find((slot) => !isRoutine(log.copyOf(node, slot)!.value)) ?? own[0];

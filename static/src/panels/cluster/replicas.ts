@@ -44,13 +44,13 @@ function isOutdated(state: Entities, node: string): boolean {
   return members.includes(node) && voters.length >= q1 && voters.length - newer.length < q1;
 }
 
-function roleOf(state: Entities, node: string): Pick<Replica, 'state' | 'label'> {
+function roleOf(state: Entities, node: string, forecasts: boolean): Pick<Replica, 'state' | 'label'> {
   const mark = replicaMarksOf(state)(node);
   const memory = state.get('memory', node);
   const role = text(memory?.role);
   if (mark !== '' && (mark !== 'cut' || role === 'follower')) return { state: mark === 'down' ? 'down' : 'impaired', label: markText(mark) };
   if (healthOf(state).leader === node) return { state: 'leader', label: termName('leader') };
-  if (role !== 'leader' && healthOf(state).leader === '' && isOutdated(state, node)) return { state: 'outdated', label: ui('cluster-log-too-old') };
+  if (forecasts && role !== 'leader' && healthOf(state).leader === '' && isOutdated(state, node)) return { state: 'outdated', label: ui('cluster-log-too-old') };
   if (role === 'candidate') return { state: role, label: termName(role) };
   if (role === 'leader' && isBallot(memory?.ballot)) {
     if (compareBallots(memory.ballot, leaderOf(state)!.ballot) < 0) return { state: 'stale', label: ui('cluster-old-leader') };
@@ -60,19 +60,22 @@ function roleOf(state: Entities, node: string): Pick<Replica, 'state' | 'label'>
   return { state: 'follower', label: ui(state.get('learner', node) === undefined ? 'mark-spare' : 'mark-learner') };
 }
 
-function tallyOf(state: Entities, node: string): Replica['tally'] {
+/** A winner is drawn as a candidate, with its votes, until it can commit. */
+function tallyOf(state: Entities, node: string, drawnAsCandidate: boolean): Replica['tally'] {
   const { role, ballot } = state.get('memory', node) ?? {};
-  if (role !== 'candidate' || !isBallot(ballot)) return undefined;
+  if ((role !== 'candidate' && !drawnAsCandidate) || !isBallot(ballot)) return undefined;
   const { promises, needed, promisers } = promisesOf(state, node, ballot, true);
   return { votes: promises, needed, members: promisers.length };
 }
 
-export function replicasOf(state: Entities): Replica[] {
+/** Describe the replicas. Without `forecasts`, none is marked as unable to win an election. */
+export function replicasOf(state: Entities, forecasts = true): Replica[] {
   return nodesOf(state, 'storage').map((node) => {
     const promised = state.get('node', node)?.promised;
     const ballot = isBallot(promised) && promised[0] > 0 ? promised : undefined;
     const ballotLabel = ballot === undefined ? '' : ui('stat-ballot', { ballot: ballotText(ballot) });
-    return { node, ...roleOf(state, node), ballot, ballotLabel, tally: tallyOf(state, node) };
+    const role = roleOf(state, node, forecasts);
+    return { node, ...role, ballot, ballotLabel, tally: tallyOf(state, node, role.state === 'candidate') };
   });
 }
 

@@ -70,9 +70,13 @@ function proposedBindings(state: Entities, leader: string): Map<string, { node: 
 }
 
 /** Explain the first of these pods that is about to move, or else the first that cannot. */
-function explainWait(state: Entities, pods: readonly Pod[]): Pick<Queue, 'reason' | 'unschedulable'> {
+function explainWait(
+  state: Entities,
+  pods: readonly Pod[],
+  hideWinner: boolean,
+): Pick<Queue, 'reason' | 'unschedulable'> {
   const bindings = proposedBindings(state, healthOf(state).leader);
-  const moving = pods.find(({ id }) => bindings.has(id));
+  const moving = hideWinner ? undefined : pods.find(({ id }) => bindings.has(id));
   const pod = moving ?? pods.find(({ reason }) => reason === 'Unschedulable') ?? pods[0]!;
   const task = taskName(state, pod.id);
   if (moving)
@@ -110,7 +114,12 @@ function idleText(state: Entities, landmarks: readonly Landmark[], followed: str
 }
 
 /** Describe the queue. `landmarks` are the key events up to the cursor, and `followed` is a pod's ID or "". */
-export function queueOf(state: Entities, landmarks: readonly Landmark[], followed = ''): Queue {
+export function queueOf(
+  state: Entities,
+  landmarks: readonly Landmark[],
+  followed = '',
+  hideWinner = false,
+): Queue {
   const recent = landmarks.slice(-LOOKBACK);
   const pods = podsOf(state).filter((pod) => pod.node === '' && !pod.deleting && pod.phase === 'Pending');
   const shown = pods.sort(byAge).filter(({ id }, index) => index < TASKS_MAX || id === followed);
@@ -124,7 +133,8 @@ export function queueOf(state: Entities, landmarks: readonly Landmark[], followe
   };
   if (queue.blocked) return { ...queue, reason: ui(`cluster-queue-${status}`) };
   const subject = pods.filter(({ id }) => id === followed);
-  if (pods.length > 0) return { ...queue, ...explainWait(state, subject.length > 0 ? subject : pods) };
+  if (pods.length > 0)
+    return { ...queue, ...explainWait(state, subject.length > 0 ? subject : pods, hideWinner) };
   return {
     ...queue,
     reason: queue.uncommitted > 0 ? submissionText(state) : idleText(state, recent, followed),

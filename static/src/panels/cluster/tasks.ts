@@ -8,7 +8,7 @@ import { familyStyles } from '../../model/pod_colours';
 import { at, byName, list, nodesOf, number, record, text, type Entities } from '../../model/state';
 import { podId, taskName } from '../../model/task_names';
 import { selectorOf } from '../../model/workloads';
-import { attemptsOf, type Verdict } from '../why/scene';
+import { attemptsOf, type Attempt, type Verdict } from '../why/scene';
 
 export interface Task {
   id: string;
@@ -118,14 +118,27 @@ function verdictNote({ node, refusals, total, won }: Verdict, task: string): Not
   return { kind: won ? 'chosen' : 'scored', lines: [won ? `${line} ✓` : line], description };
 }
 
-function notesOf(state: Entities, { nowUs, failures }: NodeFailures, pod: string): Map<string, Note> {
-  const verdicts = attemptsOf(state.get('placement', pod) ?? {}).at(-1)?.rows ?? [];
+interface NoteOptions {
+  /** The scheduler's decision about the followed pod. By default, the latest that is committed. */
+  decision?: Attempt | undefined;
+  /** Say what Kubernetes believes of a failed node, but not what it will do. */
+  hideCountdowns?: boolean;
+}
+
+function notesOf(
+  state: Entities,
+  { nowUs, failures }: NodeFailures,
+  pod: string,
+  options: NoteOptions,
+): Map<string, Note> {
+  const verdicts = (options.decision ?? attemptsOf(state.get('placement', pod) ?? {}).at(-1))?.rows ?? [];
   const notes = new Map(
     verdicts.map((verdict) => [verdict.node, verdictNote(verdict, taskName(state, pod))]),
   );
   for (const failure of failures) {
-    const description = failureSentence(failure, nowUs);
-    notes.set(failure.node, { kind: 'failure', lines: failureLines(failure, nowUs), description });
+    const lines = failureLines(failure, nowUs).slice(0, options.hideCountdowns ? 1 : 2);
+    const description = options.hideCountdowns ? lines[0]! : failureSentence(failure, nowUs);
+    notes.set(failure.node, { kind: 'failure', lines, description });
   }
   return notes;
 }
@@ -175,11 +188,22 @@ function zoneTiles(state: Entities, loads: readonly NodeLoad[]): Tile[] {
 }
 
 /** Describe the compute nodes. `followed` is the ID of a pod whose filter results and scores they show, or "". */
-export function tilesOf(state: Entities, failures = NO_FAILURES, followed = ''): Tile[] {
+export function tilesOf(
+  state: Entities,
+  failures = NO_FAILURES,
+  followed = '',
+  options: NoteOptions = {},
+): Tile[] {
   const { nodes } = loadOf(state);
   if (nodes.length > TILES_MAX) return zoneTiles(state, nodes);
-  const notes = notesOf(state, failures, followed);
+  const notes = notesOf(state, failures, followed, options);
   return nodes.map((load) => nodeTile(state, load, notes.get(load.node)));
+}
+
+/** Label a healthy node with the cores that no pod has requested. */
+export function withFreeCores(state: Entities, tile: Tile): Tile {
+  const cores = Math.round(((1 - tile.cpu) * number(state.get('node', tile.id)?.cpu_milli)) / 100) / 10;
+  return { ...tile, label: tile.label || ui('progress-free', { cores: String(cores) }) };
 }
 
 /** Return whether `name`, with or without its namespace, refers to the pod with this ID. */

@@ -82,7 +82,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
 <ul class="props">
   {#each shown as tile, index (tile.code)}
     {@const name = ui(`property-${tile.code}`)}
-    <li data-property={tile.code}>
+    <li data-property={tile.code} class:highlighted={tile.code === app.look?.property}>
       <Popover
         label={name}
         buttonLabel={tileAriaLabel(tile)}
@@ -129,6 +129,17 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
     color: var(--ink-2);
     line-height: calc(19px * var(--zoom));
     white-space: nowrap;
+  }
+  .highlighted {
+    border-radius: var(--r-3);
+    outline: 2px solid var(--highlight);
+    outline-offset: -2px;
+  }
+  /* A lesson on a phone has room only for the property that it discusses. */
+  @media (max-width: 860px) {
+    .props:has(.highlighted) li:not(.highlighted) {
+      display: none;
+    }
   }
   .item:hover {
     background: var(--surface-2);

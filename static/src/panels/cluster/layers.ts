@@ -1,0 +1,31 @@
+/** Chooses what the stage of a replicated log shows. Pure. */
+import type { LessonLook } from '../../contract/rest.gen';
+
+export interface Layers {
+  replicas: boolean;
+  log: boolean;
+  tasks: boolean;
+  /** A lesson's chart takes the place of the log. */
+  chart: boolean;
+  /** The drawing below the layers. */
+  strip: 'operations' | 'pod' | undefined;
+}
+
+interface Situation {
+  look: Partial<LessonLook> | null;
+  topic?: 'votes' | 'pods' | undefined;
+  hasCompute: boolean;
+  /** There is room for only two drawings. */
+  compact: boolean;
+}
+
+export function layersOf({ look, topic, hasCompute, compact }: Situation): Layers {
+  const panel = look?.panel;
+  const tasks = hasCompute && topic !== 'votes' && panel !== 'log' && panel !== 'operations';
+  const replicas = !tasks || (topic !== 'pods' && panel !== 'tasks' && panel !== 'pod');
+  const strip = panel === 'operations' || (panel === 'pod' && tasks) ? panel : undefined;
+  const chart = Boolean(look?.chart);
+  const layers = { replicas, tasks, chart, strip, log: !chart && !(look?.property && tasks) };
+  if (!compact || Object.values(layers).filter(Boolean).length <= 2) return layers;
+  return look?.slot && strip === undefined ? { ...layers, replicas: false } : { ...layers, log: false };
+}

@@ -1,0 +1,31 @@
+/** What the stage needs from the open lesson, besides `app.look`. */
+import { course } from '../../lessons/course.svelte';
+import { Lookback } from '../../model/lookback';
+import type { AppState } from '../../page/app.svelte';
+
+/** Return whether the reader is being asked what happens next. The stage then leaves out its own forecasts. */
+export function isAsking(app: AppState): boolean {
+  const { step } = course;
+  return step?.question != null && course.isOnRecording(app) && app.nowUs <= step.at_us;
+}
+
+/** Keep the entries of the last `spanUs` in memory during a lesson, which opens in the middle of its run. */
+export function loadRecentEntries(app: AppState, spanUs: number): void {
+  const lookback = $derived(new Lookback(app.timeline));
+  $effect(() => {
+    if (app.look === null) return;
+    void app.beat;
+    const { cursorSeq, nowUs } = app.timeline;
+    const range = app.timeline.ranges().find(({ first, last }) => first <= cursorSeq && cursorSeq <= last);
+    if (range === undefined || range.fromUs > nowUs - spanUs) lookback.request(range?.first ?? cursorSeq + 1);
+  });
+}
+
+/** Return the selected pod, or else the lesson's. A step about one pod follows it while the step plays, too. */
+export function followedPod(app: AppState): string {
+  if (app.selection?.kind === 'Pod') return app.selection.id;
+  return (app.look?.panel === 'pod' ? course.step?.look : app.look)?.pod ?? '';
+}
+
+/** Return whether the scheduler's choice for a pending pod is still to be revealed. */
+export const hidesScores = (app: AppState): boolean => app.look?.scores === false || isAsking(app);
