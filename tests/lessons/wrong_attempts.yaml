@@ -67,3 +67,6 @@ both-layers:  # Restarts more than is needed.
 measure-it:  # Skips the state without fault tolerance.
   met: 0
   steps: [{do: {type: kill-node, each: $majority_to_lose, node: $each}}]
+scale-and-regions:  # Kills only the leader.
+  met: 0
+  steps: [{do: {type: kill-node, node: $head}}]

@@ -21,8 +21,8 @@ steps:
     until: {leader: true}
     let: {head: $leader}
     say:
-      en: "Nodes share no memory. They can only send **messages**, which take time to arrive. These nodes have just used messages to pick {head} as their **leader**, the node that coordinates the others. Boxes marked “meta” hold their bookkeeping."
-      zh: "节点之间不共享内存，只能互发**消息**，而消息需要时间才能送达。刚才，这些节点通过消息选出了 {head} 作为**领导者**，由它协调其他节点。标有“内部”的方框是集群自己的管理记录。"
+      en: "Nodes share no memory. They can only send **messages**, which take time to arrive. These nodes have just used messages to pick {head} as their **leader**, the gold node that coordinates the others. Each row of boxes shows what one node has stored: so far, who leads."
+      zh: "节点之间不共享内存，只能互发**消息**，而消息需要时间才能送达。它们刚刚通过消息选出了金色的 {head} 作为**领导者**，负责协调其他节点。每一行方框表示一个节点保存的内容，目前只记录了谁是领导者。"
     claim: {leader: $head}
     look: {panel: log, machine: $head}
   - title: {en: "Every node keeps a copy", zh: "每个节点都保存一份数据"}
@@ -36,7 +36,7 @@ steps:
       zh: "w1 是**客户端**，也就是使用这个服务的程序。它写入了 x = 1，五个节点都保存了这次写入。保存数据拷贝的节点称为**副本**。"
     claim: {key: x, value: "1"}
     let: {dead: $follower}
-    look: {panel: log, machine: [w1, s1, s2, s3, s4, s5]}
+    look: {panel: log, machine: w1, slot: $slot_of(x)}
   - title: {en: "Nodes crash", zh: "节点会宕机"}
     watch: {en: "Watch {dead}. It is about to lose power.", zh: "注意 {dead}，它即将断电。"}
     do: {type: kill-node, node: $dead}
@@ -89,6 +89,7 @@ steps:
     claim: {key: x, value: "2", may_fail: 0}
     look:
       panel: log
+      slot: $slot_of(x)
       messages: [client-request, client-reply]
       groups:
         - label: {en: "Stored x = 2", zh: "已保存 x = 2"}

@@ -13,8 +13,8 @@ speed: 0.4
 steps:
   - title: {en: "From one value to a log", zh: "从一个值到一份日志"}
     say:
-      en: "A database must agree on many commands, and on their order. So each replica keeps a **log**, a list of numbered **slots**. The logs start empty, and Paxos chooses one command for each slot."
-      zh: "数据库需要就许多条命令及其顺序达成一致。为此，每个副本都保存一份**日志**，它由一系列带编号的**槽位**组成。日志起初是空的，Paxos 会为每个槽位选定一条命令。"
+      en: "A database must agree on many commands, and on their order. So each replica keeps a **log**, a list of numbered **slots**. The logs start empty, and Paxos chooses one command for each slot. In the grid, each row is a log and each column a slot."
+      zh: "数据库需要就许多条命令及其顺序达成一致。为此，每个副本都保存一份**日志**，它由一系列带编号的**槽位**组成。日志起初是空的，Paxos 会为每个槽位选定一条命令。表格中每一行是一份日志，每一列是一个槽位。"
     claim: {voters: 5, leader: false}
     look: {panel: log}
   - title: {en: "One prepare for every slot", zh: "一次准备，覆盖所有槽位"}
@@ -25,8 +25,8 @@ steps:
     rest_s: 0.1
     let: {first: $candidate}
     say:
-      en: "Every replica is an acceptor and a learner, and any of them can propose. {first} goes first. Its prepare request covers all undecided slots at once, including future ones."
-      zh: "每个副本既是接受者也是学习者，并且都可以发起提案。{first} 率先行动。它的准备请求一次性覆盖所有尚未决定的槽位，包括将来的槽位。"
+      en: "Every replica is an acceptor and a learner, and any of them can propose. {first} goes first. Its prepare request covers all undecided slots at once, including future ones. The dots below it count its promises."
+      zh: "每个副本既是接受者也是学习者，并且都可以发起提案。{first} 率先行动。它的准备请求一次性覆盖所有尚未决定的槽位，包括将来的槽位。它下方的圆点表示已收到的承诺数。"
     claim: {flying: prepare, proposer: $first}
     look: {panel: log, machine: $first, messages: [prepare]}
   - title: {en: "A leader", zh: "领导者"}
@@ -52,8 +52,8 @@ steps:
     until: {served: 1}
     let: {place: $slot_of(y)}
     say:
-      en: "Clients send their commands to the leader. It put y = 0 in slot {place}. The earlier slots, marked “meta”, hold internal commands, such as opening a session for w1."
-      zh: "客户端把命令发给领导者。领导者把 y = 0 放进了槽位 {place}。前面的槽位存放的是内部命令，例如为 w1 打开会话。"
+      en: "Clients send their commands to the leader. It put y = 0 in slot {place}. The earlier slots hold internal commands: “leader” records the election, and “session” registers w1."
+      zh: "客户端把命令发给领导者。领导者把 y = 0 放入了槽位 {place}。之前的槽位保存的是内部命令：“就任”记录选举结果，“会话”用于登记 w1。"
     claim: {key: y, value: "0", leader: $head}
     look: {panel: log, slot: $place, messages: [client-request, client-reply]}
     ask:
@@ -89,8 +89,8 @@ steps:
       zh: "数一数槽位 {place} 的票数，领导者自己的一票也算在内。"
     until: {key: x, value: "1"}
     say:
-      en: "{head} has votes from a quorum, so x = 1 is chosen for slot {place}. In a log, we say that the command is **committed**. Only now does {head} tell w1 that the write succeeded."
-      zh: "{head} 收到了多数派的投票，槽位 {place} 选定了 x = 1。在日志中，我们称这条命令已**提交**。直到这时，{head} 才告诉 w1 写入成功。"
+      en: "{head} has votes from a quorum, so x = 1 is chosen for slot {place}: the command is **committed**, and its cell is filled. Only now does {head} reply to w1. The followers' cells stay dashed until they hear the news."
+      zh: "{head} 得到了多数派的投票，槽位 {place} 因此选定了 x = 1：这条命令**已提交**，它的格子变为实心。直到这时，{head} 才响应 w1。跟随者得知结果之前，它们的格子仍是虚线。"
     claim: {applied_at_least: $place, of: $head, flying: client-reply, proposer: $head}
     look: {panel: log, machine: $head, slot: $place, messages: [accepted, client-reply]}
   - title: {en: "Same commands, same order", zh: "相同的命令，相同的顺序"}
@@ -119,8 +119,8 @@ steps:
     do: {type: restart-node, node: $one}
     until: {decides: $one}
     say:
-      en: "{one} fetched the commands that it missed and applied them in order. This is called **catching up**. Committed slots never change, so copying them needs no new vote."
-      zh: "{one} 取回了错过的命令，并按顺序应用，这个过程称为**追赶**。已提交的槽位不会再变，所以直接复制即可，不需要重新投票。"
+      en: "{one} fetched the commands that it missed and applied them in order. This is called **catching up**. Committed slots never change, so copying them needs no new vote. The pale cells are the copies."
+      zh: "{one} 取回了错过的命令，并按顺序应用，这个过程称为**追赶**。已提交的槽位不会再变，所以直接复制即可，不需要重新投票。浅色的格子就是复制来的命令。"
     claim: {replicas_level: true, all_up: true}
     look: {panel: log, machine: $one, messages: [catchup, catchup-reply]}
   - title: {en: "Change the quorum", zh: "更换多数派"}

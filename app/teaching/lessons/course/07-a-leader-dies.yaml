@@ -23,16 +23,16 @@ steps:
       en: "{old} is the leader, with ballot {old_ballot}. It has committed x = 1 and told w1 so. Every write depends on {old}, so the followers need a way to notice if it fails."
       zh: "{old} 是领导者，提案编号为 {old_ballot}。它已提交 x = 1 并告知了 w1。每次写入都依赖 {old}，所以跟随者必须能够察觉它的故障。"
     claim: {key: x, value: "1"}
-    look: {panel: log, machine: $old}
+    look: {panel: log, machine: [$old, w1], slot: $slot_of(x)}
   - title: {en: "Heartbeats", zh: "心跳"}
     watch:
-      en: "The ring around each follower is a timer. Watch it when a message arrives."
-      zh: "每个跟随者外圈的圆环是计时器。消息到达时，注意它的变化。"
+      en: "The arc around each follower is a timer. Watch it when a message arrives."
+      zh: "每个跟随者周围的圆弧是一个计时器。消息到达时，注意它的变化。"
     until: {flying: heartbeat}
     rest_s: 2.08
     say:
-      en: "The leader sends a **heartbeat** every second. Each one resets the follower's timer, which otherwise runs out after a random 3 to 5 seconds: the **election timeout**."
-      zh: "领导者每秒发送一次**心跳**。跟随者每收到一次心跳就重置计时器；否则，计时器会在 3 到 5 秒之间的某个随机时刻到期，这就是**选举超时**。"
+      en: "The leader sends a **heartbeat** every second. Each one resets the follower's timer, which otherwise runs out after a random 3 to 5 seconds: the **election timeout**. The arc around a follower is the time that it has left."
+      zh: "领导者每秒发送一次**心跳**。跟随者每收到一次心跳就重置计时器；否则，计时器会在 3 到 5 秒之间的某个随机时刻到期，这就是**选举超时**。跟随者周围的圆弧表示剩余的时间。"
     claim: {leader: $old, same_ballot: true, flying: heartbeat}
     look: {panel: log, machine: $old, messages: [heartbeat]}
   - title: {en: "The heartbeats stop", zh: "心跳中断"}
@@ -43,7 +43,7 @@ steps:
       en: "Nobody tells the followers that {old} has crashed. Their timers simply keep running down. Until there is a leader again, no write can commit."
       zh: "没有人通知跟随者 {old} 已经宕机，它们的计时器只是不断倒数。在重新选出领导者之前，任何写入都无法提交。"
     claim: {down: $old, leader: false}
-    look: {panel: log, machine: $followers}
+    look: {panel: log, machine: $old}
     ask: {en: "What gets the cluster working again?", zh: "集群要怎样才能恢复工作？"}
     answers:
       - say: {en: "Someone must restart {old}.", zh: "必须有人重启 {old}。"}

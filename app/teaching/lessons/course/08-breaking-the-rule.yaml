@@ -74,8 +74,8 @@ steps:
     do: {type: put-key, client: w2, key: x, value: "2"}
     until: {key: x, value: "2"}
     say:
-      en: "{second} and {third} accept x = 2 in slot {place}, with ballot {second_ballot}. They are a quorum, so the write is committed. From now on, this slot must never change."
-      zh: "{second} 和 {third} 以提案编号 {second_ballot} 在槽位 {place} 接受了 x = 2。它们构成多数派，所以这次写入已经提交。从此以后，这个槽位绝不能再改变。"
+      en: "{second} and {third} accept x = 2 in slot {place}, with ballot {second_ballot}. They are a quorum, so the write is committed. From now on, this slot must never change. The grid strikes out x = 1, which correct Paxos would overwrite."
+      zh: "{second} 和 {third} 以提案编号 {second_ballot} 在槽位 {place} 接受了 x = 2。它们构成多数派，所以这次写入已经提交。从此以后，这个槽位绝不能再改变。表格划掉了 x = 1，因为正确的 Paxos 会覆盖它。"
     claim: {applied_at_least: $place, of: $second, broken: 0, unless: {log_shorter_than: $second, of: $first}}
     look:
       panel: log
@@ -92,7 +92,7 @@ steps:
       en: "w2 has been told that its write succeeded. {second} crashed before telling {third} that the slot is committed. The cluster needs one more replica."
       zh: "w2 已得知写入成功。{second} 还没来得及告诉 {third} 该槽位已提交，就宕机了。集群需要再恢复一个副本。"
     claim: {up: 1, of: $third, unless: {applied_at_least: $place}}
-    look: {panel: log, machine: [$second, $third], messages: [client-reply]}
+    look: {panel: log, slot: $place, machine: [$second, $third], messages: [client-reply]}
   - title: {en: "Two votes for one slot", zh: "同一个槽位上的两张票"}
     say:
       en: "For slot {place}, {first} has x = 1 on its disk and {third} has x = 2."
@@ -150,10 +150,10 @@ steps:
     look: {panel: log, machine: w2, slot: $place}
   - title: {en: "Agreement is violated", zh: "共识一致性被破坏"}
     say:
-      en: "Two quorums have chosen different values for slot {place}. Agreement is an **invariant**, a rule that must hold at every moment. Synod checks its invariants in every run, and it reports this violation."
-      zh: "两个多数派为槽位 {place} 选定了不同的值。共识一致性是一条**不变式**，即任何时刻都必须成立的规则。Synod 在每次运行中都会检查不变式，这次违规也被它发现了。"
+      en: "Two quorums have chosen different values for slot {place}. Agreement is an **invariant**, a rule that must hold at every moment. Synod checks its invariants in every run. The banner names the first one to break: the unsafe vote that led here."
+      zh: "两个多数派为槽位 {place} 选定了不同的值。共识一致性是一条**不变式**，即任何时刻都必须成立的规则。Synod 在每次运行中都会检查不变式。横幅显示的是最先被违反的一条，也就是导致这一结果的那次不安全的投票。"
     claim: {violated: agreement}
-    look: {panel: properties, slot: $place}
+    look: {panel: properties, property: consistency, slot: $place}
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "Overlapping quorums ensure that a new leader hears of a committed value. The highest ballot rule ensures that it picks that value. Both are needed, and a mistake can stay hidden until failures happen in just the wrong order."

@@ -65,8 +65,8 @@ steps:
     until: {leader_other_than: $old, served: 3}
     let: {new: $leader}
     say:
-      en: "{large} elected {new} and are committing writes. The minority cannot commit any new write. At most one side can hold a quorum, which rules out split brain."
-      zh: "{large} 选出了 {new}，正在继续提交写入。少数派一侧无法提交任何新的写入。最多只有一侧能拥有多数派，所以不会发生脑裂。"
+      en: "{large} elected {new} and are committing writes. The minority cannot commit any new write. At most one side can hold a quorum, which rules out split brain. The struck-out entries were never committed."
+      zh: "{large} 选出了 {new}，正在继续提交写入。少数派一侧无法提交任何新的写入。最多只有一侧能拥有多数派，所以不会发生脑裂。被划掉的条目从未提交过。"
     claim: {decides: $new, whole_network: false, broken: 0}
     look:
       panel: log
@@ -116,6 +116,7 @@ steps:
     watch: {en: "The network is repaired. Watch the logs converge.", zh: "网络恢复了。观察各份日志如何趋于一致。"}
     do: {type: heal-network}
     until: {leader: true, same_ballot: true, replicas_level: true, served: 1}
+    rest_s: 4
     let: {last: $leader}
     say:
       en: "{last} is the leader, and the replicas that fell behind have caught up. No committed writes conflict, so there is nothing to merge."

@@ -108,10 +108,10 @@ steps:
     watch: {en: "{one} copies the log and asks to rejoin.", zh: "{one} 复制日志，并请求重新加入。"}
     until: {happened: replica-rejoined, may_fail: 2}
     say:
-      en: "{one} has caught up, and the cluster has admitted it as a new member in place of its old self. This **membership change** was committed in the log like any other command."
-      zh: "{one} 已追上进度，集群把它当作新成员接纳，取代它原来的身份。这次**成员变更**和其他命令一样，是通过日志提交的。"
+      en: "{one} has caught up, and the cluster has admitted it as a new member in place of its old self. This **membership change** was committed in the log like any other command. The “no-op” entries fill the slots until it takes effect."
+      zh: "{one} 已追上进度，集群把它当作新成员接纳，取代它原来的身份。这次**成员变更**和其他命令一样，是通过日志提交的。在它生效之前，其后的槽位由“空操作”填充。"
     claim: {voters: 5, decides: $one}
-    look: {panel: log, machine: $one, messages: [rejoin, catchup-reply]}
+    look: {panel: log, slot: $slot_of(reconfigure), machine: $one, messages: [rejoin, catchup-reply]}
   - title: {en: "A partial recovery", zh: "只恢复一部分"}
     watch: {en: "w1 starts to write continuously.", zh: "w1 开始持续写入。"}
     do: {type: set-rate, per_1000_s: 500}

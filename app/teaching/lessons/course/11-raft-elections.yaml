@@ -22,50 +22,37 @@ steps:
     look: {panel: log}
   - title: {en: "Terms", zh: "任期"}
     say:
-      en: "Raft divides time into numbered **terms**, which play the part of ballots. Each term begins with an election and has at most one leader. No election has happened yet, so the term is 0."
-      zh: "Raft 把时间划分为带编号的**任期**（term），作用相当于提案编号。每个任期从一次选举开始，最多只有一个领导者。现在还没有进行过选举，所以任期是 0。"
+      en: "Raft divides time into numbered **terms**, which play the part of ballots. Each term begins with an election and has at most one leader. No election has happened yet, so the term is 0. From term 1 on, each node shows its term."
+      zh: "Raft 把时间划分为带编号的**任期**（term），作用相当于提案编号。每个任期从一次选举开始，最多只有一个领导者。现在还没有进行过选举，所以任期是 0。从任期 1 开始，每个节点都会显示自己的任期。"
     claim: {term: 0, of: s1}
-    look:
-      panel: log
-      groups:
-        - label: {en: "Term 0", zh: "任期 0"}
-          machine: [s1, s2, s3, s4, s5]
+    look: {panel: log}
   - title: {en: "A candidate", zh: "候选人"}
     watch: {en: "Watch the timers. Whose runs out first?", zh: "观察各个计时器，谁的最先到期？"}
     until: {flying: request-vote}
     rest_s: 0.08
     let: {first: $candidate}
     say:
-      en: "{first} timed out and became a **candidate**. It moved to term 1, voted for itself, and sent a **RequestVote** message to every other replica."
-      zh: "{first} 超时后成为**候选人**。它进入任期 1，先投自己一票，再向其他所有副本发送 **RequestVote**（请求投票）消息。"
+      en: "{first} timed out and became a **candidate**. It moved to term 1, voted for itself, and sent a **RequestVote** message to every other replica. The dots below it count its votes, and the line marks a quorum."
+      zh: "{first} 超时后成为**候选人**。它进入任期 1，先投自己一票，再向其他所有副本发送 **RequestVote**（请求投票）消息。它下方的圆点表示得票数，竖线标出了多数派。"
     claim: {term: 1, of: $first, flying: request-vote, promised_at_least: 1, proposer: $first}
-    look:
-      panel: log
-      messages: [request-vote]
-      groups:
-        - label: {en: "Term 1", zh: "任期 1"}
-          machine: $first
+    look: {panel: log, machine: $first, messages: [request-vote]}
   - title: {en: "One vote per term", zh: "每个任期只投一票"}
     watch: {en: "Count the votes for {first}.", zh: "数一数 {first} 得到了几票。"}
-    until: {leader: true}
-    let: {old: $leader, old_term: $term($old), rest: $followers}
+    until: {happened: leader-elected}
+    let: {old: $first, old_term: $term($old)}
     say:
       en: "Each replica votes for at most one candidate per term. {old} won a quorum, so it is the leader of term {old_term}. No rival can win that term, because two quorums would share a voter."
       zh: "每个副本在一个任期内最多投一票。{old} 赢得了多数派的选票，成为任期 {old_term} 的领导者。其他候选人不可能在同一任期获胜，因为两个多数派必有共同的投票者。"
-    claim: {promised_at_least: 3, proposer: $old}
-    look:
-      panel: log
-      messages: [request-vote, vote]
-      groups:
-        - label: {en: "Term {old_term}", zh: "任期 {old_term}"}
-          machine: $promisers($old)
+    claim: {promised_at_least: 3, proposer: $old, holds_itself_leader: $old}
+    look: {panel: log, machine: $old, messages: [request-vote, vote]}
   - title: {en: "Heartbeats prevent elections", zh: "心跳阻止新的选举"}
     watch: {en: "Watch the followers' timers as the heartbeats arrive.", zh: "心跳到达时，注意跟随者的计时器。"}
-    until: {flying: heartbeat}
+    until: {leader: true, flying: heartbeat}
     rest_s: 2.08
+    let: {rest: $followers}
     say:
-      en: "As in Multi-Paxos, the leader's heartbeats keep resetting the followers' timers. The term lasts for as long as they keep arriving."
-      zh: "与 Multi-Paxos 一样，领导者的心跳不断重置跟随者的计时器。只要心跳不中断，这个任期就会一直持续。"
+      en: "As in Multi-Paxos, the leader's heartbeats keep resetting the followers' timers. The term lasts for as long as they keep arriving. The “no-op” in the log is an empty entry that opens the term."
+      zh: "与 Multi-Paxos 一样，领导者的心跳不断重置跟随者的计时器。只要心跳不中断，这个任期就会一直持续。日志中的“空操作”是开启这个任期的空条目。"
     claim: {leader: $old, term: $old_term, of: $old, same_ballot: true}
     look: {panel: log, machine: $old, messages: [heartbeat]}
   - title: {en: "The leader crashes", zh: "领导者宕机"}
@@ -76,7 +63,7 @@ steps:
       en: "The timers are set to different times, so one follower usually gets a head start. Let us see what would happen without that head start."
       zh: "各个计时器的到期时间不同，所以通常会有一个跟随者抢先一步。我们来看看，如果谁都没有抢先，会发生什么。"
     claim: {down: $old, nobody_leads: true}
-    look: {panel: log, machine: $rest}
+    look: {panel: log, machine: $old}
   - title: {en: "Forcing a tie", zh: "制造平局"}
     watch:
       en: "We pause all four followers until every timer has expired."
@@ -109,12 +96,7 @@ steps:
       en: "Each candidate voted for itself, so none can reach a quorum. This is a **split vote**. Term {split_term} will end without a leader."
       zh: "每个候选人都把票投给了自己，谁也得不到多数派的支持，这就是**选票瓜分**（split vote）。任期 {split_term} 不会产生领导者。"
     claim: {happened: campaign-started, nobody_leads: true, unless: {promised_at_least: 2, proposer: $one}}
-    look:
-      panel: log
-      messages: [request-vote, vote]
-      groups:
-        - label: {en: "Term {split_term}", zh: "任期 {split_term}"}
-          machine: $rest
+    look: {panel: log, messages: [request-vote, vote]}
   - title: {en: "Random timeouts break the tie", zh: "随机超时打破平局"}
     watch:
       en: "Each candidate has drawn a new timeout. Watch the first one expire."
@@ -129,7 +111,7 @@ steps:
       panel: log
       messages: [request-vote, vote]
       groups:
-        - label: {en: "Term {new_term}", zh: "任期 {new_term}"}
+        - label: {en: "Voted for {new}", zh: "投票给 {new}"}
           machine: $promisers($new)
   - title: {en: "The higher term wins", zh: "以更高的任期为准"}
     watch:
@@ -141,13 +123,7 @@ steps:
       en: "Messages carry their sender's term. {old} saw term {new_term}, moved to it and now follows {new}. Any replica that sees a higher term becomes a follower, and requests from a lower term are rejected."
       zh: "消息都带有发送者的任期。{old} 看到任期 {new_term} 后，更新了自己的任期并跟随 {new}。任何副本看到更高的任期都会转为跟随者，而来自更低任期的请求一律被拒绝。"
     claim: {leader: $new, role: follower, of: $old}
-    look:
-      panel: log
-      machine: $old
-      messages: [heartbeat]
-      groups:
-        - label: {en: "Term {new_term}", zh: "任期 {new_term}"}
-          machine: [s1, s2, s3, s4, s5]
+    look: {panel: log, machine: $old, messages: [heartbeat]}
   - title: {en: "A disruptive follower", zh: "干扰集群的跟随者"}
     say:
       en: "Many implementations hold a trial round, called **pre-vote**, before a replica raises its term. This cluster has it switched off."

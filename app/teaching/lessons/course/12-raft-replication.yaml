@@ -10,6 +10,7 @@ cluster:
   replicas: 5
   clients: 2
   workload: {per_1000_s: 0}
+seed: 3
 speed: 0.4
 steps:
   - title: {en: "Entries", zh: "日志条目"}
@@ -21,10 +22,10 @@ steps:
     rest_s: 1.5
     let: {old: $leader, old_term: $term($old), small: $smaller_side, large: $larger_side}
     say:
-      en: "A Raft log consists of **entries**. Each has an **index**, which is its slot number, and records the term in which it was created. Entries flow one way only: from the leader, {old}, to its followers."
-      zh: "Raft 的日志由**条目**组成。每个条目有一个**索引**，也就是槽位号，并记录着它创建时的任期。条目只会单向流动：从领导者 {old} 流向跟随者。"
+      en: "A Raft log consists of **entries**. Each has an **index**, the number above its column, and records the term in which it was created, shown by its colour. Entries flow one way only: from the leader, {old}, to its followers."
+      zh: "Raft 的日志由**条目**组成。每个条目都有一个**索引**，即所在列上方的数字，还记录了创建时的任期，用颜色表示。条目只会单向流动：从领导者 {old} 流向跟随者。"
     claim: {same_ballot: true, key: y, value: "0"}
-    look: {panel: log, machine: $old}
+    look: {panel: log, machine: $old, slot: $slot_of(y)}
   - title: {en: "The leader appends", zh: "领导者追加条目"}
     watch:
       en: "w1 writes x = 1. Watch which log gets it first."
@@ -54,10 +55,10 @@ steps:
       zh: "下一次心跳到达时，注意各跟随者的条目 {place}。"
     rest_s: 1.5
     say:
-      en: "Heartbeats and AppendEntries messages carry the leader's **commit index**, the index of its last committed entry. Each follower applies its log up to that point."
-      zh: "心跳和 AppendEntries 消息都带有领导者的**提交索引**，即最后一个已提交条目的索引。每个跟随者据此把日志应用到这个位置。"
+      en: "Heartbeats and AppendEntries messages carry the leader's **commit index**, the index of its last committed entry. Each follower applies its log up to that point. The bar in each row marks it."
+      zh: "心跳和 AppendEntries 消息都带有领导者的**提交索引**，即最后一个已提交条目的索引。每个跟随者据此把日志应用到这个位置。每一行中的竖线标出了这个位置。"
     claim: {applied_at_least: $place, of: $follower}
-    look: {panel: log, machine: $followers, slot: $place, messages: [heartbeat]}
+    look: {panel: log, slot: $place, messages: [heartbeat]}
   - title: {en: "An uncommitted entry", zh: "未提交的条目"}
     watch: {en: "The network splits, and w1 writes x = 2.", zh: "网络发生分区，此时 w1 写入 x = 2。"}
     do:
@@ -69,13 +70,7 @@ steps:
       en: "{old} appended x = 2 at index {lost}, but only {small} have it. Two replicas are not a quorum, so the entry stays uncommitted and w1 gets no confirmation."
       zh: "{old} 在索引 {lost} 追加了 x = 2，但只有 {small} 保存了它。两个副本不构成多数派，所以该条目无法提交，w1 也得不到确认。"
     claim: {key: x, value: "1", unless: {served: 1}}
-    look:
-      panel: log
-      slot: $lost
-      messages: [append]
-      groups:
-        - label: {en: "Stored x = 2", zh: "已保存 x = 2"}
-          machine: $small
+    look: {panel: log, machine: w1, slot: $lost, messages: [append]}
   - title: {en: "The logs diverge", zh: "日志出现分歧"}
     watch:
       en: "w1 crashes, so it will not retry. Watch the majority side."
@@ -87,13 +82,7 @@ steps:
       en: "The majority elects {new} for term {new_term}. It starts its term by committing an entry of its own, also at index {lost}. The two sides now hold different entries at the same index."
       zh: "多数派选出 {new} 担任任期 {new_term} 的领导者。它上任后先提交了一个自己的条目，索引同样是 {lost}。现在，两侧在同一个索引上保存着不同的条目。"
     claim: {applied_at_least: $lost, of: $new, stored_on: $small, value: "2"}
-    look:
-      panel: log
-      slot: $lost
-      messages: [request-vote, append]
-      groups:
-        - label: {en: "Still x = 2, from term {old_term}", zh: "仍是任期 {old_term} 的 x = 2"}
-          machine: $small
+    look: {panel: log, machine: $new, slot: $lost, messages: [request-vote, append]}
     ask: {en: "What happens to x = 2 when the partition heals?", zh: "网络分区恢复后，x = 2 会怎样？"}
     answers:
       - say: {en: "It is moved to the end of the log.", zh: "被移到日志末尾。"}
@@ -176,7 +165,7 @@ steps:
       en: "A replica votes only for a candidate whose log is at least as up to date as its own, comparing last terms and then lengths. This **election restriction** ensures that every leader has every committed entry."
       zh: "副本只会投票给日志至少和自己一样新的候选人：先比较最后一个条目的任期，再比较日志长度。这条**选举限制**保证每一任领导者都拥有全部已提交的条目。"
     claim: {leader: $heir, broken: 0}
-    look: {panel: log, machine: $heir, messages: [prevote, request-vote, append]}
+    look: {panel: log, slot: $slot_of(z), machine: $heir, messages: [prevote, request-vote, append]}
   - title: {en: "Replace the leader again", zh: "再换一次领导者"}
     say:
       en: "{heir} has copied z = 3 to both followers."

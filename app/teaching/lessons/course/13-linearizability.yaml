@@ -18,22 +18,23 @@ steps:
       zh: "三个 Raft 副本选出领导者，随后 w1 写入 x = 1。"
     do: {type: put-key, client: w1, key: x, value: "1"}
     until: {served: 1}
+    rest_s: 0.5
     let: {head: $leader, place: $slot_of(x)}
     say:
-      en: "Clients never see logs or terms, only requests and responses. w1 has written x = 1 and received a confirmation. What may other clients expect from now on?"
-      zh: "客户端看不到日志和任期，只看得到请求和响应。w1 写入了 x = 1 并收到了确认。从现在起，其他客户端应该读到什么？"
+      en: "Clients never see logs or terms, only requests and responses. The bar on the time axis runs from w1's request to write x = 1 until its confirmation. It is long because the write had to wait for an election."
+      zh: "客户端看不到日志和任期，只看得到请求和响应。时间轴上的横条从 w1 请求写入 x = 1 开始，到它收到确认为止。这次写入要等待选举结束，所以横条很长。"
     claim: {key: x, value: "1", voters: 3}
-    look: {panel: log, machine: w1, messages: [client-request, client-reply]}
+    look: {panel: operations, machine: w1, messages: [client-request, client-reply]}
   - title: {en: "Like a single copy", zh: "就像只有一份数据"}
     watch: {en: "w2 reads x.", zh: "w2 读取 x。"}
     do: {type: get-key, client: w2, key: x}
     until: {served: 1}
-    let: {alone: $last_follower, other: $follower}
+    let: {alone: $follower, other: $last_follower}
     say:
-      en: "w2 reads 1, as if there were just one copy of the data. A system is **linearizable** if every operation appears to take effect at a single instant between its request and its response."
-      zh: "w2 读到了 1，就好像数据只有一份。如果每个操作看起来都是在请求与响应之间的某一瞬间生效的，这个系统就满足**线性一致性**。"
+      en: "w2 reads 1, as if there were just one copy of the data. A system is **linearizable** if every operation appears to take effect at a single instant between its request and its response: somewhere on its bar."
+      zh: "w2 读到了 1，就好像数据只有一份。如果每个操作看起来都是在请求与响应之间的某一瞬间（即横条上的某一点）生效的，这个系统就满足**线性一致性**。"
     claim: {returned: "1", of: w2}
-    look: {panel: log, machine: w2, messages: [client-request, client-reply]}
+    look: {panel: operations, machine: w2, messages: [client-request, client-reply]}
   - title: {en: "A follower is cut off", zh: "一个跟随者被隔离"}
     watch:
       en: "A partition separates {alone} and w2 from the rest."
@@ -44,24 +45,19 @@ steps:
       en: "w2 can now reach only {alone}, which holds x = 1. The leader, {head}, still has a quorum: two replicas out of three."
       zh: "现在 w2 只能访问 {alone}，而它保存的是 x = 1。领导者 {head} 一侧仍有多数派：三个副本中的两个。"
     claim: {leader: $head, whole_network: false, applied_at_least: $place, of: $alone}
-    look:
-      panel: log
-      groups:
-        - label: {en: "Quorum", zh: "多数派"}
-          machine: [$head, $other]
-        - label: {en: "Cut off", zh: "被隔离"}
-          machine: $alone
+    look: {panel: operations, machine: [w2, $alone]}
   - title: {en: "A newer write", zh: "一次更新的写入"}
     watch:
       en: "w1 writes x = 2. Watch which replicas get it."
       zh: "w1 写入 x = 2。观察哪些副本收到了它。"
     do: {type: put-key, client: w1, key: x, value: "2"}
     until: {served: 1}
+    rest_s: 0.6
     say:
       en: "x = 2 is committed, and w1 has its confirmation. Now w2 takes a shortcut. It asks {alone} to answer from its own data, without consulting anyone: a **local read**."
       zh: "x = 2 已提交，w1 也收到了确认。现在 w2 想走一条捷径：让 {alone} 不询问其他节点，直接用自己的数据作答，这称为**本地读**。"
     claim: {key: x, value: "2", stored_on: [$head, $other]}
-    look: {panel: log, machine: [w2, $alone], slot: $slot_of(2), messages: [append]}
+    look: {panel: operations, machine: [w2, $alone], slot: $slot_of(2), messages: [append]}
     ask: {en: "What will the local read return?", zh: "这次本地读会返回什么？"}
     answers:
       - say: {en: "1, the old value.", zh: "1，也就是旧值。"}
@@ -89,13 +85,13 @@ steps:
       en: "w2 gets a quick answer, x = 1, although x is already 2. A read that misses a completed write is a **stale read**."
       zh: "w2 很快得到了响应：x = 1，但 x 其实已经是 2 了。没能看到已完成的写入，这样的读取称为**过期读**（stale read）。"
     claim: {returned: "1", of: w2, key: x, value: "2", happened: read-as-is}
-    look: {panel: log, machine: [w2, $alone], messages: [client-request, client-reply]}
+    look: {panel: operations, machine: [w2, $alone], messages: [client-request, client-reply]}
   - title: {en: "Not linearizable", zh: "不满足线性一致性"}
     say:
-      en: "The write of 2 finished before this read began, so a single copy would have returned 2. The read is not linearizable. Raft itself did nothing wrong: the read bypassed it."
-      zh: "写入 2 的操作在这次读取开始之前就已完成，如果数据只有一份，读到的必然是 2。所以这次读取不满足线性一致性。Raft 本身没有出错，是这次读取绕过了它。"
+      en: "The write of 2 finished at the dashed line, before this read began, so a single copy would have returned 2. The read is not linearizable. Raft itself did nothing wrong: the read bypassed it."
+      zh: "写入 2 的操作在虚线处就已完成，早于这次读取的开始，如果数据只有一份，读到的必然是 2。所以这次读取不满足线性一致性。Raft 本身没有出错，是这次读取绕过了它。"
     claim: {broken: 0, key: x, value: "2"}
-    look: {panel: log, machine: [w1, w2]}
+    look: {panel: operations, machine: [w1, w2]}
     ask:
       en: "w2 now sends a normal, linearizable read. What happens while the partition lasts?"
       zh: "现在 w2 改用普通的线性一致读。在网络分区期间，结果会怎样？"
@@ -120,10 +116,10 @@ steps:
     do: {type: get-key, client: w2, key: x}
     rest_s: 3
     say:
-      en: "A linearizable read goes to the leader, which must check with a quorum in case it has been replaced. Here it does so by putting the read in the log. w2 cannot reach it, so w2 waits."
-      zh: "线性一致读要交给领导者处理，而领导者必须向多数派确认自己没有被取代；这里的做法是把读请求也写入日志。w2 联系不上领导者，只能等待。"
+      en: "A linearizable read goes to the leader, which must check with a quorum in case it has been replaced. Here it does so by putting the read in the log. w2 cannot reach it, so its bar stays open."
+      zh: "线性一致读要交给领导者处理，而领导者必须向多数派确认自己没有被取代；这里的做法是把读请求也写入日志。w2 联系不上领导者，只能等待，它的横条一直没有结束。"
     claim: {leader: $head, unless: {served: 1}}
-    look: {panel: log, machine: w2, messages: [client-request]}
+    look: {panel: operations, machine: w2, messages: [client-request]}
   - title: {en: "The right answer, later", zh: "迟到但正确的结果"}
     watch: {en: "The partition heals, and w2 retries.", zh: "网络分区恢复，w2 重试请求。"}
     do: {type: heal-network}
@@ -132,7 +128,7 @@ steps:
       en: "The read reaches the leader and returns 2. **etcd**, a key-value store built on Raft, offers the same choice: reads are linearizable by default, and faster local reads may be stale."
       zh: "读请求到达领导者，返回了 2。基于 Raft 的键值存储 **etcd** 也提供同样的选择：默认使用线性一致读，也可以改用更快但可能过期的本地读。"
     claim: {returned: "2", of: w2}
-    look: {panel: log, machine: [w2, $head], messages: [client-request, client-reply]}
+    look: {panel: operations, machine: [w2, $head], messages: [client-request, client-reply]}
   - title: {en: "Reads need a quorum", zh: "读取也需要多数派"}
     watch:
       en: "Both clients start to send requests, mostly linearizable reads."
@@ -141,7 +137,7 @@ steps:
     until: {served: 2}
     say: {en: "The leader, {head}, has all the data.", zh: "领导者 {head} 拥有全部数据。"}
     claim: {leader: $head, all_up: true}
-    look: {panel: log, machine: $followers}
+    look: {panel: operations, machine: $followers}
     exercise:
       en: "Leave {head} on its own, and then give it the least help that it needs."
       zh: "只留下 {head}，再给它最少的必要帮助。"
@@ -180,4 +176,4 @@ steps:
       en: "A linearizable system behaves like a single copy: a read sees every write that finished before it began. That requires a quorum. A local read is faster and works during a partition, but it may be stale."
       zh: "满足线性一致性的系统就像只有一份数据：读取总能看到在它开始之前完成的所有写入。这离不开多数派。本地读更快，在网络分区时也能使用，但可能读到过期的数据。"
     claim: {broken: 0}
-    look: {panel: log}
+    look: {panel: operations}

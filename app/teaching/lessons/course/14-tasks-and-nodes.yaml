@@ -9,63 +9,78 @@ scenario: classroom
 seed: 10
 steps:
   - title: {en: "Putting a cluster to work", zh: "让集群干活"}
-    watch: {en: "The cluster starts, and six compute nodes register.", zh: "集群启动，六个计算节点完成注册。"}
-    do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, condition: Ready=True, of: Node/c6}
-    rest_s: 1
-    say:
-      en: "**Kubernetes** runs programs on a cluster, and decides which machine runs each one. Here it has six **compute nodes**, c1 to c6, with four CPU cores each."
-      zh: "**Kubernetes** 负责在集群上运行程序，并决定每个程序由哪台机器运行。这里有六个**计算节点** c1 到 c6，每个有四个 CPU 核。"
-    claim: {all_up: true, pods: 0}
-    look: {panel: tasks, machine: [c1, c2, c3, c4, c5, c6]}
-  - title: {en: "Submit", zh: "提交"}
     watch:
-      en: "We submit six tasks. Watch the request go into the log."
-      zh: "我们提交六个任务。观察这个请求如何写入日志。"
-    do: {type: submit-tasks, name: count, count: 6, cpu_milli: 1000, memory_mib: 256, duration_ms: 8000}
-    until: {job_exists: count}
+      en: "Six compute nodes register, and some work starts."
+      zh: "六个计算节点完成注册，一些任务开始运行。"
+    do:
+      - {type: set-rate, per_1000_s: 0}
+      - {type: submit-tasks, name: ml, count: 2, cpu_milli: 3500, memory_mib: 7000, duration_ms: 15000}
+      - {type: submit-tasks, name: db, count: 1, cpu_milli: 2000, memory_mib: 4000, duration_ms: 15000}
+      - {type: submit-tasks, name: etl, count: 1, cpu_milli: 1500, memory_mib: 3000, duration_ms: 15000}
+      - {type: submit-tasks, name: ci, count: 1, cpu_milli: 1000, memory_mib: 2000, duration_ms: 15000}
+    until: {pods_running_at_least: 5}
+    rest_s: 2
     say:
-      en: "A **Job** asks for tasks to be run to completion: here, six that need one core each. The **API server**, api1, receives the Job and stores it in the replicated log."
-      zh: "**Job** 用来请求把一批任务运行到完成，这里是六个任务，各需要一个核。**API 服务器** api1 接收这个 Job，并把它保存到复制日志中。"
-    claim: {in_log: count, running_at_most: 0, job: count}
-    look: {machine: api1, messages: [client-request]}
-  - title: {en: "One pod per task", zh: "每个任务一个 Pod"}
-    watch: {en: "Watch the queue of pending pods.", zh: "注意等待调度的 Pod 队列。"}
-    until: {pending_at_least: 1, job: count}
+      en: "**Kubernetes** runs programs on a cluster, and decides which machine runs each one. Here it has six **compute nodes** with four CPU cores each, and most are already busy. We will follow one new task through the stages below."
+      zh: "**Kubernetes** 负责在集群上运行程序，并决定每个程序由哪台机器运行。这里有六个**计算节点**，各有四个 CPU 核，多数已经有任务在运行。我们将跟随一个新任务，走完下方的各个阶段。"
+    claim: {all_up: true, pods: 5}
+    look: {panel: pod}
+  - title: {en: "Submit", zh: "提交"}
+    watch: {en: "We submit one task. Watch the queue.", zh: "我们提交一个任务。注意观察队列。"}
+    do: {type: submit-tasks, name: job-1, count: 1, cpu_milli: 2000, memory_mib: 4000, duration_ms: 4000}
+    until: {job_exists: job-1}
     say:
-      en: "Kubernetes starts to create one **pod** for each task. A pod is the smallest unit that it runs. A new pod has no node yet, so it is **pending**."
-      zh: "Kubernetes 开始为每个任务创建一个 **Pod**。Pod 是它运行的最小单位。新建的 Pod 还没有分配到节点，处于**等待**（Pending）状态。"
-    claim: {running_at_most: 0, job: count}
-    look: {panel: tasks}
+      en: "A **Job** asks for tasks to be run to completion: here, one that needs two cores. The **API server** stores the Job in the replicated log. Kubernetes will create a **pod**, the smallest unit that it runs, for each task."
+      zh: "**Job** 用来请求把任务运行到完成，这里是一个需要两个核的任务。**API 服务器**把 Job 保存到复制日志中。Kubernetes 会为每个任务创建一个 **Pod**，这是它运行的最小单位。"
+    claim: {in_log: job-1, pods: 0, job: job-1}
+    look: {panel: pod, pod: job-1-0, slot: $slot_of(Job)}
   - title: {en: "Schedule", zh: "调度"}
-    watch: {en: "Watch where the pods go.", zh: "观察这些 Pod 去了哪里。"}
-    until: {bound_at_least: 6, job: count}
+    watch: {en: "The pod joins the queue. Watch the nodes.", zh: "Pod 进入队列。注意各个节点。"}
+    until: {pending_at_least: 1, job: job-1}
+    rest_s: 0.2
     say:
-      en: "For each pod, the **scheduler** filters out the nodes without room, scores the rest and picks the best. It records its choice as a **binding**. It does not start the pod itself."
-      zh: "对每个 Pod，**调度器**先过滤掉资源不足的节点，再给其余节点打分，选出最合适的一个，并把结果记录为一次**绑定**。它自己并不启动 Pod。"
-    claim: {pending_at_most: 0, job: count, unless: {running_at_least: 6}}
-    look: {panel: tasks, pod: count-5}
+      en: "Our pod, A0, has no node yet, so it is **pending**. The **scheduler** first **filters** the nodes. It rejects those with fewer than two free cores: “Insufficient cpu”."
+      zh: "我们的 Pod A0 还没有节点，处于**等待**（Pending）状态。**调度器**首先**过滤**节点，排除空闲不足两个核的节点，原因是“Insufficient cpu”（CPU 不足）。"
+    claim: {pending_at_least: 1, job: job-1}
+    look: {panel: pod, scores: false, pod: job-1-0}
+  - title: {en: "Score the remaining nodes", zh: "给其余节点打分"}
+    say:
+      en: "The scheduler then **scores** each node that passed. The more CPU and memory a node would have left, the higher its score, which spreads the load. The highest score wins."
+      zh: "接着，调度器给每个通过过滤的节点**打分**。节点剩余的 CPU 和内存越多，得分越高，这样可以分散负载。得分最高的节点胜出。"
+    claim: {pending_at_least: 1, job: job-1}
+    look: {panel: pod, pod: job-1-0}
+  - title: {en: "Bind the pod", zh: "绑定 Pod"}
+    watch: {en: "Watch A0 leave the queue.", zh: "观察 A0 离开队列。"}
+    until: {bound_at_least: 1, job: job-1}
+    let: {home: $node_of_pod(job-1-0), full: $rejected_nodes(job-1-0)}
+    say:
+      en: "{full} had no room, and {home} scored highest. The scheduler records its choice in the log as a **binding**. A0 now belongs to {home}, but it is still hollow: the scheduler does not start pods."
+      zh: "{full} 资源不足，而 {home} 得分最高。调度器把这个选择作为一次**绑定**写入日志。A0 现在属于 {home}，但它仍是空心的，因为调度器并不启动 Pod。"
+    claim: {increasing: $scores(job-1-0), empty: $home}
+    look: {panel: pod, pod: job-1-0, machine: $home}
   - title: {en: "Run", zh: "运行"}
-    watch: {en: "Watch the pods start on their nodes.", zh: "观察 Pod 在各自的节点上启动。"}
-    until: {running_at_least: 6, pods_running_at_least: 6, job: count}
+    watch: {en: "Watch A0 on {home}.", zh: "注意 {home} 上的 A0。"}
+    until: {pods_running_at_least: 1, job: job-1}
     say:
-      en: "Each compute node has an agent, the **kubelet**, which looks for pods bound to its node and starts them. All six tasks are now running."
-      zh: "每个计算节点上都有一个代理程序 **kubelet**，它会查找绑定到本节点的 Pod 并启动它们。六个任务现在都在运行。"
-    claim: {running_at_least: 6, job: count}
-    look: {panel: tasks, machine: [c1, c2, c3, c4, c5, c6]}
+      en: "Each compute node has an agent, the **kubelet**, which looks for pods bound to its node. The kubelet of {home} has found A0 and started it, so A0 is now filled in."
+      zh: "每个计算节点上都有一个代理程序 **kubelet**，它会查找绑定到本节点的 Pod。{home} 的 kubelet 发现并启动了 A0，所以 A0 变成了实心。"
+    claim: {running_at_least: 1, job: job-1, unless: {empty: $home}}
+    look: {panel: pod, pod: job-1-0, machine: $home}
   - title: {en: "Report", zh: "上报"}
-    watch: {en: "The tasks take eight seconds. Watch them finish.", zh: "每个任务需要八秒。观察它们运行结束。"}
-    until: {job_done: count}
+    watch: {en: "The task takes four seconds. Watch it finish.", zh: "这个任务需要四秒。观察它运行结束。"}
+    until: {job_done: job-1}
     say:
-      en: "Each kubelet reported that its pod had succeeded. With six successes recorded, the Job is complete, and the cores are free again."
-      zh: "各 kubelet 上报了自己的 Pod 已成功结束。六次成功都被记录后，Job 即告完成，CPU 也被释放。"
-    claim: {running_at_most: 0, job: count}
-    look: {panel: tasks}
+      en: "The kubelet reported that A0 had succeeded. With that result in the log, the Job is complete, and the cores of {home} are free again."
+      zh: "kubelet 上报了 A0 已成功结束。这个结果写入日志后，Job 即告完成，{home} 的核也被释放。"
+    claim: {status: phase = Succeeded, of: Pod/default/job-1-0, empty: $home}
+    look: {panel: pod, pod: job-1-0, machine: $home, slot: $slot_of(Succeeded)}
   - title: {en: "Desired state", zh: "期望状态"}
+    watch: {en: "The other tasks finish too.", zh: "其他任务也陆续结束。"}
+    until: {no_pods_on: [c1, c2, c3, c4, c5, c6]}
     say:
       en: "We never told a node what to do. We only declared a **desired state**. Programs called **controllers** keep comparing it with the actual state, and act until the two match."
       zh: "我们从未指挥过任何节点，只是声明了**期望状态**。称为**控制器**的程序不断把它与实际状态比较，并采取行动，直到二者一致。"
-    claim: {job_done: count}
+    claim: {job_done: job-1, running_at_most: 0}
     look: {panel: tasks}
     ask:
       en: "The next Job has 30 tasks of one core each, but the cluster has 24 cores. What happens?"
@@ -92,7 +107,7 @@ steps:
       en: "Each pod reserves the core that it asked for, its **resource request**. All 24 cores are reserved, so no node passes the filter for the last six pods."
       zh: "每个 Pod 都会预留自己申请的那个核，这就是它的**资源请求**。24 个核已全部被预留，所以对剩下的六个 Pod 来说，没有节点能通过过滤。"
     claim: {pending_at_least: 6, on_each_node: 4, job: crowd}
-    look: {panel: tasks, pod: crowd-24}
+    look: {panel: pod, pod: crowd-24}
   - title: {en: "The queue drains", zh: "队列清空"}
     watch:
       en: "Watch the pending pods when the first tasks finish."
@@ -107,7 +122,7 @@ steps:
   - title: {en: "Scheduling around failures", zh: "调度时避开故障节点"}
     say: {en: "The cluster is idle again.", zh: "集群又空闲下来了。"}
     claim: {all_up: true, running_at_most: 0}
-    look: {panel: tasks, machine: [c1, c2, c3, c4, c5, c6]}
+    look: {panel: tasks, machine: [c1, c2]}
     exercise:
       en: "Run six tasks after two of the six nodes have failed."
       zh: "在六个节点中有两个故障之后，运行六个任务。"

@@ -35,7 +35,7 @@ steps:
       en: "Every two seconds, each kubelet renews a record called its **lease**. This is the node's heartbeat. c2 runs part of the shop, and it is about to lose power."
       zh: "每个 kubelet 每两秒更新一次自己的**租约**（Lease），这就是节点的心跳。c2 上运行着网店的一部分，它即将断电。"
     claim: {condition: Ready=True, of: Node/c2, unless: {empty: c2}}
-    look: {panel: tasks, machine: c2}
+    look: {panel: tasks, slot: $slot_of(lease), machine: c2}
     ask:
       en: "One second after the crash, what will Kubernetes believe about c2?"
       zh: "宕机一秒后，Kubernetes 认为 c2 处于什么状态？"
@@ -55,8 +55,8 @@ steps:
     do: {type: kill-node, node: c2}
     rest_s: 1
     say:
-      en: "We can see that c2 has crashed, but its status in Kubernetes is still **Ready**. The Deployment still counts six available pods, although fewer are really running."
-      zh: "我们看得到 c2 已经宕机，但它在 Kubernetes 中的状态仍是**就绪**（Ready）。Deployment 也仍然认为有六个 Pod 可用，尽管实际运行的已不足六个。"
+      en: "We can see that c2 has crashed, but its status in Kubernetes is still **Ready**. The Deployment still counts six available pods, although fewer are really running. The countdown on c2 shows when Kubernetes will notice."
+      zh: "我们看得到 c2 已经宕机，但它在 Kubernetes 中的状态仍是**就绪**（Ready）。Deployment 也仍然认为有六个 Pod 可用，尽管实际运行的已不足六个。c2 上的倒计时表示 Kubernetes 还要多久才会察觉。"
     claim: {down: c2, status: availableReplicas >= 6, of: Deployment/default/shop, running_at_most: 5}
     look: {panel: tasks, machine: c2}
   - title: {en: "The lease runs out", zh: "租约过期"}
@@ -65,8 +65,8 @@ steps:
       zh: "c2 不再续租。等待 Kubernetes 作出反应。"
     until: {status: availableReplicas <= 5, of: Deployment/default/shop}
     say:
-      en: "After six seconds without a renewal, the status of c2 becomes **Unknown**, and its pod no longer counts as available. Kubernetes cannot tell whether c2 has crashed or is behind a partition."
-      zh: "六秒没有续租之后，c2 的状态变为**未知**（Unknown），它上面的 Pod 也不再算作可用。Kubernetes 无法判断 c2 是宕机了，还是被网络分区隔开了。"
+      en: "After more than six seconds without a renewal, the status of c2 becomes **Unknown**, shown as “unreachable”. Its pod no longer counts as available. Kubernetes cannot tell whether c2 has crashed or is behind a partition."
+      zh: "超过六秒没有续租后，c2 的状态变为**未知**（Unknown），图中显示为“已标记不可达”。它的 Pod 不再算作可用。Kubernetes 无法判断 c2 是宕机了，还是被网络分区隔开了。"
     claim: {condition: Ready=Unknown, of: Node/c2}
     look: {panel: tasks, machine: c2}
     ask: {en: "What will Kubernetes do in the next second?", zh: "接下来的一秒内，Kubernetes 会怎么做？"}
@@ -85,8 +85,8 @@ steps:
     watch: {en: "Watch for a new pod.", zh: "留意是否出现新的 Pod。"}
     rest_s: 1
     say:
-      en: "c2 now has a **taint**, a mark that keeps new pods away. Pods already there tolerate it for a while: five seconds in this simulation, and five minutes by default in a real cluster."
-      zh: "c2 被加上了**污点**，新的 Pod 不会再调度到这里。已有的 Pod 可以容忍它一段时间：在本模拟中是五秒，真实集群默认是五分钟。"
+      en: "c2 now has a **taint**, a mark that keeps new pods away. Pods already there tolerate it for a while: five seconds in this simulation, and five minutes by default in a real cluster. The countdown shows what is left."
+      zh: "c2 被加上了**污点**，新的 Pod 不会再调度到这里。已有的 Pod 可以容忍它一段时间：在本模拟中是五秒，真实集群默认是五分钟。倒计时显示的是剩余时间。"
     claim: {tainted: c2, pods: 6}
     look: {panel: tasks, machine: c2}
   - title: {en: "Eviction and replacement", zh: "驱逐与替换"}

@@ -28,8 +28,8 @@ steps:
     until: {running_at_least: 12, pods_running_at_least: 12, job: early}
     let: {doomed: $majority_to_lose}
     say:
-      en: "Twelve pods are running. Each binding was committed by a quorum, just like x = 1. So all replicas agree on where each pod belongs, even after a failover."
-      zh: "十二个 Pod 正在运行。每次绑定都和 x = 1 一样，经过多数派提交。所以即使发生故障转移，各副本对每个 Pod 属于哪个节点也不会有分歧。"
+      en: "Twelve pods are running. Each binding was committed by a quorum, just like x = 1. So all replicas agree on where each pod belongs, even after a failover. The marked column is one such binding."
+      zh: "十二个 Pod 正在运行。每次绑定都和 x = 1 一样，经过多数派提交。所以即使发生故障转移，各副本对每个 Pod 属于哪个节点也不会有分歧。标出的那一列就是其中一次绑定。"
     claim: {leader: true, in_log: bind}
     look: {slot: $slot_of(bind)}
   - title: {en: "The quorum is lost", zh: "失去多数派"}

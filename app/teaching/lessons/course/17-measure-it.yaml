@@ -18,7 +18,7 @@ steps:
       en: "How good is this system? Seven properties give the answer. **Fault tolerance** is how many more replicas may fail without stopping commits. Five are running and a quorum is three, so it is two."
       zh: "这个系统到底好不好？可以从七项特性来看。**容错**指的是还能有几个副本出故障而不中断提交。现在有五个副本在运行，多数派需要三个，所以还可容忍两个。"
     claim: {voters: 5, may_fail: 2}
-    look: {panel: properties, machine: [s1, s2, s3, s4, s5]}
+    look: {panel: properties, property: fault-tolerance}
   - title: {en: "Availability", zh: "可用性"}
     watch:
       en: "The leader crashes. Watch availability and fault tolerance."
@@ -29,7 +29,7 @@ steps:
       en: "**Availability** is whether the system can serve requests. Without a leader it cannot, even though a quorum is running. Fault tolerance has dropped to one."
       zh: "**可用性**指系统能否处理请求。没有领导者时，即使多数派仍在运行，系统也不可用。容错能力也降到了一个。"
     claim: {leader: false, may_fail: 1}
-    look: {panel: properties, machine: $old}
+    look: {panel: properties, property: availability, machine: $old}
   - title: {en: "Uptime", zh: "累计可用率"}
     watch: {en: "Watch availability as a new leader is elected.", zh: "选出新领导者时，注意可用性的变化。"}
     until: {leader_other_than: $old, served: 3}
@@ -38,7 +38,7 @@ steps:
       en: "{new} has taken over. The outage still counts against **uptime**, the share of time in which the system was available. Failures are unavoidable, so high uptime depends on recovering quickly."
       zh: "{new} 已经接任。刚才的中断仍会拉低**累计可用率**，即系统可用的时间所占的比例。故障无法避免，所以要提高可用率，关键在于快速恢复。"
     claim: {down: $old}
-    look: {panel: properties, machine: $new}
+    look: {panel: properties, property: availability, machine: $new}
   - title: {en: "Performance", zh: "性能"}
     watch:
       en: "{old} restarts, and the clients keep sending requests."
@@ -50,13 +50,13 @@ steps:
       en: "**Performance** has two parts. **Throughput** is the number of requests answered per second, and **latency** is how long one takes. A commit needs a round trip to a quorum, so the network limits its latency."
       zh: "**性能**包括两个方面：**吞吐量**是每秒响应的请求数，**延迟**是单个请求所需的时间。每次提交都要与多数派往返通信一次，所以延迟受网络的限制。"
     claim: {leader: $new, all_up: true, served: 1}
-    look: {panel: properties, messages: [accept, accepted]}
+    look: {panel: properties, property: performance, messages: [accept, accepted]}
   - title: {en: "Scalability", zh: "可扩展性"}
     say:
-      en: "**Scalability** is how capacity changes as nodes are added. More compute nodes can run more pods. More replicas tolerate more failures but do not speed up writes, because the leader must send each write to all of them."
-      zh: "**可扩展性**指增加节点后处理能力如何变化。计算节点越多，能运行的 Pod 越多；副本越多，能容忍的故障越多，但写入不会更快，因为领导者要把每次写入发给所有副本。"
+      en: "**Scalability** is how capacity changes as nodes are added. More compute nodes can run more pods. More replicas do not speed up writes, because the leader must send each write to all of them. The marked figure counts the messages for each log entry."
+      zh: "**可扩展性**指增加节点后处理能力如何变化。计算节点越多，能运行的 Pod 越多；但副本再多，写入也不会更快，因为领导者要把每次写入发给所有副本。标出的数字是每个条目所需的消息数。"
     claim: {voters: 5}
-    look: {panel: properties}
+    look: {panel: properties, property: scalability}
   - title: {en: "Load balance", zh: "负载均衡"}
     watch: {en: "We submit twelve tasks. Watch how they are spread.", zh: "我们提交十二个任务。观察它们如何分布。"}
     do: {type: submit-tasks, name: even, count: 12, cpu_milli: 500, memory_mib: 256, duration_ms: 60000}
@@ -65,13 +65,13 @@ steps:
       en: "**Load balance** compares the busiest compute node with the average. Each of the six runs two pods, so the ratio is 1.00, which is perfectly even."
       zh: "**负载均衡**用最忙的计算节点与平均值之比来衡量。六个节点各运行两个 Pod，所以比值是 1.00，即完全均匀。"
     claim: {on_each_node: 2, running_at_most: 12}
-    look: {panel: properties, machine: [c1, c2, c3, c4, c5, c6]}
+    look: {panel: properties, property: load-balance, machine: [c1, c2, c3, c4, c5, c6]}
   - title: {en: "Consistency", zh: "一致性"}
     say:
       en: "**Consistency** means that the replicas never contradict each other. Synod counts violations of invariants such as agreement. The crash cost some availability, but this count is still zero, as it always must be."
       zh: "**一致性**指各副本之间绝不互相矛盾。Synod 会统计违反共识一致性等不变式的次数。刚才的宕机损失了一些可用性，但这个数仍然是零，而且必须始终是零。"
     claim: {broken: 0}
-    look: {panel: properties}
+    look: {panel: properties, property: consistency}
     ask:
       en: "An intruder, x1, pretends to be {old} and sends {new} a prepare request with a huge ballot. What will {new} do?"
       zh: "入侵者 x1 冒充 {old}，向 {new} 发送一个提案编号极高的准备请求。{new} 会怎么做？"
@@ -97,7 +97,7 @@ steps:
       en: "**Security** is resistance to attackers. Each message carries a code that only its real sender can compute, so {new} rejects the forgery. This check is called **authentication**."
       zh: "这里的**安全性**（security）指抵御攻击的能力。每条消息都带有只有真正的发送者才能生成的认证码，所以 {new} 拒绝了伪造的消息。这项检查称为**认证**。"
     claim: {leader: $new, broken: 0}
-    look: {panel: properties, machine: [x1, $new], messages: [prepare]}
+    look: {panel: properties, property: security, machine: [x1, $new], messages: [prepare]}
   - title: {en: "Without authentication", zh: "如果没有认证"}
     watch: {en: "We switch authentication off, and x1 tries again.", zh: "我们关闭认证，x1 再试一次。"}
     do:
@@ -108,14 +108,14 @@ steps:
       en: "One forged message made {new} step down, and forged votes could even break agreement. Paxos and Raft assume that nodes never lie. A node that does lie is called **Byzantine**."
       zh: "一条伪造的消息就让 {new} 卸任了，而伪造的投票甚至可能破坏共识一致性。Paxos 和 Raft 都假定节点不会说谎。会说谎的节点称为**拜占庭**节点。"
     claim: {leader: false, broken: 0}
-    look: {panel: properties, machine: [x1, $new], messages: [prepare]}
+    look: {panel: properties, property: security, machine: [x1, $new], messages: [prepare]}
   - title: {en: "Put them to the test", zh: "检验这些特性"}
     watch: {en: "Authentication is back on, and the cluster elects a leader.", zh: "认证重新开启，集群选出领导者。"}
     do: {type: set-authentication, on: true}
     until: {leader: true, same_ballot: true}
     say: {en: "The cluster is healthy again.", zh: "集群恢复了正常。"}
     claim: {all_up: true, may_fail: 2}
-    look: {panel: properties, machine: [s1, s2, s3, s4, s5]}
+    look: {panel: properties, property: fault-tolerance}
     exercise:
       en: "Kill replicas one at a time, and watch the seven properties."
       zh: "让副本逐个宕机，并观察七个特性。"
@@ -156,7 +156,7 @@ steps:
     do: {type: restart-node, each: $down, node: $each}
     until: {leader: true, served: 1}
     say:
-      en: "The seven properties involve trade-offs. More replicas improve fault tolerance but cost performance, and consensus gives up availability before consistency. You have finished the course. Try a challenge next, or explore a cluster of your own."
-      zh: "这七项特性之间需要权衡：增加副本能提高容错能力，却会牺牲性能；共识宁可放弃可用性，也要保住一致性。课程到此结束。接下来可以试试挑战，或者自由探索自己的集群。"
+      en: "The seven properties involve trade-offs. More replicas improve fault tolerance but cost performance, and consensus gives up availability before consistency. The last lesson measures what replicas cost."
+      zh: "这七项特性之间需要权衡：增加副本能提高容错能力，却会牺牲性能；共识宁可放弃可用性，也要保住一致性。最后一课将测量副本的代价。"
     claim: {all_up: true, broken: 0}
     look: {panel: properties}
