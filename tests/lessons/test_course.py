@@ -40,6 +40,7 @@ TERMS = {
     "tasks-and-nodes": ["pod", "API server", "scheduler", "binding", "kubelet", "desired state"],
     "a-node-dies": ["Deployment", "lease", "taint", "eviction"],
     "both-layers": ["control plane"],
+    "scale-and-regions": ["region", "round trip", "bottleneck", "sharding"],
 }  # fmt: skip
 HEADINGS = {
     "a-vote": ["Prepare", "Promise", "Accept", "Decide", "Learn"],
@@ -61,6 +62,8 @@ def all_texts(recording: Recording) -> Iterator[Translations]:
     for step in recording.steps:
         texts = [step.title, step.watch, step.say, step.exercise]
         texts += [translations(group.label) for group in step.look.groups]
+        if chart := step.look.chart:
+            texts += [translations(text) for text in (chart.title, *(bar.label for bar in chart.bars))]
         if step.question:
             texts += [step.question.say, *step.question.answers, *step.question.feedback]
         if step.check:

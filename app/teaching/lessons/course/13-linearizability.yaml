@@ -9,7 +9,7 @@ cluster:
   protocol: raft
   replicas: 3
   clients: 2
-  workload: {per_1000_s: 0, key_names: [x], value_max: 9, get_pct: 80, cas_pct: 0}
+  workload: {per_1000_s: 0, key_names: [x], value_max: 9, get_pct: 80, cas_pct: 0, sessions: 1}
 speed: 0.5
 steps:
   - title: {en: "What clients see", zh: "客户端看到了什么"}
@@ -81,6 +81,7 @@ steps:
       zh: "跟随 w2 发给 {alone} 的请求及其响应。"
     do: {type: get-key, client: w2, key: x, replica: $alone}
     until: {served: 1}
+    rest_s: 2.5
     say:
       en: "w2 gets a quick answer, x = 1, although x is already 2. A read that misses a completed write is a **stale read**."
       zh: "w2 很快得到了响应：x = 1，但 x 其实已经是 2 了。没能看到已完成的写入，这样的读取称为**过期读**（stale read）。"
@@ -88,8 +89,8 @@ steps:
     look: {panel: operations, machine: [w2, $alone], messages: [client-request, client-reply]}
   - title: {en: "Not linearizable", zh: "不满足线性一致性"}
     say:
-      en: "The write of 2 finished at the dashed line, before this read began, so a single copy would have returned 2. The read is not linearizable. Raft itself did nothing wrong: the read bypassed it."
-      zh: "写入 2 的操作在虚线处就已完成，早于这次读取的开始，如果数据只有一份，读到的必然是 2。所以这次读取不满足线性一致性。Raft 本身没有出错，是这次读取绕过了它。"
+      en: "The write of 2 finished at the line on the time axis, before this read began, so a single copy would have returned 2. The read is not linearizable. Raft itself did nothing wrong: the read bypassed it."
+      zh: "写入 2 的操作在时间轴上的虚线处就已完成，早于这次读取的开始，如果数据只有一份，读到的必然是 2。所以这次读取不满足线性一致性。Raft 本身没有出错，是这次读取绕过了它。"
     claim: {broken: 0, key: x, value: "2"}
     look: {panel: operations, machine: [w1, w2]}
     ask:

@@ -37,19 +37,18 @@ steps:
   - title: {en: "Schedule", zh: "调度"}
     watch: {en: "The pod joins the queue. Watch the nodes.", zh: "Pod 进入队列。注意各个节点。"}
     until: {pending_at_least: 1, job: job-1}
-    rest_s: 0.2
     say:
       en: "Our pod, A0, has no node yet, so it is **pending**. The **scheduler** first **filters** the nodes. It rejects those with fewer than two free cores: “Insufficient cpu”."
       zh: "我们的 Pod A0 还没有节点，处于**等待**（Pending）状态。**调度器**首先**过滤**节点，排除空闲不足两个核的节点，原因是“Insufficient cpu”（CPU 不足）。"
     claim: {pending_at_least: 1, job: job-1}
     look: {panel: pod, scores: false, pod: job-1-0}
-  - title: {en: "Score the remaining nodes", zh: "给其余节点打分"}
+  - title: {en: "Schedule: score", zh: "调度：打分"}
     say:
       en: "The scheduler then **scores** each node that passed. The more CPU and memory a node would have left, the higher its score, which spreads the load. The highest score wins."
       zh: "接着，调度器给每个通过过滤的节点**打分**。节点剩余的 CPU 和内存越多，得分越高，这样可以分散负载。得分最高的节点胜出。"
     claim: {pending_at_least: 1, job: job-1}
     look: {panel: pod, pod: job-1-0}
-  - title: {en: "Bind the pod", zh: "绑定 Pod"}
+  - title: {en: "Schedule: bind", zh: "调度：绑定"}
     watch: {en: "Watch A0 leave the queue.", zh: "观察 A0 离开队列。"}
     until: {bound_at_least: 1, job: job-1}
     let: {home: $node_of_pod(job-1-0), full: $rejected_nodes(job-1-0)}

@@ -1,6 +1,6 @@
 format: 1
 id: scale-and-regions
-title: {en: "Scalability and regions", zh: "可扩展性与多地域部署"}
+title: {en: "Scalability and regions", zh: "可扩展性与多区域部署"}
 about:
   en: "Measure what more replicas and longer distances cost, and what they buy."
   zh: "测量更多的副本和更远的距离有什么代价，又能换来什么。"
@@ -23,7 +23,7 @@ cluster:
   workload: {per_1000_s: 0, key_names: [x], value_max: 9, get_pct: 0, cas_pct: 0, sessions: 4}
 speed: 0.5
 steps:
-  - title: {en: "Three regions", zh: "三个地域"}
+  - title: {en: "Three regions", zh: "三个区域"}
     watch:
       en: "The cluster elects a leader, and each client writes once."
       zh: "集群选出领导者，每个客户端各写入一次。"
@@ -32,7 +32,7 @@ steps:
     let: {head: $leader}
     say:
       en: "A **region** is a group of data centres in one part of the world. We have a client in each of three regions, but all three replicas are in us-east. The four spare nodes do not take part yet."
-      zh: "**地域**是位于世界上同一地区的一组数据中心。三个地域各有一个客户端，但三个副本全都在 us-east。另外四个备用节点暂时不参与。"
+      zh: "**区域**是位于世界上同一地区的一组数据中心。三个区域各有一个客户端，但三个副本全都在 us-east。另外四个备用节点暂时不参与。"
     claim: {voters: 3, leader: [s1, s2, s3]}
     look: {panel: log, machine: [s1, s2, s3]}
   - title: {en: "Distance costs time", zh: "距离带来延迟"}
@@ -113,7 +113,7 @@ steps:
     let: {five: $throughput}
     say:
       en: "Five replicas manage {five} writes per second, and tolerate two crashes. But three of them are in us-east. If that region lost power, the other two would have no quorum."
-      zh: "五个副本每秒能完成 {five} 次写入，并能容忍两个副本宕机。但其中三个都在 us-east，一旦这个地域断电，剩下的两个就构不成多数派。"
+      zh: "五个副本每秒能完成 {five} 次写入，并能容忍两个副本宕机。但其中三个都在 us-east，一旦这个区域断电，剩下的两个就构不成多数派。"
     claim: {increasing: [$five, $four], may_fail: 2, leader: $head}
     look:
       machine: s5
@@ -123,7 +123,7 @@ steps:
           - {label: {en: "3 replicas", zh: "3 个副本"}, value: $three}
           - {label: {en: "4 replicas", zh: "4 个副本"}, value: $four}
           - {label: {en: "5 replicas", zh: "5 个副本"}, value: $five}
-  - title: {en: "A third region", zh: "第三个地域"}
+  - title: {en: "A third region", zh: "第三个区域"}
     watch:
       en: "s6 in europe joins. We count the writes again."
       zh: "europe 的 s6 加入集群。我们再次统计写入次数。"
@@ -133,7 +133,7 @@ steps:
     let: {six: $throughput}
     say:
       en: "With two regions, one always holds at least half of the replicas, and losing it stops the cluster. So we add a third. Throughput is down to {six}."
-      zh: "只有两个地域时，总有一个拥有至少一半的副本，失去它集群就会停止。所以我们加入第三个地域。吞吐量降到了 {six}。"
+      zh: "只有两个区域时，总有一个拥有至少一半的副本，失去它集群就会停止。所以我们加入第三个区域。吞吐量降到了 {six}。"
     claim: {increasing: [$six, $five], may_fail: 2, leader: $head}
     look:
       machine: s6
@@ -166,7 +166,7 @@ steps:
           - {label: {en: "5 replicas", zh: "5 个副本"}, value: $five}
           - {label: {en: "6 replicas", zh: "6 个副本"}, value: $six}
           - {label: {en: "7 replicas", zh: "7 个副本"}, value: $seven}
-  - title: {en: "A quorum across regions", zh: "跨地域的多数派"}
+  - title: {en: "A quorum across regions", zh: "跨区域的多数派"}
     watch: {en: "The clients return to writing now and then.", zh: "客户端恢复为不时写入。"}
     do: {type: set-rate, per_1000_s: 1500}
     rest_s: 1
@@ -192,14 +192,14 @@ steps:
         when: {increasing: [$near, $near_now]}
         feedback:
           en: "The fourth vote has to come from another region."
-          zh: "第四票只能来自另一个地域。"
-  - title: {en: "Every write travels", zh: "每次写入都要跨地域"}
+          zh: "第四票只能来自另一个区域。"
+  - title: {en: "Every write travels", zh: "每次写入都要跨区域"}
     watch: {en: "We time each write again.", zh: "我们再次为每次写入计时。"}
     rest_s: 8
     let: {near_now: $latency(w1), far_now: $latency(w3)}
     say:
       en: "Each commit now waits for a round trip to another region, so w1 needs {near_now} ms instead of {near}. From europe, a write makes two long round trips and takes {far_now} ms."
-      zh: "现在每次提交都要等待与另一个地域的一次往返，所以 w1 需要 {near_now} 毫秒，而不再是 {near} 毫秒。从 europe 写入要经过两次长途往返，需要 {far_now} 毫秒。"
+      zh: "现在每次提交都要等待与另一个区域的一次往返，所以 w1 需要 {near_now} 毫秒，而不再是 {near} 毫秒。从 europe 写入要经过两次长途往返，需要 {far_now} 毫秒。"
     claim: {increasing: [$near, $near_now, $far_now], leader: $head}
     look:
       machine: [w1, w3]
@@ -210,14 +210,14 @@ steps:
           - {label: {en: "us-east, 7 replicas", zh: "us-east，7 个副本"}, value: $near_now}
           - {label: {en: "europe, 3 replicas", zh: "europe，3 个副本"}, value: $far}
           - {label: {en: "europe, 7 replicas", zh: "europe，7 个副本"}, value: $far_now}
-  - title: {en: "Lose a region", zh: "失去一个地域"}
+  - title: {en: "Lose a region", zh: "失去一个区域"}
     say:
       en: "The cluster is slower in every way. What did that buy?"
       zh: "集群在各方面都变慢了。这换来了什么？"
     claim: {all_up: true, may_fail: 3}
     look: {panel: log}
-    exercise: {en: "Crash the region with the most replicas.", zh: "让副本最多的地域宕机。"}
-    ask: {en: "What happens to writes without that region?", zh: "失去这个地域后，写入会怎样？"}
+    exercise: {en: "Crash the region with the most replicas.", zh: "让副本最多的区域宕机。"}
+    ask: {en: "What happens to writes without that region?", zh: "失去这个区域后，写入会怎样？"}
     answers:
       - say: {en: "They stop until it is back.", zh: "一直停止，直到它恢复。"}
         when: {leader: false}
@@ -228,9 +228,9 @@ steps:
         when: {leader: [s4, s5, s6, s7]}
         feedback:
           en: "The other two regions have four replicas, which is a quorum."
-          zh: "另外两个地域共有四个副本，构成多数派。"
+          zh: "另外两个区域共有四个副本，构成多数派。"
     goals:
-      - say: {en: "Kill every replica in that region", zh: "让该地域的所有副本宕机"}
+      - say: {en: "Kill every replica in that region", zh: "让该区域的所有副本宕机"}
         when: {down: [s1, s2, s3]}
         solution: {type: kill-node, each: [s1, s2, s3], node: $each}
       - say: {en: "Keep them down, and watch the clients", zh: "保持宕机，并观察客户端"}
@@ -243,11 +243,11 @@ steps:
       zh: "us-east 有 s1、s2 和 s3。让其余四个保持运行。"
     explanation:
       en: "Every write had reached a second region before it was confirmed, so none was lost. The round trip that slowed it down also kept it safe."
-      zh: "每次写入在确认之前都已到达第二个地域，所以没有任何写入丢失。让写入变慢的那次往返，也保证了它的安全。"
+      zh: "每次写入在确认之前都已到达第二个区域，所以没有任何写入丢失。让写入变慢的那次往返，也保证了它的安全。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "Replicas buy fault tolerance and cost throughput. Surviving the loss of any region takes three regions, and a long round trip for every write. These figures come from one short run; Synod's Measure page repeats such experiments many times. You have finished the course."
-      zh: "副本换来容错能力，代价是吞吐量。要承受任意一个地域的故障，需要三个地域，而且每次写入都要经过一次长途往返。这些数字来自一次短暂的运行；Synod 的“测量”页面可以多次重复这类实验。课程到此结束。"
+      zh: "副本换来容错能力，代价是吞吐量。要承受任意一个区域的故障，需要三个区域，而且每次写入都要经过一次长途往返。这些数字来自一次短暂的运行；Synod 的“测量”页面可以多次重复这类实验。课程到此结束。"
     claim: {broken: 0, leader: true}
     look:
       chart:

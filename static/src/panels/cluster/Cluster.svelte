@@ -52,6 +52,10 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   const decree = $derived((app.kind('run'), !hasLeaders(app.timeline.state)));
   /** A lesson on a phone shows two drawings in full, because its text must stay in view too. */
   const compact = $derived(app.look !== null && !decree && width < STACKED_WIDTH);
+  const replicas = $derived((app.kind('node'), nodesOf(app.timeline.state, 'storage').length));
+  const crowded = $derived(
+    (app.kind('node'), replicas > 5 || nodesOf(app.timeline.state, 'client').length > 2),
+  );
   const hasCompute = $derived((app.kind('node'), !decree && hasComputeNodes(app.timeline.state)));
   const {
     replicas: consensus,
@@ -59,7 +63,7 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     log,
     chart,
     strip,
-  } = $derived(layersOf({ look: app.look, topic, hasCompute, compact }));
+  } = $derived(layersOf({ look: app.look, topic, hasCompute, compact, crowded }));
   const widths = $derived(
     decree
       ? [BASE.decree]
@@ -85,7 +89,6 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   const hasTiles = $derived(
     (app.kind('node'), kubernetes && nodesOf(app.timeline.state, 'compute').length <= TILES_MAX),
   );
-  const replicas = $derived((app.kind('node'), nodesOf(app.timeline.state, 'storage').length));
 
   // Stacked layers may not all fit, so scroll to the one that a lesson step highlights.
   $effect(() => {
@@ -98,6 +101,7 @@ with it. During a lesson, `app.look` selects its layers and highlights.
 <div
   class="cluster"
   class:compact
+  class:crowded
   class:with-strip={strip !== undefined}
   class:wide={!decree && !wraps && width >= BANNER_WIDTH * unit}
   style:font-size="{14 * unit}px"
@@ -119,7 +123,12 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     {#if decree}<Decree {unit} />
     {:else}
       {#if consensus}<Replicas {unit} continued={log && columns > 1} />{/if}
-      {#if log}<LogGrid {unit} {violations} continues={consensus && columns > 1} />{/if}
+      {#if log}<LogGrid
+          {unit}
+          {violations}
+          wideCells={compact && kubernetes}
+          continues={consensus && columns > 1}
+        />{/if}
       {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
       {#if kubernetes}<Scheduling {unit} named={topic === 'pods'} continued={log && columns === 3} />{/if}
       {#if app.look !== null}<Key
@@ -223,6 +232,9 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   }
   .compact .layers > :global(.replicas) {
     flex: 1 0 17em;
+  }
+  .compact.crowded .layers > :global(.replicas) {
+    flex-basis: 25em;
   }
   .compact .layers > :global(.compute) {
     flex: 0.3 0 13em;

@@ -103,6 +103,9 @@ The face of a compute node or zone: its name and state, and its CPU bar or a not
     color: var(--ink);
     font-weight: 700;
   }
+  .face:has(.filtered) {
+    background: repeating-linear-gradient(135deg, var(--surface) 0 6px, var(--surface-3) 0 8px);
+  }
   .filtered {
     font-style: italic;
   }

@@ -22,9 +22,11 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
     violations: Violations;
     /** Whether the heading continues that of the replicas beside it. */
     continues: boolean;
+    /** Leave room for a task's name and a term on one line. */
+    wideCells?: boolean;
   }
 
-  let { unit, violations, continues }: Props = $props();
+  let { unit, violations, continues, wideCells = false }: Props = $props();
   /** Widths and heights at a scale of 1. */
   const [NAME, CELL, NOTE, HEADER, ROW_MAX, TWO_LINES] = [28, 64, 78, 22, 56, 40];
   const COLUMNS_MAX = 10;
@@ -34,7 +36,12 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   let width = $state(0);
   let height = $state(0);
 
-  const count = $derived(Math.max(2, Math.min(COLUMNS_MAX, Math.floor((width / unit - NAME - NOTE) / CELL))));
+  const count = $derived(
+    Math.max(
+      2,
+      Math.min(COLUMNS_MAX, Math.floor((width / unit - NAME - NOTE) / (wideCells ? 1.3 * CELL : CELL))),
+    ),
+  );
   const slot = $derived(Number(app.look?.slot) || 0);
   const pod = $derived(followedPod(app));
   const asking = $derived(isAsking(app));

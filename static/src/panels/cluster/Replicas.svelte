@@ -18,7 +18,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import Regions from './Regions.svelte';
   import Replica from './Replica.svelte';
   import { DETAILED_MAX, partitionSides, radiusOf, replicasOf, timerLeft } from './replicas';
-  import { pairsOf, ringOf } from './ring';
+  import { pairsOf, ringOf, withClientInside } from './ring';
   import { routeBetween } from './traffic';
   import Traffic from './Traffic.svelte';
 
@@ -61,7 +61,16 @@ The consensus layer: the storage nodes with their roles, terms and election time
       clientNodes.length,
       Math.max(2, Math.floor(width / ((CLIENT.widthMin + 6) * unit))),
     );
-    const [w, h] = [Math.min(CLIENT.width * unit, (0.96 * width) / Math.max(2, count)), CLIENT.height * unit];
+    // Slightly narrower boxes may leave room for the top replica between them.
+    const beside = (width - 3.7 * radius) / 2;
+    const [w, h] = [
+      Math.min(
+        CLIENT.width * unit,
+        beside >= CLIENT.widthMin * unit ? beside : Infinity,
+        (0.96 * width) / Math.max(2, count),
+      ),
+      CLIENT.height * unit,
+    ];
     return Array.from({ length: count }, (_, index): Rect => ({
       x: (index * (width - w)) / Math.max(1, count - 1),
       y: 0,
@@ -87,10 +96,14 @@ The consensus layer: the storage nodes with their roles, terms and election time
       Math.min((app.look === null ? 1.5 : 2) * available, width / 2 - (detailed ? 54 : 24) * unit - margin),
     );
     const ry = Math.min(available, 1.35 * rx);
-    return {
-      ...ringOf(nodes, partitionSides(app.timeline.state), { x: width / 2, y: top + available, rx, ry }),
-      middle: top + available,
-    };
+    const sideOf = partitionSides(app.timeline.state);
+    let placed = ringOf(nodes, sideOf, { x: width / 2, y: top + available, rx, ry });
+    boxes.forEach((box, index) => {
+      const side = sideOf(clientNodes[index]!);
+      const replica = nodes.find((node) => side >= 0 && side !== placed.largest && sideOf(node) === side);
+      if (replica) placed = withClientInside(placed, box, placed.places.get(replica)!, 1.3 * radius);
+    });
+    return { ...placed, middle: top + available };
   });
   const ports = $derived({
     client(node: string) {

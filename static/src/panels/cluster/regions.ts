@@ -1,5 +1,5 @@
 /** Marks the replicas of each distant region with an outline and a name. Pure. */
-import type { Point } from '../../geometry/plane';
+import { distance, type Point } from '../../geometry/plane';
 import { at, text, type Entities } from '../../model/state';
 import { freeLabel, type Label, type Space } from './labels';
 import { outlineOf, type Extent, type Outline } from './outlines';
@@ -12,8 +12,14 @@ export interface Region {
   label: Label | undefined;
 }
 
-/** Where a name is tried, as shares of the way from the region's middle to the centre of the ring. */
+/** Where a name is tried if it fits nowhere near its region, as shares of the way from the region's middle to the centre of the ring. */
 const LABEL_SHARES = [0, 0.15, 0.3, -0.3, 0.4, -0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+
+/** The offsets from a region's middle at which its name is tried first, in radii and nearest first. */
+const LABEL_OFFSETS = Array.from({ length: 21 * 21 }, (_, index) => ({
+  x: 0.4 * ((index % 21) - 10),
+  y: 0.4 * (Math.floor(index / 21) - 10),
+})).sort((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y));
 
 /** Return the region of a node, or "" if the cluster has no regions. */
 export function regionOf(state: Entities, node: string): string {
@@ -48,7 +54,14 @@ export function regionsOf(
     const members = nodes.filter((node) => regionOf(state, node) === name);
     const middle = middleOf(members.map((node) => places.get(node)!));
     const centres = LABEL_SHARES.map((share) => pointAlong([middle, centre], share));
-    const label = freeLabel(name, centres, space, placed);
+    const nearest = (point: Point, among: readonly string[]): number =>
+      Math.min(...among.map((node) => distance(point, places.get(node)!)));
+    const others = nodes.filter((node) => !members.includes(node));
+    const nearby = LABEL_OFFSETS.map(({ x, y }) => ({
+      x: middle.x + x * radius,
+      y: middle.y + y * radius,
+    })).filter((point) => 1.4 * nearest(point, members) < nearest(point, others));
+    const label = freeLabel(name, [...nearby, ...centres], space, placed);
     if (label !== undefined) placed.push(label);
     return { name, outline: outlineOf(members, discs, 0.2 * radius), label };
   });

@@ -1,5 +1,5 @@
 /** Places the storage nodes on a ring, and finds where a partition crosses it. Pure geometry. */
-import { distance, intersection, type Point } from '../../geometry/plane';
+import { distance, distanceToSegment, intersection, type Point, type Rect } from '../../geometry/plane';
 import { canReach, type Entities } from '../../model/state';
 
 export type Segment = readonly [from: Point, to: Point];
@@ -55,6 +55,18 @@ export const pointAlong = ([from, to]: Segment, share: number): Point => ({ x: f
 export function firstCrossing([a, b]: Segment, barriers: readonly Segment[]): number | undefined {
   const shares = barriers.flatMap(([c, d]) => intersection(a, b, c, d) ?? []).filter((share) => share > 0 && share < 1);
   return shares.length === 0 ? undefined : Math.min(...shares);
+}
+
+/** Turn a barrier that separates a client from a replica on its side towards the client's box, unless a replica is in the way. */
+export function withClientInside(ring: Ring, box: Rect, replica: Point, clearance: number): Ring {
+  const port = { x: box.x + box.w / 2, y: box.y + box.h };
+  const barriers = ring.barriers.map((barrier): Segment => {
+    const [tip] = barrier;
+    const corner = { x: port.x > tip.x ? box.x : box.x + box.w, y: port.y };
+    const isBelow = (replica.x - tip.x) * (port.x - tip.x) > 0 && firstCrossing([port, replica], [barrier]) !== undefined;
+    return isBelow && [...ring.places.values()].every((place) => distanceToSegment(place, tip, corner) > clearance) ? [tip, corner] : barrier;
+  });
+  return { ...ring, barriers };
 }
 
 export const pairsOf = (nodes: readonly string[]): (readonly [string, string])[] => nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => [a, b] as const));
