@@ -35,6 +35,7 @@ JOBS = {
 QUERIES = {
     "GET /runs/<run>/balance",
     "GET /runs/<run>/challenge",
+    "GET /runs/<run>/exercise",
     "GET /runs/<run>/difference/<other>",
     "GET /runs/<run>/operations",
     "GET /runs/<run>/pods/<namespace>/<name>/why",

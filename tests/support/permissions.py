@@ -39,6 +39,7 @@ RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run
     for path in (
         "balance",
         "challenge",
+        "exercise",
         "demo",
         "design",
         "entries",

@@ -1,6 +1,6 @@
 <!--
 @component
-The buttons below a lesson's text: Back, "Try it yourself" and Next, or the way back to the step.
+The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an exercise, or the way back to the step.
 -->
 <script lang="ts">
   import { ui } from '../i18n';
@@ -8,18 +8,55 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, or the way 
   import { playOrPause } from '../page/steps';
   import { course, localize } from './course.svelte';
 
+  interface Button {
+    text: string;
+    run: (event: MouseEvent) => unknown;
+    disabled?: boolean;
+    suggested?: boolean;
+  }
+
   const app = useApp();
   const phase = $derived(course.phase(app));
-  const away = $derived(phase === 'branch' || phase === 'elsewhere');
-  const finished = $derived(phase === 'step' && course.at + 1 === course.view?.steps);
-  const playing = $derived((void app.tick, app.timeline.live ? app.timeline.playing : app.timeline.replaying));
-  const hasExercise = $derived(phase === 'step' && localize(course.step?.exercise ?? {}) !== '');
-  const inExercise = $derived(phase === 'branch' && localize(course.step?.exercise ?? {}) !== '' && course.at + 1 < (course.view?.steps ?? 0));
-  const nextText = $derived(away ? ui('lesson-return', { step: course.at + 1 }) : ui(!finished ? 'lesson-next' : course.nextLesson ? 'lesson-next-lesson' : 'lessons'));
+  const check = $derived(phase === 'playing' ? null : course.step?.check);
+  const isLast = $derived(course.at + 1 === course.view?.steps);
+  const playing = $derived(
+    (void app.tick, app.timeline.live ? app.timeline.playing : app.timeline.replaying),
+  );
+  const hasExercise = $derived(localize(course.step?.exercise ?? {}) !== '');
+  const allMet = $derived(course.goalsMet(app) === check?.goals.length);
+  const skips = $derived(!!check && app.canCreate && !allMet && !course.solved.includes(course.at));
   let nextButton = $state<HTMLButtonElement>();
 
+  const toStep = (text: string, at = course.at): Button => ({ text, run: () => course.goToStep(app, at) });
+  const wayBack = $derived(toStep(ui('lesson-return', { step: course.at + 1 })));
+
+  const others = $derived.by((): Button[] => {
+    const play = { text: ui(playing ? 'pause' : 'play'), run: () => playOrPause(app) };
+    const back = { text: ui('lesson-back'), run: () => course.back(app), disabled: course.at === 0 };
+    if (phase === 'elsewhere') return [];
+    if (phase === 'solution')
+      return [toStep(ui(app.canCreate ? 'lesson-try' : 'lesson-back')), { ...play, disabled: allMet }];
+    if (phase === 'branch')
+      return check ? [toStep(ui('exercise-again')), play] : hasExercise && !isLast ? [play, wayBack] : [play];
+    if (check || !app.canCreate) return [back];
+    const disabled = phase === 'playing' || !app.canAct;
+    return [back, { text: ui('lesson-try'), run: tryIt, disabled, suggested: hasExercise }];
+  });
+
+  const next = $derived.by((): Button => {
+    if (phase === 'elsewhere') return wayBack;
+    if (phase === 'branch' && !check)
+      return hasExercise && !isLast ? toStep(ui('lesson-exercise-done'), course.at + 1) : wayBack;
+    const run = () => course.advance(app);
+    if (course.solutionIsNext(app)) return { text: ui('exercise-show'), run };
+    if (skips && phase !== 'solution') return { text: ui('exercise-skip'), run };
+    const ends = isLast && phase !== 'playing';
+    return { text: ui(!ends ? 'lesson-next' : course.nextLesson ? 'lesson-next-lesson' : 'lessons'), run };
+  });
+
   export function focus(): void {
-    nextButton?.focus();
+    // In an exercise, the reader continues with its actions instead of skipping it.
+    (document.querySelector<HTMLElement>('.lesson .commands button:enabled') ?? nextButton)?.focus();
   }
 
   function tryIt({ detail }: MouseEvent): void {
@@ -29,24 +66,58 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, or the way 
   }
 </script>
 
-{#if finished}
-  <p class="finished" role="status">{ui('lesson-complete')} {#if course.nextLesson}<b>{ui('lesson-following', { title: localize(course.nextLesson.title) })}</b>{/if}</p>
+{#if isLast && phase === 'step' && course.unfinished !== course.at}
+  {@const { unfinished, nextLesson } = course}
+  <p class="finished" role="status">
+    {#if unfinished !== undefined}
+      <button onclick={() => course.goToStep(app, unfinished)}>
+        {ui('exercise-unfinished', { step: unfinished + 1 })}
+      </button>
+    {:else}
+      {ui('lesson-complete')}
+      {#if nextLesson}<b>{ui('lesson-following', { title: localize(nextLesson.title) })}</b>{/if}
+    {/if}
+  </p>
 {/if}
 <div class="buttons">
-  {#if phase === 'branch'}
-    <button class="big-button" onclick={() => playOrPause(app)}>{ui(playing ? 'pause' : 'play')}</button>
-  {:else if !away}
-    <button class="big-button" disabled={course.at === 0} onclick={() => course.back(app)}>{ui('lesson-back')}</button>
-    {#if app.canCreate}<button class="big-button" class:suggested={hasExercise} disabled={phase === 'playing' || !app.canAct} onclick={tryIt}>{ui('lesson-try')}</button>{/if}
-  {/if}
-  <button class="big-button" class:next={!inExercise} bind:this={nextButton} onclick={() => (away ? course.goToStep(app, course.at) : course.next(app))}>{nextText}</button>
-  {#if inExercise}<button class="big-button next" onclick={() => course.goToStep(app, course.at + 1)}>{ui('lesson-exercise-done')}</button>{/if}
+  {#each others as { text, run, disabled, suggested }, index (index)}
+    <button class="big-button" class:suggested {disabled} onclick={run}>{text}</button>
+  {/each}
+  <button class="big-button next" class:primary={!skips} bind:this={nextButton} onclick={next.run}>
+    {next.text}
+  </button>
 </div>
 
 <style>
-  .finished { margin-bottom: var(--s-2); color: var(--ink-2); }
-  .finished b { color: var(--ink); font-weight: 600; }
-  .buttons { display: flex; gap: var(--s-2); }
-  .buttons .suggested:enabled { border-color: var(--accent-ink); background: var(--accent); color: var(--on-accent); }
-  .buttons .next:enabled { min-width: 5.5em; margin-left: auto; border-color: var(--ink); background: var(--ink); color: var(--bg); }
+  .finished {
+    margin-bottom: var(--s-2);
+    color: var(--ink-2);
+  }
+  .finished :is(b, button) {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .finished button {
+    min-height: var(--hit);
+    text-align: left;
+    text-decoration: underline;
+  }
+  .buttons {
+    display: flex;
+    gap: var(--s-2);
+  }
+  .buttons .suggested:enabled {
+    border-color: var(--accent-ink);
+    background: var(--accent);
+    color: var(--on-accent);
+  }
+  .next {
+    min-width: 5.5em;
+    margin-left: auto;
+  }
+  .buttons .primary:enabled {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--bg);
+  }
 </style>

@@ -25,6 +25,12 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
     untrack(() => course.onRunChanged(app));
   });
 
+  const attemptRun = $derived(course.step?.check && course.phase(app) === 'branch' ? run : undefined);
+  $effect(() => {
+    const branch = attemptRun;
+    if (branch !== undefined) return untrack(() => course.followAttempt(app, branch));
+  });
+
   /** Advance automatically after the reading time, unless a question or an exercise is waiting for the reader. */
   const pausedStep = $derived(course.isShown(app) && !course.moving && course.isAtStep(app) ? course.view : null);
   $effect(() => {

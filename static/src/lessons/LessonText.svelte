@@ -4,10 +4,13 @@ The text of the current lesson step: its heading, the outcome of the last predic
 `big` is for presenter mode and has no buttons.
 -->
 <script lang="ts">
+  import { tick } from 'svelte';
   import { listText, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
-  import { course, localize, type LocalizedText } from './course.svelte';
-  import { termParts } from './terms';
+  import { course, localize } from './course.svelte';
+  import Exercise from './Exercise.svelte';
+  import Outcome from './Outcome.svelte';
+  import RichText from './RichText.svelte';
 
   interface Props {
     big?: boolean;
@@ -21,51 +24,45 @@ The text of the current lesson step: its heading, the outcome of the last predic
   const phase = $derived(course.phase(app));
   const title = $derived(step === undefined ? '' : localize(step.title));
   const exercise = $derived(step === undefined ? '' : localize(step.exercise));
+  const predicts = $derived(phase === 'step' && !!step?.question && (!step.check || big || view?.answer === undefined));
+  const check = $derived(predicts || phase === 'playing' || phase === 'elsewhere' ? null : step?.check);
 
   function choose(event: MouseEvent, number: number): void {
     course.answer(app, number);
-    if (event.detail === 0) onanswer?.();
+    if (event.detail === 0) void tick().then(onanswer);
   }
 </script>
 
-{#snippet rich(text: LocalizedText)}
-  {#each termParts(localize(text)) as part, index (index)}{#if part.strong}<b>{part.text}</b>{:else}{part.text}{/if}{/each}
-{/snippet}
-
 {#if view !== null && step !== undefined}
-  <section class="lesson" class:big aria-label={ui('lesson', { title: localize(view.title) })} data-phase={phase}>
+  <section class="lesson" class:big class:predicted={check && step.question} aria-label={ui('lesson', { title: localize(view.title) })} data-phase={phase}>
     <p class="progress"><span>{localize(view.title)}</span><span>{ui('lesson-step', { step: view.step, steps: view.steps })}</span></p>
     <div class="text" aria-live="polite">
       {#if answered?.answer !== undefined && (phase === 'step' || phase === 'playing')}
-        {@const { question, answer } = answered}
-        {@const verdict = phase === 'playing' ? '' : answer === question.right ? 'right' : 'wrong'}
-        {@const feedback = question.feedback[answer] ?? {}}
-        <div class="outcome {verdict}">
-          {#if verdict === ''}<p>{@render rich(question.say)}</p>{/if}
-          <p>{#if verdict}<b class="verdict">{ui(`lesson-${verdict}`)}</b>{/if} {ui('lesson-your-answer', { answer: localize(question.answers[answer]!) })}</p>
-          {#if verdict && localize(feedback)}<p>{@render rich(feedback)}</p>
-          {:else if verdict === 'wrong'}<p>{ui('lesson-right-answer', { answer: localize(question.answers[question.right]!) })}</p>{/if}
-        </div>
+        <Outcome question={answered.question} answer={answered.answer} decided={phase === 'step'} />
       {/if}
       {#if phase === 'playing'}
         <!-- The heading may give away the outcome, so it waits with the caption. -->
-        <p class="say watch">{#if localize(step.watch)}{@render rich(step.watch)}{:else}{ui('lesson-watch')}{/if}</p>
+        <p class="say watch">{#if localize(step.watch)}<RichText text={step.watch} />{:else}{ui('lesson-watch')}{/if}</p>
         {#if !big}<p class="hint">{ui('lesson-playing')}</p>{/if}
+      {:else if check}
+        <h2>{phase === 'solution' ? ui('exercise-solution') : course.attempt?.state === 'solved' ? ui('exercise-solved') : title || ui('lesson-exercise')}</h2>
+        {#if course.goalsMet(app) < check.goals.length && !(big && phase !== 'step')}<p class="say context"><RichText text={step.say} /></p>{/if}
+        {#key step}<Exercise {step} {check} {big} />{/key}
       {:else if phase === 'branch'}
         <h2>{ui('lesson-exercise')}</h2>
-        {#if exercise}<p class="say">{@render rich(step.exercise)}</p>{/if}
+        {#if exercise}<p class="say"><RichText text={step.exercise} /></p>{/if}
         <p class="hint">{ui('lesson-own-copy')} {big ? '' : ui('lesson-select-node')}</p>
       {:else if phase === 'elsewhere'}
         <p class="say">{ui('lesson-other-moment')}</p>
       {:else}
         {#if title}<h2>{title}</h2>{/if}
-        <p class="say">{@render rich(step.say)}</p>
+        <p class="say"><RichText text={step.say} /></p>
         {#if step.look.machine.length > 0}<span class="sr">{ui('lesson-look', { at: listText(step.look.machine) })}</span>{/if}
-        {#if exercise}<p class="exercise"><b>{ui('lesson-exercise')}</b> <span>{@render rich(step.exercise)}</span></p>{/if}
-        {#if step.question}<p class="ask">{@render rich(step.question.say)}</p>{/if}
+        {#if exercise}<p class="exercise"><b>{ui('lesson-exercise')}</b> <span><RichText text={step.exercise} /></span></p>{/if}
+        {#if step.question}<p class="ask">{step.check ? `${ui('exercise-predict')} ` : ''}<RichText text={step.question.say} /></p>{/if}
       {/if}
     </div>
-    {#if step.question && phase === 'step'}
+    {#if step.question && predicts}
       <ol class="answers">
         {#each step.question.answers as answer, number (number)}
           <li>
@@ -86,24 +83,20 @@ The text of the current lesson step: its heading, the outcome of the last predic
   h2 { font-size: 1.4em; font-weight: 700; line-height: 1.2; letter-spacing: -.01em; }
   .watch { font-size: 1.15em; }
   .ask { font-weight: 700; }
-  .hint, .outcome, .exercise, .answers { font-size: max(14px, .86em); }
+  .hint, .context, .exercise, .answers { font-size: max(14px, .86em); }
+  .context { color: var(--ink-2); }
   .hint { color: var(--ink-3); }
-  .outcome, .exercise { display: grid; gap: .15em; padding: .5em .75em; border-left: 3px solid var(--hue, var(--line-strong)); border-radius: var(--r-1); background: var(--surface-2); }
-  .right { --hue: var(--client); }
-  .wrong { --hue: var(--bad); }
-  .verdict { color: var(--hue); }
-  .exercise { --hue: var(--accent); background: var(--accent-soft); }
+  .exercise { display: grid; gap: .15em; padding: var(--note-padding, .5em) .75em; border-left: 3px solid var(--accent); border-radius: var(--r-1); background: var(--accent-soft); }
   .answers { display: grid; gap: .45em; }
   .answers button { display: flex; align-items: center; gap: .7em; width: 100%; height: auto; min-height: max(var(--hit), 2.4em); padding: .3em .7em; line-height: 1.3; font-weight: 500; text-align: left; white-space: normal; }
   .answers [aria-pressed='true'] { border-color: var(--ink); box-shadow: inset 0 0 0 1px var(--ink); }
   kbd { flex: none; }
   /* On a phone, an exercise's buttons need the space. */
-  @media (max-width: 700px) { [data-phase='branch'] .say + .hint { display: none; } }
+  @media (max-width: 700px) { [data-phase='branch'] .say + .hint, .predicted :is(.context, .progress) { display: none; } }
   @media (pointer: coarse) { kbd { display: none; } }
-  .big { font-size: max(16px, min(1.7vw, 3.2vh)); line-height: 1.25; }
+  .big { --note-padding: .2em; font-size: max(16px, min(1.7vw, 3.2vh)); line-height: 1.25; }
   .big, .big .text { gap: .25em; }
   .big .progress { justify-content: start; }
   .big h2 { font-size: 1.15em; }
-  .big :is(.outcome, .exercise) { padding-block: .2em; }
   .big .answers { display: flex; flex-wrap: wrap; gap: .2em 1.5em; }
 </style>

@@ -1,14 +1,16 @@
-import type { LessonList, LessonLook, LessonModel, LessonQuestion, LessonStep } from '../contract/rest.gen';
+import type { ExerciseResult, LessonList, LessonLook, LessonModel, LessonQuestion, LessonStep } from '../contract/rest.gen';
 import type { AppState } from '../page/app.svelte';
 import { restoreLayout } from '../page/layout';
 import { branchHere } from '../page/branch';
 import { dialogs } from '../page/dialogs.svelte';
+import { pollRun } from '../page/run_poller';
 import { retryWithBackoff } from '../wire/retry';
 import { getJson, postJson, RequestError } from '../wire/rest';
 import { localStore } from '../wire/storage';
 import { ui } from '../i18n';
 import { pushHome, pushLessonRun, replaceRun, storeLessonPosition, type LessonPosition } from './address';
 import { speedFor, type Pace } from './pace';
+import { loadProgress, saveProgress } from './progress';
 import { withoutMarkup } from './terms';
 
 /** language -> text */
@@ -28,10 +30,12 @@ export interface LessonView {
   answer: number | undefined;
   /** The recording is playing towards this step, so its text does not apply yet. */
   moving: boolean;
+  /** The recorded solution of this step's exercise is shown. */
+  solution: boolean;
 }
 
-/** Where the reader is: at the step, playing towards it, at another moment of the recording, or on their own branch. */
-export type Phase = 'step' | 'playing' | 'elsewhere' | 'branch';
+/** Where the reader is: at the step, playing towards it, in its exercise's solution, at another moment of the recording, or on their own branch. */
+export type Phase = 'step' | 'playing' | 'solution' | 'elsewhere' | 'branch';
 
 /** A lesson that is being opened. `title` is empty until the server has answered. */
 interface Opening {
@@ -43,10 +47,13 @@ interface Opening {
 }
 
 const POLL_INTERVAL_MS = 150;
+const CHECK_INTERVAL_MS = 800;
 /** A branch plays at the lesson's speed, but at least at this one. */
 const BRANCH_SPEED_MIN = 0.4;
 const NO_HIGHLIGHTS = { machine: [], groups: [], slot: '', pod: '' };
 const COMPLETED_KEY = 'synod-lessons';
+
+const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 export const localize = (text: LocalizedText): string => text[document.documentElement.lang] ?? text.en ?? '';
 
@@ -65,6 +72,11 @@ class Course {
   failed = $state.raw<Opening | null>(null);
   /** step -> the answer given there. */
   answers = $state.raw<Readonly<Record<number, number>>>({});
+  /** The steps whose exercises the reader has finished. */
+  solved = $state.raw<readonly number[]>([]);
+  /** The server's result for the reader's branch. */
+  attempt = $state.raw<ExerciseResult | null>(null);
+  #showsSolution = $state(false);
   /** The auto-advance speed. */
   pace = $state<Pace>('off');
   completed = $state.raw<readonly string[]>((localStore.get(COMPLETED_KEY) ?? '').split(' ').filter(Boolean));
@@ -81,13 +93,21 @@ class Course {
     const { lesson, step, at, moving } = this;
     if (lesson === null || step === undefined) return null;
     const say = Object.fromEntries(Object.entries(step.say).map(([language, text]) => [language, withoutMarkup(text)]));
-    return { lesson: lesson.id, title: lesson.title, step: at + 1, steps: lesson.steps.length, say, question: step.question, answer: this.answers[at], moving };
+    return { lesson: lesson.id, title: lesson.title, step: at + 1, steps: lesson.steps.length, say, question: step.question, answer: this.answers[at], moving, solution: this.#showsSolution };
   }
 
   /** The previous step's question, which the replay has now answered. */
   get answered(): { question: LessonQuestion; answer: number | undefined } | null {
-    const question = this.lesson?.steps[this.at - 1]?.question;
-    return question ? { question, answer: this.answers[this.at - 1] } : null;
+    const { question, check } = this.lesson?.steps[this.at - 1] ?? {};
+    return question && !check ? { question, answer: this.answers[this.at - 1] } : null;
+  }
+
+  /** The first step whose exercise keeps the lesson from being finished. */
+  get unfinished(): number | undefined {
+    const { lesson } = this;
+    if (lesson === null || this.completed.includes(lesson.id)) return undefined;
+    const at = lesson.steps.findIndex(({ check }, index) => check && !this.solved.includes(index));
+    return at < 0 ? undefined : at;
   }
 
   /** The next lesson in the course. */
@@ -108,12 +128,17 @@ class Course {
 
   /** Return whether the cursor is at the current step. */
   isAtStep(app: AppState): boolean {
-    return this.isOnRecording(app) && !app.live && app.nowUs === this.step?.at_us;
+    return this.#isAt(app, this.step?.at_us);
+  }
+
+  #isAt(app: AppState, us: number | undefined): boolean {
+    return this.isOnRecording(app) && !app.live && app.nowUs === us;
   }
 
   phase(app: AppState): Phase {
     if (!this.isOnRecording(app)) return 'branch';
     if (this.moving) return 'playing';
+    if (this.#showsSolution && app.nowUs >= this.step!.at_us) return 'solution';
     return this.#seeks > 0 || !app.loaded || this.isAtStep(app) ? 'step' : 'elsewhere';
   }
 
@@ -150,7 +175,6 @@ class Course {
       // Opening another run meanwhile cancels the lesson.
       const lesson = this.lesson?.id === position.id && !retry ? this.lesson : await this.#record(position.id, retry, () => isLatest() && app.requested === requested);
       if (lesson === undefined) return;
-      if (lesson !== this.lesson) this.answers = {};
       navigate(lesson);
       if (position.branch === undefined) await this.#goToStep(app, lesson, position.stepIndex);
       else await this.#openBranch(app, lesson, position.stepIndex, position.branch);
@@ -184,15 +208,20 @@ class Course {
 
   /** Jump to a step, returning from the reader's branch if necessary. */
   async goToStep(app: AppState, at: number): Promise<void> {
-    if (this.lesson === null) return;
-    if (!this.isOnRecording(app)) pushLessonRun(this.lesson.run);
-    await this.#goToStep(app, this.lesson, at);
+    const { lesson } = this;
+    if (lesson === null) return;
+    if (!this.isOnRecording(app)) {
+      // An abandoned branch would keep using the server's CPU.
+      if (app.playing && app.canAct) await app.pace({ playing: false });
+      pushLessonRun(lesson.run);
+    }
+    await this.#goToStep(app, lesson, at);
   }
 
   async #goToStep(app: AppState, lesson: LessonModel, at: number): Promise<void> {
     const to = Math.max(0, Math.min(at, lesson.steps.length - 1));
     const step = lesson.steps[to]!;
-    this.moving = false;
+    this.moving = this.#showsSolution = false;
     app.timeline.replay(false);
     // A run that is still loading would move to the position that it was opened with, so it is opened again.
     const wasOnRecording = app.meta?.run === lesson.run && app.loaded;
@@ -201,7 +230,7 @@ class Course {
       if (app.meta?.run !== lesson.run) return;
     }
     // Set these only now, because until here the page showed a different run.
-    [this.lesson, this.at] = [lesson, to];
+    this.#setPosition(lesson, to);
     this.#seeks++;
     if (wasOnRecording) await app.seek(() => app.timeline.seekUs(step.at_us));
     this.#seeks--;
@@ -209,14 +238,19 @@ class Course {
     app.branchBeforeCommand = () => this.branchOff(app);
     this.#show(app, step.look);
     storeLessonPosition({ id: lesson.id, stepIndex: to });
-    if (to === lesson.steps.length - 1) this.#markCompleted(lesson.id);
+    if (to === lesson.steps.length - 1 && !lesson.steps.some(({ check }) => check)) this.#markCompleted(lesson.id);
+  }
+
+  #setPosition(lesson: LessonModel, at: number): void {
+    if (lesson !== this.lesson) ({ answers: this.answers, solved: this.solved } = loadProgress(lesson));
+    [this.lesson, this.at] = [lesson, at];
   }
 
   async #openBranch(app: AppState, lesson: LessonModel, at: number, branch: string): Promise<void> {
     this.#branches.add(branch);
     if (app.meta?.run !== branch) await app.open(branch);
     if (app.meta?.run !== branch) return;
-    [this.lesson, this.at] = [lesson, Math.min(at, lesson.steps.length - 1)];
+    this.#setPosition(lesson, Math.min(at, lesson.steps.length - 1));
     this.onRunChanged(app);
   }
 
@@ -227,10 +261,8 @@ class Course {
     if (lesson === null || run === undefined || run === lesson.run) return;
     if (parent && (parent === lesson.run || this.#branches.has(parent))) this.#branches.add(run);
     if (!this.#branches.has(run)) return this.#leave(app);
-    this.moving = false;
-    // A branch shows both layers, and labels every message type that the lesson discusses.
-    app.look = { ...NO_HIGHLIGHTS, panel: '', view: '', messages: lesson.steps.flatMap(({ look }) => look.messages) };
-    app.panel = 'map';
+    this.moving = this.#showsSolution = false;
+    this.#showExperiment(app, lesson);
     // The branch is paused, so that the reader has time to act. It plays once the first command is accepted.
     app.branchBeforeCommand = async () => {
       app.branchBeforeCommand = null;
@@ -243,15 +275,82 @@ class Course {
   next(app: AppState): void {
     const { lesson, step } = this;
     if (lesson === null || step === undefined) return;
-    if (!this.isOnRecording(app) || this.moving) return void this.goToStep(app, this.at);
+    if (this.moving || (!this.isOnRecording(app) && !step.check)) return void this.goToStep(app, this.at);
     const nextLesson = lesson.steps[this.at + 1];
     if (nextLesson === undefined) return this.#openNextLesson(app);
-    const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    if (reducedMotion || nextLesson.at_us === step.at_us || !this.isAtStep(app)) return void this.goToStep(app, this.at + 1);
+    // The lesson continues from the end of an exercise's solution.
+    const fromUs = step.check?.until_us ?? step.at_us;
+    if (prefersReducedMotion() || nextLesson.at_us === fromUs || !this.#isAt(app, fromUs)) return void this.goToStep(app, this.at + 1);
     this.at += 1;
-    this.moving = true;
+    [this.moving, this.#showsSolution] = [true, false];
     this.#show(app, { ...nextLesson.look, ...NO_HIGHLIGHTS });
-    app.timeline.replay(true, speedFor(step.at_us, nextLesson.at_us, lesson.speed));
+    app.timeline.replay(true, speedFor(fromUs, nextLesson.at_us, lesson.speed));
+  }
+
+  /** Do what Next does: play or finish the solution where that is due, and otherwise go to the next step. */
+  advance(app: AppState): void {
+    if (this.solutionIsNext(app)) void this.showSolution(app);
+    else if (this.phase(app) === 'solution' && !this.#isAt(app, this.step?.check?.until_us)) void this.#endSolution(app);
+    else this.next(app);
+  }
+
+  /** Return whether the reader is at an exercise that they watch instead of doing: as a presenter, or without a run of their own. */
+  solutionIsNext(app: AppState): boolean {
+    return !!this.step?.check && this.phase(app) === 'step' && (!app.canCreate || app.view === 'present');
+  }
+
+  /** Play the recorded solution of the current exercise. */
+  async showSolution(app: AppState): Promise<void> {
+    const { lesson, step } = this;
+    if (lesson === null || !step?.check) return;
+    await this.goToStep(app, this.at);
+    if (this.step !== step || !this.isOnRecording(app)) return;
+    this.#showsSolution = true;
+    this.#showExperiment(app, lesson);
+    if (prefersReducedMotion()) await this.#endSolution(app);
+    else app.timeline.replay(true, speedFor(step.at_us, step.check.until_us, lesson.speed));
+  }
+
+  async #endSolution(app: AppState): Promise<void> {
+    const check = this.step?.check;
+    if (!check) return;
+    if (!app.canCreate) this.#markSolved();
+    app.timeline.replay(false);
+    this.#seeks++;
+    await app.seek(() => app.timeline.seekUs(check.until_us));
+    this.#seeks--;
+  }
+
+  /** Return how many goals of the current exercise are met, in the reader's attempt or in the solution so far. */
+  goalsMet(app: AppState): number {
+    const phase = this.phase(app);
+    if (phase === 'branch') return this.attempt?.met_us.length ?? 0;
+    return phase === 'solution' ? (this.step?.check?.goals.filter(({ met_us }) => met_us <= app.nowUs).length ?? 0) : 0;
+  }
+
+  /** Have the server check the reader's branch as it advances. Solving it pauses the run. Return a function that stops this. */
+  followAttempt(app: AppState, run: string): () => void {
+    const stop = pollRun<ExerciseResult>(app, run, 'exercise', CHECK_INTERVAL_MS, (result) => {
+      if (result.state === 'checking') return 'incomplete';
+      const isThisExercise = result.lesson === this.lesson?.id && result.step === this.at + 1;
+      this.attempt = isThisExercise ? result : { ...result, state: 'none', met_us: [] };
+      if (this.attempt.state === 'solved' && app.driver) {
+        this.#markSolved();
+        void app.pace({ playing: false });
+      }
+      return this.attempt.state === 'open' ? 'current' : 'final';
+    });
+    return () => {
+      stop();
+      this.attempt = null;
+    };
+  }
+
+  #markSolved(): void {
+    if (this.lesson === null) return;
+    if (!this.solved.includes(this.at)) this.solved = [...this.solved, this.at];
+    saveProgress(this.lesson, this);
+    if (this.unfinished === undefined) this.#markCompleted(this.lesson.id);
   }
 
   back(app: AppState): void {
@@ -260,14 +359,17 @@ class Course {
 
   /** Stop at the step once replay reaches it. Called once per animation frame. */
   onFrame(app: AppState): void {
+    const isPastSolution = this.phase(app) === 'solution' && (app.timeline.live || app.timeline.nowUs > this.step!.check!.until_us);
+    if (isPastSolution && this.#seeks === 0) void this.#endSolution(app);
     if (this.moving && this.isOnRecording(app) && (app.timeline.live || app.timeline.nowUs >= this.step!.at_us)) void this.goToStep(app, this.at);
   }
 
-  /** Record the reader's prediction and play on to show the outcome. */
+  /** Record the reader's prediction and play on to show the outcome, unless an exercise comes first. */
   answer(app: AppState, number: number): void {
     if (this.step?.question == null || this.moving) return;
     this.answers = { ...this.answers, [this.at]: number };
-    this.next(app);
+    saveProgress(this.lesson!, this);
+    if (!this.step.check) this.next(app);
   }
 
   /** Close the lesson, and cancel one that is being opened. */
@@ -287,7 +389,7 @@ class Course {
   #leave(app: AppState): void {
     if (this.lesson === null) return;
     this.lesson = null;
-    this.moving = false;
+    this.moving = this.#showsSolution = false;
     app.branchBeforeCommand = app.look = null;
     app.timeline.replay(false);
     storeLessonPosition(null);
@@ -321,6 +423,13 @@ class Course {
     if (app.meta?.run !== branch || !app.canAct) return false;
     await app.pace({ speed: Math.max(BRANCH_SPEED_MIN, lesson.speed) });
     return true;
+  }
+
+  /** Drop the step's highlights, and label every message type that the lesson discusses. Only a checked exercise keeps its layers. */
+  #showExperiment(app: AppState, lesson: LessonModel): void {
+    const layers = this.step?.check ? this.step.look : { panel: '', view: '' };
+    app.look = { ...layers, ...NO_HIGHLIGHTS, messages: lesson.steps.flatMap(({ look }) => look.messages) };
+    app.panel = layers.view || 'map';
   }
 
   #show(app: AppState, look: LessonLook): void {

@@ -10,8 +10,8 @@ export function lessonKeys(app: AppState): KeyBinding[] {
   const duringLesson = { first: true, when: () => course.isShown(app) && course.isOnRecording(app) } as const;
   const hasAnswer = (number: number) => course.isShown(app) && course.phase(app) === 'step' && (course.step?.question?.answers.length ?? 0) >= number;
   return [
-    { key: ' ', shown: 'Space', label: 'key-lesson-next', group: 'time', run: (event) => (event.shiftKey ? course.back(app) : course.next(app)), ...duringLesson },
-    { key: 'PageDown', label: 'key-lesson-next', group: 'time', run: () => course.next(app), ...duringLesson },
+    { key: ' ', shown: 'Space', label: 'key-lesson-next', group: 'time', run: (event) => (event.shiftKey ? course.back(app) : course.advance(app)), ...duringLesson },
+    { key: 'PageDown', label: 'key-lesson-next', group: 'time', run: () => course.advance(app), ...duringLesson },
     { key: 'PageUp', label: 'key-lesson-back', group: 'time', run: () => course.back(app), first: true, when: () => course.isShown(app) },
     { key: 'a', label: 'key-lesson-auto', group: 'time', run: () => void (course.pace = course.pace === 'off' ? 'normal' : 'off'), ...duringLesson },
     ...Array.from({ length: ANSWERS_MAX }, (_, at): KeyBinding => ({

@@ -40,7 +40,7 @@ function isTainted(state: Entities, node: string): boolean {
   return taints.some((taint) => text(record(taint).key).startsWith('node.kubernetes.io/'));
 }
 
-function isCordoned(state: Entities, node: string): boolean {
+export function isCordoned(state: Entities, node: string): boolean {
   return record(state.get('Node', node)?.spec).unschedulable === true;
 }
 

@@ -1,0 +1,50 @@
+"""A checked exercise: predict, act, see the checklist tick, and read the explanation."""
+
+from __future__ import annotations
+
+from playwright.sync_api import expect
+
+from app.teaching.lessons import builtin_lessons
+from tests.browser.messages import text
+from tests.support.accessibility import axe_violations
+
+STEPS = next(file.lesson.steps for file in builtin_lessons() if file.lesson.id == "a-vote")
+NUMBER, EXERCISE = next((number, step) for number, step in enumerate(STEPS, 1) if step.goals)
+WRONG_ANSWER = EXERCISE.answers[0].say["en"]
+
+
+def click(page, *names):
+    for name in names:
+        page.locator(".column").get_by_role("button", name=name).click()
+
+
+def test_solving_the_exercise_explains_it_and_finishes_the_lesson(page, server):
+    page.goto(f"{server.url}/?lesson=a-vote&step={len(STEPS)}")
+    click(page, text("ui-exercise-unfinished", step=NUMBER), WRONG_ANSWER, text("ui-challenge-hint"))
+    lesson, ticked = page.locator("section.lesson"), page.locator(".checklist .met")
+    expect(lesson).to_contain_text(EXERCISE.hint["en"])
+    click(page, "Kill p1")
+    expect(ticked).to_have_count(1)
+    assert axe_violations(page) == []
+    click(page, text("ui-exercise-again"))
+    expect(ticked).to_have_count(0)
+    click(page, "Kill p1")
+    expect(ticked).to_have_count(1)
+    page.reload()
+    expect(ticked).to_have_count(1)
+    expect(page.locator(".explanation, .outcome")).to_have_count(0)
+    click(page, "Restart p1", "p1: propose green")
+    expect(lesson).to_contain_text(EXERCISE.explanation["en"])
+    expect(page.locator(".outcome.wrong")).to_contain_text(WRONG_ANSWER)
+    click(page, text("ui-lesson-next"))
+    expect(page.get_by_text(text("ui-lesson-complete"))).to_be_visible()
+
+
+def test_watching_the_solution_does_not_finish_the_lesson(page, server):
+    page.goto(f"{server.url}/?lesson=a-vote&step={NUMBER}")
+    click(page, WRONG_ANSWER, text("ui-exercise-show"))
+    expect(page.locator(".explanation")).to_be_visible()
+    expect(page.locator(".checklist")).to_contain_text("Restart p1 · p1: propose green")
+    expect(page.locator("[data-replica=p1]")).to_contain_text("wants green")
+    click(page, text("ui-lesson-next"))
+    expect(page.get_by_text(text("ui-exercise-unfinished", step=NUMBER))).to_be_visible()
