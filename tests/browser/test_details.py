@@ -89,5 +89,7 @@ def test_challenge_opens_on_its_subject_and_keeps_the_stage_size(page: Page, ser
     hint.click()
     expect(hint).to_have_attribute("aria-expanded", "true")
     assert box(stage) == before
+    expect(page.get_by_role("button", name="Drain c1")).to_be_enabled()
+    page.get_by_role("button", name=text("ui-nav-details")).click()
     page.get_by_role("button", name=text("ui-challenge-node-actions")).click()
     expect(page.get_by_role("button", name=text("ui-node-actions", node="c1"))).to_be_visible()

@@ -1,14 +1,16 @@
 <!--
 @component
-The challenge beside the stage: the goal, the remaining time and the progress.
+A challenge's goal, remaining time and progress. With `children`, its actions, it fills the column of the challenge view.
 -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { seconds } from '../geometry/time_text';
   import { useApp } from '../page/app.svelte';
   import { ui } from '../i18n';
   import { savedLink } from '../wire/rest';
   import { attempt } from './attempt.svelte';
 
+  let { children }: { children?: Snippet } = $props();
   const app = useApp();
   const { challenge, score } = $derived(attempt);
   const isOver = $derived(score !== null && score.state !== 'playing');
@@ -24,14 +26,14 @@ The challenge beside the stage: the goal, the remaining time and the progress.
 </script>
 
 {#if challenge !== null}
-  <section class="attempt" aria-label={ui('challenge', { title: challenge.title })}>
+  <section class="attempt" class:column={children} aria-label={ui('challenge', { title: challenge.title })}>
     <div class="bar">
       <h2>{challenge.title}</h2>
       <span class="left">{#if !isOver}{ui('challenge-left', { left: `${seconds(attempt.remainingUs(app.nowUs), 0)} s`, used: score?.used ?? 0, most: challenge.most })}{/if}</span>
     </div>
     <p class="goal">{won ? challenge.explanation : challenge.goal}</p>
     {#if !won && hintShownFor === challenge.id}<p class="hint">{challenge.hint}</p>{/if}
-    <p class="score" role="status">{isOver || app.playing || !app.driver ? (score?.sentence ?? '') : ui('challenge-begin')}</p>
+    <p class="score" class:won role="status">{isOver || app.playing || !app.driver ? (score?.sentence ?? '') : ui('challenge-begin')}</p>
     <div class="buttons">
       {#if won}
         <a class="btn" href={savedLink(app.meta?.run ?? '', undefined)} download>{ui('challenge-save')}</a>
@@ -41,6 +43,7 @@ The challenge beside the stage: the goal, the remaining time and the progress.
       {/if}
       <button class="btn" disabled={busy || !app.canCreate} onclick={() => restart(challenge.id)}>{ui('challenge-again')}</button>
     </div>
+    {#if !isOver}{@render children?.()}{/if}
   </section>
 {/if}
 
@@ -53,11 +56,17 @@ The challenge beside the stage: the goal, the remaining time and the progress.
   .goal { font-size: var(--t-14); line-height: 1.45; }
   .hint { color: var(--ink-2); }
   .score { font-weight: 600; min-height: 18px; }
+  .won { color: var(--client); }
+  .column { padding: 0; gap: .6em; font-size: max(14px, .86em); }
+  .column h2 { width: 100%; font-size: 1.5em; line-height: 1.2; }
+  .column .goal { font-size: 1.08em; }
+  /* The actions keep their place when the score changes. */
+  .column .score { min-height: 2lh; }
   /* Below the panels of Details, the attempt is a band with its buttons beside the title. */
   @container (min-width: 64em) {
     .attempt { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 0 var(--s-4); padding-block: var(--s-1); }
     .buttons { grid-area: 1 / 2; }
     p { grid-column: 1 / -1; }
   }
-  @media (max-width: 700px) { .attempt { padding: 6px 12px 10px; } }
+  @media (max-width: 700px) { .attempt:not(.column) { padding: 6px 12px 10px; } }
 </style>

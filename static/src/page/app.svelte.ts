@@ -11,7 +11,7 @@ import { isSite } from '../wire/offline';
 import { showSiteRun } from './offline';
 import { stallText } from './stall';
 import { Toasts, type SendOptions } from './toasts.svelte';
-import { batch } from '../wire/batch';
+import { batch, unbatch } from '../wire/batch';
 import { inLanguage } from '../model/questions';
 import { isNeutral, termsOf } from '../model/neutral';
 import { hasEnded, isTest } from '../model/test_run';
@@ -32,6 +32,8 @@ export type Layout = 'overview' | 'panels';
 
 const RUN_LOST_CODES = ['run-unknown', 'sandbox-private'];
 const BEAT_MS = 250;
+/** Commands that every challenge allows. */
+const FREE_READS = ['get-key', 'read-range'];
 /** Decoding budgets: DECODE_BUDGET_MS before each render, and after it until IDLE_DEADLINE_MS from the start of the animation frame. */
 const DECODE_BUDGET_MS = 3;
 const IDLE_DEADLINE_MS = 11;
@@ -69,6 +71,8 @@ export class AppState {
   isStudent = $derived(this.access?.role === 'student');
   /** The viewer may create runs, also from one that they can only watch. */
   canCreate = $derived(this.driver || this.isStudent);
+  /** The command types that the open challenge allows. Any other would void the attempt, so it is not sent. */
+  allowedCommands = $state.raw<readonly string[] | undefined>();
   /** The viewer has the drive role, which server-wide jobs and audience sessions need. */
   operator = $derived(this.driver && !this.isStudent);
   projector = $state.raw<ProjectorChange | null>(null);
@@ -237,6 +241,8 @@ export class AppState {
   }
 
   async #send(command: Command, options: SendOptions): Promise<CommandResponse> {
+    if (unbatch(command).some(({ type }) => this.allowedCommands?.includes(type) === false && !FREE_READS.includes(type)))
+      return this.#refuse({ code: 'not-in-challenge', fields: {}, sentence: ui('challenge-not-allowed') });
     const branches = this.branchBeforeCommand !== null;
     if (this.branchBeforeCommand !== null && !(await this.branchBeforeCommand())) {
       // While connected, the attempt to branch has already shown its own error.

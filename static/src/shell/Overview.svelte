@@ -1,7 +1,7 @@
 <!--
 @component
 Explore: the stage, one status sentence, a few actions, the seven properties and the timeline. It fits 1366 x 650 without scrolling.
-Details opens one or two panels beside the stage, and a challenge puts its goal there.
+Details opens one or two panels beside the stage, and shows a challenge's goal below them.
 -->
 <script lang="ts">
   import { onMount, tick, untrack } from 'svelte';
@@ -198,13 +198,6 @@ Details opens one or two panels beside the stage, and a challenge puts its goal 
   }
   @media (min-width: 1024px) {
     /* A challenge's text has a fixed share of the page, so that the stage keeps its size when the text changes. */
-    main:not(.details):has(> .goal) {
-      --side: calc(340px * var(--zoom));
-    }
-    main:not(.details) > .goal {
-      grid-area: side;
-      border-left: 1px solid var(--line);
-    }
     .details > .goal {
       height: calc(96px * var(--zoom));
       border-bottom: 1px solid var(--line);

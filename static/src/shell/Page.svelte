@@ -21,6 +21,8 @@ The root component. It opens the run in the URL, runs the animation loop and han
   import { startAnimationLoop } from '../page/animation_loop';
   import { blurClickedButton, keys } from '../page/keys.svelte';
   import { Lazy, preloadAll } from '../page/lazy.svelte';
+  import { attempt } from '../challenges/attempt.svelte';
+  import Challenge from './Challenge.svelte';
   import Drop from './Drop.svelte';
   import ImportProgress from '../dialogs/ImportProgress.svelte';
   import Lesson from './Lesson.svelte';
@@ -125,6 +127,8 @@ The root component. It opens the run in the URL, runs the animation loop and han
   {#if app.loaded}<LazyView of={presenter} />{:else}<Waiting />{/if}
 {:else if inLesson && app.layout === 'overview'}
   <Lesson />
+{:else if attempt.challenge !== null && app.layout === 'overview'}
+  <Challenge />
 {:else}
   <Overview />
 {/if}

@@ -43,7 +43,7 @@ Makes a node selectable, and shows its actions next to it while it is selected.
       {#each proposes ? PROPOSED_VALUES : [] as value (value)}
         <button disabled={!app.canAct} onclick={(event) => (void app.send({ type: 'propose-value', node, value }), close(event))}>{ui('decree-propose', { value: valueName(value) })}</button>
       {/each}
-      {#each actionsFor(view.nodes.get(node)?.health ?? 'up') as { code, label, enabled } (code)}
+      {#each actionsFor(view.nodes.get(node)?.health ?? 'up').filter(({ code }) => app.allowedCommands?.includes(`${code}-node`) ?? true) as { code, label, enabled } (code)}
         <button disabled={!enabled || !app.canAct} onclick={(event) => (void perform(app, code, [node], view.layout), close(event))}>{label}</button>
       {/each}
       {#if app.view === 'dash'}<button onclick={() => showView(app, 'side', 'inspector')}>{ui('cluster-details')}</button>{/if}

@@ -17,7 +17,7 @@ export interface QuickAction {
 const TASKS = { type: 'submit-tasks', count: 6, cpu_milli: 1000, memory_mib: 256, duration_ms: 30_000 } as const;
 
 /** Cut off the largest minority of the replicas that includes the leader, so that the others can elect a new one. */
-function partitionCommand(state: Entities): Command | undefined {
+export function partitionCommand(state: Entities): Command | undefined {
   const { members, leader, needed } = healthOf(state);
   const first = Math.max(0, members.indexOf(leader));
   const minority = Array.from({ length: Math.max(1, members.length - needed) }, (_, index) => members[(first + index) % members.length]!);
