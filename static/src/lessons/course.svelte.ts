@@ -409,9 +409,11 @@ class Course {
   /** Branch into a run for the reader. Return whether it accepts commands. */
   async branchOff(app: AppState): Promise<boolean> {
     const { lesson } = this;
+    // An attempt starts at the exercise, even if the cursor is still on its way there.
+    const seq = this.step?.check && this.phase(app) === 'step' ? this.step.seq : undefined;
     this.moving = false;
     app.timeline.replay(false);
-    await branchHere(app, false, () => this.branchOff(app));
+    await branchHere(app, false, () => this.branchOff(app), seq);
     if (lesson === null || app.meta === null || app.meta.run === lesson.run) return false;
     this.onRunChanged(app);
     // The lesson's text says where the reader is, so the toast about the new branch is not needed.

@@ -13,17 +13,17 @@ let inFlight: Promise<void> | undefined;
  * Create and open a branch, and offer a side-by-side view. Concurrent calls share one branch. It starts paused unless `playing` is set.
  * `retry` is offered if the server is full or busy.
  */
-export function branchHere(app: AppState, playing = false, retry = (): unknown => branchHere(app, playing)): Promise<void> {
-  inFlight ??= createBranch(app, playing, retry).finally(() => (inFlight = undefined));
+export function branchHere(app: AppState, playing = false, retry = (): unknown => branchHere(app, playing), seq = app.timeline.cursorSeq): Promise<void> {
+  inFlight ??= createBranch(app, playing, retry, seq).finally(() => (inFlight = undefined));
   return inFlight;
 }
 
-async function createBranch(app: AppState, playing: boolean, retry: () => unknown): Promise<void> {
-  const { meta, timeline, requested } = app;
+async function createBranch(app: AppState, playing: boolean, retry: () => unknown, seq: number): Promise<void> {
+  const { meta, requested } = app;
   if (meta === null) return;
   if (!app.canCreate) return app.toasts.info(ui('watching-only'));
   try {
-    const { run, replay_warnings } = await branchRun(meta.run, timeline.cursorSeq);
+    const { run, replay_warnings } = await branchRun(meta.run, seq);
     rememberOwnRun(run);
     if (hasNavigatedAway(app, requested, run)) return;
     await openBranch(app, meta.run, run, playing);

@@ -117,7 +117,7 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
   }
   .reading :global(.status) {
     height: auto;
-    align-items: start;
+    align-items: baseline;
     font-size: max(14px, 0.85em);
     line-height: 1.4;
   }

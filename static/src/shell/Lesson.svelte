@@ -97,7 +97,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   .time {
     display: flex;
     align-items: center;
-    height: calc(76px * var(--zoom));
+    height: calc(84px * var(--zoom));
     padding: 0 var(--s-4);
   }
   .actions,
