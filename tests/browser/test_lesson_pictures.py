@@ -6,6 +6,7 @@ import re
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import TimeoutError as PlaywrightTimeoutError
 
 from app.teaching.lessons import builtin_lessons
 from app.teaching.script.schema import localize
@@ -23,6 +24,7 @@ SIZES = ((1366, 650), (390, 780))
 GO_TO_STEP = """(step) => {
     const address = new URL(location);
     address.searchParams.set('step', step);
+    address.searchParams.set('try', 'off');
     history.pushState(null, '', address);
     dispatchEvent(new PopStateEvent('popstate'));
 }"""
@@ -45,7 +47,9 @@ def show(page: Page, server: ServerProcess, lesson: str, title: str) -> Locator:
     if f"lesson={lesson}" in page.url:
         page.evaluate(GO_TO_STEP, step)
     else:
-        page.goto(f"{server.url}/?lesson={lesson}&step={step}")
+        page.goto(f"{server.url}/?lesson={lesson}&step={step}&try=off")
+    # The page removes this parameter once its cursor has reached the step.
+    page.wait_for_function("() => !location.search.includes('try=off')")
     position = text("ui-lesson-step", step=step, steps=len(TITLES[lesson]))
     expect(page.locator(".lesson[data-phase=step]")).to_contain_text(position)
     expect(page.locator(".cluster .layer").first).to_be_visible()
@@ -71,15 +75,16 @@ def test_every_step_shows_its_subjects_in_full(page: Page, server: ServerProcess
     show(page, server, lesson, TITLES[lesson][0])
     steps = server.request("GET", f"/api/v1/lessons/{lesson}")["steps"]
     page.evaluate(MEASURE)
-    problems = []
     for width, height in SIZES:
         page.set_viewport_size({"width": width, "height": height})
         for title, step in zip(TITLES[lesson], steps, strict=True):
             show(page, server, lesson, title)
             expect_subjects(page, step["look"])
             page.evaluate(PAINTED)
-            problems += [f"{title}, {width} px: {problem}" for problem in page.evaluate(STAGE_PROBLEMS)]
-    assert not problems, "\n".join(problems)
+            try:
+                page.wait_for_function(f"() => ({STAGE_PROBLEMS})().length === 0")
+            except PlaywrightTimeoutError:
+                pytest.fail(f"{title}, {width} px: {page.evaluate(STAGE_PROBLEMS)}")
 
 
 def test_time_axis_shows_only_the_responses_so_far(page: Page, server: ServerProcess) -> None:

@@ -115,7 +115,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
     .panel {
       height: 430px;
     }
-    .properties,
+    .properties:not(:has(:global(.highlighted))),
     .time:not(.named) {
       order: 1;
     }

@@ -10,7 +10,7 @@ cluster:
   replicas: 5
   clients: 2
   workload: {per_1000_s: 0}
-seed: 3
+seed: 4
 speed: 0.4
 steps:
   - title: {en: "Entries", zh: "日志条目"}

@@ -11,6 +11,7 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   import Decree from './Decree.svelte';
   import Key from './Key.svelte';
   import { layersOf } from './layers';
+  import { layoutLook } from './lesson.svelte';
   import LogGrid from './LogGrid.svelte';
   import PodProgress from './PodProgress.svelte';
   import Replicas from './Replicas.svelte';
@@ -63,7 +64,7 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     log,
     chart,
     strip,
-  } = $derived(layersOf({ look: app.look, topic, hasCompute, compact, crowded }));
+  } = $derived(layersOf({ look: layoutLook(app), topic, hasCompute, compact, crowded }));
   const widths = $derived(
     decree
       ? [BASE.decree]
@@ -202,7 +203,7 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     height: calc(8em + max(9em, 1.5em * var(--replicas)));
   }
   .stacked.decree {
-    grid-template-rows: minmax(420px, max-content);
+    grid-template-rows: minmax(468px, max-content);
   }
   .cluster :global(.layer) {
     display: flex;

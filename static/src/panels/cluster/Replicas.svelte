@@ -87,7 +87,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
       (boxes.length <= 2 && nodes.length <= 5 && width - 2 * boxes[0]!.w > 3.6 * radius);
     const top = 1.35 * radius + margin + (fitsBetween ? 0 : (CLIENT.height + 2) * unit);
     const bottom =
-      radius + (detailed ? 44 : 8) * unit + margin + (hasApiServer && app.look === null ? 16 * unit : 0);
+      radius +
+      (detailed ? 44 * unit : 8 * unit + margin) +
+      (hasApiServer && app.look === null ? 16 * unit : 0);
     // With an odd number of nodes, none is at the bottom of the ring.
     const depth = 1 + (nodes.length % 2 === 1 && nodes.length > 1 ? Math.cos(Math.PI / nodes.length) : 1);
     const available = Math.max(0, (height - top - bottom) / depth);

@@ -29,3 +29,7 @@ export function followedPod(app: AppState): string {
 
 /** Return whether the scheduler's choice for a pending pod is still to be revealed. */
 export const hidesScores = (app: AppState): boolean => app.look?.scores === false || isAsking(app);
+
+/** Return the look that selects the layers. A step has no highlights while it plays, but must have the same layers. */
+export const layoutLook = (app: AppState): AppState['look'] =>
+  app.look && course.moving ? { ...app.look, slot: course.step?.look.slot ?? '' } : app.look;
