@@ -95,7 +95,7 @@ def _add_web(app: Any, synod: Any, settings: Settings) -> None:
     site = pages(app)
     app.register_blueprint(site)
     app.register_blueprint(health(synod))
-    app.register_blueprint(kubernetes(lambda: synod.kubernetes, access.kubernetes_role))
+    app.register_blueprint(kubernetes(lambda: synod.kubernetes, access.kubernetes_caller))
     errors.install(app)
     app.after_request(add_security_headers)
     _add_limits(app, settings)

@@ -80,14 +80,19 @@ def role_on(run: str) -> str:
     return _classroom().role_on(caller, run) if caller else role()
 
 
-def kubernetes_role(run: str, secret: str) -> str:
-    """Return the role that the request's token, or a student's secret in the URL, has on a run. Raises ApiError."""
-    classroom = _classroom()
-    caller = "" if role() else classroom.student_of_secret(secret, run) or student()
-    try:
-        return classroom.role_on(caller, run) if caller else role()
-    except RefusedError as error:
-        raise ApiError("NotFound" if error.status == 404 else "Forbidden", str(error)) from None
+def kubernetes_caller() -> Callable[[str, str], str]:
+    """Return a lookup of the caller's role that also works after the request, while a watch is open."""
+    classroom, token, granted = _classroom(), request_token(), role()
+
+    def role_of(run: str, secret: str) -> str:
+        """Return the role that the token, or a student's secret in the URL, has on a run. Raises ApiError."""
+        caller = "" if granted else classroom.student_of_secret(secret, run) or classroom.student_of(token)
+        try:
+            return classroom.role_on(caller, run) if caller else granted
+        except RefusedError as error:
+            raise ApiError("NotFound" if error.status == 404 else "Forbidden", str(error)) from None
+
+    return role_of
 
 
 def install(app: Flask) -> None:

@@ -9,11 +9,11 @@ from flask import Blueprint, Request, Response, request
 from werkzeug.exceptions import HTTPException
 
 from app.kubeapi.client import Client
-from app.kubeapi.http.access import RoleOf, authenticate
+from app.kubeapi.http.access import RoleOf, authenticate, has_access
 from app.kubeapi.http.authorization import authorize
 from app.kubeapi.http.exec import execute
 from app.kubeapi.http.kube_request import KubeRequest
-from app.kubeapi.http.responses import json_response
+from app.kubeapi.http.responses import StreamResponse, json_response
 from app.kubeapi.http.routing import route
 from app.kubeapi.ports import Server
 from app.orchestration.status import ApiError, status
@@ -28,19 +28,23 @@ def _unwrap_request(proxy: Any) -> Request:
     return unwrapped
 
 
-def kubernetes(server: Callable[[], Server], role: RoleOf) -> Blueprint:
-    """Create the blueprint. `role` returns the role of the current request's token, or ""."""
+def kubernetes(server: Callable[[], Server], caller: Callable[[], RoleOf]) -> Blueprint:
+    """Create the blueprint. `caller` returns the role lookup for the current request's token."""
     api = Blueprint("kubernetes", __name__, url_prefix="/k8s")
 
     @api.route("/<run>/", defaults={"path": ""}, methods=METHODS)
     @api.route("/<run>/<path:path>", methods=METHODS)
     def ask(run: str, path: str) -> Response:
+        role = caller()
         name, granted = authenticate(server(), run, role)
-        return route(server(), KubeRequest(server(), name, granted, path, _unwrap_request(request)))
+        response = route(server(), KubeRequest(server(), name, granted, path, _unwrap_request(request)))
+        if isinstance(response, StreamResponse):
+            response.continue_while(lambda: has_access(server(), run, role))
+        return response
 
     @api.route("/<run>/api/v1/namespaces/<namespace>/pods/<pod>/exec", websocket=True)
     def enter(run: str, namespace: str, pod: str) -> Response:
-        name, granted = authenticate(server(), run, role)
+        name, granted = authenticate(server(), run, caller())
         client = Client(server().cluster(name), "", granted == "drive")
         client.authorize_write()
         path = f"api/v1/namespaces/{namespace}/pods/{pod}/exec"

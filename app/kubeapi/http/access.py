@@ -36,3 +36,12 @@ def authenticate(server: Server, address: str, role_of: RoleOf) -> tuple[str, st
     if not role:
         raise ApiError("Unauthorized", "Unauthorized: use the server URL from Synod's kubeconfig")
     return run, role
+
+
+def has_access(server: Server, address: str, role_of: RoleOf) -> bool:
+    """Return whether `authenticate` still accepts a client."""
+    try:
+        authenticate(server, address, role_of)
+    except ApiError:
+        return False
+    return True

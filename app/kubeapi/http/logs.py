@@ -35,7 +35,6 @@ def log(client: Client, request: KubeRequest) -> Response:
         yield "".join(lines)
         while not source.ended and not client.cache.ended:
             client.cache.wait_for_change(client.cache.version, POLL_S)
-            if new_lines := read_lines():
-                yield "".join(new_lines)
+            yield "".join(read_lines())
 
     return StreamResponse(follow(), "text/plain")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from itertools import takewhile
 from typing import Any
 
 import msgspec
@@ -22,6 +23,10 @@ class StreamResponse(Response):
         super().__init__(lines, content_type=kind)
         # Compression would buffer the stream.
         request.environ.pop("HTTP_ACCEPT_ENCODING", None)
+
+    def continue_while(self, is_allowed: Callable[[], bool]) -> None:
+        """End the stream once the client has lost its access. An idle stream yields empty chunks to be checked."""
+        self.response = filter(None, takewhile(lambda _chunk: is_allowed(), self.iter_encoded()))
 
     def __call__(self, environ: Any, start_response: Any) -> Iterable[bytes]:
         body, status, headers = self.get_wsgi_response(environ)

@@ -92,6 +92,7 @@ class _Watcher:
             if self.bookmarks and time.monotonic() - last_sent_s > BOOKMARK_S:
                 last_sent_s = time.monotonic()
                 yield self._bookmark(since)
+            yield b""  # See `StreamResponse.continue_while`.
             self.client.cluster.touch()
             left_s = max(0.0, self.until_s - time.monotonic())
             cache.wait_for_change(since, min(POLL_S, left_s), self.resource)
