@@ -25,17 +25,20 @@ def serve_class(**_options: Any) -> None:
 @command("class-results")
 @click.option("--output", type=click.Path(dir_okay=False, path_type=Path), metavar="FILE")
 @click.option("--number", type=click.IntRange(1, 10**9), metavar="NUMBER")
+@click.option("--questions", is_flag=True)
 @database_option
-def export_results(output: Path | None, number: int | None) -> None:
+def export_results(output: Path | None, number: int | None, questions: bool) -> None:
     """Write the results of a class as CSV."""
     from app.history.classes import Classes
-    from app.server.class_report import class_results, results_csv
+    from app.server.class_report import questions_csv, results_csv
 
     with open_archive() as (database, _):
         found = None if database is None else Classes(database).get(number)
         if found is None:
             raise CliError(translate("cli-class-not-found"))
-        data = results_csv(class_results(Classes(database), found.number), load_settings().lessons).encode()
+        store, lessons = Classes(database), load_settings().lessons
+        text = questions_csv(store, found.number) if questions else results_csv(store, found.number, lessons)
+    data = text.encode()
     if output is None:
         click.echo(data, nl=False)
         return

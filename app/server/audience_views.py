@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import msgspec
+
 from app.server.hosted_session import HostedSession
 from app.teaching.audience.people import Person
 from app.teaching.audience.prediction import OPEN, Prediction
@@ -20,6 +22,7 @@ def shared_state(hosted: HostedSession) -> Payload:
     return {
         "number": hosted.number,
         "run": hosted.run,
+        "screen": msgspec.to_builtins(hosted.screen),
         "playing": hosted.playing,
         "past": hosted.past is not None,
         "picture": hosted.visible_stage.to_payload(),
@@ -56,7 +59,11 @@ def presenter_state(hosted: HostedSession) -> Payload:
         "run": hosted.run,
         "paused": session.paused,
         "parts": session.control_enabled,
-        "questions": [name for name, question in QUESTIONS.items() if question.options(hosted.stage.state)],
+        "questions": [
+            name
+            for name, question in QUESTIONS.items()
+            if hosted.following and question.options(hosted.stage.state)
+        ],
         "asked": None
         if prediction is None
         else {**(_question_state(prediction) or {}), "votes": list(prediction.votes.items())},
@@ -64,6 +71,7 @@ def presenter_state(hosted: HostedSession) -> Payload:
             {
                 "id": person.id,
                 "name": person.name,
+                "student": bool(person.student),
                 "here": person.disconnected_s is None,
                 "muted": person.muted,
                 "part": person.machine,
@@ -87,7 +95,9 @@ def _question_state(prediction: Prediction | None) -> Payload | None:
         "number": prediction.number,
         "question": prediction.question.name,
         "options": list(prediction.options),
-        "lesson": None if lesson is None else {"say": lesson.say, "answers": lesson.answers},
+        "lesson": None
+        if lesson is None
+        else {"key": lesson.key, "say": lesson.say, "answers": lesson.answers},
         "state": prediction.state,
         "counts": None if prediction.state == OPEN else list(counts.values()),
         "answer": prediction.answer,

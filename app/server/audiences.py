@@ -1,4 +1,7 @@
-"""Audience sessions: handle requests from phones and presenters, and send them updates."""
+"""Audience sessions: handle requests from participants and presenters, and send them updates.
+
+A class has one session. Its students take part with their token, and guests with the session's code.
+"""
 
 from __future__ import annotations
 
@@ -19,6 +22,7 @@ from app.history.audiences import Audiences
 from app.history.database import DatabaseUnavailableError
 from app.runs.registry import ALPHABET, TooManyRunsError
 from app.server.audience_views import participant_state, presenter_state, shared_state
+from app.server.class_answers import PollRecorder
 from app.server.errors import RefusedError, refused_dict
 from app.server.hosted_session import HostedSession
 from app.server.saved_sessions import SavedSessions
@@ -33,6 +37,7 @@ from app.server.streaming.audience import (
     Kick,
     Mute,
     PresenterView,
+    Screen,
     SetRules,
     Vote,
 )
@@ -41,7 +46,7 @@ from app.server.streaming.validation import ID_MAX, is_id
 from app.teaching.audience.people import Person
 from app.teaching.audience.prediction import Lesson
 from app.teaching.audience.questions import QUESTIONS
-from app.teaching.audience.session import AudienceSession
+from app.teaching.audience.session import STUDENT_KEY_PREFIX, AudienceSession
 from app.teaching.audience.stage import AudienceView
 from app.vocabulary.base import Refused
 
@@ -73,6 +78,11 @@ class AudienceService:
         self._store: SavedSessions | None = None
         self._limiter = FixedWindowRateLimiter(MemoryStorage())
         self._ticker: threading.Thread | None = None
+        self._polls = PollRecorder(synod)
+        synod.classroom.audience = self
+
+    def student(self, token: str | None) -> str:
+        return self._synod.classroom.student_of(token)
 
     def role(self, token: str | None) -> str:
         return self._synod.role(token)
@@ -83,7 +93,7 @@ class AudienceService:
     # -- joining and leaving ------------------------------------------------------------------------
 
     def enter(self, guest: Guest, params: Enter) -> Response:
-        """Admit a phone as a new or returning participant."""
+        """Admit a guest as a new or returning participant."""
         if not self._limiter.test(WRONG_CODES, guest.address):
             return self.refusal("codes-too-often")
 
@@ -93,45 +103,70 @@ class AudienceService:
                 if self._limiter.hit(SAME_CODE, guest.address, params.code[:12].strip().upper()):
                     self._limiter.hit(WRONG_CODES, guest.address)
                 return Refused("room-unknown", {"code": params.code[:12]})
-            if not hosted.following and not self._follow(hosted):
+            if guest.student and hosted.classroom:
+                return self._attend(guest)
+            if not (hosted.following or self._follow(hosted) or hosted.presenters):
                 return Refused("run-not-ready", {"run": hosted.run})
             self._detach(guest)
             person = hosted.session.enter(params.name, params.key)
-            if isinstance(person, Refused):
-                return person
-            guest.hosted, guest.person = hosted, person
-            hosted.phones[guest.sid] = guest
-            guest.acknowledged = hosted.number
-            self._send_state(hosted, guest)
-            return {"you": participant_state(hosted.session, person)}
+            return person if isinstance(person, Refused) else self._admit(guest, hosted, person)
 
         return self._respond(handle)
 
+    def attend(self, guest: Guest, params: None = None) -> Response:
+        """Admit a student to the session of their class, without a code or a name."""
+        return self._respond(lambda: self._attend(guest))
+
+    def _attend(self, guest: Guest) -> Response | Refused:
+        name = self._synod.classroom.name_of(guest.student)
+        if not name:
+            return Refused("class-link", {})
+        hosted = self._open_class()
+        self._detach(guest)
+        return self._admit(guest, hosted, hosted.session.enter_student(guest.student, name))
+
+    def _admit(self, guest: Guest, hosted: HostedSession, person: Person) -> Response:
+        guest.hosted, guest.person = hosted, person
+        hosted.phones[guest.sid] = guest
+        guest.acknowledged = hosted.number
+        self._send_state(hosted, guest)
+        return {"you": participant_state(hosted.session, person)}
+
     def host(self, guest: Guest, params: Host) -> Response:
         """Attach a presenter to this run's session, or move the presenter's existing session to this run."""
+        classroom = self._synod.classroom
 
         def handle() -> Response | Refused:
-            live = self._synod.touch_live(params.run)
-            if not live.ready:
+            if params.run not in self._synod.registry.live:
+                self._synod.stored(params.run)
+            elif not self._synod.touch_live(params.run).ready:
                 return Refused("run-not-ready", {"run": params.run})
-            for_run = (candidate for candidate in self._sessions.values() if candidate.run == params.run)
-            hosted = self._sessions.get(params.code) if params.code else next(for_run, None)
-            if hosted is None:
-                if params.code and not CODE.fullmatch(params.code):
-                    return Refused("room-unknown", {"code": params.code[:12]})
-                if len(self._sessions) >= SESSIONS_MAX:
-                    return Refused("too-many-rooms", {"most": SESSIONS_MAX})
-                # The presenter and the phones may still have the code of a session that has expired.
-                hosted = self._open(params.code or new_code())
+            hosted = self._open_class() if classroom.enabled else self._find_or_open(params)
+            if isinstance(hosted, Refused):
+                return hosted
             self._detach(guest)
-            hosted.follow(live)
+            if (params.move or not hosted.presenters) and classroom.is_shared(params.run):
+                hosted.move_to(params.run)
+                self._follow(hosted)
             hosted.presenters[guest.sid], hosted.unattended_since_s = guest, None
             guest.hosted = hosted
-            address = "" if self._synod.settings.loopback else self._synod.address
+            settings = self._synod.settings
+            address = settings.class_url or ("" if settings.loopback else self._synod.address)
             return {"code": hosted.session.code, "address": address, "desk": presenter_state(hosted)}
 
         self._synod.load(params.run)
         return self._respond(handle)
+
+    def _find_or_open(self, params: Host) -> HostedSession | Refused:
+        for_run = (candidate for candidate in self._sessions.values() if candidate.run == params.run)
+        if hosted := self._sessions.get(params.code) if params.code else next(for_run, None):
+            return hosted
+        if params.code and not CODE.fullmatch(params.code):
+            return Refused("room-unknown", {"code": params.code[:12]})
+        if len(self._sessions) >= SESSIONS_MAX:
+            return Refused("too-many-rooms", {"most": SESSIONS_MAX})
+        # The presenter and the phones may still have the code of a session that has expired.
+        return self._open(params.code or new_code())
 
     def disconnected(self, guest: Guest) -> None:
         """Handle a disconnect, which may be temporary."""
@@ -174,6 +209,62 @@ class AudienceService:
         self._transport.leave(guest.sid, hosted.session.code)
         guest.hosted = guest.person = None
 
+    # -- the class: implements `classroom.Audience` --------------------------------------------------
+
+    def _class_session(self) -> HostedSession | None:
+        number = self._synod.classroom.current.number
+        return next((hosted for hosted in list(self._sessions.values()) if hosted.classroom == number), None)
+
+    def _open_class(self) -> HostedSession:
+        """Return the class's session. It takes over one that was saved without a class, so that its code stays valid."""
+        hosted = self._class_session()
+        if hosted is None:
+            saved = (candidate for candidate in reversed(self._sessions.values()) if not candidate.classroom)
+            hosted = next(saved, None) or self._open(new_code())
+            hosted.classroom = self._synod.classroom.current.number
+            self._show(hosted, self._synod.classroom.screen)
+        return hosted
+
+    def _show(self, hosted: HostedSession, run: str) -> None:
+        hosted.move_to(run)
+        hosted.show_past(None)
+        hosted.session.follow(None)
+        hosted.screen = Screen(run)
+        self._follow(hosted)
+
+    def show_class(self, run: str) -> None:
+        def handle() -> Response:
+            self._show(self._open_class(), run)
+            return {}
+
+        self._call_and_save(handle)
+
+    def dismiss_class(self) -> None:
+        def handle() -> Response:
+            for hosted in list(self._sessions.values()):
+                students = [guest.sid for guest in hosted.phones.values() if guest.student]
+                self._end(hosted, "ended")
+                for sid in students:
+                    self._transport.disconnect(sid)
+            return {}
+
+        self._call_and_save(handle)
+
+    def online_students(self) -> set[str]:
+        hosted = self._class_session()
+        return set() if hosted is None else {guest.student for guest in list(hosted.phones.values())} - {""}
+
+    def vote_of(self, student: str, question: str) -> str:
+        hosted = self._class_session()
+        if hosted is None:
+            return ""
+        poll, person = hosted.session.prediction, hosted.session.people.get(STUDENT_KEY_PREFIX + student)
+        return (
+            poll.votes.get(person.id, "")
+            if person and poll and poll.lesson and poll.lesson.key == question
+            else ""
+        )
+
     # -- phones -------------------------------------------------------------------------------------
 
     def handle_phone_event(self, guest: Guest, params: Any) -> Response:
@@ -190,7 +281,8 @@ class AudienceService:
             elif isinstance(params, ControlMachine):
                 refused = hosted.session.assign_machine(person, params.machine, hosted.stage.state)
             else:
-                hosted.session.leave(person)
+                if not person.student:
+                    hosted.session.leave(person)
                 self._remove_participant(hosted, person, "left")
             return refused or {"you": participant_state(hosted.session, person)}
 
@@ -238,7 +330,10 @@ class AudienceService:
             elif isinstance(params, SetRules):
                 hosted.session.set_rules(params.paused, params.parts)
             elif isinstance(params, PresenterView):
-                return _mirror_view(hosted, params)
+                # A view of another run is late, or comes from a second dashboard.
+                return (
+                    {} if params.screen and params.screen.run != hosted.run else _mirror_view(hosted, params)
+                )
             elif isinstance(params, Mute):
                 refused = hosted.session.mute(params.person, params.muted)
             elif isinstance(params, Kick):
@@ -281,6 +376,8 @@ class AudienceService:
     def _end(self, hosted: HostedSession, reason: str) -> None:
         """End a session and detach all its connections."""
         self._sessions.pop(hosted.session.code, None)
+        hosted.session.withdraw_question()
+        self._polls.collect(hosted.session)
         for guest in [*hosted.phones.values(), *hosted.presenters.values()]:
             self._transport.send("over", {"why": reason}, guest.sid)
             self._detach(guest)
@@ -296,7 +393,10 @@ class AudienceService:
         while self._sessions and self._synod.ready and self._ticker is threading.current_thread():
             with suppress(RefusedError):
                 self._synod.call_in_loop(self.tick)
+            self._polls.flush()
             timer.wait(TICK_S)
+        if self._synod.ready:
+            self._polls.flush()
 
     def tick(self) -> None:
         """Send changes to all sessions. Called in the run loop."""
@@ -308,8 +408,8 @@ class AudienceService:
             ):
                 self._end(hosted, "deserted")
                 continue
-            if not self._follow(hosted) and not hosted.following:
-                continue
+            self._follow(hosted)
+            self._polls.collect(hosted.session)
             if hosted.past is None:
                 caption = self._synod.hub.caption(hosted.run)
                 hosted.caption = None if caption is None else caption.get("by_language", caption)
@@ -384,4 +484,6 @@ def _mirror_view(hosted: HostedSession, params: PresenterView) -> Response | Ref
         hosted.caption = None if params.said is None else msgspec.to_builtins(params.said)
     hosted.show_past(past)
     hosted.session.follow(lesson)
+    if hosted.classroom:
+        hosted.screen = params.screen or Screen(hosted.run)
     return {}

@@ -8,7 +8,7 @@ import secrets
 import threading
 from collections.abc import Mapping
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from msgspec.structs import replace
 
@@ -42,7 +42,23 @@ def display_name(student: StoredStudent) -> str:
 
 def exercise_steps(lesson: Lesson) -> list[int]:
     """Return the steps that have a checked exercise, counted from 1."""
-    return [number for number, step in enumerate(lesson.steps, 1) if getattr(step, "goals", None)]
+    return [number for number, step in enumerate(lesson.steps, 1) if step.goals]
+
+
+class Audience(Protocol):
+    """The audience session in which the students receive polls and follow the lecturer."""
+
+    def show_class(self, run: str) -> None:
+        """Move the session to a run. Called in the run loop."""
+
+    def dismiss_class(self) -> None:
+        """End the session and disconnect its students. Called in the run loop."""
+
+    def online_students(self) -> set[str]:
+        """Return the IDs of the connected students."""
+
+    def vote_of(self, student: str, question: str) -> str:
+        """Return a student's vote if the current poll is the lesson question `LESSON/STEP`, or else ""."""
 
 
 class Classroom:
@@ -50,6 +66,8 @@ class Classroom:
 
     Students are kept in memory, so that checking a token needs no database query.
     """
+
+    audience: Audience
 
     def __init__(self, synod: Synod) -> None:
         self._synod = synod
@@ -98,6 +116,7 @@ class Classroom:
             self._students, self._solved = {}, {}
         synod = self._synod
         synod.call_in_loop(synod.hub.dismiss_students)
+        synod.call_in_loop(self.audience.dismiss_class)
         synod.quotas.stop_all()
         for live in list(synod.registry.live.values()):
             if live.stored.owner and live.stored.owner not in self._students:
@@ -201,6 +220,10 @@ class Classroom:
             self._owners[run] = self._synod.stored(run).owner
         return self._owners[run]
 
+    def is_shared(self, run: str) -> bool:
+        """Return whether the whole class may read a run. Raises RefusedError if it does not exist."""
+        return not self.enabled or not self.owner_of(run) or run == self.projected
+
     def role_on(self, student: str, run: str) -> str:
         """Return a student's role on a run: "drive" on their own, "watch" on a shared or projected one.
 
@@ -208,10 +231,9 @@ class Classroom:
         """
         if student not in self._students:
             raise RefusedError("class-link", 401)
-        owner = self.owner_of(run)
-        if owner == student:
+        if self.owner_of(run) == student:
             return "drive"
-        if owner and run != self.projected:
+        if not self.is_shared(run):
             raise RefusedError("sandbox-private", 403)
         return "watch"
 
@@ -273,6 +295,7 @@ class Classroom:
             self._current = changed
             after = self.screen
             self._synod.call_in_loop(lambda: self._synod.hub.project(before, after, run, private_to))
+            self._synod.call_in_loop(lambda: self.audience.show_class(after))
 
 
 def _hash(token: str) -> str:

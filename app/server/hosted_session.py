@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from app.runs.live import LiveRun
-from app.server.streaming.audience import Guest
+from app.server.streaming.audience import Guest, Screen
 from app.teaching.audience.session import AudienceSession
 from app.teaching.audience.stage import AudienceView
 from app.vocabulary.base import Entry
@@ -23,6 +23,8 @@ class HostedSession:
         number: The sequence number of the latest update.
         unattended_since_s: When the last presenter disconnected.
         run, seq: The run that it follows, and the last entry that it has seen.
+        classroom: The number of the class whose students take part, or 0.
+        screen: Where the lecturer of that class is.
     """
 
     def __init__(self, session: AudienceSession, run: str = "", seq: int = -1) -> None:
@@ -32,6 +34,9 @@ class HostedSession:
         self.unattended_since_s: float | None = None
         self.caption: dict[str, Any] | None = None
         self.past: AudienceView | None = None
+        self.stage = AudienceView({})
+        self.classroom = 0
+        self.screen: Screen | None = None
         self.sent_states: dict[str, Any] = {}
         self.number = self._view_changes = 0
         self._live: LiveRun | None = None
@@ -55,14 +60,20 @@ class HostedSession:
         """Follow this run. Switching runs clears machine assignments and the current question."""
         if live is self._live:
             return
-        if live.run != self.run:
-            self.session.move()
-        elif self.session.pending:
+        self.move_to(live.run)
+        if self.session.pending:
             self._catch_up(live)
         self.unfollow()
         self._live, self.run, self.seq = live, live.run, live.run_state.tail.head_seq
         self.stage = AudienceView(live.frames.keyframe().view)
         live.run_state.followers.append(self._handle_entry)
+
+    def move_to(self, run: str) -> None:
+        """Switch to a run that need not be live. Until it is, participants see only what the presenter sends."""
+        if run != self.run:
+            self.session.move()
+            self.unfollow()
+            self._live, self.run, self.seq, self.stage = None, run, -1, AudienceView({})
 
     def _catch_up(self, live: LiveRun) -> None:
         """Check the question against what happened while the run resumed. If that is unknown, withdraw it."""
@@ -88,6 +99,7 @@ class HostedSession:
             self.run,
             self.playing,
             self.caption,
+            self.screen,
             self._view_changes,
             self.visible_stage.changes,
             self.session.changes,

@@ -10,6 +10,7 @@ from msgspec import Struct
 
 from app.history.audiences import Audiences
 from app.server.hosted_session import HostedSession
+from app.server.streaming.audience import Screen
 from app.teaching.audience.people import Person
 from app.teaching.audience.prediction import Lesson, Prediction
 from app.teaching.audience.questions import QUESTIONS
@@ -31,6 +32,7 @@ class SavedPerson(Struct):
     machine: str
     correct: int
     answered: int
+    student: str = ""
 
 
 class SavedPrediction(Struct):
@@ -60,6 +62,8 @@ class SavedSession(Struct):
     last_person: int
     last_question: int
     prediction: SavedPrediction | None
+    classroom: int = 0
+    screen: Screen | None = None
 
 
 class SavedSessions:
@@ -67,7 +71,7 @@ class SavedSessions:
 
     def __init__(self, table: Audiences) -> None:
         self._table = table
-        self._saved: dict[str, tuple[tuple[str, int], float]] = {}
+        self._saved: dict[str, tuple[object, float]] = {}
         self._retry_s = 0.0
 
     def restore(self) -> dict[str, HostedSession]:
@@ -79,7 +83,7 @@ class SavedSessions:
             except (msgspec.MsgspecError, KeyError):
                 continue  # It refers to a question or an event that this version does not have.
             sessions[hosted.session.code] = hosted
-            self._saved[hosted.session.code] = (hosted.run, hosted.session.changes), time.monotonic()
+            self._saved[hosted.session.code] = _version(hosted), time.monotonic()
         return sessions
 
     def save(self, sessions: dict[str, HostedSession]) -> None:
@@ -92,7 +96,7 @@ class SavedSessions:
                 self._table.delete(code)
                 del self._saved[code]
             for code, hosted in sessions.items():
-                version = hosted.run, hosted.session.changes
+                version = _version(hosted)
                 saved, saved_s = self._saved.get(code, (None, now_s))
                 if version != saved or (
                     hosted.playing and hosted.session.pending and now_s > saved_s + INTERVAL_S
@@ -101,6 +105,12 @@ class SavedSessions:
                     self._saved[code] = version, now_s
         except OSError:
             self._retry_s = time.monotonic() + INTERVAL_S
+
+
+def _version(hosted: HostedSession) -> object:
+    """Return a value that changes whenever the session must be saved. Rewinding does not change it."""
+    screen = hosted.screen and msgspec.structs.replace(hosted.screen, at_us=None)
+    return hosted.run, hosted.session.changes, hosted.classroom, screen
 
 
 def _capture(hosted: HostedSession) -> SavedSession:
@@ -118,6 +128,8 @@ def _capture(hosted: HostedSession) -> SavedSession:
         last_person=session.last_person,
         last_question=session.last_question,
         prediction=None if prediction is None else _capture_prediction(prediction),
+        classroom=hosted.classroom,
+        screen=hosted.screen,
     )
 
 
@@ -145,13 +157,13 @@ def _restore(saved: SavedSession) -> HostedSession:
     )
     session.last_person, session.last_question = saved.last_person, saved.last_question
     for item in saved.people:
-        person = session.people[item.key] = Person(item.id, item.key, item.name)
+        person = session.people[item.key] = Person(item.id, item.key, item.name, item.student)
         person.muted, person.machine, person.disconnected_s = item.muted, item.machine, now_s
         person.correct, person.answered = item.correct, item.answered
     if saved.prediction is not None:
-        session.prediction = _restore_prediction(saved.prediction)
+        session.restore_question(_restore_prediction(saved.prediction))
     hosted = HostedSession(session, saved.run, saved.seq)
-    hosted.unattended_since_s = now_s
+    hosted.unattended_since_s, hosted.classroom, hosted.screen = now_s, saved.classroom, saved.screen
     return hosted
 
 

@@ -82,6 +82,8 @@ class NullTransport:
 
     def leave(self, sid: str, room: str) -> None: ...
 
+    def disconnect(self, sid: str) -> None: ...
+
     def backlog(self, sid: str) -> int:
         return 0
 

@@ -26,7 +26,7 @@ from werkzeug.wrappers import Response as BaseResponse
 
 from app.server.class_links import JOIN_PATH
 from app.server.streaming.validation import COOKIE
-from app.web.access import public, run_readers, watchers
+from app.web.access import public, role, run_readers, student, watchers
 from app.web.errors import error_response
 
 ENTRY, PHONE = "src/main.ts", "src/phone.ts"
@@ -77,8 +77,14 @@ class Assets:
         """Render the page, or build instructions if the front end is missing."""
         if not self._refresh():
             return make_response(render_template("unbuilt.html"), 503)
+        # The page is told who the caller is, so that it makes no request that would be rejected.
         page = render_template(
-            "index.html", scripts=self._scripts, styles=self._styles, preloads=self._preloads
+            "index.html",
+            scripts=self._scripts,
+            styles=self._styles,
+            preloads=self._preloads,
+            role=role(),
+            student=student(),
         )
         response = make_response(page)
         # Asset names contain hashes, so a cached page would reference files that no longer exist.
@@ -115,15 +121,18 @@ def pages(app: Flask) -> Blueprint:
     @blueprint.get("/join/<code>")
     @public
     def join(code: str = "") -> BaseResponse:
-        """Serve the audience page. The join code is its only credential."""
-        return phone.render()
+        """Serve the audience page. The join code is its only credential. A student has already joined."""
+        return redirect(JOIN_PATH) if student() else phone.render()
 
     @blueprint.get(JOIN_PATH)
     @blueprint.get(f"{JOIN_PATH}/<code>")
     @public
     def class_start(code: str = "") -> BaseResponse:
         """Serve a student's start page. Only its form adds a student, so a link preview does not."""
-        return dashboard.render()
+        response = dashboard.render()
+        # Otherwise the Back button would show the form again to a student who has joined.
+        response.headers["Cache-Control"] = "no-store"
+        return response
 
     blueprint.get("/favicon.ico")(favicon)
     return blueprint

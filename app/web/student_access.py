@@ -48,7 +48,7 @@ _API_ROUTES = {
         POST /findings/<finding>/open, POST /openings, GET /openings/<opening>, DELETE /openings/<opening>,
         POST /runs, POST /storms, POST /trace, POST /traces/<switch>/open,
         POST /measurements, DELETE /measurements/<measurement>, POST /measurements/<measurement>/open,
-        POST /class/name, POST /class/progress, POST /class/sandbox, DELETE /class/jobs/<job>
+        POST /class/answers, POST /class/name, POST /class/progress, POST /class/sandbox, DELETE /class/jobs/<job>
     """,
     Grant.COPY: "POST /runs/<run>/afresh, POST /runs/<run>/branch",
     Grant.OWN: """

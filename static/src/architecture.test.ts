@@ -63,10 +63,10 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   lessons: BASE_FOLDERS,
   challenges: BASE_FOLDERS,
   audience: [...BASE_FOLDERS, 'lessons'],
-  classroom: [...BASE_FOLDERS, 'lessons'],
+  classroom: [...BASE_FOLDERS, 'audience', 'lessons'],
   site: [...BASE_FOLDERS, 'demos', 'lessons'],
   measure: [...BASE_FOLDERS, 'design', 'panels/header'],
-  phone: [...BASE_FOLDERS, 'panels/caption', 'panels/cluster'],
+  phone: [...BASE_FOLDERS, 'audience', 'panels/caption', 'panels/cluster'],
   dialogs: [...BASE_FOLDERS, 'audience', 'classroom', 'lessons', 'challenges', 'panels/compare', 'panels/runs'],
 };
 

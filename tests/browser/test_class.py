@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import csv
 import re
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
+from dataclasses import dataclass
 from pathlib import Path
 
 import pytest
@@ -17,7 +19,10 @@ from tests.support.accessibility import axe_violations
 from tests.support.server import ROOT, ServerProcess
 
 SYNOD = (sys.executable, "synod.py")
-EXPECTED_ERRORS = ("status of 40[139]", "ERR_CONNECTION", "ERR_INTERNET_DISCONNECTED", "WebSocket")
+EXPECTED_ERRORS = ("status of (409|503)", "ERR_CONNECTION", "ERR_INTERNET_DISCONNECTED", "WebSocket")
+QUESTION_STEP = 6
+"""The first lesson's first question, whose first option is wrong."""
+DEMO = "Roll out a bad release"
 Open = Callable[[str], Page]
 
 
@@ -46,7 +51,8 @@ def class_server(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Ser
     server = ServerProcess(tmp_path, getattr(request, "param", {}), (*SYNOD, "class"))
     server.start()
     yield server
-    server.kill()
+    if server.process is not None:
+        server.kill()
 
 
 def links(server: ServerProcess) -> list[str]:
@@ -73,59 +79,192 @@ def view_only(label: str) -> str:
     return text("ui-owner-view-only", label=label)
 
 
-def finish_first_lesson(page: Page, link: str) -> None:
-    page.goto(link)
-    page.get_by_role("link", name=text("ui-nav-learn")).click()
-    button(page, "ui-lesson-try").click()
-    expect(button(page, "ui-play")).to_be_visible()
-    page.goto(re.sub(r"/r/\w+(\?lesson=[\w-]+).*", r"/\1&step=999", page.url))
-    expect(page.get_by_text(text("ui-lesson-complete"))).to_be_visible()
+def follow(student: Page) -> None:
+    button(student, "audience-follow").click()
+    expect(student.get_by_text(text("audience-following"))).to_be_visible()
 
 
-def test_lecturer_and_two_students(class_server: ServerProcess, open_page: Open, shot: Shot) -> None:
-    lecturer_link, join_link = links(class_server)
-    assert "█" in class_server.log.read_text("utf-8"), "the QR code"
-    lecturer, ana, other = (
-        open_page(lecturer_link),
-        join(open_page, join_link, "Ana"),
-        join(open_page, join_link, ""),
-    )
-    expect(other.get_by_role("heading")).to_have_text(text("ui-class-welcome", name="Student 2"))
-    assert axe_violations(other) == []
-    button(other, "ui-owner-action-watch").click()
-    expect_owner(other, view_only(text("ui-owner-lecturer")))
-    expect(other.get_by_text(text("ui-actions-disabled-not-yours"))).to_be_visible()
-    finish_first_lesson(ana, join_link)
+def poll(student: Page) -> Locator:
+    return student.get_by_role("region", name=text("audience-poll"))
+
+
+def vote(student: Page, option: int) -> None:
+    choice = poll(student).get_by_role("button").nth(option)
+    choice.click()
+    expect(choice).to_have_attribute("aria-pressed", "true")
+
+
+def expect_step(page: Page, step: int) -> None:
+    expect(page.get_by_text(pattern("ui-lesson-step", step=step, steps=...))).to_be_visible()
+
+
+def open_class(lecturer: Page, tab: str) -> None:
     lecturer.get_by_role("button", name=text("ui-class"), exact=True).click()
-    expect(lecturer.get_by_role("img", name=join_link)).to_be_visible()
-    button(lecturer, "ui-class-results").click()
-    row = lecturer.get_by_role("row", name="Ana")
-    expect(row.get_by_role("cell").first).to_have_text("1")
-    ana.goto(join_link)
-    with lecturer.expect_response(lambda response: "/class/students" in response.url):
-        button(ana, "ui-class-open-sandbox").click()
-    expect_owner(ana, text("ui-owner-you"))
-    expect(row.get_by_role("link", name="Ana")).to_have_attribute("href", re.search(r"/r/\w+", ana.url)[0])
-    assert axe_violations(lecturer) == []
-    shot(lecturer, "class-results")
-    row.get_by_role("button", name=text("ui-owner-action-project")).click()
-    expect_owner(lecturer, text("ui-owner-student", name="Ana"))
-    expect(lecturer.locator(".present [data-stage]")).to_be_visible()
-    expect_owner(other, view_only(text("ui-owner-student", name="Ana")))
-    expect_owner(ana, text("ui-owner-you-projected"))
+    lecturer.get_by_role("dialog").get_by_role("button", name=text(tab)).click()
 
-    class_server.stop()
-    class_server.start()
-    for page in (lecturer, ana, other):
+
+@dataclass
+class Lecture:
+    """A lecturer, Ana on a laptop and Ben on a phone. The students start on the class's start page."""
+
+    server: ServerProcess
+    lecturer: Page
+    ana: Page
+    ben: Page
+    shot: Shot
+
+    def shots(self, name: str) -> None:
+        for who in ("lecturer", "ana", "ben"):
+            self.shot(getattr(self, who), f"class-{name}-{who}")
+
+    def poll_about_the_cluster(self) -> None:
+        button(self.ana, "ui-class-open-sandbox").click()
+        expect_owner(self.ana, text("ui-owner-you"))
+        open_class(self.lecturer, "audience-ask-class")
+        expect(self.lecturer.get_by_role("dialog")).to_contain_text(text("audience-people", people=2))
+        button(self.lecturer, "question-decided").click()
+        vote(self.ana, 0)
+        vote(self.ben, 1)
+        self.shots("poll")
+        assert axe_violations(self.ben) == axe_violations(self.ana) == []
+        button(self.lecturer, "audience-continue").click()
+        expect(poll(self.ana)).to_contain_text(text("audience-right"))
+        expect(poll(self.ben)).to_contain_text(pattern("audience-wrong", option=...))
+        self.lecturer.keyboard.press("Escape")
+
+    def ask_a_lesson_question_across_a_restart(self) -> None:
+        follow(self.ben)
+        self.lecturer.get_by_role("button", name=text("ui-nav-learn"), exact=True).click()
+        self.lecturer.get_by_role("dialog").get_by_role("listitem").get_by_role("button").first.click()
+        for step in range(1, QUESTION_STEP):
+            expect_step(self.ben, step)
+            button(self.lecturer, "ui-lesson-next").click()
+        follow(self.ana)
+        expect_step(self.ana, QUESTION_STEP)
+        self.ana.keyboard.press("PageDown")
+        button(self.lecturer, "audience-ask-class").click()
+        vote(self.ana, 0)
+        self.server.kill()
+        self.server.start()
+        self.ben.reload()
+        vote(self.ben, 0)
+        expect(self.lecturer.get_by_text(text("audience-votes", votes=2))).to_be_visible()
+        expect_step(self.ana, QUESTION_STEP)
+        self.shots("question")
+        button(self.lecturer, "audience-reveal").click()
+        for student in (self.ana, self.ben):
+            expect(poll(student)).to_contain_text(pattern("audience-wrong", option=...))
+            expect_step(student, QUESTION_STEP + 1)
+        self.shots("answer")
+
+    def solve_the_exercise(self) -> None:
+        button(self.lecturer, "ui-lesson-next").click()
+        button(self.lecturer, "audience-ask-class").click()
+        vote(self.ben, 1)
+        button(self.ben, "audience-do-exercise").click()
+        column = self.ben.locator(".column")
+        leader = self.ben.locator("[data-state=leader]").get_attribute("data-replica")
+        column.get_by_role("button", name=f"Kill {leader}").click()
+        expect(column.locator(".checklist .met")).to_have_count(1)
+        self.shots("exercise")
+        column.get_by_role("button", name=f"Restart {leader}").click()
+        expect(column.locator(".explanation")).to_be_visible()
+        expect(self.ana.locator(".explanation")).to_have_count(0)
+        button(self.lecturer, "audience-reveal").click()
+        expect(self.ana.locator(".explanation")).to_be_visible()
+        expect(poll(self.ben)).to_contain_text(text("audience-right"))
+        self.shots("solution")
+
+    def win_a_challenge(self) -> None:
+        self.ana.goto(f"{self.server.url}/class")
+        self.ana.get_by_role("link", name=text("ui-challenges")).click()
+        with self.ana.expect_response("**/challenges/two-faults/open") as opened:
+            self.ana.get_by_role("button", name="Silence the cluster with two faults").click()
+        expect(self.ana.get_by_text(text("ui-challenge-left", left="120 s", used=0, most=2))).to_be_visible()
+        run = f"{self.server.url}/api/v1/runs/{opened.value.json()['run']}"
+        apart = {"type": "partition", "groups": [["s2", "s3"], ["s4", "s5", "w1", "w2"]]}
+        for command in ({"type": "kill-node", "node": "s1"}, apart):
+            assert self.ana.request.post(
+                f"{run}/commands", data={"id": command["type"], "command": command}
+            ).ok
+        self.ana.request.post(f"{run}/pace", data={"playing": True, "speed": 100})
+        expect(self.ana.get_by_text("A commit needs three voters")).to_be_visible()
+
+    def read_the_results(self) -> None:
+        open_class(self.lecturer, "ui-class-results")
+        expect(self.lecturer.get_by_text(text("ui-class-attendance", joined=2, online=2))).to_be_visible()
+        missed = self.lecturer.get_by_role("region", name=text("audience-missed")).get_by_role("listitem")
+        expect(missed.first).to_contain_text(text("audience-wrong-count", wrong=2, answered=2))
+        expect(self.lecturer.get_by_role("row", name="Ana")).to_contain_text(
+            text("audience-score", right=1, asked=2)
+        )
+        self.shots("results")
+        assert axe_violations(self.lecturer) == []
+
+
+@pytest.fixture
+def lecture(class_server: ServerProcess, open_page: Open, shot: Shot) -> Lecture:
+    lecturer_link, join_link = links(class_server)
+    ana, ben = join(open_page, join_link, "Ana"), join(open_page, f"{join_link}?theme=dark", "Ben")
+    ben.set_viewport_size({"width": 390, "height": 780})
+    return Lecture(class_server, open_page(lecturer_link), ana, ben, shot)
+
+
+def test_whole_class_with_one_join(lecture: Lecture) -> None:
+    assert "█" in lecture.server.log.read_text("utf-8"), "the QR code"
+    lecture.poll_about_the_cluster()
+    lecture.ask_a_lesson_question_across_a_restart()
+    lecture.solve_the_exercise()
+    lecture.win_a_challenge()
+    lecture.read_the_results()
+    lecture.server.stop()
+    exported = subprocess.check_output((*SYNOD, "class-results"), cwd=ROOT, env=lecture.server.environment())
+    columns = (
+        "questions_answered",
+        "answers_correct",
+        "exercises_solved",
+        "lessons_finished",
+        "challenges_won",
+    )
+    rows = csv.DictReader(exported.decode("utf-8-sig").splitlines())
+    assert {row["name"]: [int(row[column]) for column in columns] for row in rows} == {
+        "Ana": [2, 1, 0, 0, 1],
+        "Ben": [3, 1, 1, 1, 0],
+    }
+
+
+def test_student_follows_a_sandbox_and_a_demo_until_the_class_ends(lecture: Lecture) -> None:
+    lecturer, ana, ben = lecture.lecturer, lecture.ana, lecture.ben
+    follow(ben)
+    button(ana, "ui-class-open-sandbox").click()
+    open_class(lecturer, "ui-class-results")
+    lecturer.get_by_role("row", name="Ana").get_by_role(
+        "button", name=text("ui-owner-action-project")
+    ).click()
+    expect_owner(ben, view_only(text("ui-owner-student", name="Ana")))
+    expect_owner(ana, text("ui-owner-you-projected"))
+    lecture.server.stop()
+    lecture.server.start()
+    for page in (lecturer, ben):
         page.reload()
-    expect_owner(other, view_only(text("ui-owner-student", name="Ana")))
+        expect(page.locator(".present [data-stage]")).to_be_visible()
+    lecture.shots("projected")
     button(lecturer, "ui-owner-action-unproject").click()
-    expect_owner(other, view_only(text("ui-owner-lecturer")))
-    expect_owner(ana, text("ui-owner-you"))
-    button(other, "ui-owner-action-copy").click()
-    expect_owner(other, text("ui-owner-you"))
-    exported = subprocess.check_output((*SYNOD, "class-results"), cwd=ROOT, env=class_server.environment())
-    assert re.search(r"^1,Ana,\S+?,1,0,", exported.decode("utf-8-sig"), re.MULTILINE)
+    expect_owner(ben, view_only(text("ui-owner-lecturer")))
+    lecturer.get_by_role("button", name=text("ui-demos"), exact=True).click()
+    lecturer.get_by_role("button", name=text("ui-picker-play-demo", title=DEMO)).click()
+    expect(ben.get_by_text(DEMO)).to_be_attached()
+    lecture.shots("demo")
+    button(ben, "audience-stop-following").click()
+    expect(ben.locator(".present")).to_have_count(0)
+    follow(ben)
+    button(ben, "ui-owner-action-copy").click()
+    expect(button(ben, "audience-follow")).to_be_visible()
+    expect_owner(ben, text("ui-owner-you"))
+    open_class(lecturer, "ui-class-renew")
+    button(lecturer, "ui-class-renew-confirm").click()
+    for student in (ana, ben):
+        expect(student.get_by_role("alert")).to_contain_text(text("refused-class-link"))
 
 
 def test_watcher_who_was_offline_follows_a_projected_challenge(
@@ -134,7 +273,7 @@ def test_watcher_who_was_offline_follows_a_projected_challenge(
     lecturer_link, join_link = links(class_server)
     ana, watcher = join(open_page, join_link, "Ana"), join(open_page, join_link, "Ben")
     watcher.set_viewport_size({"width": 390, "height": 750})
-    button(watcher, "ui-owner-action-watch").click()
+    button(watcher, "audience-follow").click()
     expect_owner(watcher, view_only(text("ui-owner-lecturer")))
     ana.get_by_role("link", name=text("ui-nav-learn")).wait_for()
     challenge = ana.request.get(f"{class_server.url}/api/v1/challenges").json()["challenges"][0]["id"]
@@ -145,7 +284,7 @@ def test_watcher_who_was_offline_follows_a_projected_challenge(
     button(lecturer, "ui-class-results").click()
 
     watcher.context.set_offline(True)
-    expect(watcher.locator(".overview.lost")).to_be_visible()
+    expect(watcher.get_by_text(pattern("ui-connection-lost-frozen", at=...))).to_be_visible()
     lecturer.get_by_role("row", name="Ana").get_by_role(
         "button", name=text("ui-owner-action-project")
     ).click()

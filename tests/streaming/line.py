@@ -23,6 +23,9 @@ class RecordingTransport:
     def leave(self, sid: str, room: str) -> None:
         self.rooms.get(room, set()).discard(sid)
 
+    def disconnect(self, sid: str) -> None:
+        self.send("disconnect", {}, sid)
+
     def backlog(self, sid: str) -> int:
         return self.queues.get(sid, 0)
 

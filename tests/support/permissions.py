@@ -113,6 +113,7 @@ EVENTS: dict[str, dict[str, tuple[tuple[str, ...], dict[str, Any]]]] = {
         "kick": (DRIVERS, {"person": 1}),
         "end": (DRIVERS, {}),
         "enter": (PHONES, {"code": "WRONG", "key": "key"}),
+        "attend": (PHONES, {}),
         "vote": (PHONES, {"option": "s1"}),
         "hold": (PHONES, {"machine": "s1"}),
         "act": (PHONES, {"id": "2", "act": "kill"}),

@@ -77,6 +77,7 @@ LECTURER_ONLY = {
         route.replace(" ", f" {API}")
         for route in (
             "GET /class/students",
+            "GET /class/questions.csv",
             "GET /class/results.csv",
             "POST /class/projector",
             "POST /class/renew",
@@ -146,7 +147,10 @@ def test_every_socket_event_with_a_student_token(room: Class) -> None:
             for event, (_, params) in EVENTS["/live"].items()
         }
         assert {event for event, code in codes.items() if not code} == events
-        assert all(audience.emit(event, run=run, **params) for event, (_, params) in EVENTS["/room"].items())
+        codes = {
+            event: audience.emit(event, run=run, **params) for event, (_, params) in EVENTS["/room"].items()
+        }
+        assert {event for event, code in codes.items() if not code} == {"attend", "leave"}
 
 
 @pytest.mark.slow
@@ -192,9 +196,6 @@ def test_lesson_opened_by_a_student_is_shared_and_read_only(room: Class) -> None
     assert error(student.post(f"/runs/{run}/pace", playing=True)) == (403, "not-your-run")
     assert room.join().branch(run)
     assert room.synod.archive.latest().run != run
-    for step, finished in ((1, []), (lesson["length"], [lesson["id"]]), (1, [lesson["id"]])):
-        status = student.post("/class/progress", lesson=lesson["id"], step=step).json
-        assert status["finished_lessons"] == room.row("Reader")["finished_lessons"] == finished
     assert student.post("/class/progress", lesson=lesson["id"], step=10**30).status_code == 422
     assert student.post("/class/progress", lesson="missing", step=1).status_code == 404
 
@@ -318,8 +319,8 @@ def test_class_survives_a_restart_and_a_new_class_revokes_it(tmp_path: Path) -> 
 
         assert room.lecturer.post("/class/renew").json["students"] == []
         assert student.get(f"/runs/{run}").status_code == kubectl.get(url).status_code == 401
-        assert socket.emit("pace", run=run, playing=True) == "class-link"
-        assert room.synod.hub.viewers[socket.sid].run == ""
+        assert socket.emit("pace", run=run, playing=True) == "not-connected"
+        assert socket.sid not in room.synod.hub.viewers
         assert error(student.post("/class/join", code=first.code)) == (404, "class-code")
         assert student.post("/class/join", code=room.code).json["name"] == "Student 1"
         assert room.lecturer.get(f"/runs/{run}").status_code == 200

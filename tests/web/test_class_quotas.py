@@ -20,7 +20,7 @@ from tests.support.permissions import API
 DAY_US = 86_400_000_000
 RUNS_MAX = 5
 WITHOUT_BACKGROUND_WORK = {
-    "DELETE /measurements/<measurement>",
+    "DELETE /measurements/<measurement>", "POST /class/answers",
     "DELETE /class/jobs/<job>", "DELETE /openings/<opening>", "DELETE /runs/<run>", "POST /class/name",
     "POST /class/progress", "POST /class/sandbox", "POST /lessons/<lesson>/open", "POST /runs/<run>/commands",
     "POST /runs/<run>/demo", "POST /runs/<run>/demo/control", "POST /runs/<run>/documents", "POST /runs/<run>/open",

@@ -134,7 +134,15 @@ def test_embed_token_is_bound_to_its_run_and_key(tmp_path: Path) -> None:
 
 # -- sockets ------------------------------------------------------------------------------------------
 
-DENIED = {"not-connected", "watch-only", "token-scope", "no-desk", "not-entered", "room-unknown"}
+DENIED = {
+    "class-link",
+    "not-connected",
+    "watch-only",
+    "token-scope",
+    "no-desk",
+    "not-entered",
+    "room-unknown",
+}
 
 
 def test_every_socket_event_is_in_the_table(site: Site) -> None:

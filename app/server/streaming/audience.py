@@ -1,4 +1,4 @@
-"""The Socket.IO namespace `/room`, for the phones and the presenter console of an audience session."""
+"""The Socket.IO namespace `/room`, for the students, guests and presenter console of an audience session."""
 
 from __future__ import annotations
 
@@ -43,10 +43,14 @@ class Act(msgspec.Struct):
 
 
 class Host(msgspec.Struct):
-    """Open or rejoin a run's session as its presenter. With `code`, move that existing session to this run."""
+    """Open or rejoin a run's session as its presenter. With `code`, move that existing session to this run.
+
+    A class has one session. move: false leaves the session at its run if another presenter is connected.
+    """
 
     run: str
     code: str = ""
+    move: bool = True
 
 
 class Ask(msgspec.Struct):
@@ -69,6 +73,22 @@ class Caption(msgspec.Struct):
     text: str | dict[str, str]
 
 
+class Screen(msgspec.Struct, frozen=True):
+    """Where the lecturer is, for the students who follow.
+
+    step: counted from 1. moving: the lesson is playing towards it. branch: `run` is a branch of the lesson's run.
+    solution: the exercise's solution is shown. at_us: the moment on screen if the lecturer has rewound.
+    """
+
+    run: Annotated[str, msgspec.Meta(max_length=64)]
+    lesson: Annotated[str, msgspec.Meta(max_length=64)] = ""
+    step: Annotated[int, msgspec.Meta(ge=0, le=1_000)] = 0
+    moving: bool = False
+    branch: bool = False
+    solution: bool = False
+    at_us: Annotated[float, msgspec.Meta(ge=0, le=1 << 53)] | None = None
+
+
 class PresenterView(msgspec.Struct):
     """The presenter's current view. No `picture` (cluster state) means the live run. `lesson` may hold a question."""
 
@@ -76,6 +96,7 @@ class PresenterView(msgspec.Struct):
     marks: Annotated[list[dict[str, Any]], msgspec.Meta(max_length=8)] = []
     said: Caption | None = None
     lesson: dict[str, Any] | None = None
+    screen: Screen | None = None
 
 
 class Mute(msgspec.Struct):
@@ -91,7 +112,7 @@ class Kick(msgspec.Struct):
     person: int
 
 
-OPEN_EVENTS: dict[str, type[msgspec.Struct] | None] = {"enter": Enter, "host": Host}
+OPEN_EVENTS: dict[str, type[msgspec.Struct] | None] = {"enter": Enter, "attend": None, "host": Host}
 PHONE_EVENTS: dict[str, type[msgspec.Struct] | None] = {
     "vote": Vote,
     "hold": ControlMachine,
@@ -109,18 +130,29 @@ PRESENTER_EVENTS: dict[str, type[msgspec.Struct] | None] = {
 
 
 class Guest:
-    """A connection. It has no permissions before `enter` or `host`.
+    """A connection. It has no permissions before `enter`, `attend` or `host`.
 
     Attributes:
         is_driver: It may open a session.
+        student: The ID of the student whose token it has, or "".
         hosted, person: Its session and participant. A presenter console has a session but no participant.
         sent, acknowledged: The numbers of the last update sent and the last one acknowledged.
     """
 
-    __slots__ = ("acknowledged", "address", "behind", "hosted", "is_driver", "person", "sent", "sid")
+    __slots__ = (
+        "acknowledged",
+        "address",
+        "behind",
+        "hosted",
+        "is_driver",
+        "person",
+        "sent",
+        "sid",
+        "student",
+    )
 
-    def __init__(self, sid: str, is_driver: bool, address: str) -> None:
-        self.sid, self.is_driver, self.address = sid, is_driver, address
+    def __init__(self, sid: str, is_driver: bool, address: str, student: str = "") -> None:
+        self.sid, self.is_driver, self.address, self.student = sid, is_driver, address, student
         self.hosted: Any = None
         self.person: Any = None
         self.behind = False
@@ -132,11 +164,15 @@ class Backend(Protocol):
 
     def role(self, token: str | None) -> str: ...
 
+    def student(self, token: str | None) -> str: ...
+
     def refusal(self, code: str, **fields: str | int) -> Response: ...
 
     def disconnected(self, guest: Guest) -> None: ...
 
     def enter(self, guest: Guest, params: Enter) -> Response: ...
+
+    def attend(self, guest: Guest, params: None) -> Response: ...
 
     def host(self, guest: Guest, params: Host) -> Response: ...
 
@@ -156,6 +192,7 @@ class AudienceEvents:
         self._backend = backend
         self._gate: EventDispatcher[Guest] = EventDispatcher(server, NAMESPACE, backend, events_per_second)
         self._gate.on("enter", Enter, backend.enter)
+        self._gate.on("attend", None, backend.attend)
         self._gate.on("host", Host, self._on_host)
         for event, payload_type in PHONE_EVENTS.items():
             self._gate.on(event, payload_type, self._on_phone)
@@ -167,8 +204,9 @@ class AudienceEvents:
 
     def _on_connect(self, sid: str, environ: dict[str, Any], auth: Any = None) -> None:
         self._gate.connect(sid, auth)
-        is_driver = self._backend.role(token_of(environ, auth)) == "drive"
-        self._gate.clients[sid] = Guest(sid, is_driver, str(environ.get("REMOTE_ADDR", "")))
+        token, address = token_of(environ, auth), str(environ.get("REMOTE_ADDR", ""))
+        is_driver = self._backend.role(token) == "drive"
+        self._gate.clients[sid] = Guest(sid, is_driver, address, self._backend.student(token))
 
     def _on_disconnect(self, sid: str, _reason: Any = None) -> None:
         guest = self._gate.clients.get(sid)

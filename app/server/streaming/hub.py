@@ -29,6 +29,8 @@ class Transport(Protocol):
 
     def leave(self, sid: str, room: str) -> None: ...
 
+    def disconnect(self, sid: str) -> None: ...
+
     def backlog(self, sid: str) -> int:
         """Return the number of packets queued for a viewer."""
         ...
@@ -317,11 +319,12 @@ class Hub:
                 self.transport.send("projector", data, viewer.sid)
 
     def dismiss_students(self) -> None:
-        """Stop streaming to all students, because their class has ended."""
+        """Disconnect all students, because their class has ended."""
         for viewer in list(self.viewers.values()):
             if viewer.student:
                 self._leave(viewer)
                 self.transport.send("dismissed", {}, viewer.sid)
+                self.transport.disconnect(viewer.sid)
 
     def stopped(self, run: str, error: str) -> None:
         """Notify a run's viewers that it failed."""

@@ -84,6 +84,9 @@ class SocketTransport:
     def leave(self, sid: str, room: str) -> None:
         self._server.leave_room(sid, room, namespace=self._namespace)
 
+    def disconnect(self, sid: str) -> None:
+        self._server.disconnect(sid, namespace=self._namespace)
+
     def backlog(self, sid: str) -> int:
         socket = self._sockets.get(sid) or self._socket(sid)
         return 0 if socket is None else int(socket.queue.qsize())

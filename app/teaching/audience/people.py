@@ -18,6 +18,7 @@ class Person:
 
     Attributes:
         key: A secret that the phone presents when it reconnects.
+        student: Their ID in the class, or "" for a guest.
         id: The public identifier.
         connections: The number of open connections.
         disconnected_s: When the last one closed, or None while connected.
@@ -35,10 +36,11 @@ class Person:
         "machine",
         "muted",
         "name",
+        "student",
     )
 
-    def __init__(self, id: int, key: str, name: str) -> None:
-        self.id, self.key, self.name = id, key, name
+    def __init__(self, id: int, key: str, name: str, student: str = "") -> None:
+        self.id, self.key, self.name, self.student = id, key, name, student
         self.connections = 0
         self.disconnected_s: float | None = None
         self.muted = False

@@ -15,6 +15,7 @@ from app.vocabulary.commands import KillNode, PauseNode, RestartNode, ResumeNode
 PEOPLE_MAX = 500
 KEY_MIN = 16
 """The minimum length of a phone's key, so that it cannot be guessed."""
+STUDENT_KEY_PREFIX = "student:"
 DISCONNECT_TIMEOUT_S = 60.0
 """A person who is disconnected for this long loses their node, but keeps their name and score."""
 CONTROLLABLE_ROLES = ("storage", "compute")
@@ -51,6 +52,7 @@ class AudienceSession:
         self.banned: set[str] = set()
         self.paused = self.control_enabled = self.past = False
         self.prediction: Prediction | None = None
+        self._ended: list[Prediction] = []
         self.changes = 0
         self.last_person = self.last_question = 0
 
@@ -63,10 +65,10 @@ class AudienceSession:
     # -- people -------------------------------------------------------------------------------------
 
     def enter(self, raw_name: str, key: str) -> Person | Refused:
-        """Admit a phone. A known key reconnects the same person."""
+        """Admit a guest. A known key reconnects the same person."""
         if len(key) < KEY_MIN:
             return Refused("key-short", {"least": KEY_MIN})
-        if key in self.banned:
+        if key in self.banned or key.startswith(STUDENT_KEY_PREFIX):
             return Refused("room-closed-to-you", {})
         person = self.people.get(key)
         if person is None:
@@ -79,6 +81,18 @@ class AudienceSession:
                 return Refused("name-taken", {"name": name})
             self.last_person += 1
             person = self.people[key] = Person(self.last_person, key, name)
+        return self._connect(person)
+
+    def enter_student(self, student: str, name: str) -> Person:
+        """Admit a student whom the class has authenticated. The class limits their number and their names."""
+        key = STUDENT_KEY_PREFIX + student
+        if key not in self.people:
+            self.last_person += 1
+            self.people[key] = Person(self.last_person, key, name, student)
+        self.people[key].name = name
+        return self._connect(self.people[key])
+
+    def _connect(self, person: Person) -> Person:
         person.connections += 1
         person.disconnected_s = None
         self.changes += 1
@@ -125,9 +139,11 @@ class AudienceSession:
         return None
 
     def kick(self, id: int) -> Person | Refused:
-        """Remove a person and ban their phone."""
+        """Remove a guest and ban their phone."""
         person = self.by_id(id)
         if isinstance(person, Person):
+            if person.student:
+                return Refused("student-not-removable", {})
             self.banned.add(person.key)
             self.leave(person)
         return person
@@ -142,8 +158,9 @@ class AudienceSession:
         self.changes += 1
 
     def move(self) -> None:
-        """Reset the question and node assignments when the session moves to another run."""
-        self.prediction = None
+        """Reset node assignments and any question about the run. A lesson's question continues in its exercise."""
+        if self.prediction is not None and self.prediction.lesson is None:
+            self.withdraw_question()
         for person in self.people.values():
             person.machine = ""
         self.changes += 1
@@ -162,6 +179,7 @@ class AudienceSession:
         options = question.options(state)
         if not options:
             return Refused("question-not-here", {"question": question.name})
+        self.withdraw_question()
         self.last_question += 1
         self.prediction = Prediction(self.last_question, question, options, now_us)
         self.changes += 1
@@ -172,6 +190,7 @@ class AudienceSession:
         prediction = self.prediction
         if prediction is None or not prediction.belongs_to(lesson):
             if lesson is not None and lesson.state == OPEN:
+                self.withdraw_question()
                 self.last_question += 1
                 options = tuple(str(number) for number in range(len(lesson.answers)))
                 self.prediction = Prediction(self.last_question, LESSON_QUESTION, options, 0, lesson)
@@ -186,9 +205,22 @@ class AudienceSession:
             self._update_scores(prediction, before)
 
     def withdraw_question(self) -> None:
-        """Withdraw the current question."""
+        """Withdraw the current question. Votes on a lesson's question still count, because its answer is known."""
+        if self.prediction is not None and self.prediction.lesson and self.prediction.state != REVEALED:
+            self._ended.append(self.prediction)
         self.prediction = None
         self.changes += 1
+
+    def restore_question(self, prediction: Prediction) -> None:
+        """Continue with a saved question. If it has ended, its votes may not have been recorded yet."""
+        self.prediction = prediction
+        if prediction.state == REVEALED:
+            self._ended.append(prediction)
+
+    def take_ended_polls(self) -> list[Prediction]:
+        """Return the polls whose votes have become final since the last call."""
+        ended, self._ended = self._ended, []
+        return ended
 
     def vote(self, person: Person, option: str) -> Refused | None:
         if self.prediction is None:
@@ -219,6 +251,7 @@ class AudienceSession:
         self.changes += 1
         if prediction.state != REVEALED:
             return
+        self._ended.append(prediction)
         for person in self.people.values():
             vote = prediction.votes.get(person.id)
             person.answered += vote is not None

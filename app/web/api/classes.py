@@ -8,11 +8,13 @@ import msgspec
 from flask import Response, jsonify, make_response, request
 from pydantic import BaseModel, Field, StringConstraints
 
+from app.server.class_answers import record_answer
 from app.server.class_links import JOIN_PATH
-from app.server.class_report import class_results, results_csv
+from app.server.class_report import class_results, question_results, questions_csv, results_csv
 from app.server.quotas import Job
 from app.server.service import Synod
 from app.server.streaming.validation import COOKIE
+from app.teaching.script.schema import Translations
 from app.web.access import driver_only, public, role, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, Strict
@@ -37,10 +39,18 @@ class StudentName(Strict):
 
 
 class LessonStepReached(Strict):
-    """step: counted from 1. The last step finishes the lesson."""
+    """step: counted from 1. The last step finishes a lesson that has no checked exercise."""
 
     lesson: str = Field(max_length=64)
     step: int = Field(ge=1)
+
+
+class LessonAnswer(Strict):
+    """step: counted from 1. answer: the index of the chosen option, counted from 0."""
+
+    lesson: str = Field(max_length=64)
+    step: int = Field(ge=1, le=1_000)
+    answer: int = Field(ge=0, le=1_000)
 
 
 class Projection(Strict):
@@ -92,7 +102,10 @@ class JobList(BaseModel):
 
 
 class StudentRow(BaseModel):
-    """online: a dashboard of theirs is connected. run: the sandbox that they are viewing or last opened, or ""."""
+    """online: a page of theirs is connected. run: the sandbox that they are viewing or last opened, or "".
+
+    answers: question ID -> the chosen option. exercises: `LESSON:STEP` -> whether it is solved, if it was attempted.
+    """
 
     student: str
     number: int
@@ -101,19 +114,37 @@ class StudentRow(BaseModel):
     run: str
     finished_lessons: list[str]
     challenges: dict[str, ChallengeResult]
+    answers: dict[str, int]
+    answers_correct: int
+    exercises: dict[str, bool]
     jobs: list[JobModel]
+
+
+class QuestionRow(BaseModel):
+    """lesson, step: "" and 0 for a poll about a live run. counts: how many students chose each of the answers."""
+
+    question: str
+    lesson: str
+    step: int
+    say: Translations
+    answers: list[Translations]
+    right: int
+    counts: list[int]
+    wrong: int
 
 
 class Roster(BaseModel):
     """number: counts the server's classes from 1. address: the server's URL for students, or "" if it is unknown.
 
     join_path: the path of the join link; "" without the drive role, because joining allows creating runs.
+    questions: those that students have answered, starting with the one that most of them got wrong.
     """
 
     number: int
     address: str
     join_path: str
     students: list[StudentRow]
+    questions: list[QuestionRow]
 
 
 def students_api(synod: Synod) -> Any:
@@ -184,7 +215,7 @@ def _job(job: Job) -> dict[str, Any]:
 
 def class_api(synod: Synod) -> Any:
     """Create the blueprint for the lecturer."""
-    api = blueprint("class", "A class's results and projector. Without class mode, these routes return 404.")
+    api = blueprint("class", "The class and its projector. Without class mode, these routes return 404.")
     classroom = synod.classroom
 
     @api.get("/class", responses={200: ClassStatus})
@@ -192,21 +223,6 @@ def class_api(synod: Synod) -> Any:
     def get_class() -> Response:
         """Get the caller's place in the class, and the run that the class is watching."""
         return jsonify(_status(synod, student()))
-
-    @api.get("/class/students", responses={200: Roster})
-    @watchers
-    def list_students() -> Response:
-        """List the students with their results."""
-        return jsonify(_roster(synod))
-
-    @api.get("/class/results.csv", responses={200: {"content": {"text/csv": {}}}})
-    @watchers
-    def export_results() -> Response:
-        """Download the results, with one row per student."""
-        number = classroom.current.number
-        text = results_csv(class_results(classroom.store, number), synod.settings.lessons)
-        disposition = f'attachment; filename="class-{number}-results.csv"'
-        return Response(text, mimetype="text/csv", headers={"Content-Disposition": disposition})
 
     @api.post("/class/projector", responses={200: ClassStatus})
     @driver_only
@@ -225,6 +241,49 @@ def class_api(synod: Synod) -> Any:
     return api
 
 
+def class_results_api(synod: Synod) -> Any:
+    """Create the blueprint for answers and results."""
+    api = blueprint("class-results", "A class's answers and results.")
+    classroom = synod.classroom
+
+    @api.post("/class/answers", responses={200: ClassStatus})
+    @driver_only
+    def answer_question(body: LessonAnswer) -> Response:
+        """Record the calling student's answer to a lesson's question. Only their first answer counts."""
+        record_answer(synod, student(), body.lesson, body.step, body.answer)
+        return jsonify(_status(synod, student()))
+
+    @api.get("/class/students", responses={200: Roster})
+    @watchers
+    def list_students() -> Response:
+        """List the students with their results, and the questions that they have answered."""
+        return jsonify(_roster(synod))
+
+    @api.get("/class/results.csv", responses={200: {"content": {"text/csv": {}}}})
+    @watchers
+    def export_results() -> Response:
+        """Download the results, with one row per student."""
+        number = classroom.current.number
+        return _download(
+            f"class-{number}-results", results_csv(classroom.store, number, synod.settings.lessons)
+        )
+
+    @api.get("/class/questions.csv", responses={200: {"content": {"text/csv": {}}}})
+    @watchers
+    def export_questions() -> Response:
+        """Download the questions, starting with the one that most students got wrong."""
+        number = classroom.current.number
+        return _download(f"class-{number}-questions", questions_csv(classroom.store, number))
+
+    return api
+
+
+def _download(name: str, text: str) -> Response:
+    return Response(
+        text, mimetype="text/csv", headers={"Content-Disposition": f'attachment; filename="{name}.csv"'}
+    )
+
+
 def _status(synod: Synod, caller: str) -> dict[str, Any]:
     classroom = synod.classroom
     return {
@@ -240,10 +299,14 @@ def _roster(synod: Synod) -> dict[str, Any]:
     classroom, settings = synod.classroom, synod.settings
     current = classroom.current
     viewers = [viewer for viewer in list(synod.hub.viewers.values()) if viewer.student]
-    online = {viewer.student for viewer in viewers}
+    online = {viewer.student for viewer in viewers} | classroom.audience.online_students()
     runs = classroom.store.latest_runs(current.number)
     runs |= {viewer.student: viewer.run for viewer in viewers if viewer.driver and viewer.run}
     jobs = synod.quotas.jobs()
+    results, questions = (
+        class_results(classroom.store, current.number),
+        classroom.store.questions(current.number),
+    )
     students = [
         {
             "student": row.student,
@@ -253,13 +316,20 @@ def _roster(synod: Synod) -> dict[str, Any]:
             "run": runs.get(row.student, ""),
             "finished_lessons": row.finished,
             "challenges": msgspec.to_builtins(row.challenges),
+            "answers": row.answers,
+            "answers_correct": row.correct(questions),
+            "exercises": row.exercises,
             "jobs": [_job(job) for job in jobs if job.student == row.student],
         }
-        for row in class_results(classroom.store, current.number)
+        for row in results
     ]
     return {
         "number": current.number,
         "address": settings.class_url or ("" if settings.loopback else synod.address),
         "join_path": f"{JOIN_PATH}/{current.join_code}" if role() == "drive" else "",
         "students": students,
+        "questions": [
+            {**msgspec.structs.asdict(row.question), "counts": row.counts, "wrong": row.wrong}
+            for row in question_results(questions, results)
+        ],
     }

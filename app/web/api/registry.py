@@ -9,7 +9,7 @@ from app.server.service import Synod
 from app.web.api.applied import applied_api
 from app.web.api.challenges import challenges_api
 from app.web.api.checks import checks_api
-from app.web.api.classes import class_api, quotas_api, students_api
+from app.web.api.classes import class_api, class_results_api, quotas_api, students_api
 from app.web.api.cluster_import import cluster_import_api
 from app.web.api.comparison import comparison_api, profiles_api
 from app.web.api.demos import demos_api
@@ -51,6 +51,7 @@ APIS: tuple[Callable[[Synod], Any], ...] = (
     lessons_api,
     challenges_api,
     class_api,
+    class_results_api,
     students_api,
     quotas_api,
     cluster_import_api,

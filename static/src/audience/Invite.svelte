@@ -4,6 +4,7 @@ The presenter console: joining instructions, the participants and the session co
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { course } from '../lessons/course.svelte';
   import { useApp } from '../page/app.svelte';
   import Dialog from '../widgets/Dialog.svelte';
   import { formatMessage } from '../i18n';
@@ -18,6 +19,7 @@ The presenter console: joining instructions, the participants and the session co
   let { onclose }: Props = $props();
   const app = useApp();
   const session = $derived(host.session);
+  const inClass = $derived(app.access?.in_class === true);
   const link = $derived(session === null ? '' : joinLink(host.address || location.origin, session.code));
   const qrCode = $derived(encodeQrCode(link));
   onMount(() => void host.openSession(app));
@@ -34,22 +36,29 @@ The presenter console: joining instructions, the participants and the session co
   }
 </script>
 
-<Dialog title={formatMessage('audience', 'title')} {onclose}>
+{#snippet invitation(code: string)}
+  {#if host.address === ''}<p class="warn" role="alert">{formatMessage('audience', 'loopback')}</p><pre>{app.access?.in_class ? 'synod class' : 'synod'} --host 0.0.0.0</pre>{/if}
+  <div class="way">
+    <svg viewBox="0 0 {qrCode.size} {qrCode.size}" role="img" aria-label={link}><rect width={qrCode.size} height={qrCode.size} fill="#fff" /><path d={qrCode.path} fill="#000" shape-rendering="crispEdges" /></svg>
+    <div>
+      <p>{formatMessage('audience', 'scan', { address: `${(host.address || location.origin).replace(/^https?:\/\//, '')}/join` })}</p>
+      <p class="code m">{code}</p>
+      <p>{formatMessage('audience', 'people', { people: host.online })}</p>
+      <label>{formatMessage('audience', 'address')}<input bind:value={host.address} placeholder={location.origin} spellcheck="false" /></label>
+    </div>
+  </div>
+{/snippet}
+
+<Dialog title={formatMessage('audience', inClass ? 'ask-class' : 'title')} {onclose}>
   {#if session === null}<p>{formatMessage('audience', 'joining')}</p>
   {:else}
-    {#if host.address === ''}<p class="warn" role="alert">{formatMessage('audience', 'loopback')}</p><pre>{app.access?.in_class ? 'synod class' : 'synod'} --host 0.0.0.0</pre>{/if}
-    <div class="way">
-      <svg viewBox="0 0 {qrCode.size} {qrCode.size}" role="img" aria-label={link}><rect width={qrCode.size} height={qrCode.size} fill="#fff" /><path d={qrCode.path} fill="#000" shape-rendering="crispEdges" /></svg>
-      <div>
-        <p>{formatMessage('audience', 'scan', { address: `${(host.address || location.origin).replace(/^https?:\/\//, '')}/join` })}</p>
-        <p class="code m">{session.code}</p>
-        <p>{formatMessage('audience', 'people', { people: session.people.length })}</p>
-        <label>{formatMessage('audience', 'address')}<input bind:value={host.address} placeholder={location.origin} spellcheck="false" /></label>
-      </div>
-    </div>
+    {#if inClass}<p>{formatMessage('audience', 'class-about')} <b>{formatMessage('audience', 'people', { people: host.online })}</b></p>
+    {:else}{@render invitation(session.code)}{/if}
     {#if session.asked !== null && app.view !== 'present'}<div class="asked"><Answers {session} question={session.asked} /></div>{/if}
-    <h3>{formatMessage('audience', 'ask')}</h3>
-    <div class="asks">{#each session.questions as question (question)}<button class="btn" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>
+    <h3>{formatMessage('audience', inClass ? 'poll' : 'ask')}</h3>
+    {#if course.isOnRecording(app)}<p>{formatMessage('audience', 'lesson-about')}</p>
+    {:else if host.isElsewhere(app)}<p>{formatMessage('audience', 'elsewhere')}</p>
+    {:else}<div class="asks">{#each session.questions as question (question)}<button class="btn" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>{/if}
     <label class="choice"><input type="checkbox" checked={session.parts} onchange={(event) => host.configure(app, { parts: event.currentTarget.checked })} /> {formatMessage('audience', 'give-machines')}</label>
     <label class="choice"><input type="checkbox" checked={session.paused} onchange={(event) => host.configure(app, { paused: event.currentTarget.checked })} /> {formatMessage('audience', 'pause-room')}</label>
     <label class="choice"><input type="checkbox" bind:checked={host.showNames} /> {formatMessage('audience', 'show-names')}</label>
@@ -60,12 +69,18 @@ The presenter console: joining instructions, the participants and the session co
             <span>{person.name}{#if !person.here} <small>{formatMessage('audience', 'away')}</small>{/if}{#if person.part !== ''} <small class="m">{person.part}</small>{/if}</span>
             {#if person.asked > 0}<small>{person.right}/{person.asked}</small>{/if}
             <button class="btn" aria-label="{formatMessage('audience', person.muted ? 'unmute' : 'mute')}: {person.name}" onclick={() => host.mute(app, person.id, !person.muted)}>{formatMessage('audience', person.muted ? 'unmute' : 'mute')}</button>
-            <button class="btn" aria-label="{formatMessage('audience', 'kick')}: {person.name}" onclick={() => host.kick(app, person.id)}>{formatMessage('audience', 'kick')}</button>
+            {#if !person.student}<button class="btn" aria-label="{formatMessage('audience', 'kick')}: {person.name}" onclick={() => host.kick(app, person.id)}>{formatMessage('audience', 'kick')}</button>{/if}
           </li>
         {/each}
       </ul>
     {/if}
-    <div class="end"><button class="btn" onclick={end}>{formatMessage('audience', 'end-room')}</button></div>
+    {#if inClass}
+      <details>
+        <summary>{formatMessage('audience', 'guests')}</summary>
+        {@render invitation(session.code)}
+        <div class="end"><button class="btn" onclick={end}>{formatMessage('audience', 'remove-guests')}</button></div>
+      </details>
+    {:else}<div class="end"><button class="btn" onclick={end}>{formatMessage('audience', 'end-room')}</button></div>{/if}
   {/if}
 </Dialog>
 
@@ -91,4 +106,5 @@ The presenter console: joining instructions, the participants and the session co
   h3 { font-size: var(--t-14); margin: 20px 0 8px; }
   .asks { display: flex; flex-wrap: wrap; gap: 8px; }
   .asks .btn { height: auto; min-height: var(--hit); padding: 4px 10px; text-align: left; }
+  summary { margin-top: 12px; padding-block: 8px; cursor: pointer; }
 </style>

@@ -1,34 +1,72 @@
 <!--
 @component
-Keeps the audience session in step with the presenter's run, cursor and lesson.
+Keeps the audience session in step with the presenter's run, cursor and lesson. A lecturer always hosts the class's session.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { course } from '../lessons/course.svelte';
   import { useApp } from '../page/app.svelte';
-  import type { PresenterView } from '../wire/audience';
+  import type { PresenterView, Screen } from '../wire/audience';
   import { host } from './host.svelte';
-  import { latestLandmarks, lessonQuestion, toWireLandmark, phoneView } from './presenter_view';
+  import { latestLandmarks, lessonPoll, phoneView, questionKey, toWireLandmark } from './presenter_view';
 
   const app = useApp();
-  const LIVE: PresenterView = { picture: null, marks: [], said: null, lesson: null };
+  const inClass = $derived(app.access?.in_class === true);
+  // A run that is being rebuilt cannot be joined yet.
+  const ready = $derived(app.loaded && app.operator && app.stallReason === '' && course.opening === null);
+  const hosting = $derived(host.session !== null);
+  const stepKey = $derived(course.view === null ? '' : questionKey(course.view));
+  const place = $derived(`${app.meta?.run} ${stepKey}`);
+  const solved = $derived(course.goalsMet(app) === course.step?.check?.goals.length);
 
+  let lastPlace: string | undefined;
   $effect(() => {
-    // A run that is being rebuilt cannot be joined yet.
-    if (app.loaded && app.operator && app.stallReason === '') host.rejoin(app);
+    if (!ready || (place === lastPlace && hosting)) return;
+    // Opening a second tab, for example for the results, does not take the class away from the first.
+    const move = !inClass || (lastPlace !== undefined && place !== lastPlace);
+    lastPlace = place;
+    untrack(() => (inClass || host.wasOpen) && void host.openSession(app, move));
   });
 
+  // An invited audience gets every question, unless it is about to see the outcome of the previous one.
   $effect(() => {
-    if (host.session === null) return;
+    const key = stepKey;
+    const revealing = untrack(() => course.answered !== null && host.session?.asked?.lesson != null);
+    host.requested = hosting && !inClass && !revealing ? key : '';
+  });
+
+  function currentScreen(run: string): Screen {
+    const { view } = course;
+    return {
+      run,
+      lesson: view?.lesson ?? '',
+      step: view?.step ?? 0,
+      moving: view?.moving ?? false,
+      branch: view !== null && !course.isOnRecording(app),
+      solution: view?.solution ?? false,
+      at_us: app.live || course.isOnRecording(app) ? null : app.timeline.nowUs,
+    };
+  }
+
+  function currentView(screen: Screen, isLive: boolean): PresenterView {
+    const { view } = course;
+    const previous = course.lesson?.steps[course.at - 1]?.question ?? null;
+    const progress = view && { ...view, previous, trying: screen.branch || screen.solution, solved };
+    const lesson = progress && lessonPoll(progress, host.poll, host.requested);
+    if (isLive) return { picture: null, marks: [], said: null, lesson, screen };
+    const { state: cluster, landmarks, nowUs } = app.timeline;
+    const said = view === null || view.moving || screen.branch ? null : { title: view.title, text: view.say };
+    const marks = latestLandmarks(landmarks, nowUs).map(toWireLandmark);
+    return { picture: phoneView(cluster), marks, said, lesson, screen };
+  }
+
+  $effect(() => {
+    const run = host.session?.run;
+    if (!ready || run === undefined || run !== app.meta?.run) return;
     void app.beat;
-    const lessonView = course.isOnRecording(app) ? course.view : null;
-    const isSameRun = app.meta?.run === host.session.run;
-    if (app.live && lessonView === null && isSameRun) return untrack(() => host.publish('live', () => LIVE));
-    const key = `${app.meta?.run} ${app.timeline.cursorSeq} ${lessonView?.lesson} ${lessonView?.step} ${lessonView?.moving}`;
-    untrack(() => host.publish(key, () => {
-      const { state: cluster, landmarks, nowUs } = app.timeline;
-      const caption = lessonView === null || lessonView.moving ? null : { title: lessonView.title, text: lessonView.say };
-      return { picture: phoneView(cluster), marks: latestLandmarks(landmarks, nowUs).map(toWireLandmark), said: caption, lesson: lessonView === null ? null : lessonQuestion(lessonView, course.answered?.question ?? null) };
-    }));
+    const screen = currentScreen(run);
+    const isLive = app.live && !app.stored && !course.isOnRecording(app);
+    const key = JSON.stringify([screen, solved, host.requested, isLive || app.timeline.cursorSeq]);
+    untrack(() => host.publish(key, () => currentView(screen, isLive)));
   });
 </script>

@@ -4,6 +4,7 @@ import { SessionSocket, type SessionResponse } from '../wire/audience';
 import { isTransient } from '../wire/transient';
 import { sessionStore } from '../wire/storage';
 import { reachableAddress } from './join_link';
+import type { LessonPoll } from './presenter_view';
 
 /** The storage key that lets a reloaded page rejoin its session. */
 const SESSION_KEY = 'synod-desk';
@@ -17,8 +18,12 @@ class Host {
   address = $state('');
   /** Show who voted for what once the answer is revealed. */
   showNames = $state(false);
+  /** The key of the lesson question to ask, until the server has opened its poll. */
+  requested = $state('');
+  online = $derived(this.session?.people.filter(({ here }) => here).length ?? 0);
   #socket: SessionSocket | undefined;
-  #run = '';
+  /** Where the session is to be opened or moved, until the server has answered. */
+  #target = $state.raw<{ run: string; move: boolean } | undefined>();
   #lastSentKey = '';
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   /** Counts join attempts, so that responses to earlier ones are ignored. */
@@ -26,55 +31,63 @@ class Host {
   /** Counts pushed updates, so that an older response does not overwrite them. */
   #updateCount = 0;
 
-  /** Open a session for the current run, or move the existing session to it. */
-  async openSession(app: AppState): Promise<void> {
+  /** Whether this tab has a session, or had one before it was reloaded. */
+  get wasOpen(): boolean {
+    return this.session !== null || sessionStore.get(SESSION_KEY) !== null;
+  }
+
+  get poll(): LessonPoll | null {
+    const asked = this.session?.asked;
+    return asked?.lesson ? { key: asked.lesson.key, state: asked.state } : null;
+  }
+
+  /** Return whether the session stays at another run than this page's. */
+  isElsewhere(app: AppState): boolean {
+    return this.session !== null && this.#target === undefined && ![app.meta?.run, app.requested.run].includes(this.session.run);
+  }
+
+  /** Open a session for the current run, or move the existing session to it. Without `move`, another presenter keeps it. */
+  async openSession(app: AppState, move = true): Promise<void> {
     const run = app.meta?.run ?? '';
-    if (run === '' || !app.operator || app.stored || (run === this.#run && this.session !== null)) return;
-    this.#run = run;
+    if (run === '' || !app.operator || app.embedded || (run === this.session?.run && this.#target === undefined)) return;
+    this.#target = { run, move };
     if (this.#socket !== undefined) return this.#join(app);
     this.#socket = new SessionSocket({
       connected: () => void this.#join(app),
       lost: () => clearTimeout(this.#retryTimer),
       presenter: (session) => {
+        if (session.run !== this.session?.run) this.#lastSentKey = '';
         this.session = session;
+        if (this.poll?.key === this.requested && this.poll.state === 'open') this.requested = '';
         this.#updateCount++;
       },
       ended: () => this.#reset(),
     });
   }
 
-  /** Rejoin the session after a reload or a change of run. */
-  rejoin(app: AppState): void {
-    if (this.session !== null || sessionStore.get(SESSION_KEY) !== null) void this.openSession(app);
-  }
-
   async #join(app: AppState): Promise<void> {
     clearTimeout(this.#retryTimer);
     const attempt = ++this.#joinAttempts;
     const code = this.session?.code ?? sessionStore.get(SESSION_KEY) ?? '';
-    const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState }>('host', { run: this.#run, code });
+    const response = await this.#socket!.ask<{ code: string; address: string; desk: PresenterState }>('host', { run: this.session?.run, move: false, ...this.#target, code });
     if (attempt !== this.#joinAttempts) return;
     if (!response.ok && isTransient(response.refused)) {
       this.#retryTimer = setTimeout(() => void this.#join(app), RETRY_MS);
       return;
     }
-    if (!response.ok) {
-      this.#run = '';
-      return app.toasts.refused(response.refused);
-    }
+    this.#target = undefined;
+    if (!response.ok) return app.toasts.refused(response.refused);
     this.#lastSentKey = '';
     this.session = response.desk;
     this.address ||= reachableAddress(location, response.address);
     sessionStore.set(SESSION_KEY, response.code);
   }
 
-  /** Send a request, and return whether it got a response. */
-  async #request(app: AppState, event: string, params: object = {}): Promise<boolean> {
+  async #request(app: AppState, event: string, params: object = {}): Promise<void> {
     const updateCount = this.#updateCount;
     const response: SessionResponse<{ desk?: PresenterState }> = await this.#socket!.ask(event, params);
     if (!response.ok) app.toasts.refused(response.refused);
     else if (response.desk !== undefined && this.session !== null && updateCount === this.#updateCount) this.session = response.desk;
-    return response.ok || !isTransient(response.refused);
   }
 
   /** Send the presenter's view to the phones, unless `key` is unchanged. */
@@ -85,14 +98,19 @@ class Host {
   }
 
   /** Ask a question, or withdraw it with "". */
-  ask = (app: AppState, question: string): Promise<boolean> => this.#request(app, 'ask', { question });
-  configure = (app: AppState, params: { paused?: boolean; parts?: boolean }): Promise<boolean> => this.#request(app, 'rule', params);
-  mute = (app: AppState, person: number, muted: boolean): Promise<boolean> => this.#request(app, 'mute', { person, muted });
-  kick = (app: AppState, person: number): Promise<boolean> => this.#request(app, 'kick', { person });
+  ask = (app: AppState, question: string): Promise<void> => this.#request(app, 'ask', { question });
+  configure = (app: AppState, params: { paused?: boolean; parts?: boolean }): Promise<void> => this.#request(app, 'rule', params);
+  mute = (app: AppState, person: number, muted: boolean): Promise<void> => this.#request(app, 'mute', { person, muted });
+  kick = (app: AppState, person: number): Promise<void> => this.#request(app, 'kick', { person });
 
   /** End the session. If the server does not respond, it is still open, so keep the console. */
   async end(app: AppState): Promise<void> {
-    if (await this.#request(app, 'end')) this.#reset();
+    const socket = this.#socket;
+    const response = await socket!.ask('end');
+    // The server's `over` event may already have closed this connection.
+    if (socket !== this.#socket) return;
+    if (!response.ok) app.toasts.refused(response.refused);
+    if (response.ok || !isTransient(response.refused)) this.#reset();
   }
 
   #reset(): void {
@@ -102,7 +120,7 @@ class Host {
     this.#socket?.close();
     this.#socket = undefined;
     this.session = null;
-    this.#run = '';
+    this.#target = undefined;
   }
 }
 

@@ -9,11 +9,15 @@ const KINDS = ['run', 'node', 'memory', 'configuration', 'partition', 'cut', 'fa
 /** The part of an open lesson that the audience follows. See `lessons/course.svelte.ts`. */
 export interface LessonProgress {
   lesson: string;
-  title: Readonly<Record<string, string>>;
   step: number;
-  say: Readonly<Record<string, string>>;
   question: Question | null;
+  /** The previous step's question. */
+  previous: Question | null;
   moving: boolean;
+  /** The presenter is on their own branch, or plays the exercise's solution. */
+  trying: boolean;
+  /** That has met all the goals of the exercise. */
+  solved: boolean;
 }
 interface Question {
   say: Readonly<Record<string, string>>;
@@ -39,14 +43,23 @@ export const latestLandmarks = (landmarks: readonly Landmark[], nowUs: number): 
 
 export const toWireLandmark = ({ seq, atUs, tag, fields }: Landmark): PresenterView['marks'][number] => ({ seq, at_us: atUs, tag, fields });
 
+export const questionKey = ({ lesson, step }: Pick<LessonProgress, 'lesson' | 'step'>): string => `${lesson}/${step}`;
+
+export type LessonPoll = Pick<NonNullable<PresenterView['lesson']>, 'key' | 'state'>;
+
 /**
- * Return a lesson's question: open at its step, going during replay, and told at the next step. `answered` is the previous step's
- * question.
+ * Return the next state of a lesson's poll. It opens when its key is `requested`, closes when the presenter plays on or tries it out,
+ * and is revealed at the next step or when the exercise is solved. Any other step withdraws it.
  */
-export function lessonQuestion(progress: LessonProgress, answered: Question | null): PresenterView['lesson'] {
-  const { lesson, step, question, moving } = progress;
-  if (question !== null && !moving) return { key: `${lesson}/${step}`, say: question.say, answers: question.answers, state: 'open', right: 0 };
-  if (answered === null) return null;
-  const { say, answers, right } = answered;
-  return { key: `${lesson}/${step - 1}`, say, answers, state: moving ? 'going' : 'told', right: moving ? 0 : right };
+export function lessonPoll(progress: LessonProgress, current: LessonPoll | null, requested: string): PresenterView['lesson'] {
+  const { lesson, step, question, previous, moving, trying, solved } = progress;
+  const poll = (key: string, { say, answers, right }: Question, state: LessonPoll['state']) => ({ key, say, answers, state, right: state === 'told' ? right : 0 });
+  const key = questionKey(progress);
+  if (question !== null && !moving) {
+    if (current?.key === key && solved) return poll(key, question, 'told');
+    if (current?.key === key && current.state !== 'told') return poll(key, question, trying ? 'going' : current.state);
+    if (requested === key && !trying) return poll(key, question, 'open');
+  }
+  if (previous === null || current?.key !== questionKey({ lesson, step: step - 1 })) return null;
+  return poll(current.key, previous, moving ? 'going' : 'told');
 }

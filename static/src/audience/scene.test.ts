@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { ClusterState } from '../history/state';
 import type { PresenterState } from '../wire/audience';
 import { encodeQrCode, joinLink, reachableAddress } from './join_link';
-import { latestLandmarks, lessonQuestion, phoneView } from './presenter_view';
+import { latestLandmarks, lessonPoll, phoneView } from './presenter_view';
 import { voteBars } from './scene';
 
-const people = [1, 2, 3].map((id) => ({ id, name: `p${id}`, here: true, muted: false, part: '', right: 0, asked: 0 }));
+const people = [1, 2, 3].map((id) => ({ id, name: `p${id}`, student: false, here: true, muted: false, part: '', right: 0, asked: 0 }));
 const asked: PresenterState['asked'] = {
   number: 1, question: 'next-leader', lesson: null, options: ['s1', 's2', 's3'], state: 'told', counts: [2, 1, 0], answer: 's2', proof: null,
   votes: [[1, 's1'], [2, 's2'], [3, 's1'], [9, 's3']],
@@ -65,17 +65,21 @@ describe('the presenter\'s snapshot', () => {
 describe('a lesson in an audience session', () => {
   const text = { en: 'x' };
   const question = { say: text, answers: [text, text], right: 1 };
-  const progress = { lesson: 'a-vote', title: text, say: text, step: 4, question: null, moving: false };
+  const progress = { lesson: 'a-vote', step: 4, question, previous: question, moving: false, trying: false, solved: false };
+  const open = (step: number) => ({ key: `a-vote/${step}`, state: 'open' as const });
 
   it.each([
-    ['asks at its step', { ...progress, question }, null, { key: 'a-vote/4', state: 'open', right: 0 }],
-    ['hides the answer while the record plays', { ...progress, moving: true }, question, { key: 'a-vote/3', state: 'going', right: 0 }],
-    ['reveals the answer at the next step', progress, question, { key: 'a-vote/3', state: 'told', right: 1 }],
-  ])('%s', (_, now, answered, asks) => {
-    expect(lessonQuestion(now, answered)).toMatchObject(asks);
+    ['asks on request', progress, null, 'a-vote/4', { ...open(4), right: 0 }],
+    ['stays open after a reload', progress, open(4), '', open(4)],
+    ['closes when the presenter tries it out', { ...progress, trying: true }, open(4), '', { state: 'going', right: 0 }],
+    ['reveals the answer when the exercise is solved', { ...progress, trying: true, solved: true }, open(4), '', { state: 'told', right: 1 }],
+    ['hides the answer while the record plays', { ...progress, moving: true }, open(3), '', { key: 'a-vote/3', state: 'going', right: 0 }],
+    ['reveals the answer at the next step, even if that has a question', progress, open(3), '', { key: 'a-vote/3', state: 'told', right: 1 }],
+  ])('%s', (_, now, current, requested, expected) => {
+    expect(lessonPoll(now, current, requested)).toMatchObject(expected);
   });
 
-  it('has no question at other steps', () => expect(lessonQuestion(progress, null)).toBeNull());
+  it.each([null, open(1)])('has no poll unless this step or the previous one was asked', (current) => expect(lessonPoll(progress, current, '')).toBeNull());
 
   it('shows the key events up to the cursor', () => {
     const marks = [1, 2, 3, 4, 5, 6].map((seq) => ({ seq, atUs: seq * 10, tag: 'node-killed', fields: {} }));

@@ -1,4 +1,5 @@
-/** Computes the audience's votes as bars. */
+/** Computes the audience's votes as bars, and what a participant can do to a machine. */
+import { text, type Entities } from '../model/state';
 import type { PresenterState } from '../wire/audience';
 
 export interface Bar {
@@ -25,4 +26,12 @@ export function voteBars({ asked, people }: Pick<PresenterState, 'asked' | 'peop
     share: counts[at]! / maxCount,
     right: option === asked.answer,
   }));
+}
+
+/** Return the actions available in a machine's current state. */
+export function actionsOf(cluster: Entities, node: string): string[] {
+  const state = text(cluster.get('node', node)?.state);
+  const network = cluster.get('fault', `isolate:${node}.both`) === undefined ? 'cut' : 'join';
+  if (state === 'down') return ['restart', network];
+  return [state === 'paused' ? 'resume' : 'pause', 'kill', network];
 }

@@ -9,14 +9,13 @@ Says whose run is open, with one action such as "Make a copy".
   import { wasCreatedHere } from '../page/own_runs';
   import { singleClick } from '../page/single_click';
   import { describeOwnership } from './ownership';
-  import { project, watchLecturer } from './projector';
+  import { project } from './projector';
 
   const app = useApp();
   const run = $derived(app.meta?.run ?? '');
   const view = $derived(app.loaded && !app.isTest && app.access !== null ? describeOwnership(app.access, run, wasCreatedHere(run)) : undefined);
   const ACTIONS = {
     copy: () => branchHere(app, app.live && app.playing),
-    watch: () => watchLecturer(app),
     project: () => project(app, run),
     unproject: () => project(app, ''),
   };

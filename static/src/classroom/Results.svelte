@@ -1,29 +1,35 @@
 <!--
 @component
-A table of the students: who is online, their finished lessons and their best attempt at each challenge.
+The most missed questions, and a table of the students: who is online, their lessons, answers and exercises, and their best attempt at each challenge.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import type { ChallengeList, ChallengeModel, ChallengeResult, StudentRow } from '../contract/rest.gen';
-  import { ui } from '../i18n';
+  import type { ChallengeList, ChallengeModel, ChallengeResult, QuestionRow, StudentRow } from '../contract/rest.gen';
+  import { formatMessage, ui } from '../i18n';
+  import { course, localize } from '../lessons/course.svelte';
+  import { withoutMarkup } from '../lessons/terms';
   import { useApp } from '../page/app.svelte';
   import { deleteJson, getJson } from '../wire/rest';
   import { retryWithBackoff } from '../wire/retry';
   import Jobs from './Jobs.svelte';
   import { project, show } from './projector';
+  import Questions from './Questions.svelte';
+  import { stepLabel } from './step_label';
 
   interface Props {
     students: readonly StudentRow[];
+    questions: readonly QuestionRow[];
     onclose: () => void;
   }
 
-  let { students, onclose }: Props = $props();
+  let { students, questions, onclose }: Props = $props();
   const app = useApp();
   let challenges = $state.raw<readonly ChallengeModel[]>([]);
   let query = $state('');
   const matching = $derived(students.filter(({ name }) => name.toLowerCase().includes(query.trim().toLowerCase())));
 
   onMount(() => void retryWithBackoff(() => getJson<ChallengeList>('/challenges')).then((list) => (challenges = list.challenges), (error: unknown) => app.toasts.failed(error)));
+  onMount(() => void retryWithBackoff(() => course.load()).catch((error: unknown) => app.toasts.failed(error)));
 
   function open(event: MouseEvent, run: string): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -41,6 +47,7 @@ A table of the students: who is online, their finished lessons and their best at
   const resultText = ({ state, commands, elapsed_us }: ChallengeResult): string => ui(`class-result-${state}`, { count: commands, seconds: Math.floor(elapsed_us / 1e6) });
 </script>
 
+{#if questions.length > 0}<Questions {questions} />{/if}
 <div class="tools">
   <input type="search" aria-label={ui('class-search')} placeholder={ui('class-search')} bind:value={query} />
   <a class="big-button" href="/api/v1/class/results.csv" download>{ui('class-export')}</a>
@@ -52,16 +59,32 @@ A table of the students: who is online, their finished lessons and their best at
     <table>
       <thead>
         <tr><th scope="col">{ui('class-student')}</th><th scope="col">{ui('class-lessons-finished')}</th>
+          <th scope="col">{formatMessage('audience', 'answers')}</th><th scope="col">{formatMessage('audience', 'exercises')}</th>
           {#each challenges as { id, title } (id)}<th scope="col">{title}</th>{/each}
           {#if app.operator}<th scope="col"><span class="sr">{ui('owner-action-project')}</span></th>{/if}</tr>
       </thead>
       <tbody>
-        {#each matching as { student, number, name, online, run, finished_lessons, challenges: results, jobs } (student)}
+        {#each matching as { student, number, name, online, run, finished_lessons, answers, answers_correct, exercises, challenges: results, jobs } (student)}
+          {@const answered = questions.filter(({ question }) => question in answers)}
+          {@const attempted = Object.entries(exercises)}
           <tr>
             <th scope="row">{#if run === ''}{name}{:else}<a href="/r/{run}" onclick={(event) => open(event, run)}>{name}</a>{/if}
               <small class:online>#{number} · {ui(online ? 'class-online' : 'class-offline')}</small>
               <Jobs {jobs} onstop={app.operator ? stop : undefined} /></th>
             <td>{finished_lessons.length}</td>
+            <td>{#if answered.length === 0}–{:else}
+              <details><summary>{formatMessage('audience', 'score', { right: answers_correct, asked: answered.length })}</summary>
+                {#each answered as { question, say, answers: options, right } (question)}
+                  <small>{answers[question] === right ? '✓' : '✗'} {withoutMarkup(localize(say))} <b>{localize(options[answers[question]!]!)}</b></small>
+                {/each}
+              </details>{/if}</td>
+            <td>{#if attempted.length === 0}–{:else}
+              <details><summary>{formatMessage('audience', 'solved', { solved: attempted.filter(([, solved]) => solved).length, attempted: attempted.length })}</summary>
+                {#each attempted as [exercise, solved] (exercise)}
+                  {@const [lesson, step] = exercise.split(':')}
+                  <small>{solved ? '✓' : '✗'} {stepLabel(lesson!, Number(step))}</small>
+                {/each}
+              </details>{/if}</td>
             {#each challenges as { id } (id)}
               {@const result = results[id]}
               <td>{#if result === undefined}–{:else}<a class:won={result.state === 'won'} href="/r/{result.run}" onclick={(event) => open(event, result.run)}>{resultText(result)}</a>{/if}</td>
@@ -90,4 +113,5 @@ A table of the students: who is online, their finished lessons and their best at
   p, td, small { color: var(--ink-2); }
   .online, .won { color: var(--accent-ink); font-weight: 600; }
   .action { padding-right: 0; text-align: right; white-space: nowrap; }
+  summary { padding-block: 4px; white-space: nowrap; cursor: pointer; }
 </style>

@@ -1,21 +1,27 @@
 <!--
 @component
-The page behind the join link: a form for a new student, and then the three places to start.
+The page behind the join link: a form for a new student, and then the lecturer's polls and the places to start.
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { Member } from '../audience/member.svelte';
   import type { ClassStatus, LessonList, LessonModel, RunMeta } from '../contract/rest.gen';
-  import { LANGUAGES, ui } from '../i18n';
+  import { formatMessage, LANGUAGES, ui } from '../i18n';
   import { localize } from '../lessons/course.svelte';
   import { preferences, switchLanguage } from '../page/address';
   import { getJson, postJson, RequestError } from '../wire/rest';
+  import { pageRole, pageStudent } from '../wire/session';
   import { isTransient } from '../wire/transient';
+  import { follower } from './follower.svelte';
+  import Poll from './Poll.svelte';
   import { fetchClass } from './projector';
 
   const code = location.pathname.split('/')[2] ?? '';
   const otherLanguage = document.documentElement.lang === 'zh' ? 'en' : 'zh';
   let status = $state.raw<ClassStatus | null>(null);
   let lessons = $state.raw<readonly LessonModel[]>([]);
+  let member = $state.raw<Member>();
+  const screen = $derived(member?.snapshot?.screen);
   let asksName = $state(false);
   let name = $state('');
   let busy = $state(false);
@@ -40,15 +46,16 @@ The page behind the join link: a form for a new student, and then the three plac
   }
 
   async function identify(): Promise<void> {
-    const found = await fetchClass().catch((error: unknown) => {
-      if (code === '' || !(error instanceof RequestError) || error.status !== 401) throw error;
-    });
-    if (found === undefined || (found.role === 'watch' && code !== '')) asksName = true;
-    else await enter(found);
+    if (code !== '' && pageStudent() === '' && pageRole() !== 'drive') asksName = true;
+    else if (pageStudent() === '' && pageRole() === '') throw new Error(formatMessage('refused', 'class-link'));
+    else await enter(await fetchClass());
   }
 
   async function enter(found: ClassStatus): Promise<void> {
     [status, asksName] = [found, false];
+    // Joining again updates the name in the session.
+    if (member !== undefined) member.join();
+    else if (found.role === 'student') member = Member.ofClass();
     ({ lessons } = await getJson<LessonList>('/lessons'));
   }
 
@@ -59,7 +66,6 @@ The page behind the join link: a form for a new student, and then the three plac
 
   const open = (run: string): void => location.assign(`/r/${encodeURIComponent(run)}`);
   const openSandbox = () => attempt(async () => open((await postJson<RunMeta>('/class/sandbox')).run));
-  const watch = () => attempt(async () => open((await fetchClass()).screen));
 </script>
 
 <main>
@@ -71,6 +77,7 @@ The page behind the join link: a form for a new student, and then the three plac
   {#if problem !== null}
     <p class="problem" role="alert">{problem.text} {#if problem.retry}<button class="big-button" onclick={problem.retry}>{ui('retry')}</button>{/if}</p>
   {/if}
+  {#if member !== undefined}<Poll {member} />{/if}
   {#if asksName}
     <form onsubmit={submit}>
       <label>{ui('class-name')}<input bind:value={name} maxlength="40" autocomplete="name" {@attach (field) => field.focus()} /></label>
@@ -78,12 +85,13 @@ The page behind the join link: a form for a new student, and then the three plac
       <button class="big-button primary" disabled={busy}>{ui(status === null ? 'class-join' : 'class-name-save')}</button>
     </form>
   {:else if status?.role === 'student'}
+    <button class="card" disabled={!screen} onclick={() => screen && follower.open(screen)}><b>{formatMessage('audience', 'follow')}</b><span>{formatMessage('audience', 'follow-about')}</span></button>
     <button class="card" disabled={busy} onclick={openSandbox}><b>{ui('class-open-sandbox')}</b><span>{ui('class-open-sandbox-about')}</span></button>
     {#if nextLesson !== undefined}
       <a class="card" href="/?lesson={encodeURIComponent(nextLesson.id)}"><b>{ui('nav-learn')}</b>
         <span>{ui('class-learn-about', { title: localize(nextLesson.title), done: finished.length, all: lessons.length })}</span></a>
     {/if}
-    <button class="card" disabled={busy} onclick={watch}><b>{ui('owner-action-watch')}</b><span>{ui('class-watch-about')}</span></button>
+    <a class="card" href="/#challenges"><b>{ui('challenges')}</b><span>{formatMessage('audience', 'challenges-about')}</span></a>
     <p>{ui('class-same-browser')} <button class="link" onclick={() => (asksName = true)}>{ui('class-name-change')}</button></p>
   {:else if status !== null}
     <p>{ui('class-not-a-student')}</p>

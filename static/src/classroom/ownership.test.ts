@@ -7,7 +7,7 @@ const ACCESS: Access = { role: 'student', student: '', in_class: true, whose: 'o
 test.each<[Partial<Access>, string, string | undefined]>([
   [{ role: 'drive', whose: 'default' }, 'Shared cluster', 'copy'],
   [{ role: 'watch', whose: 'anyone' }, 'Shared sandbox', undefined],
-  [{}, 'Your sandbox', 'watch'],
+  [{}, 'Your sandbox', undefined],
   [{ whose: 'lecturer' }, 'Lecturer’s cluster (view only)', 'copy'],
   [{ whose: 'student', projected: 'r1' }, 'Ana’s sandbox (view only)', 'copy'],
   [{ role: 'drive', whose: 'student' }, 'Ana’s sandbox', 'project'],

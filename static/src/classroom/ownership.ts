@@ -2,7 +2,7 @@
 import { ui } from '../i18n';
 import type { Access } from '../wire/socket';
 
-export type OwnershipAction = 'copy' | 'watch' | 'project' | 'unproject';
+export type OwnershipAction = 'copy' | 'project' | 'unproject';
 
 export interface OwnershipView {
   label: string;
@@ -16,7 +16,7 @@ export function describeOwnership(access: Access, run: string, createdHere: bool
   const projected = access.projected === run;
   if (whose === 'default') return { label: ui('owner-shared'), action: copy };
   if (whose === 'anyone') return createdHere ? { label: ui('owner-you') } : { label: ui('owner-anyone'), action: copy };
-  if (whose === 'own') return projected ? { label: ui('owner-you-projected') } : { label: ui('owner-you'), action: 'watch' };
+  if (whose === 'own') return { label: ui(projected ? 'owner-you-projected' : 'owner-you') };
   const label = whose === 'lecturer' ? ui('owner-lecturer') : access.owner_name === '' ? ui('owner-former-student') : ui('owner-student', { name: access.owner_name });
   if (role !== 'drive') return { label: ui('owner-view-only', { label }), action: copy };
   return { label, action: whose === 'student' && !projected ? 'project' : access.projected === '' ? undefined : 'unproject' };

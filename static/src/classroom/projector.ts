@@ -9,8 +9,8 @@ import { getJson, postJson } from '../wire/rest';
 export const fetchClass = (): Promise<ClassStatus> => getJson('/class');
 
 /** Open a run unless it is already open or loading. */
-export async function show(app: AppState, run: string): Promise<void> {
-  if (app.requested.run !== run) await visit(app, run);
+export async function show(app: AppState, run: string, at?: { us: number }): Promise<void> {
+  if (app.requested.run !== run) await visit(app, run, at);
 }
 
 async function showScreen(app: AppState, status: Promise<ClassStatus>): Promise<void> {
@@ -20,8 +20,6 @@ async function showScreen(app: AppState, status: Promise<ClassStatus>): Promise<
     app.toasts.failed(error);
   }
 }
-
-export const watchLecturer = (app: AppState): Promise<void> => showScreen(app, fetchClass());
 
 function presentStage(app: AppState): void {
   setPresenterMode(app, true);

@@ -566,6 +566,13 @@ export interface LeaderTimeline {
   unknown: '' | 'trimmed' | 'limit';
 }
 
+/** step: counted from 1. answer: the index of the chosen option, counted from 0. */
+export interface LessonAnswer {
+  answer: number;
+  lesson: string;
+  step: number;
+}
+
 /** One bar of a chart. */
 export interface LessonBar {
   label: Readonly<Record<string, string>>;
@@ -684,7 +691,7 @@ export interface LessonStep {
   watch: Readonly<Record<string, string>>;
 }
 
-/** step: counted from 1. The last step finishes the lesson. */
+/** step: counted from 1. The last step finishes a lesson that has no checked exercise. */
 export interface LessonStepReached {
   lesson: string;
   step: number;
@@ -1138,6 +1145,18 @@ export interface Projection {
   run: string;
 }
 
+/** lesson, step: "" and 0 for a poll about a live run. counts: how many students chose each of the answers. */
+export interface QuestionRow {
+  answers: readonly (Readonly<Record<string, string>>)[];
+  counts: readonly number[];
+  lesson: string;
+  question: string;
+  right: number;
+  say: Readonly<Record<string, string>>;
+  step: number;
+  wrong: number;
+}
+
 /** The progress of rebuilding a run. It resumes when at_us equals reached_us. */
 export interface Rebuilding {
   at_us: number;
@@ -1223,11 +1242,13 @@ export interface ResultTable {
  * number: counts the server's classes from 1. address: the server's URL for students, or "" if it is unknown.
  *
  * join_path: the path of the join link; "" without the drive role, because joining allows creating runs.
+ * questions: those that students have answered, starting with the one that most of them got wrong.
  */
 export interface Roster {
   address: string;
   join_path: string;
   number: number;
+  questions: readonly QuestionRow[];
   students: readonly StudentRow[];
 }
 
@@ -1465,9 +1486,16 @@ export interface StudentName {
   name: string;
 }
 
-/** online: a dashboard of theirs is connected. run: the sandbox that they are viewing or last opened, or "". */
+/**
+ * online: a page of theirs is connected. run: the sandbox that they are viewing or last opened, or "".
+ *
+ * answers: question ID -> the chosen option. exercises: `LESSON:STEP` -> whether it is solved, if it was attempted.
+ */
 export interface StudentRow {
+  answers: Readonly<Record<string, number>>;
+  answers_correct: number;
   challenges: Readonly<Record<string, ChallengeResult>>;
+  exercises: Readonly<Record<string, boolean>>;
   finished_lessons: readonly string[];
   jobs: readonly JobModel[];
   name: string;

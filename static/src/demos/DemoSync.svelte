@@ -26,6 +26,7 @@ Keeps the demo state current in every view, registers the presenter's keys, and 
 
   $effect(() => {
     const { moved } = app;
-    if (moved !== null) untrack(() => followPresenter(app, moved, demoPlayer.running));
+    // A student chooses whether to follow the lecturer.
+    if (moved !== null && !app.isStudent) untrack(() => followPresenter(app, moved, demoPlayer.running));
   });
 </script>

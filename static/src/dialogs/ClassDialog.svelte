@@ -6,7 +6,8 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
   import { onMount } from 'svelte';
   import Results from '../classroom/Results.svelte';
   import type { Roster } from '../contract/rest.gen';
-  import { ui } from '../i18n';
+  import { formatMessage, ui } from '../i18n';
+  import { dialogs } from '../page/dialogs.svelte';
   import Dialog from '../widgets/Dialog.svelte';
   import { getJson, postJson } from '../wire/rest';
   import JoinLink from './JoinLink.svelte';
@@ -56,10 +57,11 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
       {#if mayInvite}
         <button class="big-button" aria-pressed={!showsResults} onclick={() => (showsResults = false)}>{ui('class-join-link')}</button>
         <button class="big-button" aria-pressed={showsResults} onclick={() => (showsResults = true)}>{ui('class-results')}</button>
+        <button class="big-button" onclick={() => dialogs.open('invite')}>{formatMessage('audience', 'ask-class')}</button>
       {/if}
       <p role="status">{ui('class-attendance', { joined: roster.students.length, online: roster.students.filter(({ online }) => online).length })}</p>
     </div>
-    {#if showsResults || !mayInvite}<Results students={roster.students} {onclose} />
+    {#if showsResults || !mayInvite}<Results students={roster.students} questions={roster.questions} {onclose} />
     {:else}
       <JoinLink {roster} />
       <div class="bar renew">

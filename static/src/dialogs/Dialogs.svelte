@@ -35,13 +35,14 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 
   onMount(() => {
     if (location.hash === '#learn') dialogs.open('lessons');
+    if (location.hash === '#challenges') dialogs.open('challenges');
     return keys.add([
       { key: 'n', label: 'submit-work', group: 'work', notInNeutral: true, run: () => dialogs.open('submit'), when: () => app.canAct },
       { key: 'j', label: 'key-manifest', group: 'work', notInNeutral: true, run: () => dialogs.open('submit', 'manifest'), when: () => app.canAct },
       { key: '?', label: 'key-help', group: 'view', run: () => dialogs.open('keys') },
       { key: 'u', label: 'until-title', group: 'time', notInTests: true, run: () => dialogs.open('until'), when: () => app.canAct },
       { key: 'c', label: 'key-compare', group: 'work', run: () => dialogs.open('compare') },
-      { key: 'q', label: 'key-invite', group: 'view', notInNeutral: true, run: () => dialogs.open('invite'), when: () => app.operator && !app.stored },
+      { key: 'q', label: 'key-invite', group: 'view', notInNeutral: true, run: () => dialogs.open('invite'), when: () => app.operator },
     ]);
   });
 </script>

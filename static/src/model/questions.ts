@@ -21,7 +21,7 @@ export function optionText({ lesson }: Question, option: string): string {
   return has('question', option) ? formatMessage('question', option) : option;
 }
 
-export const questionText = ({ question, lesson }: Question): string => (lesson === null ? formatMessage('question', question) : inLanguage(lesson.say));
+export const questionText = ({ question, lesson }: Question): string => (lesson === null ? formatMessage('question', question) : inLanguage(lesson.say).replaceAll('**', ''));
 
 /** Return the explanation of the answer. Empty for a lesson, whose next step explains it. */
 export function explanationText({ question, lesson, proof }: AnsweredQuestion): string {

@@ -5,6 +5,7 @@ import { retryWithBackoff } from '../wire/retry';
 import { defaultRun, historyOf, fetchRun, openRun, RequestError } from '../wire/rest';
 import type { Access, CommandResponse, Command, Connection, Moved, Pace, ProjectorChange, Refusal, Reset, CaptionMessage } from '../wire/socket';
 import { isWorthRetrying } from '../wire/transient';
+import { pageRole, pageStudent } from '../wire/session';
 import { LiveSocket } from '../wire/socket';
 import { HistoryLoader } from './history_loader';
 import { isSite } from '../wire/offline';
@@ -206,7 +207,7 @@ export class AppState {
       if (name === undefined || (run === undefined && name === this.meta?.run)) return;
       this.failure = null;
       const meta = await retryWithBackoff(() => fetchRun(name), isWanted, onRetry);
-      const mayResume = meta?.state === 'stored' && !this.embedded && (!this.isStudent || meta.owner === this.access?.student);
+      const mayResume = meta?.state === 'stored' && !this.embedded && pageRole() !== 'watch' && ['', meta.owner].includes(pageStudent());
       if (mayResume) await retryWithBackoff(() => openRun(name, false), isWanted, onRetry).catch((error: unknown) => this.#onNotResumed(error, name));
       if (meta === undefined || !isWanted()) return;
       this.failure = null;

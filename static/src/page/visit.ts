@@ -2,9 +2,9 @@
 import { ui } from '../i18n';
 import type { AppState } from './app.svelte';
 
-export async function visit(app: AppState, run: string): Promise<void> {
+export async function visit(app: AppState, run: string, at?: { us: number }): Promise<void> {
   history.pushState(null, '', `/r/${encodeURIComponent(run)}${location.search}`);
-  await app.open(run);
+  await app.open(run, at);
 }
 
 /**

@@ -4,10 +4,10 @@ The join form: a session code and a name.
 -->
 <script lang="ts">
   import { formatMessage } from '../i18n';
-  import type { Phone } from './phone.svelte';
+  import type { Member } from '../audience/member.svelte';
 
   interface Props {
-    phone: Phone;
+    phone: Member;
   }
 
   let { phone }: Props = $props();

@@ -5,18 +5,19 @@ The phone's page: the join form, then the presenter's caption, the machines and 
 <script lang="ts">
   import { captionOf, latestLandmark } from '../panels/caption/latest';
   import { inLanguage } from '../model/questions';
-  import { leaderOf } from '../model/state';
-  import { ui, formatMessage } from '../i18n';
+  import { leaderOf, protocolOf } from '../model/state';
+  import { ui, formatMessage, useProtocolTerms } from '../i18n';
   import JoinForm from './JoinForm.svelte';
   import Machines from './Machines.svelte';
-  import { Phone } from './phone.svelte';
-  import OwnMachine from './OwnMachine.svelte';
-  import Question from './Question.svelte';
+  import { Member } from '../audience/member.svelte';
+  import OwnMachine from '../audience/OwnMachine.svelte';
+  import Question from '../audience/Question.svelte';
 
-  const phone = new Phone(decodeURIComponent(location.pathname.split('/')[2] ?? ''));
+  const phone = new Member(decodeURIComponent(location.pathname.split('/')[2] ?? ''));
   const { snapshot, participant } = $derived(phone);
   const marks = $derived((snapshot?.marks ?? []).map(({ at_us: atUs, ...mark }) => ({ ...mark, atUs })));
-  const disabled = $derived(participant === null || snapshot === null || participant.muted || snapshot.paused || !phone.connected);
+  const disabled = $derived(phone.notice !== '');
+  $effect.pre(() => useProtocolTerms(protocolOf(phone.state)));
   const caption = $derived.by(() => {
     if (snapshot?.said) return inLanguage(snapshot.said.text);
     const mark = latestLandmark(marks, Infinity);
@@ -32,9 +33,7 @@ The phone's page: the join form, then the presenter's caption, the machines and 
 {:else}
   <main>
     <header><b>{participant.name}</b>{#if participant.asked > 0}<span>{formatMessage('audience', 'score', { right: participant.right, asked: participant.asked })}</span>{/if}<button onclick={() => phone.leave()}>{formatMessage('audience', 'leave')}</button></header>
-    {#if !phone.connected}<p class="note" role="status">{formatMessage('audience', 'lost')}</p>
-    {:else if participant.muted}<p class="note" role="status">{formatMessage('audience', 'muted')}</p>
-    {:else if snapshot.paused}<p class="note" role="status">{formatMessage('audience', 'paused')}</p>{/if}
+    {#if disabled}<p class="note" role="status">{phone.notice}</p>{/if}
     <p class="said" aria-live="polite">{caption}</p>
     {#if snapshot.asked !== null}<Question question={snapshot.asked} vote={participant.vote} {disabled} onvote={phone.vote} />{/if}
     {#if phone.problem !== ''}<p class="problem" role="alert">{phone.problem}</p>{/if}

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { ClusterState } from '../history/state';
-import { actionsOf, computeNodesOf } from './scene';
+import { actionsOf } from '../audience/scene';
+import { computeNodesOf } from './scene';
 
 const clusterWith = (state: string, faults: object = {}): ClusterState =>
   ClusterState.of({

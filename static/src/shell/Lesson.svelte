@@ -4,6 +4,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import LessonPoll from '../audience/LessonPoll.svelte';
   import { ui } from '../i18n';
   import Autoplay from '../lessons/Autoplay.svelte';
   import { course } from '../lessons/course.svelte';
@@ -72,7 +73,9 @@ The lesson view: the drawing, or the view that the step names, beside the step's
     {:else if app.loaded && panel === 'inspector'}<section class="panel" aria-label={ui('inspector-title')}>
         <Inspector />
       </section>{/if}
-    {#if course.lesson !== null}<div class="footer"><LessonButtons bind:this={buttons} /></div>{/if}
+    {#if course.lesson !== null}<div class="footer">
+        <LessonPoll /><LessonButtons bind:this={buttons} />
+      </div>{/if}
   {/snippet}
 </GuidedLayout>
 

@@ -20,7 +20,7 @@ export interface AudienceQuestion {
   number: number;
   question: string;
   /** The text of a lesson's question. If set, the options are indexes into `answers`. */
-  lesson: { say: LocalizedText; answers: readonly LocalizedText[] } | null;
+  lesson: { key: string; say: LocalizedText; answers: readonly LocalizedText[] } | null;
   options: readonly string[];
   state: 'open' | 'going' | 'told';
   /** Votes per option, once voting has closed. */
@@ -28,10 +28,21 @@ export interface AudienceQuestion {
   answer: string;
   proof: Mark | null;
 }
+/** Where the lecturer of a class is; see `Screen` in app/server/streaming/audience.py. */
+export interface Screen {
+  run: string;
+  lesson: string;
+  step: number;
+  moving: boolean;
+  branch: boolean;
+  solution: boolean;
+  at_us: number | null;
+}
 /** A complete snapshot of what a phone displays. Only the latest one is needed. */
 export interface PhoneSnapshot {
   number: number;
   run: string;
+  screen: Screen | null;
   playing: boolean;
   /** The presenter is showing an earlier point in the run. */
   past: boolean;
@@ -56,6 +67,8 @@ export interface ParticipantStatus {
 export interface Participant {
   id: number;
   name: string;
+  /** A member of the class, rather than a guest. */
+  student: boolean;
   here: boolean;
   muted: boolean;
   part: string;
@@ -74,6 +87,7 @@ export interface PresenterState {
 }
 /** What the presenter's dashboard shows. `picture` is null when it shows the live run. */
 export interface PresenterView {
+  screen: Screen;
   picture: View | null;
   marks: readonly Mark[];
   said: { title: LocalizedText; text: LocalizedText } | null;
@@ -87,6 +101,8 @@ export interface SessionHandlers {
   /** Called on every connection and reconnection. Join the session here. */
   connected(): void;
   lost(): void;
+  /** Called when the server closes the connection because the student's class has ended. */
+  dismissed?(): void;
   snapshot?(snapshot: PhoneSnapshot): void;
   participant?(participant: ParticipantStatus): void;
   presenter?(session: PresenterState): void;
@@ -114,7 +130,10 @@ export class SessionSocket {
       auth: { token: token(), lang: document.documentElement.lang },
     });
     this.#socket.on('connect', () => handlers.connected());
-    this.#socket.on('disconnect', () => handlers.lost());
+    this.#socket.on('disconnect', (reason) => {
+      handlers.lost();
+      if (reason === 'io server disconnect') handlers.dismissed?.();
+    });
     this.#socket.on('connect_error', () => handlers.lost());
     this.#socket.on('show', (snapshot: PhoneSnapshot) => this.#onSnapshot(snapshot));
     this.#socket.on('you', (participant: ParticipantStatus) => handlers.participant?.(participant));

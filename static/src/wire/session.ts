@@ -10,6 +10,12 @@ export function token(): string | null {
   return fromUrl ?? sessionStore.get(KEY);
 }
 
+/** Return the role of the viewer to whom the server sent this page: "drive", "watch" or "". */
+export const pageRole = (): string => globalThis.document?.body?.dataset.role ?? '';
+
+/** Return the ID of the student to whom the server sent this page, or "". */
+export const pageStudent = (): string => globalThis.document?.body?.dataset.student ?? '';
+
 export function newId(): string {
   if (typeof crypto.randomUUID === 'function') return crypto.randomUUID();
   const bytes = crypto.getRandomValues(new Uint8Array(16));

@@ -8,7 +8,9 @@ the stage. No text is under 18 px at 1920 x 1080.
   import { innerHeight, innerWidth } from 'svelte/reactivity/window';
   import AudienceBoard from '../../audience/Board.svelte';
   import { host } from '../../audience/host.svelte';
+  import LessonPoll from '../../audience/LessonPoll.svelte';
   import { attempt } from '../../challenges/attempt.svelte';
+  import { follower } from '../../classroom/follower.svelte';
   import Ownership from '../../classroom/Ownership.svelte';
   import type { Demo } from '../../demos/demo';
   import { canPresent, demoPlayer } from '../../demos/player.svelte';
@@ -102,20 +104,21 @@ the stage. No text is under 18 px at 1920 x 1080.
 
 <svelte:window onpointermove={wake} />
 
-<div class="present" class:idle style:--zoom={zoom}>
+<div class="present" class:idle class:following={follower.active} style:--zoom={zoom}>
   <div class="top">
     <Navigation current="present">
       <div class="actions">
-        {#if app.access?.whose === 'student' || app.access?.projected}<Ownership />{/if}
+        {#if (follower.active && course.lesson === null) || app.access?.whose === 'student' || app.access?.projected}<Ownership
+          />{/if}
         {#if canPresent(app) && !app.stored}<button class="big-button" onclick={() => (picking = true)}>
             {ui('demos')}
           </button>{/if}
-        {#if app.operator && !app.stored}<button
+        {#if app.operator && !(app.access?.in_class && course.isOnRecording(app))}<button
             class="big-button"
             title="Q"
             onclick={() => dialogs.open('invite')}
           >
-            {formatMessage('audience', 'invite')}
+            {formatMessage('audience', app.access?.in_class ? 'ask-class' : 'invite')}
           </button>{/if}
       </div>
     </Navigation>
@@ -132,10 +135,13 @@ the stage. No text is under 18 px at 1920 x 1080.
     <div class="text">
       {#if topic === 'pods'}<WorkloadFacts />{/if}
       <Narration />
-      {#if !polling}<AudienceBoard />{/if}
+      <div class="actions">
+        <LessonPoll />{#if !polling}<AudienceBoard />{/if}
+      </div>
     </div>
   </main>
-  <footer><Playback /></footer>
+  <!-- A lesson's timeline shows what happens next. -->
+  {#if !follower.active || course.lesson === null}<footer><Playback /></footer>{/if}
   {#if picking}<DemoPicker onplay={playDemo} onclose={() => (picking = false)} />{/if}
 </div>
 
@@ -194,6 +200,9 @@ the stage. No text is under 18 px at 1920 x 1080.
   .text {
     padding: var(--s-1) calc(20px * var(--zoom));
   }
+  .following .top :global(nav > *) {
+    display: none;
+  }
   footer {
     padding-bottom: var(--s-1);
     border-top: 1px solid var(--line);
@@ -210,6 +219,9 @@ the stage. No text is under 18 px at 1920 x 1080.
     }
   }
   @media (max-width: 860px) {
+    .following .top :global(nav) {
+      display: none;
+    }
     .actions {
       order: 2;
       gap: var(--s-2);

@@ -4,8 +4,7 @@ import { SessionSocket } from '../wire/audience';
 import { isTransient } from '../wire/transient';
 import { newId } from '../wire/session';
 import { localStore } from '../wire/storage';
-import { protocolOf } from '../model/state';
-import { refusalText, useProtocolTerms, formatMessage } from '../i18n';
+import { refusalText, formatMessage } from '../i18n';
 
 const NAME_KEY = 'synod-room-name';
 /** The retry interval. After a server restart, a phone may reconnect before the presenter has reopened the session. */
@@ -13,9 +12,10 @@ const RETRY_MS = 2000;
 const RETRIES_MAX = 60;
 /** Return the storage key of the participant's identity, which survives closing the page. */
 const identityKey = (code: string): string => `synod-room-${code}`;
+const showStartPage = (): void => location.assign('/class');
 
-/** The phone's session state: not yet joined, joined or ended. */
-export class Phone {
+/** A participant in an audience session: a guest, who joins with a code and a name, or a student of the class. */
+export class Member {
   code = $state('');
   name = $state(localStore.get(NAME_KEY) ?? '');
   /** The phone has joined the session, as well as connected the socket. */
@@ -27,7 +27,14 @@ export class Phone {
   problem = $state('');
   busy = $state(false);
   state = $derived(ClusterState.of(this.snapshot?.picture ?? {}));
+  /** Why the participant cannot vote or act, or "". */
+  notice = $derived.by(() => {
+    if (!this.connected) return formatMessage('audience', 'lost');
+    if (this.participant?.muted) return formatMessage('audience', 'muted');
+    return this.snapshot?.paused ? formatMessage('audience', 'paused') : '';
+  });
 
+  #isStudent = false;
   #socket: SessionSocket | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #retries = 0;
@@ -37,6 +44,20 @@ export class Phone {
   constructor(code: string) {
     this.code = code.toUpperCase();
     if (this.code !== '' && localStore.get(identityKey(this.code)) !== null) this.join();
+  }
+
+  /** Join the class's session as the student whom the cookie identifies. */
+  static ofClass(): Member {
+    const member = new Member('');
+    member.#isStudent = true;
+    member.join();
+    return member;
+  }
+
+  close(): void {
+    clearTimeout(this.#retryTimer);
+    this.#socket?.close();
+    this.#socket = undefined;
   }
 
   /** Join the session, and rejoin after every reconnect. */
@@ -52,12 +73,14 @@ export class Phone {
         clearTimeout(this.#retryTimer);
         this.#onDisconnect();
       },
-      snapshot: (snapshot) => this.#show(snapshot),
+      snapshot: (snapshot) => void (this.snapshot = snapshot),
       participant: (participant) => {
         this.participant = participant;
         this.#updateCount++;
       },
-      ended: (reason) => this.#end(reason),
+      // A class outlives its session, so a student joins the next one.
+      ended: (reason) => (this.#isStudent ? void this.#joinSession() : this.#end(reason)),
+      dismissed: showStartPage,
     });
   }
 
@@ -65,10 +88,18 @@ export class Phone {
     clearTimeout(this.#retryTimer);
     const sessionCode = this.code.trim().toUpperCase();
     const key = localStore.get(identityKey(sessionCode)) ?? newId();
-    const response = await this.#socket!.ask<{ you: ParticipantStatus }>('enter', { code: sessionCode, name: this.name, key });
-    if (this.endReason !== null) return;
+    const params = this.#isStudent ? {} : { code: sessionCode, name: this.name, key };
+    const response = await this.#socket?.ask<{ you: ParticipantStatus }>(
+      this.#isStudent ? 'attend' : 'enter',
+      params,
+    );
+    if (response === undefined || this.endReason !== null) return;
+    if (!response.ok && response.refused.code === 'class-link') return showStartPage();
     const mayReopen = () => this.snapshot !== null && this.#retries++ < RETRIES_MAX;
-    if (!response.ok && (isTransient(response.refused) || (response.refused.code === 'room-unknown' && mayReopen()))) {
+    if (
+      !response.ok &&
+      (isTransient(response.refused) || (response.refused.code === 'room-unknown' && mayReopen()))
+    ) {
       this.#onDisconnect();
       this.#retryTimer = setTimeout(() => void this.#joinSession(), RETRY_MS);
       return;
@@ -82,9 +113,10 @@ export class Phone {
       this.snapshot = null;
       return;
     }
+    this.participant = response.you;
+    if (this.#isStudent) return;
     localStore.set(identityKey(sessionCode), key);
     localStore.set(NAME_KEY, response.you.name);
-    this.participant = response.you;
   }
 
   /** Record a lost connection. The join form shows it as an error; after joining, the page shows it. */
@@ -93,20 +125,18 @@ export class Phone {
     if (this.busy) this.problem = formatMessage('audience', 'lost');
   }
 
-  #show(snapshot: PhoneSnapshot): void {
-    this.snapshot = snapshot;
-    useProtocolTerms(protocolOf(this.state));
-  }
-
   #end(reason: EndReason): void {
     this.endReason = reason;
+    this.close();
     this.snapshot = this.participant = null;
     // A removed participant keeps their identity, so that they cannot rejoin.
     if (reason !== 'kicked') localStore.remove(identityKey(this.code.trim().toUpperCase()));
   }
 
   /** Await a participant's request and show any error. */
-  async #request(request: Promise<{ ok: boolean; you?: ParticipantStatus; refused?: Parameters<typeof refusalText>[0] }>): Promise<void> {
+  async #request(
+    request: Promise<{ ok: boolean; you?: ParticipantStatus; refused?: Parameters<typeof refusalText>[0] }>,
+  ): Promise<void> {
     this.problem = '';
     const updateCount = this.#updateCount;
     const response = await request;

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { PhoneSnapshot, ParticipantStatus } from '../wire/audience';
 import { ask, server } from '../wire/audience.testing';
-import { Phone } from './phone.svelte';
+import { Member } from './member.svelte';
 
 vi.mock('../wire/audience', () => import('../wire/audience.testing'));
 
@@ -10,8 +10,8 @@ const snapshot = { number: 1, picture: {}, marks: [] } as unknown as PhoneSnapsh
 const refused = (code: string) => ({ ok: false, refused: { code, fields: { code: 'ABCDE' } } });
 
 /** Return a phone that has joined. */
-async function joinedPhone(): Promise<Phone> {
-  const phone = new Phone('ABCDE');
+async function joinedPhone(): Promise<Member> {
+  const phone = new Member('ABCDE');
   ask.mockResolvedValue({ ok: true, you });
   phone.join();
   server.handlers.connected();
@@ -28,19 +28,22 @@ beforeEach(() => {
   ask.mockReset();
 });
 
-it.each(['room-unknown', 'no-answer'])('a joined phone waits for its session to reopen (%s)', async (code) => {
-  const phone = await joinedPhone();
-  ask.mockResolvedValue(refused(code));
-  server.handlers.connected();
-  await vi.advanceTimersByTimeAsync(10_000);
-  expect([phone.snapshot, phone.connected, phone.problem]).toEqual([snapshot, false, '']);
-  ask.mockResolvedValue({ ok: true, you });
-  await vi.advanceTimersByTimeAsync(2_000);
-  expect(phone.connected).toBe(true);
-});
+it.each(['room-unknown', 'no-answer'])(
+  'a joined phone waits for its session to reopen (%s)',
+  async (code) => {
+    const phone = await joinedPhone();
+    ask.mockResolvedValue(refused(code));
+    server.handlers.connected();
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect([phone.snapshot, phone.connected, phone.problem]).toEqual([snapshot, false, '']);
+    ask.mockResolvedValue({ ok: true, you });
+    await vi.advanceTimersByTimeAsync(2_000);
+    expect(phone.connected).toBe(true);
+  },
+);
 
 it('a phone that cannot join yet shows an error, and joins once the server responds', async () => {
-  const phone = new Phone('ABCDE');
+  const phone = new Member('ABCDE');
   ask.mockResolvedValue(refused('answer-overdue'));
   phone.join();
   server.handlers.lost();

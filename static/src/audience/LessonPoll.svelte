@@ -1,0 +1,75 @@
+<!--
+@component
+The presenter's controls for a lesson's question: ask it, reveal the answer and see the tally.
+-->
+<script lang="ts">
+  import { formatMessage } from '../i18n';
+  import { course } from '../lessons/course.svelte';
+  import { useApp } from '../page/app.svelte';
+  import { dialogs } from '../page/dialogs.svelte';
+  import Answers from './Answers.svelte';
+  import { host } from './host.svelte';
+  import { questionKey } from './presenter_view';
+
+  const app = useApp();
+  const { session } = $derived(host);
+  const presenting = $derived(app.view === 'present');
+  const key = $derived(course.view === null ? '' : questionKey(course.view));
+  const asked = $derived(session?.asked?.lesson ? session.asked : null);
+  const hasQuestion = $derived(Boolean(course.step?.question) && course.phase(app) === 'step');
+
+  async function ask(): Promise<void> {
+    if (session === null) return dialogs.open('invite');
+    await host.openSession(app);
+    host.requested = key;
+  }
+
+  function reveal(): void {
+    if (course.phase(app) === 'solution') course.advance(app);
+    else if (course.step?.check) void course.showSolution(app);
+    else if (course.phase(app) === 'step') course.next(app);
+    else void course.goToStep(app, course.at + 1);
+  }
+</script>
+
+{#if app.operator && (session !== null || presenting)}
+  <!-- Presenter mode has the tally beside the stage. -->
+  {#if session !== null && asked?.state === 'told' && !presenting}
+    <section class="tally" aria-label={formatMessage('audience', 'title')}>
+      <Answers {session} question={asked} />
+    </section>
+  {/if}
+  {#if asked?.lesson?.key === key && asked.state !== 'told'}
+    <div class="poll">
+      <button class="big-button" onclick={reveal}>{formatMessage('audience', 'reveal')}</button>
+      {#if !presenting}<span role="status">
+          {formatMessage('audience', 'votes', { votes: asked.votes.length })}
+        </span>{/if}
+    </div>
+  {:else if hasQuestion}
+    <div class="poll">
+      <button class="big-button" onclick={ask}>
+        {formatMessage('audience', app.access?.in_class ? 'ask-class' : 'ask')}
+      </button>
+      {#if !presenting}<span>{formatMessage('audience', 'people', { people: host.online })}</span>{/if}
+    </div>
+  {/if}
+{/if}
+
+<style>
+  .poll {
+    display: flex;
+    align-items: center;
+    gap: var(--s-3);
+    margin-block: var(--s-1) var(--s-2);
+    color: var(--ink-2);
+  }
+  button {
+    border-color: var(--ink);
+    color: var(--ink);
+  }
+  .tally {
+    --w: 0.7em;
+    margin-bottom: var(--s-2);
+  }
+</style>

@@ -1,0 +1,92 @@
+<!--
+@component
+A student's connection to the class on every view: the lecturer's polls, and the switch between following and working alone.
+-->
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import { Member } from '../audience/member.svelte';
+  import { questionKey } from '../audience/presenter_view';
+  import type { RunMeta } from '../contract/rest.gen';
+  import { formatMessage, ui } from '../i18n';
+  import { course, localize } from '../lessons/course.svelte';
+  import { useApp } from '../page/app.svelte';
+  import { postJson } from '../wire/rest';
+  import Bar from './Bar.svelte';
+  import { follower } from './follower.svelte';
+  import Poll from './Poll.svelte';
+  import { show } from './projector';
+
+  const app = useApp();
+  const member = Member.ofClass();
+  let poll = $state<Poll>();
+  const screen = $derived(member.snapshot?.screen ?? null);
+  const settled = $derived(
+    !follower.busy &&
+      course.opening === null &&
+      (app.loaded || app.failure !== null || course.failed !== null),
+  );
+  const hasExercise = $derived(!course.moving && localize(course.step?.exercise ?? {}) !== '');
+
+  onDestroy(() => member.close());
+
+  $effect(() => {
+    if (!follower.active || !settled) return;
+    void app.meta;
+    if (app.view !== 'present') untrack(() => follower.stop(app));
+    else if (screen !== null) untrack(() => void follower.sync(app, screen));
+  });
+
+  /** Shortcuts would play the lesson ahead of the lecturer. Escape leaves presenter mode, and so stops following. */
+  function blockShortcuts(event: KeyboardEvent): void {
+    if (follower.active && course.lesson !== null && event.key !== 'Escape') event.stopPropagation();
+  }
+
+  /** The vote on an exercise's question is the student's prediction, so the exercise does not ask for it again. */
+  function leave(): void {
+    const vote = member.participant?.vote;
+    const isThisQuestion =
+      course.view !== null && member.snapshot?.asked?.lesson?.key === questionKey(course.view);
+    follower.stop(app);
+    if (!vote || !isThisQuestion || !course.step?.check) return;
+    course.answer(app, Number(vote));
+    poll?.hide();
+  }
+
+  async function openSandbox(): Promise<void> {
+    try {
+      const { run } = await postJson<RunMeta>('/class/sandbox');
+      course.close(app);
+      await show(app, run);
+    } catch (error) {
+      app.toasts.failed(error, openSandbox);
+    }
+  }
+</script>
+
+<svelte:document onkeydown={blockShortcuts} />
+
+<Bar>
+  {#if follower.active}
+    <p role="status">{formatMessage('audience', 'following')}</p>
+    <button class="big-button" onclick={leave}>
+      {formatMessage('audience', hasExercise ? 'do-exercise' : 'stop-following')}
+    </button>
+  {:else}
+    <p class="name">{member.participant?.name}</p>
+    {#if app.access?.whose !== 'own' || app.meta?.origin}<button class="big-button" onclick={openSandbox}>
+        {ui('owner-you')}
+      </button>{/if}
+    <button class="big-button" onclick={() => follower.start(app)}>
+      {formatMessage('audience', 'follow')}
+    </button>
+  {/if}
+  {#snippet below()}<Poll {member} bind:this={poll} />{/snippet}
+</Bar>
+
+<style>
+  .name {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,198 @@
+"""Students in the class's audience session: polls, following, recorded answers, and the end of their access."""
+
+from __future__ import annotations
+
+import csv
+import io
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from app.server.classroom import exercise_steps
+from tests.patience import eventually
+from tests.support.class_members import Class, Member, error
+from tests.support.permissions import Socket
+from tests.web.conftest import browser
+
+LESSON = "parts"
+GUEST_KEY = "k" * 16
+
+
+@pytest.fixture
+def room(tmp_path: Path) -> Iterator[Class]:
+    with Class(tmp_path, scenario="intro") as started:
+        yield started
+
+
+def call(socket: Socket, event: str, **params: Any) -> Any:
+    response = socket.handlers[event](socket.sid, params)
+    assert response["ok"], response
+    return response
+
+
+def attend(room: Class, student: Member) -> Socket:
+    socket = room.socket(student, "/room")
+    call(socket, "attend")
+    return socket
+
+
+def host(room: Class) -> Socket:
+    socket = room.socket(room.lecturer, "/room")
+    call(socket, "host", run=room.run)
+    return socket
+
+
+def console(lecturer: Socket) -> Any:
+    return call(lecturer, "rule")["desk"]
+
+
+def questions(room: Class) -> list[tuple[int, Any]]:
+    """Return the lesson's questions with their steps."""
+    steps = eventually(lambda: room.lecturer.post(f"/lessons/{LESSON}/open").json["steps"], "it is recorded")
+    return [(number, step["question"]) for number, step in enumerate(steps, 1) if step["question"]]
+
+
+def rows(room: Class, name: str = "results") -> list[dict[str, str]]:
+    return list(csv.DictReader(io.StringIO(room.lecturer.get(f"/class/{name}.csv").data.decode("utf-8-sig"))))
+
+
+def test_students_and_guests_share_a_poll_but_only_students_have_results(room: Class) -> None:
+    ana, lecturer, guest = (
+        attend(room, room.join("Ana")),
+        host(room),
+        room.socket(room.with_token("x"), "/room"),
+    )
+    assert room.row("Ana")["online"]
+    code, key = console(lecturer)["code"], f"student:{room.row('Ana')['student']}"
+    assert guest.emit("attend") == "class-link"
+    assert guest.emit("enter", code=code, name="Guest", key=key) == "room-closed-to-you"
+    call(guest, "enter", code=code, name="Guest", key=GUEST_KEY)
+    call(lecturer, "ask", question="decided")
+    for socket, option in ((ana, "yes"), (ana, "no"), (guest, "yes")):
+        call(socket, "vote", option=option)
+    assert len(console(lecturer)["asked"]["votes"]) == 2
+    assert lecturer.emit("kick", person=1) == "student-not-removable"
+    room.lecturer.post(f"/runs/{room.run}/pace", playing=True, speed=100)
+    (question,) = eventually(lambda: rows(room, "questions"), "the poll is recorded")
+    assert (question["answered"], question["wrong"]) == ("1", "1")
+    assert rows(room)[0]["poll:1"] == f"wrong: {question['most_common_wrong_answer']}"
+
+
+@pytest.mark.slow
+def test_first_answer_counts_and_the_most_missed_question_comes_first(room: Class) -> None:
+    ana, (easy, hard, *_) = room.join("Ana"), questions(room)
+    for (step, question), correct in ((easy, True), (hard, False), (hard, True), (easy, False)):
+        answer = question["right"] if correct else int(not question["right"])
+        assert ana.post("/class/answers", lesson=LESSON, step=step, answer=answer).status_code == 200
+    assert [(row["column"], row["wrong"]) for row in rows(room, "questions")] == [
+        (f"answer:{LESSON}:{hard[0]}", "1"),
+        (f"answer:{LESSON}:{easy[0]}", "0"),
+    ]
+    assert error(ana.post("/class/answers", lesson=LESSON, step=999, answer=0)) == (422, "lesson-no-question")
+    assert error(ana.post("/class/answers", lesson=LESSON, step=easy[0], answer=9)) == (422, "vote-unknown")
+    assert error(ana.post("/class/answers", lesson="missing", step=1, answer=0)) == (404, "lesson-unknown")
+    assert error(ana.get("/class/questions.csv")) == (403, "lecturer-only")
+
+
+@pytest.mark.slow
+def test_votes_survive_a_restart_and_are_judged_by_the_recording(tmp_path: Path) -> None:
+    with Class(tmp_path) as room:
+        ana, ben, (step, question) = room.join("Ana"), room.join("Ben"), questions(room)[0]
+        right, wrong = question["right"], int(not question["right"])
+        poll = {**question, "key": f"{LESSON}/{step}", "right": wrong}
+        call(host(room), "moment", lesson={**poll, "state": "open"})
+        call(attend(room, ana), "vote", option=str(right))
+        call(attend(room, ben), "vote", option=str(wrong))
+        ben.post("/class/answers", lesson=LESSON, step=step, answer=right)
+    with Class(tmp_path) as room:
+        call(host(room), "moment", lesson={**poll, "state": "told"})
+        eventually(lambda: room.row("Ana")["answers"], "the poll is recorded")
+        assert [(row["questions_answered"], row["answers_correct"]) for row in rows(room)] == [
+            ("1", "1"),
+            ("1", "0"),
+        ]
+
+
+@pytest.mark.slow
+def test_solved_exercise_finishes_the_lesson_and_stays_solved(tmp_path: Path) -> None:
+    with Class(tmp_path) as room:
+        ana, lesson = room.join("Ana"), room.synod.lessons.get(LESSON).file.lesson
+        run, (step,) = room.synod.stored(ana.sandbox()), exercise_steps(lesson)
+        room.synod.classroom.record_exercise(run, LESSON, step, False)
+        assert (
+            ana.post("/class/progress", lesson=LESSON, step=len(lesson.steps)).json["finished_lessons"] == []
+        )
+        assert rows(room)[0][f"exercise:{LESSON}:{step}"] == "attempted"
+        room.synod.classroom.record_exercise(run, LESSON, step, True)
+    with Class(tmp_path) as room:
+        room.synod.classroom.record_exercise(run, LESSON, step, False)
+        (row,) = rows(room)
+        assert (row[f"exercise:{LESSON}:{step}"], row[f"lesson:{LESSON}"]) == ("solved", "finished")
+
+
+@pytest.mark.slow
+def test_lesson_without_an_exercise_is_finished_at_its_last_step(tmp_path: Path) -> None:
+    lesson = "{format: 1, id: short, title: T, about: A, scenario: intro, steps: [{say: One}, {say: Two}]}"
+    (tmp_path / "short.yaml").write_text(lesson)
+    with Class(tmp_path, lessons=str(tmp_path)) as room:
+        ana = room.join("Ana")
+        for step, finished in ((1, []), (2, ["short"]), (1, ["short"])):
+            status = ana.post("/class/progress", lesson="short", step=step).json
+            assert status["finished_lessons"] == room.row("Ana")["finished_lessons"] == finished
+
+
+@pytest.mark.slow
+def test_session_shows_a_sandbox_only_while_it_is_projected(room: Class) -> None:
+    sandbox, lecturer = room.join().sandbox(), host(room)
+    assert call(lecturer, "host", run=sandbox)["desk"]["run"] == room.run
+    for projected, shown in ((sandbox, sandbox), ("", room.run)):
+        room.lecturer.post("/class/projector", run=projected)
+        assert console(lecturer)["run"] == shown
+
+
+@pytest.mark.slow
+def test_second_dashboard_does_not_move_the_class_or_cancel_its_poll(room: Class) -> None:
+    call(host(room), "ask", question="decided")
+    second, other = room.socket(room.lecturer, "/room"), room.lecturer.branch(room.run)
+    desk = call(second, "host", run=other, move=False)["desk"]
+    assert (desk["run"], desk["asked"]["state"]) == (room.run, "open")
+
+
+@pytest.mark.slow
+def test_new_class_disconnects_students_and_revokes_the_guests_code(room: Class) -> None:
+    student, code = attend(room, room.join()), console(host(room))["code"]
+    room.lecturer.post("/class/renew")
+    assert student.emit("attend") == "not-connected"
+    guest = room.socket(room.with_token("x"), "/room")
+    assert guest.emit("enter", code=code, name="Guest", key=GUEST_KEY) == "room-unknown"
+    assert console(host(room))["people"] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("how", ["new class", "stop projecting", "delete"])
+@pytest.mark.parametrize("stream", ["watch", "log"])
+def test_revoking_access_ends_an_open_stream(room: Class, how: str, stream: str) -> None:
+    owner, kubectl = room.join(), browser(room.app)
+    sandbox = owner.sandbox()
+    room.lecturer.post("/class/projector", run=sandbox)
+    pods = room.join().kubernetes_url(sandbox) + "/api/v1/namespaces/default/pods"
+    owner.post(f"/runs/{sandbox}/pace", playing=True, speed=20)
+    pod, *_ = eventually(
+        lambda: kubectl.get(f"{pods}?fieldSelector=status.phase=Running").json["items"], "a pod runs"
+    )
+    owner.post(f"/runs/{sandbox}/pace", playing=False)
+    path = "?watch=true" if stream == "watch" else f"/{pod['metadata']['name']}/log?follow=true"
+    with room.app.test_request_context(pods + path):
+        response = room.app.full_dispatch_request()
+    assert response.status_code == 200
+    chunks = response.iter_encoded()
+    assert next(chunks)
+    if how == "new class":
+        room.lecturer.post("/class/renew")
+    elif how == "stop projecting":
+        room.lecturer.post("/class/projector", run="")
+    else:
+        owner.client.delete(f"/api/v1/runs/{sandbox}")
+    assert next(chunks, None) is None
