@@ -68,5 +68,5 @@ A challenge's goal, remaining time and progress. With `children`, its actions, i
     .buttons { grid-area: 1 / 2; }
     p { grid-column: 1 / -1; }
   }
-  @media (max-width: 700px) { .attempt:not(.column) { padding: 6px 12px 10px; } }
+  @media (max-width: 700px) { .attempt:not(.column) { padding: 6px 12px 10px; } .column .buttons { order: 1; } }
 </style>

@@ -46,7 +46,7 @@ The text of the current lesson step: its heading, the outcome of the last predic
         {#if !big}<p class="hint">{ui('lesson-playing')}</p>{/if}
       {:else if check}
         <h2>{phase === 'solution' ? ui('exercise-solution') : course.attempt?.state === 'solved' ? ui('exercise-solved') : title || ui('lesson-exercise')}</h2>
-        {#if course.goalsMet(app) < check.goals.length && !(big && phase !== 'step')}<p class="say context"><RichText text={step.say} /></p>{/if}
+        {#if phase === 'step' && !step.question}<p class="say"><RichText text={step.say} /></p>{/if}
         {#key step}<Exercise {step} {check} {big} />{/key}
       {:else if phase === 'branch'}
         <h2>{ui('lesson-exercise')}</h2>
@@ -83,8 +83,7 @@ The text of the current lesson step: its heading, the outcome of the last predic
   h2 { font-size: 1.4em; font-weight: 700; line-height: 1.2; letter-spacing: -.01em; }
   .watch { font-size: 1.15em; }
   .ask { font-weight: 700; }
-  .hint, .context, .exercise, .answers { font-size: max(14px, .86em); }
-  .context { color: var(--ink-2); }
+  .hint, .exercise, .answers { font-size: max(14px, .86em); }
   .hint { color: var(--ink-3); }
   .exercise { display: grid; gap: .15em; padding: var(--note-padding, .5em) .75em; border-left: 3px solid var(--accent); border-radius: var(--r-1); background: var(--accent-soft); }
   .answers { display: grid; gap: .45em; }
@@ -92,7 +91,7 @@ The text of the current lesson step: its heading, the outcome of the last predic
   .answers [aria-pressed='true'] { border-color: var(--ink); box-shadow: inset 0 0 0 1px var(--ink); }
   kbd { flex: none; }
   /* On a phone, an exercise's buttons need the space. */
-  @media (max-width: 700px) { [data-phase='branch'] .say + .hint, .predicted :is(.context, .progress) { display: none; } }
+  @media (max-width: 700px) { [data-phase='branch'] .say + .hint, .predicted .progress { display: none; } }
   @media (pointer: coarse) { kbd { display: none; } }
   .big { --note-padding: .2em; font-size: max(16px, min(1.7vw, 3.2vh)); line-height: 1.25; }
   .big, .big .text { gap: .25em; }

@@ -22,7 +22,7 @@ The challenge view: the part of the stage that the challenge is about, beside it
 <GuidedLayout label={ui('keys-cluster')} page={app.meta?.run}>
   {#snippet header()}<Navigation current="learn" />{/snippet}
   {#snippet stage()}
-    {#if app.loaded}<Cluster topic={attempt.topic} />{:else}<Waiting />{/if}
+    {#if app.loaded}<Cluster topic={attempt.topic} focused />{:else}<Waiting />{/if}
   {/snippet}
   {#snippet below()}<div class="playback"><Playback /></div>{/snippet}
   {#snippet reading()}

@@ -26,7 +26,7 @@ A grid of buttons that send commands. `buttonsOf` is evaluated again whenever th
     <button
       class="big-button"
       disabled={!enabled || !app.loaded || !app.canAct}
-      onclick={singleClick(() => app.send(command))}
+      onclick={singleClick(() => app.send(command, { quiet: true }))}
     >
       {label}
     </button>

@@ -23,11 +23,13 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   interface Props {
     /** Show only the layers that this topic needs. */
     topic?: 'votes' | 'pods' | undefined;
+    /** Show as little as a lesson does: pods without the log, and at most two drawings on a phone. */
+    focused?: boolean;
     /** Do not scale text below this size. It has no effect below 14. */
     minFontPx?: number;
   }
 
-  let { topic, minFontPx = 14 }: Props = $props();
+  let { topic, focused = false, minFontPx = 14 }: Props = $props();
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
   const BASE = {
     replicas: 410,
@@ -52,7 +54,7 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   let height = $state(0);
   const decree = $derived((app.kind('run'), !hasLeaders(app.timeline.state)));
   /** A lesson on a phone shows two drawings in full, because its text must stay in view too. */
-  const compact = $derived(app.look !== null && !decree && width < STACKED_WIDTH);
+  const compact = $derived((focused || app.look !== null) && !decree && width < STACKED_WIDTH);
   const replicas = $derived((app.kind('node'), nodesOf(app.timeline.state, 'storage').length));
   const crowded = $derived(
     (app.kind('node'), replicas > 5 || nodesOf(app.timeline.state, 'client').length > 2),
@@ -64,7 +66,7 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     log,
     chart,
     strip,
-  } = $derived(layersOf({ look: layoutLook(app), topic, hasCompute, compact, crowded }));
+  } = $derived(layersOf({ look: layoutLook(app), topic, hasCompute, compact, crowded, focused }));
   const widths = $derived(
     decree
       ? [BASE.decree]

@@ -19,15 +19,17 @@ interface Situation {
   compact: boolean;
   /** The replicas and clients need the room of both. */
   crowded?: boolean;
+  /** Pods are shown without the log. */
+  focused?: boolean;
 }
 
-export function layersOf({ look, topic, hasCompute, compact, crowded }: Situation): Layers {
+export function layersOf({ look, topic, hasCompute, compact, crowded, focused }: Situation): Layers {
   const panel = look?.panel;
   const tasks = hasCompute && topic !== 'votes' && panel !== 'log' && panel !== 'operations';
   const replicas = !tasks || (topic !== 'pods' && panel !== 'tasks' && panel !== 'pod');
   const strip = panel === 'operations' || (panel === 'pod' && tasks) ? panel : undefined;
   const chart = Boolean(look?.chart);
-  const layers = { replicas, tasks, chart, strip, log: !chart && !(look?.property && tasks) };
+  const layers = { replicas, tasks, chart, strip, log: !chart && !((focused || look?.property) && tasks) };
   if (!compact || Object.values(layers).filter(Boolean).length <= (crowded && replicas ? 1 : 2))
     return layers;
   return look?.slot && layers.log && strip === undefined
