@@ -15,8 +15,8 @@ export interface CommandButton {
 export function commandLabel(command: Command): string {
   const { type, node, value } = command;
   if (type === 'propose-value') return ui('decree-propose-with', { node, value: valueName(text(value)) });
-  if (has('ui', `do-${type}`) && !command.replica && (command.way ?? 'both') === 'both')
-    return ui(`do-${type}`, command);
+  if (has('ui', `button-${type}`) && !command.replica && (command.way ?? 'both') === 'both')
+    return ui(`button-${type}`, command);
   const label = formatMessage('command', type, command);
   return label.charAt(0).toUpperCase() + label.slice(1);
 }
