@@ -267,6 +267,31 @@ def test_student_follows_a_sandbox_and_a_demo_until_the_class_ends(lecture: Lect
         expect(student.get_by_role("alert")).to_contain_text(text("refused-class-link"))
 
 
+def test_presenter_asks_a_follower_while_a_classmate_reads_alone(lecture: Lecture) -> None:
+    lecturer, ana, ben = lecture.lecturer, lecture.ana, lecture.ben
+    step = f"{lecture.server.url}/?lesson=parts&step={QUESTION_STEP}"
+    for page in (lecturer, ana):
+        page.emulate_media(reduced_motion="no-preference")
+    follow(ana)
+    lecturer.goto(f"{step}&view=present")
+    expect(poll(ben)).to_have_count(0)
+    ben.get_by_role("link", name=text("ui-nav-learn")).wait_for()
+    ben.goto(f"{step}&lang=zh&theme=dark")
+    with ben.expect_response("**/class/answers"):
+        ben.locator(".answers button").first.click()
+    expect_step(ana, QUESTION_STEP)
+    lecture.shots("unasked")
+    button(lecturer, "audience-ask-class").click()
+    vote(ana, 1)
+    expect(ben.get_by_role("region", name=text("audience-poll", locale="zh"))).to_be_visible()
+    lecture.shots("presented")
+    button(lecturer, "audience-reveal").click()
+    expect(poll(ana)).to_contain_text(text("audience-right"))
+    expect(ana.locator("[data-phase=step]")).to_contain_text("A majority is enough")
+    open_class(lecturer, "ui-class-results")
+    expect(lecturer.get_by_text(text("audience-wrong-count", wrong=1, answered=2))).to_be_visible()
+
+
 def test_watcher_who_was_offline_follows_a_projected_challenge(
     class_server: ServerProcess, open_page: Open
 ) -> None:

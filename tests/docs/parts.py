@@ -213,6 +213,7 @@ def audience_events() -> str:
 
 
 ENDS = {
+    "attend": "Join the class's session as the student whose token the connection has.",
     "leave": "Leave the session, releasing the name and machine.",
     "end": "End the session and revoke its code.",
 }

@@ -100,11 +100,11 @@ The presenter's question and the result of the participant's vote.
     overflow-wrap: anywhere;
   }
   button[aria-pressed='true'] {
-    background: var(--accent);
-    color: var(--on-accent);
-    border-color: var(--accent-ink);
+    background: var(--ink);
+    color: var(--bg);
+    border-color: var(--ink);
   }
-  button:disabled {
+  button:disabled:not([aria-pressed='true']) {
     color: var(--ink-3);
   }
   .compact {

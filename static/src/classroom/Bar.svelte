@@ -51,6 +51,9 @@ A strip above the page. The views that fill the window shrink by its height, so 
     height: var(--hit);
   }
   @media (min-width: 861px) {
+    :global(#app:has(> .class-bar) > .present:has(> footer)) {
+      min-height: 600px;
+    }
     :global(#app:has(> .class-bar) > :is(.overview, .lesson-view, .present)) {
       max-height: calc(100dvh - var(--class-bar));
     }

@@ -123,24 +123,22 @@ the stage. No text is under 18 px at 1920 x 1080.
       </div>
     </Navigation>
   </div>
-  <main>
+  <main class:beside={follower.active && course.lesson !== null}>
     <div class="figure">
       <section class="stage" aria-label={showsPanel ? view.label : ui('keys-cluster')} data-stage>
         {#if showsPanel}<div class="enlarged" style:zoom><LazyView of={view.component} /></div>
         {:else}<Cluster {topic} minFontPx={12 * zoom} />{/if}
       </section>
-      {#if polling}<aside><AudienceBoard /></aside>{/if}
+      {#if polling}<aside><AudienceBoard /><LessonPoll /></aside>{/if}
     </div>
     {#if course.step?.look.panel === 'properties'}<Properties />{/if}
-    <div class="text">
+    <div class="text" class:asked={host.poll?.state === 'open'}>
       {#if topic === 'pods'}<WorkloadFacts />{/if}
       <Narration />
-      <div class="actions">
-        <LessonPoll />{#if !polling}<AudienceBoard />{/if}
-      </div>
+      {#if !polling}<div class="actions"><LessonPoll /><AudienceBoard /></div>{/if}
     </div>
   </main>
-  <!-- A lesson's timeline shows what happens next. -->
+  <!-- A lesson's timeline would let a student seek ahead of the lecturer. -->
   {#if !follower.active || course.lesson === null}<footer><Playback /></footer>{/if}
   {#if picking}<DemoPicker onplay={playDemo} onclose={() => (picking = false)} />{/if}
 </div>
@@ -206,6 +204,27 @@ the stage. No text is under 18 px at 1920 x 1080.
   footer {
     padding-bottom: var(--s-1);
     border-top: 1px solid var(--line);
+  }
+  /* The poll already shows the question. */
+  .text.asked :global(:is(.ask, .answers)) {
+    display: none;
+  }
+  /* A student's poll takes height from the stage, so their lesson text goes beside it. */
+  @media (min-width: 861px) {
+    .beside {
+      display: grid;
+      grid-template: minmax(0, 1fr) auto / minmax(0, 1fr) 30%;
+    }
+    .beside > .text {
+      grid-area: 1 / 2 / 3;
+      padding-block: var(--s-3);
+      border-left: 1px solid var(--line);
+      overflow-y: auto;
+    }
+    .beside > .text :global(.lesson) {
+      font-size: var(--t-16);
+      line-height: 1.4;
+    }
   }
   @media (hover: hover) {
     .idle {
