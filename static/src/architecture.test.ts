@@ -33,7 +33,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   bugs: ['events'],
   caption: ['bugs', 'properties'],
   checks: ['bugs', 'events', 'properties'],
-  cluster: ['caption', 'checks', 'log', 'map', 'properties', 'why'],
+  cluster: ['caption', 'checks', 'log', 'map', 'operations', 'properties', 'why'],
   inspector: ['faults', 'program'],
   map: ['faults', 'inspector'],
   nodes: ['map'],

@@ -113,9 +113,9 @@ steps:
     watch: {en: "Authentication is back on, and the cluster elects a leader.", zh: "认证重新开启，集群选出领导者。"}
     do: {type: set-authentication, on: true}
     until: {leader: true, same_ballot: true}
-    say: {en: "The cluster is healthy again.", zh: "集群恢复了正常。"}
+    say: {en: "The cluster is healthy again. Its ballots are now huge, because they had to exceed the forged one.", zh: "集群恢复了正常。提案编号变得很大，因为它必须超过伪造的那个。"}
     claim: {all_up: true, may_fail: 2}
-    look: {panel: properties, property: fault-tolerance}
+    look: {panel: properties}
     exercise:
       en: "Kill replicas one at a time, and watch the seven properties."
       zh: "让副本逐个宕机，并观察七个特性。"

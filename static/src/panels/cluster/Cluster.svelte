@@ -129,7 +129,7 @@ with it. During a lesson, `app.look` selects its layers and highlights.
       {#if log}<LogGrid
           {unit}
           {violations}
-          wideCells={compact && kubernetes}
+          wideCells={app.look !== null && kubernetes && !consensus}
           continues={consensus && columns > 1}
         />{/if}
       {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}

@@ -46,10 +46,6 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const nodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'storage')));
   const clientNodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'client')));
   const hasApiServer = $derived((app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0));
-  /** Its messages enter where those of the API server do. */
-  const intruder = $derived(
-    nodesOf(app.timeline.state, 'intruder').find((node) => app.highlighted.has(node)),
-  );
   const detailed = $derived(nodes.length <= DETAILED_MAX);
   const radius = $derived(radiusOf(nodes.length) * unit);
   const replicas = $derived((void throttle.stamp, replicasOf(app.timeline.state, !asking)));
@@ -224,7 +220,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
           <b>{ui('cluster-more-clients', { count: clientNodes.length - clients.length })}</b>
         </p>
       {/if}
-      {#if hasApiServer}<p class="port">{intruder ?? ui('cluster-api-server')}</p>{/if}
+      {#if hasApiServer}<p class="port">{ui('cluster-api-server')}</p>{/if}
       {#each replicas as replica (replica.node)}
         {@const { node, label, ballotLabel } = replica}
         {@const at = ring.places.get(node)}

@@ -29,7 +29,13 @@ export function layersOf({ look, topic, hasCompute, compact, crowded, focused }:
   const replicas = !tasks || (topic !== 'pods' && panel !== 'tasks' && panel !== 'pod');
   const strip = panel === 'operations' || (panel === 'pod' && tasks) ? panel : undefined;
   const chart = Boolean(look?.chart);
-  const layers = { replicas, tasks, chart, strip, log: !chart && !((focused || look?.property) && tasks) };
+  const layers: Layers = {
+    replicas,
+    tasks,
+    chart,
+    strip,
+    log: !chart && !((focused || (panel === 'properties' && !look?.slot)) && tasks),
+  };
   if (!compact || Object.values(layers).filter(Boolean).length <= (crowded && replicas ? 1 : 2))
     return layers;
   return look?.slot && layers.log && strip === undefined

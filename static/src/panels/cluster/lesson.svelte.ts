@@ -6,7 +6,7 @@ import type { AppState } from '../../page/app.svelte';
 /** Return whether the reader is being asked what happens next. The stage then leaves out its own forecasts. */
 export function isAsking(app: AppState): boolean {
   const { step } = course;
-  return step?.question != null && course.isOnRecording(app) && app.nowUs <= step.at_us;
+  return step !== undefined && step.question !== null && course.isOnRecording(app) && app.nowUs <= step.at_us;
 }
 
 /** Keep the entries of the last `spanUs` in memory during a lesson, which opens in the middle of its run. */

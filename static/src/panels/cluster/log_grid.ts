@@ -174,13 +174,11 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const all = [...log.slots];
   const notable = all.filter(([, copies]) => [...copies.values()].some(({ value }) => !isRoutine(value)));
   const slots = (notable.length > 0 ? notable : all).map(([slot]) => slot);
-  const lostSlots = new Map(
-    log.nodes.map((node) => [node, options.hideLosses ? [] : log.lostSlots(node, options.disputed)]),
-  );
+  const lostSlots = new Map(log.nodes.map((node) => [node, log.lostSlots(node, options.disputed)]));
   const lost = new Map<string, number>();
   for (const [node, own] of lostSlots) {
     const first = own.find((slot) => !isRoutine(log.copyOf(node, slot)!.value)) ?? own[0];
-    if (first !== undefined) lost.set(node, first);
+    if (first !== undefined && !options.hideLosses) lost.set(node, first);
   }
   const { pod = '' } = options;
   const podSlot =
@@ -196,7 +194,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
     return {
       node,
       down: state.get('node', node)?.state === 'down',
-      cells: cellsOf(state, log, node, columns, lostSlots.get(node)!, options),
+      cells: cellsOf(state, log, node, columns, options.hideLosses ? [] : lostSlots.get(node)!, options),
       committed:
         commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
       note: noteOf(state, log, node, log.lagOf(node, lostSlots.get(node)!)),
