@@ -8,6 +8,7 @@ display them. Columns compress better than rows.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from operator import sub
 from typing import Any
 
 import msgspec
@@ -35,24 +36,20 @@ class Packed(msgspec.Struct, array_like=True, gc=False):
     changes: list[msgspec.Raw]
 
 
-_WIRE = msgspec.msgpack.Decoder(tuple[int, int, int | None, msgspec.Raw, msgspec.Raw])
+_ARRAY_32 = b"\xdd"
+_WIRES = msgspec.msgpack.Decoder(list[tuple[int, int, int | None, msgspec.Raw, msgspec.Raw]])
 _PACKED = msgspec.msgpack.Decoder(Packed)
 _ENCODER = msgspec.msgpack.Encoder()
 
 
 def pack(wires: Sequence[bytes]) -> tuple[int, int, bytes]:
     """Encode one or more consecutive wire entries. Return (first time, last time, chunk)."""
-    first_seq, first_us, *_ = _WIRE.decode(wires[0])
-    packed = Packed(first_seq, first_us, [], [], [], [])
-    before_us = first_us
-    for wire in wires:
-        seq, at_us, cause, event, changes = _WIRE.decode(wire)
-        packed.deltas_us.append(at_us - before_us)
-        packed.causes.append(0 if cause is None else seq - cause)
-        packed.events.append(event)
-        packed.changes.append(changes)
-        before_us = at_us
-    return first_us, before_us, zstandard.compress(_ENCODER.encode(packed), LEVEL)
+    rows = _WIRES.decode(b"".join((_ARRAY_32, len(wires).to_bytes(4), *wires)))
+    seqs, times_us, causes, events, changes = map(list, zip(*rows, strict=True))
+    deltas_us = [0, *map(sub, times_us[1:], times_us)]
+    offsets = [0 if cause is None else seq - cause for seq, cause in zip(seqs, causes, strict=True)]
+    packed = Packed(seqs[0], times_us[0], deltas_us, offsets, events, changes)
+    return times_us[0], times_us[-1], zstandard.compress(_ENCODER.encode(packed), LEVEL)
 
 
 def unpack(data: bytes) -> list[bytes]:

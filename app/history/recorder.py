@@ -9,7 +9,7 @@ from functools import partial
 from typing import Any
 
 import msgspec
-from sqlalchemy import Connection, delete, func, insert, select, update
+from sqlalchemy import Connection, bindparam, delete, func, insert, select, update
 from sqlalchemy.engine import Engine as SqlEngine
 
 from app.checking.verdict import INVALID, Verdict
@@ -33,6 +33,10 @@ VERDICTS_MAX = 1_000
 """The maximum number of verdicts between two flushes. A broken run can violate a check over and over."""
 CommandRow = tuple[int, str, int, int, dict[str, Any], dict[str, str]]
 """The arguments of `RunRecorder.command`."""
+# Built once, because that costs more than executing them. The other parameters name the columns to set.
+_UPDATE = update(models.Run).where(models.Run.run == bindparam("id"))
+_UPDATE_OWNED = _UPDATE.where(models.Run.opened_at == bindparam("token"))
+_UPDATE_HEAD = _UPDATE.values(bytes=models.Run.bytes + bindparam("added"))
 
 
 class RunRecorder:
@@ -148,7 +152,7 @@ class RunRecorder:
             self._landmarks.append({"run": self.run, **landmark_fields(entry)})
 
     def verdict(self, verdict: Verdict) -> None:
-        """Buffer a verdict about the most recently added entry."""
+        """Buffer a verdict about an entry that has been added."""
         if verdict.seq > self._recorded_seq and len(self._verdicts) < VERDICTS_MAX:
             self._verdicts.append(verdict_row(self.run, verdict))
 
@@ -198,9 +202,7 @@ class RunRecorder:
             if keyframe:
                 self._write_keyframe(connection, digest, keyframe)
             head = {"head_seq": self._head_seq, "head_us": self._head_us, "digest": digest}
-            table = models.Run
-            size = table.bytes + added_bytes + len(keyframe)
-            connection.execute(update(table).where(table.run == self.run).values(**head, bytes=size))
+            connection.execute(_UPDATE_HEAD, {**head, "id": self.run, "added": added_bytes + len(keyframe)})
         self._landmarks, self._verdicts = [], []
         self._open_written, self._open_bytes = len(self._open), len(data)
         if self._is_full():
@@ -278,10 +280,9 @@ class RunRecorder:
         connection.execute(insert(models.Keyframe), row)
 
     def _update(self, engine: SqlEngine, **values: Any) -> None:
-        table = models.Run
-        owned = (table.run == self.run) & (table.opened_at == self._opened_at)
+        values |= {"id": self.run, "token": self._opened_at}
         with self._writing("run", engine) as connection:
-            if connection.execute(update(table).where(owned).values(**values)).rowcount == 0:
+            if connection.execute(_UPDATE_OWNED, values).rowcount == 0:
                 raise DatabaseUnavailableError(translate("error-run-taken-over", run=self.run))
 
 

@@ -25,9 +25,9 @@ class Frames:
         self._last_sent: tuple[Any, ...] = ()
         self._keyframe: Keyframe | None = None
 
-    def add(self, wire: bytes) -> None:
-        """Buffer an entry for the next frame."""
-        self._pending.append(wire)
+    def extend(self, wires: list[bytes]) -> None:
+        """Buffer entries for the next frame."""
+        self._pending += wires
 
     def drop(self) -> None:
         """Discard the buffered entries, which viewers already have from before a rebuild."""

@@ -7,9 +7,10 @@ from typing import NamedTuple
 from app.runs.pace import LEASE_S
 
 FRAME_INTERVAL_S = 0.05
-FRAME_INTERVAL_MAX_S = 0.08
-"""Less than the dashboard's playback buffer, so that animations stay smooth."""
-FRAMES_PER_S = 600
+FRAME_INTERVAL_MAX_S = 0.15
+"""The dashboard's playback buffer grows to cover this (static/src/history/clock.ts). Commands do not wait for it."""
+FRAMES_PER_S = 350
+"""A turn has a fixed cost, for its frame and for cold CPU caches, which is similar to that of its simulation."""
 LEASES_PER_S = 10
 """Each lease blocks the loop until the disk has synchronised, which can take 10 ms."""
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import math
 import traceback
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 from app.checking.invariants import Checker
@@ -95,7 +95,7 @@ class LiveRun:
         self._monitor = InvariantMonitor(
             stored.run, self._journal, sink, slices.pause_on_violation, self._on_verdict
         )
-        self.run_state = RunState(engine, stored.scenario_text, stored.seed, self._handle_entry, lane)
+        self.run_state = RunState(engine, stored.scenario_text, stored.seed, self._handle_entries, lane)
         self.frames = Frames(self.run, self.run_state, self.pace, sink)
         self._snapshots = Snapshots(self.run_state, self._monitor)
         self._rebuild = restore(stored, commands, self.run_state, self._snapshots, engine, archive)
@@ -502,13 +502,17 @@ class LiveRun:
             self._journal.lease(leased_us)
             self._leased_us = leased_us
 
-    def _handle_entry(self, entry: Entry, wire: bytes) -> None:
-        self.frames.add(wire)
-        self._journal.add(entry, wire)
-        self._monitor.check_entry(entry, self._rebuild is not None, self.lane)
-        self._step.check_entry(entry)
+    def _handle_entries(self, entries: Sequence[Entry], wires: list[bytes]) -> None:
+        self.frames.extend(wires)
+        record = self._journal.add
+        for entry, wire in zip(entries, wires, strict=True):
+            record(entry, wire)
+        self._monitor.check_entries(entries, self._rebuild is not None, self.lane)
+        for entry in entries if self._step else ():
+            self._step.check_entry(entry)
         if self.director is not None:
-            self.director.on_entry(entry)
+            for entry in entries:
+                self.director.on_entry(entry)
 
     def _on_verdict(self, verdict: Verdict) -> None:
         self._step.check_verdict(verdict)

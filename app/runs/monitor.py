@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 
 from app.checking.invariants import Checker
@@ -65,12 +65,12 @@ class InvariantMonitor:
         """Send verdicts to another journal from now on."""
         self._journal = journal
 
-    def check_entry(self, entry: Entry, rebuilding: bool, lane: Lane | None = None) -> None:
-        """Check an entry. rebuilding: the entry is being re-executed, so its verdicts are not announced again."""
-        if lane is not None and lane.busy and may_end_test(entry):
-            verdicts = lane.compute(partial(self._checker.on_entry, entry))
+    def check_entries(self, entries: Sequence[Entry], rebuilding: bool, lane: Lane | None = None) -> None:
+        """Check entries. rebuilding: they are being re-executed, so their verdicts are not announced again."""
+        if lane is not None and lane.busy and any(map(may_end_test, entries)):
+            verdicts = lane.compute(partial(self._checker.on_entries, entries))
         else:
-            verdicts = self._checker.on_entry(entry)
+            verdicts = self._checker.on_entries(entries)
         for verdict in verdicts:
             self._journal.verdict(verdict)
             self._handle_verdict(verdict, rebuilding)

@@ -14,7 +14,7 @@ from app.runs.ports import Digest, Engine, World
 from app.runs.tail import Tail
 from app.vocabulary.base import Entry
 
-Listener = Callable[[Entry, bytes], None]
+Listener = Callable[[Sequence[Entry], list[bytes]], None]
 BATCH_ENTRIES = 100
 LARGE_MACHINES = 100
 LONG_STEPS_US = 10_000_000
@@ -28,7 +28,7 @@ class SimulationFailedError(Exception):
 class RunState:
     """A simulation, the digest of its log, and the log's tail.
 
-    listener: called with every entry and its wire form, in order.
+    listener: called with each batch of entries and their wire forms, in order.
     followers: additional listeners for new entries.
     cpu_since_snapshot_s: the CPU time spent since the last snapshot.
     """
@@ -133,12 +133,11 @@ class RunState:
             self.lane.pause()
 
     def _append_batch(self, entries: Sequence[Entry]) -> None:
-        encode, tail, listener = self._encode, self.tail, self._listener
+        wires = list(map(self._encode, entries))
         self._digest.extend(entries)
-        for entry in entries:
-            wire = encode(entry)
-            tail.add(wire)
-            listener(entry, wire)
+        self.tail.extend(wires)
+        self._last = entries[-1]
+        self._listener(entries, wires)
+        for entry in entries if self.followers else ():
             for follow in self.followers:
                 follow(entry)
-            self._last = entry

@@ -22,9 +22,9 @@ class Tail:
         """The oldest retained seq; `head_seq + 1` when empty."""
         return self.head_seq + 1 - len(self._entries)
 
-    def add(self, wire: bytes) -> None:
-        self._entries.append(wire)
-        self.head_seq += 1
+    def extend(self, wires: list[bytes]) -> None:
+        self._entries.extend(wires)
+        self.head_seq += len(wires)
 
     def remember(self, seq: int, digest: str) -> None:
         """Cache the digest after an entry, since a viewer may present it when reconnecting."""

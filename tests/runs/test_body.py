@@ -14,11 +14,12 @@ def test_digest_of_an_earlier_entry_is_stable() -> None:
     engine = real_engine()
     digest, digests = engine.digest(), []
 
-    def on_entry(_entry: Any, wire: bytes) -> None:
-        digest.add(wire)
-        digests.append(digest.hex)
+    def on_entries(_entries: Any, wires: list[bytes]) -> None:
+        for wire in wires:
+            digest.add(wire)
+            digests.append(digest.hex)
 
-    body = RunState(engine, text_of(load_scenario("search")), 7, on_entry)
+    body = RunState(engine, text_of(load_scenario("search")), 7, on_entries)
     body.append(body.world.start())
     while body.tail.head_seq < 3_000:
         body.append(body.world.advance(10**9, 100))

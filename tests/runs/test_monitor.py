@@ -88,7 +88,7 @@ def test_violation_pauses_the_run_although_the_check_gave_up_before(monkeypatch)
     events += [invoked("s", 2, "get", "b"), ended("s", 2, "ok", "never written")]
     pauses = []
     for seq, event in enumerate(events):
-        monitor.check_entry(Entry(seq, seq, None, event), rebuilding=False)
+        monitor.check_entries([Entry(seq, seq, None, event)], rebuilding=False)
         pauses.append(monitor.pop_pause_request())
     assert [verdict.status for verdict in verdicts] == [UNKNOWN, INVALID]
     assert pauses == [False, False, False, True]

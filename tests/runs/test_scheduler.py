@@ -101,7 +101,7 @@ def test_saturated_loop_is_shared_by_time_and_favours_watched_runs():
     assert [run.served_s for run in (short, long, unwatched)] == pytest.approx([4, 4, 1], rel=0.05)
 
 
-@pytest.mark.parametrize(("runs", "intervals"), [(10, (0.05, 1)), (30, (0.05, 3)), (100, (0.08, 10))])
+@pytest.mark.parametrize(("runs", "intervals"), [(10, (0.05, 1)), (35, (0.1, 3.5)), (100, (0.15, 10))])
 def test_frames_and_writes_are_less_frequent_when_many_runs_play(runs, intervals):
     loop = Loop()
     loads = [loop.add(0.001) for _ in range(runs)]

@@ -12,7 +12,7 @@ def tail() -> Tail:
     """Entries 0 to 9, of which the last four are kept."""
     tail = Tail(size=4)
     for seq in range(10):
-        tail.add(bytes([seq]))
+        tail.extend([bytes([seq])])
         tail.remember(seq, f"d{seq}")
     return tail
 

@@ -38,6 +38,16 @@ describe('playout clock', () => {
     expect(clock.at(10_000)).toBe(100_000);
   });
 
+  it('never stands still when a busy server sends a frame only every 150 ms', () => {
+    const clock = new PlayoutClock();
+    for (let ms = 0; ms < 6000; ms += 15) {
+      if (ms % 150 === 0) clock.update(ms * 1000, 1, true, ms);
+      const before = clock.shownUs;
+      const stepUs = clock.at(ms) - before;
+      if (ms > 3000) expect(stepUs).toBeGreaterThan(14_000);
+    }
+  });
+
   it('equals the head while paused', () => {
     const clock = new PlayoutClock();
     clock.jump(0, 0);

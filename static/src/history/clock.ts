@@ -6,6 +6,10 @@
  */
 export const BUFFER_MS = 90;
 
+/** A server with many playing runs sends fewer frames (app/runs/intervals.py). The buffer then covers their interval and a margin. */
+const INTERVAL_MAX_MS = 150;
+const MARGIN_MS = 40;
+
 /** If the clock lags by more than this, it jumps instead of speeding up. */
 const SNAP_MS = 700;
 
@@ -19,6 +23,8 @@ export class PlayoutClock {
   #lastMs = 0;
   #usPerMs = 0;
   #coastMs = 0;
+  /** A moving average of the time between frames. */
+  #intervalMs = 0;
 
   jump(us: number, realMs: number): void {
     this.shownUs = this.#headUs = us;
@@ -27,6 +33,7 @@ export class PlayoutClock {
 
   /** Record a frame's report: the run is at `headUs` and, while playing, advances at `speed`. */
   update(headUs: number, speed: number, playing: boolean, realMs: number): void {
+    if (this.#usPerMs > 0) this.#intervalMs += (Math.min(realMs - this.#headMs, INTERVAL_MAX_MS) - this.#intervalMs) / 8;
     this.#headUs = headUs;
     this.#headMs = realMs;
     this.#usPerMs = playing ? speed * 1000 : 0;
@@ -48,7 +55,8 @@ export class PlayoutClock {
       return (this.shownUs += (this.#headUs - this.shownUs) * fraction);
     }
     this.#coastMs = 0;
-    const target = this.#headUs + (realMs - this.#headMs - BUFFER_MS) * this.#usPerMs;
+    const bufferMs = Math.max(BUFFER_MS, this.#intervalMs + MARGIN_MS);
+    const target = this.#headUs + (realMs - this.#headMs - bufferMs) * this.#usPerMs;
     const lagMs = (target - this.shownUs) / this.#usPerMs;
     if (lagMs > SNAP_MS) {
       this.shownUs = target;
