@@ -8,7 +8,7 @@ from secrets import token_bytes
 from typing import Any
 
 import msgspec
-from sqlalchemy import delete, func, insert, select, update
+from sqlalchemy import bindparam, delete, func, insert, select, update
 
 from app.history.database import Database
 from app.history.finished_log import store_log
@@ -67,6 +67,8 @@ TEACHING_ORIGINS = ('{"code":"lesson"', '{"code":"demo"', '{"code":"challenge"')
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
 """A batch of commands ends at either size. It is written or read within some milliseconds."""
 COLUMNS = [getattr(Run, field) for field in StoredRun.__struct_fields__]
+_BY_ID = select(*COLUMNS).where(Run.run == bindparam("id"), Run.state != GONE)
+"""Nearly every request uses this statement, and building it takes several times as long as executing it."""
 
 
 def _from_row(row: Any) -> StoredRun:
@@ -215,7 +217,7 @@ class Archive:
     def get(self, run: str) -> StoredRun | None:
         """Return a run, or None."""
         with self.database.reading() as connection:
-            row = connection.execute(select(*COLUMNS).where(Run.run == run, Run.state != GONE)).one_or_none()
+            row = connection.execute(_BY_ID, {"id": run}).one_or_none()
         return None if row is None else _from_row(row)
 
     def is_unloaded(self, run: str, core_version: str) -> bool:

@@ -12,7 +12,7 @@ from __future__ import annotations
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, delete, func, select, update
+from sqlalchemy import Connection, bindparam, delete, func, select, update
 
 from app.checking.verdict import INVALID
 from app.history.models import Chunk, ClockAnchor, Command, Keyframe, Landmark, Replay, Run, Snapshot, Verdict
@@ -20,6 +20,7 @@ from app.history.models import Chunk, ClockAnchor, Command, Keyframe, Landmark, 
 GONE = "gone"
 """The state of a deleted run that still holds entries for its branches, or of a new one until its commands are stored."""
 MAX_SEQ = (1 << 63) - 1
+_FORK = select(Run.parent, Run.forked_at_seq).where(Run.run == bindparam("id"))
 
 
 class Segment(Struct, frozen=True):
@@ -42,8 +43,7 @@ def segments(connection: Connection, run: str) -> list[Segment]:
     """Return the segments of a run's log in order: its ancestors' first, then its own."""
     found = [Segment(run, MAX_SEQ)]
     while True:
-        query = select(Run.parent, Run.forked_at_seq).where(Run.run == found[0].run)
-        row = connection.execute(query).one_or_none()
+        row = connection.execute(_FORK, {"id": found[0].run}).one_or_none()
         if row is None or row.parent is None:
             return found
         found.insert(0, Segment(row.parent, row.forked_at_seq))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import gzip
 from collections.abc import Iterator
 from pathlib import Path
 from unittest.mock import Mock
@@ -11,6 +12,7 @@ from flask import Flask
 
 from app import create_app
 from app.runs.info import Origin
+from app.server.verdicts import describe_verdicts, verdicts
 from app.teaching.lessons import known_lessons
 from app.teaching.lessons.lesson import parse_lesson
 from app.teaching.recordings import lessons
@@ -83,4 +85,27 @@ def test_stored_recording_equals_a_live_execution(served: Flask, lesson: str) ->
     assert list(reader.wire_entries(copied.run, 0)) == list(reader.wire_entries(executed.run, 0))
     assert reader.landmarks(copied.run) == reader.landmarks(executed.run)
     assert reader.verdicts(copied.run) == reader.verdicts(executed.run)
+    file = status.file
+    assert (
+        describe_verdicts(record(file).log.verdicts, file.scenario.protocol) == verdicts(reader, executed)[0]
+    )
     assert synod.call_on_run(copied.run, lambda live: live.ready and live.run_state.digest) == copied.digest
+
+
+@pytest.mark.slow
+def test_readers_share_a_page_of_the_log_until_the_run_changes(served: Flask) -> None:
+    synod, client = served.extensions["synod"], served.test_client()
+    eventually(lambda: synod.lessons.open("a-vote").state == "done", "it opens")
+    run, plain = synod.lessons.get("a-vote").run, {"Authorization": f"Bearer {WATCH}"}
+    path, compressed = f"/api/v1/runs/{run}/entries?limit=5000", {"Accept-Encoding": "gzip"}
+    synod.reader.entries = Mock(wraps=synod.reader.entries)
+
+    def read(**headers: str) -> bytes:
+        return gzip.decompress(client.get(path, headers=plain | compressed | headers).data)
+
+    before = read()
+    assert (read(), synod.reader.entries.call_count) == (before, 1)
+    assert read(Accept="application/msgpack") != before
+    assert client.get(path, headers=compressed).status_code == 401
+    synod.command(run, "pause", {"type": "pause-node", "node": "l1"})
+    assert before != read() == client.get(path, headers=plain).data

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from functools import cache
+from functools import cache, lru_cache
 from pathlib import Path
 
 from app.formats.text import FileError
@@ -13,6 +13,8 @@ from app.teaching.script.source import unreadable
 
 SUFFIXES = (".yaml", ".yml")
 COURSE = Path(__file__).parent / "course"
+_parse_cached = lru_cache(maxsize=128)(parse_lesson)
+"""The server reads the user's files on every request for a lesson, so that edits take effect."""
 
 
 @cache
@@ -27,7 +29,7 @@ def read_file(path: str) -> LessonFile:
         text = read_text(path)
     except FileError as error:
         raise unreadable(error) from None
-    return parse_lesson(text, path)
+    return _parse_cached(text, path)
 
 
 def known_lessons(directory: str) -> tuple[dict[str, LessonFile], list[str]]:

@@ -29,6 +29,7 @@ from app.web.api.models import (
     Verdicts,
     VerdictsQuery,
 )
+from app.web.recording_cache import cached_for_lessons
 from app.world.wire import entry_as_dict, field_names
 
 MSGPACK = "application/msgpack"
@@ -53,6 +54,7 @@ def history_api(synod: Synod) -> Any:
 
     @api.get("/runs/<run>/entries", responses={200: ENTRIES_RESPONSE})
     @run_readers
+    @cached_for_lessons(synod)
     def list_entries(path: RunPath, query: EntriesQuery) -> Response:
         """List log entries in order, as JSON objects or, with `Accept: application/msgpack`, as an array of wire
         entries.
@@ -79,6 +81,7 @@ def history_api(synod: Synod) -> Any:
 
     @api.get("/runs/<run>/keyframe", responses={200: {"content": {MSGPACK: BINARY}}})
     @run_readers
+    @cached_for_lessons(synod)
     def get_keyframe(path: RunPath, query: KeyframeQuery) -> Response:
         """Get a keyframe as MessagePack {seq, at_us, digest, view}.
 
@@ -104,6 +107,7 @@ def marks_api(synod: Synod) -> Any:
 
     @api.get("/runs/<run>/landmarks", responses={200: Landmarks})
     @run_readers
+    @cached_for_lessons(synod)
     def list_landmarks(path: RunPath, query: LandmarksQuery) -> Response:
         """List the key events of a run."""
         synod.flush_run(path.run)
@@ -123,6 +127,7 @@ def marks_api(synod: Synod) -> Any:
 
     @api.get("/runs/<run>/verdicts", responses={200: Verdicts})
     @run_readers
+    @cached_for_lessons(synod)
     def list_verdicts(path: RunPath, query: VerdictsQuery) -> Response:
         """List the checkers' verdicts for a run."""
         found, next_page = verdicts(synod.reader, synod.flush_run(path.run), query.after, query.limit)
