@@ -14,7 +14,7 @@ from app.i18n import translate
 
 @command("site", local=True)
 @click.argument("directory", metavar="DIR", type=click.Path(file_okay=False, path_type=Path))
-@click.option("--lessons", metavar="DIR", type=click.Path(exists=True, file_okay=False))
+@click.option("--lessons", metavar="DIR")
 def site(directory: Path, lessons: str | None) -> None:
     """Write every lesson and demo as a static website."""
     from app.server.site.build import write_site

@@ -186,3 +186,18 @@ def test_starter_node_passes_a_search(installed, home):
     search = ["-w", "echo", "--node-count", "1", "--time-limit", "2", "--seeds", "2", "--workers", "1"]
     output = run(installed / "synod", "test", *search, "--bin", installed / "python", "node.py", **options)
     assert "No anomalies in 2 seeds" in output
+
+
+@pytest.mark.parametrize("installed", ["wheel"], indirect=True)
+def test_package_has_current_recordings_and_writes_the_site(installed, home):
+    options = {"cwd": home, "env": environment(home)}
+    check = (
+        "from synod.app.teaching.lessons.library import builtin_lessons\n"
+        "from synod.app.teaching.recordings.lessons import prerecorded\n"
+        "assert all(map(prerecorded, builtin_lessons()))"
+    )
+    run(installed / "python", "-c", check, **options)
+    run(installed / "synod", "site", "public", **options)
+    assets = re.findall(r"synod-assets/[\w.]+", (home / "public/index.html").read_text("utf-8"))
+    assert assets
+    assert all((home / "public" / asset).is_file() for asset in assets)

@@ -44,7 +44,7 @@ def write_site(
 ) -> int:
     """Write the site, once everything is recorded. Return its size in bytes. Raises SiteError, ScriptError or OSError."""
     if not SCRIPT.exists():
-        raise SiteError(translate("cli-site-unbuilt"))
+        raise SiteError(translate("error-site-unbuilt"))
     files = SiteFiles(directory)
     catalog: dict[str, list[Plain]] = {"lessons": [], "demos": []}
     for lesson in lessons:

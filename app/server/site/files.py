@@ -26,7 +26,7 @@ class SiteFiles:
         self._assets: dict[str, bytes] = {}
         index = directory / INDEX
         if index.exists() and MARKER not in index.read_bytes():
-            raise SiteError(translate("cli-site-foreign-index", file=str(index)))
+            raise SiteError(translate("error-site-foreign-index", file=str(index)))
         (directory / ASSETS).mkdir(parents=True, exist_ok=True)
 
     def add(self, data: bytes, suffix: str) -> str:

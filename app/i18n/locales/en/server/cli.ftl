@@ -329,9 +329,7 @@ cli-list-takes-no-file = 'list' takes no FILE.
 cli-score-needs-file = 'score' needs at least one FILE.
 cli-site-recording = Recording lessons and demos
 cli-site-written = Wrote { $lessons } lessons and { $demos } demos to { $directory } ({ $megabytes } MB). Upload the directory to any static host, or preview it:
-cli-site-foreign-index = { $file } was not written by 'synod site', so it is not replaced. Choose another directory, such as a new subdirectory.
 cli-site-unwritable = Cannot write { $file }: { $reason }.
-cli-site-unbuilt = The front end is not built. Run 'make build' first.
 cli-lesson-passed = { $lesson }: { $steps }, all true; { $seconds } s of virtual time
 cli-not-an-attempt = { $file }: this run is not an attempt at a challenge. 'synod challenge list' shows the challenges.
 cli-class-needs-synod = Start a class with 'synod class', or set SYNOD_CLASS_MODE=1 for another server.

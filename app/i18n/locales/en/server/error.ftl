@@ -493,3 +493,5 @@ error-setting-form-ascending = a range that starts with the shorter duration
 error-setting-form-split = a number from 1 to { $high }, or a placement with such a total, such as 2+2+1
 error-setting-form-zones = a number from 1 to { $high }, or a list of different names of up to 16 lower-case letters, digits and hyphens
 error-setting-form-mapping = a mapping from names to values
+error-site-foreign-index = { $file } was not written by 'synod site', so it is not replaced. Choose another directory, such as a new subdirectory.
+error-site-unbuilt = The front end is not built. Run 'make build' first.

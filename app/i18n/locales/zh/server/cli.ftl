@@ -288,9 +288,7 @@ cli-list-takes-no-file = 'list' 不接受 FILE 参数。
 cli-score-needs-file = 'score' 至少需要一个 FILE 参数。
 cli-site-recording = 正在录制课程和演示
 cli-site-written = 已将 { $lessons } 节课和 { $demos } 个演示写入 { $directory }（{ $megabytes } MB）。可将该目录上传到任何静态托管服务，或在本机预览：
-cli-site-foreign-index = { $file } 不是由 'synod site' 生成的，因此不会被覆盖。请另选目录，例如新建一个子目录。
 cli-site-unwritable = 无法写入 { $file }：{ $reason }。
-cli-site-unbuilt = 前端尚未构建。请先运行 'make build'。
 cli-lesson-passed = { $lesson }：{ $steps }，全部成立；虚拟时间 { $seconds } s
 cli-not-an-attempt = { $file }：这次运行不是挑战尝试。'synod challenge list' 可列出所有挑战。
 cli-class-needs-synod = 请用 'synod class' 创建班级；使用其他服务器时，请设置 SYNOD_CLASS_MODE=1。

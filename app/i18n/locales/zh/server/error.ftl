@@ -498,3 +498,5 @@ error-setting-form-ascending = 较短时长在前的范围
 error-setting-form-split = 一个数或 2+2+1 这样的分布，副本总数为 1 到 { $high }
 error-setting-form-zones = 介于 1 和 { $high } 之间的数，或一组互不相同的名称（最多 16 个小写字母、数字或连字符）
 error-setting-form-mapping = 从名称到值的映射
+error-site-foreign-index = { $file } 不是由 'synod site' 生成的，因此不会被覆盖。请另选目录，例如新建一个子目录。
+error-site-unbuilt = 前端尚未构建。请先运行 'make build'。

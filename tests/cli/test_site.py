@@ -1,0 +1,78 @@
+"""`synod site`: what it writes, and what it leaves alone. tests/browser/test_site.py reads the result."""
+
+from __future__ import annotations
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner, Result
+
+from app.cli.groups import root
+from tests.support.valid_lesson import VALID_LESSON
+
+
+@pytest.fixture(autouse=True)
+def small_course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Leave out the built-in course and the front end, which may not be built."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr("app.teaching.lessons.library.builtin_lessons", tuple)
+    monkeypatch.setattr("app.teaching.demos.library.known_demos", dict)
+    monkeypatch.setattr("app.server.site.build.SCRIPT", tmp_path / "page.js")
+    for name in ("page.js", "page.css"):
+        Path(name).write_text(f"/* {name} */")
+    Path("own").mkdir()
+
+
+def write(lesson: str = VALID_LESSON, directory: str = "out") -> Result:
+    Path("own/one.yaml").write_text(lesson)
+    return CliRunner().invoke(root(), ["site", directory, "--lessons", "own"])
+
+
+def contents() -> dict[Path, bytes]:
+    return {path: path.read_bytes() for path in Path("out").rglob("*") if path.is_file()}
+
+
+def test_update_replaces_only_the_sites_own_files() -> None:
+    assert write().exit_code == 0
+    for name in ("CNAME", "synod-assets/0123456789abcdef0123.bin"):
+        Path("out", name).write_text("mine")
+    before = contents()
+    assert write(VALID_LESSON.replace("title: One", "title: Two")).exit_code == 0
+    assert len(before.keys() ^ contents().keys()) == 2
+    assert write().exit_code == 0
+    assert contents() == before
+
+
+def test_foreign_index_is_not_replaced() -> None:
+    Path("out").mkdir()
+    Path("out/index.html").write_text("mine")
+    result = write()
+    assert (result.exit_code, contents()) == (2, {Path("out/index.html"): b"mine"})
+    assert "was not written by 'synod site'" in result.output
+
+
+@pytest.mark.parametrize(
+    "lesson",
+    ["steps: 3", VALID_LESSON.replace("{decision: blue}\n", "{decision: red}\n")],
+    ids=["invalid", "false claim"],
+)
+def test_broken_lesson_is_named_and_changes_nothing(lesson: str) -> None:
+    write()
+    before, result = contents(), write(lesson)
+    assert (result.exit_code, contents()) == (2, before)
+    assert "one.yaml, line " in result.output
+
+
+def test_unusable_directory_is_reported() -> None:
+    result = write(directory="page.js/site")
+    assert result.exit_code == 2
+    assert "Cannot write page.js" in result.output
+
+
+def test_markup_in_a_title_stays_text() -> None:
+    title = "</script><b>One"
+    write(VALID_LESSON.replace("title: One", f"title: {title}"))
+    (catalog,) = re.findall(r'id="site-catalog">(.*?)</script>', Path("out/index.html").read_text("utf-8"))
+    assert json.loads(catalog)["lessons"][0]["title"]["en"] == title
