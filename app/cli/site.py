@@ -23,6 +23,8 @@ def site(directory: Path, lessons: str | None) -> None:
     from app.teaching.lessons import known_lessons
     from app.teaching.script.errors import ScriptError
 
+    if lessons and not Path(lessons).is_dir():
+        raise CliError(translate("cli-site-no-lessons", directory=lessons))
     files, errors = known_lessons(lessons or load_settings().lessons)
     if errors:
         raise CliError("\n".join(errors))

@@ -75,7 +75,7 @@ def entry_as_dict(entry: Sequence[Any]) -> dict[str, Any]:
 
 
 def landmark_fields(entry: Entry) -> dict[str, Any]:
-    """Describe a key event as it is stored. node: the machine that it concerns, or "". fields: JSON."""
+    """Describe a key event as it is stored, with the machine that it concerns and its fields as JSON."""
     event = entry.event
     fields = {name: msgspec.to_builtins(getattr(event, name)) for name in event.__struct_fields__}
     subjects = (getattr(event, name, None) for name in ("node", "dst"))

@@ -106,7 +106,7 @@ def test_exercise_shows_its_solution_and_completes_the_lesson(reader: Page, site
     reader.locator(".answers button").first.click()
     expect(reader.locator(".lesson")).to_contain_text("Synod")
     click(reader, "Show me")
-    reader.goto(f"{site}?lesson={FIRST.id}&step={len(FIRST.steps)}")
+    expect(reader.locator(".explanation")).to_be_visible()
     click(reader, "Contents")
     expect(reader.locator("li a").first).to_contain_text("completed")
 

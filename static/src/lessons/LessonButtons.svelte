@@ -3,9 +3,10 @@
 The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an exercise, or the way back to the step.
 -->
 <script lang="ts">
-  import { ui } from '../i18n';
+  import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { playOrPause } from '../page/steps';
+  import { isDemo } from '../wire/site';
   import { course, localize } from './course.svelte';
 
   interface Button {
@@ -17,6 +18,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
 
   const app = useApp();
   const phase = $derived(course.phase(app));
+  const inDemo = $derived(isDemo(course.lesson?.id));
   const check = $derived(phase === 'playing' ? null : course.step?.check);
   const isLast = $derived(course.at + 1 === course.view?.steps);
   const playing = $derived(
@@ -51,6 +53,8 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     if (course.solutionIsNext(app)) return { text: ui('exercise-show'), run };
     if (skips && phase !== 'solution') return { text: ui('exercise-skip'), run };
     const ends = isLast && phase !== 'playing';
+    if (ends && inDemo)
+      return { text: formatMessage('site', course.nextLesson ? 'next-demo' : 'contents'), run };
     return { text: ui(!ends ? 'lesson-next' : course.nextLesson ? 'lesson-next-lesson' : 'lessons'), run };
   });
 
@@ -74,8 +78,10 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
         {ui('exercise-unfinished', { step: unfinished + 1 })}
       </button>
     {:else}
-      {ui('lesson-complete')}
-      {#if nextLesson}<b>{ui('lesson-following', { title: localize(nextLesson.title) })}</b>{/if}
+      {inDemo ? formatMessage('site', 'demo-complete') : ui('lesson-complete')}
+      {#if nextLesson}<b>
+          {ui(inDemo ? 'demo-up-next' : 'lesson-following', { title: localize(nextLesson.title) })}
+        </b>{/if}
     {/if}
   </p>
 {/if}

@@ -4,11 +4,11 @@ import type { LessonModel, LessonStep } from '../contract/rest.gen';
 import { ToyRun } from '../history/testing';
 import { Timeline } from '../history/timeline';
 import { AppState } from '../page/app.svelte';
-import { branchRun, postJson } from '../wire/rest';
+import { branchRun, getJson, postJson } from '../wire/rest';
 import { course } from './course.svelte';
 
 vi.mock('../wire/rest', async (original) => ({
-  ...(await original<object>()), postJson: vi.fn(), getJson: vi.fn(async () => ({ lessons: [], problems: [] })), branchRun: vi.fn(async () => ({ run: 'own' })),
+  ...(await original<object>()), postJson: vi.fn(), getJson: vi.fn(), branchRun: vi.fn(async () => ({ run: 'own' })),
 }));
 
 const LOOK = { machine: ['s1'], slot: 0, pod: '', panel: '', view: '', groups: [], messages: ['accept'] };
@@ -29,6 +29,7 @@ async function openLesson() {
     run: app.meta!.run, steps: [step(1_000_000, 'first'), step(2_000_000, 'second', QUESTION), step(3_000_000, '**third**')],
   };
   vi.mocked(postJson).mockResolvedValue(lesson);
+  vi.mocked(getJson).mockImplementation(async (path) => (path === '/lessons' ? { lessons: [], problems: [] } : lesson));
   await course.start(app, 'one');
   return { app, timeline };
 }
@@ -122,7 +123,7 @@ it('closes the lesson when an unrelated run is opened, even if that is a branch'
 it('reports a failed request and opens the requested step on retry', async () => {
   const { app } = await openLesson();
   course.close(app);
-  vi.mocked(postJson).mockRejectedValueOnce(new Error('The server is full'));
+  vi.mocked(getJson).mockRejectedValueOnce(new Error('The server is full'));
   await course.start(app, 'one', 1);
   expect([course.opening, course.failed?.problem]).toEqual([null, 'The server is full']);
   await course.retry(app);

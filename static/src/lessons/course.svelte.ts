@@ -7,7 +7,6 @@ import { pollRun } from '../page/run_poller';
 import { retryWithBackoff } from '../wire/retry';
 import { getJson, postJson, RequestError } from '../wire/rest';
 import { localStore } from '../wire/storage';
-import { ui } from '../i18n';
 import { pushHome, pushLessonRun, replaceRun, storeLessonPosition, type LessonPosition } from './address';
 import { speedFor, type Pace } from './pace';
 import { loadProgress, saveProgress } from './progress';
@@ -190,18 +189,19 @@ class Course {
   /** Wait until the server has recorded a lesson. Return undefined if it is no longer wanted. */
   async #record(id: string, retry: boolean, isWanted: () => boolean): Promise<LessonModel | undefined> {
     const path = `/lessons/${encodeURIComponent(id)}`;
-    const requestOpen = (body = {}) => postJson<LessonModel>(`${path}/open`, body).catch((error: unknown) => {
-      // Read-only viewers can see only lessons that someone else has opened.
-      if (error instanceof RequestError && error.code === 'watch-only') return getJson<LessonModel>(path);
+    const read = () => getJson<LessonModel>(path);
+    const recordAgain = () => postJson<LessonModel>(`${path}/open`, { retry }).catch((error: unknown) => {
+      // Read-only viewers cannot have a failed lesson recorded again.
+      if (error instanceof RequestError && error.code === 'watch-only') return read();
       throw error;
     });
-    let status: LessonModel | undefined = await requestOpen({ retry });
+    let status: LessonModel | undefined = await (retry ? recordAgain() : read());
     while (status !== undefined && isWanted()) {
       this.opening = { ...this.opening!, title: status.title, reachedPpm: status.reached_ppm, problem: '' };
       if (status.state === 'done') return status;
-      if (status.state !== 'running') throw new Error(status.state === 'new' ? ui('lesson-closed') : status.sentence);
+      if (status.state !== 'running') throw new Error(status.sentence);
       await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-      status = await retryWithBackoff(() => requestOpen(), isWanted, ({ message }) => (this.opening = { ...this.opening!, problem: message }));
+      status = await retryWithBackoff(read, isWanted, ({ message }) => (this.opening = { ...this.opening!, problem: message }));
     }
     return undefined;
   }

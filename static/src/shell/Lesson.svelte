@@ -23,6 +23,8 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import TimeBar from '../panels/playback/TimeBar.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
+  import WorkloadFacts from '../panels/presenter/WorkloadFacts.svelte';
+  import { isDemo } from '../wire/site';
   import GuidedLayout from './GuidedLayout.svelte';
   import Waiting from './Waiting.svelte';
 
@@ -31,6 +33,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   // An exercise may be about the properties, so a branch keeps the step's additional panel.
   const panel = $derived(course.step?.look.panel);
   const namesView = $derived(app.look !== null && (app.look.view !== '' || app.look.panel === 'map'));
+  const isPodDemo = $derived(isDemo(course.lesson?.id) && panel === 'tasks');
   let buttons = $state<LessonButtons>();
   const check = $derived(course.step?.check);
   const offersUsualActions = $derived(
@@ -51,7 +54,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   {#snippet stage()}
     {#if !app.loaded}{#if course.failed === null}<Waiting />{/if}
     {:else if namesView}<LazyView of={currentView(app, 'panel').component} />
-    {:else}<Cluster />{/if}
+    {:else}<Cluster topic={isPodDemo ? 'pods' : undefined} />{/if}
   {/snippet}
   {#snippet below()}
     {#if panel === 'properties'}<section class="properties" aria-label={ui('properties-title')}>
@@ -61,6 +64,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   {/snippet}
   {#snippet reading()}
     <LessonText onanswer={() => buttons?.focus()} />
+    {#if app.loaded && isPodDemo}<div class="actions"><WorkloadFacts /></div>{/if}
     {#if app.loaded && offersUsualActions}<div class="actions"><QuickActions /></div>{/if}
     {#if app.loaded && onBranch && course.attempt?.state !== 'solved'}<div class="actions">
         <Status />

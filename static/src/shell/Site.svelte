@@ -76,7 +76,14 @@ The root component of the static site: its contents, or a recorded lesson or dem
 <LessonGuide />
 
 <style>
-  .contents { position: relative; height: 100dvh; overflow-y: auto; background: var(--surface); }
+  .contents {
+    position: relative;
+    height: 100dvh;
+    overflow-y: auto;
+    background: var(--surface);
+  }
   /* Without a server, the actions of the stage and the panels would stay disabled for good. */
-  .site :global(:is([data-stage] .actions, [role='menu'], .view, .panel) button:disabled) { display: none; }
+  .site :global(:is([data-stage] .actions, [role='menu'], .view, .panel) button:disabled) {
+    display: none;
+  }
 </style>

@@ -34,7 +34,9 @@ The site's first page: where to continue, the lessons in course order, and the d
       <b>
         {number}
         {localize(title)}
-        {#if course.completed.includes(id)}<Icon name="check" size={14} /><span class="sr">{ui('lesson-done')}</span>{/if}
+        {#if course.completed.includes(id)}<Icon name="check" size={14} /><span class="sr">
+            {ui('lesson-done')}
+          </span>{/if}
       </b>
       <span>{localize(about)}</span>
     </a>
@@ -48,7 +50,9 @@ The site's first page: where to continue, the lessons in course order, and the d
     {#if resume !== undefined}
       {@const { lesson, stepIndex } = resume}
       <a {...linkTo({ id: lesson.id, stepIndex })}>
-        {formatMessage('site', lesson === lessons[0] && stepIndex === 0 ? 'start' : 'continue', { title: localize(lesson.title) })}
+        {formatMessage('site', lesson === lessons[0] && stepIndex === 0 ? 'start' : 'continue', {
+          title: localize(lesson.title),
+        })}
       </a>
     {/if}
     {formatMessage('site', 'progress', { done, total: lessons.length })}
@@ -67,16 +71,67 @@ The site's first page: where to continue, the lessons in course order, and the d
 </main>
 
 <style>
-  main { max-width: 72em; margin: 0 auto; padding: 0 1em 3em; font-size: var(--t-16); line-height: 1.4; overflow-wrap: anywhere; }
-  h2 { margin: 1.2em 0 0.5em; font-size: 1.3em; font-weight: 700; }
-  .title { font-size: 1.8em; line-height: 1.2; }
-  h3 { margin: 1em 0 0.5em; font-size: 1em; }
-  p, span { color: var(--ink-2); }
-  a { border-radius: var(--r-2); color: var(--ink); text-decoration: none; }
-  .resume { display: flex; flex-wrap: wrap; align-items: center; gap: 0.5em 1em; margin-top: 1em; }
-  .resume a { padding: 0.7em 1.1em; background: var(--ink); color: var(--bg); font-weight: 600; }
-  ol, ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 20em), 1fr)); gap: 0.6em; }
-  li a { display: grid; align-content: start; gap: 0.2em; height: 100%; padding: 0.7em 0.9em; border: 1px solid var(--line); }
-  li a:hover { background: var(--surface-2); }
-  span { font-size: var(--t-14); }
+  main {
+    max-width: 72em;
+    margin: 0 auto;
+    padding: 0 1em 3em;
+    font-size: var(--t-16);
+    line-height: 1.4;
+    overflow-wrap: anywhere;
+  }
+  h2 {
+    margin: 1.2em 0 0.5em;
+    font-size: 1.3em;
+    font-weight: 700;
+  }
+  .title {
+    font-size: 1.8em;
+    line-height: 1.2;
+  }
+  h3 {
+    margin: 1em 0 0.5em;
+    font-size: 1em;
+  }
+  p,
+  span {
+    color: var(--ink-2);
+  }
+  a {
+    border-radius: var(--r-2);
+    color: var(--ink);
+    text-decoration: none;
+  }
+  .resume {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0.5em 1em;
+    margin-top: 1em;
+  }
+  .resume a {
+    padding: 0.7em 1.1em;
+    background: var(--ink);
+    color: var(--bg);
+    font-weight: 600;
+  }
+  ol,
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20em), 1fr));
+    gap: 0.6em;
+  }
+  li a {
+    display: grid;
+    align-content: start;
+    gap: 0.2em;
+    height: 100%;
+    padding: 0.7em 0.9em;
+    border: 1px solid var(--line);
+  }
+  li a:hover {
+    background: var(--surface-2);
+  }
+  span {
+    font-size: var(--t-14);
+  }
 </style>

@@ -25,5 +25,11 @@ Shows a panel that the stage has opened, such as a node's details, above the les
 {/if}
 
 <style>
-  .panel { position: relative; display: flex; flex-direction: column; height: 70dvh; overflow: auto; }
+  .panel {
+    position: relative;
+    display: flex;
+    flex-direction: column;
+    height: 70dvh;
+    overflow: auto;
+  }
 </style>

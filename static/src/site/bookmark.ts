@@ -4,10 +4,14 @@ import { localStore } from '../wire/storage';
 
 const KEY = 'synod-site-bookmark';
 
-export const saveBookmark = (id: string, stepIndex: number): void => localStore.set(KEY, `${id} ${stepIndex}`);
+export const saveBookmark = (id: string, stepIndex: number): void =>
+  localStore.set(KEY, `${id} ${stepIndex}`);
 
 /** Return the bookmark if its lesson is unfinished, or else the start of the first unfinished lesson. */
-export function resumePosition(lessons: readonly SiteLesson[], completed: readonly string[]): { lesson: SiteLesson; stepIndex: number } | undefined {
+export function resumePosition(
+  lessons: readonly SiteLesson[],
+  completed: readonly string[],
+): { lesson: SiteLesson; stepIndex: number } | undefined {
   const [savedId, step] = (localStore.get(KEY) ?? '').split(' ');
   const unfinished = lessons.filter(({ id }) => !completed.includes(id));
   const lesson = unfinished.find(({ id }) => id === savedId) ?? unfinished[0];

@@ -26,7 +26,8 @@ export async function loadSiteRun(run: string): Promise<OfflineRun> {
   if (latest?.meta.run === run) return latest;
   const { lessons, demos } = siteCatalog();
   const found = [...lessons, ...demos].find((one) => one.run === run);
-  if (found === undefined) throw new Error(formatMessage('site', 'unknown', { id: run.replace(DEMO_PREFIX, '') }));
+  if (found === undefined)
+    throw new Error(formatMessage('site', 'unknown', { id: run.replace(DEMO_PREFIX, '') }));
   try {
     return (latest = await decodeOfflineRun((await fetch(found.file)).body!));
   } catch (cause) {

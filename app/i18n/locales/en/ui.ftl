@@ -272,7 +272,6 @@ ui-lesson-back = Back
 ui-lesson-done = completed
 ui-lesson-following = Next lesson: { $title }
 ui-lesson-opening = Preparing "{ $title }" ...
-ui-lesson-closed = This lesson has not been prepared yet, and you have read-only access
 ui-lesson-failed = The lesson { $title } failed
 ui-lesson-dismiss = Dismiss
 ui-lesson-own-copy = You are in your own copy of the run. Experiment freely, and return to the lesson at any time.

@@ -260,7 +260,6 @@ ui-lesson-back = 上一步
 ui-lesson-done = 已学完
 ui-lesson-following = 下一课：{ $title }
 ui-lesson-opening = 正在准备课程“{ $title }”……
-ui-lesson-closed = 这节课尚未准备，而你只有只读权限
 ui-lesson-failed = 课程“{ $title }”加载失败
 ui-lesson-dismiss = 关闭
 ui-lesson-own-copy = 你正在自己的沙盒中，可以随意尝试，随时返回课程。

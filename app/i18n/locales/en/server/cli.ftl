@@ -329,6 +329,7 @@ cli-list-takes-no-file = 'list' takes no FILE.
 cli-score-needs-file = 'score' needs at least one FILE.
 cli-site-recording = Recording lessons and demos
 cli-site-written = Wrote { $lessons } lessons and { $demos } demos to { $directory } ({ $megabytes } MB). Upload the directory to any static host, or preview it:
+cli-site-no-lessons = --lessons is not a directory: { $directory }
 cli-site-unwritable = Cannot write { $file }: { $reason }.
 cli-lesson-passed = { $lesson }: { $steps }, all true; { $seconds } s of virtual time
 cli-not-an-attempt = { $file }: this run is not an attempt at a challenge. 'synod challenge list' shows the challenges.

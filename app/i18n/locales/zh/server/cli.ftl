@@ -288,6 +288,7 @@ cli-list-takes-no-file = 'list' 不接受 FILE 参数。
 cli-score-needs-file = 'score' 至少需要一个 FILE 参数。
 cli-site-recording = 正在录制课程和演示
 cli-site-written = 已将 { $lessons } 节课和 { $demos } 个演示写入 { $directory }（{ $megabytes } MB）。可将该目录上传到任何静态托管服务，或在本机预览：
+cli-site-no-lessons = --lessons 不是目录：{ $directory }
 cli-site-unwritable = 无法写入 { $file }：{ $reason }。
 cli-lesson-passed = { $lesson }：{ $steps }，全部成立；虚拟时间 { $seconds } s
 cli-not-an-attempt = { $file }：这次运行不是挑战尝试。'synod challenge list' 可列出所有挑战。
