@@ -274,12 +274,12 @@ def test_presenter_asks_a_follower_while_a_classmate_reads_alone(lecture: Lectur
         page.emulate_media(reduced_motion="no-preference")
     follow(ana)
     lecturer.goto(f"{step}&view=present")
-    expect(poll(ben)).to_have_count(0)
     ben.get_by_role("link", name=text("ui-nav-learn")).wait_for()
     ben.goto(f"{step}&lang=zh&theme=dark")
     with ben.expect_response("**/class/answers"):
         ben.locator(".answers button").first.click()
     expect_step(ana, QUESTION_STEP)
+    expect(poll(ana)).to_have_count(0)
     lecture.shots("unasked")
     button(lecturer, "audience-ask-class").click()
     vote(ana, 1)

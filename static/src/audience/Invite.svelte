@@ -94,7 +94,7 @@ The presenter console: joining instructions, the participants and the session co
   pre { font: 500 var(--t-14) var(--font-data); padding: 8px 12px; margin: 8px 0 16px; background: var(--surface); border-radius: var(--r-1); user-select: all; }
   .choice { display: flex; align-items: center; gap: 8px; margin-top: 12px; font-size: var(--t-13); color: var(--ink); }
   .choice input { height: auto; }
-  ul { margin-top: 16px; border-top: 1px solid var(--line); max-height: 40vh; overflow: auto; }
+  ul { flex: none; margin-top: 16px; border-top: 1px solid var(--line); max-height: 40vh; overflow: auto; }
   li { display: flex; align-items: center; gap: 8px; min-height: 34px; border-bottom: 1px solid var(--line); }
   li small { margin-left: 6px; color: var(--ink-3); }
   li span { flex: 1; min-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
@@ -105,6 +105,6 @@ The presenter console: joining instructions, the participants and the session co
   .asked { --w: 12px; margin-top: 16px; color: var(--ink-2); }
   h3 { font-size: var(--t-14); margin: 20px 0 8px; }
   .asks { display: flex; flex-wrap: wrap; gap: 8px; }
-  .asks .btn { height: auto; min-height: var(--hit); padding: 4px 10px; text-align: left; }
+  .asks .btn { border: 1px solid var(--line-strong); height: auto; min-height: var(--hit); padding: 4px 10px; text-align: left; }
   summary { margin-top: 12px; padding-block: 8px; cursor: pointer; }
 </style>

@@ -61,7 +61,7 @@ The presenter's controls for a lesson's question: ask it, reveal the answer and 
     display: flex;
     align-items: center;
     gap: var(--s-3);
-    margin-block: var(--s-1) var(--s-2);
+    margin-block: 6px;
     color: var(--ink-2);
   }
   button {

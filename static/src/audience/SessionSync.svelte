@@ -31,7 +31,7 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
   // An invited audience gets every question, unless it is about to see the outcome of the previous one.
   $effect(() => {
     const key = stepKey;
-    const revealing = untrack(() => course.answered !== null && host.session?.asked?.lesson != null);
+    const revealing = untrack(() => course.answered !== null && host.poll !== null);
     host.requested = hosting && !inClass && !revealing ? key : '';
   });
 

@@ -65,6 +65,7 @@ it('a phone that left does not rejoin on reconnect, but can join again', async (
   server.handlers.connected();
   expect(ask).not.toHaveBeenCalled();
   phone.join();
+  server.handlers.connected();
   expect(ask).toHaveBeenCalledWith('enter', expect.objectContaining({ code: 'ABCDE' }));
 });
 

@@ -17,7 +17,7 @@ The lecturer's poll on a student's page, and the machine that the student may co
   let hiddenPhase = $state('');
   const hidden = $derived(phase === hiddenPhase);
   const machines = $derived([...nodesOf(member.state, 'storage'), ...nodesOf(member.state, 'compute')]);
-  const offersMachines = $derived(snapshot?.parts != null && !snapshot.past);
+  const offersMachines = $derived(snapshot !== null && snapshot.parts !== null && !snapshot.past);
 
   export function hide(): void {
     hiddenPhase = phase;

@@ -1,6 +1,7 @@
 import { io, type Socket } from 'socket.io-client';
 import * as msgpackParser from 'socket.io-msgpack-parser';
 import type { Fields, View } from '../history/types';
+import { onNetworkLoss } from './network';
 import { isTransient } from './transient';
 import { newId, token } from './session';
 import type { Refusal } from './socket';
@@ -129,6 +130,7 @@ export class SessionSocket {
       reconnectionDelayMax: 5000,
       auth: { token: token(), lang: document.documentElement.lang },
     });
+    onNetworkLoss(this.#socket, () => this.#socket.disconnect().connect());
     this.#socket.on('connect', () => handlers.connected());
     this.#socket.on('disconnect', (reason) => {
       handlers.lost();

@@ -4,6 +4,7 @@ import type { DemoStatus } from '../contract/rest.gen';
 import type { Condition, Fields, Frame, Keyframe, RunMeta } from '../history/types';
 import { ui } from '../i18n';
 import { FrameQueue } from './frame_queue';
+import { onNetworkLoss } from './network';
 import { isTransient } from './transient';
 import { newId, token } from './session';
 
@@ -106,6 +107,7 @@ export class LiveSocket {
       autoConnect: false,
       auth: { token: token(), lang: document.documentElement.lang },
     });
+    onNetworkLoss(this.#socket, () => this.#socket.disconnect());
     this.#socket.on('connect', () => void this.#join());
     this.#socket.on('disconnect', () => this.#scheduleReconnect());
     this.#socket.on('connect_error', () => this.#scheduleReconnect());

@@ -108,6 +108,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   <div class="top">
     <Navigation current="present">
       <div class="actions">
+        {#if !polling}{#if app.access?.in_class}<AudienceBoard />{/if}<LessonPoll />{/if}
         {#if (follower.active && course.lesson === null) || app.access?.whose === 'student' || app.access?.projected}<Ownership
           />{/if}
         {#if canPresent(app) && !app.stored}<button class="big-button" onclick={() => (picking = true)}>
@@ -135,7 +136,7 @@ the stage. No text is under 18 px at 1920 x 1080.
     <div class="text" class:asked={host.poll?.state === 'open'}>
       {#if topic === 'pods'}<WorkloadFacts />{/if}
       <Narration />
-      {#if !polling}<div class="actions"><LessonPoll /><AudienceBoard /></div>{/if}
+      {#if !polling && !app.access?.in_class}<AudienceBoard />{/if}
     </div>
   </main>
   <!-- A lesson's timeline would let a student seek ahead of the lecturer. -->
@@ -233,7 +234,9 @@ the stage. No text is under 18 px at 1920 x 1080.
     .top :global(header :is(nav, .big-button, .ib)) {
       transition: opacity var(--d-calm);
     }
-    .idle .top:not(:hover, :has(:global(:focus-visible))) :global(header :is(nav, .big-button, .ib)) {
+    .idle
+      .top:not(:hover, :has(:global(:focus-visible)))
+      :global(header :is(nav, .big-button, .ib):not(.poll *)) {
       opacity: 0;
     }
   }
@@ -243,6 +246,7 @@ the stage. No text is under 18 px at 1920 x 1080.
     }
     .actions {
       order: 2;
+      flex-wrap: wrap;
       gap: var(--s-2);
     }
   }
