@@ -14,10 +14,10 @@ from typing import NamedTuple
 
 from sqlalchemy import Connection, func, select, update
 
+from app.formats.chunks import KEYFRAME_ENTRIES
 from app.history.database import Database
 from app.history.lineage import GONE, delete_rows, delete_run, delete_unused, segments, unused_ranges
 from app.history.models import Chunk, Classroom, Command, Keyframe, Run, Snapshot, Student
-from app.history.recorder import KEYFRAME_ENTRIES
 
 log = logging.getLogger(__name__)
 

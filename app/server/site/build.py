@@ -12,7 +12,6 @@ from typing import Any
 import msgspec
 from flask import Flask, render_template
 
-from app import ROOT
 from app.formats.chunks import unpack
 from app.history.exports.replay import SCRIPT
 from app.i18n import translate
@@ -30,6 +29,7 @@ from app.teaching.recordings.lessons import RecordedScript, prerecorded, record
 from app.teaching.script.schema import translations
 
 Plain = dict[str, Any]
+ROOT = Path(__file__).parents[3]
 DEMO_PREFIX = "demo:"
 """Distinguishes the IDs of demos from those of lessons, which contain no colon."""
 INLINE_FONT = re.compile(r"data:font/woff2;base64,([\w+/=]+)")

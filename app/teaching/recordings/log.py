@@ -80,6 +80,9 @@ class _LogWriter:
         keyframe = b""
         if with_keyframe:
             keyframe, self._keyframe_seq = pack_view(self._world.view()), self._head_seq
-        seqs = self._head_seq + 1 - len(self._wires), self._head_seq
-        self._log.chunks.append(LogChunk(*seqs, *pack(self._wires), self._digest.hex, keyframe))
+        first_us, last_us, data = pack(self._wires)
+        first_seq, digest = self._head_seq + 1 - len(self._wires), self._digest.hex
+        self._log.chunks.append(
+            LogChunk(first_seq, self._head_seq, first_us, last_us, data, digest, keyframe)
+        )
         self._wires = []
