@@ -192,7 +192,7 @@ class _Recorder:
         answers = [player.format(answer.say) for answer in step.answers]
         question = Question(player.format(step.ask), answers, -1, []) if step.ask else None
         at_us, seq = self._world.now_us - 1, self._entries - 1
-        texts = (player.format(text) for text in (step.title, step.watch, step.exercise))
+        texts = player.format(step.title), player.format(step.watch), player.format(step.exercise)
         self._steps.append(RecordedStep(at_us, seq, caption.text, self._look(step), question, *texts))
         if step.goals:
             check = self._record_exercise(step)

@@ -8,7 +8,7 @@ const exercise = (task: string, ...answers: string[]) => ({
   check: {},
   question: { say: { en: 'Which?' }, answers: answers.map((en) => ({ en })) },
 });
-const lesson = (...steps: object[]) => ({ id: 'one', steps }) as LessonModel;
+const lesson = (...steps: object[]) => ({ id: 'one', steps }) as unknown as LessonModel;
 
 it.each([
   ['the same lesson', lesson(exercise('Kill it', 'A', 'B')), { answers: { 0: 1 }, solved: [0] }],
