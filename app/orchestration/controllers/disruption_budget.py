@@ -148,7 +148,7 @@ def _scale(store: ObjectStore, pods: list[Pod]) -> tuple[int | str, bool]:
             unmanaged = True
             continue
         workload = store.owner(pod, controller)
-        if type(workload) is ReplicaSet and workload.controller is not None:
+        if type(workload) is ReplicaSet and workload.controller and workload.controller.kind == "Deployment":
             workload = store.owner(workload, workload.controller) or workload
         if isinstance(workload, SCALABLE):
             wanted[workload.metadata.uid] = workload.spec.replicas
