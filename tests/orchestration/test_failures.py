@@ -106,10 +106,7 @@ def test_duplicate_completion_on_partitioned_node_counts_once():
     assert [event.node for event in cluster.events_of(PodEvicted)] == [victim]
     cluster.cut.clear()
     cluster.run(25)
-    copies = [
-        pod for pod in cluster.store.pods.values() if pod.index == 0 and pod.status.phase == "Succeeded"
-    ]
-    assert copies
+    assert not any(pod.terminating for pod in cluster.store.pods.values())
     assert job(cluster).status.succeeded == 6
     assert job(cluster).status.completed_indexes == "0-5"
     check_invariants(cluster)
@@ -124,7 +121,9 @@ def test_original_finishing_first_stops_the_replacement():
     cluster.run(4)
     assert job(cluster).status.succeeded == 6
     assert len(cluster.events_of(ContainerKilled)) == 1
-    assert sum(one.index == 0 and one.status.phase == "Succeeded" for one in cluster.store.pods.values()) == 1
+    # The evicted original is removed once the Job has counted it.
+    assert job(cluster).status.completed_indexes == "0-5"
+    assert [one.key for one in cluster.store.pods.values() if one.index == 0] == []
     check_invariants(cluster)
 
 

@@ -46,7 +46,7 @@ from app.orchestration.kubelet.status import lost_status
 from app.orchestration.leader_hint import LeaderHint
 from app.orchestration.messages import KubeletSync, PodsAssigned
 from app.orchestration.objects.event import WARNING, Note
-from app.orchestration.objects.meta import Condition
+from app.orchestration.objects.meta import JOB_TRACKING, Condition
 from app.orchestration.objects.pod import FAILED, RUNNING, Pod, PodStatus
 from app.orchestration.objects.quantity import parse_quantity
 from app.orchestration.objects.resize import actual_spec
@@ -402,7 +402,9 @@ class Kubelet:
         effects: list[Effect] = [CancelTimer(_POD + run.key)]
         if run.stopping:
             effects.insert(0, Emit(ContainerKilled(self.node, run.key, rows)))
-        if run.pod.terminating and run.stopping and run.failure is None:
+        # A Job that has not counted the pod yet needs its final phase and exit codes.
+        awaited = JOB_TRACKING in run.pod.metadata.finalizers
+        if run.pod.terminating and run.stopping and run.failure is None and not awaited:
             self.settled[run.key] = run.uid
             notes = self.outbox.notes(run.key) + run.take_notes()
             self.outbox.waiting[run.key] = ReleasePod(run.key, run.uid, self.node, at.wall_us, notes)

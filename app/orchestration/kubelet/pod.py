@@ -412,7 +412,7 @@ class PodRun:
             reason, message = self.failure
             phase = FAILED if self.ended else phase
         elif self.stopping and self.ended:
-            phase = FAILED if any(run.exit_code for run in self.mains) else SUCCEEDED
+            phase = SUCCEEDED if all(run.succeeded for run in self.mains) else FAILED
         for condition in conditions_of(phase, self.inits, self.mains, wall_us):
             self._conditions = with_condition(self._conditions, condition)
         finished = phase in FINISHED

@@ -11,7 +11,7 @@ from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import JOB_TRACKING
 from app.orchestration.objects.pod import Pod
 from app.orchestration.operations import DeleteObject, UpdateJob
-from app.orchestration.store.collection import client_finalizers, start_deletion
+from app.orchestration.store.collection import client_finalizers, remove_if_finalized, start_deletion
 from app.orchestration.store.pods import trim
 from app.orchestration.store.responses import conflict
 from app.orchestration.store.tables import Tables
@@ -32,11 +32,16 @@ def update_job(store: ObjectStore, slot: int, op: UpdateJob) -> Outcome:
     for key in () if updated.finished else op.counted:
         pod = store.pods.get(key)
         if pod is not None and JOB_TRACKING in pod.metadata.finalizers:
-            kept = tuple(name for name in pod.metadata.finalizers if name != JOB_TRACKING)
-            events.append(store.put(replace(pod, metadata=replace(pod.metadata, finalizers=kept))))
+            events += _untrack(store, pod, op.at_us)
     if updated.finished:
         events += _finish(store, updated, op.at_us)
     return Outcome("ok", None, (*events, *trim(store, op.at_us)))
+
+
+def _untrack(store: ObjectStore, pod: Pod, at_us: int) -> list[Event]:
+    """Remove the tracking finalizer, and a deleted pod that was kept only to be counted."""
+    stored = store.put(replace(pod, metadata=replace(pod.metadata, finalizers=client_finalizers(pod))))
+    return [stored, *(remove_if_finalized(store, store.pods[pod.key], at_us) if pod.finished else ())]
 
 
 def _finish(store: ObjectStore, job: Job, at_us: int) -> list[Event]:
@@ -48,9 +53,7 @@ def _finish(store: ObjectStore, job: Job, at_us: int) -> list[Event]:
         if not pod.finished:
             events += start_deletion(store, pod, DeleteObject(Pod.KIND, pod.key, at_us))
         elif JOB_TRACKING in pod.metadata.finalizers:
-            events.append(
-                store.put(replace(pod, metadata=replace(pod.metadata, finalizers=client_finalizers(pod))))
-            )
+            events += _untrack(store, pod, at_us)
     while len(store.finished_jobs) > store.finished_jobs_max:
         oldest = store.jobs[next(iter(store.finished_jobs))]
         events += start_deletion(store, oldest, DeleteObject(Job.KIND, oldest.key, at_us, "Limit"))
