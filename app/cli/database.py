@@ -17,7 +17,7 @@ from app.cli.failures import FailureError
 from app.cli.options import database_option, json_option, plugin_option
 from app.cli.output import counted, print_json, seconds
 from app.i18n import translate
-from app.i18n.columns import display_width, pad_left, pad_right
+from app.i18n.columns import pad_left, pad_right, table_lines
 
 if TYPE_CHECKING:
     from app.history.archive import Archive, StoredRun
@@ -119,9 +119,7 @@ def _print_table(runs: Sequence[StoredRun]) -> None:
         rows.append(
             [run.run, run.scenario, str(run.seed), state, entries, seconds(run.head_us), run.created_at]
         )
-    widths = [max(map(display_width, column)) for column in zip(*rows, strict=True)]
-    for row in rows:
-        click.echo("  ".join(map(pad_right, row, widths)).rstrip())
+    click.echo("\n".join(table_lines(rows)))
 
 
 def _print_lines(runs: Sequence[StoredRun]) -> None:

@@ -14,6 +14,7 @@ from app.cli.import_cluster import print_report
 from app.cli.options import seed_option
 from app.cli.output import print_json
 from app.i18n import translate
+from app.i18n.columns import table_lines
 
 if TYPE_CHECKING:
     from app.experiments.disruption.results import Prediction
@@ -57,6 +58,8 @@ def predict_disruption(
     if as_json:
         print_json(msgspec.to_builtins(found))
     else:
+        if each_node:
+            click.echo("\n".join(_table(found.results)) + "\n")
         print_report(found.left_out, found.assumed)
         for prediction in found.results:
             click.echo("\n".join(_lines(prediction, list_moves=not each_node)))
@@ -68,6 +71,14 @@ def _show_progress(done: int, total: int) -> bool:
         line = translate("whatif-progress", number=done + 1, total=total)
         click.echo(f"\r{line}", err=True, nl=done + 1 == total)
     return True
+
+
+def _table(predictions: list[Prediction]) -> list[str]:
+    rows = [[translate(f"whatif-column-{name}") for name in ("node", "verdict", "moved", "problems", "data")]]
+    for one in predictions:
+        counts = (len(one.moved), len(one.problems), len(one.local_data))
+        rows.append([one.target, translate(f"whatif-verdict-{one.verdict}"), *map(str, counts)])
+    return table_lines(rows)
 
 
 def _lines(prediction: Prediction, list_moves: bool) -> Iterator[str]:
@@ -91,6 +102,9 @@ def _lines(prediction: Prediction, list_moves: bool) -> Iterator[str]:
         "outages": [
             translate("whatif-outage", workload=one.workload, recovers=one.recovers)
             for one in prediction.outages
+        ],
+        "data": [
+            translate("whatif-problem", pod=one.pod, reason=one.reason) for one in prediction.local_data
         ],
         "moved": moves if list_moves else [],
     }

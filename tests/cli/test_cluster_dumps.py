@@ -145,6 +145,15 @@ def test_route_gives_the_same_prediction_as_the_command(url: str) -> None:
     expected = json.loads(synod("what-if dump --each-node --json", 1).stdout)
     assert post("/what-if", objects=padded, each_node=True).json() == expected
     assert post("/targets", objects=DUMP).json() == {"nodes": ["n1", "n2", "n3"], "zones": ["a"]}
-    assert post("", objects=padded).json()["assumed"] == expected["assumed"]
+    assert post("", objects=padded).json()["assumed"] == expected["assumed"][:-1]
     assert post("/what-if", objects=DUMP, drain="n9").status == 422
     assert post("/what-if", objects=DUMP).status == 422
+
+
+def test_each_node_starts_with_a_table_of_verdicts() -> None:
+    results = json.loads(synod("what-if dump --each-node --json", 1).stdout)["results"]
+    header, *rows = (line.split() for line in synod("what-if dump --each-node", 1).stdout.splitlines()[:4])
+    assert header[:3] == ["NODE", "VERDICT", "MOVES"]
+    assert [row[:3] for row in rows] == [
+        [one["target"], one["verdict"], str(len(one["moved"]))] for one in results
+    ]

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from msgspec import Struct
 
+from app.experiments.disruption.dumped import Dumped
 from app.experiments.disruption.gaps import Gaps, required_terms
 from app.experiments.disruption.outcome import Outcome
 from app.experiments.disruption.results import (
@@ -79,7 +80,8 @@ def predict(
         for done, (target, nodes) in enumerate(targets.items())
     ]
     verdict = min((one.verdict for one in results), key=(UNSAFE, UNKNOWN, SAFE).index)
-    return Predictions(verdict, results, cluster.assumed, cluster.left_out)
+    assumed = (*cluster.assumed, translate("whatif-assumed"))
+    return Predictions(verdict, results, assumed, cluster.left_out)
 
 
 def _targets(cluster: ImportedCluster, question: Question) -> dict[str, list[str]]:
@@ -100,7 +102,8 @@ class Predictor:
     def __init__(self, cluster: ImportedCluster, action: str, seed: int) -> None:
         self._action, self._seed = action, seed
         self._baseline = Baseline(cluster, seed, detects_failures=action == LOSE_ZONE)
-        self._gaps = Gaps(cluster, self._baseline)
+        self._dumped = Dumped(cluster.documents)
+        self._gaps = Gaps(cluster, self._dumped, self._baseline)
 
     def predict(self, target: str, nodes: list[str]) -> Prediction:
         """Return the prediction. If trials disagree, it shows one that fails."""
@@ -124,7 +127,7 @@ class Predictor:
         prediction = Prediction(self._action, target)
         if not settled:
             prediction.unknown.append(translate("whatif-gap-unsettled"))
-        return Outcome(store, trial, prediction, nodes)
+        return Outcome(self._dumped, store, trial, prediction, nodes)
 
     def _orders(self, first: Outcome) -> Iterator[list[Pod]]:
         """Yield other orders of eviction, starting with those that pack worst and best."""
@@ -141,7 +144,7 @@ class Predictor:
 
     def _set_verdict(self, outcome: Outcome, consistent: bool) -> None:
         """Set the verdict. A failure is certain unless a gap may have caused it."""
-        prediction, general = outcome.prediction, self._gaps.general()
+        prediction, general = outcome.prediction, self._gaps.general(outcome)
         gaps = {pod.key: self._gaps.of_pod(outcome, pod) for pod in outcome.affected}
         certain = consistent and not prediction.unknown and any(
             all(gap.optimistic for gap in (*general, *gaps[problem.pod])) for problem in prediction.problems
@@ -161,7 +164,7 @@ class Predictor:
         left = sum(one.ready and one.key not in outcome.nodes for one in members)
         if any(one.key in outcome.nodes for one in members) and 2 * left <= len(members):
             yield translate("whatif-risk-control-plane", left=left, total=len(members))
-        if outcome.prediction.outages and all(gap.optimistic for gap in self._gaps.general()):
+        if outcome.prediction.outages and all(gap.optimistic for gap in self._gaps.general(outcome)):
             yield translate("whatif-risk-outage")
 
 

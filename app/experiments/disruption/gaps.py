@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
+from app.experiments.disruption.audit import Audit
+from app.experiments.disruption.dumped import Dumped
 from app.experiments.disruption.outcome import Outcome, budgets_of, owners_of, workload_of
+from app.experiments.disruption.quotas import quotas_of
+from app.experiments.disruption.results import DRAIN
 from app.experiments.disruption.simulation import Baseline
 from app.i18n import translate
 from app.orchestration.objects.affinity import PodAffinityTerm
@@ -20,21 +24,28 @@ from app.scenarios.cluster_import.report import Gap, some_names
 class Gaps:
     """The gaps of a cluster, by subject."""
 
-    def __init__(self, cluster: ImportedCluster, baseline: Baseline) -> None:
+    def __init__(self, cluster: ImportedCluster, dumped: Dumped, baseline: Baseline) -> None:
+        self._audit = Audit(dumped, baseline.store)
         self._store = baseline.store
         self._by_subject: dict[str, list[Gap]] = {}
-        for gap in (*cluster.gaps, *_disagreements(cluster, baseline)):
+        for gap in (
+            *cluster.gaps,
+            *_disagreements(cluster, baseline),
+            *_optimistic(self._audit.of_cluster()),
+        ):
             self._by_subject.setdefault(gap.subject, []).append(gap)
         terms = (term for pod in self._store.pods.values() for term in required_terms(pod.spec))
         self._selects_namespaces = any(t.namespace_selector and not t.namespace_selector.empty for t in terms)
 
-    def general(self) -> list[Gap]:
-        """Return the gaps that concern every outcome."""
-        return self._by_subject.get("", [])
+    def general(self, outcome: Outcome) -> list[Gap]:
+        """Return the gaps that concern an outcome as a whole."""
+        drained = outcome.nodes if outcome.prediction.action == DRAIN else ()
+        return [*self._by_subject.get("", ()), *_optimistic(self._audit.of_drain(drained))]
 
     def of_pod(self, outcome: Outcome, pod: Pod) -> list[Gap]:
         """Return the gaps that concern an affected pod."""
         gaps = [gap for subject in self._subjects(pod) for gap in self._by_subject.get(subject, ())]
+        gaps += _optimistic(self._audit.of_pod(outcome, pod, self._subjects(pod)))
         workload, new = workload_of(self._store, pod), outcome.replacements.get(pod.key)
         if new is not None:
             failed = any(problem.pod == pod.key for problem in outcome.prediction.pending)
@@ -47,7 +58,8 @@ class Gaps:
 
     def _subjects(self, pod: Pod) -> Iterator[str]:
         store = self._store
-        yield from (f"{obj.KIND}/{obj.key}" for obj in (pod, *owners_of(store, pod)))
+        yield from (f"{obj.KIND}/{obj.key}" for obj in (pod, *owners_of(store, pod), *quotas_of(store, pod)))
+        yield f"Namespace/{pod.metadata.namespace}"
         if self._selects_namespaces:
             yield "Namespace/"
         for key in budgets_of(store, pod):
@@ -56,6 +68,8 @@ class Gaps:
             claim = store.get("PersistentVolumeClaim", key)
             if volume.ephemeral is None:
                 yield f"PersistentVolumeClaim/{key}"
+                if claim is not None:
+                    yield f"PersistentVolume/{claim.spec.volume_name}"
             if claim is not None and (volume.ephemeral is not None or not claim.bound):
                 yield f"StorageClass/{claim.spec.storage_class_name}"
 
@@ -79,6 +93,10 @@ class Gaps:
     def _has_unready_sibling(self, pod: Pod) -> bool:
         siblings = [one for owner in owners_of(self._store, pod)[:1] for one in self._store.pods_of(owner)]
         return any(one.spec.node_name and not one.ready and not one.terminating for one in siblings)
+
+
+def _optimistic(messages: Iterable[str]) -> list[Gap]:
+    return [Gap(message, optimistic=True) for message in messages]
 
 
 def required_terms(spec: PodSpec) -> list[PodAffinityTerm]:

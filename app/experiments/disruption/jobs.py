@@ -21,7 +21,7 @@ PREDICTIONS_S_MAX = 300
 
 def import_job(text: str, language: str) -> Plain:
     """Convert a dump to an `ImportedCluster`."""
-    return _answer(text, language, lambda cluster: cluster)
+    return _answer(text, language, lambda cluster: msgspec.structs.replace(cluster, documents=()))
 
 
 def targets_job(text: str, language: str) -> Plain:

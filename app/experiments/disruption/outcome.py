@@ -5,8 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection
 from itertools import zip_longest
 
+from app.experiments.disruption.dumped import Dumped
+from app.experiments.disruption.quotas import full_of_finished_pods
+from app.experiments.disruption.references import deleted_references
 from app.experiments.disruption.results import DRAIN, Move, Outage, Prediction, Problem
 from app.experiments.disruption.simulation import Trial
+from app.experiments.disruption.storage import Storage
 from app.i18n import translate
 from app.orchestration.controllers.replica_set import last_create_error
 from app.orchestration.objects.job import FAILED_CONDITION, Job
@@ -49,18 +53,28 @@ class Outcome:
 
     affected: the pods, as they were before, that had to leave or were preempted.
     replacements: the new pod for each of their keys, if there is one.
+    running: the keys of those whose replacement runs.
     """
 
     def __init__(
-        self, before: ObjectStore, trial: Trial, prediction: Prediction, nodes: Collection[str]
+        self,
+        dumped: Dumped,
+        before: ObjectStore,
+        trial: Trial,
+        prediction: Prediction,
+        nodes: Collection[str],
     ) -> None:
         self.before, self.trial, self.prediction, self.nodes = before, trial, prediction, nodes
+        self._dumped, self.storage = dumped, Storage(dumped, before, trial.store)
+        self.running: set[str] = set()
+        self._never_ready: set[str] = set()
         self.replacements: dict[str, Pod] = {}
         self.affected = [pod for pod in before.pods.values() if self._is_affected(pod)]
         departed: dict[str, list[Pod]] = {}
         for pod in self.affected:
             if self._has_left(pod):
                 departed.setdefault(workload_of(before, pod), []).append(pod)
+                prediction.local_data += [self._problem(pod, data) for data in self.storage.local_data(pod)]
         for workload, pods in departed.items():
             self._match(workload, pods)
             self._check_outage(workload, pods)
@@ -138,11 +152,23 @@ class Outcome:
             prediction.pending.append(self._problem(pod, reason))
         elif node in self.nodes:
             prediction.lost.append(self._problem(pod, translate("whatif-reason-returns", node=node)))
+        elif obstacle := self._obstacle(new):
+            self._never_ready.add(new.key)
+            prediction.lost.append(self._problem(pod, obstacle))
         elif not new.ready:
             prediction.lost.append(self._problem(pod, translate("whatif-reason-unready", node=node)))
         else:
+            self.running.add(pod.key)
             preempted = pod.spec.node_name not in self.nodes
             prediction.moved.append(Move(pod.key, workload, pod.spec.node_name, node, preempted))
+
+    def _obstacle(self, new: Pod) -> str:
+        """Return why a replacement that the simulation placed would not start in the real cluster, or ""."""
+        if name := next(deleted_references(self._dumped, new), ""):
+            return translate("whatif-reason-deleted", name=name)
+        if quota := next(full_of_finished_pods(self._dumped, self.trial.store, new, self.nodes), ""):
+            return translate("whatif-reason-quota", quota=quota)
+        return self.storage.obstacle(new)
 
     def _why_not_replaced(self, pod: Pod) -> str:
         store = self.trial.store
@@ -164,7 +190,8 @@ class Outcome:
             return
         ready = {pod.metadata.uid for pod in _pods_under(self.before, owners[-1]) if _is_serving(pod)}
         if ready and ready <= {pod.metadata.uid for pod in departed} - self.trial.delayed:
-            recovers = any(map(_is_serving, _pods_under(self.trial.store, owners[-1])))
+            serving = filter(_is_serving, _pods_under(self.trial.store, owners[-1]))
+            recovers = any(pod.key not in self._never_ready for pod in serving)
             self.prediction.outages.append(Outage(workload, len(ready), recovers))
 
     def _problem(self, pod: Pod, reason: str, budgets: tuple[str, ...] = ()) -> Problem:

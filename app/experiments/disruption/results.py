@@ -56,6 +56,7 @@ class Prediction(Struct):
     lost: pods that get no replacement on another node.
     risks: reasons for the verdict `unsafe` that concern no single pod.
     unknown: what the dump lacks, or why else the outcome is uncertain.
+    local_data: pods that leave data behind. This does not affect the verdict.
     """
 
     action: str
@@ -68,6 +69,7 @@ class Prediction(Struct):
     outages: list[Outage] = []
     risks: list[str] = []
     unknown: list[str] = []
+    local_data: list[Problem] = []
 
     @property
     def problems(self) -> list[Problem]:

@@ -21,7 +21,7 @@ from app.orchestration.manifests.restored import read_restored
 from app.orchestration.objects.namespace import INITIAL_NAMESPACES
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.store.objects import PODS_MAX
-from app.scenarios.cluster_import.dump import Dump, conditions_of, count_in, mapping_at
+from app.scenarios.cluster_import.dump import Document, Dump, conditions_of, count_in, mapping_at
 from app.scenarios.cluster_import.nodes import restore_nodes
 from app.scenarios.cluster_import.objects import Inventory, Item
 from app.scenarios.cluster_import.pods import drop_terminating_pods, restore_pods, restore_priorities
@@ -59,6 +59,7 @@ class ImportedCluster(Struct, frozen=True):
     gaps: what limits a prediction.
     unschedulable: the pods that the real scheduler could not place.
     disruptions_allowed: what the real status of each PodDisruptionBudget allowed.
+    documents: the objects of the dump, which only predictions read.
     """
 
     machines: tuple[MachineSetting, ...]
@@ -70,6 +71,7 @@ class ImportedCluster(Struct, frozen=True):
     gaps: tuple[Gap, ...]
     unschedulable: tuple[str, ...]
     disruptions_allowed: dict[str, int]
+    documents: tuple[Document, ...] = ()
 
     def scenario(self, base: Scenario) -> Scenario:
         """Return the scenario `base` with these compute nodes, and with its other machines moved into their zones."""
@@ -130,6 +132,7 @@ def read_cluster(dump: Dump) -> ImportedCluster:
             for budget in inventory.all("PodDisruptionBudget")
             if budget.status.get("expectedPods")
         },
+        tuple(dump.documents),
     )
 
 

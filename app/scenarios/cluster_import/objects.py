@@ -28,11 +28,8 @@ OBJECT_BYTES_MAX = 1_500_000
 """About the limit of etcd. It leaves room for the rest of a batch."""
 FIELDS_MAX = 20
 """The maximum number of unsupported fields to drop before skipping the whole object."""
-_NOT_SIMULATED = re.compile(
-    r"affinity|topologySpread|tolerations|resources\b|schedulingG|runtimeClassName|managedBy",
-    re.IGNORECASE,
-)
-"""Matches the paths of fields that decide where a pod runs or who manages it."""
+_HARMLESS = re.compile(r"\.annotations\[|\b(ephemeralContainers|restartPolicyRules|jobTemplate)\b")
+"""Matches the paths of the only fields that can be dropped without limiting a prediction."""
 _WORKLOAD_KINDS = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet", "DaemonSet", "Job")
 _ESSENTIAL_KINDS = ("Node", "Pod", "PodDisruptionBudget", "CSINode", "ResourceQuota", "LimitRange")
 """If an object of these kinds is unreadable, no prediction is certain."""
@@ -98,8 +95,10 @@ class Inventory:
             return None
         for field in dropped:
             self.report.skip(kind, translate("import-skipped-field", field=field))
-            if _NOT_SIMULATED.search(field):
-                self.report.lack("field", f"{item.subject}: {field}", item.subject)
+            if not _HARMLESS.search(field):
+                subject = "" if kind in ("Node", "CSINode", "LimitRange", "PriorityClass") else item.subject
+                only_hinders = field.endswith((".readinessGates", ".finalizers"))
+                self.report.lack("field", f"{item.subject}: {field}", subject, only_hinders)
         # The last duplicate wins, except that a manifest in the same directory does not replace a dumped object.
         earlier = self.get(item.kind, item.obj.key)
         if earlier is None or _is_live(item) or not _is_live(earlier):

@@ -104,6 +104,7 @@ class ClusterPrediction(BaseModel):
     outages: list[WorkloadOutage]
     risks: list[str]
     unknown: list[str]
+    local_data: list[PodProblem]
 
 
 class ClusterPredictions(BaseModel):

@@ -184,6 +184,7 @@ export interface ClusterDump {
 export interface ClusterPrediction {
   action: 'drain' | 'lose-zone';
   blocked: readonly PodProblem[];
+  local_data: readonly PodProblem[];
   lost: readonly PodProblem[];
   moved: readonly PodMove[];
   outages: readonly WorkloadOutage[];

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { ClusterPrediction } from '../contract/rest.gen';
 import { describePredictions } from './predictions';
 
-const SAFE: ClusterPrediction = { action: 'drain', target: 'n1', verdict: 'safe', moved: [], pending: [], blocked: [], lost: [], outages: [], risks: [], unknown: [] };
+const SAFE: ClusterPrediction = { action: 'drain', target: 'n1', verdict: 'safe', moved: [], pending: [], blocked: [], lost: [], outages: [], risks: [], unknown: [], local_data: [] };
 
 it('the worst prediction comes first, with only the sections that have lines', () => {
   const moved = [{ pod: 'shop/web', workload: 'Deployment/shop/web', node: 'n3', to: 'n1', preempted: true }];

@@ -28,6 +28,7 @@ function describe(result: ClusterPrediction): PredictionText {
     pending: result.pending.map(problem),
     lost: result.lost.map(problem),
     outages: result.outages.map(({ workload, recovers }) => message('outage', { workload, recovers })),
+    data: result.local_data.map(problem),
     moved: result.moved.map(({ pod, to, preempted }) => message('move', { pod, to, preempted })),
   };
   return {
