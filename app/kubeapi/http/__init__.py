@@ -28,6 +28,15 @@ def _unwrap_request(proxy: Any) -> Request:
     return unwrapped
 
 
+def _respond(server: Server, address: str, path: str, role: RoleOf) -> Response:
+    """Authenticate and handle the current request. A stream lasts only as long as the client's access."""
+    run, granted = authenticate(server, address, role)
+    response = route(server, KubeRequest(server, run, granted, path, _unwrap_request(request)))
+    if isinstance(response, StreamResponse):
+        response.continue_while(lambda: has_access(server, address, role))
+    return response
+
+
 def kubernetes(server: Callable[[], Server], caller: Callable[[], RoleOf]) -> Blueprint:
     """Create the blueprint. `caller` returns the role lookup for the current request's token."""
     api = Blueprint("kubernetes", __name__, url_prefix="/k8s")
@@ -35,12 +44,7 @@ def kubernetes(server: Callable[[], Server], caller: Callable[[], RoleOf]) -> Bl
     @api.route("/<run>/", defaults={"path": ""}, methods=METHODS)
     @api.route("/<run>/<path:path>", methods=METHODS)
     def ask(run: str, path: str) -> Response:
-        role = caller()
-        name, granted = authenticate(server(), run, role)
-        response = route(server(), KubeRequest(server(), name, granted, path, _unwrap_request(request)))
-        if isinstance(response, StreamResponse):
-            response.continue_while(lambda: has_access(server(), run, role))
-        return response
+        return _respond(server(), run, path, caller())
 
     @api.route("/<run>/api/v1/namespaces/<namespace>/pods/<pod>/exec", websocket=True)
     def enter(run: str, namespace: str, pod: str) -> Response:
