@@ -16,7 +16,7 @@ ROWS = {
         get_scalability list_demos list_lessons get_lesson list_challenges get_class list_students export_results project
         renew_class join_class rename_student record_progress get_kubeconfig get_embed_link list_comparisons
         get_comparison stop_comparison list_profiles list_workloads list_switches list_traces list_searches get_search
-        stop_search get_finding get_futures list_jobs stop_job delete_sandbox
+        stop_search get_finding get_futures list_jobs stop_job delete_sandbox answer_question export_questions
         list_questions list_measurements get_measurement cancel_measurement
         /live:connect /live:disconnect /live:* /live:ack /live:leave /live:say /live:move
     """,
@@ -32,7 +32,7 @@ ROWS = {
     "Joining and controlling a run": "get_run set_pace get_demo steer_demo /live:join /live:pace",
     "Log reads and exports": """
         list_entries get_keyframe list_landmarks list_verdicts get_command_result export_run save_run get_difference
-        get_score list_leaders
+        get_score get_exercise list_leaders
     """,
     "Analyses": """
         verify_run list_operations why balance begin_comparison begin_search fan_out list_cluster_targets
@@ -40,7 +40,7 @@ ROWS = {
     """,
     "Audience sessions": """
         /room:connect /room:disconnect /room:* /room:enter /room:host /room:seen /room:vote /room:hold /room:act
-        /room:leave /room:ask /room:rule /room:moment /room:mute /room:kick /room:end
+        /room:leave /room:ask /room:rule /room:moment /room:mute /room:kick /room:end /room:attend
     """,
 }
 
