@@ -48,6 +48,15 @@ ENTRIES_RESPONSE: dict[str, Any] = {
 }
 
 
+def _parse_tags(types: str) -> tuple[str, ...]:
+    """Split a comma-separated list of entry types. Raises RefusedError for an unknown one."""
+    tags = tuple(filter(None, types.split(",")))
+    if unknown := [tag for tag in tags if tag not in field_names()]:
+        closest = next(iter(get_close_matches(unknown[0], field_names(), 1)), "")
+        raise RefusedError("entry-type-unknown", 422, type=unknown[0], closest=closest)
+    return tags
+
+
 def history_api(synod: Synod) -> Any:
     """Create the blueprint for entries and keyframes."""
     api = blueprint("history", "Recorded log entries and keyframes.")
@@ -60,11 +69,7 @@ def history_api(synod: Synod) -> Any:
         entries.
         """
         synod.flush_run(path.run)
-        tags = tuple(filter(None, query.type.split(",")))
-        unknown = [tag for tag in tags if tag not in field_names()]
-        if unknown:
-            closest = next(iter(get_close_matches(unknown[0], field_names(), 1)), "")
-            raise RefusedError("entry-type-unknown", 422, type=unknown[0], closest=closest)
+        tags = _parse_tags(query.type)
         filters = EntryFilter(query.from_seq, query.to_seq, query.from_us, query.to_us, tags, query.node)
         budget = synod.reader.throttle.begin()
         found, next_page = synod.reader.entries(path.run, filters, query.limit, budget)
