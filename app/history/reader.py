@@ -145,6 +145,25 @@ class Reader:
                 return found, first_seq
         return found, None
 
+    def wire_page(
+        self, run: str, from_seq: int, to_seq: int | None, limit: int, budget: QueryBudget
+    ) -> tuple[list[msgspec.Raw], int | None]:
+        """Like `entries` for a range of seqs, but leave the entries encoded, which is several times as fast."""
+        found: list[msgspec.Raw] = []
+        from_seq = self._start_seq(run, EntryFilter(from_seq))
+        for chunk in self._chunks(run, from_seq):
+            for seq, wire in enumerate(filter_entries(chunk.data), chunk.first_seq):
+                if to_seq is not None and seq > to_seq:
+                    return found, None
+                if seq >= from_seq:
+                    if len(found) == limit:
+                        return found, seq
+                    found.append(msgspec.Raw(wire))
+            from_seq = chunk.last_seq + 1
+            if not budget.checkpoint():
+                return found, from_seq
+        return found, None
+
     def keyframe(self, run: str, seq: int | None = None, at_us: int | None = None) -> StoredKeyframe:
         """Return the nearest keyframe at or before a seq or time, or the empty state if there is none."""
         columns = (Keyframe.seq, Keyframe.at_us, Keyframe.digest, Keyframe.data)

@@ -54,7 +54,9 @@ class Browser:
         self.post("/api/v1/class/join", {"code": code})
 
     def get(self, path: str) -> None:
-        self._send("GET", path, None, {"Accept-Encoding": "gzip, deflate"})
+        """Like the dashboard, request ranges of the log as MessagePack."""
+        accept = "application/msgpack" if "from_seq" in path else "*/*"
+        self._send("GET", path, None, {"Accept": accept, "Accept-Encoding": "gzip, deflate"})
 
     def post(self, path: str, body: Any = None) -> Any:
         return json.loads(

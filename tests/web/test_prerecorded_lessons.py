@@ -7,10 +7,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from unittest.mock import Mock
 
+import msgspec
 import pytest
 from flask import Flask
 
 from app import create_app
+from app.history.reader import EntryFilter
 from app.runs.info import Origin
 from app.server.verdicts import describe_verdicts, verdicts
 from app.teaching.lessons import known_lessons
@@ -109,3 +111,14 @@ def test_readers_share_a_page_of_the_log_until_the_run_changes(served: Flask) ->
     assert client.get(path, headers=compressed).status_code == 401
     synod.command(run, "pause", {"type": "pause-node", "node": "l1"})
     assert before != read() == client.get(path, headers=plain).data
+
+
+@pytest.mark.slow
+def test_encoded_pages_equal_decoded_ones(served: Flask) -> None:
+    synod = served.extensions["synod"]
+    eventually(lambda: synod.lessons.open("a-vote").state == "done", "it opens")
+    run, reader = synod.lessons.get("a-vote").run, synod.reader
+    for first, last, limit in ((0, None, 5000), (3, None, 50), (3, 52, 50), (9, 3, 50), (10**6, None, 1)):
+        page = reader.wire_page(run, first, last, limit, reader.throttle.begin(float("inf")))
+        decoded = msgspec.msgpack.decode(msgspec.msgpack.encode(page))
+        assert tuple(decoded) == reader.entries(run, EntryFilter(first, last), limit)

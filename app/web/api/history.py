@@ -57,6 +57,13 @@ def _parse_tags(types: str) -> tuple[str, ...]:
     return tags
 
 
+def _msgpack_page(entries: list[Any], next_page: int | None) -> Response:
+    response = msgpack_response(entries)
+    if next_page is not None:
+        response.headers["X-Next"] = str(next_page)
+    return response
+
+
 def history_api(synod: Synod) -> Any:
     """Create the blueprint for entries and keyframes."""
     api = blueprint("history", "Recorded log entries and keyframes.")
@@ -72,14 +79,15 @@ def history_api(synod: Synod) -> Any:
         tags = _parse_tags(query.type)
         filters = EntryFilter(query.from_seq, query.to_seq, query.from_us, query.to_us, tags, query.node)
         budget = synod.reader.throttle.begin()
+        packed = request.accept_mimetypes.best_match(["application/json", MSGPACK]) == MSGPACK
+        if packed and filters == EntryFilter(query.from_seq, query.to_seq):
+            page = synod.reader.wire_page(path.run, query.from_seq, query.to_seq, query.limit, budget)
+            return _msgpack_page(*page)
         found, next_page = synod.reader.entries(path.run, filters, query.limit, budget)
         if query.node and not found and next_page is None:
             require_known_node(synod, path.run, query.node)
-        if request.accept_mimetypes.best_match(["application/json", MSGPACK]) == MSGPACK:
-            response = msgpack_response(found)
-            if next_page is not None:
-                response.headers["X-Next"] = str(next_page)
-            return response
+        if packed:
+            return _msgpack_page(found, next_page)
         return json_response(
             {"entries": [encode_item(entry_as_dict(entry), budget) for entry in found], "next": next_page}
         )
