@@ -10,10 +10,12 @@ import tempfile
 import threading
 import time
 from concurrent.futures import ProcessPoolExecutor, ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
 import msgspec
+import websocket
 
 from app import ROOT
 from app.teaching.lessons.library import builtin_lessons
@@ -21,6 +23,7 @@ from app.teaching.recordings.lessons import prerecord
 from tests.bench.frames import RawViewer, cpu_s, virtual_s
 from tests.bench.measure import Row, percentile
 from tests.bench.readers import watch_all
+from tests.bench.room import Connection
 from tests.support.server import ServerProcess
 
 SANDBOXES, READERS = 50, 150
@@ -46,12 +49,15 @@ class DefaultServer(ServerProcess):
 
 
 class Browser:
-    """A student's HTTP connection. Any failed request ends the benchmark."""
+    """A student's HTTP connection, and the one that delivers polls. Any failed request ends the benchmark."""
 
     def __init__(self, port: int, code: str) -> None:
         self.port, self.cookie = port, ""
         self._connection = http.client.HTTPConnection("127.0.0.1", port)
         self.post("/api/v1/class/join", {"code": code})
+        polls = Connection(port, self.cookie)
+        polls.call("attend", {})
+        threading.Thread(target=_read_until_closed, args=(polls,), daemon=True).start()
 
     def get(self, path: str) -> None:
         """Like the dashboard, request ranges of the log as MessagePack."""
@@ -69,6 +75,13 @@ class Browser:
         assert response.status < 300, (path, response.status)
         self.cookie = response.getheader("Set-Cookie", self.cookie).partition(";")[0]
         return response.read()
+
+
+def _read_until_closed(connection: Connection) -> None:
+    connection.socket.settimeout(None)
+    with suppress(OSError, websocket.WebSocketException):
+        while True:
+            connection.read()
 
 
 def read_lesson(port: int, code: str, lesson: str) -> RawViewer:

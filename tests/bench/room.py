@@ -48,11 +48,11 @@ class Connection:
     time.
     """
 
-    def __init__(self, port: int) -> None:
+    def __init__(self, port: int, cookie: str = "") -> None:
         self.latest_update: dict[str, Any] = {}
         self.arrivals: dict[int, float] = {}
         address = f"ws://127.0.0.1:{port}/socket.io/?EIO=4&transport=websocket"
-        self.socket = websocket.create_connection(address, timeout=30)
+        self.socket = websocket.create_connection(address, timeout=30, cookie=cookie)
         self.socket.recv()
         self.send_packet({"type": 0, "nsp": "/room"})
         self.socket.recv()
