@@ -144,12 +144,12 @@ steps:
       - say: {en: "Take a3 out", zh: "让 a3 宕机"}
         when: {down: a3}
         solution: {type: kill-node, node: a3}
-      - say: {en: "Make p2 propose blue", zh: "让 p2 提议蓝色"}
+      - say: {en: "With a3 down, make p2 propose blue", zh: "在 a3 宕机时，让 p2 提议蓝色"}
         when: {down: a3, wants: blue, proposer: p2}
         solution:
           - {type: restart-node, node: p2}
           - {type: propose-value, node: p2, value: blue}
-      - say: {en: "Get a quorum to accept p2's proposal", zh: "让多数派接受 p2 的提案"}
+      - say: {en: "Get a quorum without a3 to accept p2's proposal", zh: "让不含 a3 的多数派接受 p2 的提案"}
         when: {down: a3, reached: decided, wants: blue, proposer: p2}
         solution: {type: restart-node, node: a4}
     actions:

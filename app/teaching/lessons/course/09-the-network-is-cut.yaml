@@ -150,7 +150,7 @@ steps:
       - say: {en: "Isolate {alone}", zh: "隔离 {alone}"}
         when: {isolated: $alone}
         solution: {type: isolate-node, node: $alone}
-      - say: {en: "Watch the logs for a while", zh: "观察一会儿日志"}
+      - say: {en: "Keep {alone} isolated, and watch the logs for a while", zh: "让 {alone} 保持隔离，观察一会儿日志"}
         while: {isolated: $alone}
         for_s: 4
         when: {slots_decided: 3}

@@ -150,7 +150,7 @@ steps:
       - say: {en: "Isolate {alone}", zh: "隔离 {alone}"}
         when: {isolated: $alone}
         solution: {type: isolate-node, node: $alone}
-      - say: {en: "Wait until its term rises", zh: "等待它的任期升高"}
+      - say: {en: "Keep {alone} isolated until its term rises", zh: "让 {alone} 保持隔离，直到它的任期升高"}
         when: {isolated: $alone, unless: {term: $new_term, of: $alone}}
       - say: {en: "Heal the network, and watch {new}", zh: "恢复网络，并观察 {new}"}
         while: {whole_network: true}
@@ -160,8 +160,8 @@ steps:
       - {type: isolate-node, node: $alone}
       - {type: heal-network}
     hint:
-      en: "A crashed replica has no timer. {alone} must keep running while it hears no heartbeats."
-      zh: "宕机的副本没有计时器。{alone} 必须保持运行，同时收不到心跳。"
+      en: "{alone} must keep running, and hear no heartbeat until its timer runs out. If you healed too early, isolate it again."
+      zh: "{alone} 必须保持运行，并且在计时器到期之前收不到心跳。如果恢复得太早，请再次隔离它。"
     explanation:
       en: "{alone} raised its term although it could not win, and that term forced a needless election. With pre-vote, it would have kept its term and rejoined quietly."
       zh: "{alone} 虽然无法当选却提高了任期，这个任期引发了一次本无必要的选举。如果开启预投票，它会保持原任期，平静地回到集群。"

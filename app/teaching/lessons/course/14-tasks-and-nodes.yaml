@@ -139,7 +139,7 @@ steps:
       - say: {en: "Kill c1 and c2", zh: "让 c1 和 c2 宕机"}
         when: {down: [c1, c2]}
         solution: {type: kill-node, each: [c1, c2], node: $each}
-      - say: {en: "Wait until Kubernetes has noticed", zh: "等待 Kubernetes 察觉"}
+      - say: {en: "Leave them down until Kubernetes has noticed", zh: "让它们保持宕机，直到 Kubernetes 察觉"}
         when: {down: [c1, c2], tainted: [c1, c2]}
       - say: {en: "Submit six tasks, and watch where they go", zh: "提交六个任务，观察它们的去向"}
         when: {down: [c1, c2], running_at_least: 6, no_pods_on: [c1, c2]}

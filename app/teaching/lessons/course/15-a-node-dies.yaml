@@ -156,8 +156,8 @@ steps:
         when: {isolated: c2}
         solution: {type: isolate-node, node: c2}
       - say:
-          en: "Wait about 20 seconds for the replacements"
-          zh: "等待 20 秒左右，直到替代的 Pod 启动"
+          en: "Keep c2 isolated until its pods are replaced (about 20 seconds)"
+          zh: "让 c2 保持隔离，直到它的 Pod 被替换（约 20 秒）"
         when: {isolated: c2, no_pods_on: c2, running_at_least: 9}
     actions:
       - {type: isolate-node, node: c2}
