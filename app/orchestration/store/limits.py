@@ -37,6 +37,8 @@ def apply_limit_ranges(store: ObjectStore, obj: KubeObject) -> KubeObject | Outc
     if type(obj) is Pod:
         for one in in_namespace:
             obj = _with_defaults(obj, one)
+        if in_namespace and (why := next(_requests_above_limits(obj.spec), "")):
+            return invalid(obj, why)
         beyond = pod_level_violation(obj.spec)
         if beyond is not None:
             bound = (
@@ -81,6 +83,19 @@ def _with_defaults(pod: Pod, limits: LimitRange) -> Pod:
         return pod
     notes = {**pod.metadata.annotations, LIMIT_RANGER: f"LimitRanger plugin set: {'; '.join(applied)}"}
     return replace(pod, spec=spec, metadata=replace(pod.metadata, annotations=notes))
+
+
+def _requests_above_limits(spec: PodSpec) -> Iterator[str]:
+    """Validate the containers again, because a default limit may be below a request."""
+    for field, containers in (("containers", spec.containers), ("initContainers", spec.init_containers)):
+        for index, one in enumerate(containers):
+            requests, limits = one.resources.requests, one.resources.limits
+            for name, amount in requests.items():
+                if name in limits and _amount(requests, name) > _amount(limits, name):
+                    yield (
+                        f'spec.{field}[{index}].resources.requests: Invalid value: "{amount}": '
+                        f"must be less than or equal to {name} limit of {limits[name]}"
+                    )
 
 
 def _violations(obj: Pod | PersistentVolumeClaim, item: LimitRangeItem) -> Iterator[str]:
