@@ -39,7 +39,7 @@ def reasons(prediction):
 
 
 def test_every_field_of_the_schema_is_classified():
-    types, pending, seen = known_fields().types, list(OBJECT_TYPES), set()
+    types, pending, seen = known_fields().types, [*OBJECT_TYPES, "V1ServiceAccount"], set()
     while pending:
         name = pending.pop()
         if name in types and name not in seen:
@@ -158,6 +158,24 @@ CASES = {
         [*web(serviceAccountName="web"), item("ServiceAccount", "default")],
         "unsafe",
         "Account/",
+    ),
+    "account restricts Secrets": (
+        web()
+        + marked(
+            [item("ServiceAccount", "default")],
+            "ServiceAccount",
+            annotations={"kubernetes.io/enforce-mountable-secrets": "true"},
+        ),
+        "unknown",
+        "enforce-mountable-secrets",
+    ),
+    "default limit below the request": (
+        [
+            *web(),
+            item("LimitRange", "l", spec={"limits": [{"type": "Container", "default": {"cpu": "200m"}}]}),
+        ],
+        "unsafe",
+        "less than or equal to cpu limit of 200m",
     ),
     "accounts not dumped": (web(serviceAccountName="web"), "safe", ""),
     "ConfigMap deleted": (

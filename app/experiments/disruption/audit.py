@@ -11,7 +11,7 @@ from app.experiments.disruption.admission import Admission
 from app.experiments.disruption.dumped import Dumped, texts_in
 from app.experiments.disruption.outcome import Outcome
 from app.experiments.disruption.quotas import possibly_exceeded
-from app.experiments.disruption.references import absent_secrets
+from app.experiments.disruption.references import absent_secrets, service_account
 from app.experiments.disruption.results import DRAIN
 from app.experiments.disruption.reviewed import is_reviewed_kind, uncertain_fields
 from app.i18n import translate
@@ -70,6 +70,7 @@ class Audit:
             yield translate("import-gap-object", name=name)
         for quota, resource in possibly_exceeded(self._dumped, self._store, outcome.trial.store, new):
             yield translate("whatif-gap-quota", quota=quota, resource=resource)
+        yield from self._of_object(f"ServiceAccount/{service_account(new)}")
         yield from self._of_object(f"Node/{new.spec.node_name}")
         old, labels = (self._store.nodes[one.spec.node_name].metadata.labels for one in (pod, new))
         for label in PLATFORM_LABELS:

@@ -39,12 +39,17 @@ def absent_secrets(dumped: Dumped, new: Pod) -> Iterator[str]:
             yield f"{kind}/{key}"
 
 
+def service_account(pod: Pod) -> str:
+    """Return the key of a pod's ServiceAccount."""
+    spec = to_document(pod)["spec"]
+    return f"{pod.metadata.namespace}/{spec.get('serviceAccountName') or spec.get('serviceAccount') or 'default'}"
+
+
 def _references(pod: Pod) -> Iterator[tuple[str, str]]:
     spec, namespace = to_document(pod)["spec"], pod.metadata.namespace
     if pod.spec.priority_class_name:
         yield "PriorityClass", pod.spec.priority_class_name
-    if account := spec.get("serviceAccountName") or spec.get("serviceAccount"):
-        yield "ServiceAccount", f"{namespace}/{account}"
+    yield "ServiceAccount", service_account(pod)
     yield from ((kind, f"{namespace}/{name}") for kind, name in _configuration(spec))
 
 

@@ -44,6 +44,9 @@ FIELDS: dict[str, Fields] = {
         "creationTimestamp deletionGracePeriodSeconds generateName generation managedFields resourceVersion selfLink uid",
     ),
     "V1OwnerReference": Fields("apiVersion controller kind name", "blockOwnerDeletion uid"),
+    "V1ServiceAccount": Fields(
+        "apiVersion kind metadata", "automountServiceAccountToken imagePullSecrets secrets"
+    ),
     "V1NamespaceSpec": Fields("", "finalizers"),
     # Pods
     "V1PodTemplateSpec": Fields("metadata spec"),
@@ -173,7 +176,8 @@ PORTABLE_VALUES: dict[tuple[str, str], tuple[object, ...]] = {
 """With any other value, these fields need something that the next node may lack."""
 UNCERTAIN_ANNOTATIONS = frozenset(
     """k8s.v1.cni.cncf.io/networks openshift.io/node-selector scheduler.alpha.kubernetes.io/defaultTolerations
-    scheduler.alpha.kubernetes.io/node-selector scheduler.alpha.kubernetes.io/tolerationsWhitelist""".split()
+    scheduler.alpha.kubernetes.io/node-selector scheduler.alpha.kubernetes.io/tolerationsWhitelist
+    kubernetes.io/enforce-mountable-secrets""".split()
 )
 
 KINDS = Fields(
