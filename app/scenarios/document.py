@@ -130,21 +130,17 @@ def validation_error(
     shown = ".".join(str(part) for part in where)
     line = line_at(where, lines)
     if unknown:
-        return ScenarioError(
-            translate(
-                "error-unknown-field",
-                source=source,
-                line=str(line),
-                field=shown,
-                examples=examples or translate("error-built-in-scenarios"),
-            )
-        )
+        fields = {"field": shown, "examples": examples or translate("error-built-in-scenarios")}
+        return ScenarioError(translate("error-unknown-field", source=source, line=str(line), **fields))
     value: Any = document
     for part in where:
         value = value[part]
     pattern = re.search(r"matching regex '(.+)'$", problem)
-    if pattern and pattern[1] in PATTERN_MESSAGES:
-        expected = translate(PATTERN_MESSAGES[pattern[1]])
+    advice = PATTERN_MESSAGES.get(pattern[1]) if pattern else None
+    if problem.startswith("Expected `str") and isinstance(value, int | float):
+        advice = "expected-text-put-numbers-true"  # YAML reads Yes, No and 3 as other types.
+    if advice:
+        expected = translate(advice)
         return error_at(
             source, line, translate("error-invalid", field=shown, value=repr(value), expected=expected)
         )

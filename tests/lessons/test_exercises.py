@@ -173,3 +173,9 @@ def test_invalid_goal_is_reported_with_its_line(goal, message):
 def test_hint_requires_goals():
     with pytest.raises(ScriptError, match="line 11: The field hint requires the field goals"):
         lesson(fields="hint: Think.")
+
+
+@pytest.mark.parametrize("text", ["Yes", "3"])
+def test_text_that_yaml_reads_as_another_type_needs_quotes(text):
+    with pytest.raises(ScriptError, match=r"line 11: .* in quotes"):
+        lesson(fields=f"title: {text}")
