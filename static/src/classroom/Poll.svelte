@@ -7,7 +7,9 @@ The lecturer's poll on a student's page, and the machine that the student may co
   import OwnMachine from '../audience/OwnMachine.svelte';
   import Question from '../audience/Question.svelte';
   import { formatMessage } from '../i18n';
+  import { inLanguage } from '../model/questions';
   import { nodesOf } from '../model/state';
+  import { follower } from './follower.svelte';
 
   let { member }: { member: Member } = $props();
   const { snapshot, participant } = $derived(member);
@@ -27,6 +29,9 @@ The lecturer's poll on a student's page, and the machine that the student may co
 {#if participant !== null && (asked !== null || offersMachines)}
   <section class="class-poll" aria-label={formatMessage('audience', 'poll')}>
     {#if asked !== null}
+      {#if !hidden && asked.lesson !== null && asked.state === 'open' && snapshot?.said}
+        <p class="context" class:repeated={follower.active}>{inLanguage(snapshot.said.text)}</p>
+      {/if}
       <div class="question" class:hidden>
         {#if !hidden}<Question
             question={asked}
@@ -93,7 +98,13 @@ The lecturer's poll on a student's page, and the machine that the student may co
     align-items: center;
     gap: var(--s-2);
   }
-  p {
+  [role='alert'] {
     color: var(--bad);
+  }
+  /* A lesson's question refers to its caption. Only a follower with a wide screen sees that already. */
+  @media (min-width: 861px) {
+    .context.repeated {
+      display: none;
+    }
   }
 </style>

@@ -4,6 +4,7 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
 -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import { afterPaint } from '../model/after_paint';
   import { useApp } from '../page/app.svelte';
   import { keys } from '../page/keys.svelte';
   import Disconnected from './Disconnected.svelte';
@@ -29,14 +30,19 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
   let { label, view = false, page, header, stage, below, reading, footer }: Props = $props();
   const app = useApp();
   const shownPage = $derived(page);
+  let main = $state<HTMLElement>();
   let scroller = $state<HTMLElement>();
 
   onMount(() => keys.add(stageKeys(app)));
 
-  // On a phone, the whole page scrolls.
+  // On a phone, the whole page scrolls. The header moves out of view to make room for the text.
   $effect(() => {
     void shownPage;
-    for (const element of [scroller, document.scrollingElement]) if (element) element.scrollTop = 0;
+    if (scroller) scroller.scrollTop = 0;
+    afterPaint(() => {
+      if (document.scrollingElement && main?.parentElement)
+        document.scrollingElement.scrollTop = main.offsetTop - main.parentElement.offsetTop;
+    });
   });
 </script>
 
@@ -46,7 +52,7 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
     {#if app.connection === 'lost'}<Disconnected />
     {:else if app.stallReason !== ''}<p role="status">{app.stallReason}</p>{/if}
   </div>
-  <main>
+  <main bind:this={main}>
     <div class="figure">
       <section class="stage" class:view id="region-panel" aria-label={label} data-stage>
         {@render stage()}

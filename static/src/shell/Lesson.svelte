@@ -48,7 +48,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
 <GuidedLayout
   label={namesView ? currentView(app, 'panel').label : ui('keys-cluster')}
   view={namesView}
-  page={[course.at, onBranch && !check, course.view?.solution].join()}
+  page={[course.lesson?.id, course.at, course.moving, onBranch && !check, course.view?.solution].join()}
 >
   {#snippet header()}<Navigation current="learn"><Autoplay /></Navigation>{/snippet}
   {#snippet stage()}
