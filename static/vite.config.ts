@@ -2,6 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { svelteTesting } from '@testing-library/svelte/vite';
 import { defineConfig } from 'vitest/config';
+import { chunkOf } from './chunks.ts';
 import { scaleOnLargeScreens } from './large_screens.ts';
 
 /** Tests that mock a module. They need isolation, or the mock would leak into other files. */
@@ -26,7 +27,11 @@ export default defineConfig({
     sourcemap: false,
     // The content security policy is script-src 'self', so nothing may be inlined as a data: URL.
     assetsInlineLimit: 0,
-    rolldownOptions: { input: ['src/main.ts', 'src/phone.ts'] },
+    rolldownOptions: {
+      input: ['src/main.ts', 'src/phone.ts'],
+      preserveEntrySignatures: false,
+      output: { codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkOf }] } },
+    },
   },
   test: {
     environment: 'happy-dom',
