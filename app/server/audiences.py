@@ -420,7 +420,8 @@ class AudienceService:
 
     def _broadcast(self, hosted: HostedSession) -> None:
         if hosted.poll_changes():
-            self._transport.send("show", shared_state(hosted), hosted.session.code)
+            if (update := hosted.next_update(shared_state(hosted))) is not None:
+                self._transport.send("show", update, hosted.session.code)
             for presenter in hosted.presenters.values():
                 self._transport.send("desk", presenter_state(hosted), presenter.sid)
             for guest in hosted.phones.values():
@@ -440,7 +441,7 @@ class AudienceService:
         """Send the latest state to one phone and subscribe it to further updates."""
         guest.behind, guest.sent = False, hosted.number
         self._transport.enter(guest.sid, hosted.session.code)
-        self._transport.send("show", shared_state(hosted), guest.sid)
+        self._transport.send("show", hosted.note_sent(shared_state(hosted)), guest.sid)
 
     def _call_and_save(self, work: Callable[[], Response | Refused]) -> Response | Refused:
         """Save a request's changes before it is acknowledged. The first request restores the saved sessions."""

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+import msgspec
+
 from app.runs.live import LiveRun
 from app.server.streaming.audience import Guest, Screen
 from app.teaching.audience.session import AudienceSession
@@ -41,6 +43,7 @@ class HostedSession:
         self.number = self._view_changes = 0
         self._live: LiveRun | None = None
         self._last_state: tuple[Any, ...] = ()
+        self._last_update = b""
 
     @property
     def following(self) -> bool:
@@ -94,7 +97,7 @@ class HostedSession:
             self._live.run_state.followers.remove(self._handle_entry)
 
     def poll_changes(self) -> bool:
-        """Return whether anything changed since the last call, and if so advance `number`."""
+        """Return whether anything changed since the last call."""
         state = (
             self.run,
             self.playing,
@@ -107,8 +110,26 @@ class HostedSession:
         if state == self._last_state:
             return False
         self._last_state = state
-        self.number += 1
         return True
+
+    def next_update(self, shared: dict[str, Any]) -> dict[str, Any] | None:
+        """Number the shared state as the next update, or return None if the participants already have it."""
+        content = self._content(shared)
+        if content == self._last_update:
+            return None
+        self._last_update = content
+        self.number += 1
+        return shared | {"number": self.number}
+
+    def note_sent(self, shared: dict[str, Any]) -> dict[str, Any]:
+        """Return the state for one participant. If the others have a different one, the next update is never skipped."""
+        if self._content(shared) != self._last_update:
+            self._last_update = b""
+        return shared
+
+    def _content(self, shared: dict[str, Any]) -> bytes:
+        # In a class, a new head count alone is no update: every arrival would be sent to everyone.
+        return msgspec.msgpack.encode(shared | {"number": 0} | ({"people": 0} if self.classroom else {}))
 
     def _handle_entry(self, entry: Entry) -> None:
         self.seq = entry.seq
