@@ -345,3 +345,16 @@ def test_header_tells_the_shared_cluster_from_a_copy(page: Page, server: ServerP
     expect_owner(page, text("ui-owner-shared"))
     button(page, "ui-owner-action-copy").click()
     expect_owner(page, text("ui-owner-you"))
+
+
+def test_browser_history_leads_from_the_sandbox_back_into_the_lesson(open_page, class_server):
+    student = join(open_page, links(class_server)[1], "Ana")
+    student.get_by_role("link", name=text("ui-nav-learn")).click()
+    expect_step(student, 1)
+    button(student, "ui-lesson-next").click()
+    expect(student).to_have_url(re.compile("step=2"))
+    button(student, "ui-owner-you").click()
+    expect_owner(student, text("ui-owner-you"))
+    expect(student).not_to_have_url(re.compile("lesson="))
+    student.go_back()
+    expect_step(student, 2)

@@ -55,8 +55,9 @@ A student's connection to the class on every view: the lecturer's polls, and the
   async function openSandbox(): Promise<void> {
     try {
       const { run } = await postJson<RunMeta>('/class/sandbox');
-      course.close(app);
+      // Close the lesson afterwards, so that the browser's history leads back into it.
       await show(app, run);
+      course.close(app);
     } catch (error) {
       app.toasts.failed(error, openSandbox);
     }
