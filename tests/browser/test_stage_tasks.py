@@ -68,3 +68,9 @@ def test_failed_node_counts_down_to_eviction(stage: Page, server: ServerProcess,
         )
     expect(stage.locator(".task.running")).to_have_count(8)
     expect(stage.locator(".task-key")).to_contain_text(text("ui-cluster-key-terminating"))
+
+
+def test_evicted_pod_on_an_isolated_node_is_shown_as_still_running(stage, server, run):
+    send(server, run, type="isolate-node", node="c6")
+    server.play_to(run, 36)
+    expect(stage.locator(".task-key")).to_contain_text(text("ui-cluster-key-lingering"))

@@ -163,8 +163,8 @@ steps:
       en: "{alone} must keep running, and hear no heartbeat until its timer runs out. If you healed too early, isolate it again."
       zh: "{alone} 必须保持运行，并且在计时器到期之前收不到心跳。如果恢复得太早，请再次隔离它。"
     explanation:
-      en: "{alone} raised its term although it could not win, and that term forced a needless election. With pre-vote, it would have kept its term and rejoined quietly."
-      zh: "{alone} 虽然无法当选却提高了任期，这个任期引发了一次本无必要的选举。如果开启预投票，它会保持原任期，平静地回到集群。"
+      en: "While it was cut off, {alone} kept raising its term. On its return, that term forced a needless election, which any replica may win. With pre-vote, {alone} would have kept its term and rejoined quietly."
+      zh: "被隔离期间，{alone} 不断提高任期。它回来后，这个任期引发了一次本无必要的选举，任何副本都可能当选。如果开启预投票，{alone} 会保持原任期，平静地回到集群。"
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "A follower that times out becomes a candidate in a new term. Each replica votes once per term, and a quorum of votes makes a leader. Random timeouts resolve split votes, and a higher term overrides a lower one."

@@ -158,7 +158,7 @@ steps:
       - say:
           en: "Keep c2 isolated until its pods are replaced (about 20 seconds)"
           zh: "让 c2 保持隔离，直到它的 Pod 被替换（约 20 秒）"
-        when: {isolated: c2, no_pods_on: c2, running_at_least: 9}
+        when: {isolated: c2, no_pods_on: c2, running_at_least: 9, status: availableReplicas >= 8, of: Deployment/default/shop}
     actions:
       - {type: isolate-node, node: c2}
       - {type: heal-network}
@@ -166,8 +166,8 @@ steps:
       en: "Keep c2 running and cut off until its pods have been evicted."
       zh: "让 c2 保持运行和隔离，直到它的 Pod 被驱逐。"
     explanation:
-      en: "Kubernetes replaced the pods of c2, but c2 keeps running them until the network heals. An application must tolerate such extra copies."
-      zh: "Kubernetes 替换了 c2 上的 Pod，但在网络恢复之前，c2 仍会继续运行它们。应用必须能够容忍这些多出来的实例。"
+      en: "Kubernetes counts eight available pods. It deleted and replaced those of c2, but c2 keeps running them until the network heals. An application must tolerate such extra copies."
+      zh: "Kubernetes 统计到八个可用的 Pod。它删除并替换了 c2 上的 Pod，但在网络恢复之前，c2 仍会继续运行它们。应用必须能够容忍这些多出来的实例。"
   - title: {en: "Recap", zh: "小结"}
     watch: {en: "The network heals, and c2 stops the old pods.", zh: "网络恢复，c2 停止旧的 Pod。"}
     do: {type: heal-network}

@@ -30,6 +30,11 @@ The shape of a task, in the drawing and in its key. It fills its parent and take
     color: var(--ink);
     transition: background var(--d-calm);
   }
+  [data-shape='lingering'] {
+    outline: 2px dotted var(--bad);
+    text-decoration: line-through;
+  }
+  [data-shape='lingering'],
   [data-shape='running'] {
     background: var(--hue, var(--ink-3));
     color: var(--surface);

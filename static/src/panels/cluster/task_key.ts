@@ -4,7 +4,8 @@ import { byName } from '../../model/state';
 import type { TaskLayout } from './task_layout';
 import type { Task } from './tasks';
 
-export type Shape = 'running' | 'waiting' | 'stopped' | 'terminating' | 'uncommitted' | 'guarded';
+export type Shape =
+  'running' | 'waiting' | 'stopped' | 'terminating' | 'lingering' | 'uncommitted' | 'guarded';
 
 /** The shape of each state. */
 export const SHAPES: Readonly<Record<Task['state'], Shape>> = {
@@ -14,6 +15,7 @@ export const SHAPES: Readonly<Record<Task['state'], Shape>> = {
   unready: 'waiting',
   stopped: 'stopped',
   terminating: 'terminating',
+  lingering: 'lingering',
 };
 
 export interface TaskKey {
@@ -22,7 +24,15 @@ export interface TaskKey {
   shapes: { shape: Shape; label: string }[];
 }
 
-const ORDER: readonly Shape[] = ['running', 'waiting', 'stopped', 'terminating', 'uncommitted', 'guarded'];
+const ORDER: readonly Shape[] = [
+  'running',
+  'waiting',
+  'stopped',
+  'terminating',
+  'lingering',
+  'uncommitted',
+  'guarded',
+];
 
 export function taskKey({ tasks, placeholders }: TaskLayout): TaskKey {
   const workloads = new Map<number, Set<string>>();

@@ -18,7 +18,7 @@ export interface Task {
   workload: string;
   /** The index of its workload's colour. */
   hue: number;
-  state: 'pending' | 'starting' | 'unready' | 'running' | 'stopped' | 'terminating';
+  state: 'pending' | 'starting' | 'unready' | 'running' | 'stopped' | 'terminating' | 'lingering';
   /** Its state unless it is running or just waiting, or the node that it is nominated for. */
   detail: string;
   /** A disruption budget currently forbids evicting it. */
@@ -73,7 +73,11 @@ function isGuarded(state: Entities, pod: Pod): boolean {
 
 function stateOf(state: Entities, pod: Pod): Task['state'] {
   if (pod.node === '') return 'pending';
-  if (pod.deleting) return 'terminating';
+  if (pod.deleting) {
+    // A kubelet that is cut off does not learn of the deletion.
+    const runs = list(state.get('memory', pod.node)?.running).some((row) => list(row)[0] === pod.id);
+    return runs && state.get('node', pod.node)?.state === 'up' ? 'lingering' : 'terminating';
+  }
   if (['down', 'paused'].includes(text(state.get('node', pod.node)?.state))) return 'stopped';
   return pod.phase !== 'Running' ? 'starting' : pod.ready ? 'running' : 'unready';
 }
