@@ -50,7 +50,7 @@ reader's attempt or the recorded solution. `big` is for presenter mode and has n
       </span>
       <span>
         <RichText text={goal.say} />
-        {#if index < met}<span class="sr">{ui('lesson-done')}</span>{/if}
+        {#if index < met}<span class="sr">{ui('exercise-met')}</span>{/if}
         {#if moves.length > 0}
           <small>{moves.map(({ command }) => commandLabel(command as Command)).join(' · ')}</small>
         {/if}

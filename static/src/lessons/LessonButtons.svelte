@@ -58,6 +58,23 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     return { text: ui(!ends ? 'lesson-next' : course.nextLesson ? 'lesson-next-lesson' : 'lessons'), run };
   });
 
+  // On a phone, a question can be out of sight below the stage.
+  let hiddenAnswers = $state<Element>();
+  $effect(() => {
+    void [course.step, course.answers];
+    const answers = phase === 'step' ? document.querySelector('.lesson .answers') : null;
+    if (answers === null) return;
+    const observer = new IntersectionObserver(
+      (entries) => (hiddenAnswers = entries.at(-1)?.isIntersecting ? undefined : answers),
+      { rootMargin: '0px 0px -90px' },
+    );
+    observer.observe(answers);
+    return () => {
+      observer.disconnect();
+      hiddenAnswers = undefined;
+    };
+  });
+
   export function focus(): void {
     // In an exercise, the reader continues with its actions instead of skipping it.
     (document.querySelector<HTMLElement>('.lesson .commands button:enabled') ?? nextButton)?.focus();
@@ -84,6 +101,11 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
         </b>{/if}
     {/if}
   </p>
+{/if}
+{#if hiddenAnswers}
+  <button class="big-button below" onclick={() => hiddenAnswers?.scrollIntoView({ block: 'center' })}>
+    {ui(check ? 'exercise-below' : 'lesson-question-below')}
+  </button>
 {/if}
 <div class="buttons">
   {#each others as { text, run, disabled, suggested }, index (index)}
@@ -112,6 +134,11 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     display: flex;
     gap: var(--s-2);
   }
+  .below {
+    width: 100%;
+    margin-bottom: var(--s-2);
+  }
+  .below.below:enabled,
   .buttons .suggested:enabled {
     border-color: var(--accent-ink);
     background: var(--accent);
@@ -125,5 +152,10 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     border-color: var(--ink);
     background: var(--ink);
     color: var(--bg);
+  }
+  @media (min-width: 861px) {
+    .below {
+      display: none;
+    }
   }
 </style>
