@@ -53,6 +53,6 @@ def test_watching_the_solution_does_not_finish_the_lesson(page, server):
 def test_phone_points_to_an_exercise_below_the_fold(page, server):
     page.set_viewport_size({"width": 390, "height": 560})
     page.goto(f"{server.url}/?lesson=a-vote&step={NUMBER}")
-    expect(page.locator("[data-replica=p1]")).to_be_visible()
+    expect(page.locator("[data-replica=p1] .disc")).to_be_visible()
     click(page, text("ui-exercise-below"))
     expect(page.get_by_role("button", name=WRONG_ANSWER)).to_be_in_viewport(ratio=1)
