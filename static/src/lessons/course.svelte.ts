@@ -226,7 +226,7 @@ class Course {
     // A run that is still loading would move to the position that it was opened with, so it is opened again.
     const wasOnRecording = app.meta?.run === lesson.run && app.loaded;
     if (!wasOnRecording) {
-      await app.open(lesson.run, { us: step.at_us });
+      await app.open(lesson.run, { us: step.at_us }, false);
       if (app.meta?.run !== lesson.run) return;
     }
     // Set these only now, because until here the page showed a different run.

@@ -189,9 +189,9 @@ export class AppState {
 
   /**
    * Open a run, or the default run: fetch its metadata, then join it over the socket. Retries while the server is unavailable. A later
-   * call supersedes this one.
+   * call supersedes this one. Without `resume`, a stored run is only read.
    */
-  async open(run?: string, at?: { seq?: number; us?: number }): Promise<void> {
+  async open(run?: string, at?: { seq?: number; us?: number }, resume = true): Promise<void> {
     const requested = (this.requested = { run });
     if (isSite()) return showSiteRun(this, at?.us);
     const isWanted = () => this.requested === requested;
@@ -207,7 +207,7 @@ export class AppState {
       if (name === undefined || (run === undefined && name === this.meta?.run)) return;
       this.failure = null;
       const meta = await retryWithBackoff(() => fetchRun(name), isWanted, onRetry);
-      const mayResume = meta?.state === 'stored' && !this.embedded && pageRole() !== 'watch' && ['', meta.owner].includes(pageStudent());
+      const mayResume = resume && meta?.state === 'stored' && !this.embedded && pageRole() !== 'watch' && ['', meta.owner].includes(pageStudent());
       if (mayResume) await retryWithBackoff(() => openRun(name, false), isWanted, onRetry).catch((error: unknown) => this.#onNotResumed(error, name));
       if (meta === undefined || !isWanted()) return;
       this.failure = null;
