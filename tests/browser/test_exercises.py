@@ -56,3 +56,20 @@ def test_phone_points_to_an_exercise_below_the_fold(page, server):
     expect(page.locator("[data-replica=p1] .disc")).to_be_visible()
     click(page, text("ui-exercise-below"))
     expect(page.get_by_role("button", name=WRONG_ANSWER)).to_be_in_viewport(ratio=1)
+
+
+def test_paused_attempt_offers_to_continue(page, server):
+    page.goto(f"{server.url}/?lesson=a-vote&step={NUMBER}")
+    click(page, WRONG_ANSWER, "Kill p1")
+    pause = page.get_by_role("button", name=text("ui-pause"), exact=True)
+    pause.click()
+    click(page, text("ui-exercise-paused"))
+    expect(pause).to_be_visible()
+
+
+def test_opening_a_lesson_does_not_resume_its_run(page, server):
+    posted = []
+    page.on("request", lambda request: request.method == "POST" and posted.append(request.url))
+    page.goto(f"{server.url}/?lesson=a-vote")
+    expect(page.locator("[data-replica=p1] .disc")).to_be_visible()
+    assert [url for url in posted if "/runs/" in url] == []

@@ -65,6 +65,9 @@ reader's attempt or the recorded solution. `big` is for presenter mode and has n
   </div>
 {:else if attempt === 'none' || attempt === 'expired'}
   <p class="note">{ui(attempt === 'none' ? 'exercise-not-checked' : 'exercise-expired')}</p>
+{:else if acts && attempt === 'open' && app.canAct && !app.playing}
+  <!-- A run also pauses by itself, at a violation. -->
+  <button class="big-button" onclick={() => app.pace({ playing: true })}>{ui('exercise-paused')}</button>
 {/if}
 {#if acts}
   <div class="help">

@@ -290,6 +290,7 @@ ui-exercise-checklist = Checklist
 ui-exercise-met = done
 ui-exercise-below = To the exercise ↓
 ui-lesson-question-below = To the question ↓
+ui-exercise-paused = Paused. Continue the run
 ui-exercise-show = Show me
 ui-exercise-solution = One solution
 ui-exercise-solved = Exercise complete

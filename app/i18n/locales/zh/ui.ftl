@@ -278,6 +278,7 @@ ui-exercise-checklist = 任务清单
 ui-exercise-met = 已完成
 ui-exercise-below = 查看练习 ↓
 ui-lesson-question-below = 查看问题 ↓
+ui-exercise-paused = 已暂停，点击继续运行
 ui-exercise-show = 演示解法
 ui-exercise-solution = 一种解法
 ui-exercise-solved = 练习完成
