@@ -158,7 +158,9 @@ def test_opening_a_challenge(delayed: DelayedPage, server: ServerProcess, settle
     page.get_by_role("button", name="Silence the cluster with two faults").click()
     expect(page).not_to_have_url(re.compile(settled))
     delayed.expect_loading()
-    delayed.expect_only_true_values()
+    delayed.release()
+    expect(page.locator("[data-stage] [data-replica]").filter(has_text="leader")).to_have_count(1)
+    assert [one for one in page.evaluate("window.shown") if "token" in (one["toast"] or "")] == []
 
 
 @pytest.mark.parametrize("path", ["/r/{}?view=present", "/embed/{}"])
