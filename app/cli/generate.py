@@ -9,9 +9,9 @@ import msgspec
 
 from app.cli.tree import walk
 from app.orchestration.api.requests import NEED_OBJECT
-from app.orchestration.commands import RemoveNode
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.unstructured import KNOWN
+from app.orchestration.protocol.commands import RemoveNode
 from app.world.registry import COMMANDS
 
 TYPE_NAMES: dict[Any, str] = {

@@ -17,21 +17,21 @@ import msgspec
 from app.kubeapi.clock import Clock
 from app.kubeapi.derived import DerivedObjects, Update, initial_updates
 from app.kubeapi.resources import Resource, built_in, defined_by
-from app.orchestration.api_events import ClientAnswered
-from app.orchestration.events import (
+from app.orchestration.manifests.render import to_document
+from app.orchestration.manifests.shapes import NODE_LEASES, new_event
+from app.orchestration.objects import KINDS
+from app.orchestration.objects.api_status import ApiError
+from app.orchestration.objects.meta import KubeObject
+from app.orchestration.objects.node import Lease
+from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
+from app.orchestration.protocol.api_events import ClientAnswered
+from app.orchestration.protocol.events import (
     ClusterBegan,
     EventsRecorded,
     ObjectDeleted,
     ObjectStored,
     UsageMeasured,
 )
-from app.orchestration.manifests.render import to_document
-from app.orchestration.manifests.shapes import NODE_LEASES, new_event
-from app.orchestration.objects import KINDS
-from app.orchestration.objects.meta import KubeObject
-from app.orchestration.objects.node import Lease
-from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
-from app.orchestration.status import ApiError
 from app.vocabulary.base import ClusterState, Entry, Fields
 from app.vocabulary.events import NodeKilled
 

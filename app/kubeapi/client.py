@@ -15,10 +15,10 @@ from app.kubeapi.errors import failure, not_found, rejection
 from app.kubeapi.ports import Cluster, SecretValues
 from app.kubeapi.resources import Resource
 from app.orchestration.api.secrets import reveal
-from app.orchestration.api_events import ClientAnswered
-from app.orchestration.commands import READ, ApiRequest
 from app.orchestration.manifests.render import resource_version
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
+from app.orchestration.protocol.api_events import ClientAnswered
+from app.orchestration.protocol.commands import READ, ApiRequest
 from app.vocabulary.base import Refused
 
 Document = dict[str, Any]

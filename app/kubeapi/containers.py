@@ -10,12 +10,12 @@ from typing import Any, NamedTuple
 
 from app.kubeapi.client import Client
 from app.kubeapi.environment import Environment, reads_variables
-from app.orchestration.container_command import command_of, predict
+from app.orchestration.containers.command import command_of, predict
 from app.orchestration.kubelet.container import START_ERROR
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.pod import COMPUTATION, DURATION
 from app.orchestration.shell.interpreter import Interpreter
 from app.orchestration.shell.programs import FOREVER_US
-from app.orchestration.status import ApiError
 
 Document = dict[str, Any]
 STEPS_MAX = 100_000

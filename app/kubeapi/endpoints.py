@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from app.orchestration.addresses import family_of
 from app.orchestration.controllers.service import MANAGED_BY
+from app.orchestration.objects.addresses import family_of
 from app.orchestration.objects.default_objects import API_SERVICE
 from app.orchestration.objects.hashing import suffix
 from app.orchestration.objects.service import HEADLESS, HEADLESS_LABEL, SERVICE_NAME

@@ -17,13 +17,13 @@ from typing import Any
 
 from app.kubeapi.cache import StoredObject
 from app.kubeapi.client import Client
-from app.orchestration.config_references import ENV_FROM, SECRET, VALUE_FROM, volume_sources
-from app.orchestration.container_command import expand_references
+from app.orchestration.containers.command import expand_references
+from app.orchestration.containers.config_references import ENV_FROM, SECRET, VALUE_FROM, volume_sources
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.default_objects import API_SERVICE
 from app.orchestration.objects.pod import COMPLETION_INDEX
 from app.orchestration.objects.quantity import parse_quantity
 from app.orchestration.shell import deferred
-from app.orchestration.status import ApiError
 
 Document = dict[str, Any]
 OUTPUT_MAX_CHARS = 4_000_000

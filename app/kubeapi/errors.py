@@ -6,8 +6,8 @@ from typing import Any
 
 from app.i18n import translate_code
 from app.kubeapi.resources import Resource
-from app.orchestration.api_events import ClientAnswered
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
+from app.orchestration.protocol.api_events import ClientAnswered
 from app.vocabulary.base import Refused
 
 _UNAVAILABLE = ("not-up", "no-api-server", "run-waits", "run-not-ready", "run-failed")

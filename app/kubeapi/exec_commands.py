@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from app.kubeapi.containers import STEPS_MAX, command_line
 from app.kubeapi.environment import Environment, reads_variables
-from app.orchestration.container_command import sh_is_bash
+from app.orchestration.containers.command import sh_is_bash
 from app.orchestration.shell import deferred
 from app.orchestration.shell.interpreter import SHELLS, Interpreter, program_name
 from app.orchestration.shell.programs import FOREVER_US, PROGRAMS, Result

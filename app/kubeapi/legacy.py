@@ -13,10 +13,10 @@ import msgspec
 from msgspec.structs import replace
 
 from app.kubeapi.cache import object_of
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import objects_of_text, read_object
 from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.extra import with_extra
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.meta import entity_fields
 from app.orchestration.objects.service import Service
 from app.orchestration.objects.unstructured import Unstructured

@@ -5,11 +5,11 @@ from __future__ import annotations
 from functools import cache
 from typing import Any, get_args, get_origin
 
-from app.orchestration.fields import OneOf
 from app.orchestration.manifests import READERS
 from app.orchestration.manifests.strict import known_fields
 from app.orchestration.manifests.validation import RULES
 from app.orchestration.objects import KINDS
+from app.orchestration.objects.fields import OneOf
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.rules import IGNORED, Rule, declarations
 

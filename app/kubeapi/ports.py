@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from typing import Protocol, TypeVar
 
 from app.kubeapi.cache import ObjectCache
-from app.orchestration.commands import ApiRequest
+from app.orchestration.protocol.commands import ApiRequest
 from app.vocabulary.base import Refused
 from app.vocabulary.commands import SubmitManifest
 from app.world.observer import DryRunResult

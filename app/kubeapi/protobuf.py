@@ -19,7 +19,7 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 
 MEDIA_TYPE = "application/vnd.kubernetes.protobuf"
 MAGIC = b"k8s\x00"

@@ -9,7 +9,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 
 Predicate = Callable[[dict[str, Any]], bool]
 """A predicate that selects objects."""

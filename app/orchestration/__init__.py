@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from app.orchestration.commands import COMMANDS, MACHINE_COMMANDS
-from app.orchestration.events import EVENTS
-from app.orchestration.messages import MESSAGES
+from app.orchestration.protocol.commands import COMMANDS, MACHINE_COMMANDS
+from app.orchestration.protocol.events import EVENTS
+from app.orchestration.protocol.messages import MESSAGES
 from app.orchestration.store import OPERATIONS
 
 __all__ = ["COMMANDS", "EVENTS", "MACHINE_COMMANDS", "MESSAGES", "OPERATIONS"]

@@ -12,9 +12,9 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import read_object
 from app.orchestration.manifests.strict import IGNORE, drop_unknown_fields
+from app.orchestration.objects.fields import ManifestError
 from app.runs.outcomes import FAILED, OK, UNKNOWN, Outcome, is_write
 from app.runs.preconditions import NO_UID
 from app.vocabulary.commands import Acceptance

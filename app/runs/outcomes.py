@@ -12,7 +12,7 @@ from typing import Any
 
 from msgspec import Struct
 
-from app.orchestration.commands import COMMANDS
+from app.orchestration.protocol.commands import COMMANDS
 from app.runs.ports import StoredCommand
 
 Plain = dict[str, Any]

@@ -14,8 +14,8 @@ import yaml
 
 from app.formats.diagnostics import HARD_SPACES, cause_in_name, cause_in_yaml
 from app.i18n import translate, translate_code
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import MANIFEST_MAX, objects_of, validate_manifest_text
+from app.orchestration.objects.fields import ManifestError
 from app.scenarios.yaml_loader import (
     MERGE,
     ManifestLoader,

@@ -18,8 +18,8 @@ from app.kubeapi.cache import ObjectCache
 from app.kubeapi.clock import Clock
 from app.kubeapi.legacy import restore_documents
 from app.orchestration.api.secrets import Sealed, SecretValues
-from app.orchestration.commands import ApiRequest
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
+from app.orchestration.protocol.commands import ApiRequest
 from app.runs.live import LiveRun
 from app.server.errors import RETRY_AFTER_S, RefusedError, RunNotReadyError
 from app.server.offload import call_in_thread, parse_in_thread

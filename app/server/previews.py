@@ -9,7 +9,7 @@ import msgspec
 from app.kubeapi.cache import StoredObject
 from app.kubeapi.client import Client, with_pauses
 from app.kubeapi.ports import SecretValues
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 from app.scenarios.pasted import read_manifest
 from app.scenarios.yaml_text import ManifestTextError
 from app.server.errors import RefusedError, RunNotReadyError

@@ -13,7 +13,7 @@ from flask import Flask, Response, current_app, request
 
 from app.history.ownership import NO_STUDENT, creator
 from app.i18n import translate_code
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 from app.server.classroom import Classroom
 from app.server.errors import RefusedError
 from app.server.permissions import read_only, token_scope

@@ -13,8 +13,8 @@ from app.faults import ACTIONS, FAULTS, HEALER
 from app.faults.base import Action, not_storage, out_of_range, unknown_node
 from app.orchestration.api.admission import admit
 from app.orchestration.api.server import ApiServer
-from app.orchestration.commands import COMMANDS as API_COMMANDS
-from app.orchestration.commands import ApiRequest, RemoveNode, SetNodePool
+from app.orchestration.protocol.commands import COMMANDS as API_COMMANDS
+from app.orchestration.protocol.commands import ApiRequest, RemoveNode, SetNodePool
 from app.simulation.machine import UP
 from app.vocabulary import commands
 from app.vocabulary.base import Command, Refused

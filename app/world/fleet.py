@@ -14,10 +14,10 @@ from msgspec.structs import replace
 from app.faults import ACTIONS, HEALER
 from app.faults.base import not_compute, out_of_range, unknown_node
 from app.faults.heal import EndFault
-from app.orchestration.commands import CREATE, AddNode, ApiRequest, RemoveNode
 from app.orchestration.manifests import objects_of_text
 from app.orchestration.objects.node import Node
 from app.orchestration.patching import APPLY
+from app.orchestration.protocol.commands import CREATE, AddNode, ApiRequest, RemoveNode
 from app.simulation.flight import Flight
 from app.simulation.machine import DELIVERY, DOWN, Machine
 from app.simulation.randomness import stream

@@ -17,12 +17,12 @@ from app.consensus.keys import KeyValueStore
 from app.consensus.state import SessionTable
 from app.orchestration.api.application import steps_of
 from app.orchestration.api.writes import response_event, write_operation
-from app.orchestration.api_events import ClientAnswered
-from app.orchestration.client_operations import ApiWrite
-from app.orchestration.commands import ApiRequest, UndoRollout
 from app.orchestration.manifests.node import machine_of
 from app.orchestration.objects.meta import entity_fields, key_of
 from app.orchestration.objects.node import Node
+from app.orchestration.protocol.api_events import ClientAnswered
+from app.orchestration.protocol.client_operations import ApiWrite
+from app.orchestration.protocol.commands import ApiRequest, UndoRollout
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.default_objects import stored_or_default

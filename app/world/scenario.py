@@ -17,8 +17,8 @@ from app.consensus.tuning import READS
 from app.faults.base import Rules
 from app.i18n import translate, translate_code, without_full_stop
 from app.i18n.validation import validation_message
-from app.orchestration.fields import ManifestError, labels
 from app.orchestration.manifests import objects_of_text
+from app.orchestration.objects.fields import ManifestError, labels
 from app.orchestration.objects.quantity import PODS, extended_error, quantities
 from app.orchestration.scheduler.configuration import ConfigurationError, read_configuration
 from app.orchestration.settings import KubeSettings

@@ -10,7 +10,7 @@ from collections.abc import Iterable
 from app.consensus.protocol import Replica
 from app.orchestration import MESSAGES as KUBE_MESSAGES
 from app.orchestration.control_plane.plane import ControlPlane
-from app.orchestration.effects import Propose
+from app.orchestration.protocol.effects import Propose
 from app.vocabulary.base import Command, Message, Moment
 from app.vocabulary.effects import Effect
 from app.vocabulary.ids import NodeId

@@ -10,12 +10,12 @@ from collections.abc import Iterable, Sequence
 from itertools import groupby
 
 from app.orchestration.api.requests import request_of
-from app.orchestration.client_operations import ApiWrite
-from app.orchestration.commands import CREATE, PUT, READ, ApiRequest, RemoveNode
 from app.orchestration.objects import object_key
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.node_pool import NodePool
-from app.orchestration.operations import CreateObject
+from app.orchestration.protocol.client_operations import ApiWrite
+from app.orchestration.protocol.commands import CREATE, PUT, READ, ApiRequest, RemoveNode
+from app.orchestration.protocol.operations import CreateObject
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore, initial_objects
 from app.orchestration.store.desired import creates_missing

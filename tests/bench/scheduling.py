@@ -10,7 +10,6 @@ import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
-from app.orchestration.events import PodBound
 from app.orchestration.objects.affinity import (
     Affinity,
     PodAffinityTerm,
@@ -23,6 +22,7 @@ from app.orchestration.objects.pod import Container, ContainerPort, Pod, PodSpec
 from app.orchestration.objects.replica_set import ReplicaSet, ReplicaSetSpec
 from app.orchestration.objects.selector import LabelSelector
 from app.orchestration.objects.service import Service, ServiceSpec
+from app.orchestration.protocol.events import PodBound
 from app.orchestration.scheduler.attempts import attempt_of
 from app.orchestration.scheduler.cache import SchedulerCache
 from app.orchestration.scheduler.configuration import default_profile

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from app.experiments.execute import execute
 from app.experiments.placement.balance import Balance
-from app.orchestration.events import PodBound
+from app.orchestration.protocol.events import PodBound
 from app.scenarios import load_scenario, with_compute
 from app.scenarios.trace import TraceScaling, read_nodes, read_pods
 from app.world.runner import Timed

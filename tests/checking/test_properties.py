@@ -12,7 +12,7 @@ from app.consensus.client import OperationEnded
 from app.consensus.events import ConfigurationInForce, ValueApplied, ValueChosen
 from app.consensus.log_events import LeaderElected
 from app.faults.events import FaultBegan, FaultEnded
-from app.orchestration.events import ContainerStarted, KubeletStarted
+from app.orchestration.protocol.events import ContainerStarted, KubeletStarted
 from app.vocabulary.base import Entry, Event
 from app.vocabulary.events import (
     LinkCut,

@@ -17,10 +17,10 @@ from app.kubeapi.resources import Resource, built_in
 from app.kubeapi.tables import columns_of
 from app.orchestration.api.admission import admit
 from app.orchestration.api.writes import write_operation
-from app.orchestration.commands import CREATE, PATCH, ApiRequest
 from app.orchestration.manifests.render import to_document
 from app.orchestration.manifests.strict import STRICT
 from app.orchestration.patching import JSON
+from app.orchestration.protocol.commands import CREATE, PATCH, ApiRequest
 from app.orchestration.settings import DATACENTER
 from app.orchestration.store import ObjectStore
 from app.world.observer import dry_run

@@ -7,8 +7,8 @@ from app.consensus import protocol
 from app.experiments.measure import plan, trial
 from app.formats import text
 from app.history import run_file
-from app.orchestration import computation
 from app.orchestration.api import admission
+from app.orchestration.containers import computation
 from app.orchestration.custom import patterns, validation
 from app.orchestration.manifests import DOCUMENTS_MAX, MANIFEST_MAX, config_data, incoming, schemas
 from app.orchestration.store import events, objects

@@ -16,7 +16,7 @@ from app.consensus import PROTOCOLS
 from app.i18n import format_rejection, has_message
 from app.i18n.catalog import LOCALES, entries
 from app.i18n.language import ENGLISH, LANGUAGES, use_locale
-from app.orchestration.fields import ManifestError, integer
+from app.orchestration.objects.fields import ManifestError, integer
 from app.orchestration.store.responses import rejected
 from app.scenarios import shipped
 from app.scenarios.library import shipped_profiles, shipped_workloads

@@ -7,10 +7,10 @@ import pytest
 import synod
 from app.kubeapi.cache import ObjectCache, object_of
 from app.kubeapi.clock import Clock, age
-from app.orchestration.commands import ApiRequest
 from app.orchestration.manifests import read_object
 from app.orchestration.manifests.render import to_document
 from app.orchestration.objects import KINDS
+from app.orchestration.protocol.commands import ApiRequest
 from app.orchestration.store.objects import with_server_fields
 from app.orchestration.store.service_accounts import with_stored_account
 

@@ -5,7 +5,7 @@ import pytest
 from app.kubeapi.protobuf import INLINE, MAGIC, decode, message_of, messages
 from app.kubeapi.selectors import parse_selectors
 from app.orchestration.manifests.strict import known_fields
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 
 POD = {"metadata": {"name": "web", "labels": {"a": "1", "b": "2"}}, "spec": {}}
 

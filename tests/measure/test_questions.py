@@ -12,7 +12,7 @@ from app.consensus.client import OperationEnded
 from app.experiments.execute import execute
 from app.experiments.measure import replay, report, run
 from app.experiments.measure.plan import row_setup
-from app.orchestration.events import ObjectStored
+from app.orchestration.protocol.events import ObjectStored
 from app.scenarios import load_scenario
 from app.world.events import LeadershipTallied
 from app.world.world import World

@@ -10,10 +10,10 @@ from typing import Any
 import yaml
 
 from app.orchestration.api.writes import write_operation
-from app.orchestration.commands import ApiRequest
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import PatchObject
 from app.orchestration.patching import MERGE
+from app.orchestration.protocol.commands import ApiRequest
+from app.orchestration.protocol.operations import PatchObject
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.replicated import Request
 from tests.orchestration.harness import Cluster

@@ -11,9 +11,9 @@ from typing import Any
 
 from app.orchestration.api.server import ApiServer
 from app.orchestration.control_plane.plane import ControlPlane
-from app.orchestration.effects import Propose
 from app.orchestration.kubelet import Capacity, Kubelet
 from app.orchestration.kubelet.capacity import capacity_of
+from app.orchestration.protocol.effects import Propose
 from app.orchestration.settings import CLASSROOM, KubeSettings
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.steps import Steps

@@ -13,7 +13,11 @@ from typing import Any
 
 import yaml
 
-from app.orchestration.commands import (
+from app.orchestration.kubelet import Capacity
+from app.orchestration.manifests import READERS
+from app.orchestration.objects.meta import condition_of, key_of
+from app.orchestration.objects.pod import Pod
+from app.orchestration.protocol.commands import (
     Drain,
     EvictPod,
     RemoveObject,
@@ -24,10 +28,6 @@ from app.orchestration.commands import (
     UndoRollout,
     UntaintNode,
 )
-from app.orchestration.kubelet import Capacity
-from app.orchestration.manifests import READERS
-from app.orchestration.objects.meta import condition_of, key_of
-from app.orchestration.objects.pod import Pod
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.ids import SECOND
 from tests.orchestration.apply import at_every_write

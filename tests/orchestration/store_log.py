@@ -13,7 +13,7 @@ from app.orchestration.objects.meta import Condition, KubeObject, ObjectMeta, ow
 from app.orchestration.objects.pod import Container, Pod, PodSpec, PodStatus, PodTemplate
 from app.orchestration.objects.replica_set import ReplicaSet, ReplicaSetSpec
 from app.orchestration.objects.selector import LabelSelector
-from app.orchestration.operations import Attempt, BindPod, CreateObject, RegisterNode, ReportPod
+from app.orchestration.protocol.operations import Attempt, BindPod, CreateObject, RegisterNode, ReportPod
 from app.orchestration.settings import DATACENTER
 from app.orchestration.store import ObjectStore
 from app.vocabulary.ids import Ballot

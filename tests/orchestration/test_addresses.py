@@ -4,9 +4,9 @@ from ipaddress import IPv4Network
 
 import pytest
 
-from app.orchestration.addresses import address_pool
+from app.orchestration.objects.addresses import address_pool
 from app.orchestration.objects.pod import ContainerState, ContainerStatus, PodStatus, Running, Waiting
-from app.orchestration.operations import DeleteObject, RegisterNode, ReportPod
+from app.orchestration.protocol.operations import DeleteObject, RegisterNode, ReportPod
 from app.orchestration.store import ObjectStore
 from tests.orchestration.store_log import StoreLog
 

@@ -6,7 +6,9 @@ import pytest
 
 from app.i18n import translate_code
 from app.orchestration.api.admission import admit
-from app.orchestration.commands import (
+from app.orchestration.containers.computation import TEXT_MAX
+from app.orchestration.controllers.descheduler import STRATEGIES
+from app.orchestration.protocol.commands import (
     COMMANDS,
     Cordon,
     DeletePod,
@@ -15,8 +17,6 @@ from app.orchestration.commands import (
     SetDescheduler,
     SetNodePool,
 )
-from app.orchestration.computation import TEXT_MAX
-from app.orchestration.controllers.descheduler import STRATEGIES
 from app.vocabulary.commands import DeleteJob, ReplayTrace, SubmitComputation, SubmitManifest, SubmitTasks
 from tests.catalog import sections
 

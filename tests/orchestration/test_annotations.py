@@ -12,10 +12,10 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from app.i18n import translate_code
-from app.orchestration.containers import parse_duration_us
-from app.orchestration.fields import ManifestError
+from app.orchestration.containers.behaviour import parse_duration_us
 from app.orchestration.manifests import objects_of_text
 from app.orchestration.manifests.annotations import CONTAINER_ANNOTATIONS, SUPPORTED
+from app.orchestration.objects.fields import ManifestError
 from tests.orchestration.manifest_builders import TEMPLATE, autoscaler, make_object
 from tests.orchestration.manifest_builders import workload as plain_workload
 

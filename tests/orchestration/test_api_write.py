@@ -11,11 +11,11 @@ from app.orchestration.api.admission import admit
 from app.orchestration.api.application import steps_of
 from app.orchestration.api.requests import translate
 from app.orchestration.api.writes import PATCH_TYPES, write_operation
-from app.orchestration.commands import ApiRequest, ScaleObject
 from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.orchestration.manifests.render import to_document
 from app.orchestration.objects.unstructured import DEFINITION as DEFINITIONS
 from app.orchestration.patching import APPLY, JSON
+from app.orchestration.protocol.commands import ApiRequest, ScaleObject
 from app.orchestration.settings import DATACENTER
 from app.orchestration.store import ObjectStore
 from app.vocabulary.commands import SubmitManifest

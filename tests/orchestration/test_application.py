@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from app.orchestration.api import application
-from app.orchestration.api_events import ManifestSubmitted, ObjectApplied, SubmissionFailed
-from app.orchestration.commands import Cordon
+from app.orchestration.protocol.api_events import ManifestSubmitted, ObjectApplied, SubmissionFailed
+from app.orchestration.protocol.commands import Cordon
 from app.orchestration.settings import DATACENTER
 from app.vocabulary.base import Refused
 from app.vocabulary.commands import KillNode, RestartNode, SubmitManifest

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.commands import ScaleObject
 from app.orchestration.objects.meta import condition_of
+from app.orchestration.protocol.commands import ScaleObject
 from app.vocabulary.ids import SECOND
 from tests.orchestration.apply import apply, at_every_write, cluster_of, event_messages, load_manifest, patch
 from tests.orchestration.harness import Cluster

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from app.orchestration.computation import (
+from app.orchestration.containers.computation import (
     PI,
     PRIMES,
     SIZE_MAX,

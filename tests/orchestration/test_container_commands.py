@@ -8,8 +8,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from app.orchestration.api_events import ObjectApplied
-from app.orchestration.container_command import predict
+from app.orchestration.containers.command import predict
+from app.orchestration.protocol.api_events import ObjectApplied
 from app.orchestration.shell.interpreter import Interpreter
 from app.vocabulary.ids import SECOND
 from tests.orchestration.apply import apply, cluster_of, pods

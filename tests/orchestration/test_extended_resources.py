@@ -13,9 +13,9 @@ import pytest
 
 from app.i18n import translate_code
 from app.orchestration.api.admission import admit
-from app.orchestration.commands import AddNode, DeletePod, SetNodePool
 from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.node import Node
+from app.orchestration.protocol.commands import AddNode, DeletePod, SetNodePool
 from app.scenarios import load_scenario
 from app.vocabulary.base import Refused
 from app.vocabulary.commands import SubmitManifest

@@ -5,9 +5,10 @@ from __future__ import annotations
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.api_events import ResultReturned, SubmissionFailed
-from app.orchestration.commands import Cordon, DeletePod, Uncordon
-from app.orchestration.events import (
+from app.orchestration.kubelet import Capacity
+from app.orchestration.protocol.api_events import ResultReturned, SubmissionFailed
+from app.orchestration.protocol.commands import Cordon, DeletePod, Uncordon
+from app.orchestration.protocol.events import (
     ContainerKilled,
     ContainerLost,
     ContainerStarted,
@@ -22,7 +23,6 @@ from app.orchestration.events import (
     PodUnschedulable,
     ReportIgnored,
 )
-from app.orchestration.kubelet import Capacity
 from app.orchestration.settings import CLASSROOM
 from app.vocabulary.commands import DeleteJob, SubmitComputation, SubmitTasks
 from tests.orchestration.harness import Cluster

@@ -8,11 +8,11 @@ from typing import Any
 import msgspec
 import pytest
 
-from app.orchestration.fields import ManifestError, integer, one_of
 from app.orchestration.manifests import READERS, read_object
 from app.orchestration.manifests.kinds import reader_of
 from app.orchestration.manifests.render import to_document
 from app.orchestration.objects import KINDS, Container, Deployment, plain
+from app.orchestration.objects.fields import ManifestError, integer, one_of
 from app.orchestration.objects.rules import UNKNOWN, UNSUPPORTED, Rule, declarations
 from app.orchestration.objects.volume import Volume
 from app.orchestration.store import immutable

@@ -5,9 +5,15 @@ from __future__ import annotations
 import pytest
 
 from app.i18n import translate_code
-from app.orchestration.api_events import ResultReturned, SubmissionFailed, TasksSubmitted
-from app.orchestration.commands import PauseRollout, ResumeRollout, SetImage, UndoRollout
-from app.orchestration.events import ContainerKilled, JobFinished, NodeUnreachable, PodBound, PodEvicted
+from app.orchestration.protocol.api_events import ResultReturned, SubmissionFailed, TasksSubmitted
+from app.orchestration.protocol.commands import PauseRollout, ResumeRollout, SetImage, UndoRollout
+from app.orchestration.protocol.events import (
+    ContainerKilled,
+    JobFinished,
+    NodeUnreachable,
+    PodBound,
+    PodEvicted,
+)
 from app.scenarios.yaml_text import manifest_command
 from app.vocabulary.base import Refused
 from app.vocabulary.commands import KillNode, RestartNode, SubmitComputation, SubmitTasks

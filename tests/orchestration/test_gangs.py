@@ -9,13 +9,13 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.api_events import ObjectApplied
-from app.orchestration.fields import ManifestError
 from app.orchestration.kubelet import Capacity
 from app.orchestration.manifests import objects_of
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.pod import POD_SCHEDULED
-from app.orchestration.operations import DeleteObject
+from app.orchestration.protocol.api_events import ObjectApplied
+from app.orchestration.protocol.operations import DeleteObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import apply, cluster_of, pods
 from tests.orchestration.harness import Cluster

@@ -6,7 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from app.orchestration.gpu_cards import (
+from app.orchestration.kubelet.capacity import Capacity
+from app.orchestration.objects.gpu_cards import (
     CARD,
     GPU_INDEX,
     UNKNOWN,
@@ -15,7 +16,6 @@ from app.orchestration.gpu_cards import (
     free_per_card,
     largest_request,
 )
-from app.orchestration.kubelet.capacity import Capacity
 from app.orchestration.objects.quantity import GPU
 from app.orchestration.scheduler.node_info import NodeInfo, pod_info
 from app.vocabulary.commands import ReplayTrace

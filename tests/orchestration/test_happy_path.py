@@ -7,10 +7,10 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.api_events import ResultReturned
-from app.orchestration.events import ContainerStarted, JobFinished, PodBound
 from app.orchestration.kubelet import Capacity
-from app.orchestration.operations import UpdateObject
+from app.orchestration.protocol.api_events import ResultReturned
+from app.orchestration.protocol.events import ContainerStarted, JobFinished, PodBound
+from app.orchestration.protocol.operations import UpdateObject
 from app.vocabulary.commands import SubmitComputation, SubmitManifest, SubmitTasks
 from app.vocabulary.replicated import Request
 from tests.orchestration.harness import Cluster

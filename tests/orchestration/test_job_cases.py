@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.events import JobFinished
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import condition_of
+from app.orchestration.protocol.events import JobFinished
 from app.orchestration.settings import DATACENTER
 from app.vocabulary.ids import SECOND
 from tests.orchestration.apply import (

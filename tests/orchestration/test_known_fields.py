@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from app.i18n import translate_code
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import objects_of, strict
+from app.orchestration.objects.fields import ManifestError
 from tests.orchestration.kubernetes_fields import format_schema
 
 SCHEMA_FILE = Path(strict.__file__).with_name("known_fields.json")

@@ -8,8 +8,12 @@ from typing import Any
 import msgspec
 import pytest
 
-from app.orchestration.commands import DeletePod
-from app.orchestration.events import (
+from app.orchestration.kubelet import Capacity
+from app.orchestration.kubelet.images import size_of
+from app.orchestration.objects.job import Job
+from app.orchestration.objects.pod import Pod, PodStatus
+from app.orchestration.protocol.commands import DeletePod
+from app.orchestration.protocol.events import (
     ContainerFinished,
     ContainerKilled,
     ContainerLost,
@@ -18,12 +22,8 @@ from app.orchestration.events import (
     NodePressed,
     NodeRelieved,
 )
-from app.orchestration.kubelet import Capacity
-from app.orchestration.kubelet.images import size_of
-from app.orchestration.messages import PodsAssigned
-from app.orchestration.objects.job import Job
-from app.orchestration.objects.pod import Pod, PodStatus
-from app.orchestration.operations import CreateObject, PatchObject, ReportPod
+from app.orchestration.protocol.messages import PodsAssigned
+from app.orchestration.protocol.operations import CreateObject, PatchObject, ReportPod
 from app.vocabulary.effects import Emit, Send
 from app.vocabulary.replicated import ClientRequest, Request
 from tests.orchestration.harness import Cluster

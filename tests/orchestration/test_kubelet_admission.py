@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from app.orchestration.kubelet import Capacity
-from app.orchestration.operations import PatchObject
+from app.orchestration.protocol.operations import PatchObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import apply, cluster_of
 

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.commands import DeletePod, SetLoad
 from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.requests import requests_of
+from app.orchestration.protocol.commands import DeletePod, SetLoad
 from app.orchestration.settings import CLASSROOM
 from tests.orchestration.apply import apply, at_every_write, cluster_of, names
 from tests.orchestration.harness import Cluster

@@ -9,8 +9,8 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.api_events import ObjectApplied
-from app.orchestration.operations import DeleteObject
+from app.orchestration.protocol.api_events import ObjectApplied
+from app.orchestration.protocol.operations import DeleteObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import apply, cluster_of, event_messages, pods
 from tests.orchestration.harness import Cluster

@@ -13,7 +13,7 @@ import yaml
 
 from app.orchestration.kubelet import Capacity
 from app.orchestration.manifests import objects_of_text
-from app.orchestration.operations import EvictPod, PatchObject
+from app.orchestration.protocol.operations import EvictPod, PatchObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import apply, cluster_of, patch, pods
 from tests.orchestration.harness import Cluster

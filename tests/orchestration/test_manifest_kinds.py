@@ -8,9 +8,9 @@ from typing import Any
 import pytest
 
 from app.i18n import translate_code
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import objects_of
 from app.orchestration.objects.autoscaler import SCALE_DOWN, SCALE_UP
+from app.orchestration.objects.fields import ManifestError
 from app.scenarios.yaml_text import ManifestTextError, manifest_command
 from tests.orchestration.manifest_builders import TEMPLATE, autoscaler, make_object, pod, workload
 

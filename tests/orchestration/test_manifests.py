@@ -10,8 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from app.i18n import translate_code
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import objects_of, objects_of_text
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.pod import Pod
 from tests.catalog import sections
 from tests.support.manifests import error_message

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from app.orchestration import EVENTS, MESSAGES, OPERATIONS
-from app.orchestration.messages import JobsEnded, JobsWatched, KubeletSync, PodsAssigned
+from app.orchestration.protocol.messages import JobsEnded, JobsWatched, KubeletSync, PodsAssigned
 from tests.catalog import sections, variables
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from app.orchestration.control_plane.node_watch import has_no_execute
-from app.orchestration.operations import DeleteObject
+from app.orchestration.protocol.operations import DeleteObject
 from app.vocabulary.base import Moment, Operation
 from app.vocabulary.commands import SubmitTasks
 from app.vocabulary.ids import SECOND

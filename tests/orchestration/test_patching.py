@@ -8,6 +8,7 @@ import sys
 import pytest
 
 from app.orchestration.manifests.strict import known_fields
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching import (
     JSON,
     MERGE,
@@ -19,7 +20,6 @@ from app.orchestration.patching import (
     three_way_merge,
     track_update,
 )
-from app.orchestration.status import ApiError
 from tests.orchestration import patching_cases as cases
 from tests.orchestration.patching_cases import config_map, deployment, in_container, with_container
 

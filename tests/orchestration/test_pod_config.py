@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from app.orchestration.manifests import read_object
 from app.orchestration.objects.meta import IMPORTED_UID
-from app.orchestration.operations import CreateObject, DeleteObject
+from app.orchestration.protocol.operations import CreateObject, DeleteObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import apply, cluster_of, event_messages, pods
 from tests.orchestration.harness import Cluster

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.commands import DeletePod, EvictPod, ScaleObject, SetImage
 from app.orchestration.objects.event import INSTEAD_OF
+from app.orchestration.protocol.commands import DeletePod, EvictPod, ScaleObject, SetImage
 from tests.orchestration.apply import apply, cluster_of, names, pods
 from tests.orchestration.harness import Cluster
 

@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.api_events import ObjectApplied
 from app.orchestration.manifests import read_object
 from app.orchestration.objects.pod import template_of
 from app.orchestration.pod_security.checks import violations
 from app.orchestration.pod_security.policy import PREFIX, Policy
+from app.orchestration.protocol.api_events import ObjectApplied
 from tests.orchestration.apply import apply, cluster_of, event_messages, pods
 from tests.orchestration.harness import Cluster
 from tests.orchestration.manifest_builders import TEMPLATE, make_object, pod, workload

@@ -8,10 +8,10 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.events import PodBound
 from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import DeleteObject
+from app.orchestration.protocol.events import PodBound
+from app.orchestration.protocol.operations import DeleteObject
 from app.vocabulary.commands import SubmitManifest, SubmitTasks
 from app.vocabulary.replicated import Request
 from tests.orchestration.harness import Cluster

@@ -14,9 +14,9 @@ import yaml
 
 from app.experiments.placement.recorded_state import read_object
 from app.i18n import translate_code
-from app.orchestration.api_events import ObjectApplied
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.pod import Pod
+from app.orchestration.protocol.api_events import ObjectApplied
 from app.scenarios import load_scenario
 from app.scenarios.library import load_profile
 from app.scenarios.pasted import read_manifest

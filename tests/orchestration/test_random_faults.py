@@ -6,9 +6,9 @@ import random
 
 import pytest
 
-from app.orchestration.api_events import ResultReturned
-from app.orchestration.events import ContainerFinished, JobFinished
 from app.orchestration.objects.quantity import parse_quantity
+from app.orchestration.protocol.api_events import ResultReturned
+from app.orchestration.protocol.events import ContainerFinished, JobFinished
 from app.orchestration.scheduler.node_info import requests_of
 from app.vocabulary.commands import SubmitComputation, SubmitTasks
 from tests.orchestration.harness import Cluster

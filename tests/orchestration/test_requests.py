@@ -8,10 +8,10 @@ from typing import Any
 import pytest
 
 from app.i18n import translate_code
-from app.orchestration import commands as asked
 from app.orchestration.api.admission import admit
-from app.orchestration.api_events import ChangeRequested, DeletionRequested, SubmissionFailed
 from app.orchestration.objects.pod import LOAD
+from app.orchestration.protocol import commands as asked
+from app.orchestration.protocol.api_events import ChangeRequested, DeletionRequested, SubmissionFailed
 from app.vocabulary.base import Command
 from app.vocabulary.commands import DeleteJob, SubmitManifest
 from tests.orchestration.harness import Cluster

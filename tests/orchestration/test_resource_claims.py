@@ -9,14 +9,14 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.device_selector import device_matches
-from app.orchestration.fields import ManifestError
 from app.orchestration.kubelet import Capacity
 from app.orchestration.manifests import objects_of
 from app.orchestration.objects.device import Device, DeviceAttribute, DeviceCapacity
+from app.orchestration.objects.device_selector import device_matches
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.pod import POD_SCHEDULED
-from app.orchestration.operations import DeleteObject
+from app.orchestration.protocol.operations import DeleteObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.harness import Cluster

@@ -11,14 +11,14 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.commands import TaintNode
 from app.orchestration.control_plane.rate_limits import (
     BURST,
     INTERVAL_US,
     WRITES_PER_REPLACEMENT,
     RateLimiter,
 )
-from app.orchestration.events import PodRejected
+from app.orchestration.protocol.commands import TaintNode
+from app.orchestration.protocol.events import PodRejected
 from app.scenarios import load_scenario
 from app.vocabulary.base import Command, Entry
 from app.vocabulary.commands import SubmitManifest

@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from app.orchestration.fields import ManifestError
 from app.orchestration.kubelet import Capacity
 from app.orchestration.manifests import objects_of_text
+from app.orchestration.objects.fields import ManifestError
 from tests.orchestration.apply import apply, cluster_of, load_manifest
 from tests.support.pod_manifests import ZONE, labelled_cluster, node_of, simple_pod, unschedulable_message
 

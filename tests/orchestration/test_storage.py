@@ -10,9 +10,9 @@ import pytest
 import yaml
 from msgspec.structs import replace
 
-from app.orchestration.api_events import ObjectApplied
-from app.orchestration.commands import RemoveObject, ScaleObject
-from app.orchestration.operations import UpdateObject
+from app.orchestration.protocol.api_events import ObjectApplied
+from app.orchestration.protocol.commands import RemoveObject, ScaleObject
+from app.orchestration.protocol.operations import UpdateObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import apply, cluster_of, event_messages
 from tests.orchestration.harness import Cluster

@@ -8,12 +8,18 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.commands import Cordon
-from app.orchestration.events import ObjectDeleted, ObjectStored, PodBound, ReportIgnored, WriteSuperseded
 from app.orchestration.objects.job import COMPLETE, Job, JobSpec, JobStatus
 from app.orchestration.objects.meta import JOB_TRACKING, Condition, ObjectMeta, OwnerReference
 from app.orchestration.objects.pod import Container, Pod, PodSpec, PodStatus, PodTemplate
-from app.orchestration.operations import (
+from app.orchestration.protocol.commands import Cordon
+from app.orchestration.protocol.events import (
+    ObjectDeleted,
+    ObjectStored,
+    PodBound,
+    ReportIgnored,
+    WriteSuperseded,
+)
+from app.orchestration.protocol.operations import (
     Attempt,
     BindPod,
     CreateObject,

@@ -7,8 +7,6 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.commands import LabelNode, RestartRollout, SetImage, UndoRollout
-from app.orchestration.events import ClusterBegan, EventsRecorded, ObjectDeleted, ObjectStored
 from app.orchestration.objects.deployment import REVISION, DeploymentStatus
 from app.orchestration.objects.event import NORMAL, Note
 from app.orchestration.objects.job import Job, JobSpec
@@ -16,7 +14,9 @@ from app.orchestration.objects.meta import ObjectMeta, owner_of
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.pod import Container, Pod, PodSpec, PodTemplate, Resources
 from app.orchestration.objects.priority_class import PriorityClass
-from app.orchestration.operations import (
+from app.orchestration.protocol.commands import LabelNode, RestartRollout, SetImage, UndoRollout
+from app.orchestration.protocol.events import ClusterBegan, EventsRecorded, ObjectDeleted, ObjectStored
+from app.orchestration.protocol.operations import (
     CreateObject,
     DeleteObject,
     EvictPod,

@@ -6,10 +6,10 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.commands import DeletePod
 from app.orchestration.controllers import workload
 from app.orchestration.controllers.pod_counts import PodCountIndex, count_pods
 from app.orchestration.objects.replica_set import ReplicaSet
+from app.orchestration.protocol.commands import DeletePod
 from app.orchestration.store import ObjectStore
 from tests.orchestration.apply import apply, at_every_write, cluster_of, names, patch, pods
 from tests.orchestration.harness import Cluster

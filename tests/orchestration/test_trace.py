@@ -11,8 +11,8 @@ from hypothesis import strategies as st
 
 from app.orchestration.api.admission import admit
 from app.orchestration.api.traced import GPU_LABEL
-from app.orchestration.events import PodBound
 from app.orchestration.kubelet import Capacity
+from app.orchestration.protocol.events import PodBound
 from app.orchestration.settings import DATACENTER
 from app.scenarios.production_trace import TraceError, read_nodes, read_pods
 from tests.orchestration.harness import Cluster

@@ -7,10 +7,10 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.api_events import ObjectApplied, SubmissionFailed
-from app.orchestration.commands import RemoveObject
 from app.orchestration.manifests.schemas import SCHEMA_OMITTED, SCHEMAS_KEPT_MAX, without_schemas
 from app.orchestration.objects.unstructured import IDLE, INERT, KNOWN, is_idle, table_of
+from app.orchestration.protocol.api_events import ObjectApplied, SubmissionFailed
+from app.orchestration.protocol.commands import RemoveObject
 from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.harness import Cluster
 from tests.support.custom_kinds import DEFINITION, ROCKET

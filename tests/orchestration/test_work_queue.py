@@ -10,10 +10,16 @@ from msgspec.structs import replace
 from app.orchestration.control_plane.plane import ControlPlane
 from app.orchestration.control_plane.work_queue import GATHER_MAX_US, GATHER_US, MANY, RETRY_US, WorkQueue
 from app.orchestration.controllers.base import NOTHING, Plan, ReconcileContext
-from app.orchestration.effects import Propose
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.replica_set import ReplicaSet
-from app.orchestration.operations import CreateObject, DeleteObject, PatchObject, UpdateObject, UpdateStatus
+from app.orchestration.protocol.effects import Propose
+from app.orchestration.protocol.operations import (
+    CreateObject,
+    DeleteObject,
+    PatchObject,
+    UpdateObject,
+    UpdateStatus,
+)
 from app.orchestration.settings import CLASSROOM
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Moment, Operation

@@ -6,12 +6,12 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.api_events import SubmissionFailed
-from app.orchestration.commands import DeletePod, EvictPod, RemoveObject, ScaleObject, UndoRollout
 from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.replica_set import POD_TEMPLATE_HASH
-from app.orchestration.operations import PatchObject
+from app.orchestration.protocol.api_events import SubmissionFailed
+from app.orchestration.protocol.commands import DeletePod, EvictPod, RemoveObject, ScaleObject, UndoRollout
+from app.orchestration.protocol.operations import PatchObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.apply import (
     apply,

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from app.orchestration import commands as asked
 from app.orchestration.objects import KINDS
+from app.orchestration.protocol import commands as asked
 from app.vocabulary.base import Command
 from app.vocabulary.commands import KillNode, RestartNode, SubmitManifest
 from app.vocabulary.ids import SECOND

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.commands import SetLoad
+from app.orchestration.protocol.commands import SetLoad
 from app.scenarios.loader import load_scenario
 from app.teaching.demos.library import known_demos
 from app.vocabulary.base import Command

@@ -9,7 +9,7 @@ from collections.abc import Callable
 import pytest
 import yaml
 
-from app.orchestration.commands import Drain, Uncordon
+from app.orchestration.protocol.commands import Drain, Uncordon
 from app.scenarios import ScenarioError, load_scenario
 from app.scenarios.cluster_import.dump import Dump
 from app.vocabulary.ids import SECOND

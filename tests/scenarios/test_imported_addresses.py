@@ -2,9 +2,9 @@
 
 import json
 
-from app.orchestration.commands import ApiRequest
 from app.orchestration.manifests.render import to_document
 from app.orchestration.patching import MERGE
+from app.orchestration.protocol.commands import ApiRequest
 from tests.scenarios.small_clusters import item, node, pod, started
 
 DUAL_STACK = {

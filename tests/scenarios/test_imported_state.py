@@ -9,9 +9,9 @@ import pytest
 from msgspec.structs import replace
 
 from app.orchestration.api.admission import admit
-from app.orchestration.commands import Cordon, Drain, RestoreObjects, ScaleObject
 from app.orchestration.manifests import read_object
 from app.orchestration.manifests.restored import read_restored
+from app.orchestration.protocol.commands import Cordon, Drain, RestoreObjects, ScaleObject
 from app.orchestration.store import objects
 from app.scenarios import cluster_import
 from app.vocabulary.commands import RestartNode, SetRate

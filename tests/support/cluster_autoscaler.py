@@ -8,7 +8,7 @@ import msgspec
 
 from app.orchestration.objects.deployment import Deployment
 from app.orchestration.objects.meta import KubeObject
-from app.orchestration.operations import CreateObject
+from app.orchestration.protocol.operations import CreateObject
 from app.vocabulary.replicated import Request
 from tests.orchestration.harness import Cluster
 

@@ -7,8 +7,8 @@ from typing import Any
 import pytest
 
 from app.i18n import translate_code
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests import objects_of
+from app.orchestration.objects.fields import ManifestError
 from tests.catalog import sections
 
 

@@ -10,7 +10,7 @@ import msgspec
 
 from app.faults import DRAWABLE
 from app.faults.nemesis import Nemesis
-from app.orchestration.commands import AddNode, Drain, RemoveNode, SetLoad, Uncordon
+from app.orchestration.protocol.commands import AddNode, Drain, RemoveNode, SetLoad, Uncordon
 from app.scenarios import load_scenario
 from app.vocabulary.base import ClusterState, Command, Entry, Refused
 from app.vocabulary.commands import (

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from app.orchestration.commands import AddNode, Cordon, Drain, RemoveNode
-from app.orchestration.events import NodeRegistered
-from app.orchestration.operations import ForgetNode, RegisterNode
+from app.orchestration.protocol.commands import AddNode, Cordon, Drain, RemoveNode
+from app.orchestration.protocol.events import NodeRegistered
+from app.orchestration.protocol.operations import ForgetNode, RegisterNode
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Command, Entry, Refused
 from app.vocabulary.commands import CutLink, KillNode, Partition, PauseNode, RestartNode, SubmitTasks

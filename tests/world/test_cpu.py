@@ -7,7 +7,7 @@ from itertools import pairwise
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.commands import RemoveNode
+from app.orchestration.protocol.commands import RemoveNode
 from app.scenarios import load_scenario
 from app.simulation import pickles
 from app.vocabulary.commands import KillNode, PauseNode, RestartNode, ResumeNode, SetRate

@@ -17,7 +17,7 @@ import msgspec
 from msgspec import NODEFAULT, Struct
 
 from app.i18n import kind_of
-from app.orchestration.fields import format_value
+from app.orchestration.objects.fields import format_value
 from app.orchestration.objects.quantity import LIMIT
 
 DEFAULT_NAMESPACE = "default"

@@ -17,8 +17,8 @@ from msgspec import Struct
 from app.cli.conformance.cases import Case
 from app.cli.conformance.manifests import CaseFormatError, type_hints
 from app.cli.conformance.schemas import ARGUMENTS, INPUTS
-from app.orchestration.fields import format_value
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
+from app.orchestration.objects.fields import format_value
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import Pod

@@ -10,9 +10,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.commands import Cordon, DeletePod, EvictPod
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.pod import Pod
+from app.orchestration.protocol.commands import Cordon, DeletePod, EvictPod
 from app.orchestration.store import ObjectStore
 from app.scenarios import load_scenario
 from app.scenarios.cluster_import import ImportedCluster

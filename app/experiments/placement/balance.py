@@ -22,7 +22,7 @@ from msgspec import Struct
 
 from app.checking.properties import percentile
 from app.experiments.placement.capacity import NodeCapacity, Shape
-from app.orchestration.gpu_cards import card_in
+from app.orchestration.objects.gpu_cards import card_in
 from app.orchestration.objects.node import ZONE_LABEL
 from app.orchestration.objects.pod import PodSpec
 from app.orchestration.objects.quantity import CPU, GPU, MEMORY, parse_quantity

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from app.orchestration.gpu_cards import CARD, Claim, free_per_card, largest_request
+from app.orchestration.objects.gpu_cards import CARD, Claim, free_per_card, largest_request
 from app.orchestration.objects.quantity import GPU, PODS
 
 Shape = tuple[tuple[str, int], ...]

@@ -16,7 +16,7 @@ from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.responses import StreamResponse, json_response
 from app.kubeapi.http.routing import route
 from app.kubeapi.ports import Server
-from app.orchestration.status import ApiError, status
+from app.orchestration.objects.api_status import ApiError, status
 from app.vocabulary.errors import SynodError
 
 METHODS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE")

@@ -7,7 +7,7 @@ import hmac
 from collections.abc import Callable
 
 from app.kubeapi.ports import Server
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 
 SEPARATOR = "~"
 """Separates the run from the secret in the URL."""

@@ -16,9 +16,9 @@ from app.kubeapi.client import Client
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.rbac.authorizer import Action, Authorizer, Rule, User, impersonated
 from app.kubeapi.resources import READ
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.default_roles import GROUP
 from app.orchestration.patching import APPLY
-from app.orchestration.status import ApiError
 
 Document = dict[str, Any]
 _VERBS = {"POST": "create", "PUT": "update", "PATCH": "patch", "DELETE": "delete"}

@@ -13,7 +13,7 @@ from app.kubeapi.client import Client
 from app.kubeapi.containers import container_of, status_of
 from app.kubeapi.environment import Environment
 from app.kubeapi.exec_commands import Output, run
-from app.orchestration.status import ApiError, status
+from app.orchestration.objects.api_status import ApiError, status
 
 PROTOCOLS = ["v5.channel.k8s.io", "v4.channel.k8s.io"]
 OUT, ERROR, STATUS = b"\x01", b"\x02", b"\x03"

@@ -12,7 +12,7 @@ from flask import Request
 from app.i18n import translate_code
 from app.kubeapi import protobuf
 from app.kubeapi.ports import Server
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 from app.scenarios.yaml_text import ManifestTextError, canonical_manifest
 
 Document = dict[str, Any]

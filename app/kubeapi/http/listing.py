@@ -20,7 +20,7 @@ from app.kubeapi.resources import Resource
 from app.kubeapi.selectors import parse_selectors
 from app.kubeapi.tables import partial, table
 from app.orchestration.manifests.render import FIRST_VERSION, resource_version
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 
 Document = dict[str, Any]
 EXACT, NOT_OLDER = "Exact", "NotOlderThan"

@@ -15,7 +15,7 @@ from app.kubeapi.http.watching import watch
 from app.kubeapi.resources import ALWAYS_EMPTY, Resource
 from app.orchestration.api.writes import has_writable_status
 from app.orchestration.manifests.scale import scale_of
-from app.orchestration.status import ApiError, status
+from app.orchestration.objects.api_status import ApiError, status
 
 _COLLECTION_VERBS = {"GET": "list", "HEAD": "list", "POST": "create", "DELETE": "deletecollection"}
 _OBJECT_VERBS = {"GET": "get", "HEAD": "get", "PUT": "update", "PATCH": "patch", "DELETE": "delete"}

@@ -18,7 +18,7 @@ from app.kubeapi.metrics import node_metrics, pod_metrics
 from app.kubeapi.ports import Server
 from app.kubeapi.selectors import parse_selectors
 from app.orchestration.manifests.shapes import VERSION
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 
 Document = dict[str, Any]
 

@@ -20,7 +20,7 @@ from app.kubeapi.http.responses import StreamResponse, watch_formatter
 from app.kubeapi.resources import Resource
 from app.kubeapi.selectors import Predicate, parse_selectors
 from app.orchestration.manifests.render import FIRST_VERSION, resource_version
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 
 Document = dict[str, Any]
 POLL_S = 1.0

@@ -14,12 +14,12 @@ from app.kubeapi.http.responses import json_response, object_response
 from app.kubeapi.resources import Resource
 from app.orchestration import patching
 from app.orchestration.api.writes import PATCH_TYPES
-from app.orchestration.commands import BIND, CREATE, DELETE, EVICT, PATCH, UPDATE, ApiRequest
 from app.orchestration.manifests.incoming import SERVER_METADATA
 from app.orchestration.manifests.render import FIRST_VERSION
 from app.orchestration.manifests.strict import FIELD_VALIDATIONS, WARN
-from app.orchestration.operations import BACKGROUND, ORPHAN
-from app.orchestration.status import ApiError, status
+from app.orchestration.objects.api_status import ApiError, status
+from app.orchestration.protocol.commands import BIND, CREATE, DELETE, EVICT, PATCH, UPDATE, ApiRequest
+from app.orchestration.protocol.operations import BACKGROUND, ORPHAN
 
 Document = dict[str, Any]
 _RETURN_DELETED = ("pods", "services", "serviceaccounts", "resourcequotas")

@@ -9,9 +9,9 @@ import msgspec
 from msgspec import Struct
 
 from app.kubeapi.cache import ObjectCache
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.default_roles import COMPONENT_PREFIXES, GROUP
 from app.orchestration.objects.selector import LabelSelector
-from app.orchestration.status import ApiError
 
 SERVICE_ACCOUNT = "system:serviceaccount:"
 

@@ -5,12 +5,14 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from app.orchestration import commands, objects
+from app.orchestration import objects
 from app.orchestration.api import writes
-from app.orchestration.commands import Cordon, DeletePod, Uncordon
-from app.orchestration.computation import KINDS, PIECES_MAX, SIZE_MAX, TEXT_MAX, WORD_COUNT
+from app.orchestration.containers.computation import KINDS, PIECES_MAX, SIZE_MAX, TEXT_MAX, WORD_COUNT
 from app.orchestration.controllers.descheduler import RESOURCES, STRATEGIES
-from app.orchestration.fields import (
+from app.orchestration.manifests import READERS, objects_of_text
+from app.orchestration.manifests.restored import read_restored_text
+from app.orchestration.objects.autoscaler import SCALABLE
+from app.orchestration.objects.fields import (
     ManifestError,
     bad_value,
     expected,
@@ -22,16 +24,15 @@ from app.orchestration.fields import (
     subdomain,
     text,
 )
-from app.orchestration.manifests import READERS, objects_of_text
-from app.orchestration.manifests.restored import read_restored_text
-from app.orchestration.objects.autoscaler import SCALABLE
 from app.orchestration.objects.node import EFFECTS, Node, taint
 from app.orchestration.objects.node_pool import EXPANDERS
 from app.orchestration.objects.pod import PRIORITY_MAX
 from app.orchestration.objects.quantity import extended_error
 from app.orchestration.objects.replica_set import REPLICAS_MAX
 from app.orchestration.objects.unstructured import table_named
-from app.orchestration.operations import BACKGROUND, FOREGROUND, ORPHAN
+from app.orchestration.protocol import commands
+from app.orchestration.protocol.commands import Cordon, DeletePod, Uncordon
+from app.orchestration.protocol.operations import BACKGROUND, FOREGROUND, ORPHAN
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.commands import DeleteJob, ReplayTrace, SubmitComputation, SubmitManifest, SubmitTasks
 from app.vocabulary.ids import SECOND

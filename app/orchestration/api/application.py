@@ -14,15 +14,15 @@ from msgspec import UNSET, Struct, UnsetType
 from msgspec.structs import replace
 
 from app.orchestration.api.writes import write_operation
-from app.orchestration.api_events import ObjectApplied
-from app.orchestration.client_operations import ApiWrite
-from app.orchestration.commands import APPLY, CREATE, MANAGER, ApiRequest
 from app.orchestration.manifests import read_manifest_text
 from app.orchestration.manifests.schemas import SCHEMA_OMITTED
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
+from app.orchestration.protocol.api_events import ObjectApplied
+from app.orchestration.protocol.client_operations import ApiWrite
+from app.orchestration.protocol.commands import APPLY, CREATE, MANAGER, ApiRequest
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store.responses import qualified_kind
 from app.orchestration.store.service_accounts import account_key

@@ -7,16 +7,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from app.orchestration import commands
 from app.orchestration.api.writes import write_operation
-from app.orchestration.api_events import (
-    ApiRequestTaken,
-    ChangeRequested,
-    CordonRequested,
-    DeletionRequested,
-    UncordonRequested,
-)
-from app.orchestration.commands import DELETE, EDIT, EVICT, MANAGER, PATCH, PUT, ApiRequest
 from app.orchestration.controllers import descheduler
 from app.orchestration.controllers.cluster_autoscaler import pools
 from app.orchestration.manifests.render import VIRTUAL_TIME
@@ -30,8 +21,17 @@ from app.orchestration.objects.node_pool import AutoscalerOptions, ClusterAutosc
 from app.orchestration.objects.pod import LOAD, Pod
 from app.orchestration.objects.quantity import format_milli
 from app.orchestration.objects.unstructured import table_named
-from app.orchestration.operations import BACKGROUND, ForgetNode
 from app.orchestration.patching import MERGE
+from app.orchestration.protocol import commands
+from app.orchestration.protocol.api_events import (
+    ApiRequestTaken,
+    ChangeRequested,
+    CordonRequested,
+    DeletionRequested,
+    UncordonRequested,
+)
+from app.orchestration.protocol.commands import DELETE, EDIT, EVICT, MANAGER, PATCH, PUT, ApiRequest
+from app.orchestration.protocol.operations import BACKGROUND, ForgetNode
 from app.orchestration.settings import KubeSettings
 from app.orchestration.settings import NodePool as PoolSetting
 from app.vocabulary.base import Command, Label, Operation

@@ -13,7 +13,6 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from app.orchestration.fields import ManifestError, expected
 from app.orchestration.manifests.config_data import (
     PLACEHOLDER,
     PLACEHOLDER_PREFIX,
@@ -22,6 +21,7 @@ from app.orchestration.manifests.config_data import (
     is_secret,
 )
 from app.orchestration.manifests.last_applied import LAST_APPLIED, encode_last_applied
+from app.orchestration.objects.fields import ManifestError, expected
 from app.vocabulary.base import Command, Refused
 
 Plain = dict[str, Any]

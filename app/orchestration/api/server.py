@@ -16,7 +16,15 @@ from app.orchestration.api.application import ManifestApplication, steps_of
 from app.orchestration.api.requests import translate
 from app.orchestration.api.traced import Arrival, traced_pod
 from app.orchestration.api.writes import request_event, response_event, write_operation
-from app.orchestration.api_events import (
+from app.orchestration.containers.computation import WORD_COUNT, Computation, split_text
+from app.orchestration.manifests.restored import read_restored_text
+from app.orchestration.objects.job import IGNORE_DISRUPTIONS, INDEXED, Job, JobSpec
+from app.orchestration.objects.meta import ObjectMeta
+from app.orchestration.objects.pod import DURATION, Container, PodSpec, PodTemplate, Resources
+from app.orchestration.objects.quantity import CPU, MEMORY, format_mib, format_milli
+from app.orchestration.objects.unstructured import is_idle
+from app.orchestration.patching import APPLY
+from app.orchestration.protocol.api_events import (
     ApiStarted,
     ComputationSubmitted,
     ManifestSubmitted,
@@ -26,19 +34,11 @@ from app.orchestration.api_events import (
     TasksSubmitted,
     TraceReplayStarted,
 )
-from app.orchestration.client_operations import ReadObjects, Restore
-from app.orchestration.commands import CREATE, READ, ApiRequest, RestoreObjects
-from app.orchestration.computation import WORD_COUNT, Computation, split_text
-from app.orchestration.leader_hint import LeaderHint
-from app.orchestration.manifests.restored import read_restored_text
-from app.orchestration.messages import JobsEnded, JobsWatched
-from app.orchestration.objects.job import IGNORE_DISRUPTIONS, INDEXED, Job, JobSpec
-from app.orchestration.objects.meta import ObjectMeta
-from app.orchestration.objects.pod import DURATION, Container, PodSpec, PodTemplate, Resources
-from app.orchestration.objects.quantity import CPU, MEMORY, format_mib, format_milli
-from app.orchestration.objects.unstructured import is_idle
-from app.orchestration.operations import CreateObject
-from app.orchestration.patching import APPLY
+from app.orchestration.protocol.client_operations import ReadObjects, Restore
+from app.orchestration.protocol.commands import CREATE, READ, ApiRequest, RestoreObjects
+from app.orchestration.protocol.leader_hint import LeaderHint
+from app.orchestration.protocol.messages import JobsEnded, JobsWatched
+from app.orchestration.protocol.operations import CreateObject
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Command, Fields, Message, Moment, Operation
 from app.vocabulary.commands import ReplayTrace, SubmitComputation, SubmitManifest, SubmitTasks

@@ -11,10 +11,6 @@ from typing import Any
 import msgspec
 
 from app.orchestration import patching
-from app.orchestration.api_events import ApiRequestTaken, ClientAnswered, ObjectsRead, WriteRequested
-from app.orchestration.client_operations import ApiWrite
-from app.orchestration.commands import BIND, CREATE, DELETE, EVICT, PATCH, READ, UPDATE, ApiRequest
-from app.orchestration.fields import ManifestError, bad_value, expected, one_of, subdomain, text
 from app.orchestration.manifests import READERS, read_object
 from app.orchestration.manifests.event import read_note
 from app.orchestration.manifests.incoming import check_bounds
@@ -23,10 +19,14 @@ from app.orchestration.manifests.validation import validate
 from app.orchestration.objects import KINDS, object_key
 from app.orchestration.objects.autoscaler import SCALABLE
 from app.orchestration.objects.event import Event
+from app.orchestration.objects.fields import ManifestError, bad_value, expected, one_of, subdomain, text
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.unstructured import KNOWN
-from app.orchestration.operations import BACKGROUND, FOREGROUND, ORPHAN
+from app.orchestration.protocol.api_events import ApiRequestTaken, ClientAnswered, ObjectsRead, WriteRequested
+from app.orchestration.protocol.client_operations import ApiWrite
+from app.orchestration.protocol.commands import BIND, CREATE, DELETE, EVICT, PATCH, READ, UPDATE, ApiRequest
+from app.orchestration.protocol.operations import BACKGROUND, FOREGROUND, ORPHAN
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Label
 from app.vocabulary.ids import NodeId

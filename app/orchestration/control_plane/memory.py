@@ -12,8 +12,8 @@ from app.orchestration.control_plane.writes import InFlightWrites
 from app.orchestration.controllers.base import Controller, Usage
 from app.orchestration.controllers.lost_pods import LostPods
 from app.orchestration.controllers.pod_counts import PodCountIndex
-from app.orchestration.messages import KubeletSync
 from app.orchestration.objects.meta import KubeObject
+from app.orchestration.protocol.messages import KubeletSync
 from app.orchestration.scheduler.configuration import Configuration
 from app.orchestration.scheduler.driver import SchedulerDriver
 from app.orchestration.settings import KubeSettings

@@ -7,12 +7,12 @@ from msgspec.structs import replace
 from app.orchestration.control_plane.writes import InFlightWrites, write_key
 from app.orchestration.controllers.node_lifecycle import NodeLifecycle, eviction_delay_us, taint_note
 from app.orchestration.controllers.pod_gc import GONE_WITH_NODE, is_abandoned, orphans
-from app.orchestration.events import DisruptionBegan, DisruptionEnded
 from app.orchestration.objects.event import Note
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import NO_EXECUTE, Lease, Node, Taint
 from app.orchestration.objects.pod import EVICTED, Pod
-from app.orchestration.operations import DeleteObject
+from app.orchestration.protocol.events import DisruptionBegan, DisruptionEnded
+from app.orchestration.protocol.operations import DeleteObject
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Moment, Operation

@@ -8,7 +8,6 @@ from typing import Any
 
 from app.orchestration.control_plane.load import attempts_of, load_of, loads_of, pods_under
 from app.orchestration.control_plane.pod_config import PodConfig
-from app.orchestration.messages import JobsEnded, JobsWatched, PodsAssigned
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import NO_EXECUTE
@@ -16,6 +15,7 @@ from app.orchestration.objects.persistent_volume_claim import PENDING as CLAIM_P
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
 from app.orchestration.objects.pod import COMPUTATION, FAIL_TIMES, PENDING, Pod
 from app.orchestration.objects.unstructured import Unstructured
+from app.orchestration.protocol.messages import JobsEnded, JobsWatched, PodsAssigned
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.resize import is_resize
 from app.vocabulary.effects import Effect, Send

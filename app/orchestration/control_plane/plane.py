@@ -17,12 +17,12 @@ from app.orchestration.control_plane.node_watch import DUE, SILENT
 from app.orchestration.control_plane.work_queue import Item
 from app.orchestration.controllers import CONTROLLERS
 from app.orchestration.controllers.base import Controller, ReconcileContext
-from app.orchestration.effects import Propose
-from app.orchestration.events import ClusterBegan, ObjectDeleted, ObjectStored, entity_id
-from app.orchestration.messages import JobsWatched, KubeletSync
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import FAILED, Pod
-from app.orchestration.operations import BindPod, ForgetNode, UpdateStatus
+from app.orchestration.protocol.effects import Propose
+from app.orchestration.protocol.events import ClusterBegan, ObjectDeleted, ObjectStored, entity_id
+from app.orchestration.protocol.messages import JobsWatched, KubeletSync
+from app.orchestration.protocol.operations import BindPod, ForgetNode, UpdateStatus
 from app.orchestration.scheduler.configuration import Configuration, default_configuration
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import OPERATIONS, ObjectStore

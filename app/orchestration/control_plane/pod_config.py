@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from app.orchestration.config_references import (
+from app.orchestration.containers.config_references import (
     SECRET,
     ConfigProblems,
     Reference,
     problem_with,
     required_references,
 )
+from app.orchestration.containers.start_problems import invalid_images, root_users
 from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, key_of
 from app.orchestration.objects.pod import Pod
-from app.orchestration.start_problems import invalid_images, root_users
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.generated_secrets import assumes_secrets
 from app.vocabulary.ids import NodeId

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from app.orchestration.operations import CreateObject, ForgetNode, UpdateNode, UpdateObject
+from app.orchestration.protocol.operations import CreateObject, ForgetNode, UpdateNode, UpdateObject
 from app.vocabulary.base import Operation
 
 WriteKey = tuple[str, str]

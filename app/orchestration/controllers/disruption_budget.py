@@ -21,7 +21,7 @@ from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.replica_set import ReplicaSet, ReplicationController
 from app.orchestration.objects.selector import LabelSelector, selects
 from app.orchestration.objects.stateful_set import StatefulSet
-from app.orchestration.operations import UpdateStatus
+from app.orchestration.protocol.operations import UpdateStatus
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.responses import resource
 from app.vocabulary.ids import SECOND

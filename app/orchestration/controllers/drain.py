@@ -13,7 +13,7 @@ from app.orchestration.controllers.base import NORMAL, NOTHING, Note, Plan, Reco
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import DRAIN, UNSCHEDULABLE, Node, Taint
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import EvictPod, PatchObject
+from app.orchestration.protocol.operations import EvictPod, PatchObject
 from app.orchestration.scheduler.plugins.taint_toleration import tolerates
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation

@@ -11,7 +11,7 @@ from app.orchestration.controllers.base import NOTHING, Plan, ReconcileContext
 from app.orchestration.objects.meta import KubeObject, ObjectMeta, owner_of
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import CreateObject
+from app.orchestration.protocol.operations import CreateObject
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 

@@ -32,7 +32,7 @@ from app.orchestration.objects.node import (
     Taint,
 )
 from app.orchestration.objects.pod import Pod, Toleration
-from app.orchestration.operations import UpdateNode
+from app.orchestration.protocol.operations import UpdateNode
 from app.orchestration.scheduler.plugins.taint_toleration import tolerates
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.ids import SECOND, Ballot

@@ -13,7 +13,7 @@ from app.orchestration.controllers.base import Plan, ReconcileContext
 from app.orchestration.objects.device import ResourceClaim, ResourceClaimTemplate
 from app.orchestration.objects.meta import KubeObject, ObjectMeta, key_of, owner_of
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import CreateObject, UpdateStatus
+from app.orchestration.protocol.operations import CreateObject, UpdateStatus
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 

@@ -18,7 +18,7 @@ from app.orchestration.objects.hashing import template_hash
 from app.orchestration.objects.meta import ObjectMeta, key_of, owner_of
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.stateful_set import REVISION_HASH, ControllerRevision, StatefulSet
-from app.orchestration.operations import CreateObject, DeleteObject, UpdateObject
+from app.orchestration.protocol.operations import CreateObject, DeleteObject, UpdateObject
 from app.vocabulary.base import Operation
 
 CHANGE_CAUSE = "kubernetes.io/change-cause"

@@ -27,7 +27,7 @@ from app.orchestration.objects.service import (
     Service,
     ServicePort,
 )
-from app.orchestration.operations import CreateObject, DeleteObject, UpdateObject
+from app.orchestration.protocol.operations import CreateObject, DeleteObject, UpdateObject
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 

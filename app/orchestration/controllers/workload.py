@@ -26,7 +26,7 @@ from app.orchestration.objects.meta import (
 )
 from app.orchestration.objects.pod import POD_READY, Pod, PodTemplate
 from app.orchestration.objects.selector import LabelSelector
-from app.orchestration.operations import CreateObject, DeleteObject, UpdateObject, UpdateStatus
+from app.orchestration.protocol.operations import CreateObject, DeleteObject, UpdateObject, UpdateStatus
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Operation
 from app.vocabulary.ids import SECOND

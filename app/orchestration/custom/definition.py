@@ -12,7 +12,7 @@ from msgspec import UNSET
 
 from app.orchestration.custom.schema import Pruner, Schema
 from app.orchestration.custom.validation import TYPES, Validator
-from app.orchestration.fields import format_value
+from app.orchestration.objects.fields import format_value
 
 Document = dict[str, Any]
 Cause = tuple[str, str]

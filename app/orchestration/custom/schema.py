@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 from msgspec import UNSET, Struct, UnsetType, field
 
-from app.orchestration.fields import ManifestError
+from app.orchestration.objects.fields import ManifestError
 
 Path = tuple[str | int, ...]
 DEFAULTS_BYTES_MAX = 3 << 20

@@ -12,7 +12,7 @@ import msgspec
 
 from app.orchestration.custom.patterns import Budget, BudgetError, Patterns
 from app.orchestration.custom.schema import Path, Schema, format_path
-from app.orchestration.fields import format_value
+from app.orchestration.objects.fields import format_value
 
 STEPS_MAX = 300_000
 """The budget for one object. Checking a value against a schema takes one step."""

@@ -10,10 +10,10 @@ from collections.abc import Mapping
 
 from app.orchestration.kubelet.pressure import EVICTED
 from app.orchestration.kubelet.running_pods import RunningPods
-from app.orchestration.messages import PodsAssigned
 from app.orchestration.objects.node import MEMORY_PRESSURE_TAINT, NO_SCHEDULE, Taint
 from app.orchestration.objects.pod import BEST_EFFORT, OUT_OF, Pod
 from app.orchestration.objects.quantity import PODS
+from app.orchestration.protocol.messages import PodsAssigned
 from app.orchestration.scheduler.node_info import ANY_IP, host_ports, requests_of
 from app.orchestration.scheduler.plugins.taint_toleration import tolerates, untolerated
 

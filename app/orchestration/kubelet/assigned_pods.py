@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from itertools import compress, filterfalse
 from operator import not_
 
-from app.orchestration.config_references import ConfigProblems
+from app.orchestration.containers.config_references import ConfigProblems
 from app.orchestration.objects.pod import Pod
 
 

@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from app.orchestration.kubelet.pressure import conditions
 from app.orchestration.objects.node import Taint, allocatable_resources, node_labels
-from app.orchestration.operations import RegisterNode
+from app.orchestration.protocol.operations import RegisterNode
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.effects import AddMachine
 from app.vocabulary.ids import NodeId

@@ -6,8 +6,8 @@ staging/src/k8s.io/client-go/util/flowcontrol/backoff.go.
 
 from __future__ import annotations
 
-from app.orchestration.computation import Piece, computation_of
-from app.orchestration.containers import Script, script_of
+from app.orchestration.containers.behaviour import Script, script_of
+from app.orchestration.containers.computation import Piece, computation_of
 from app.orchestration.objects.pod import (
     Container,
     ContainerState,

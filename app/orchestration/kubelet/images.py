@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from hashlib import blake2b
 
-from app.orchestration.containers import BUILT_IN_IMAGES
+from app.orchestration.containers.behaviour import BUILT_IN_IMAGES
 from app.orchestration.objects.node import ContainerImage
 from app.vocabulary.ids import SECOND
 

@@ -12,18 +12,6 @@ from itertools import filterfalse
 
 from msgspec.structs import replace
 
-from app.orchestration.events import (
-    ContainerFinished,
-    ContainerKilled,
-    ContainerLost,
-    ContainerStarted,
-    KubeletStarted,
-    NodePressed,
-    NodeRelieved,
-    PodRejected,
-    Running,
-    UsageMeasured,
-)
 from app.orchestration.kubelet.admission import refusal_of
 from app.orchestration.kubelet.assigned_pods import AssignedPods
 from app.orchestration.kubelet.capacity import Capacity, registration
@@ -43,14 +31,26 @@ from app.orchestration.kubelet.pressure import (
 from app.orchestration.kubelet.resizes import Resizes
 from app.orchestration.kubelet.running_pods import RunningPods
 from app.orchestration.kubelet.status import lost_status
-from app.orchestration.leader_hint import LeaderHint
-from app.orchestration.messages import KubeletSync, PodsAssigned
 from app.orchestration.objects.event import WARNING, Note
 from app.orchestration.objects.meta import JOB_TRACKING, Condition
 from app.orchestration.objects.pod import FAILED, RUNNING, Pod, PodStatus
 from app.orchestration.objects.quantity import parse_quantity
 from app.orchestration.objects.resize import actual_spec
-from app.orchestration.operations import RegisterNode, ReleasePod, RenewLease, ReportNode, ReportPod
+from app.orchestration.protocol.events import (
+    ContainerFinished,
+    ContainerKilled,
+    ContainerLost,
+    ContainerStarted,
+    KubeletStarted,
+    NodePressed,
+    NodeRelieved,
+    PodRejected,
+    Running,
+    UsageMeasured,
+)
+from app.orchestration.protocol.leader_hint import LeaderHint
+from app.orchestration.protocol.messages import KubeletSync, PodsAssigned
+from app.orchestration.protocol.operations import RegisterNode, ReleasePod, RenewLease, ReportNode, ReportPod
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Fields, Message, Moment
 from app.vocabulary.effects import CancelTimer, Effect, Emit, Send, SetTimer

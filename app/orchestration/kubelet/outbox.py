@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from app.orchestration.objects.event import Note
-from app.orchestration.operations import ReleasePod, ReportPod
+from app.orchestration.protocol.operations import ReleasePod, ReportPod
 from app.vocabulary.base import Moment
 from app.vocabulary.effects import Effect
 from app.vocabulary.replicated import Completion, Session

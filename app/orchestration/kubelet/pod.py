@@ -10,8 +10,8 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from app.orchestration.config_references import ConfigProblems
-from app.orchestration.containers import BUILT_IN_IMAGES
+from app.orchestration.containers.behaviour import BUILT_IN_IMAGES
+from app.orchestration.containers.config_references import ConfigProblems
 from app.orchestration.kubelet.container import (
     ALWAYS,
     COMPLETED,

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from app.orchestration.events import Row, Running
-from app.orchestration.gpu_cards import card_in, free_per_card, largest_request
 from app.orchestration.kubelet.pod import PodRun
+from app.orchestration.objects.gpu_cards import card_in, free_per_card, largest_request
 from app.orchestration.objects.quantity import GPU
 from app.orchestration.objects.requests import requests_of
+from app.orchestration.protocol.events import Row, Running
 
 
 class RunningPods:

@@ -10,7 +10,7 @@ CPU usage is capped at the limit, and only running containers use resources.
 
 from __future__ import annotations
 
-from app.orchestration.containers import annotated_usage
+from app.orchestration.containers.behaviour import annotated_usage
 from app.orchestration.objects.pod import COMPUTATION, Container, Pod, PodSpec
 from app.orchestration.objects.quantity import CPU, MEMORY, parse_quantity
 

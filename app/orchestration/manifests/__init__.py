@@ -15,7 +15,6 @@ from typing import Any, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
-from app.orchestration.fields import ManifestError, bad_value, expected, text
 from app.orchestration.manifests.annotations import pod_annotations
 from app.orchestration.manifests.convert import convert
 from app.orchestration.manifests.extra import with_bookkeeping, with_extra
@@ -25,6 +24,7 @@ from app.orchestration.manifests.kinds import READERS
 from app.orchestration.manifests.strict import check_fields, known_fields
 from app.orchestration.manifests.unstructured import read_metadata, read_unstructured
 from app.orchestration.manifests.validation import validate
+from app.orchestration.objects.fields import ManifestError, bad_value, expected, text
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.unstructured import Unstructured, is_storable

@@ -6,13 +6,13 @@ validateTopologySpreadConstraints).
 
 from __future__ import annotations
 
-from app.orchestration.fields import bad_value, expected
 from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.objects.affinity import (
     DO_NOT_SCHEDULE,
     PodAffinityTerm,
     TopologySpreadConstraint,
 )
+from app.orchestration.objects.fields import bad_value, expected
 
 
 def _term(read: PodAffinityTerm, where: str, written: Document) -> PodAffinityTerm:

@@ -10,8 +10,8 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.containers import parse_duration_us
-from app.orchestration.fields import ManifestError, Reader, bad_value, expected, qualified_name
+from app.orchestration.containers.behaviour import parse_duration_us
+from app.orchestration.objects.fields import ManifestError, Reader, bad_value, expected, qualified_name
 from app.orchestration.objects.meta import ObjectMeta
 from app.orchestration.objects.pod import (
     COMPUTATION,

@@ -7,11 +7,6 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import (
-    ManifestError,
-    bad_value,
-    expected,
-)
 from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.objects.autoscaler import (
     AVERAGE_VALUE,
@@ -30,6 +25,11 @@ from app.orchestration.objects.autoscaler import (
     MetricTarget,
     ResourceMetric,
     ScalingRules,
+)
+from app.orchestration.objects.fields import (
+    ManifestError,
+    bad_value,
+    expected,
 )
 
 DEFAULT_UTILIZATION = 80

@@ -7,7 +7,7 @@ import re
 from collections.abc import Callable
 from typing import Any
 
-from app.orchestration.fields import ManifestError, bad_value, expected
+from app.orchestration.objects.fields import ManifestError, bad_value, expected
 
 PLACEHOLDER_PREFIX = "synod-secret:"
 PLACEHOLDER = re.compile(rf"{PLACEHOLDER_PREFIX}([0-9]{{1,12}})")

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import bad_value, check_unique, expected
 from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.fields import bad_value, check_unique, expected
 from app.orchestration.objects.pod import (
     Container,
     Resources,

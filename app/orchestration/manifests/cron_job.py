@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import bad_value, expected
 from app.orchestration.manifests.job import with_annotations
 from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.objects.cron_job import CronJob
+from app.orchestration.objects.fields import bad_value, expected
 
 NAME_MAX = 52
 """A Job's name is the CronJob's name plus up to 11 characters."""

@@ -5,18 +5,18 @@ Source: kubernetes/kubernetes, pkg/apis/resource/validation/validation.go, pkg/a
 
 from __future__ import annotations
 
-from app.orchestration.device_selector import ALLOWED, terms_of
-from app.orchestration.fields import (
-    bad_value,
-    check_unique,
-    expected,
-)
 from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.objects.device import (
     CelSelector,
     DeviceAttribute,
     DeviceClaim,
     ResourceSliceSpec,
+)
+from app.orchestration.objects.device_selector import ALLOWED, terms_of
+from app.orchestration.objects.fields import (
+    bad_value,
+    check_unique,
+    expected,
 )
 from app.orchestration.objects.quantity import COUNT_MAX
 

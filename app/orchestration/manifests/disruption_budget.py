@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from app.orchestration.fields import bad_value, expected
 from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.objects.disruption_budget import (
     BudgetSpec,
 )
+from app.orchestration.objects.fields import bad_value, expected
 
 
 def _spec(read: BudgetSpec, where: str, written: Document) -> BudgetSpec:

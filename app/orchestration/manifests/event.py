@@ -6,10 +6,10 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.fields import bad_value, expected, one_of, text
 from app.orchestration.manifests.shapes import NODE_LEASES
 from app.orchestration.objects import KINDS, object_key
 from app.orchestration.objects.event import NORMAL, WARNING, Note
+from app.orchestration.objects.fields import bad_value, expected, one_of, text
 from app.orchestration.objects.unstructured import table_of
 
 

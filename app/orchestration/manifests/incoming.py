@@ -6,7 +6,6 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.fields import ManifestError, expected
 from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.job_fields import (
     pod_labels,
@@ -14,6 +13,7 @@ from app.orchestration.manifests.job_fields import (
     without_index_variable,
 )
 from app.orchestration.manifests.last_applied import LAST_APPLIED
+from app.orchestration.objects.fields import ManifestError, expected
 from app.orchestration.objects.pod import COMPLETION_INDEX
 
 Document = dict[str, Any]

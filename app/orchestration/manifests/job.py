@@ -9,16 +9,16 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import (
+from app.orchestration.manifests.annotations import inherit_annotations
+from app.orchestration.manifests.metadata import check_label_name
+from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.manifests.volumes import check_mounts
+from app.orchestration.objects.fields import (
     INT32_MAX,
     ManifestError,
     bad_value,
     expected,
 )
-from app.orchestration.manifests.annotations import inherit_annotations
-from app.orchestration.manifests.metadata import check_label_name
-from app.orchestration.manifests.reader import Checks, Document
-from app.orchestration.manifests.volumes import check_mounts
 from app.orchestration.objects.job import (
     FAIL_INDEX,
     INDEXED,

@@ -6,13 +6,13 @@ from functools import cache
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import (
+from app.orchestration.manifests.annotations import LEGACY_CHECKSUM, check_annotations
+from app.orchestration.manifests.reader import Checks, Document, ObjectReader
+from app.orchestration.objects.fields import (
     ManifestError,
     Reader,
     label,
 )
-from app.orchestration.manifests.annotations import LEGACY_CHECKSUM, check_annotations
-from app.orchestration.manifests.reader import Checks, Document, ObjectReader
 from app.orchestration.objects.meta import TEMPLATE_METADATA, ObjectMeta
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import DRAIN, Node

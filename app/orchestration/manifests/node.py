@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from app.orchestration.fields import bad_value
 from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.fields import bad_value
 from app.orchestration.objects.node import ZONE_LABEL, Node
 from app.orchestration.objects.quantity import CPU, GPU, MEMORY, extended_error, is_extended, parse_quantity
 from app.vocabulary.effects import AddMachine

@@ -5,9 +5,9 @@ Source: kubernetes/kubernetes, pkg/apis/core/validation/validation.go (ValidateP
 
 from __future__ import annotations
 
-from app.orchestration.fields import ManifestError, bad_value, expected
 from app.orchestration.manifests.persistent_volume_claim import with_old_class
 from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.fields import ManifestError, bad_value, expected
 from app.orchestration.objects.persistent_volume import (
     PersistentVolume,
     VolumeSpec,

@@ -9,10 +9,10 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests.annotations import check_annotations
 from app.orchestration.manifests.metadata import object_meta
 from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.persistent_volume_claim import (
     NAMED_CLAIMS,
     PersistentVolumeClaim,

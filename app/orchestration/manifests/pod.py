@@ -7,15 +7,15 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import (
-    bad_value,
-    check_unique,
-    expected,
-)
 from app.orchestration.manifests.annotations import check_containers
 from app.orchestration.manifests.pod_resources import with_pod_requests
 from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.manifests.volumes import check_mounts, modelled_volumes
+from app.orchestration.objects.fields import (
+    bad_value,
+    check_unique,
+    expected,
+)
 from app.orchestration.objects.node import NO_EXECUTE
 from app.orchestration.objects.pod import (
     Container,

@@ -5,8 +5,8 @@ Source: kubernetes/kubernetes, staging/src/k8s.io/api/scheduling/v1alpha2/types.
 
 from __future__ import annotations
 
-from app.orchestration.fields import bad_value, check_unique, expected
 from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.fields import bad_value, check_unique, expected
 from app.orchestration.objects.pod_group import (
     GroupPolicy,
     WorkloadSpec,

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import bad_value, expected
 from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.fields import bad_value, expected
 from app.orchestration.objects.limit_range import (
     CONTAINER,
     LimitRangeItem,

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from typing import Any, get_args, get_origin
 
-from app.orchestration.fields import ManifestError, Reader, bad_value, boolean, list_of, map_of, text
 from app.orchestration.manifests.strict import known_fields
+from app.orchestration.objects.fields import ManifestError, Reader, bad_value, boolean, list_of, map_of, text
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.rules import (
     IGNORED,

@@ -9,7 +9,13 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from app.orchestration.fields import (
+from app.orchestration.manifests import DOCUMENTS_MAX, MANIFEST_MAX, read_object
+from app.orchestration.manifests.annotations import PREFIX
+from app.orchestration.manifests.config_data import is_secret
+from app.orchestration.manifests.extra import with_bookkeeping
+from app.orchestration.manifests.incoming import check_bounds, client_fields
+from app.orchestration.manifests.unstructured import read_metadata
+from app.orchestration.objects.fields import (
     INT32_MAX,
     ManifestError,
     bad_value,
@@ -19,12 +25,6 @@ from app.orchestration.fields import (
     subdomain,
     text,
 )
-from app.orchestration.manifests import DOCUMENTS_MAX, MANIFEST_MAX, read_object
-from app.orchestration.manifests.annotations import PREFIX
-from app.orchestration.manifests.config_data import is_secret
-from app.orchestration.manifests.extra import with_bookkeeping
-from app.orchestration.manifests.incoming import check_bounds, client_fields
-from app.orchestration.manifests.unstructured import read_metadata
 from app.orchestration.objects.job import Job, JobStatus, read_indexes
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import Node, NodeStatus

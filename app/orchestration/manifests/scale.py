@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.orchestration.status import ApiError
+from app.orchestration.objects.api_status import ApiError
 
 Document = dict[str, Any]
 

@@ -6,8 +6,8 @@ Source: kubernetes/kubernetes, apimachinery, apis/meta/v1/validation; pkg/apis/c
 
 from __future__ import annotations
 
-from app.orchestration.fields import bad_value, expected
 from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.fields import bad_value, expected
 from app.orchestration.objects.selector import (
     DOES_NOT_EXIST,
     EXISTS,

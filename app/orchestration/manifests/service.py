@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from app.orchestration.fields import (
+from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.objects.fields import (
     ManifestError,
     bad_value,
     expected,
 )
-from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.objects.service import ServiceSpec
 
 

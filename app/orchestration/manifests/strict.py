@@ -14,7 +14,7 @@ from typing import Any
 import msgspec
 from msgspec import Struct
 
-from app.orchestration.fields import ManifestError, bad_value, expected
+from app.orchestration.objects.fields import ManifestError, bad_value, expected
 
 STRICT, WARN, IGNORE = FIELD_VALIDATIONS = ("Strict", "Warn", "Ignore")
 WARNINGS_MAX = 20

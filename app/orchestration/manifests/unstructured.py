@@ -9,12 +9,12 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.fields import Reader, bad_value, expected, subdomain
 from app.orchestration.manifests.config_data import CONTENT_READERS
 from app.orchestration.manifests.incoming import check_bounds
 from app.orchestration.manifests.metadata import check_written_annotations, metadata_reader, object_meta
 from app.orchestration.manifests.strict import check_fields
 from app.orchestration.objects.defaults import STORED_KINDS
+from app.orchestration.objects.fields import Reader, bad_value, expected, subdomain
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
 from app.orchestration.objects.rules import with_defaults
 from app.orchestration.objects.unstructured import DEFINITION, GROUPS, KNOWN, Unstructured, table_of

@@ -9,14 +9,14 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from app.orchestration.fields import (
+from app.orchestration.manifests.reader import Document
+from app.orchestration.objects.fields import (
     ManifestError,
     bad_value,
     check_unique,
     expected,
     format_value,
 )
-from app.orchestration.manifests.reader import Document
 from app.orchestration.objects.volume import (
     Volume,
 )

@@ -9,7 +9,6 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import bad_value, expected
 from app.orchestration.manifests.annotations import inherit_annotations
 from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.manifests.volumes import check_mounts
@@ -21,6 +20,7 @@ from app.orchestration.objects.deployment import (
     DeploymentStrategy,
     RollingUpdateDeployment,
 )
+from app.orchestration.objects.fields import bad_value, expected
 from app.orchestration.objects.pod import PodTemplate
 from app.orchestration.objects.replica_set import (
     CONTROLLER_SPEC,

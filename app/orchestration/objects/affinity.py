@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated
 
-from app.orchestration.fields import INT32_MAX, integer, label, list_of, one_of, qualified_name
+from app.orchestration.objects.fields import INT32_MAX, integer, label, list_of, one_of, qualified_name
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector, NodeSelector, NodeSelectorTerm

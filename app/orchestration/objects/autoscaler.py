@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import INT32_MAX, integer, label, one_of
+from app.orchestration.objects.fields import INT32_MAX, integer, label, one_of
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct, ObjectReference
 from app.orchestration.objects.quantity import quantity
 from app.orchestration.objects.replica_set import REPLICAS_MAX

@@ -6,7 +6,15 @@ from typing import Annotated, Any, ClassVar
 
 from app.orchestration.cron.expression import CronError, parse_cron
 from app.orchestration.cron.zones import zone_named
-from app.orchestration.fields import INT32_MAX, ManifestError, bad_value, expected, integer, one_of, text
+from app.orchestration.objects.fields import (
+    INT32_MAX,
+    ManifestError,
+    bad_value,
+    expected,
+    integer,
+    one_of,
+    text,
+)
 from app.orchestration.objects.job import JobSpec
 from app.orchestration.objects.meta import (
     TEMPLATE_METADATA,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import INT32_MAX, integer
+from app.orchestration.objects.fields import INT32_MAX, integer
 from app.orchestration.objects.meta import KubeObject, KubeStruct
 from app.orchestration.objects.rules import Rule
 

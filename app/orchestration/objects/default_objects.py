@@ -8,7 +8,7 @@ from __future__ import annotations
 from functools import cache
 from typing import Any
 
-from app.orchestration.addresses import API_SERVER_IP, API_SERVICE_IP
+from app.orchestration.objects.addresses import API_SERVER_IP, API_SERVICE_IP
 from app.orchestration.objects.default_roles import BOUND_GROUPS, CLUSTER_ROLES, GROUP
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
 from app.orchestration.objects.namespace import Namespace

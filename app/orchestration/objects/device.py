@@ -6,7 +6,7 @@ from typing import Annotated, ClassVar
 
 from msgspec import field
 
-from app.orchestration.fields import integer, label, one_of, subdomain
+from app.orchestration.objects.fields import integer, label, one_of, subdomain
 from app.orchestration.objects.meta import TEMPLATE_METADATA, KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.quantity import quantity
 from app.orchestration.objects.rules import Rule, unsupported

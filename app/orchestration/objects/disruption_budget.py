@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import count_or_percent, one_of
 from app.orchestration.objects.deployment import IntOrPercent
+from app.orchestration.objects.fields import count_or_percent, one_of
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
 from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any, ClassVar
 
-from app.orchestration.fields import (
+from app.orchestration.objects.fields import (
     INT32_MAX,
     bad_value,
     integer,

@@ -6,7 +6,7 @@ from typing import Annotated, ClassVar
 
 from msgspec import field
 
-from app.orchestration.fields import one_of
+from app.orchestration.objects.fields import one_of
 from app.orchestration.objects.meta import KubeObject, KubeStruct
 from app.orchestration.objects.quantity import quantities
 from app.orchestration.objects.rules import Rule

@@ -12,8 +12,8 @@ import msgspec
 from msgspec import NODEFAULT, UNSET, Struct, UnsetType
 from msgspec.structs import astuple
 
-from app.orchestration.fields import label, list_of, name_prefix, qualified_name, subdomain, texts
-from app.orchestration.fields import labels as label_map
+from app.orchestration.objects.fields import label, list_of, name_prefix, qualified_name, subdomain, texts
+from app.orchestration.objects.fields import labels as label_map
 from app.orchestration.objects.rules import IGNORED, UNKNOWN, Rule, unsupported
 
 JOB_TRACKING = "batch.kubernetes.io/job-tracking"

@@ -7,7 +7,7 @@ from typing import Annotated, Any, ClassVar
 
 from msgspec import field
 
-from app.orchestration.fields import bad_value, expected, label_value, one_of, qualified_name
+from app.orchestration.objects.fields import bad_value, expected, label_value, one_of, qualified_name
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct, condition_of
 from app.orchestration.objects.quantity import (
     CPU,

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import label, one_of
 from app.orchestration.objects import defaults
+from app.orchestration.objects.fields import label, one_of
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectReference
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume_claim import (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any, ClassVar
 
-from app.orchestration.fields import bad_value, expected, list_of, one_of, subdomain, text
+from app.orchestration.objects.fields import bad_value, expected, list_of, one_of, subdomain, text
 from app.orchestration.objects.meta import TEMPLATE_METADATA, KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.quantity import STORAGE, parse_quantity, quantities
 from app.orchestration.objects.rules import Rule

@@ -6,7 +6,9 @@ from typing import Annotated, Any, ClassVar
 
 from msgspec import UNSET, UnsetType, field
 
-from app.orchestration.fields import (
+from app.orchestration.objects import defaults
+from app.orchestration.objects.affinity import Affinity, TopologySpreadConstraint
+from app.orchestration.objects.fields import (
     INT32_MAX,
     Reader,
     integer,
@@ -18,8 +20,6 @@ from app.orchestration.fields import (
     subdomain,
     text,
 )
-from app.orchestration.objects import defaults
-from app.orchestration.objects.affinity import Affinity, TopologySpreadConstraint
 from app.orchestration.objects.meta import (
     TEMPLATE_METADATA,
     Condition,

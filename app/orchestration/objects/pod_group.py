@@ -6,7 +6,7 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import INT32_MAX, integer, label, subdomain
+from app.orchestration.objects.fields import INT32_MAX, integer, label, subdomain
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
 from app.orchestration.objects.rules import Rule, unsupported
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import integer, one_of
+from app.orchestration.objects.fields import integer, one_of
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
 from app.orchestration.objects.pod import PREEMPT_LOWER, PREEMPT_NEVER, PRIORITY_MAX
 from app.orchestration.objects.rules import Rule

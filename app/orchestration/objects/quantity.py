@@ -15,7 +15,7 @@ from functools import lru_cache
 from math import ceil
 from typing import Any
 
-from app.orchestration.fields import Reader, bad_value, expected
+from app.orchestration.objects.fields import Reader, bad_value, expected
 
 CPU = "cpu"
 MEMORY = "memory"

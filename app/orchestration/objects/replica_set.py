@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Any, ClassVar
 
-from app.orchestration.fields import INT32_MAX, integer, labels
+from app.orchestration.objects.fields import INT32_MAX, integer, labels
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
 from app.orchestration.objects.pod import PodTemplate
 from app.orchestration.objects.rules import Rule

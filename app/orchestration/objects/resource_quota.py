@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import list_of, one_of, subdomain
+from app.orchestration.objects.fields import list_of, one_of, subdomain
 from app.orchestration.objects.meta import KubeObject, KubeStruct
 from app.orchestration.objects.quantity import quantities
 from app.orchestration.objects.rules import Rule

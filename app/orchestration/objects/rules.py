@@ -16,7 +16,7 @@ from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
 import msgspec
 from msgspec import UNSET, Struct
 
-from app.orchestration.fields import Reader
+from app.orchestration.objects.fields import Reader
 
 
 @dataclass(frozen=True, eq=False)

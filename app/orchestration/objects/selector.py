@@ -12,7 +12,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Annotated
 
-from app.orchestration.fields import label_value, labels, list_of, one_of, qualified_name, text
+from app.orchestration.objects.fields import label_value, labels, list_of, one_of, qualified_name, text
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.rules import Rule
 

@@ -6,7 +6,7 @@ from typing import Annotated, Any, ClassVar
 
 from msgspec import field
 
-from app.orchestration.fields import (
+from app.orchestration.objects.fields import (
     INT32_MAX,
     Reader,
     integer,

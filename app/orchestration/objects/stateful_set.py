@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import INT32_MAX, count_or_percent, integer, one_of, subdomain
 from app.orchestration.objects.deployment import ON_DELETE, ROLLING_UPDATE, IntOrPercent
+from app.orchestration.objects.fields import INT32_MAX, count_or_percent, integer, one_of, subdomain
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
 from app.orchestration.objects.persistent_volume_claim import NAMED_CLAIMS, VolumeClaimTemplate
 from app.orchestration.objects.pod import PodTemplate

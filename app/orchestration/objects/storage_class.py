@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Annotated, ClassVar
 
-from app.orchestration.fields import label_value, list_of, one_of, qualified_name
+from app.orchestration.objects.fields import label_value, list_of, one_of, qualified_name
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.persistent_volume import DELETE, RETAIN
 from app.orchestration.objects.rules import Rule

@@ -6,8 +6,8 @@ from typing import Annotated, NamedTuple
 
 from msgspec import field
 
-from app.orchestration.fields import label, list_of, subdomain, text
 from app.orchestration.objects import defaults
+from app.orchestration.objects.fields import label, list_of, subdomain, text
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.persistent_volume_claim import VolumeClaimTemplate
 from app.orchestration.objects.rules import Rule

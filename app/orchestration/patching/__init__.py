@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from typing import Any
 
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching.client_side import three_way_merge
 from app.orchestration.patching.json_patch import json_patch
 from app.orchestration.patching.merge import merge_patch
 from app.orchestration.patching.schema import Schema, field_schema
 from app.orchestration.patching.server_side import managed_fields_of, server_side_apply, track_update
 from app.orchestration.patching.strategic import strategic_merge_patch
-from app.orchestration.status import ApiError
 
 __all__ = [
     "APPLY",

@@ -6,10 +6,10 @@ from collections import deque
 from collections.abc import Iterable
 from typing import Any
 
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching.field_paths import Path, Paths, format_path, is_granular, item_element
 from app.orchestration.patching.schema import UNTYPED, Schema
 from app.orchestration.patching.values import as_dict, as_list, excerpt
-from app.orchestration.status import ApiError
 
 
 def merge(live: Any, desired: Any, schema: Schema, path: Path = ()) -> Any:

@@ -8,11 +8,11 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching.ordering import arrange
 from app.orchestration.patching.schema import UNTYPED, Schema, schema_of
 from app.orchestration.patching.strategic import item_key, required_key
 from app.orchestration.patching.values import as_dict, as_list
-from app.orchestration.status import ApiError
 
 
 def three_way_merge(

@@ -11,8 +11,8 @@ from typing import Any
 
 import jsonpatch
 
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching.values import equal, excerpt
-from app.orchestration.status import ApiError
 
 OPERATIONS_MAX = 10_000
 COPIED_MAX_BYTES = 3 * 1024 * 1024

@@ -10,6 +10,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching.apply_merge import Pruner, drop_nulls, merge
 from app.orchestration.patching.field_paths import (
     SERVER_METADATA,
@@ -22,7 +23,6 @@ from app.orchestration.patching.field_paths import (
 )
 from app.orchestration.patching.managed_fields import Manager, Owners, decode, encode, entries_of, with_owners
 from app.orchestration.patching.schema import CUSTOM_RESOURCE, Schema, schema_of
-from app.orchestration.status import ApiError
 
 BEFORE_FIRST_APPLY = "before-first-apply"
 

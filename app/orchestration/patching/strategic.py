@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching.ordering import arrange
 from app.orchestration.patching.schema import Schema, schema_of
 from app.orchestration.patching.values import as_dict, as_list, canonical, excerpt, is_scalar
-from app.orchestration.status import ApiError
 
 REPEATS_MAX = 10
 """How often a patch may name the same list item. Each mention merges the whole item again."""

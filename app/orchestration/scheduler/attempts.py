@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.orchestration.operations import Attempt
+from app.orchestration.protocol.operations import Attempt
 from app.orchestration.scheduler.decision import Decision
 from app.orchestration.scheduler.queue import QueuedPod
 from app.vocabulary.base import Moment

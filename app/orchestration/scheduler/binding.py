@@ -6,7 +6,7 @@ Source: pkg/scheduler/schedule_one.go, schedulingCycle and bindingCycle; framewo
 
 from __future__ import annotations
 
-from app.orchestration.operations import Attempt
+from app.orchestration.protocol.operations import Attempt
 from app.orchestration.scheduler.decision import Decision
 from app.orchestration.scheduler.framework import Code, CycleState, Status
 from app.orchestration.scheduler.profile import Profile, with_plugin

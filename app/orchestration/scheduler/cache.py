@@ -10,7 +10,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.gpu_cards import CARD, GPU_INDEX, UNKNOWN, best_card
+from app.orchestration.objects.gpu_cards import CARD, GPU_INDEX, UNKNOWN, best_card
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.quantity import GPU
 from app.orchestration.scheduler.node_info import NodeInfo, PodInfo

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
-from app.orchestration.device_selector import device_matches
 from app.orchestration.objects.device import (
     ALL,
     Allocated,
@@ -17,6 +16,7 @@ from app.orchestration.objects.device import (
     ResourceClaim,
     ResourceSlice,
 )
+from app.orchestration.objects.device_selector import device_matches
 from app.orchestration.objects.node import Node
 
 Id = tuple[str, str, str]

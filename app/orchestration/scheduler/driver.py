@@ -20,7 +20,13 @@ from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import PREEMPTED, Pod
 from app.orchestration.objects.pod_group import PodGroup
 from app.orchestration.objects.service import Service
-from app.orchestration.operations import Attempt, BindPod, DeleteObject, MarkUnschedulable, UpdateStatus
+from app.orchestration.protocol.operations import (
+    Attempt,
+    BindPod,
+    DeleteObject,
+    MarkUnschedulable,
+    UpdateStatus,
+)
 from app.orchestration.scheduler.attempts import attempt_of
 from app.orchestration.scheduler.binding import Bindings
 from app.orchestration.scheduler.cache import SchedulerCache

@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from app.orchestration.objects.meta import Condition, key_of, with_condition
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.pod_group import SCHEDULED, PodGroup
-from app.orchestration.operations import UpdateStatus
+from app.orchestration.protocol.operations import UpdateStatus
 from app.orchestration.scheduler.decision import Decision
 from app.orchestration.scheduler.framework import Action, Nomination
 from app.orchestration.scheduler.node_info import Gang, PodInfo, pod_info

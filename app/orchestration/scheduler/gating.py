@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.pod import POD_SCHEDULED, Pod
-from app.orchestration.operations import MarkUnschedulable
+from app.orchestration.protocol.operations import MarkUnschedulable
 from app.orchestration.scheduler.plugins.gang_scheduling import NAME as GANGS
 from app.orchestration.scheduler.queue import GATED, QueuedPod
 from app.orchestration.store import ObjectStore

@@ -8,8 +8,8 @@ from typing import Any
 import msgspec
 from msgspec import Struct
 
-from app.orchestration.gpu_cards import CARD, UNKNOWN, card_in, free_per_card, largest_request
 from app.orchestration.objects.affinity import Affinity, NodeAffinity, PodAffinity
+from app.orchestration.objects.gpu_cards import CARD, UNKNOWN, card_in, free_per_card, largest_request
 from app.orchestration.objects.node import HOSTNAME_LABEL, Node, Taint
 from app.orchestration.objects.pod import DISRUPTION_TARGET, Pod, PodSpec, Toleration
 from app.orchestration.objects.quantity import GPU, parse_quantity

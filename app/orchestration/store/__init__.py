@@ -11,19 +11,19 @@ from typing import Any, ClassVar
 
 from msgspec.structs import replace
 
-from app.orchestration.client_operations import ApiWrite, ReadObjects, Restore
-from app.orchestration.events import (
+from app.orchestration.objects.meta import entity_fields
+from app.orchestration.objects.namespace import INITIAL_NAMESPACES, namespace
+from app.orchestration.objects.priority_class import SYSTEM_CLASSES
+from app.orchestration.objects.storage_class import STANDARD
+from app.orchestration.protocol.client_operations import ApiWrite, ReadObjects, Restore
+from app.orchestration.protocol.events import (
     ClusterBegan,
     EventsRecorded,
     ObjectDeleted,
     ObjectStored,
     WriteSuperseded,
 )
-from app.orchestration.objects.meta import entity_fields
-from app.orchestration.objects.namespace import INITIAL_NAMESPACES, namespace
-from app.orchestration.objects.priority_class import SYSTEM_CLASSES
-from app.orchestration.objects.storage_class import STANDARD
-from app.orchestration.operations import (
+from app.orchestration.protocol.operations import (
     BindPod,
     BindVolume,
     CreateObject,

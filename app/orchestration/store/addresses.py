@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.addresses import NODE_IPS, POD_IPS
+from app.orchestration.objects.addresses import NODE_IPS, POD_IPS
 from app.orchestration.objects.node import INTERNAL_IP, Node, NodeAddress
 from app.orchestration.objects.pod import Pod, PodStatus
 from app.orchestration.store.tables import Tables

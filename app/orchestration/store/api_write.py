@@ -13,9 +13,23 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from app.orchestration import patching
-from app.orchestration.attempt import Attempt
-from app.orchestration.client_operations import ApiWrite
-from app.orchestration.commands import (
+from app.orchestration.manifests import read_changed, read_object
+from app.orchestration.manifests.event import read_note
+from app.orchestration.manifests.extra import with_bookkeeping
+from app.orchestration.manifests.render import to_document
+from app.orchestration.manifests.strict import drop_unknown_fields
+from app.orchestration.manifests.validation import validate
+from app.orchestration.objects.api_status import ApiError
+from app.orchestration.objects.event import Event
+from app.orchestration.objects.fields import ManifestError, bad_value
+from app.orchestration.objects.hashing import suffix
+from app.orchestration.objects.meta import KubeObject
+from app.orchestration.objects.node import Node
+from app.orchestration.objects.pod import Pod
+from app.orchestration.objects.service import Service
+from app.orchestration.protocol.attempt import Attempt
+from app.orchestration.protocol.client_operations import ApiWrite
+from app.orchestration.protocol.commands import (
     APPLY,
     BIND,
     CREATE,
@@ -27,22 +41,8 @@ from app.orchestration.commands import (
     UPDATE,
     ApiRequest,
 )
-from app.orchestration.fields import ManifestError, bad_value
-from app.orchestration.manifests import read_changed, read_object
-from app.orchestration.manifests.event import read_note
-from app.orchestration.manifests.extra import with_bookkeeping
-from app.orchestration.manifests.render import to_document
-from app.orchestration.manifests.strict import drop_unknown_fields
-from app.orchestration.manifests.validation import validate
-from app.orchestration.objects.event import Event
-from app.orchestration.objects.hashing import suffix
-from app.orchestration.objects.meta import KubeObject
-from app.orchestration.objects.node import Node
-from app.orchestration.objects.pod import Pod
-from app.orchestration.objects.service import Service
-from app.orchestration.operations import BindPod, CreateObject, DeleteObject, EvictPod
+from app.orchestration.protocol.operations import BindPod, CreateObject, DeleteObject, EvictPod
 from app.orchestration.settings import with_default_toleration
-from app.orchestration.status import ApiError
 from app.orchestration.store import collection, events, objects, pods
 from app.orchestration.store.custom_resources import admit_custom_resource, admit_definition
 from app.orchestration.store.default_objects import stored_or_default

@@ -11,13 +11,13 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from app.orchestration.events import PodEvicted
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.event import Event as KubeEvent
 from app.orchestration.objects.meta import JOB_TRACKING, Condition, KubeObject, OwnerReference, with_condition
 from app.orchestration.objects.namespace import TERMINATING, Namespace
 from app.orchestration.objects.pod import DISRUPTION_TARGET, EVICTED, FAILED, PREEMPTED, Pod
-from app.orchestration.operations import BACKGROUND, FOREGROUND, ORPHAN, DeleteObject
+from app.orchestration.protocol.events import PodEvicted
+from app.orchestration.protocol.operations import BACKGROUND, FOREGROUND, ORPHAN, DeleteObject
 from app.orchestration.store.default_objects import recreate_default
 from app.orchestration.store.definitions import instances
 from app.orchestration.store.events import forget_namespace

@@ -7,16 +7,16 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from app.orchestration import patching
-from app.orchestration.commands import APPLY, CREATE, PATCH, UPDATE, ApiRequest
 from app.orchestration.custom import definition
 from app.orchestration.custom.definition import Cause
 from app.orchestration.custom.schema import Path, Pruner, Schema, format_path, walk
 from app.orchestration.custom.validation import Validator
-from app.orchestration.fields import ManifestError, format_value
 from app.orchestration.manifests.strict import STRICT, WARN, WARNINGS_MAX
+from app.orchestration.objects.api_status import ApiError
+from app.orchestration.objects.fields import ManifestError, format_value
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.unstructured import DEFINITION, Unstructured
-from app.orchestration.status import ApiError
+from app.orchestration.protocol.commands import APPLY, CREATE, PATCH, UPDATE, ApiRequest
 from app.orchestration.store.definitions import spec_of
 from app.orchestration.store.responses import reject_invalid
 

@@ -8,16 +8,16 @@ from typing import TYPE_CHECKING, Any
 import msgspec
 
 from app.orchestration import patching
-from app.orchestration.client_operations import ApiWrite
-from app.orchestration.commands import APPLY, CREATE, EDIT, UPDATE, ApiRequest
 from app.orchestration.manifests.convert import convert
 from app.orchestration.manifests.incoming import SERVER_METADATA, check_bounds
 from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED, encode_last_applied
 from app.orchestration.manifests.render import resource_version
 from app.orchestration.manifests.scale import scale_of, with_scale
 from app.orchestration.manifests.strict import check_fields
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.meta import KubeObject
-from app.orchestration.status import ApiError
+from app.orchestration.protocol.client_operations import ApiWrite
+from app.orchestration.protocol.commands import APPLY, CREATE, EDIT, UPDATE, ApiRequest
 from app.orchestration.store.definitions import is_namespaced
 from app.orchestration.store.edits import EDITS
 from app.orchestration.store.responses import conflict, resource

@@ -9,9 +9,9 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 from app.orchestration.manifests.render import template_document
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.deployment import RESTARTED_AT
 from app.orchestration.patching import MERGE, apply_patch
-from app.orchestration.status import ApiError
 from app.orchestration.store.rollback import earlier_template
 
 if TYPE_CHECKING:

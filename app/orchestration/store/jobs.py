@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from app.orchestration.events import JobFinished
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import JOB_TRACKING
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import DeleteObject, UpdateJob
+from app.orchestration.protocol.events import JobFinished
+from app.orchestration.protocol.operations import DeleteObject, UpdateJob
 from app.orchestration.store.collection import client_finalizers, remove_if_finalized, start_deletion
 from app.orchestration.store.pods import trim
 from app.orchestration.store.responses import conflict

@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from app.orchestration.events import NodeReachable, NodeRegistered, NodeUnreachable
 from app.orchestration.objects.csi_node import CSINode
 from app.orchestration.objects.event import NORMAL, WARNING, Note
 from app.orchestration.objects.meta import Condition, ObjectMeta, with_condition
@@ -24,7 +23,8 @@ from app.orchestration.objects.node import (
 )
 from app.orchestration.objects.node_claim import NodeClaim
 from app.orchestration.objects.pod import POD_READY, Pod
-from app.orchestration.operations import (
+from app.orchestration.protocol.events import NodeReachable, NodeRegistered, NodeUnreachable
+from app.orchestration.protocol.operations import (
     ForgetNode,
     RegisterNode,
     RenewLease,

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
-from app.orchestration.events import JobStarted
 from app.orchestration.objects.event import WARNING, Note
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, ObjectMeta, key_of
@@ -20,7 +19,8 @@ from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.priority_class import PriorityClass
 from app.orchestration.objects.service import Service
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
-from app.orchestration.operations import CreateObject, UpdateObject, UpdateStatus
+from app.orchestration.protocol.events import JobStarted
+from app.orchestration.protocol.operations import CreateObject, UpdateObject, UpdateStatus
 from app.orchestration.store.admission import (
     namespace_error,
     priority_class_error,

@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import NO_EXECUTE, Taint
-from app.orchestration.operations import PatchObject
+from app.orchestration.protocol.operations import PatchObject
 from app.orchestration.store.objects import store_update
 from app.orchestration.store.responses import failed, not_found
 from app.vocabulary.replicated import Outcome

@@ -6,11 +6,11 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.fields import one_of, subdomain, text
 from app.orchestration.manifests.strict import check_fields
+from app.orchestration.objects.api_status import ApiError
+from app.orchestration.objects.fields import one_of, subdomain, text
 from app.orchestration.objects.meta import Condition, with_conditions
 from app.orchestration.objects.pod import DISRUPTION_TARGET, POD_SCHEDULED, Pod
-from app.orchestration.status import ApiError
 
 Document = dict[str, Any]
 _NOMINATED = "nominatedNodeName"

@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING
 
 from msgspec.structs import replace
 
-from app.orchestration.events import ATTEMPTS_MAX, PodBound, PodUnschedulable, ReportIgnored
 from app.orchestration.objects.disruption_budget import ALWAYS_ALLOW, PodDisruptionBudget
 from app.orchestration.objects.event import NORMAL, WARNING, Note
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import JOB_TRACKING, Condition, with_condition, with_conditions
 from app.orchestration.objects.pod import PENDING, POD_SCHEDULED, RESIZE_IN_PROGRESS, RESIZE_PENDING, Pod
 from app.orchestration.objects.selector import selects
-from app.orchestration.operations import (
+from app.orchestration.protocol.events import ATTEMPTS_MAX, PodBound, PodUnschedulable, ReportIgnored
+from app.orchestration.protocol.operations import (
     Attempt,
     BindPod,
     DeleteObject,

@@ -9,9 +9,9 @@ from collections.abc import Iterable
 from itertools import islice
 
 from app.orchestration.objects import KINDS
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.meta import KubeObject, key_of
 from app.orchestration.objects.unstructured import table_of
-from app.orchestration.status import ApiError
 from app.vocabulary.base import Refused
 from app.vocabulary.replicated import Outcome
 

@@ -10,12 +10,12 @@ from typing import TYPE_CHECKING, Any
 from msgspec import Struct
 from msgspec.structs import replace
 
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.deployment import REVISION, Deployment
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.pod import PodTemplate
 from app.orchestration.objects.replica_set import POD_TEMPLATE_HASH, ReplicaSet
 from app.orchestration.objects.stateful_set import ControllerRevision
-from app.orchestration.status import ApiError
 
 if TYPE_CHECKING:
     from app.orchestration.store import ObjectStore

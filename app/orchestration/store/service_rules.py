@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 import msgspec
 
-from app.orchestration.addresses import family_of, is_ip
+from app.orchestration.objects.addresses import family_of, is_ip
 from app.orchestration.objects.service import (
     CLUSTER_IP,
     EXTERNAL_NAME,

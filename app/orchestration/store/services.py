@@ -11,7 +11,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.addresses import (
+from app.orchestration.objects.addresses import (
     API_SERVICE_IP,
     LOAD_BALANCER_IPS,
     NODE_PORT_RANGE,
@@ -22,6 +22,7 @@ from app.orchestration.addresses import (
     held_by,
     is_ip,
 )
+from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.service import (
     CLIENT_IP,
@@ -39,7 +40,6 @@ from app.orchestration.objects.service import (
     ServiceSpec,
     ServiceStatus,
 )
-from app.orchestration.status import ApiError
 from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.responses import reject_invalid
 from app.orchestration.store.service_rules import Cause, errors_of, invalid_value

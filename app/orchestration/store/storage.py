@@ -25,7 +25,7 @@ from app.orchestration.objects.persistent_volume_claim import (
     VolumeClaimStatus,
 )
 from app.orchestration.objects.storage_class import StorageClass
-from app.orchestration.operations import BindVolume
+from app.orchestration.protocol.operations import BindVolume
 from app.orchestration.store.responses import conflict, forbidden
 from app.vocabulary.replicated import Outcome
 

@@ -12,9 +12,8 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
-from app.orchestration.addresses import held_by
-from app.orchestration.events import ATTEMPTS_MAX, ObjectDeleted, ObjectStored
 from app.orchestration.objects import KINDS
+from app.orchestration.objects.addresses import held_by
 from app.orchestration.objects.deployment import Deployment
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
 from app.orchestration.objects.event import Event as KubeEvent
@@ -26,7 +25,8 @@ from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.priority_class import PriorityClass
 from app.orchestration.objects.replica_set import ReplicaSet
 from app.orchestration.objects.unstructured import table_of
-from app.orchestration.operations import Attempt
+from app.orchestration.protocol.events import ATTEMPTS_MAX, ObjectDeleted, ObjectStored
+from app.orchestration.protocol.operations import Attempt
 from app.orchestration.store.label_index import LabelIndex
 from app.orchestration.store.serialisation import SerialisationCache
 from app.orchestration.store.steps import Mutation, Steps

@@ -14,12 +14,12 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from app.i18n import translate, translate_code, with_full_stop
-from app.orchestration.commands import RestoreObjects
 from app.orchestration.controllers.node_lifecycle import status_of
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests.restored import read_restored
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.namespace import INITIAL_NAMESPACES
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
+from app.orchestration.protocol.commands import RestoreObjects
 from app.orchestration.store.objects import PODS_MAX
 from app.scenarios.cluster_import.dump import Document, Dump, conditions_of, count_in, mapping_at
 from app.scenarios.cluster_import.nodes import restore_nodes

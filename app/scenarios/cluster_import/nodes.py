@@ -10,9 +10,9 @@ import msgspec
 from app.i18n import translate, translate_code
 from app.orchestration.controllers.daemon_set.eligible import NETWORK_UNAVAILABLE
 from app.orchestration.controllers.node_lifecycle import CONDITION_TAINTS, READY_TAINTS
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests.node import CPU_MILLI, MEMORY_MIB
 from app.orchestration.manifests.restored import read_restored
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.node import (
     DISK,
     HOSTNAME_LABEL,

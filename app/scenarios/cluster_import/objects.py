@@ -10,10 +10,10 @@ import msgspec
 from msgspec import Struct
 
 from app.i18n import translate, translate_code
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests.incoming import check_bounds
 from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED
 from app.orchestration.manifests.restored import read_restored
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.meta import IMPORTED_UID, key_of
 from app.scenarios.cluster_import.dump import Document, conditions_of, count_in, mapping_at, mappings_in
 from app.scenarios.cluster_import.report import Report

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from app.i18n import translate
-from app.orchestration.addresses import is_ip
 from app.orchestration.controllers.node_lifecycle import READY_TAINTS, eviction_delay_us, status_of
+from app.orchestration.objects.addresses import is_ip
 from app.orchestration.objects.meta import plain
 from app.orchestration.objects.node import NO_EXECUTE, Node, Taint
 from app.orchestration.objects.pod import (

@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 
 from app.orchestration.controllers.deployment.revisions import find_new
-from app.orchestration.fields import ManifestError
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.hashing import template_hash
 from app.orchestration.objects.job import read_indexes
 from app.orchestration.objects.meta import IMPORTED_UID, JOB_TRACKING, key_of

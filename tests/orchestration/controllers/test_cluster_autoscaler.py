@@ -7,13 +7,13 @@ from typing import Any
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.commands import RemoveNodePool, SetClusterAutoscaler, SetNodePool
 from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.daemon_set import DaemonSet
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
 from app.orchestration.objects.node_pool import NodePool as PoolObject
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import PatchObject
+from app.orchestration.protocol.commands import RemoveNodePool, SetClusterAutoscaler, SetNodePool
+from app.orchestration.protocol.operations import PatchObject
 from app.orchestration.settings import CLASSROOM, NodePool
 from app.vocabulary.ids import SECOND
 from app.vocabulary.replicated import Request

@@ -24,7 +24,7 @@ from app.orchestration.objects.cron_job import CronJob, CronJobSpec, CronJobStat
 from app.orchestration.objects.job import Job, JobSpec, JobStatus
 from app.orchestration.objects.meta import Condition, ObjectMeta, ObjectReference, owner_of
 from app.orchestration.objects.pod import Container, PodSpec, PodTemplate
-from app.orchestration.operations import CreateObject, UpdateStatus
+from app.orchestration.protocol.operations import CreateObject, UpdateStatus
 from app.orchestration.settings import CLASSROOM
 from app.orchestration.store import ObjectStore
 from app.vocabulary.ids import SECOND

@@ -9,7 +9,6 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.commands import SetDescheduler
 from app.orchestration.controllers.descheduler import LIMIT, policy_of
 from app.orchestration.controllers.descheduler.evictable import Eviction, SkipReason, is_evictable
 from app.orchestration.controllers.descheduler.policy import Policy, default_policy
@@ -19,6 +18,7 @@ from app.orchestration.objects.descheduler_policy import DeschedulerPolicy
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import Pod
+from app.orchestration.protocol.commands import SetDescheduler
 from app.orchestration.settings import CLASSROOM
 from app.orchestration.store import ObjectStore
 from tests.orchestration.harness import Cluster

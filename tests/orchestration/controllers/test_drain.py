@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from app.orchestration.commands import Drain, Uncordon
 from app.orchestration.kubelet import Capacity
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
+from app.orchestration.protocol.commands import Drain, Uncordon
 from tests.orchestration.harness import Cluster
 from tests.support.cluster_autoscaler import create, deploy
 

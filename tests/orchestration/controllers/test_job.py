@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.computation import PRIMES, Computation
+from app.orchestration.containers.computation import PRIMES, Computation
 from app.orchestration.controllers.job import free_name, new_pod, plan
 from app.orchestration.controllers.job.decide import BACKOFF_EXCEEDED
 from app.orchestration.objects.job import (

@@ -8,10 +8,10 @@ from __future__ import annotations
 import pytest
 from msgspec.structs import replace
 
-from app.orchestration.commands import DeletePod
 from app.orchestration.controllers.slices import Ports, plan_changes
 from app.orchestration.objects.meta import ObjectMeta, ObjectReference
 from app.orchestration.objects.service import Endpoint, EndpointConditions, EndpointPort, EndpointSlice
+from app.orchestration.protocol.commands import DeletePod
 from tests.orchestration.apply import apply, cluster_of
 
 HTTP: Ports = (EndpointPort(80, "http"),)

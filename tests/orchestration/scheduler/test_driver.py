@@ -6,11 +6,11 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.commands import Cordon, Uncordon
-from app.orchestration.events import ObjectDeleted, ObjectStored, entity_id
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.pod import Pod, SchedulingGate
-from app.orchestration.operations import (
+from app.orchestration.protocol.commands import Cordon, Uncordon
+from app.orchestration.protocol.events import ObjectDeleted, ObjectStored, entity_id
+from app.orchestration.protocol.operations import (
     Attempt,
     BindPod,
     CreateObject,

@@ -13,7 +13,7 @@ from app.experiments.measure.trial import MeasureError, Outcome, Setup, Trial, p
 from app.experiments.measure.units import UNKNOWN, number_text, value_text
 from app.i18n import translate
 from app.orchestration.api.admission import COUNT_MAX, DURATION_MS_MAX
-from app.orchestration.events import ObjectStored
+from app.orchestration.protocol.events import ObjectStored
 from app.scenarios.setting_values import parse_count, parse_duration
 from app.vocabulary.commands import SubmitTasks
 from app.vocabulary.ids import MS, SECOND

@@ -37,7 +37,7 @@ from app.orchestration.objects.autoscaler import (
     ScalingRules,
 )
 from app.orchestration.objects.meta import Condition, KubeObject, key_of, with_condition
-from app.orchestration.operations import PatchObject, UpdateStatus
+from app.orchestration.protocol.operations import PatchObject, UpdateStatus
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.responses import not_found
 from app.vocabulary.base import Operation

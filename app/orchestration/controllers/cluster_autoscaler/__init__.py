@@ -29,7 +29,7 @@ from app.orchestration.objects.node_claim import BOOTING, READY, REMOVING, NodeC
 from app.orchestration.objects.node_pool import ClusterAutoscaler as Flags
 from app.orchestration.objects.node_pool import NodePool
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import CreateObject, ForgetNode, PatchObject
+from app.orchestration.protocol.operations import CreateObject, ForgetNode, PatchObject
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 

@@ -18,7 +18,7 @@ from app.orchestration.objects.node import (
 )
 from app.orchestration.objects.node_claim import ClaimSpec, NodeClaim
 from app.orchestration.objects.node_pool import ClusterAutoscaler, NodePool, PoolSpec
-from app.orchestration.operations import CreateObject, PatchObject
+from app.orchestration.protocol.operations import CreateObject, PatchObject
 from app.orchestration.settings import KubeSettings
 from app.orchestration.settings import NodePool as PoolSetting
 from app.orchestration.store import ObjectStore

@@ -31,7 +31,7 @@ from app.orchestration.objects.node_pool import (
     PoolStatus,
 )
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import EvictPod, PatchObject, UpdateStatus
+from app.orchestration.protocol.operations import EvictPod, PatchObject, UpdateStatus
 from app.orchestration.scheduler.node_info import PodInfo
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation

@@ -25,7 +25,7 @@ from app.orchestration.objects.meta import (
     owner_of,
     reference_to,
 )
-from app.orchestration.operations import CreateObject, DeleteObject, UpdateStatus
+from app.orchestration.protocol.operations import CreateObject, DeleteObject, UpdateStatus
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 from app.vocabulary.ids import SECOND

@@ -22,7 +22,7 @@ from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import FAILED, SUCCEEDED, Pod
 from app.orchestration.objects.stateful_set import REVISION_HASH, ControllerRevision
-from app.orchestration.operations import DeleteObject
+from app.orchestration.protocol.operations import DeleteObject
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 

@@ -25,7 +25,13 @@ from app.orchestration.objects.deployment import (
 from app.orchestration.objects.meta import KubeObject, condition_of
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.replica_set import ReplicaSet
-from app.orchestration.operations import CreateObject, DeleteObject, PatchObject, UpdateObject, UpdateStatus
+from app.orchestration.protocol.operations import (
+    CreateObject,
+    DeleteObject,
+    PatchObject,
+    UpdateObject,
+    UpdateStatus,
+)
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 

@@ -19,7 +19,7 @@ from app.orchestration.controllers.descheduler.strategies import STRATEGIES
 from app.orchestration.objects.descheduler_policy import DeschedulerPolicy, PolicyStatus
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.pod import RUNNING, Pod
-from app.orchestration.operations import EvictPod, UpdateStatus
+from app.orchestration.protocol.operations import EvictPod, UpdateStatus
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 from app.vocabulary.load_balance import imbalance_milli, jain_milli

@@ -16,7 +16,7 @@ from app.orchestration.controllers.job.view import classify
 from app.orchestration.objects.job import COMPLETE, FAILED_CONDITION, Job
 from app.orchestration.objects.meta import KubeObject, condition_of, key_of
 from app.orchestration.objects.pod import Pod
-from app.orchestration.operations import FOREGROUND, DeleteObject, UpdateJob
+from app.orchestration.protocol.operations import FOREGROUND, DeleteObject, UpdateJob
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 from app.vocabulary.ids import SECOND, ZERO

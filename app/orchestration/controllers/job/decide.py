@@ -11,7 +11,7 @@ from __future__ import annotations
 from msgspec import Struct
 from msgspec.structs import replace
 
-from app.orchestration.computation import combine, computation_of
+from app.orchestration.containers.computation import combine, computation_of
 from app.orchestration.controllers.job.manage import Adjustment, adjust
 from app.orchestration.controllers.job.policies import is_failed, match_failure_policy, match_success_policy
 from app.orchestration.controllers.job.view import JobView, classify, valid_index

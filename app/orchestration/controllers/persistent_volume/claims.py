@@ -26,7 +26,7 @@ from app.orchestration.objects.persistent_volume_claim import (
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.quantity import STORAGE
 from app.orchestration.objects.storage_class import StorageClass
-from app.orchestration.operations import BindVolume, PatchObject, UpdateObject, UpdateStatus
+from app.orchestration.protocol.operations import BindVolume, PatchObject, UpdateObject, UpdateStatus
 from app.orchestration.scheduler.storage import matching_volumes, mismatch
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.storage import default_class

@@ -22,7 +22,7 @@ from app.orchestration.objects.persistent_volume import (
     VolumeStatus,
 )
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
-from app.orchestration.operations import DeleteObject, UpdateObject, UpdateStatus
+from app.orchestration.protocol.operations import DeleteObject, UpdateObject, UpdateStatus
 from app.orchestration.store import ObjectStore
 
 

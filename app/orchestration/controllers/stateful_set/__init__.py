@@ -32,7 +32,7 @@ from app.orchestration.objects.stateful_set import (
     StatefulSet,
     StatefulSetStatus,
 )
-from app.orchestration.operations import DeleteObject
+from app.orchestration.protocol.operations import DeleteObject
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
 

@@ -16,7 +16,7 @@ from app.orchestration.objects.persistent_volume_claim import PersistentVolumeCl
 from app.orchestration.objects.pod import Pod, PodSpec
 from app.orchestration.objects.stateful_set import REMOVE, StatefulSet
 from app.orchestration.objects.volume import ClaimSource, Volume
-from app.orchestration.operations import CreateObject, UpdateObject
+from app.orchestration.protocol.operations import CreateObject, UpdateObject
 from app.vocabulary.base import Operation
 
 SOURCE = "statefulset-controller"

@@ -10,7 +10,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from app.orchestration.fields import ManifestError
 from app.orchestration.manifests.convert import convert
 from app.orchestration.manifests.strict import known_fields
 from app.orchestration.manifests.validation import (
@@ -24,6 +23,7 @@ from app.orchestration.manifests.validation import (
 )
 from app.orchestration.manifests.validation.errors import Check, Document, describe, invalid, required
 from app.orchestration.manifests.validation.values import any_quantity
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.rules import Rule
 
 ERRORS_MAX = 20

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.orchestration.fields import one_of, subdomain
 from app.orchestration.manifests.config_data import decode_base64
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.errors import (
@@ -22,6 +21,7 @@ from app.orchestration.manifests.validation.errors import (
     required,
 )
 from app.orchestration.objects.defaults import RBAC_GROUP
+from app.orchestration.objects.fields import one_of, subdomain
 from app.orchestration.objects.rules import Rule
 
 _ACCOUNT_NAME = "kubernetes.io/service-account.name"

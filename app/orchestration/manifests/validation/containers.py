@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import re
 
-from app.orchestration.fields import INT32_MAX, one_of, qualified_name, subdomain
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.errors import (
     REQUIRED,
@@ -20,6 +19,7 @@ from app.orchestration.manifests.validation.errors import (
     present,
     required,
 )
+from app.orchestration.objects.fields import INT32_MAX, one_of, qualified_name, subdomain
 from app.orchestration.objects.quantity import canonical_quantity
 from app.orchestration.objects.rules import Rule
 

@@ -10,7 +10,7 @@ from typing import Any
 
 import msgspec
 
-from app.orchestration.fields import ManifestError, format_value
+from app.orchestration.objects.fields import ManifestError, format_value
 from app.orchestration.objects.rules import Rule
 
 Document = dict[str, Any]

@@ -8,7 +8,6 @@ from __future__ import annotations
 from ipaddress import ip_address
 from typing import Any
 
-from app.orchestration.fields import label, one_of, port_name, qualified_name, subdomain
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.errors import (
     REQUIRED,
@@ -21,6 +20,7 @@ from app.orchestration.manifests.validation.errors import (
     present,
     required,
 )
+from app.orchestration.objects.fields import label, one_of, port_name, qualified_name, subdomain
 from app.orchestration.objects.rules import Rule
 
 _SEGMENT = Rule(values.path_segment, required=True)

@@ -5,9 +5,9 @@ Source: kubernetes/kubernetes, pkg/apis/core/validation/validation.go (ValidateN
 
 from __future__ import annotations
 
-from app.orchestration.fields import label, one_of, qualified_name, subdomain
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.errors import Check, Document, Errors, Rules, duplicates, required
+from app.orchestration.objects.fields import label, one_of, qualified_name, subdomain
 from app.orchestration.objects.rules import Rule
 
 RULES: Rules = {

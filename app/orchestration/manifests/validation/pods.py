@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.orchestration.fields import label, label_value, one_of, qualified_name, subdomain
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.containers import ID
 from app.orchestration.manifests.validation.errors import (
@@ -23,6 +22,7 @@ from app.orchestration.manifests.validation.errors import (
     present,
     required,
 )
+from app.orchestration.objects.fields import label, label_value, one_of, qualified_name, subdomain
 from app.orchestration.objects.rules import Rule
 
 NAMESERVERS_MAX = 3

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from itertools import combinations
 
-from app.orchestration.fields import INT32_MAX, label, label_value, labels, one_of, qualified_name
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.errors import (
     NOT_EMPTY,
@@ -20,6 +19,7 @@ from app.orchestration.manifests.validation.errors import (
     invalid,
     required,
 )
+from app.orchestration.objects.fields import INT32_MAX, label, label_value, labels, one_of, qualified_name
 from app.orchestration.objects.quantity import exact_quantity
 from app.orchestration.objects.rules import Rule
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from app.orchestration.fields import one_of, subdomain
 from app.orchestration.manifests.validation import values
 from app.orchestration.manifests.validation.containers import PULL_POLICY
 from app.orchestration.manifests.validation.errors import (
@@ -24,6 +23,7 @@ from app.orchestration.manifests.validation.errors import (
     present,
     required,
 )
+from app.orchestration.objects.fields import one_of, subdomain
 from app.orchestration.objects.rules import Rule
 
 _MODE = Rule(values.between(0, 0o777, "must be a number between 0 and 0777 (octal), both inclusive"))

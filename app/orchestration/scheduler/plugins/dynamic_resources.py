@@ -17,7 +17,7 @@ from app.orchestration.objects.device import (
 )
 from app.orchestration.objects.meta import owned_by
 from app.orchestration.objects.selector import IN, NAME_FIELD, NodeSelector, NodeSelectorTerm, Requirement
-from app.orchestration.operations import UpdateStatus
+from app.orchestration.protocol.operations import UpdateStatus
 from app.orchestration.scheduler.devices import Id, allocate, is_accessible
 from app.orchestration.scheduler.framework import (
     NODE,

@@ -8,7 +8,7 @@ from app.orchestration.objects.meta import owned_by
 from app.orchestration.objects.persistent_volume import PersistentVolume
 from app.orchestration.objects.persistent_volume_claim import LOST, SELECTED_NODE, PersistentVolumeClaim
 from app.orchestration.objects.storage_class import StorageClass
-from app.orchestration.operations import BindVolume, PatchObject
+from app.orchestration.protocol.operations import BindVolume, PatchObject
 from app.orchestration.scheduler.framework import (
     NODE,
     SKIP,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.orchestration.events import PodBound
+from app.orchestration.protocol.events import PodBound
 from app.teaching.audience.questions.base import Question, Resolution, Resolver, machines
 from app.vocabulary.base import Entry
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.orchestration.config_references import ConfigProblems
+from app.orchestration.containers.config_references import ConfigProblems
 from app.orchestration.objects.node import Taint
 from app.orchestration.objects.pod import Pod
 from app.vocabulary.base import Label, Message

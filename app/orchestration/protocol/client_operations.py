@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from app.orchestration.commands import ApiRequest
 from app.orchestration.objects.meta import KubeObject
+from app.orchestration.protocol.commands import ApiRequest
 from app.vocabulary.base import Label, Operation
 
 

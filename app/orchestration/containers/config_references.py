@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from msgspec import Struct
 
-from app.orchestration.container_command import unmodelled_fields
+from app.orchestration.containers.command import unmodelled_fields
 from app.orchestration.objects.default_objects import ROOT_CA
 from app.orchestration.objects.pod import PodSpec
 

@@ -10,7 +10,7 @@ import re
 from functools import lru_cache
 from typing import Any
 
-from app.orchestration.container_command import BASE_IMAGES, Document, unmodelled_fields
+from app.orchestration.containers.command import BASE_IMAGES, Document, unmodelled_fields
 from app.orchestration.objects.pod import Pod
 
 REFERENCE_MAX_CHARS = 1_024

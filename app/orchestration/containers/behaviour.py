@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from app.orchestration.container_command import (
+from app.orchestration.containers.command import (
     BASE_IMAGES,
     Document,
     Prediction,
@@ -17,6 +17,8 @@ from app.orchestration.container_command import (
     predict,
     unmodelled_fields,
 )
+from app.orchestration.containers.probes import probe_warnings, readiness_fails
+from app.orchestration.containers.start_problems import root_image_warning
 from app.orchestration.objects.meta import IMPORTED_UID
 from app.orchestration.objects.pod import (
     DURATION,
@@ -31,10 +33,8 @@ from app.orchestration.objects.pod import (
     PodTemplate,
 )
 from app.orchestration.objects.quantity import CPU, MEMORY, QuantityError, parse_quantity
-from app.orchestration.probes import probe_warnings, readiness_fails
 from app.orchestration.settings import KubeSettings
 from app.orchestration.shell.interpreter import REDIRECTION
-from app.orchestration.start_problems import root_image_warning
 from app.vocabulary.durations import duration_to_us
 
 BUILT_IN_IMAGES = ("", "task", "trace", "computation")

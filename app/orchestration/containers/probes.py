@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from app.orchestration.container_command import Document, missing_executable, predict
+from app.orchestration.containers.command import Document, missing_executable, predict
 from app.orchestration.objects.pod import READY_AFTER, Container
 from app.vocabulary.ids import SECOND
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.orchestration.api_events import API_EVENTS
+from app.orchestration.protocol.api_events import API_EVENTS
 from app.vocabulary.base import Change, Changes, Event, Fields, Label
 from app.vocabulary.ids import NodeId
 

@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.orchestration.attempt import Attempt as Attempt
 from app.orchestration.objects.event import Note
 from app.orchestration.objects.job import JobStatus
 from app.orchestration.objects.meta import Condition, KubeObject, key_of
 from app.orchestration.objects.node import ContainerImage, Taint
 from app.orchestration.objects.persistent_volume import PersistentVolume
 from app.orchestration.objects.pod import PodStatus
+from app.orchestration.protocol.attempt import Attempt as Attempt
 from app.vocabulary.base import Label, Operation
 from app.vocabulary.ids import Ballot, NodeId
 

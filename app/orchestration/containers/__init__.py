@@ -1,0 +1,1 @@
+"""What a container does, predicted from its pod's spec and annotations."""

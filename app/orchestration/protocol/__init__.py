@@ -1,0 +1,1 @@
+"""What the components exchange: commands, log operations, messages, effects and events."""
