@@ -11,6 +11,7 @@ from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
 from app.checking.verdict import Verdict
 from app.i18n import translate
+from app.nodes.check import WorkloadCheck
 from app.orchestration.scheduler.framework import Code, Status
 from app.runs.results import NOT_FOUND, CommandResult, ResultTracker, local_run_label, rejection_message
 from app.vocabulary.base import ClusterState, Entry
@@ -69,7 +70,7 @@ class Run:
             raise Error(str(error)) from None
         self.entries: list[Entry] = []
         self.verdicts: list[Verdict] = []
-        self._checker = Checker(LiveHistory())
+        self._checker = Checker(LiveHistory(), extra=[WorkloadCheck()])
         self._digest = Digest()
         self._world = World(chosen, seed)
         self._tracker = ResultTracker(self._world)

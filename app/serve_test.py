@@ -1,4 +1,4 @@
-"""The server process of `synod test --open`. Its only argument is the test as JSON; see `app.cli.programs.session`."""
+"""The server process of `synod test --open`. Its only argument is the test as JSON; see `app.cli.nodes.session`."""
 
 # ruff: noqa: I001
 from app import serve  # First, because it applies gevent's monkey patches.
@@ -16,13 +16,13 @@ import msgspec
 
 from app.cli.base import CliError
 from app.cli.failures import FAILURE_STATUS, describe_failure, is_machine_failure
-from app.cli.programs import results
-from app.cli.programs.output import log_entry, print_report
+from app.cli.nodes import results
+from app.cli.nodes.output import log_entry, print_report
 from app.cli.simulate import read_commands
 from app.config import SettingsError, read_settings
 from app.world.runner import SimulationFailedError
-from app.experiments.programs.options import TestOptions
-from app.experiments.programs.report import report
+from app.nodes.harness.options import TestOptions
+from app.nodes.harness.report import report
 from app.history.database import DatabaseError
 from app.i18n import translate
 from app.i18n.language import language_from_environment, set_locale, use_locale

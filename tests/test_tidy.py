@@ -14,7 +14,17 @@ import pytest
 ROOT = Path(__file__).parent.parent
 FUNCTION_LINES_MAX = 40
 
-CORE = ("checking", "consensus", "faults", "orchestration", "simulation", "vocabulary", "world")
+CORE = (
+    "checking",
+    "consensus",
+    "faults",
+    "nodes/cluster",
+    "nodes/workloads",
+    "orchestration",
+    "simulation",
+    "vocabulary",
+    "world",
+)
 # Modules that may import more than the standard library and msgspec. PyYAML is pure, so it is deterministic.
 VECTORISED_MODULES = ("app.orchestration.scheduler.vectorised",)
 CORE_MAY_IMPORT = {
@@ -135,7 +145,8 @@ def core_may_import(importer: str, imported: str) -> bool:
     ):
         return True
     if top == "app":
-        return imported.split(".")[1:2] in [[package] for package in (*CORE, "i18n")]
+        packages = (*CORE, "i18n", "protocols")
+        return f"{imported}.".replace(".", "/").startswith(tuple(f"app/{name}/" for name in packages))
     return top == "msgspec" or (top in sys.stdlib_module_names and top not in NONDETERMINISTIC_MODULES)
 
 
@@ -158,8 +169,7 @@ def test_protocols_are_accessed_only_through_their_spec() -> None:
         f"app.consensus.{path.parent.name}" for path in (ROOT / "app/consensus").glob("*/__init__.py")
     )
     assert len(folders) >= 2
-    # `synod test` is the other half of the protocol `external`.
-    exempt = ("app/consensus/", "app/experiments/programs/", "app/cli/programs/")
+    exempt = ("app/consensus/", "app/protocols.py")
     found = [
         f"{relative(path)}:{line} imports {name}"
         for path in python_files("app")

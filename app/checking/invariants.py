@@ -25,7 +25,6 @@ from app.checking.slots import Slots
 from app.checking.stale_reads import StaleReads
 from app.checking.terms import Terms
 from app.checking.verdict import INVALID, NOT_CHECKED, Verdict
-from app.checking.workloads import WorkloadCheck
 from app.vocabulary.base import Entry, Event
 
 Handler = Callable[[int, Any], list[Verdict]]
@@ -84,11 +83,14 @@ class Checker:
 
     histories: an optional checker for client operations.
     check_progress: also report when nothing is decided (`STALLED`), which is never a violation.
+    extra: rule groups from other packages.
     violations: the number of violations that no fault outside the fault model explains.
     assumptions: the faults outside the fault model so far.
     """
 
-    def __init__(self, histories: RuleGroup | None = None, check_progress: bool = True) -> None:
+    def __init__(
+        self, histories: RuleGroup | None = None, check_progress: bool = True, extra: Sequence[RuleGroup] = ()
+    ) -> None:
         groups = Groups()
         terms = Terms(groups)
         slots = Slots(terms)
@@ -103,7 +105,7 @@ class Checker:
             slots,
             Safety(terms, slots),
         ]
-        parts += [Logs(slots), Recovery(), Sessions(), Reads(terms), StaleReads(), WorkloadCheck()]
+        parts += [Logs(slots), Recovery(), Sessions(), Reads(terms), StaleReads(), *extra]
         if check_progress:
             parts.append(self._progress)
         if histories is not None:

@@ -46,7 +46,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "check-suite": "check:check_suite",
             "conformance": "conformance.command:conformance",
         },
-        "programs": {"init": "programs.init:init", "test": "programs.command:test"},
+        "programs": {"init": "nodes.init:init", "test": "nodes.command:test"},
         "teaching": {
             "class": "classes:serve_class",
             "class-results": "classes:export_results",

@@ -7,6 +7,7 @@ from typing import Any
 
 from app.checking.invariants import Checker
 from app.checking.verdict import INVALID, Verdict
+from app.nodes.check import WorkloadCheck
 from app.scenarios.library import Workload
 from app.vocabulary.base import Entry, Refused
 from app.world.registry import decode_command
@@ -54,7 +55,7 @@ class Summary:
 
     def __init__(self) -> None:
         self.digest = Digest()
-        self.checker = Checker()
+        self.checker = Checker(extra=[WorkloadCheck()])
         self.verdicts: list[Verdict] = []
         self.entries = 0
         self.decided = 0

@@ -9,9 +9,9 @@ from typing import Any, Literal, Protocol
 import msgspec
 from msgspec import Struct
 
-from app.consensus import DEFAULT, PROTOCOLS
 from app.consensus.protocol import ProtocolSpec
 from app.faults.events import FaultBegan, FaultEnded
+from app.protocols import DEFAULT, PROTOCOLS
 from app.simulation.flight import Flight
 from app.simulation.links import Mark
 from app.simulation.machine import Machine

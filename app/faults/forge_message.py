@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from app.consensus import PROTOCOLS
 from app.faults.base import (
     Action,
     Fault,
@@ -21,6 +20,7 @@ from app.faults.forge import (
     is_authenticated,
     send_forged,
 )
+from app.protocols import PROTOCOLS
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Command, Message, Refused
 from app.vocabulary.ids import NodeId

@@ -15,7 +15,7 @@ def core_version() -> str:
 
 def real_engine() -> Engine:
     """Create the engine backed by `app.world`."""
-    from app.consensus import PROTOCOLS
+    from app.protocols import PROTOCOLS
     from app.world.registry import decode_command
     from app.world.scenario import scenario_from
     from app.world.wire import Digest, encode_entry

@@ -8,6 +8,7 @@ from functools import partial
 from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
 from app.checking.verdict import INVALID, Verdict
+from app.nodes.check import WorkloadCheck
 from app.runs.lane import Lane
 from app.runs.ports import Journal, Sink
 from app.vocabulary.base import Entry
@@ -38,7 +39,7 @@ class InvariantMonitor:
     ) -> None:
         self._run, self._journal, self._sink, self._listener = run, journal, sink, listener
         self._pause_on_violation = pause_on_violation
-        self._checker = Checker(LiveHistory())
+        self._checker = Checker(LiveHistory(), extra=[WorkloadCheck()])
         self._verdict_counts: dict[str, int] = {}
         self._pause_requested = False
         self._unsent: list[Verdict] = []

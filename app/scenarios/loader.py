@@ -11,9 +11,9 @@ from typing import Any
 
 import msgspec
 
-from app.consensus import PROTOCOLS
 from app.formats.text import FileError, read_file
 from app.i18n import translate, with_full_stop
+from app.protocols import PROTOCOLS
 from app.scenarios.document import (
     BYTES_MAX,
     Lines,

@@ -14,11 +14,11 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
-from app.consensus import PROTOCOLS
 from app.consensus.plugin import Node
 from app.i18n import translate, without_full_stop
 from app.orchestration.scheduler import custom_plugins
 from app.orchestration.scheduler.custom_plugins import PluginError
+from app.protocols import PROTOCOLS
 from app.world import plugin_protocols
 from app.world.scenario import ScenarioError
 

@@ -10,7 +10,7 @@ from typing import Any
 
 from msgspec import inspect
 
-from app.consensus import DEFAULT, PROTOCOLS
+from app.protocols import DEFAULT, PROTOCOLS
 from app.scenarios.fields import is_duration
 from app.scenarios.setting_values import parse_text
 from app.scenarios.settings import SETTINGS, Setting

@@ -9,9 +9,9 @@ from typing import Any
 
 import msgspec
 
-from app.consensus import PROTOCOLS
 from app.i18n import translate
 from app.i18n.validation import validation_message
+from app.protocols import PROTOCOLS
 from app.scenarios.document import Where, split_path
 from app.scenarios.fields import assign, assignments, dotted, field_types
 from app.scenarios.setting_values import (

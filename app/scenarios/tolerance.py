@@ -7,8 +7,8 @@ from itertools import accumulate
 
 from msgspec import Struct
 
-from app.consensus import PROTOCOLS
 from app.i18n import translate
+from app.protocols import PROTOCOLS
 from app.scenarios.topology import placement
 from app.world.scenario import Scenario
 

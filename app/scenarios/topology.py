@@ -11,8 +11,8 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from app.consensus import PROTOCOLS
 from app.i18n import translate
+from app.protocols import PROTOCOLS
 from app.scenarios.setting_values import SettingError, invalid, parse_count, parse_duration, shorten
 from app.vocabulary.ids import MS, SECOND
 from app.world.scenario import MACHINES_MAX, MachineSetting, PairSetting, Scenario, Zone

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from app.experiments.programs.driver import Driver
-from app.experiments.programs.observer import Observer
-from app.experiments.programs.options import TestOptions
+from app.nodes.harness.driver import Driver
+from app.nodes.harness.observer import Observer
+from app.nodes.harness.options import TestOptions
 from app.runs.feed import FeedRecorder
 from app.runs.monitor import may_end_test
 from app.server.scenario_text import text_of

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.consensus import PROTOCOLS, plugin
+from app.consensus import plugin
 from app.faults import ACTIONS, FAULTS, HEALER
 from app.faults.base import Action, not_storage, out_of_range, unknown_node
 from app.orchestration.api.admission import admit
 from app.orchestration.api.server import ApiServer
 from app.orchestration.protocol.commands import COMMANDS as API_COMMANDS
 from app.orchestration.protocol.commands import ApiRequest, RemoveNode, SetNodePool
+from app.protocols import PROTOCOLS
 from app.simulation.machine import UP
 from app.vocabulary import commands
 from app.vocabulary.base import Command, Refused

@@ -10,7 +10,6 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from app.checking.health import TRACKED_TAGS, StateTracker, can_commit
-from app.consensus import PROTOCOLS
 from app.consensus.client import OperationEnded, OperationInvoked
 from app.consensus.configuration import Configurations, Reconfigure
 from app.consensus.keys import KeyValueStore
@@ -27,6 +26,7 @@ from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.rollback import rollback_problem
+from app.protocols import PROTOCOLS
 from app.vocabulary.base import ClusterState, Command, Event, Fields, Refused
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.effects import Announce

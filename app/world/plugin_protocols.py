@@ -11,9 +11,10 @@ from typing import Any, TypeVar
 
 import msgspec
 
-from app.consensus import PROTOCOLS, plugin
+from app.consensus import plugin
 from app.consensus.protocol import ProtocolSpec
 from app.i18n import translate
+from app.protocols import PROTOCOLS
 from app.vocabulary.base import Changes, Event, Fields
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import RandomSource

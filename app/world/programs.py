@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from app.consensus import PROTOCOLS
 from app.consensus.client import ClientMachine
 from app.consensus.keys import KeyValueStore
 from app.consensus.session import ClientSession, SessionGroup
@@ -16,6 +15,7 @@ from app.orchestration.kubelet.capacity import Capacity, capacity_of
 from app.orchestration.scheduler.configuration import read_configuration
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.steps import Steps
+from app.protocols import PROTOCOLS
 from app.simulation.disk import Disk
 from app.simulation.machine import Machine
 from app.simulation.randomness import stream

@@ -11,9 +11,9 @@ from typing import Any, TypeVar
 import msgspec
 from msgspec import Struct
 
-import app.consensus as consensus
 import app.faults as faults
 import app.orchestration as orchestration
+import app.protocols as protocols
 from app.i18n import translate
 from app.i18n.validation import validation_message
 from app.vocabulary import commands, events
@@ -59,19 +59,19 @@ def _by_tag(kinds: Iterable[type[T]]) -> dict[str, type[T]]:
 
 
 EVENTS: dict[str, type[Event]] = _by_tag(
-    (*_SIMULATION_EVENTS, *faults.EVENTS, *world_events.EVENTS, *consensus.EVENTS, *orchestration.EVENTS)
+    (*_SIMULATION_EVENTS, *faults.EVENTS, *world_events.EVENTS, *protocols.EVENTS, *orchestration.EVENTS)
 )
 """tag -> event."""
-MESSAGES: dict[str, type[Message]] = _by_tag((*consensus.MESSAGES, *orchestration.MESSAGES))
+MESSAGES: dict[str, type[Message]] = _by_tag((*protocols.MESSAGES, *orchestration.MESSAGES))
 """tag -> message."""
-OPERATIONS: dict[str, type[Operation]] = _by_tag((*consensus.OPERATIONS, *orchestration.OPERATIONS))
+OPERATIONS: dict[str, type[Operation]] = _by_tag((*protocols.OPERATIONS, *orchestration.OPERATIONS))
 """tag -> operation of the replicated state machine."""
 COMMANDS: dict[str, type[Command]] = _by_tag(
     (
         *(action.command for action in faults.ACTIONS),
         commands.Together,
         *CLIENT_COMMANDS,
-        *consensus.COMMANDS,
+        *protocols.COMMANDS,
         *orchestration.COMMANDS,
         *orchestration.MACHINE_COMMANDS,
     )

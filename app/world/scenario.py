@@ -8,7 +8,6 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import Meta, Struct
 
-from app.consensus import DEFAULT, PROTOCOLS, DefaultSettings
 from app.consensus.client import ClientSettings
 from app.consensus.configuration import Configurations
 from app.consensus.protocol import ProtocolSpec
@@ -22,6 +21,7 @@ from app.orchestration.objects.fields import ManifestError, labels
 from app.orchestration.objects.quantity import PODS, extended_error, quantities
 from app.orchestration.scheduler.configuration import ConfigurationError, read_configuration
 from app.orchestration.settings import KubeSettings
+from app.protocols import DEFAULT, PROTOCOLS, DefaultSettings
 from app.simulation.conditions import FaultRates, NetworkConditions
 from app.simulation.disk import DiskModel
 from app.vocabulary.commands import SubmitManifest

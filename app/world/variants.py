@@ -7,9 +7,9 @@ from collections.abc import Iterable
 import msgspec
 from msgspec.structs import replace
 
-from app.consensus import PROTOCOLS
 from app.i18n import translate
 from app.orchestration.api.traced import GPU_LABEL
+from app.protocols import PROTOCOLS
 from app.vocabulary.ids import SECOND
 from app.world.scenario import (
     MachineSetting,

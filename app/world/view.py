@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from app.consensus import PROTOCOLS
 from app.consensus.client import ClientMachine
 from app.consensus.client import view as client_view
 from app.faults.base import ActiveFault
 from app.faults.editing import fields
 from app.orchestration.api.server import ApiServer
 from app.orchestration.kubelet import Kubelet
+from app.protocols import PROTOCOLS
 from app.simulation.flight import Flight
 from app.simulation.machine import Machine
 from app.simulation.network import Network

@@ -10,10 +10,10 @@ import sys
 import traceback
 from collections.abc import Set
 
-from app.consensus import PROTOCOLS
 from app.faults.base import FaultContext
 from app.orchestration.api.secrets import SecretValues
 from app.orchestration.store import ObjectStore
+from app.protocols import PROTOCOLS
 from app.simulation import pickles
 from app.simulation.cpu import Cpu
 from app.simulation.disk import Disk

@@ -14,9 +14,9 @@ from tempfile import TemporaryDirectory
 
 from msgspec.structs import replace
 
-from app.consensus.external.settings import Settings
-from app.experiments.programs.local import LocalRun
-from app.experiments.programs.options import Program, TestOptions
+from app.nodes.cluster.settings import Settings
+from app.nodes.harness.local import LocalRun
+from app.nodes.harness.options import Program, TestOptions
 from app.vocabulary.ids import SECOND
 from tests.bench.measure import Row, rates
 from tests.nodes.rig import install

@@ -13,9 +13,9 @@ from typing import Any
 
 import pytest
 
-from app.consensus import PROTOCOLS
 from app.history.database import Database
 from app.history.searches import Searches
+from app.protocols import PROTOCOLS
 
 ROOT = Path(__file__).parent.parent.parent
 QUICK = ("--bug", "ignores-accepted-values")

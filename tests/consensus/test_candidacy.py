@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 
-from app.consensus import PROTOCOLS
 from app.consensus.candidacy import TIMER
 from app.consensus.multipaxos import messages as multipaxos
 from app.consensus.raft import messages as raft
 from app.consensus.raft.messages import LogEnd
+from app.protocols import PROTOCOLS
 from app.simulation.randomness import stream
 from app.vocabulary.base import Message, Moment
 from app.vocabulary.effects import Send, SetTimer

@@ -14,13 +14,13 @@ from msgspec.structs import replace
 from app.checking.invariants import CHECKS, Checker
 from app.checking.linearizability.live import CHECK as LINEARIZABILITY
 from app.checking.verdict import VALID
-from app.consensus import PROTOCOLS
 from app.consensus.keys import Get
 from app.consensus.multipaxos.assembly import PARTS, parts_with
 from app.consensus.multipaxos.broken import CONTROLS, SWITCHES
 from app.consensus.multipaxos.messages import Accepted, Promise
 from app.consensus.planted_bug import PlantedBug, conflict_error
 from app.faults import FAULTS
+from app.protocols import PROTOCOLS
 from app.vocabulary.base import Entry
 from app.vocabulary.events import RunStarted
 from app.vocabulary.replicated import ClientRequest, Request

@@ -10,7 +10,6 @@ from typing import Any
 import pytest
 
 from app.checking.invariants import CHECKS
-from app.consensus import PROTOCOLS
 from app.consensus.configuration import Configurations, Reconfigure, VoterId, first_of
 from app.consensus.raft.assembly import PARTS
 from app.consensus.raft.leader import Leader
@@ -21,6 +20,7 @@ from app.consensus.raft.voter import TERM, Voter
 from app.experiments.search.finding import plant_bug
 from app.experiments.search.trial import trial
 from app.faults import FAULTS
+from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
 from app.vocabulary.effects import Effect, Emit, Persist, Send
 from app.vocabulary.ids import ZERO, Ballot

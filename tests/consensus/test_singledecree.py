@@ -11,7 +11,6 @@ from typing import Any
 import msgspec
 import pytest
 
-from app.consensus import PROTOCOLS
 from app.consensus.singledecree.acceptor import PROMISED, VOTE, Acceptor
 from app.consensus.singledecree.messages import (
     Accept,
@@ -24,6 +23,7 @@ from app.consensus.singledecree.messages import (
 )
 from app.consensus.singledecree.proposer import TRIED, Proposer
 from app.consensus.singledecree.settings import Settings, role_error
+from app.protocols import PROTOCOLS
 from app.vocabulary.base import Message, Moment
 from app.vocabulary.effects import Effect, Emit, Persist, Send
 from app.vocabulary.ids import ZERO, Ballot

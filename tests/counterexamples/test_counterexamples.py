@@ -7,8 +7,8 @@ import json
 import pytest
 from msgspec.structs import replace
 
-from app.consensus import PROTOCOLS
 from app.experiments.search import counterexamples
+from app.protocols import PROTOCOLS
 
 BUG_IDS = tuple(bug.id for spec in PROTOCOLS.values() for bug in spec.switches)
 REGENERATE_HINT = "regenerate it: make search-all SWITCH={}"

@@ -12,12 +12,12 @@ from fluent.syntax import ast as ftl
 from app import ROOT
 from app.checking.invariants import CHECKS
 from app.checking.table import TABLE
-from app.consensus import PROTOCOLS
 from app.i18n import format_rejection, has_message
 from app.i18n.catalog import LOCALES, entries
 from app.i18n.language import ENGLISH, LANGUAGES, use_locale
 from app.orchestration.objects.fields import ManifestError, integer
 from app.orchestration.store.responses import rejected
+from app.protocols import PROTOCOLS
 from app.scenarios import shipped
 from app.scenarios.library import shipped_profiles, shipped_workloads
 from tests.catalog import sections, variables

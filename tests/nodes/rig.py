@@ -11,7 +11,7 @@ from pathlib import Path
 from click.testing import CliRunner
 
 from app.cli.groups import root
-from app.cli.programs.init import LIBRARIES
+from app.cli.nodes.init import LIBRARIES
 
 PROGRAMS = Path(__file__).parent / "programs"
 NODE_PATH = Path(__file__).parents[2] / ".build" / "node-path"

@@ -9,7 +9,7 @@ import pytest
 from click.testing import CliRunner
 
 from app.cli.groups import root
-from app.cli.programs.init import LIBRARIES
+from app.cli.nodes.init import LIBRARIES
 from tests.nodes.rig import node_js
 
 

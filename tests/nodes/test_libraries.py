@@ -8,7 +8,7 @@ import sys
 
 import pytest
 
-from app.cli.programs.init import LIBRARIES
+from app.cli.nodes.init import LIBRARIES
 from tests.nodes.rig import command
 from tests.patience import PATIENCE_S
 

@@ -6,7 +6,6 @@ import pickle
 
 import pytest
 
-from app.consensus import PROTOCOLS
 from app.experiments.search.finding import (
     SEARCHABLE_PROTOCOLS,
     from_plain,
@@ -21,6 +20,7 @@ from app.experiments.search.overrides import draw_overrides
 from app.experiments.search.progress import TIMEOUT_ELECTIONS
 from app.experiments.search.trial import FAULT_PHASE_ELECTIONS, replay, trial
 from app.faults.nemesis import DEFAULT
+from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
 from app.vocabulary.commands import KillNode, PauseNode, PutKey, RestartNode
 from app.world.runner import Timed

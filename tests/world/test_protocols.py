@@ -9,9 +9,9 @@ from msgspec.structs import replace
 
 from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
-from app.consensus import PROTOCOLS
 from app.consensus.commands import AddReplica, RemoveReplica
 from app.faults.wipe import WipeDisk
+from app.protocols import PROTOCOLS
 from app.scenarios import Scenario, ScenarioError, load_scenario
 from app.vocabulary.base import Command, Entry, Event, Refused
 from app.vocabulary.commands import GetKey, KillNode, PutKey, RestartNode, SubmitTasks

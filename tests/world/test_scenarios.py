@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from app.consensus import PROTOCOLS
 from app.formats.diagnostics import SPACES
 from app.i18n import translate
+from app.protocols import PROTOCOLS
 from app.scenarios import (
     ScenarioError,
     load_scenario,

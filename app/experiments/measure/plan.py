@@ -10,11 +10,11 @@ from math import prod
 import msgspec
 from msgspec.structs import replace
 
-from app.consensus import PROTOCOLS
 from app.experiments.measure.questions import QUESTIONS
 from app.experiments.measure.results import Plan
 from app.experiments.measure.trial import MeasureError, Setup
 from app.i18n import translate
+from app.protocols import PROTOCOLS
 from app.scenarios import scenario_from, with_settings
 from app.scenarios.setting_values import as_text, parse_count, parse_text, shorten
 from app.world.scenario import CpuSetting, Scenario, to_plain

@@ -13,7 +13,6 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
-from app.consensus import PROTOCOLS
 from app.experiments.search.finding import (
     Finding,
     describe_steps,
@@ -24,6 +23,7 @@ from app.experiments.search.finding import (
 )
 from app.experiments.search.trial import Outcome
 from app.i18n import translate_or
+from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
 from app.scenarios.loader import FOLDER
 from app.world.scenario import Scenario

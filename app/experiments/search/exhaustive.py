@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from app.consensus import PROTOCOLS
 from app.consensus.protocol import SmallInstance
 from app.i18n import translate
+from app.protocols import PROTOCOLS
 
 
 def reachable_states(instance: SmallInstance) -> Iterator[Any]:

@@ -10,11 +10,11 @@ import msgspec
 from msgspec import Struct
 
 from app.checking.verdict import Verdict
-from app.consensus import PROTOCOLS
 from app.consensus.planted_bug import PlantedBug
 from app.experiments.search.overrides import NO_OVERRIDES, Overrides, draw_overrides
 from app.experiments.search.trial import Outcome, replay, trial
 from app.i18n import has_message, show, translate, translate_code
+from app.protocols import PROTOCOLS
 from app.release import COMMAND
 from app.scenarios.design import label_arguments
 from app.vocabulary.base import Command

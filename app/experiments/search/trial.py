@@ -11,13 +11,13 @@ from msgspec import Struct
 
 from app.checking.linearizability.batch import BatchHistory
 from app.checking.verdict import Verdict
-from app.consensus import PROTOCOLS
 from app.consensus.planted_bug import PlantedBug
 from app.experiments.search.adversary import Adversary
 from app.experiments.search.harness import Harness
 from app.experiments.search.overrides import draw_overrides
 from app.experiments.search.progress import TIMEOUT_ELECTIONS
 from app.experiments.search.workload import Workload
+from app.protocols import PROTOCOLS
 from app.simulation.randomness import stream
 from app.vocabulary.commands import PutKey
 from app.world.runner import Timed

@@ -18,11 +18,11 @@ from app.experiments.disruption.jobs import import_job, predict_job, targets_job
 from app.experiments.execute import execute
 from app.experiments.measure import engine
 from app.experiments.measure.scalability import measure_point
+from app.experiments.node_search import trials_job
 from app.experiments.operations import check_operations
 from app.experiments.placement.balance import Balance
 from app.experiments.placement.explain import closest_pod, explain
 from app.experiments.placement.recorded_state import state_at
-from app.experiments.programs.search import trials_job
 from app.experiments.search.finding import from_plain, plain_steps, to_plain, try_seed
 from app.experiments.search.shrink import shrink
 from app.scenarios import scenario_from

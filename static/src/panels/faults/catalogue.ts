@@ -20,7 +20,7 @@ export const GROUPS = ['machines', 'network', 'links', 'messages', 'clocks', 'di
 
 export const isMachine = (field: FormField): boolean => field.kind in MACHINE_KINDS;
 
-/** The groups that a test of node programs supports. See `refusal` in app/consensus/external/spec.py. */
+/** The groups that a test of node programs supports. See `refusal` in app/nodes/cluster/spec.py. */
 const TEST_NODE_GROUPS = ['machines', 'disks'];
 const TEST_GROUPS = [...TEST_NODE_GROUPS, 'network', 'links', 'messages'];
 /** A test rejects the first two. `majority` refers to a leader, and `isolate` would also cut off the clients. */

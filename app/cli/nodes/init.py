@@ -1,0 +1,102 @@
+"""The command `synod init`, which writes a node library and a starter node."""
+
+from __future__ import annotations
+
+import os
+import shlex
+from pathlib import Path
+
+import click
+
+from app.cli.base import CliError, command
+from app.cli.nodes.options import program_words
+from app.i18n import translate
+
+LIBRARIES = Path(__file__).parents[2] / "nodes" / "libraries"
+
+PYTHON_STARTER = '''\
+#!/usr/bin/env python3
+"""An echo node. The methods of Node are documented in synod_node.py."""
+
+from synod_node import Node
+
+node = Node()
+
+
+@node.on("echo")
+def echo(request):
+    node.log("echo from", request.src)
+    node.reply(request, {"echo": request["echo"]})
+
+
+node.run()
+'''
+
+JAVASCRIPT_STARTER = """\
+#!/usr/bin/env node
+// An echo node. The methods of Node are documented in synod_node.cjs.
+
+const { Node } = require("./synod_node.cjs");
+
+const node = new Node();
+
+node.on("echo", (request) => {
+  node.log("echo from", request.src);
+  node.reply(request, { echo: request.echo });
+});
+
+node.run();
+"""
+
+# A .js file would be an ES module below a package.json with "type": "module".
+LANGUAGES = {"python": (".py", PYTHON_STARTER), "javascript": (".cjs", JAVASCRIPT_STARTER)}
+"""Language -> the file extension and the starter node."""
+
+
+@command("init")
+@click.argument("folder", default=".", metavar="[FOLDER]")
+@click.option("--language", type=click.Choice(tuple(LANGUAGES)), default="python", show_default=True)
+@click.option("--update-library", is_flag=True)
+def init(folder: str, language: str, update_library: bool) -> None:
+    """Write the files that are missing, and print the command that tests the node."""
+    extension, starter = LANGUAGES[language]
+    library, program = Path(folder, f"synod_node{extension}"), Path(folder, f"node{extension}")
+    try:
+        if not os.path.lexists(folder):
+            Path(folder).mkdir(parents=True)
+        click.echo(_write_library(library, update_library))
+        click.echo(_write_starter(program, starter))
+    except OSError as error:
+        path = str(error.filename or folder)
+        raise CliError(translate("test-cannot-write", path=path, problem=str(error.strerror))) from None
+    words = [
+        *program_words(),
+        "test",
+        "-w",
+        "echo",
+        "--bin",
+        os.path.join(".", program),
+        "--time-limit",
+        "10",
+    ]
+    click.echo(f"\n{translate('init-next')}\n  {shlex.join(words)}")
+
+
+def _write_library(path: Path, update: bool) -> str:
+    """Write the library unless another version is there, and return what happened."""
+    content = (LIBRARIES / path.name).read_bytes()
+    if path.exists() and path.read_bytes() == content:
+        return translate("init-up-to-date", path=str(path))
+    if os.path.lexists(path) and not update:
+        return translate("init-library-differs", path=str(path))
+    path.write_bytes(content)
+    return translate("init-written", path=str(path))
+
+
+def _write_starter(path: Path, text: str) -> str:
+    """Write an executable file unless it exists, and return what happened."""
+    if os.path.lexists(path):
+        return translate("init-kept", path=str(path))
+    with open(path, "xb", opener=lambda name, flags: os.open(name, flags, 0o777)) as file:
+        file.write(text.encode())
+    return translate("init-written", path=str(path))

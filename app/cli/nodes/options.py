@@ -1,0 +1,185 @@
+"""The options of `synod test`. Those that Maelstrom has keep its names, units and defaults."""
+
+from __future__ import annotations
+
+import os
+import re
+import shlex
+import sys
+from typing import TYPE_CHECKING, Any
+
+import click
+from click.core import ParameterSource
+
+from app.cli.base import CliError
+from app.cli.options import SEED, NumberRange, combine, json_option, seed_option
+from app.cli.search import SEEDS_MAX, workers_option
+from app.i18n import translate
+from app.nodes.workloads import WORKLOADS
+
+if TYPE_CHECKING:
+    from app.nodes.harness.options import TestOptions
+
+TOPOLOGIES = ("grid", "line", "total", "tree", "tree2", "tree3", "tree4")
+NEMESIS_ALIASES = {"crash": "kill"}
+NOT_REPEATED = ("test_count", "seeds", "first_seed", "workers", "as_json", "open_page", "output", "arguments")
+"""The parameters that the command which reproduces a test leaves out."""
+
+test_options = combine(
+    click.argument("arguments", nargs=-1, metavar="[ARGUMENTS]..."),
+    click.option(
+        "-w",
+        "--workload",
+        type=click.Choice(tuple(WORKLOADS)),
+        metavar="NAME",
+        default="lin-kv",
+        show_default=True,
+    ),
+    click.option("--bin", metavar="PROGRAM", required=True),
+    click.option("--node-count", type=click.IntRange(1, 50), default=5, show_default=True),
+    click.option(
+        "--time-limit", type=NumberRange(0.001, 3_600), metavar="SECONDS", default=60, show_default=True
+    ),
+    click.option("--rate", type=NumberRange(0, 10_000), metavar="RATE", default=5, show_default=True),
+    click.option("--concurrency", default="1n", metavar="CLIENTS", show_default=True),
+    click.option("--latency", type=NumberRange(0, 10_000), metavar="MS", default=0, show_default=True),
+    click.option(
+        "--latency-dist",
+        type=click.Choice(("constant", "uniform", "exponential")),
+        default="constant",
+        show_default=True,
+    ),
+    click.option("--nemesis", metavar="FAULTS"),
+    click.option(
+        "--nemesis-interval", type=NumberRange(0.01, 3_600), metavar="SECONDS", default=10, show_default=True
+    ),
+    click.option(
+        "--topology", type=click.Choice(TOPOLOGIES), metavar="NAME", default="grid", show_default=True
+    ),
+    click.option("--availability", metavar="SHARE"),
+    click.option("--consistency-models", metavar="MODELS", default="strict-serializable", show_default=True),
+    click.option("--key-count", type=click.IntRange(1, 1_000)),
+    click.option("--max-txn-length", type=click.IntRange(1, 100), default=4, show_default=True),
+    click.option("--max-writes-per-key", type=click.IntRange(1, 1_000_000)),
+    click.option("--test-count", type=click.IntRange(1, 10_000), default=1, show_default=True),
+    click.option("--log-stderr", is_flag=True),
+    click.option("--log-net-send", is_flag=True),
+    click.option("--log-net-recv", is_flag=True),
+    seed_option,
+    click.option("--seeds", type=click.IntRange(1, SEEDS_MAX)),
+    click.option("--first-seed", type=SEED, default=0, show_default=True),
+    workers_option,
+    click.option("--commands", metavar="FILE"),
+    click.option("--real-time", is_flag=True),
+    click.option(
+        "--program-timeout", type=NumberRange(0.1, 3_600), metavar="SECONDS", default=10, show_default=True
+    ),
+    click.option("--open", "open_page", is_flag=True),
+    click.option("--output", metavar="DIR"),
+    json_option,
+)
+
+
+def read_options(params: dict[str, Any]) -> TestOptions:
+    """Validate the command's parameters. Raises CliError."""
+    from app.nodes.cluster.settings import Settings
+    from app.nodes.harness.options import Program, TestOptions
+
+    workload, nodes, latency_us = params["workload"], params["node_count"], round(params["latency"] * 1_000)
+    settings = Settings(
+        workload,
+        _concurrency(params["concurrency"], nodes),
+        params["topology"],
+        WORKLOADS[workload].timeout_us(latency_us),
+        _microseconds(params["program_timeout"]),
+        _consistency_models(params["consistency_models"]),
+        _availability_ppm(params["availability"]),
+    )
+    return TestOptions(
+        Program((_locate(params["bin"]), *params["arguments"]), os.getcwd(), params["real_time"]),
+        settings,
+        node_count=nodes,
+        time_limit_us=_microseconds(params["time_limit"]),
+        per_1000_s=round(params["rate"] * 1_000),
+        latency_us=latency_us,
+        latency_distribution=params["latency_dist"],
+        nemeses=_nemeses(params["nemesis"] or ""),
+        nemesis_interval_us=_microseconds(params["nemesis_interval"]),
+        key_count=params["key_count"] or 0,
+        max_txn_length=params["max_txn_length"],
+        max_writes_per_key=params["max_writes_per_key"] or 0,
+    )
+
+
+def _microseconds(seconds: float) -> int:
+    return round(seconds * 1_000_000)
+
+
+def _locate(program: str) -> str:
+    """Return the path of a file that exists here. Any other name without a directory is looked up in PATH."""
+    return os.path.abspath(program) if os.sep in program or os.path.isfile(program) else program
+
+
+def _names(option: str, text: str, choices: tuple[str, ...]) -> tuple[str, ...]:
+    names = tuple(dict.fromkeys(NEMESIS_ALIASES.get(name, name) for name in re.findall(r"[^,\s]+", text)))
+    for name in names:
+        if name not in choices:
+            raise CliError(
+                translate("error-choice", field=option, value=repr(name), choices=", ".join(choices))
+            )
+    return names
+
+
+def _nemeses(text: str) -> tuple[str, ...]:
+    from app.nodes.harness.options import NEMESES
+
+    return _names("--nemesis", text, NEMESES)
+
+
+def _consistency_models(text: str) -> str:
+    from app.checking.histories.isolation import MODELS, STRICT
+
+    return ",".join(_names("--consistency-models", text, MODELS)) or STRICT
+
+
+def _concurrency(text: str, nodes: int) -> int:
+    from app.nodes.cluster.settings import CONCURRENCY_MAX
+
+    parsed = re.fullmatch(r"([0-9]{1,9})(n?)", text)
+    count = int(parsed[1]) * (nodes if parsed[2] else 1) if parsed else 0
+    if not 1 <= count <= CONCURRENCY_MAX:
+        raise CliError(translate("test-bad-concurrency", value=repr(text), limit=CONCURRENCY_MAX))
+    return count
+
+
+def _availability_ppm(text: str | None) -> int:
+    try:
+        share = 1.0 if text == "total" else float(text or 0)
+    except ValueError:
+        share = -1
+    if not 0 <= share <= 1:
+        raise CliError(translate("test-bad-availability", value=repr(text)))
+    return round(share * 1_000_000)
+
+
+def is_given(name: str) -> bool:
+    return click.get_current_context().get_parameter_source(name) is ParameterSource.COMMANDLINE
+
+
+def program_words() -> list[str]:
+    """Return how to start Synod again. Tests run outside a checkout, where `flask` does not find it."""
+    from app.release import COMMAND
+
+    return [sys.executable, sys.argv[0]] if sys.argv[0].endswith("synod.py") else [COMMAND]
+
+
+def command_line(**overrides: Any) -> str:
+    """Return the current command, for a single test with these parameters changed."""
+    ctx, words = click.get_current_context(), [*program_words(), "test"]
+    for param in ctx.command.params:
+        name = str(param.name)
+        if name in overrides or (is_given(name) and name not in NOT_REPEATED):
+            value = overrides.get(name, ctx.params[name])
+            text = f"{value:.6f}".rstrip("0").rstrip(".") if isinstance(value, float) else str(value)
+            words += [] if value is None else [param.opts[0]] if value is True else [param.opts[0], text]
+    return shlex.join([*words, "--", *ctx.params["arguments"]] if ctx.params["arguments"] else words)

@@ -1,0 +1,166 @@
+"""Carries out `synod test`: an optional search, and then one test here or in a server."""
+
+from __future__ import annotations
+
+import json
+import os
+import sys
+from functools import partial
+from pathlib import Path
+from typing import Any, NoReturn
+
+import msgspec
+from msgspec.structs import replace
+
+from app.cli.base import CliError
+from app.cli.failures import is_machine_failure
+from app.cli.nodes import results, seeds
+from app.cli.nodes.options import command_line, read_options
+from app.cli.nodes.output import LOG_FLAGS, describe_difference, log_entry, print_report
+from app.cli.output import warn
+from app.cli.simulate import read_commands
+from app.experiments.node_search import NONDETERMINISTIC, SLOW_FAILURES
+from app.experiments.search.finding import describe_steps, describe_verdict, plain_steps
+from app.history.run_file import RunNotSavedError
+from app.i18n import format_rejection, translate
+from app.nodes.harness.local import LocalRun
+from app.nodes.harness.report import ERROR, report
+from app.release import ROOT
+from app.world.runner import Timed
+
+Plain = dict[str, Any]
+SERVER_MODULE = __name__.partition(".cli.")[0] + ".serve_test"
+
+
+def _describe(steps: tuple[Timed, ...]) -> list[Plain]:
+    """Describe a schedule. A partition's sentence has only its label, so add the groups."""
+    described = describe_steps(steps)
+    for step in described:
+        if groups := step["command"].get("groups"):
+            step["sentence"] += translate("list-colon") + " | ".join(map(" ".join, groups))
+    return described
+
+
+class Session:
+    """One invocation of the command. A search replaces the seed and the script by those of its failure.
+
+    extra: what a search adds to the report.
+    """
+
+    def __init__(self, params: Plain) -> None:
+        self._params = params
+        self.options, self.seed = read_options(params), params["seed"]
+        self.script: list[Timed] | None = None
+        self._script_path: str | None = params["commands"]
+        self._log_flags = [flag for flag in LOG_FLAGS if params[flag]]
+        self._extra: Plain = {}
+        self._folder: Path | None = None
+
+    def run(self) -> int:
+        """Print the report and return the exit status. Raises CliError and StartError."""
+        if self._script_path is not None:
+            self.script = read_commands(self._script_path)
+        if self._params["seeds"] and (passed := self._search()) is not None:
+            return print_report(passed, self._params["as_json"])
+        if self._params["open_page"]:
+            self._serve()
+        return print_report(self._test(), self._params["as_json"])
+
+    def folder(self) -> Path:
+        self._folder = self._folder or results.create_folder(
+            self._params["output"], self.options.settings.workload
+        )
+        return self._folder
+
+    def _search(self) -> Plain | None:
+        """Return the report if all seeds are valid. Otherwise select the seed to show."""
+        options, self.seed = self.options, self._params["first_seed"]
+        if not seeds.starts_correctly(options, self.seed):
+            return None
+        campaign = seeds.search(options, self.seed, self._params["seeds"], self._params["workers"])
+        search = self._extra["search"] = seeds.summary(campaign)
+        if not campaign.findings and not search["unknown_seeds"]:
+            reason = translate("test-seeds-valid", count=search["seeds"], number=f"{search['seeds']:,}")
+            passed = {"verdict": "valid", "code": "seeds-valid", "reason": reason, "warnings": []}
+            return passed | {"workload": options.settings.workload, "deterministic": True, "search": search}
+        if not campaign.findings:
+            self.seed = search["unknown_seeds"][0]
+            return None
+        finding = campaign.findings[0]
+        self.seed, search["failure"] = finding.seed, describe_verdict(finding.verdict)
+        if (shortest := seeds.shrink(options, finding)) is not None:
+            self.options, self.script = (
+                replace(options, time_limit_us=shortest.until_us),
+                list(shortest.steps),
+            )
+            search["steps"], self._extra["steps"] = len(finding.steps), _describe(shortest.steps)
+            self._script_path = str(self.folder() / results.SCHEDULE_FILE)
+            results.write_lines(Path(self._script_path), map(json.dumps, plain_steps(shortest.steps)))
+        return None
+
+    def _reproduce(self) -> str:
+        if self._script_path == self._params["commands"]:
+            return command_line(seed=self.seed)
+        limit_s = self.options.time_limit_us / 1_000_000
+        return command_line(seed=self.seed, commands=self._script_path, time_limit=limit_s)
+
+    def _test(self) -> Plain:
+        run = LocalRun(self.options, self.seed, self.script)
+        if self._log_flags:
+            run.listeners.append(partial(log_entry, self._log_flags))
+        if self._params["output"]:
+            self.folder()  # Fail before the test, not after it.
+        result = report(self.options, self.seed, run.finish().driver, run.observer) | self._extra
+        if run.driver.deterministic:
+            self._check_determinism(run, result)
+        for step, refused in run.driver.rejected:
+            result["warnings"].append(f"{step.where}: {format_rejection(refused.code, refused.fields)}")
+        try:
+            self._save(run, result)
+        except (CliError, RunNotSavedError) as error:
+            result["warnings"].append(str(error))
+            if is_machine_failure(error):
+                print_report(result, self._params["as_json"])
+                raise
+        return result
+
+    def _check_determinism(self, run: LocalRun, result: Plain) -> None:
+        """Run the test again. An anomaly is real even if the seed does not reproduce it, but a pass proves less."""
+        difference = None if result["code"] in SLOW_FAILURES else run.first_difference()
+        search = self._extra.get("search", {})
+        if difference is not None:
+            result |= {"difference": describe_difference(difference), "deterministic": False}
+        elif result["verdict"] != "valid":
+            result["reproduce"] = self._reproduce()
+        if result["verdict"] in ("valid", "unknown") and (difference is not None or "failure" in search):
+            reason = describe_verdict(NONDETERMINISTIC)
+            if difference is None:
+                reason = translate("test-not-repeated", seed=str(self.seed), failure=search["failure"])
+            result |= {"verdict": ERROR, "code": NONDETERMINISTIC.code, "reason": reason}
+        elif result["verdict"] == "unknown" and search:
+            counts = {"count": len(search["unknown_seeds"]), "seeds": search["seeds"], "seed": str(self.seed)}
+            result["reason"] = translate("test-seeds-unknown", reason=result["reason"], **counts)
+
+    def _save(self, run: LocalRun, result: Plain) -> None:
+        folder = self.folder()
+        result["output"] = str(folder)
+        results.write_results(folder, self.options.nodes, run.observer, result)
+        results.write_lines(folder / results.RUN_FILE, [results.run_file_text(run).rstrip()])
+        result["run_file"] = str(folder / results.RUN_FILE)
+
+    def _serve(self) -> NoReturn:
+        """Replace this process by a server, because gevent must patch the standard library before it is imported."""
+        if "steps" in self._extra:
+            warn(f"{translate('test-reproduce')}\n  {self._reproduce()}")
+        request = {
+            "options": self.options,
+            "seed": self.seed,
+            "commands": self._script_path and os.path.abspath(self._script_path),
+            "folder": str(self.folder().absolute()),
+            "log_flags": self._log_flags,
+            "as_json": self._params["as_json"],
+            "extra": self._extra,
+        }
+        sys.stdout.flush()
+        os.chdir(ROOT)
+        os.execv(sys.executable, [sys.executable, "-m", SERVER_MODULE, msgspec.json.encode(request).decode()])

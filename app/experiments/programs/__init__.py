@@ -1,1 +1,0 @@
-"""Tests of node programs (`synod test`): the operating system processes behind `app.consensus.external`."""

@@ -1,0 +1,1 @@
+"""Node programs: a user's own nodes, which `synod test` runs and checks."""

@@ -1,0 +1,168 @@
+"""Checks a test of node programs: collects its client history, and checks it when the test ends.
+
+An operation's `index`, `invoked` and `returned` are positions (`seq`) in the event log.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from typing import Any
+
+import msgspec
+from msgspec import Struct
+from msgspec.structs import replace
+
+from app.checking import linearizability
+from app.checking.histories import HISTORY_CHECKERS, Anomaly, InconclusiveError, anomalies
+from app.checking.histories.isolation import with_consistency
+from app.checking.linearizability.history import INFO, OBSERVED_MISMATCH, OK, Operation, Semantics
+from app.checking.linearizability.recorder import OUTCOMES
+from app.checking.verdict import INVALID, UNKNOWN, VALID, Verdict
+from app.i18n import translate
+from app.nodes.workloads import WORKLOADS
+from app.nodes.workloads.base import Workload
+
+WORKLOAD, AVAILABILITY, PROGRAM = "workload", "availability", "node-program"
+"""The names of the checks."""
+PROOF_MAX = 12
+
+
+class Findings(Struct, frozen=True):
+    """The result of checking a history.
+
+    Attributes:
+        reason: Why it is inconclusive, or "".
+    """
+
+    anomalies: tuple[Anomaly, ...] = ()
+    reason: str = ""
+
+
+def check_history(workload: Workload, consistency_models: str, operations: list[Operation]) -> Findings:
+    """Check a workload's history. Anomalies are in the order in which they became visible."""
+    try:
+        if workload.independent_keys:
+            return _check_linearizable(workload.model, operations)
+        checker = HISTORY_CHECKERS[workload.model]
+        if "txn" in workload.functions:
+            checker = with_consistency(checker, consistency_models.split(","))
+        found = anomalies(operations, checker)
+    except (InconclusiveError, ValueError) as error:
+        return Findings(reason=str(error))
+    return Findings(tuple(sorted(found, key=lambda anomaly: max(_proof(anomaly), default=0))))
+
+
+def _check_linearizable(model: str, operations: list[Operation]) -> Findings:
+    result = linearizability.check(operations, model, semantics=Semantics(cas_fail=OBSERVED_MISMATCH))
+    if result.verdict != INVALID:
+        return Findings(reason="" if result.verdict == VALID else translate("error-budget-exhausted"))
+    description = translate("error-not-linearizable", key=str(result.key))
+    return Findings((Anomaly("not-linearizable", description, result.minimal),))
+
+
+def _proof(anomaly: Anomaly) -> list[int]:
+    """Return the entries at which an anomaly's operations completed, or else began."""
+    return sorted(operation.returned or operation.invoked for operation in anomaly.operations)
+
+
+class WorkloadCheck:
+    """A rule group that is active only in a test of node programs.
+
+    operations: by index. A lin-kv operation that was rejected observed nothing, and is left out.
+    nodes: index -> the node that received the request.
+    findings: set when the test ends.
+    """
+
+    def __init__(self) -> None:
+        self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {"run-started": self._on_started}
+        self.operations: dict[int, Operation] = {}
+        self.nodes: dict[int, str] = {}
+        self.findings = Findings()
+        self._constants: dict[str, Any] = {}
+        self._open: dict[str, int] = {}
+        self._invoked: Counter[str] = Counter()
+        self._served: Counter[str] = Counter()
+        self._succeeded = 0
+
+    def _on_started(self, seq: int, event: Any) -> list[Verdict]:
+        if event.constants.get("protocol") == "external":
+            self._constants = event.constants
+            self.handlers |= {
+                "operation-invoked": self._on_invoked,
+                "operation-ended": self._on_ended,
+                "program-failed": self._on_failed,
+                "test-phase-changed": self._on_phase,
+            }
+        return []
+
+    def _on_invoked(self, seq: int, event: Any) -> list[Verdict]:
+        kind, self.nodes[seq], f, text = event.op
+        key, value = self._split(text)
+        final = kind == "final-request"
+        self.operations[seq] = Operation(
+            seq, event.session, f, value, None, key, seq, None, INFO, final=final
+        )
+        self._open[event.session] = seq
+        self._invoked[f] += 1
+        return []
+
+    def _on_ended(self, seq: int, event: Any) -> list[Verdict]:
+        operation = self.operations[self._open.pop(event.session)]
+        self._served[operation.f] += event.status in ("ok", "failed")
+        self._succeeded += event.status == "ok"
+        if event.status == "refused" and operation.key is not None:
+            del self.operations[operation.index]
+        elif event.status in OUTCOMES:
+            result = self._split(event.result)[1] if event.status == "ok" else operation.value
+            outcome = OUTCOMES[event.status]
+            self.operations[operation.index] = replace(
+                operation, result=result, returned=seq, outcome=outcome
+            )
+        return []
+
+    def _split(self, text: str) -> tuple[Any, Any]:
+        """Return the key, if the workload has independent keys, and the value."""
+        value = msgspec.json.decode(text)
+        return (
+            (value[0], value[1]) if WORKLOADS[self._constants["workload"]].independent_keys else (None, value)
+        )
+
+    def _on_failed(self, seq: int, event: Any) -> list[Verdict]:
+        fields = {"node": event.node, "detail": event.detail}
+        return [Verdict(PROGRAM, INVALID, seq, (seq,), f"program-{event.problem}", fields)]
+
+    def _on_phase(self, seq: int, event: Any) -> list[Verdict]:
+        if event.phase != "ended":
+            return []
+        workload, operations = self._constants["workload"], list(self.operations.values())
+        self.findings = check_history(WORKLOADS[workload], self._constants["consistency_models"], operations)
+        fields: dict[str, str | int] = {"workload": workload}
+        if found := self.findings.anomalies:
+            fields |= {"anomaly": found[0].name, "count": len(found)}
+            proof = tuple(_proof(found[0])[-PROOF_MAX:])
+            return [Verdict(WORKLOAD, INVALID, seq, proof, "workload-invalid", fields)]
+        required_ppm, invoked = self._constants["availability_ppm"], self._invoked.total()
+        if self._succeeded * 1_000_000 < required_ppm * invoked:
+            fields = {"succeeded": self._succeeded, "invoked": invoked, "required_ppm": required_ppm}
+            return [Verdict(AVAILABILITY, INVALID, seq, (seq,), "availability-too-low", fields)]
+        code, details = self._inconclusive()
+        return [
+            Verdict(
+                WORKLOAD, UNKNOWN if code else VALID, seq, (seq,), code or "workload-valid", fields | details
+            )
+        ]
+
+    def _inconclusive(self) -> tuple[str, dict[str, str | int]]:
+        """Return the code and the fields of the reason why a history without anomalies proves nothing, or ""."""
+        if not self._succeeded:
+            return "workload-no-success", {}
+        if never := [f for f in self._invoked if not self._served[f]]:
+            return "workload-never-served", {"f": ", ".join(never)}
+        final_reads: dict[str, bool] = {}
+        for operation in self.operations.values():
+            if operation.final:
+                final_reads[self.nodes[operation.index]] = operation.outcome == OK
+        if unread := [node for node, succeeded in final_reads.items() if not succeeded]:
+            return "workload-no-final-read", {"nodes": ", ".join(unread)}
+        return ("workload-inconclusive" if self.findings.reason else ""), {}

@@ -1,0 +1,152 @@
+"""The commands, messages and events of node programs. JSON from a program stays text, so no float reaches the log."""
+
+from __future__ import annotations
+
+from typing import Annotated, ClassVar, Literal
+
+from msgspec import Meta
+
+from app.nodes.cluster.settings import CLIENTS
+from app.vocabulary.base import Changes, Command, Event, Label, Message
+from app.vocabulary.ids import NodeId
+
+DETAIL_MAX = 2_000
+TIME_US_MAX = (1 << 53) - 1
+Phase = Literal["running", "recovery", "final-reads", "ended", "aborted"]
+
+
+class RecordOutput(Command, frozen=True, tag="record-output", omit_defaults=True):
+    """Enter the lines that a node's program printed.
+
+    input: the `ProgramInput.number` that they follow.
+    wake_us: when a deterministic program asks to be woken, if ever.
+    """
+
+    node: NodeId
+    input: int
+    stdout: tuple[str, ...] = ()
+    stderr: tuple[str, ...] = ()
+    wake_us: Annotated[int, Meta(ge=0, le=TIME_US_MAX)] | None = None
+
+
+class RecordFailure(Command, frozen=True, tag="record-failure"):
+    """Enter a failure of a node's operating system process. See `ProgramFailed`."""
+
+    node: NodeId
+    problem: Annotated[str, Meta(max_length=40)]
+    detail: Annotated[str, Meta(max_length=DETAIL_MAX)] = ""
+
+
+class InvokeOperation(Command, frozen=True, tag="invoke-operation", omit_defaults=True):
+    """Make an idle client of the node `to` start an operation of the workload.
+
+    f, value: the function and its argument as JSON text, as in a Jepsen history.
+    final: it belongs to the final reads.
+    """
+
+    node: ClassVar[NodeId] = CLIENTS
+    to: NodeId
+    f: Annotated[str, Meta(max_length=40)]
+    value: Annotated[str, Meta(max_length=100_000)] = "null"
+    final: bool = False
+
+
+class SetTestPhase(Command, frozen=True, tag="set-test-phase"):
+    """Move the test to its next phase. See `TestPhaseChanged`."""
+
+    node: ClassVar[NodeId] = CLIENTS
+    phase: Phase
+    deterministic: bool = False
+
+
+class Envelope(Message, frozen=True, tag="program-message"):
+    """A message between programs, or between a program and a service.
+
+    src, dest: the names that the programs see, such as `n1`, `c4` or `lin-kv`.
+    body_type: the body's type, or "" if it has none.
+    body: JSON text.
+    """
+
+    KIND = "program"
+    src: str
+    dest: str
+    body_type: str
+    is_response: bool
+    body: str
+
+    def label(self) -> Label:
+        return ("program", self.body_type)
+
+
+class ClientEnvelope(Envelope, frozen=True, tag="program-client-request"):
+    KIND = "client-request"
+
+
+class ResponseEnvelope(Envelope, frozen=True, tag="program-client-reply"):
+    KIND = "client-reply"
+
+
+class ProgramInput(Event, frozen=True, tag="program-input"):
+    """A node's program received a message.
+
+    number: counts the inputs since the program started, from 1.
+    src: the sender; `synod` for a timer of a deterministic program.
+    body: JSON text.
+    """
+
+    node: NodeId
+    number: int
+    src: str
+    body: str
+
+
+class ProgramLogged(Event, frozen=True, tag="program-logged"):
+    """A node's program wrote to stderr.
+
+    Attributes:
+        input: The `ProgramInput.number` that it received last. Both have one cause.
+    """
+
+    node: NodeId
+    input: int
+    text: str
+
+
+class ProgramReady(Event, frozen=True, tag="program-ready"):
+    """A node's program responded to `init`, and to `topology` if the workload sends one."""
+
+    node: NodeId
+
+
+class ProgramFailed(Event, frozen=True, tag="program-failed"):
+    """A node's program broke the protocol, exited or hung, which ends the test.
+
+    problem: selects the message `verdict-program-PROBLEM`.
+    detail: the offending line, or the end of stderr.
+    """
+
+    LANDMARK = True
+    node: NodeId
+    problem: str
+    detail: str
+
+
+class TestPhaseChanged(Event, frozen=True, tag="test-phase-changed"):
+    """The test entered a phase: "running", "recovery" (after all faults are healed), "final-reads", and at last
+    "ended", which checks the history, or "aborted".
+
+    deterministic: the programs run in virtual time, so the seed reproduces the run.
+    """
+
+    __test__: ClassVar[bool] = False
+    LANDMARK = True
+    phase: str
+    deterministic: bool
+
+    def changes(self) -> Changes:
+        return [("test", "test", {"phase": self.phase, "deterministic": self.deterministic})]
+
+
+COMMANDS = (RecordOutput, RecordFailure, InvokeOperation, SetTestPhase)
+MESSAGES = (Envelope, ClientEnvelope, ResponseEnvelope)
+EVENTS = (ProgramInput, ProgramLogged, ProgramReady, ProgramFailed, TestPhaseChanged)

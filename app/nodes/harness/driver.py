@@ -1,0 +1,267 @@
+"""Runs one test on a simulation: starts the programs, applies the load and the faults, and does the final reads."""
+
+from __future__ import annotations
+
+import time
+from collections import Counter
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any, Protocol
+
+from app.consensus.client import OperationEnded, OperationInvoked
+from app.faults.heal import HealEverything
+from app.nodes.cluster.messages import (
+    COMMANDS,
+    InvokeOperation,
+    Phase,
+    ProgramFailed,
+    ProgramReady,
+    SetTestPhase,
+)
+from app.nodes.cluster.wire import to_json
+from app.nodes.harness import final_reads
+from app.nodes.harness.link import WATCHED, Link
+from app.nodes.harness.nemesis import Nemesis
+from app.nodes.harness.options import TestOptions
+from app.nodes.workloads.load import Load
+from app.simulation.randomness import stream
+from app.vocabulary.base import Command, Entry, Event, Refused
+from app.vocabulary.events import CommandTaken, MessageSent, NodeKilled
+from app.vocabulary.ids import SECOND, NodeId
+from app.world.runner import Runner, Timed
+from app.world.world import World
+
+RECOVERY_US = 10 * SECOND
+"""The time without faults before the final reads."""
+OWN_TAGS = frozenset(command.__struct_config__.tag for command in COMMANDS)
+STOP_ON: frozenset[type[Event]] = frozenset({*WATCHED, OperationEnded, ProgramFailed})
+POLL_S_MAX = 0.05
+
+
+class Recorder(Protocol):
+    """Receives a test's log and commands. It must pass every entry to `Driver.on_entry`, including other commands'."""
+
+    def append(self, entries: Sequence[Entry]) -> None: ...
+
+    def record(self, command: Command, entries: Sequence[Entry]) -> None:
+        """Store an accepted command, and append its entries."""
+        ...
+
+
+class Driver:
+    """Advances a started simulation in step with the programs.
+
+    script: operations and faults to use instead of generated ones. Their times count from the start of the load.
+    steps: the accepted operations and faults, without those of the final phases.
+    rejected: the steps of the script that the simulation rejected.
+    _open: client -> the node and the `f` of its operation in progress, and whether that is a final read.
+    lag_s: the longest time for which Synod kept plain programs waiting.
+    """
+
+    def __init__(
+        self, world: World, options: TestOptions, recorder: Recorder, script: Sequence[Timed] | None = None
+    ) -> None:
+        self._world, self._options, self._script = world, options, script
+        self._runner = Runner(world, recorder.append, on_command=recorder.record)
+        self._runner.max_entries = None
+        self._link = Link(options, world.seed, self._runner.take)
+        self.phase = "starting"
+        self.steps: list[Timed] = []
+        self.rejected: list[tuple[Timed, Refused]] = []
+        self.lag_s = 0.0
+        self._origin_us = 0
+        self._rng = stream(world.seed, "test:load")
+        self._load = Load(self._rng, options.key_count, options.max_writes_per_key, options.max_txn_length)
+        self._operations = options.workload.generate(self._load)
+        self._nemesis: Nemesis | None = None
+        self._final_reads = final_reads.FinalReads(options.workload, self._runner.take, self.schedule)
+        self._ready: set[NodeId] = set()
+        self._open: dict[str, tuple[NodeId, str, bool]] = {}
+        self._had_faults = self._failed = False
+        self._anchor: tuple[float, int] | None = None
+
+    @property
+    def finished(self) -> bool:
+        return self.phase in ("ended", "aborted")
+
+    @property
+    def real_time(self) -> bool:
+        """Whether plain programs are running, so that virtual time must follow the clock."""
+        return self._link.deterministic is False and not self.finished
+
+    @property
+    def deterministic(self) -> bool:
+        return bool(self._link.deterministic)
+
+    @property
+    def now_us(self) -> int:
+        return self._world.now_us
+
+    def next_at_us(self) -> int | None:
+        """Return the time of the next scheduled action of the test or the simulation."""
+        return self._world.now_us if self._link.pending else self._runner.next_at_us()
+
+    def advance(self, until_us: int) -> None:
+        """Run until `until_us` or the end of the test. Raises StartError."""
+        if self._link.deterministic is None:
+            self._runner.advance(self._world.now_us + 1)
+            self._link.start()
+        if not self.real_time:
+            self._simulate(until_us)
+            return
+        if self._anchor is None:
+            self._link.set_suspended(False)
+            self._anchor = time.monotonic(), self._world.now_us
+        while not self.finished and self._world.now_us < until_us:
+            next_us = min(until_us, self.next_at_us() or until_us)
+            self._link.wait(min(POLL_S_MAX, (next_us - self._clock_us()) / SECOND), self._world.now_us)
+            self.lag_s = max(self.lag_s, (self._clock_us() - self._world.now_us) / SECOND - POLL_S_MAX)
+            self._simulate(min(until_us, self._clock_us()))
+            self._link.record_output()
+
+    def suspend(self) -> None:
+        """Stop plain programs until the next `advance`. Their own clocks keep running."""
+        if self.real_time and self._anchor is not None:
+            self._link.set_suspended(True)
+            self._anchor = None
+
+    def close(self) -> None:
+        """Abort the test unless it has ended, and kill the programs."""
+        try:
+            if not self.finished:
+                self._set_phase("aborted")
+        finally:
+            self._link.close()
+
+    def _clock_us(self) -> int:
+        assert self._anchor is not None
+        return self._anchor[1] + int((time.monotonic() - self._anchor[0]) * SECOND)
+
+    def _simulate(self, until_us: int) -> None:
+        world, link = self._world, self._link
+        while not self.finished:
+            if self._failed or world.failure is not None:
+                self.close()
+            elif link.pending:
+                link.serve(world.now_us)
+            elif not self._runner.step(until_us, STOP_ON):
+                return
+
+    # The agenda
+
+    def schedule(self, after_us: int, action: Callable[[], object]) -> None:
+        self._runner.schedule(after_us, action)
+
+    def submit(self, command: Command) -> bool:
+        """Submit an operation or a fault, and keep it as a step. Return False if it is rejected."""
+        accepted = self._runner.take(command) is None
+        if accepted:
+            self.steps.append(Timed(self._world.now_us - self._origin_us, command))
+        return accepted
+
+    def on_entry(self, entry: Entry) -> None:
+        """Note an entry. Whatever it requires happens in `advance`."""
+        event: Any = entry.event
+        kind = type(event)
+        if kind in WATCHED:
+            self._link.pending.append(entry)
+            if kind is NodeKilled:
+                self._ready.discard(event.node)
+        elif kind is MessageSent:
+            if self._nemesis is not None:
+                self._nemesis.on_sent(event)
+        elif kind is CommandTaken:
+            self._had_faults |= event.command["type"] not in OWN_TAGS
+        elif kind is OperationInvoked:
+            self._on_invoked(event)
+        elif kind is OperationEnded:
+            self._on_ended(event)
+        elif kind is ProgramReady:
+            self._ready.add(event.node)
+            if self.phase == "starting" and len(self._ready) == self._options.node_count:
+                self.schedule(0, self._begin)
+        elif kind is ProgramFailed:
+            self._failed = True
+
+    def _on_invoked(self, event: OperationInvoked) -> None:
+        kind, node, f, _ = map(str, event.op)
+        self._open[event.session] = node, f, kind == "final-request"
+
+    def _on_ended(self, event: OperationEnded) -> None:
+        node, f, final = self._open.pop(event.session)
+        if event.status == "ok":
+            self._final_reads.acknowledged.append((f, event.result))
+        if final and node in self._final_reads.active:
+            self.schedule(0, lambda: self._final_reads.on_ended(node, event))
+        if self.phase == "draining":
+            self.schedule(0, self._end_if_idle)
+
+    # The phases
+
+    def _set_phase(self, phase: Phase) -> None:
+        self.phase = phase
+        self._runner.take(SetTestPhase(phase, self.deterministic))
+
+    def _begin(self) -> None:
+        if self.phase != "starting":
+            return
+        self._set_phase("running")
+        self._origin_us = self._world.now_us
+        for step in self._script or ():
+            if step.at_us <= self._options.time_limit_us:
+                self.schedule(step.at_us, partial(self._submit_scripted, step))
+        if self._script is None:
+            self._nemesis = Nemesis(self, self._options, stream(self._world.seed, "test:nemesis"))
+            if self._options.per_1000_s:
+                self._schedule_operation()
+        self.schedule(self._options.time_limit_us, self._end_load)
+
+    def _submit_scripted(self, step: Timed) -> None:
+        if (refused := self._runner.take(step.command)) is None:
+            self.steps.append(step)
+        else:
+            self.rejected.append((step, refused))
+
+    def _schedule_operation(self) -> None:
+        self.schedule(self._rng.uniform_int(1, 2_000 * SECOND // self._options.per_1000_s), self._invoke)
+
+    def _invoke(self) -> None:
+        """Start an operation on a random node that has an idle client. If all are busy, the rate drops."""
+        nodes, concurrency = self._options.nodes, self._options.settings.concurrency
+        busy = Counter(node for node, _, _ in self._open.values())
+        idle = [node for n, node in enumerate(nodes) if busy[node] < len(range(n, concurrency, len(nodes)))]
+        if idle:
+            node = self._load.node = self._rng.pick(idle)
+            f, value = next(self._operations)
+            self.submit(InvokeOperation(node, f, to_json(value)))
+        self._schedule_operation()
+
+    def _end_load(self) -> None:
+        self._runner.clear()
+        self._nemesis = None
+        self._set_phase("recovery")
+        self._runner.take(HealEverything())
+        if self._options.workload.final_reads is not None:
+            self.schedule(RECOVERY_US, self._begin_final_reads)
+        else:
+            self.phase = "draining"
+            self._end_if_idle()
+
+    def _begin_final_reads(self) -> None:
+        if self._open:
+            self.schedule(SECOND, self._begin_final_reads)
+            return
+        self._set_phase("final-reads")
+        self.phase = "draining"
+        for node in self._options.nodes[: self._options.settings.concurrency]:
+            self._final_reads.start(node)
+
+    def _end_if_idle(self) -> None:
+        if self._open or self._final_reads.active:
+            return
+        # After a fault, a correct program may drop a request silently.
+        if self.real_time and not self._had_faults:
+            self._link.report_silence()
+        if not self._failed:
+            self._set_phase("ended")
+            self._link.close()

@@ -1,0 +1,120 @@
+"""The faults of `--nemesis`. Each kind starts and ends on its own schedule, and affects only the programs' nodes."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable
+from typing import Protocol
+
+from app.faults import pairs
+from app.faults.bridge import MakeBridge
+from app.faults.pairs import FaultPair
+from app.faults.ring import MakeRing
+from app.nodes.harness.options import TestOptions
+from app.simulation.randomness import Stream
+from app.vocabulary.base import Command
+from app.vocabulary.commands import Partition
+from app.vocabulary.events import MessageSent
+from app.vocabulary.ids import MS, NodeId
+
+AIMED_PPM = 750_000
+"""The share of seeds that crash a node directly after it sends a certain type of message, instead of at random."""
+FIRST_TYPES = 4
+"""The first interval targets one of the first message types that appear."""
+
+
+class Agenda(Protocol):
+    """Runs actions at virtual times, and submits their commands."""
+
+    def schedule(self, after_us: int, action: Callable[[], object]) -> None: ...
+
+    def submit(self, command: Command) -> bool: ...
+
+
+class Nemesis:
+    """Injects faults until the agenda is cleared.
+
+    A crash at a random time rarely hits the moment between sending a message and saving what it promises. So in most
+    seeds, each interval has two kinds of short crash: one of a busy node such as a leader, which starts a recovery,
+    and a few directly after one rare type of message such as a vote. More would erase the damage before clients see it.
+
+    _sent: message type -> how often the nodes have sent it, in order of first use.
+    _target: the position in `_sent` of the type to crash after. At first, that type has not been sent yet.
+    """
+
+    def __init__(self, agenda: Agenda, options: TestOptions, rng: Stream) -> None:
+        self._agenda, self._rng, self._nodes = agenda, rng, options.nodes
+        self._interval_us, self._time_limit_us = options.nemesis_interval_us, options.time_limit_us
+        self._aimed = "kill" in options.nemeses and rng.chance_ppm(AIMED_PPM)
+        self._sent: Counter[object] = Counter()
+        self._target = self._crashes_left = self._intervals = self._partitions = 0
+        self._crash_next_sender = False
+        actions = {"partition": self._partition, "kill": self._kill, "pause": self._pause}
+        for name in options.nemeses:
+            # Start early enough that a short test has a fault too.
+            first_us = rng.uniform_int(0, min(self._interval_us, options.time_limit_us // 3))
+            agenda.schedule(0 if name == "kill" and self._aimed else first_us, actions[name])
+
+    def _wait_us(self) -> int:
+        return self._rng.uniform_int(self._interval_us // 2, self._interval_us * 3 // 2)
+
+    def _inject(self, pair: FaultPair, again: Callable[[], None]) -> None:
+        def end() -> None:
+            self._agenda.submit(pair.repair)
+            self._agenda.schedule(self._wait_us(), again)
+
+        self._agenda.submit(pair.fault)
+        self._agenda.schedule(self._wait_us(), end)
+
+    def _partition(self) -> None:
+        nodes = tuple(self._rng.shuffle(self._nodes))
+        sizes = (1, max(1, len(nodes) // 2), max(1, len(nodes) // 3))
+        choices: list[Command] = [
+            Partition((tuple(sorted(nodes[:n])), tuple(sorted(nodes[n:])))) for n in sizes
+        ]
+        # Messages can go around a bridge or a ring, so the first partition, which may be the only one, is complete.
+        if self._partitions:
+            choices += [MakeBridge(nodes[0])] * (len(nodes) >= 3) + [MakeRing()] * (len(nodes) >= 4)
+        self._partitions += 1
+        self._inject(pairs.until_network_heals(self._rng.pick(choices)), self._partition)
+
+    def _pause(self) -> None:
+        self._inject(pairs.pause(self._rng.pick(self._nodes)), self._pause)
+
+    def _kill(self) -> None:
+        if not self._aimed:
+            self._inject(pairs.kill(self._rng.pick(self._nodes)), self._kill)
+            return
+        if self._crash_next_sender:  # No node has sent anything for a whole interval.
+            self._crash(self._rng.pick(self._nodes))
+        self._crash_next_sender = self._intervals > 0
+        self._intervals += 1
+        self._target, self._crashes_left = self._pick_target(), self._rng.uniform_int(1, 3)
+        # The first target may never appear, and even a short test needs a crash.
+        self._agenda.schedule(min(self._wait_us(), max(MS, self._time_limit_us * 2 // 3)), self._kill)
+
+    def _pick_target(self) -> int:
+        """Return the position of a message type, usually a rare one."""
+        scores = [count * self._rng.uniform_int(1, 1_000) for count in self._sent.values()]
+        return scores.index(min(scores)) if scores else self._rng.uniform_int(0, FIRST_TYPES - 1)
+
+    def on_sent(self, event: MessageSent) -> None:
+        """Count a message, and crash its sender if it is targeted."""
+        if not self._aimed or event.src not in self._nodes:
+            return
+        self._sent[event.label] += 1
+        if self._crash_next_sender:
+            self._crash_next_sender = False
+        elif self._crashes_left and list(self._sent).index(event.label) == self._target:
+            self._crashes_left -= 1
+        else:
+            return
+        self._agenda.schedule(0, lambda: self._crash(event.src))
+
+    def _crash(self, node: NodeId) -> None:
+        kill, restart = pairs.kill(node)
+        if self._agenda.submit(kill):
+            longest_us = self._rng.pick((MS, MS, 50 * MS, self._interval_us // 2))
+            self._agenda.schedule(
+                self._rng.uniform_int(1, max(1, longest_us)), lambda: self._agenda.submit(restart)
+            )

@@ -1,0 +1,84 @@
+"""Reads a test's log: its verdict, its statistics, and what the programs printed."""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import Any, NamedTuple
+
+from app.checking.verdict import Verdict
+from app.consensus.client import OperationEnded, OperationInvoked
+from app.nodes.check import WorkloadCheck
+from app.nodes.cluster.messages import ProgramInput, ProgramLogged
+from app.nodes.cluster.settings import CLIENTS
+from app.vocabulary.base import Entry
+from app.vocabulary.events import CommandTaken, MessageSent
+from app.vocabulary.ids import NodeId
+
+
+class Output(NamedTuple):
+    """A message that a program printed or a timer that it set, and the input that it had received last."""
+
+    at_us: int
+    node: NodeId
+    line: str
+    after: ProgramInput | None
+
+
+class Observer:
+    """Follows a test from entry 0.
+
+    verdict: the first one. A test has one unless it was interrupted.
+    times_us: the time of each entry that invoked or ended an operation, or has the verdict.
+    statuses: (f, status) -> the number of operations.
+    latencies_us: of the operations that succeeded.
+    messages: "clients" or "servers" -> the number of messages sent.
+    """
+
+    def __init__(self) -> None:
+        self.check = WorkloadCheck()
+        self.verdict: Verdict | None = None
+        self.times_us: dict[int, int] = {}
+        self.statuses: Counter[tuple[str, str]] = Counter()
+        self.latencies_us: list[int] = []
+        self.messages: Counter[str] = Counter()
+        self.outputs: list[Output] = []
+        self.logs: dict[NodeId, list[tuple[int, str]]] = {}
+        self.first_error = ""
+        self._functions: dict[str, str] = {}
+        self._inputs: dict[NodeId, ProgramInput] = {}
+
+    def on_entry(self, entry: Entry) -> None:
+        event: Any = entry.event
+        kind = type(event)
+        if kind is MessageSent:
+            self.messages["clients" if CLIENTS in (event.src, event.dst) else "servers"] += 1
+        elif kind is ProgramInput:
+            self._inputs[event.node] = event
+        elif kind is CommandTaken:
+            self._on_command(event.command, entry.at_us)
+        elif kind is ProgramLogged:
+            self.logs.setdefault(event.node, []).append((entry.at_us, event.text))
+        elif (handler := self.check.handlers.get(kind.__struct_config__.tag)) is not None:
+            self.times_us[entry.seq] = entry.at_us
+            self._count(event)
+            for verdict in handler(entry.seq, event):
+                self.verdict = self.verdict or verdict
+
+    def _on_command(self, command: dict[str, Any], at_us: int) -> None:
+        if command["type"] == "record-output":
+            node, wake_us = command["node"], command.get("wake_us")
+            after = self._inputs.get(node)
+            self.outputs += [Output(at_us, node, line, after) for line in command.get("stdout", ())]
+            if wake_us is not None:
+                self.outputs.append(Output(at_us, node, f'{{"type":"idle","wake_us":{wake_us}}}', after))
+
+    def _count(self, event: Any) -> None:
+        if type(event) is OperationInvoked:
+            self._functions[event.session] = str(event.op[2])
+        elif type(event) is OperationEnded:
+            status = "failed" if event.status == "refused" else event.status
+            self.statuses[self._functions.pop(event.session), status] += 1
+            if status == "ok":
+                self.latencies_us.append(event.latency_us)
+            elif event.status != "failed":
+                self.first_error = self.first_error or event.result or ""

@@ -1,0 +1,120 @@
+"""The report of a test, as plain data: the output of `synod test --json`."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from app.checking.histories import Anomaly
+from app.checking.linearizability.history import OK, Operation, hashable
+from app.i18n import translate, translate_code
+from app.nodes.check import PROGRAM
+from app.nodes.harness.driver import Driver
+from app.nodes.harness.observer import Observer
+from app.nodes.harness.options import TestOptions
+
+Plain = dict[str, Any]
+ERROR = "error"
+"""The verdict of a test that a program's failure ended."""
+ANOMALIES_MAX = 100
+LAG_S_MAX = 1.0
+PERCENTILES = {"p50": 50, "p95": 95, "p99": 99, "max": 100}
+
+
+def report(options: TestOptions, seed: int, driver: Driver, observer: Observer) -> Plain:
+    """Return the report of a finished or aborted test."""
+    verdict, findings = observer.verdict, observer.check.findings
+    status, reason = "unknown", translate("test-aborted")
+    if verdict is not None:
+        status = ERROR if verdict.check == PROGRAM else verdict.status
+        reason = translate_code("verdict", verdict.code, verdict.fields)
+    details = findings.reason if verdict is not None and verdict.code == "workload-inconclusive" else ""
+    if status == "unknown" and not details and observer.first_error:
+        details = translate("test-first-error", body=observer.first_error[:300])
+    return {
+        "verdict": status,
+        "code": verdict.code if verdict else "aborted",
+        "reason": f"{reason}\n{details}".strip(),
+        "workload": options.settings.workload,
+        "nodes": options.node_count,
+        "deterministic": driver.deterministic,
+        "seed": seed,
+        "anomaly_count": len(findings.anomalies),
+        "anomalies": [_anomaly(anomaly, observer) for anomaly in findings.anomalies[:ANOMALIES_MAX]],
+        **_statistics(options, observer),
+        "warnings": _warnings(options, driver),
+    }
+
+
+def _statistics(options: TestOptions, observer: Observer) -> Plain:
+    by_function: dict[str, dict[str, int]] = {}
+    totals = {"ok": 0, "failed": 0, "unknown": 0}
+    for (f, status), count in sorted(observer.statuses.items()):
+        by_function.setdefault(f, dict.fromkeys(totals, 0))[status] = count
+        totals[status] += count
+    count, messages = sum(totals.values()), observer.messages
+    is_set = options.workload.model == "set"
+    return {
+        "operations": {"count": count, **totals, "by_function": by_function},
+        "availability": round(totals["ok"] / count, 4) if count else None,
+        "latency_ms": _percentiles(observer.latencies_us),
+        "stable_latency_ms": _percentiles(_stable_latencies_us(observer)) if is_set else None,
+        "messages": {
+            "servers": messages["servers"],
+            "clients": messages["clients"],
+            "per_operation": round(messages["servers"] / count, 2) if count else None,
+        },
+    }
+
+
+def _warnings(options: TestOptions, driver: Driver) -> list[str]:
+    warnings = []
+    if driver.lag_s > LAG_S_MAX:
+        warnings.append(translate("test-lag", seconds=f"{driver.lag_s:.1f}"))
+    if options.settings.concurrency < options.node_count:
+        warnings.append(translate("test-few-clients", clients=options.settings.concurrency))
+    if "partition" in options.nemeses and options.node_count == 1:
+        warnings.append(translate("test-one-node"))
+    return warnings
+
+
+def _percentiles(values_us: list[int]) -> dict[str, float] | None:
+    """Return nearest-rank percentiles in milliseconds, or None if there are no values."""
+    ordered = sorted(values_us)
+    if not ordered:
+        return None
+    return {name: ordered[-(-len(ordered) * rank // 100) - 1] / 1_000 for name, rank in PERCENTILES.items()}
+
+
+def _stable_latencies_us(observer: Observer) -> list[int]:
+    """Return, for each element that is not lost, the time from its acknowledgement to the last read that lacks it."""
+    times_us = observer.times_us
+    operations = [one for one in observer.check.operations.values() if one.outcome == OK]
+    added_us = {one.value: times_us[one.returned or 0] for one in operations if one.f != "read"}
+    latencies_us: dict[int, int | None] = {}
+    for read in (one for one in operations if one.f == "read"):
+        read_us, seen = times_us[read.invoked], set(map(hashable, read.result))
+        for element in added_us.keys() - seen:
+            latencies_us[element] = None if read.final else max(0, read_us - added_us[element])
+    found = (latencies_us.get(element, 0) for element in added_us)
+    return [latency_us for latency_us in found if latency_us is not None]
+
+
+def _anomaly(anomaly: Anomaly, observer: Observer) -> Plain:
+    operations = [_operation(operation, observer) for operation in anomaly.operations]
+    return {"name": anomaly.name, "description": anomaly.description, "operations": operations}
+
+
+def _operation(operation: Operation, observer: Observer) -> Plain:
+    return {
+        "seq": operation.invoked,
+        "at_us": observer.times_us[operation.invoked],
+        "ended_us": None if operation.returned is None else observer.times_us[operation.returned],
+        "client": operation.process,
+        "node": observer.check.nodes[operation.index],
+        "f": operation.f,
+        "key": operation.key,
+        "value": operation.value,
+        "outcome": operation.outcome,
+        "result": operation.result if operation.outcome == OK else None,
+        "final": operation.final,
+    }

@@ -1,1 +1,0 @@
-"""Tests of the simulation and the processes behind `synod test`."""
