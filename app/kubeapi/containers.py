@@ -20,6 +20,10 @@ from app.orchestration.shell.programs import FOREVER_US
 Document = dict[str, Any]
 STEPS_MAX = 100_000
 TRUNCATED = "[synod: further output is not simulated]"
+_PULL_PROBLEMS = {
+    "ErrImagePull": "image can't be pulled",
+    "ImagePullBackOff": "trying and failing to pull image",
+}
 
 
 class Line(NamedTuple):
@@ -54,7 +58,7 @@ def logged_run(pod: Document, container: str, previous: bool) -> Document:
     if waiting and not status.get("lastState"):
         default = "PodScheduled" if (pod.get("status") or {}).get("startTime") else "Pending"
         reason = status.get("state", {}).get("waiting", {}).get("reason", default)
-        raise ApiError("BadRequest", f"{subject} is waiting to start: {reason}")
+        raise ApiError("BadRequest", f"{subject} is waiting to start: {_PULL_PROBLEMS.get(reason, reason)}")
     state = status.get("lastState" if previous or waiting else "state", {})
     if previous and not state:
         raise ApiError("BadRequest", f"previous terminated {subject} not found")

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
-from msgspec import Struct
+from typing import Annotated
+
+from msgspec import Meta, Struct
 from msgspec.structs import replace
 
 from app.orchestration.objects.node import NO_EXECUTE, UNREACHABLE
 from app.orchestration.objects.pod import PodSpec, Toleration
 from app.orchestration.objects.quantity import extended_error
 from app.vocabulary.ids import MS, SECOND
+
+ImagePattern = Annotated[str, Meta(pattern=r"^[a-zA-Z0-9*][a-zA-Z0-9_.:/@*-]*$", max_length=255)]
 
 
 class NodePool(Struct, frozen=True, forbid_unknown_fields=True):
@@ -55,8 +59,10 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     register_spread_us: maximum random delay before a kubelet registers.
     task_us, init_us: run time of a main and an init container without a `sim/duration` annotation.
     restart_backoff_us, restart_backoff_max_us: container restart backoff, which starts at the second restart and
-    resets after a run of twice the maximum.
+    resets after a run of twice the maximum. Failed image pulls have the same backoff.
     pull_mib_per_s: image pull rate, or 0 for instant pulls.
+    images: the images that exist, such as `nginx:1.27` or `ghcr.io/*`. If empty, every image is assumed to exist.
+    detach_us: how long an unreachable node keeps a volume after its pod is gone, or 0 for no Multi-Attach errors.
     oom_us: delay before a container above its memory limit is killed.
     eviction_memory_mib: memory pressure threshold (--eviction-hard memory.available).
     pressure_us: delay before a pressure condition clears (--eviction-pressure-transition-period).
@@ -101,6 +107,8 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     restart_backoff_us: int = 10 * SECOND
     restart_backoff_max_us: int = 300 * SECOND
     pull_mib_per_s: int = 100
+    images: Annotated[tuple[ImagePattern, ...], Meta(max_length=1_000)] = ()
+    detach_us: int = 360 * SECOND
     oom_us: int = 1 * SECOND
     eviction_memory_mib: int = 100
     pressure_us: int = 300 * SECOND

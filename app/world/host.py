@@ -14,6 +14,7 @@ from heapq import heappop
 from typing import Any, NoReturn, Protocol
 
 from app.faults.base import ActiveFault, Rules
+from app.orchestration.containers.registry import Registry
 from app.simulation.disk import Disk
 from app.simulation.flight import Flight
 from app.simulation.links import Mark
@@ -48,6 +49,8 @@ from app.world.timers import seq_of
 
 class ProgramFactory(Protocol):
     """Builds each node's disk and process, and computes its part of the cluster state."""
+
+    registry: Registry
 
     def build(self, machine: Machine, now_us: int) -> Process: ...
 
@@ -118,6 +121,10 @@ class Host:
     @property
     def now_us(self) -> int:
         return self.loop.now_us
+
+    @property
+    def registry(self) -> Registry:
+        return self.programs.registry
 
     def log(self, event: Event, cause: int | None) -> int:
         """Log an event that the observer does not watch, and return its seq."""

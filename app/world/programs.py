@@ -9,6 +9,7 @@ from app.consensus.keys import KeyValueStore
 from app.consensus.session import ClientSession, SessionGroup
 from app.consensus.state import SessionTable
 from app.orchestration.api.server import ApiServer
+from app.orchestration.containers.registry import Registry
 from app.orchestration.control_plane.plane import ControlPlane
 from app.orchestration.kubelet import Kubelet
 from app.orchestration.kubelet.capacity import Capacity, capacity_of
@@ -61,6 +62,7 @@ class Programs:
 
     added_machines: the nodes added during the run, with their resources.
     steps: shared by the replicas' stores and the observer's.
+    registry: the image registry, shared by the kubelets.
     """
 
     def __init__(self, scenario: Scenario) -> None:
@@ -68,6 +70,7 @@ class Programs:
         self.replicas = scenario.of_role("storage")
         self.added_machines: dict[NodeId, AddMachine] = {}
         self.steps = Steps()
+        self.registry = Registry(scenario.kube.images)
         self.settings = {machine.node: machine for machine in scenario.machines}
         self.recorder = PROTOCOLS[scenario.protocol].parts(scenario.switches).recorder
 
@@ -147,6 +150,7 @@ class Programs:
             self.replicas,
             machine.rng,
             self._session_factory(machine, now_us),
+            self.registry,
             machine.generation,
         )
 

@@ -10,6 +10,7 @@ from heapq import heappop, heappush
 from typing import Any
 
 from app.orchestration.api.server import ApiServer
+from app.orchestration.containers.registry import Registry
 from app.orchestration.control_plane.plane import ControlPlane
 from app.orchestration.kubelet import Capacity, Kubelet
 from app.orchestration.kubelet.capacity import capacity_of
@@ -118,6 +119,7 @@ class Cluster:
         log: Callable[[str], None] | None = None,
     ) -> None:
         self.settings = settings
+        self.registry = Registry(settings.images)
         self.now_us = 0
         self.heap: list[tuple[int, int, str, int, Callable[[], None]]] = []
         self.counter = 0
@@ -163,7 +165,7 @@ class Cluster:
             self.processes[name] = ApiServer(name, self.settings, disk, ("s1",), FixedRandom(), session)
         else:
             self.processes[name] = Kubelet(
-                name, self.capacities[name], self.settings, ("s1",), FixedRandom(), session
+                name, self.capacities[name], self.settings, ("s1",), FixedRandom(), session, self.registry
             )
         self.perform(name, self.processes[name].on_start(self.at()))
 

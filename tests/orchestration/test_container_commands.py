@@ -45,7 +45,7 @@ from tests.orchestration.manifest_builders import make_object
 def test_script(script: str, seconds: float | None, code: int, output: str) -> None:
     argv = ["/bin/sh", "-c", script]
     prediction = predict({"command": argv, "env": [{"name": "A", "value": "1  2"}]})
-    assert prediction == (None if seconds is None else seconds * SECOND, code, "", ())
+    assert prediction == (None if seconds is None else seconds * SECOND, code, "", (), ())
     shell = Interpreter({"A": "1  2"}, 1_000, skip_endless=True)
     assert "".join(text for _, text in shell.run(argv)) == output
 
@@ -169,44 +169,6 @@ def test_init_container_runs_its_command() -> None:
     assert pods(cluster)[0].status.phase == "Pending"
     cluster.run(20)
     assert pods(cluster)[0].ready
-
-
-def exec_probe(*command: str, **fields: int) -> dict[str, Any]:
-    return {"exec": {"command": list(command)}, **fields}
-
-
-HTTP = {"httpGet": {"port": 80}}
-
-
-@pytest.mark.parametrize(
-    ("container", "annotations", "ready", "warning"),
-    [
-        ({"readinessProbe": exec_probe("false")}, {}, False, ""),
-        ({"readinessProbe": exec_probe("false")}, {"ready_after": "1s"}, True, ""),
-        ({"readinessProbe": exec_probe("sh", "-c", "[ $T = 2h ]"), "env": [T_IS_ONE_HOUR]}, {}, False, ""),
-        ({"readinessProbe": exec_probe("sh", "-c", "[ $T = 1h ]"), "env": [T_IS_ONE_HOUR]}, {}, True, ""),
-        ({"readinessProbe": exec_probe("sleep", "2")}, {}, False, ""),
-        ({"readinessProbe": exec_probe("sleep", "2", timeoutSeconds=3)}, {}, True, ""),
-        ({"readinessProbe": exec_probe("cat /tmp/healthy")}, {}, False, ""),
-        ({"readinessProbe": exec_probe("cat", "/tmp/healthy")}, {}, True, "always succeeds"),
-        ({"readinessProbe": exec_probe("sh", "-c", "pg_isready || exit 1")}, {}, True, "always succeeds"),
-        ({"livenessProbe": exec_probe("cat", "/tmp/healthy")}, {}, True, "liveness probe depends on files"),
-        ({"livenessProbe": exec_probe("false")}, {}, True, "liveness probe cannot succeed"),
-        ({"startupProbe": exec_probe("sh", "-c", "exit 2")}, {}, True, "startup probe cannot succeed"),
-        ({"livenessProbe": exec_probe("true"), "readinessProbe": HTTP, "startupProbe": HTTP}, {}, True, ""),
-        ({"readinessProbe": {"tcpSocket": {"port": "web"}}}, {}, True, 'no port named "web"'),
-        ({"livenessProbe": {"tcpSocket": {"port": "web"}}, "ports": [{"name": "web", "containerPort": 80}]}, {}, True, ""),
-        ({"readinessProbe": HTTP, "command": ["sleep", "1d"]}, {}, True, "does not listen"),
-    ],
-)  # fmt: skip
-def test_probe(container: dict[str, Any], annotations: dict[str, str], ready: bool, warning: str) -> None:
-    cluster = cluster_of()
-    apply(cluster, workload("Pod", "Always", {"image": "nginx", **container}, **annotations))
-    cluster.run(30)
-    (pod,), (applied,) = pods(cluster), cluster.events_of(ObjectApplied)
-    assert (pod.status.phase, pod.ready) == ("Running", ready)
-    assert warning in applied.message
-    assert bool(warning) == bool(applied.message)
 
 
 @pytest.mark.parametrize(

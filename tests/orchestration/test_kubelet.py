@@ -248,7 +248,7 @@ def test_every_container_has_its_own_state():
 
 def test_crash_loop_messages_match_kubernetes():
     cluster = submitted("Pod", pod("Always"), duration="1s", exit_code="1")
-    cluster.run(2)
+    cluster.run(2.2)
     (main,) = status(cluster).container_statuses
     uid = cluster.store.pods["default/x"].metadata.uid
     assert main.state.waiting is not None
@@ -284,7 +284,7 @@ def test_container_lifecycle_events():
     assert reasons == ["Pulling", "Pulled", "Created", "Started"]
     ((_, message, _),) = events_for(cluster, "Pulled")
     assert message.startswith('Successfully pulled image "nginx:1.27" in ')
-    assert message.endswith(f"Image size: {size} bytes.")
+    assert message.endswith(f"Image size: {size} bytes. Synod assumes that this image exists.")
     cluster.run(2)
     (image,) = cluster.store.nodes["c1"].status.images
     assert (image.names, image.size_bytes) == (("nginx:1.27",), size)

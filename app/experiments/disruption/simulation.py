@@ -173,6 +173,7 @@ def _scenario(cluster: ImportedCluster, lease_us: int) -> Scenario:
         register_spread_us=4 * HEARTBEAT_US,
         job_backoff_max_us=scenario.kube.job_backoff_us,
         pull_mib_per_s=0,
+        detach_us=0,  # `storage.py` predicts attachments, because only the dump has the CSIDrivers.
         ties_by_chance=True,
     )
     election = {"election_us_min": 2 * HEARTBEAT_US, "election_us_max": 3 * HEARTBEAT_US}

@@ -7,18 +7,27 @@
 from __future__ import annotations
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from app.orchestration.containers.command import (
     BASE_IMAGES,
     Document,
     Prediction,
+    exec_error,
     image_name,
     missing_executable,
     predict,
     unmodelled_fields,
 )
-from app.orchestration.containers.probes import probe_warnings, readiness_fails
-from app.orchestration.containers.start_problems import root_image_warning
+from app.orchestration.containers.probes import READINESS, Probes, ProbeScript
+from app.orchestration.containers.registry import BUILT_IN_IMAGES
+from app.orchestration.containers.start_problems import (
+    INIT_KILLED,
+    RUNTIME_MEMORY_BYTES,
+    memory_limit,
+    root_image_warning,
+)
+from app.orchestration.objects.defaults import pull_policy
 from app.orchestration.objects.meta import IMPORTED_UID
 from app.orchestration.objects.pod import (
     DURATION,
@@ -37,11 +46,12 @@ from app.orchestration.settings import KubeSettings
 from app.orchestration.shell.interpreter import REDIRECTION
 from app.vocabulary.durations import duration_to_us
 
-BUILT_IN_IMAGES = ("", "task", "trace", "computation")
-"""Images of the simulator's own pods, which every node has."""
 HELM_HOOK = "helm.sh/hook"
 """Annotation on a pod that Helm expects to finish."""
 START_ERROR_CODE, NOT_FOUND_CODE = 128, 127
+IF_NOT_PRESENT = "IfNotPresent"
+LOW_MEMORY_BYTES = 10 << 20
+"""Few programs run with a memory limit up to this, so it gets a warning."""
 
 
 def parse_duration_us(text: str) -> int:
@@ -71,17 +81,19 @@ class Script(Struct, frozen=True, gc=False):
 
     duration_us: its run time, or None to run forever.
     fail_times: the number of failures before it succeeds, or None to always exit with `exit_code`.
-    ready_after_us: the delay before its readiness probe succeeds, or None if it always fails.
     stop_us: its graceful shutdown time, or None if SIGTERM kills it immediately.
     start_error: why the runtime cannot start it, or "".
+    allocations: (time since its start, bytes) whenever its command allocates a known amount of memory.
     """
 
     duration_us: int | None
     exit_code: int
-    fail_times: int | None
-    ready_after_us: int | None
-    stop_us: int | None
+    fail_times: int | None = None
+    stop_us: int | None = None
     start_error: str = ""
+    allocations: tuple[tuple[int, int], ...] = ()
+    probes: tuple[ProbeScript, ...] = ()
+    pull_policy: str = IF_NOT_PRESENT
 
     def exits_with(self, attempt: int) -> int:
         """Return the exit code of an attempt, numbered from 0."""
@@ -92,21 +104,44 @@ class Script(Struct, frozen=True, gc=False):
 
 def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSettings) -> Script:
     """Build a container's script. `is_init` includes sidecars."""
+    documents = unmodelled_fields(pod.spec)[1] if pod.spec.extra and not pod.imported else {}
+    fields = documents.get(container.name, {})
+    script = _process_script(pod, container, fields, is_init, settings)
+    ready_after = annotation_for(pod, READY_AFTER, container.name, is_init)
+    if pod.imported or (
+        container.image in BUILT_IN_IMAGES and not (fields or ready_after or container.readiness_probe)
+    ):
+        return script
+    after_us = None if ready_after is None else _us(ready_after, 0)
+    imported = _has_imported_template(pod)
+    probes = tuple(Probes(pod.spec, container, documents).scripts(after_us, imported))
+    if after_us and container.readiness_probe is None and not is_init:
+        probes += (ProbeScript(READINESS, after_us),)
+    policy = fields.get("imagePullPolicy") or pull_policy(container)
+    if imported and policy == "Never":
+        policy = IF_NOT_PRESENT  # Imported nodes start without their images.
+    return replace(script, probes=probes, pull_policy=policy)
+
+
+def _process_script(
+    pod: Pod, container: Container, fields: Document, is_init: bool, settings: KubeSettings
+) -> Script:
+    """Build the part of a script that describes the container's process."""
 
     def annotation(key: str) -> str | None:
         return annotation_for(pod, key, container.name, is_init)
 
     duration, code, times, stop = map(annotation, (DURATION, EXIT_CODE, FAIL_TIMES, STOP))
-    ready_after_us: int | None = _us(annotation(READY_AFTER), 0)
+    prediction = predict(fields)
     if _is_imported_work(pod) and not is_init:
         default_us, default_code = None, 0  # A dump does not say when its pods and Jobs end.
     else:
-        fields = unmodelled_fields(pod.spec)[1][container.name] if pod.spec.extra else {}
         overridden = pod.imported or (duration, code, times) != (None, None, None)
         if not overridden and (failure := _start_failure(fields)):
             return failure
-        if annotation(READY_AFTER) is None and readiness_fails(container, fields):
-            ready_after_us = None
+        exempt = container.image in BUILT_IN_IMAGES or _has_imported_template(pod)
+        if not exempt and 0 < memory_limit(container) <= RUNTIME_MEMORY_BYTES:
+            return Script(0, START_ERROR_CODE, start_error=INIT_KILLED)
         must_end = (
             pod.job is not None
             or HELM_HOOK in pod.metadata.annotations
@@ -115,15 +150,15 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
         )
         usual_us = settings.init_us if is_init else settings.task_us
         ends = _ends_by_default(pod.spec, container, fields, is_init, must_end)
-        default_us, default_code = _outcome(predict(fields), usual_us if ends else None)
+        default_us, default_code = _outcome(prediction, usual_us if ends else None)
         if default_us is None and ends and (code is not None or times is not None):
             default_us = usual_us
     return Script(
         default_us if duration is None else _us(duration, default_us or settings.task_us),
         default_code if code is None else min(_number(code), 255),
         None if times is None else _number(times),
-        ready_after_us,
         None if stop is None else _us(stop, 0),
+        allocations=prediction.allocations if prediction and annotated_usage(pod)[1] is None else (),
     )
 
 
@@ -132,11 +167,8 @@ def _start_failure(fields: Document) -> Script | None:
     if not (name := missing_executable(fields)):
         return None
     if not fields.get("command") and image_name(fields["image"]) not in BASE_IMAGES:
-        return Script(0, NOT_FOUND_CODE, None, 0, None)  # The image's entrypoint starts, and then fails.
-    problem = (
-        f"stat {name}: no such file or directory" if "/" in name else "executable file not found in $PATH"
-    )
-    return Script(0, START_ERROR_CODE, None, 0, None, f'exec: "{name}": {problem}')
+        return Script(0, NOT_FOUND_CODE)  # The image's entrypoint starts, and then fails.
+    return Script(0, START_ERROR_CODE, start_error=exec_error(name))
 
 
 def _ends_by_default(
@@ -184,12 +216,23 @@ def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
             elif duration is None and (assumption := _assumption(fields, ends)):
                 key = f"{DURATION}.{container.name}" if is_init else DURATION
                 found.append(f"{assumption}. The annotation {key} sets its run time")
+                if memory_limit(container) and not is_init and USAGE not in pod.metadata.annotations:
+                    found[-1] += f", and {USAGE} its memory usage"
             annotated = annotation_for(pod, READY_AFTER, container.name, is_init) is not None
-            alone = len(documents) == 1 and not spec.host_network
-            found += probe_warnings(container, fields, annotated, alone)
-            found += filter(None, [root_image_warning(extra, fields)])
+            found += Probes(spec, container, documents).warnings(annotated)
+            found += filter(
+                None, [root_image_warning(extra, fields), _memory_warning(pod, container, fields)]
+            )
             warnings += [f'container "{container.name}": {text}' for text in found]
     return warnings
+
+
+def _memory_warning(pod: Pod, container: Container, fields: Document) -> str:
+    if not RUNTIME_MEMORY_BYTES < memory_limit(container) <= LOW_MEMORY_BYTES:
+        return ""
+    if predict(fields) is not None or annotated_usage(pod)[1] is not None:
+        return ""
+    return f"its memory limit is very low, but Synod assumes that it is enough. The annotation {USAGE} sets its usage"
 
 
 def _assumption(fields: Document, ends: bool) -> str:
@@ -211,6 +254,11 @@ def _assumption(fields: Document, ends: bool) -> str:
     if REDIRECTION in prediction.assumed:
         skipped.append("open files for redirections")
     return f"Synod does not {' or '.join(skipped)}, and assumes success" if skipped else ""
+
+
+def _has_imported_template(pod: Pod) -> bool:
+    owner = pod.controller
+    return pod.imported or (owner is not None and owner.uid.startswith(IMPORTED_UID))
 
 
 def _is_imported_work(pod: Pod) -> bool:

@@ -23,6 +23,7 @@ EXPANDED_MAX_CHARS = 8_192
 BASE_IMAGES = ("alpine", "busybox", "centos", "debian", "fedora", "ubuntu")
 """Images without an entrypoint, whose default command is a shell."""
 _SH_IS_BASH = ("almalinux", "amazonlinux", "centos", "fedora", "rockylinux", "ubi", "ubi-minimal")
+_STRESS = ("stress", "stress-ng")
 _REFERENCE = re.compile(r"\$\$|\$\(([-._a-zA-Z0-9]+)\)")
 
 
@@ -40,12 +41,14 @@ class Prediction(NamedTuple):
     duration_us: the run time of the interpreted parts, or None if they never end.
     unknown: what was not interpreted, as a phrase, or "".
     assumed: programs and redirections that need files, and are taken to succeed.
+    allocations: (time, bytes) for each program whose memory usage is known.
     """
 
     duration_us: int | None
     exit_code: int = 0
     unknown: str = ""
     assumed: tuple[str, ...] = ()
+    allocations: tuple[tuple[int, int], ...] = ()
 
 
 def expand_references(text: str, value_of: Callable[[str], str | None]) -> str:
@@ -74,6 +77,8 @@ def sh_is_bash(container: Document) -> bool:
 def command_of(container: Document) -> Command | None:
     """Return the command of a container's document, or None if the image's own entrypoint runs."""
     argv = [word or "" for word in (*container.get("command", ()), *container.get("args", ()))]
+    if argv and argv[0].startswith("-") and (entrypoint := image_name(container.get("image", ""))) in _STRESS:
+        argv.insert(0, entrypoint)
     if not argv or not (container.get("command") or _runs_arguments(container.get("image", ""), argv[0])):
         return None
     variables: dict[str, str] = {}
@@ -99,11 +104,19 @@ def missing_executable(container: Document) -> str:
     return name if others and (is_known(first) or not re.search(r"[/\\]", first)) else ""
 
 
+def exec_error(name: str) -> str:
+    """Return the container runtime's message for a missing executable."""
+    problem = (
+        f"stat {name}: no such file or directory" if "/" in name else "executable file not found in $PATH"
+    )
+    return f'exec: "{name}": {problem}'
+
+
 def _runs_arguments(image: str, first: str) -> bool:
     """Check whether `args` without a `command` are a command line, as after `kubectl run IMAGE --`."""
     if image_name(image) in (*BASE_IMAGES, "nginx"):
         return not first.startswith("-")
-    return first in (*SHELLS, "sleep", "echo") or (first.startswith("/") and is_known(first))
+    return first in (*SHELLS, "sleep", "echo", *_STRESS) or (first.startswith("/") and is_known(first))
 
 
 def predict(container: Document) -> Prediction | None:
@@ -125,7 +138,9 @@ def _interpret(command: Command) -> Prediction:
         return Prediction(0, 0, shell.unsupported)
     unknown = ", ".join(f'"{name}"' for name in list(shell.unknown)[:3])
     duration_us = None if shell.now_us >= FOREVER_US else shell.now_us
-    return Prediction(duration_us, shell.code, unknown, tuple(shell.assumed))
+    return Prediction(
+        duration_us, shell.code, unknown, tuple(shell.assumed), tuple(sorted(shell.allocations))
+    )
 
 
 def unmodelled_fields(spec: PodSpec) -> tuple[Document, dict[str, Document]]:

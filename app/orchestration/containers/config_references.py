@@ -37,12 +37,16 @@ class ConfigProblems(Struct, frozen=True):
     containers: why a container's configuration cannot be built, by container.
     assumed: missing Secrets that are taken to exist.
     images: why an image name is invalid, by container.
+    attachments: why volumes cannot be attached to its node.
+    sandbox: why its sandbox cannot be created.
     """
 
     mounts: tuple[str, ...] = ()
     containers: dict[str, str] = {}
     assumed: tuple[str, ...] = ()
     images: dict[str, str] = {}
+    attachments: tuple[str, ...] = ()
+    sandbox: str = ""
 
 
 def volume_sources(volume: Document) -> Iterator[tuple[str, str, Document]]:

@@ -11,9 +11,14 @@ from functools import lru_cache
 from typing import Any
 
 from app.orchestration.containers.command import BASE_IMAGES, Document, unmodelled_fields
-from app.orchestration.objects.pod import Pod
+from app.orchestration.containers.registry import BUILT_IN_IMAGES, official_name
+from app.orchestration.objects.pod import Container, Pod
+from app.orchestration.objects.quantity import MEMORY, parse_quantity
 
 REFERENCE_MAX_CHARS = 1_024
+RUNTIME_MEMORY_BYTES = 2 << 20
+"""With a memory limit up to this, runc itself is killed before the container's process starts."""
+INIT_KILLED = "unable to start container process: container init was OOM-killed (memory limit too low?)"
 _LABEL = r"[a-zA-Z0-9]++(?:-++[a-zA-Z0-9]++)*+"
 _HOST = rf"(?:{_LABEL}(?:\.{_LABEL})*+|\[[a-fA-F0-9:]+\])(?::[0-9]+)?"
 _COMPONENT = r"[a-z0-9]++(?:(?:__|[._]|-++)[a-z0-9]++)*+"
@@ -22,12 +27,34 @@ _IMAGE = re.compile(
     r"(?:@(?:sha256:[0-9a-f]{64}|sha384:[0-9a-f]{96}|sha512:[0-9a-f]{128}))?",
     re.ASCII,
 )
-_ROOT_IMAGE = re.compile(rf"(?:docker\.io/)?(?:library/)?(?:{'|'.join(BASE_IMAGES)}|nginx)(?:[:@][^/]*)?")
+_ROOT_IMAGES = (*BASE_IMAGES, "nginx")
 
 
 @lru_cache(maxsize=1_024)
-def _is_valid_image(image: str) -> bool:
+def is_valid_image(image: str) -> bool:
     return not image or (len(image) <= REFERENCE_MAX_CHARS and _IMAGE.fullmatch(image) is not None)
+
+
+def is_image_pattern(pattern: str) -> bool:
+    """Check whether a text is an image name, in which `*` may stand for any characters."""
+    return bool(pattern) and is_valid_image(pattern.replace("*", "x"))
+
+
+def memory_limit(container: Container) -> int:
+    """Return a container's memory limit in bytes, or 0 if it has none."""
+    return parse_quantity(container.resources.limits.get(MEMORY, ""), MEMORY)
+
+
+def sandbox_error(pod: Pod) -> str:
+    """Return the kubelet's message if the pod's memory limit is too low for its sandbox, or else ""."""
+    spec = pod.spec
+    if all(one.image in BUILT_IN_IMAGES for one in spec.containers):
+        return ""
+    limits = [memory_limit(one) for one in (*spec.init_containers, *spec.containers)]
+    limit = parse_quantity(spec.resources.limits.get(MEMORY, ""), MEMORY) if spec.resources else 0
+    if not 0 < (limit or (sum(limits) if all(limits) else 0)) <= RUNTIME_MEMORY_BYTES:
+        return ""
+    return f"Failed to create pod sandbox: OCI runtime create failed: runc create failed: {INIT_KILLED}"
 
 
 def invalid_images(pod: Pod) -> dict[str, str]:
@@ -36,7 +63,7 @@ def invalid_images(pod: Pod) -> dict[str, str]:
         one.name: f'Failed to apply default image tag "{one.image}": '
         f'couldn\'t parse image name "{one.image}": invalid reference format'
         for one in (*pod.spec.init_containers, *pod.spec.containers)
-        if not _is_valid_image(one.image)
+        if not is_valid_image(one.image)
     }
 
 
@@ -57,7 +84,7 @@ def root_image_warning(extra: Document, fields: Document) -> str:
     """Return a warning if `runAsNonRoot` relies on the user of an image that is known to run as root, or ""."""
     if not _effective(extra, fields, "runAsNonRoot") or _effective(extra, fields, "runAsUser") is not None:
         return ""
-    if not _ROOT_IMAGE.fullmatch(fields["image"]):
+    if official_name(fields["image"]) not in _ROOT_IMAGES:
         return ""
     return (
         "it has runAsNonRoot without runAsUser, and its image runs as root. Kubernetes would not start it"

@@ -6,6 +6,10 @@ from bisect import bisect_left, insort
 from collections.abc import Iterable
 from typing import Any
 
+from msgspec.structs import replace
+
+from app.orchestration.containers.config_references import ConfigProblems
+from app.orchestration.control_plane.attachments import Attachments
 from app.orchestration.control_plane.load import attempts_of, load_of, loads_of, pods_under
 from app.orchestration.control_plane.pod_config import PodConfig
 from app.orchestration.objects.job import Job
@@ -17,7 +21,6 @@ from app.orchestration.objects.pod import COMPUTATION, FAIL_TIMES, PENDING, Pod
 from app.orchestration.objects.unstructured import Unstructured
 from app.orchestration.protocol.messages import JobsEnded, JobsWatched, PodsAssigned
 from app.orchestration.store import ObjectStore
-from app.orchestration.store.resize import is_resize
 from app.vocabulary.effects import Effect, Send
 from app.vocabulary.ids import NodeId
 
@@ -85,12 +88,13 @@ class Notifications:
     nodes: kubelets whose pod assignment must be sent.
     bound_pods: the bound pods by node.
     config: those of them that need ConfigMaps or Secrets.
+    attachments: the nodes that hold their volumes.
     watchers: who is waiting for the outcome of each Job (key, uid).
     ended: Jobs that finished since the last notifications.
     loaded: objects with a load annotation, by kind and key.
     """
 
-    def __init__(self, store: ObjectStore) -> None:
+    def __init__(self, store: ObjectStore, detach_us: int) -> None:
         self.store = store
         self.nodes: dict[NodeId, None] = {}
         self.watchers: dict[tuple[str, str], NodeId] = {}
@@ -98,6 +102,7 @@ class Notifications:
         self.loaded: dict[tuple[str, str], None] = {}
         self.bound_pods = BoundPods(store.pods.values())
         self.config = PodConfig(store)
+        self.attachments = Attachments(store, detach_us)
         for table in store.objects.values():
             for obj in table.values():
                 self._track_load(None, obj)
@@ -111,8 +116,8 @@ class Notifications:
         self._track_pods(old, new)
         if type(new) is Pod:
             bound = new.spec.node_name and (type(old) is not Pod or not old.spec.node_name)
-            resized = type(old) is Pod and old.spec is not new.spec and is_resize(old.spec, new.spec)
-            if bound or (new.terminating and not new.finished) or (resized and new.spec.node_name):
+            edited = type(old) is Pod and old.spec is not new.spec and old.spec != new.spec
+            if bound or (new.terminating and not new.finished) or (edited and new.spec.node_name):
                 self.nodes[new.spec.node_name] = None
         elif type(old) is Pod and new is None and old.spec.node_name and not old.finished:
             self.nodes[old.spec.node_name] = None
@@ -134,6 +139,7 @@ class Notifications:
             pods = old if type(old) is Pod else None, new if type(new) is Pod else None
             self.bound_pods.on_change(*pods)
             self.config.on_pod_change(*pods)
+            self.nodes |= dict.fromkeys(self.attachments.on_pod_change(*pods))
         elif type(source := new or old) is Unstructured:
             self.nodes |= dict.fromkeys(self.config.nodes_using(source))
 
@@ -144,6 +150,10 @@ class Notifications:
             self.loaded[(obj.KIND, obj.key)] = None
         elif self.loaded:
             self.loaded.pop((obj.KIND, obj.key), None)
+
+    def detach_volumes(self, now_us: int) -> None:
+        """Detach volumes from unreachable nodes when that is due, and notify the kubelets that wait for them."""
+        self.nodes |= dict.fromkeys(self.attachments.detach_abandoned(now_us))
 
     def take(self) -> list[Effect]:
         """Return and clear the pending notifications."""
@@ -193,10 +203,18 @@ class Notifications:
             if node_object
             else ()
         )
-        config = self.config.problems(pods)
+        config = self._problems(pods)
         return Send(
             node, PodsAssigned(node, store.revision, pods, inputs, loads, attempts, labels, taints, config)
         )
+
+    def _problems(self, pods: tuple[Pod, ...]) -> dict[str, ConfigProblems]:
+        """Return what keeps these pods from starting, by key."""
+        problems, pending = self.config.problems(pods), self.bound_pods.with_claims
+        for pod in pods if pending else ():
+            if pod.key in pending and (errors := tuple(self.attachments.errors(pod))):
+                problems[pod.key] = replace(problems.get(pod.key, ConfigProblems()), attachments=errors)
+        return problems
 
     def _lacks_volume(self, pod: Pod) -> bool:
         """Check whether a pod waits for a claim, and so is withheld from its kubelet. Terminating pods never are."""

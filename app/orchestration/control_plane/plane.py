@@ -105,6 +105,7 @@ class ControlPlane:
             for op in memory.nodes.collect_orphans(at):
                 effects += self._propose(at, memory, op)
             self._expire_lost_writes(at, memory)
+            memory.notifications.detach_volumes(at.now_us)
             effects.append(SetTimer(MONITOR, self.settings.monitor_us))
         elif name.startswith((SILENT, DUE)):
             node = name.removeprefix(SILENT).removeprefix(DUE)

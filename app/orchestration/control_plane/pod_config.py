@@ -9,7 +9,7 @@ from app.orchestration.containers.config_references import (
     problem_with,
     required_references,
 )
-from app.orchestration.containers.start_problems import invalid_images, root_users
+from app.orchestration.containers.start_problems import invalid_images, root_users, sandbox_error
 from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, key_of
 from app.orchestration.objects.pod import Pod
 from app.orchestration.store import ObjectStore
@@ -47,7 +47,8 @@ class PodConfig:
         if not pod.spec.node_name or pod.finished:
             return
         references = required_references(pod.spec)
-        if (references or invalid_images(pod) or root_users(pod)) and not self._is_from_import(pod):
+        invalid = invalid_images(pod) or root_users(pod) or sandbox_error(pod)
+        if (references or invalid) and not self._is_from_import(pod):
             self._references[pod.key] = references
             for source in _sources(pod, references):
                 self._users.setdefault(source, {})[pod.key] = pod.spec.node_name
@@ -88,7 +89,11 @@ class PodConfig:
                 table = mounts if reference.volume else containers
                 table.setdefault(reference.volume or reference.container, problem)
         return ConfigProblems(
-            tuple(mounts.values()), root_users(pod) | containers, tuple(assumed), invalid_images(pod)
+            tuple(mounts.values()),
+            root_users(pod) | containers,
+            tuple(assumed),
+            invalid_images(pod),
+            sandbox=sandbox_error(pod),
         )
 
 

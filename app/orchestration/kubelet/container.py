@@ -6,8 +6,11 @@ staging/src/k8s.io/client-go/util/flowcontrol/backoff.go.
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from app.orchestration.containers.behaviour import Script, script_of
 from app.orchestration.containers.computation import Piece, computation_of
+from app.orchestration.kubelet.prober import Prober
 from app.orchestration.objects.pod import (
     Container,
     ContainerState,
@@ -35,6 +38,7 @@ class ContainerRun:
     """One container of a running pod. `_us` times use the machine's monotonic clock, `_at` times its wall clock.
 
     role: INIT, SIDECAR (an init container that keeps running) or MAIN.
+    initialized: it has passed its startup probe at least once, so the containers after a sidecar can start.
     attempts: failed attempts by earlier pods with the same Job index.
     restarts: restarts within this pod.
     last: the previous termination.
@@ -44,16 +48,21 @@ class ContainerRun:
     stop_us: when a requested stop completes.
     memory, limit: memory usage while running, and the limit (0 for none), in bytes.
     oom_us: when it is OOM-killed.
-    restart_for_resize: it is being restarted for a resize.
+    restart_requested: it is being restarted for a resize or a new image.
+    prober: the probes of its current or last run, if it has any.
+    pull_us, pull_backoff_us: the duration of the image pull in progress, and the backoff after the last failed one.
+    backoff_shown_us: when its status changes from the last failure to the backoff.
     """
 
     __slots__ = (
         "attempts",
+        "backoff_shown_us",
         "created",
         "ends_us",
         "exit_code",
         "finished_at",
         "finished_us",
+        "initialized",
         "last",
         "limit",
         "memory",
@@ -63,11 +72,13 @@ class ContainerRun:
         "paused_us",
         "piece",
         "pod",
+        "prober",
+        "pull_backoff_us",
+        "pull_us",
         "ready",
-        "ready_us",
         "reason",
         "restart_at_us",
-        "restart_for_resize",
+        "restart_requested",
         "restarts",
         "role",
         "script",
@@ -81,7 +92,6 @@ class ContainerRun:
         "stop_us",
         "stride_us",
         "text",
-        "unhealthy_us",
         "will_restart",
     )  # fmt: skip
 
@@ -98,19 +108,21 @@ class ContainerRun:
         self.limit = parse_quantity(spec.resources.limits.get(MEMORY, ""), MEMORY)
         self.memory = 0
         self.state, self.reason, self.message = WAITING, CREATING, ""
-        self.created = False
+        self.created = self.initialized = False
         self.started_us = self.finished_us = 0
         self.started_at = self.finished_at = 0
         self.exit_code = 0
         self.restarts = 0
-        self.will_restart = self.restart_for_resize = False
+        self.will_restart = self.restart_requested = False
         self.last: Terminated | None = None
         self.pause_us = self.paused_us = 0
         self.restart_at_us: int | None = None
         self.ends_us: int | None = None
         self.oom_us: int | None = None
-        self.ready_us: int | None = None
-        self.unhealthy_us: int | None = None
+        self.prober: Prober | None = None
+        self.pull_us: int | None = None
+        self.pull_backoff_us = 0
+        self.backoff_shown_us: int | None = None
         self.stop_us: int | None = None
         self.stop_code = 0
         self.ready = False
@@ -138,14 +150,25 @@ class ContainerRun:
     def succeeded(self) -> bool:
         return self.done and self.exit_code == 0
 
+    @property
+    def started(self) -> bool:
+        """Whether it is running and has passed its startup probe."""
+        return self.state == RUNNING and (self.prober is None or self.prober.started)
+
+    def allocated(self, now_us: int) -> int:
+        """Return the memory that its command has allocated, up to its limit."""
+        sizes = [size for at_us, size in self.script.allocations if self.started_us + at_us <= now_us]
+        return min(sizes[-1], self.limit or sizes[-1]) if sizes and self.state == RUNNING else 0
+
     def due_us(self) -> int | None:
         """Return the time of the container's next transition, if any."""
         if self.state == RUNNING:
-            times = (self.ends_us, self.oom_us, self.ready_us, self.unhealthy_us, self.stop_us)
+            probe_us = self.prober.due_us() if self.prober and self.stop_us is None else None
+            times = (self.ends_us, self.oom_us, probe_us, self.stop_us)
             if self.piece is not None and self.stop_us is None:
                 times = (self.step_us, *times[1:])
             return min((time for time in times if time is not None), default=None)
-        return self.restart_at_us
+        return self.restart_at_us and (self.backoff_shown_us or self.restart_at_us)
 
     def start(self, at: Moment) -> None:
         """Start the container."""
@@ -155,7 +178,7 @@ class ContainerRun:
         self.restart_at_us = self.stop_us = None
         # Count a restart when it happens, not during the backoff.
         self.restarts += self.will_restart
-        self.will_restart = self.restart_for_resize = False
+        self.will_restart = self.restart_requested = False
         duration_us = script.duration_us
         computation = computation_of(self.pod.metadata.annotations) if self.role == MAIN else None
         self.piece = None
@@ -166,32 +189,17 @@ class ContainerRun:
             self.step_us = now_us + self.stride_us
             duration_us = self.stride_us * self.piece.steps
         self.ends_us = None if duration_us is None else now_us + duration_us
-        # Memory usage takes some time to reach the limit.
-        self.oom_us = now_us + self.settings.oom_us if self.limit and self.memory > self.limit else None
-        self._watch_readiness(now_us)
-        self.ready &= duration_us != 0
+        self.oom_us = self._oom_time()
+        self.prober = Prober(script.probes, now_us) if script.probes and duration_us != 0 else None
+        self.ready = duration_us != 0 and self.prober is None
+        self.initialized |= self.started
 
-    def _watch_readiness(self, now_us: int) -> None:
-        """Compute when the readiness probe first fails, if ever, and when it reaches its success threshold."""
-        probe, after_us = self.spec.readiness_probe, self.script.ready_after_us
-        self.ready, self.ready_us, self.unhealthy_us = False, None, None
-        if probe is None:
-            self.ready_us = now_us + after_us if after_us and self.role == MAIN else None
-            self.ready = self.ready_us is None
-            return
-        first_us = probe.initial_delay_seconds * SECOND
-        period_us = max(1, probe.period_seconds) * SECOND
-        if after_us is None:
-            self.unhealthy_us = now_us + first_us
-            return
-        tries = max(0, -(-(after_us - first_us) // period_us))
-        if tries and first_us < after_us:
-            self.unhealthy_us = now_us + first_us
-        wait_us = first_us + (tries + max(1, probe.success_threshold) - 1) * period_us
-        if wait_us:
-            self.ready_us = now_us + wait_us
-        else:
-            self.ready = True
+    def _oom_time(self) -> int | None:
+        """Return when the container is killed for exceeding its memory limit. Usage takes some time to grow."""
+        for at_us, size in ((0, self.memory), *self.script.allocations) if self.limit else ():
+            if size > self.limit:
+                return self.started_us + at_us + self.settings.oom_us
+        return None
 
     def work(self, now_us: int) -> bool:
         """Run the next step of the computation. Return True if it is complete."""
@@ -205,7 +213,7 @@ class ContainerRun:
         """Mark the container as terminated."""
         self.state, self.exit_code, self.reason, self.message = TERMINATED, code, reason, ""
         self.finished_us, self.finished_at = at.now_us, at.wall_us
-        self.ready, self.ready_us, self.unhealthy_us = False, None, None
+        self.ready = False
         self.restart_at_us = self.stop_us = self.oom_us = None
 
     def exit_status(self) -> tuple[int, str]:
@@ -217,7 +225,8 @@ class ContainerRun:
 
     def wants_restart(self) -> bool:
         """Check whether the restart policy restarts the container after this exit."""
-        return self.policy == ALWAYS or (self.policy == ON_FAILURE and self.exit_code != 0)
+        failed = self.exit_code != 0 or (self.prober is not None and self.prober.failed is not None)
+        return self.policy == ALWAYS or (self.policy == ON_FAILURE and failed)
 
     def restart(self, now_us: int) -> int:
         """Schedule a restart and return the backoff, which is 0 the first time and then doubles."""
@@ -227,21 +236,42 @@ class ContainerRun:
         self.pause_us = self.settings.restart_backoff_us if first else min(2 * self.pause_us, longest_us)
         self.restart_at_us = now_us + pause_us
         self.paused_us = self.restart_at_us
-        self.last = self.terminated()
         self.will_restart = True
         if pause_us:
-            self.state, self.reason = WAITING, CRASH_LOOP
-            pod_id = f"{self.pod.metadata.name}_{self.pod.metadata.namespace}({self.pod.metadata.uid})"
-            self.message = (
-                f"back-off {go_duration(pause_us)} restarting failed container={self.name} pod={pod_id}"
-            )
+            self.report_backoff_later(now_us, pause_us)
+        else:
+            self.last = self.terminated()
         return pause_us
 
-    def block(self, reason: str, message: str) -> bool:
-        """Wait, without a timer, for something that the container needs. Return whether its status changed."""
+    def report_backoff_later(self, now_us: int, pause_us: int) -> None:
+        """Keep the failure in the status for the start of a backoff, as a kubelet does until its next sync."""
+        self.backoff_shown_us = now_us + min(pause_us // 2, self.settings.restart_backoff_us)
+
+    def report_crash_loop(self) -> None:
+        """Change the status from the last termination to CrashLoopBackOff."""
+        self.last, metadata = self.terminated(), self.pod.metadata
+        pause = go_duration(self.paused_us - self.finished_us)
+        pod_id = f"{metadata.name}_{metadata.namespace}({metadata.uid})"
+        message = f"back-off {pause} restarting failed container={self.name} pod={pod_id}"
+        self.block(CRASH_LOOP, message, self.restart_at_us)
+
+    def block(self, reason: str, message: str, until_us: int | None = None) -> bool:
+        """Wait for something that the container needs. Return whether its status changed."""
         changed = (self.state, self.reason, self.message) != (WAITING, reason, message)
-        self.state, self.reason, self.message, self.restart_at_us = WAITING, reason, message, None
+        self.state, self.reason, self.message = WAITING, reason, message
+        self.restart_at_us, self.backoff_shown_us = until_us, None
         return changed
+
+    def change_image(self, pod: Pod, image: str, now_us: int) -> None:
+        """Use another image from the next start on, and end any backoff."""
+        if self.state == TERMINATED:
+            self.last = self.terminated()
+        self.spec = replace(self.spec, image=image)
+        self.script = script_of(pod, self.spec, self.role != MAIN, self.settings)
+        self.pull_us = self.backoff_shown_us = None
+        self.pause_us = self.pull_backoff_us = 0
+        if self.restart_at_us is not None:
+            self.restart_at_us = now_us
 
     def restart_now(self, now_us: int) -> None:
         """Schedule an immediate restart after an intentional stop."""
@@ -250,8 +280,8 @@ class ContainerRun:
     def resize(self, spec: Container, memory: int, limit: int) -> None:
         """Apply new resources. A sufficient memory limit cancels a pending OOM kill."""
         self.spec, self.memory, self.limit = spec, memory, limit
-        if not limit or memory <= limit:
-            self.oom_us = None
+        if self.state == RUNNING and self.stop_us is None:
+            self.oom_us = self._oom_time()
 
     def request_stop(self, now_us: int, grace_us: int) -> None:
         """Send SIGTERM now, and SIGKILL after the grace period."""
@@ -273,8 +303,7 @@ class ContainerRun:
 
     def status(self) -> ContainerStatus:
         """Return the container's entry in the pod status."""
-        running = self.state == RUNNING
-        if running:
+        if self.state == RUNNING:
             state = ContainerState(running=Running(self.started_at))
         elif self.state == TERMINATED:
             state = ContainerState(terminated=self.terminated())
@@ -282,7 +311,7 @@ class ContainerRun:
             state = ContainerState(waiting=Waiting(self.reason, self.message))
         last = ContainerState(terminated=self.last) if self.last is not None else ContainerState()
         ready = self.succeeded if self.role == INIT else self.ready
-        return ContainerStatus(self.name, ready, self.restarts, state, last, self.spec.image, running)
+        return ContainerStatus(self.name, ready, self.restarts, state, last, self.spec.image, self.started)
 
 
 def go_duration(span_us: int) -> str:

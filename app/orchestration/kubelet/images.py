@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from hashlib import blake2b
 
-from app.orchestration.containers.behaviour import BUILT_IN_IMAGES
+from app.orchestration.containers.registry import Registry, full_name
 from app.orchestration.objects.node import ContainerImage
 from app.vocabulary.ids import SECOND
 
@@ -19,11 +19,6 @@ REPORTED_MAX = 50
 """Maximum images in the node status, largest first (nodeStatusMaxImages)."""
 
 
-def full_name(image: str) -> str:
-    """Add the default tag, so `nginx` becomes `nginx:latest`."""
-    return image if ":" in image.rpartition("/")[2] or "@" in image else f"{image}:latest"
-
-
 def size_of(image: str) -> int:
     """Return the image's size in bytes, from 20 to 400 MiB, as a hash of its name."""
     digest = blake2b(full_name(image).encode(), digest_size=4).digest()
@@ -33,21 +28,19 @@ def size_of(image: str) -> int:
 class Images:
     """The images on one node. `pulled` maps each full name to the time its pull completes."""
 
-    def __init__(self, mib_per_s: int) -> None:
+    def __init__(self, mib_per_s: int, registry: Registry) -> None:
+        self.registry = registry
         self.mib_per_s = mib_per_s
         self.pulled: dict[str, int] = {}
 
-    def ready_us(self, image: str, now_us: int) -> tuple[int, bool]:
-        """Pull the image if necessary. Return when it is available, and whether this call started the pull."""
-        if image in BUILT_IN_IMAGES:
-            return now_us, False
-        name = full_name(image)
-        known = self.pulled.get(name)
-        if known is not None:
-            return max(known, now_us), False
-        pull_us = size_of(name) * SECOND // (MIB * self.mib_per_s) if self.mib_per_s else 0
-        self.pulled[name] = now_us + pull_us
-        return now_us + pull_us, True
+    def has(self, image: str, now_us: int) -> bool:
+        """Check whether a pull of the image has completed."""
+        return self.pulled.get(full_name(image), now_us + 1) <= now_us
+
+    def pull(self, image: str, now_us: int) -> int:
+        """Download the image unless that has already begun, and return the time until it is available."""
+        pull_us = size_of(image) * SECOND // (MIB * self.mib_per_s) if self.mib_per_s else 0
+        return max(0, self.pulled.setdefault(full_name(image), now_us + pull_us) - now_us)
 
     def available(self, now_us: int) -> tuple[ContainerImage, ...]:
         """Return the images for the node status, largest first."""

@@ -12,6 +12,8 @@ from itertools import filterfalse
 
 from msgspec.structs import replace
 
+from app.orchestration.containers.config_references import ConfigProblems
+from app.orchestration.containers.registry import Registry
 from app.orchestration.kubelet.admission import refusal_of
 from app.orchestration.kubelet.assigned_pods import AssignedPods
 from app.orchestration.kubelet.capacity import Capacity, registration
@@ -83,6 +85,7 @@ class Kubelet:
         peers: tuple[NodeId, ...],
         rng: RandomSource,
         open_session: Callable[[str], Session],
+        registry: Registry,
         life: int = 0,
     ) -> None:
         self.node = node
@@ -102,7 +105,7 @@ class Kubelet:
         offered = capacity.allocatable(settings.pods_per_node)
         self.allocatable = {resource: parse_quantity(text, resource) for resource, text in offered.items()}
         self.resizes = Resizes(self.admitted, self.allocatable)
-        self.images = Images(settings.pull_mib_per_s)
+        self.images = Images(settings.pull_mib_per_s, registry)
         self.under_pressure = False
         self.relieved_since_us: int | None = None
         self.reported: ReportNode | None = None
@@ -209,7 +212,7 @@ class Kubelet:
 
     def _housekeep(self, at: Moment) -> list[Effect]:
         """Measure pod usage, sync with the leader and handle memory pressure."""
-        usage = {key: run.usage() for key, run in self.running.items()}
+        usage = {key: run.usage(at.now_us) for key, run in self.running.items()}
         effects: list[Effect] = []
         rows = tuple((key, cpu, memory) for key, (cpu, memory) in usage.items())
         if rows != self.usage:
@@ -234,7 +237,9 @@ class Kubelet:
             return [Emit(NodeRelieved(self.node)), *self._heartbeat(at)]
         effects: list[Effect] = []
         self.relieved_since_us = None
-        consumers = [Consumer(run.pod, run.usage()[1]) for run in self.running.values() if not run.stopping]
+        consumers = [
+            Consumer(run.pod, run.usage(at.now_us)[1]) for run in self.running.values() if not run.stopping
+        ]
         victim = eviction_victim(consumer for consumer in consumers if consumer.memory)
         if not self.under_pressure:
             self.under_pressure = True
@@ -269,7 +274,7 @@ class Kubelet:
         effects: list[Effect] = []
         to_check = {**changed, **dict.fromkeys(out_of_sync)}  # visited in admission order
         for run in [self.running[key] for key in filter(to_check.__contains__, self.running)]:
-            effects += self._compare(at, run)
+            effects += self._compare(at, run, message.config.get(run.key, NO_PROBLEMS))
         effects += self._update_config(at, message)
         listed = self.assigned.listed
         self.settled = {
@@ -296,19 +301,20 @@ class Kubelet:
         for key in before | message.config:
             run, config = self.running.get(key), message.config.get(key, NO_PROBLEMS)
             if run is not None and run.config != config:
-                if run.config.images:
-                    run.update_images(next((pod for pod in message.pods if pod.key == key), run.pod))
                 run.set_config(config)
                 run.advance(at)
                 effects += self._sync_pod(at, run)
         return effects
 
-    def _compare(self, at: Moment, run: PodRun) -> list[Effect]:
+    def _compare(self, at: Moment, run: PodRun, config: ConfigProblems) -> list[Effect]:
         """Compare a running pod with the leader's list, and kill, resize or report it as needed."""
         latest = self.assigned.listed.get(run.key)
         if latest is None or latest.metadata.uid != run.uid:
             return self._kill(run)
-        if self.resizes.sync_spec(at, run, latest):
+        if new_images := latest.spec is not run.desired and run.update_images(at, latest):
+            run.set_config(config)
+            run.advance(at)
+        if self.resizes.sync_spec(at, run, latest) or new_images:
             return self._sync_pod(at, run)
         in_sync = self.assigned.compare(run.key, run.ready)
         if in_sync or run.key in self.outbox.waiting or run.stopping:

@@ -10,14 +10,12 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from app.orchestration.containers.behaviour import BUILT_IN_IMAGES
 from app.orchestration.containers.config_references import ConfigProblems
 from app.orchestration.kubelet.container import (
     ALWAYS,
     COMPLETED,
     CONFIG_ERROR,
     CRASH_LOOP,
-    CREATING,
     INIT,
     INITIALIZING,
     INVALID_IMAGE,
@@ -28,12 +26,11 @@ from app.orchestration.kubelet.container import (
     SIDECAR,
     SIGKILL_CODE,
     TERMINATED,
-    WAITING,
     ContainerRun,
-    go_duration,
 )
-from app.orchestration.kubelet.images import NO_EVENTS_IMAGE, Images, size_of
+from app.orchestration.kubelet.images import NO_EVENTS_IMAGE, Images
 from app.orchestration.kubelet.pressure import SOURCE
+from app.orchestration.kubelet.pulls import ensure_image, report_pull_backoff
 from app.orchestration.kubelet.resizing import OBSERVE_US, Resizing, needs_restart, resize_message
 from app.orchestration.kubelet.status import conditions_of, phase_of
 from app.orchestration.kubelet.usage import memory_of, usage_of
@@ -55,6 +52,13 @@ NO_PROBLEMS = ConfigProblems()
 
 ContainerEvent = tuple[str, str, int]
 """("started", container, restarts) or ("finished", container, exit code)."""
+
+
+def _obstacles(config: ConfigProblems) -> list[tuple[str, str, str]]:
+    """Return the reason, message and source of an Event for each problem that blocks all containers."""
+    volumes = [("FailedAttachVolume", message, "attachdetach-controller") for message in config.attachments]
+    volumes += [("FailedMount", message, SOURCE) for message in config.mounts]
+    return volumes or ([("FailedCreatePodSandBox", config.sandbox, SOURCE)] if config.sandbox else [])
 
 
 class PodRun:
@@ -126,7 +130,7 @@ class PodRun:
         self.restore_restart_counts(self.pod.status, lost=False)
         for run in self.runs:
             run.start(at)
-            run.ready, run.ready_us, run.unhealthy_us = self.pod.ready, None, None
+            run.ready, run.prober = self.pod.ready, None
             if run.role == INIT:
                 run.finish(at, 0, COMPLETED)
         self.container_events += [("started", run.name, run.restarts) for run in self.mains]
@@ -192,12 +196,8 @@ class PodRun:
         if run.stop_us is not None and now_us >= run.stop_us:
             self._end(run, at, run.stop_code, "Error" if run.stop_code else "Completed")
             return
-        if run.unhealthy_us is not None and now_us >= run.unhealthy_us:
-            run.unhealthy_us = None
-            cause = "its command failed" if run.script.ready_after_us is None else "it does not answer yet"
-            self._note(WARNING, "Unhealthy", f"Readiness probe failed: {cause}")
-        if run.ready_us is not None and now_us >= run.ready_us:
-            run.ready, run.ready_us, self.changed = True, None, True
+        if run.stop_us is None:
+            self._probe(run, now_us)
         if run.stop_us is not None:
             return
         if run.oom_us is not None and now_us >= run.oom_us:
@@ -210,11 +210,30 @@ class PodRun:
             return
         self._end(run, at, *run.exit_status())
 
+    def _probe(self, run: ContainerRun, now_us: int) -> None:
+        """Run the container's due probes, and stop it if it has failed its liveness or startup probe."""
+        if (prober := run.prober) is None:
+            return
+        before = prober.started, run.ready
+        for message in prober.advance(now_us):
+            self._note(WARNING, "Unhealthy", message)
+            self.changed = True
+        run.ready = prober.ready
+        run.initialized |= prober.started
+        self.changed |= before != (prober.started, run.ready)
+        if (probe := prober.failed) is not None:
+            subject = "Init container" if run.role == SIDECAR else "Container"
+            restart = ", will be restarted" if run.role == MAIN and run.policy != NEVER else ""
+            self._note(NORMAL, "Killing", f"{subject} {run.name} failed {probe.kind} probe{restart}")
+            grace_seconds = probe.grace_seconds or self.pod.spec.termination_grace_period_seconds
+            run.request_stop(now_us, grace_seconds * SECOND)
+            self.changed = True
+
     def _end(self, run: ContainerRun, at: Moment, code: int, reason: str) -> None:
         run.finish(at, code, reason)
         self.container_events.append(("finished", run.name, code))
         self.changed = True
-        if run.restart_for_resize and not self.stopping:
+        if run.restart_requested and not self.stopping:
             run.restart_now(at.now_us)
         elif (
             not self.stopping and run.wants_restart() and not (run.role == SIDECAR and self._mains_finished())
@@ -237,29 +256,39 @@ class PodRun:
         old, self.config = self.config, config
         if any(run.created for run in self.runs) and config.assumed == old.assumed:
             return
-        for message in config.mounts:
-            if message not in old.mounts:
-                self._note(WARNING, "FailedMount", message)
+        known = _obstacles(old)
+        for reason, message, source in _obstacles(config):
+            if (reason, message, source) not in known:
+                self._note(WARNING, reason, message, source)
                 self.changed = True
         for name in config.assumed:
             if name not in old.assumed:
                 text = f'Secret "{name}" does not exist. Synod assumes that a setup container created it'
                 self._note(WARNING, "SecretAssumed", text)
 
-    def update_images(self, latest: Pod) -> None:
-        """Take the latest image names for the containers that have not started."""
-        images = {one.name: one.image for one in (*latest.spec.init_containers, *latest.spec.containers)}
-        for run in self.runs:
-            if not run.created:
-                run.spec = replace(run.spec, image=images.get(run.name, run.spec.image))
+    def update_images(self, at: Moment, latest: Pod) -> bool:
+        """Restart the containers whose image has changed, and return whether there are any. Call `advance` then."""
+        specs = (*latest.spec.init_containers, *latest.spec.containers)
+        changed = False
+        for run, spec in zip(self.runs, specs, strict=True):
+            if spec.image == run.spec.image or run.done or self.stopping:
+                continue
+            changed = self.changed = True
+            if run.state == RUNNING:
+                self._note(NORMAL, "Killing", f"Container {run.name} definition changed, will be restarted")
+                run.restart_requested = True
+                run.request_stop(at.now_us, self.pod.spec.termination_grace_period_seconds * SECOND)
+            run.change_image(latest, spec.image, at.now_us)
+        return changed
 
     def _start_containers(self, at: Moment) -> None:
         """Start the containers that can start now. Volumes are mounted once, before the first one."""
-        if self.config.mounts and not any(run.created or run.restart_at_us is not None for run in self.runs):
+        blocked = self.config is not NO_PROBLEMS and _obstacles(self.config)
+        if blocked and not any(run.created or run.restart_at_us is not None for run in self.runs):
             return
         for init in self.inits:
             self._launch(init, at)
-            if init.role == SIDECAR and not init.created:
+            if init.role == SIDECAR and not init.initialized:
                 return
             if init.role == INIT and not init.succeeded:
                 if init.done and init.policy == NEVER:
@@ -275,30 +304,14 @@ class PodRun:
         now_us = at.now_us
         if run.state == RUNNING or run.done:
             return
-        fresh = run.state == WAITING and run.restart_at_us is None
-        if not fresh and run.restart_at_us is not None and now_us < run.restart_at_us:
-            return
-        if problem := self.config.images.get(run.name):
-            if run.block(INVALID_IMAGE, problem):
-                self._note(WARNING, "InspectFailed", problem)
-                self._note(WARNING, "Failed", f"Error: {INVALID_IMAGE}")
-                self.changed = True
-            return
-        ready_us, pull_started = self.images.ready_us(run.spec.image, now_us)
-        if pull_started:
-            self._note(NORMAL, "Pulling", f'Pulling image "{run.spec.image}"')
-        if ready_us > now_us:
-            run.state, run.restart_at_us = WAITING, ready_us
-            if run.role == MAIN:
-                run.reason = CREATING
+        if run.backoff_shown_us is not None and now_us >= run.backoff_shown_us:
+            if run.state == TERMINATED:
+                run.report_crash_loop()
+            else:
+                report_pull_backoff(run, self._note)
             self.changed = True
+        if (run.restart_at_us is not None and now_us < run.restart_at_us) or not self._prepare(run, now_us):
             return
-        if problem := self.config.containers.get(run.name):
-            if run.block(CONFIG_ERROR, problem):
-                self._note(WARNING, "Failed", f"Error: {problem}")
-                self.changed = True
-            return
-        self._note_pulled(run, fresh and not pull_started)
         run.start(at)
         self.container_events.append(("started", run.name, run.restarts))
         self._note(NORMAL, "Created", "Container created")
@@ -306,19 +319,26 @@ class PodRun:
             self._note(WARNING, "Failed", f"Error: {run.script.start_error}")
         else:
             self._note(NORMAL, "Started", "Container started")
-        self.changed = True
+        self._probe(run, now_us)
 
-    def _note_pulled(self, run: ContainerRun, present: bool) -> None:
-        image = run.spec.image
-        if run.restarts or run.will_restart or present or image in BUILT_IN_IMAGES:
-            if image:
-                text = f'Container image "{image}" already present on machine and can be accessed by the pod'
-                self._note(NORMAL, "Pulled", text)
-            return
-        rate = self.images.mib_per_s
-        took = go_duration(size_of(image) * SECOND // (rate << 20) if rate else 0)
-        text = f'Successfully pulled image "{image}" in {took} ({took} including waiting).'
-        self._note(NORMAL, "Pulled", f"{text} Image size: {size_of(image)} bytes.")
+    def _prepare(self, run: ContainerRun, now_us: int) -> bool:
+        """Return whether a container has its image and configuration. If not, its status says why."""
+        if problem := self.config.images.get(run.name):
+            if run.block(INVALID_IMAGE, problem):
+                self._note(WARNING, "InspectFailed", problem)
+                self._note(WARNING, "Failed", f"Error: {INVALID_IMAGE}")
+                self.changed = True
+            return False
+        problem = self.config.containers.get(run.name)
+        if (run.reason, run.message) == (CONFIG_ERROR, problem):
+            return False
+        self.changed = True
+        if not ensure_image(run, self.images, now_us, self._note):
+            return False
+        if problem:
+            run.block(CONFIG_ERROR, problem)
+            self._note(WARNING, "Failed", f"Error: {problem}")
+        return not problem
 
     def _stop_sidecars(self, at: Moment) -> None:
         for run in self.inits:
@@ -329,9 +349,9 @@ class PodRun:
             elif run.role == SIDECAR:
                 run.restart_at_us = None
 
-    def _note(self, type_: str, reason: str, message: str) -> None:
+    def _note(self, type_: str, reason: str, message: str, source: str = SOURCE) -> None:
         if self._records_events:
-            self.notes.append(Note(Pod.KIND, self.key, type_, reason, message, SOURCE))
+            self.notes.append(Note(Pod.KIND, self.key, type_, reason, message, source))
             del self.notes[:-NOTES_MAX]
 
     def warn(self, reason: str, message: str) -> None:
@@ -360,23 +380,24 @@ class PodRun:
         for run in self.runs:
             if run.state == RUNNING and needs_restart(run.spec, before[run.name], after[run.name]):
                 self._note(NORMAL, "Killing", f"Container {run.name} resize requires restart")
-                run.restart_for_resize = True
+                run.restart_requested = True
                 run.request_stop(at.now_us, self.pod.spec.termination_grace_period_seconds * SECOND)
 
     def _finish_resize(self, at: Moment) -> None:
         """Apply the allocated resources, unless a container uses more memory than its new limit."""
-        if any(run.restart_for_resize for run in self.runs):
+        if any(run.restart_requested for run in self.runs):
             self.resizing.due_us = at.now_us + OBSERVE_US
             return
         self.changed = True
         specs = {one.name: one for one in (*self.pod.spec.init_containers, *self.pod.spec.containers)}
         for run in self.mains:
             memory, limit = memory_of(self.pod, specs[run.name])
+            memory = run.allocated(at.now_us) or memory
             if run.state == RUNNING and limit and memory > limit:
                 self.resizing.fail(at, run.name, limit, memory)
                 return
         for run in self.runs:
-            spec = specs[run.name]
+            spec = replace(specs[run.name], image=run.spec.image)
             run.resize(spec, *(memory_of(self.pod, spec) if run.role == MAIN else (run.memory, run.limit)))
         self.resizing.end(self.pod.spec)
         self._note(NORMAL, "ResizeCompleted", resize_message(self.pod.spec, "Pod resize completed"))
@@ -442,13 +463,15 @@ class PodRun:
             until_us = max(end for end in ends if end is not None)
         return (self.key, self.started_us, until_us, job.name if job else "", self.pod.index)
 
-    def usage(self) -> tuple[int, int]:
+    def usage(self, now_us: int) -> tuple[int, int]:
         """Return the (millicores, bytes) used by the running main containers."""
         running = sum(run.state == RUNNING for run in self.mains)
         if not running:
             return 0, 0
         cpu, memory = usage_of(self.pod, self.load_milli)
-        return cpu * running // len(self.mains), memory * running // len(self.mains)
+        allocated = [size for run in self.mains if run.script.allocations and (size := run.allocated(now_us))]
+        memory = memory * (running - len(allocated)) // len(self.mains) + sum(allocated)
+        return cpu * running // len(self.mains), memory
 
 
 __all__ = ["CRASH_LOOP", "POD_RUNNING", "SIGKILL_CODE", "SOURCE", "ContainerEvent", "PodRun"]

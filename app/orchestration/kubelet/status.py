@@ -38,7 +38,7 @@ def phase_of(inits: Sequence[ContainerRun], mains: Sequence[ContainerRun]) -> st
     """Return the phase of a pod that is not being stopped."""
     for init in inits:
         if init.role == SIDECAR:
-            if not init.created:
+            if not init.initialized:
                 return PENDING
         elif init.done and init.exit_code and init.policy == NEVER:
             return FAILED
@@ -82,7 +82,9 @@ def conditions_of(
 def _initialized(phase: str, inits: Sequence[ContainerRun], at_us: int) -> Condition:
     if phase == SUCCEEDED:
         return Condition(INITIALIZED, "True", POD_COMPLETED, "", at_us)
-    waiting = [init.name for init in inits if not (init.created if init.role == SIDECAR else init.succeeded)]
+    waiting = [
+        init.name for init in inits if not (init.initialized if init.role == SIDECAR else init.succeeded)
+    ]
     if not waiting:
         return Condition(INITIALIZED, "True", "", "", at_us)
     message = f"containers with incomplete status: [{' '.join(waiting)}]"

@@ -25,7 +25,8 @@ def _inside(**fields: dict[str, Rule]) -> dict[str, Rule]:
     return {name: Rule(fields=rules) for name, rules in fields.items()}
 
 
-def _pull_policy(container: Any) -> str:
+def pull_policy(container: Any) -> str:
+    """Return the default `imagePullPolicy` of a container."""
     name, _, digest = container.image.partition("@")
     tag = name.rpartition("/")[2].partition(":")[2]
     return "Always" if tag == "latest" or (name and not tag and not digest) else "IfNotPresent"
@@ -35,7 +36,7 @@ HANDLER = _inside(httpGet=_defaults(path="/", scheme="HTTP"), grpc=_defaults(ser
 _PROBE = HANDLER | _defaults(timeoutSeconds=1, periodSeconds=10, successThreshold=1, failureThreshold=3)
 _REFERENCES = _inside(fieldRef=_defaults(apiVersion="v1"), resourceFieldRef=_defaults(divisor="0"))
 CONTAINER = _defaults(
-    imagePullPolicy=_pull_policy,
+    imagePullPolicy=pull_policy,
     terminationMessagePath="/dev/termination-log",
     terminationMessagePolicy="File",
 ) | _inside(

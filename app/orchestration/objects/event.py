@@ -10,6 +10,8 @@ from app.orchestration.objects.meta import KubeObject, ObjectReference
 
 INSTEAD_OF = "sim/instead-of"
 """Annotation on a pod creation Event that names the lost pod being replaced."""
+POD_IP = "$(POD_IP)"
+"""Represents the pod's address in a kubelet's message. The store assigns the address, and fills it in."""
 NORMAL, WARNING = "Normal", "Warning"
 
 

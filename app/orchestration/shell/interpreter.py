@@ -63,6 +63,8 @@ class Interpreter:
     now_us, code: the run time, which is at least FOREVER_US if the command never ends, and the exit code.
     unknown: programs that the interpreter does not know. They take no time and succeed.
     assumed: known programs, and REDIRECTION, that are taken to succeed.
+    file_changes: (time, path, whether it exists) for each file that is written or removed.
+    allocations: (time, bytes) for each program whose memory usage is known.
     unsupported: the construct at which the interpreter gave up, or "".
     """
 
@@ -83,6 +85,8 @@ class Interpreter:
         self.now_us = self.code = 0
         self.unknown: dict[str, None] = {}
         self.assumed: dict[str, None] = {}
+        self.file_changes: list[tuple[int, str, bool]] = []
+        self.allocations: list[tuple[int, int]] = []
         self.unsupported = ""
         self._steps = steps
         self._guesses = self._nesting = self._conditions = self._background_us = 0
@@ -145,6 +149,7 @@ class Interpreter:
             code = self.code
         elif isinstance(node, syntax.Redirected):
             self._open_file()
+            self.file_changes += [(self.now_us, path, True) for path in node.written]
             code = yield from self._evaluate(node.command)
         elif isinstance(node, syntax.Background):
             self._background(node.command)
@@ -296,6 +301,11 @@ class Interpreter:
         elif result.assumed:
             self.assumed["test" if name == "[" else name] = None
             self._guesses += 1
+        if name in ("rm", "touch"):
+            paths = [argument for argument in arguments if not argument.startswith("-")]
+            self.file_changes += [(self.now_us, path, name == "touch") for path in paths]
+        if result.memory:
+            self.allocations.append((self.now_us, result.memory))
         if result.out:
             yield Printed(self.now_us, self._charge(result.out))
         self._wait(result.duration_us)

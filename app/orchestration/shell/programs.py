@@ -6,6 +6,7 @@ import operator
 import re
 from collections.abc import Callable
 from fractions import Fraction
+from itertools import pairwise
 from typing import NamedTuple
 
 from app.orchestration.shell import deferred
@@ -16,6 +17,7 @@ from app.vocabulary.ids import SECOND
 FOREVER_US = 10 * 365 * 86_400 * SECOND
 """A run time of at least this length counts as unlimited."""
 SEQUENCE_MAX = 1_000
+MEMORY_MAX_BYTES = 1 << 44
 INTEGER = re.compile(r"-?[0-9]{1,18}")
 _INTERVAL = re.compile(r"([0-9]{1,30}(?:\.[0-9]{0,9})?|\.[0-9]{1,9})([smhd]?)")
 _UNIT_SECONDS = {"": 1, "s": 1, "m": 60, "h": 3_600, "d": 86_400}
@@ -30,6 +32,7 @@ class Result(NamedTuple):
     code: int = 0
     duration_us: int = 0
     assumed: bool = False
+    memory: int = 0
 
 
 def _known(name: str, arguments: list[str]) -> None:
@@ -124,6 +127,19 @@ def _tail(arguments: list[str]) -> Result | None:
     return Result(out, duration_us=FOREVER_US)
 
 
+def _stress(arguments: list[str], per_worker: bool) -> Result | None:
+    """Interpret the memory workers of `stress`, or of `stress-ng`, whose workers share `--vm-bytes`."""
+    words = [part for argument in arguments for part in argument.split("=", 1)]
+    options = dict(pairwise(words))
+    workers, timeout = options.get("--vm", options.get("-m", "")), options.get("--timeout", options.get("-t"))
+    size = re.fullmatch(r"([0-9]{1,12})([bkmg]?)(?:i?b?)", options.get("--vm-bytes", "256m").lower())
+    if size is None or not re.fullmatch(r"[1-9][0-9]{0,3}", workers):
+        return None
+    memory = (int(size[1]) << 10 * "bkmg".index(size[2])) * (int(workers) if per_worker else 1)
+    duration_us = _sleep([timeout]).duration_us if timeout else 0
+    return Result(duration_us=duration_us or FOREVER_US, memory=min(memory, MEMORY_MAX_BYTES))
+
+
 def _fact(name: str, kind: str) -> Callable[[list[str]], Result]:
     """Build a program that prints one line, which is known only if it has no arguments."""
     return lambda arguments: Result((defer(deferred.UNKNOWN, name) if arguments else defer(kind)) + "\n")
@@ -144,6 +160,8 @@ PROGRAMS: dict[str, Callable[[list[str]], Result | None]] = {
     "printf": _printf,
     "seq": _seq,
     "sleep": _sleep,
+    "stress": lambda arguments: _stress(arguments, per_worker=True),
+    "stress-ng": lambda arguments: _stress(arguments, per_worker=False),
     "tail": _tail,
     "test": _test,
 }

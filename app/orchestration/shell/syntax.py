@@ -44,9 +44,10 @@ class Silenced(NamedTuple):
 
 
 class Redirected(NamedTuple):
-    """A command for which the shell opens a file."""
+    """A command for which the shell opens a file. `written` has the unexpanded paths that it writes."""
 
     command: Node
+    written: tuple[str, ...]
 
 
 class Not(NamedTuple):
@@ -169,11 +170,12 @@ class _Parser:
         if self.peek() in (*_OPERATORS, *_RESERVED):
             raise self.unexpected()
         compound = self.compound()
-        words, silenced, opens_file = [], False, False
+        words, written, silenced, opens_file = [], [], False, False
         while self.peek() not in _OPERATORS:
             if _REDIRECTION.fullmatch(self.peek()):
                 operator, target = self.take(), self.take().strip("\"'")
                 opens_file |= target not in _STREAMS
+                written += [target] if operator != "<" and target not in _STREAMS else []
                 silenced |= operator[0] in "1&>" and target not in _LOG_TARGETS
             elif compound is None:
                 words.append(self.take())
@@ -181,7 +183,7 @@ class _Parser:
                 raise self.unexpected()
         command = Simple(tuple(words)) if compound is None else compound
         command = Silenced(command) if silenced else command
-        return Redirected(command) if opens_file else command
+        return Redirected(command, tuple(written)) if opens_file else command
 
     def compound(self) -> Node | None:
         if self.accept("if"):

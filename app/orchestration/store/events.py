@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.objects.event import INSTEAD_OF, Event, Note, Replacement
+from app.orchestration.objects.event import INSTEAD_OF, POD_IP, Event, Note, Replacement
 from app.orchestration.objects.meta import ObjectMeta, reference_to
 from app.orchestration.objects.namespace import ACTIVE
+from app.orchestration.objects.pod import Pod
 from app.orchestration.store.tables import Tables, identity
 from app.vocabulary.replicated import Outcome
 
@@ -28,7 +29,9 @@ def record(store: Tables, note: Note, at_us: int) -> None:
         return
     replaced = {INSTEAD_OF: note.instead_of} if type(note) is Replacement else {}
     metadata = ObjectMeta("", namespace, creation_timestamp=at_us, annotations=replaced)
-    event = Event(metadata, about, note.reason, note.message, note.type, note.source, 1, at_us, at_us)
+    from_kubelet = type(obj) is Pod and note.source == "kubelet"
+    message = note.message.replace(POD_IP, obj.status.pod_ip) if from_kubelet else note.message
+    event = Event(metadata, about, note.reason, message, note.type, note.source, 1, at_us, at_us)
     key = store.event_keys.get(identity(event))
     if key is None:
         store.generated += 1
