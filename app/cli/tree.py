@@ -138,6 +138,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "corrupt-disk": "rot-disk",
             "wipe-disk": "wipe-disk",
         },
+        "images": {"stop-registry": "stop-registry", "remove-image": "remove-image"},
         "attacks": {
             "forge-prepare": "forge-prepare",
             "forge-message": "forge-message",

@@ -11,6 +11,7 @@ from msgspec import Struct
 
 from app.consensus.protocol import ProtocolSpec
 from app.faults.events import FaultBegan, FaultEnded
+from app.orchestration.containers.registry import Registry
 from app.protocols import DEFAULT, PROTOCOLS
 from app.simulation.flight import Flight
 from app.simulation.links import Mark
@@ -77,6 +78,9 @@ class FaultContext(Protocol):
 
     @property
     def now_us(self) -> int: ...
+
+    @property
+    def registry(self) -> Registry: ...
 
     def emit(self, event: Event, cause: int | None) -> int: ...
 
@@ -171,7 +175,8 @@ Draw = Callable[[FaultContext, Stream], Command | None]
 class Fault:
     """One kind of fault.
 
-    group: its group in the dashboard: "machines", "network", "links", "messages", "clocks", "disks" or "intruder".
+    group: its group in the dashboard: "machines", "network", "links", "messages", "clocks", "disks", "images" or
+    "intruder".
     begin, end: the actions that start and end it. `end` is None for instantaneous faults and for those that
     `EndFault` ends by ID.
     sentence: the tag of the event that reports it, which is a key in the catalogue's `event` section.

@@ -24,7 +24,9 @@ UNDOABLE = [fault for fault in FAULTS if fault.undo is not None]
 def any_command(fault: Fault, run: Run, seed: int = 0) -> Command:
     """Return a command that can start the fault now."""
     if fault.draw is None:
-        return fault.begin.command()
+        return fault.begin.command(
+            **{field.name: field.default for field in fault.form if field.kind == "text"}
+        )
     for attempt in range(200):
         command = fault.draw(run.fault_context, stream(seed, f"test:{attempt}"))
         if command is not None and fault.begin.check(run.fault_context, command) is None:
@@ -156,7 +158,16 @@ def test_fault_is_fully_registered(fault, messages):
     assert f"--{fault.band}:" in TOKENS.read_text("utf-8")
     assert tuple(field.name for field in fault.form) == fault.begin.command.__struct_fields__
     assert fault.end_tag is None or fault.end_tag in COMMANDS
-    assert fault.group in ("machines", "network", "links", "messages", "clocks", "disks", "intruder")
+    assert fault.group in (
+        "machines",
+        "network",
+        "links",
+        "messages",
+        "clocks",
+        "disks",
+        "images",
+        "intruder",
+    )
 
 
 @pytest.mark.parametrize("action", ACTIONS, ids=lambda action: str(action.command.__struct_config__.tag))

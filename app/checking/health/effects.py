@@ -19,6 +19,8 @@ _EFFECTS: dict[str, Effect] = {
     "link-reordering": "none",
     "replay": "none",
     "authentication": "none",
+    "registry-down": "none",
+    "missing-image": "none",
     "clock-skew": "none",
     "clock-drift": "none",
     # A running replica does not read its disk. After a restart it reports itself as blank.

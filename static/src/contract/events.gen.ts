@@ -1710,6 +1710,12 @@ export interface ReleaseMessageCommand {
   message: number;
 }
 
+/** Remove an image from the registry, so that pulling it fails. Nodes keep their cached copies. */
+export interface RemoveImageCommand {
+  type: 'remove-image';
+  image: string;
+}
+
 /** Remove a compute machine permanently and delete its Node. Its pods are lost, so drain it first. */
 export interface RemoveNodeCommand {
   type: 'remove-node';
@@ -1939,6 +1945,11 @@ export interface StepClockCommand {
   by_us: number;
 }
 
+/** Make every image pull fail. Nodes can still use their cached images, unless the pull policy is `Always`. */
+export interface StopRegistryCommand {
+  type: 'stop-registry';
+}
+
 /** Submit a real computation, split over an Indexed Job whose results are combined. */
 export interface SubmitComputationCommand {
   type: 'submit-computation';
@@ -2093,6 +2104,7 @@ export type Command =
   | RecordFailureCommand
   | RecordOutputCommand
   | ReleaseMessageCommand
+  | RemoveImageCommand
   | RemoveNodeCommand
   | RemoveNodePoolCommand
   | RemoveReplicaCommand
@@ -2122,6 +2134,7 @@ export type Command =
   | SlowDiskCommand
   | SplitMajorityCommand
   | StepClockCommand
+  | StopRegistryCommand
   | SubmitComputationCommand
   | SubmitManifestCommand
   | SubmitTasksCommand
@@ -2189,6 +2202,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'record-failure': ['node', 'problem', 'detail'],
   'record-output': ['node', 'input', 'stdout', 'stderr', 'wake_us'],
   'release-message': ['message'],
+  'remove-image': ['image'],
   'remove-node': ['node'],
   'remove-node-pool': ['pool'],
   'remove-replica': ['node', 'quorum1', 'quorum2'],
@@ -2218,6 +2232,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'slow-disk': ['node', 'times'],
   'split-majority': ['leader'],
   'step-clock': ['node', 'by_us'],
+  'stop-registry': [],
   'submit-computation': ['what', 'pieces', 'size', 'text', 'name'],
   'submit-manifest': ['manifest', 'accepted'],
   'submit-tasks': ['count', 'name', 'cpu_milli', 'memory_mib', 'duration_ms', 'priority'],

@@ -190,6 +190,7 @@ refused-unknown-field = This message type has no editable field { $field }. Edit
 refused-bad-value = { $field } must be { $allowed } (got { $value })
 refused-no-change = { $field } must not be 0, which would change nothing
 refused-no-disk = { $node } stores nothing on disk, so disk faults do not affect it
+refused-not-registry-image = "{ $image }" is not an image that nodes pull. Use a name such as nginx:1.27 or nginx:*
 refused-disk-empty = The disk of { $node } is empty
 refused-no-such-key = The disk of { $node } has no key { $key }{ OPTIONAL($run_label, before: " in run ") }. Available keys: { $allowed }
 refused-other-protocol = { $protocol } has no messages that the intruder can forge

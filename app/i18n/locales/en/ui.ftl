@@ -1347,6 +1347,7 @@ ui-fault-group-links = Links
 ui-fault-group-messages = Messages in flight
 ui-fault-group-clocks = Clocks
 ui-fault-group-disks = Disks
+ui-fault-group-images = Images
 ui-fault-group-intruder = Intruder
 ui-every-machine = every machine
 ui-since = since { $at } s

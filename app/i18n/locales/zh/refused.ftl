@@ -193,6 +193,7 @@ refused-unknown-field = 这类消息没有可以修改的字段 { $field }；可
 refused-bad-value = { $field } 为 { $value }，应为：{ $allowed }
 refused-no-change = { $field } 为 0，等于什么都不改；允许范围内的其他任何数
 refused-no-disk = { $node } 不向磁盘写任何可能受故障影响的内容
+refused-not-registry-image = “{ $image }”不是节点会拉取的镜像。请使用 nginx:1.27 或 nginx:* 这样的名称
 refused-disk-empty = { $node } 的磁盘是空的
 refused-no-such-key = { OPTIONAL($run_label, before: "运行 ", after: " 中") }{ HAS($run_label) ->
     [yes] ，

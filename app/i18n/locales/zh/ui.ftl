@@ -1229,6 +1229,7 @@ ui-fault-group-links = 链路
 ui-fault-group-messages = 传输中的消息
 ui-fault-group-clocks = 时钟
 ui-fault-group-disks = 磁盘
+ui-fault-group-images = 镜像
 ui-fault-group-intruder = 入侵者
 ui-every-machine = 所有机器
 ui-since = 自 { $at } s 起

@@ -16,7 +16,7 @@ export type Values = Readonly<Record<string, unknown>>;
 export type Target = { kind: 'node'; node: string; role: string } | { kind: 'link'; src: string; dst: string } | { kind: 'message'; id: string };
 
 const MACHINE_KINDS: Readonly<Record<string, string>> = { node: '', 'any-node': '', storage: 'storage', client: 'client' };
-export const GROUPS = ['machines', 'network', 'links', 'messages', 'clocks', 'disks', 'intruder'] as const;
+export const GROUPS = ['machines', 'network', 'links', 'messages', 'clocks', 'disks', 'images', 'intruder'] as const;
 
 export const isMachine = (field: FormField): boolean => field.kind in MACHINE_KINDS;
 
