@@ -3,8 +3,8 @@ title: {en: Roll out a bad release, zh: 发布有缺陷的版本}
 subject: kubernetes
 order: 2
 about:
-  en: "A rolling update stalls because the new pods never become ready. The old pods keep serving until a rollback restores the rest."
-  zh: "新 Pod 始终未就绪，滚动更新因此停滞。旧 Pod 继续提供服务，回滚后全部恢复。"
+  en: "A rolling update stalls because the new image cannot be pulled. The old pods keep serving until a rollback restores the rest."
+  zh: "新镜像无法拉取，滚动更新因此停滞。旧 Pod 继续提供服务，回滚后全部恢复。"
 scenario: classroom
 from: intro
 steps:
@@ -28,31 +28,19 @@ steps:
               containers:
                 - name: shop
                   image: shop:1
-                  readinessProbe: &probe {httpGet: {path: /, port: 80}, periodSeconds: 1}
-                  resources: &resources {requests: {cpu: 500m, memory: 256Mi}}
+                  readinessProbe: {httpGet: {path: /, port: 80}, periodSeconds: 1}
+                  resources: {requests: {cpu: 500m, memory: 256Mi}}
     until: {of: Deployment/default/shop, status: availableReplicas >= 4}
   - say:
       en: "Release 1 of the shop runs four pods, spread over the nodes."
       zh: "shop 的版本 1 运行着四个 Pod，分布在不同节点上。"
     rest_s: 1
+  - do: {type: remove-image, image: "shop:2"}
   - say:
-      en: "Release 2 has a bug: its pods start but never become ready. The rolling update begins to replace the old pods."
-      zh: "版本 2 有缺陷：Pod 能启动，但始终不会就绪。滚动更新开始逐步替换旧 Pod。"
-    do:
-      type: submit-manifest
-      manifest:
-        apiVersion: apps/v1
-        kind: Deployment
-        metadata: {name: shop}
-        spec:
-          replicas: 4
-          progressDeadlineSeconds: 10
-          selector: {matchLabels: *labels}
-          template:
-            metadata: {labels: *labels, annotations: {sim/stop: 500ms, sim/ready-after: 3600s}}
-            spec:
-              containers: [{name: shop, image: "shop:2", readinessProbe: *probe, resources: *resources}]
-    until: {of: Deployment/default/shop, status: availableReplicas <= 3}
+      en: "Release 2 was never pushed to the registry. The rolling update begins, and the new pods go into ImagePullBackOff."
+      zh: "版本 2 的镜像没有推送到仓库。滚动更新开始后，新 Pod 进入 ImagePullBackOff 状态。"
+    do: {type: set-image, kind: Deployment, name: shop, image: "shop:2"}
+    until: {of: Deployment/default/shop, status: availableReplicas <= 3, event: BackOff/Back-off pulling image}
     rest_s: 2
   - say:
       en: "The rollout stalls while three old pods keep serving. After ten seconds it exceeds its progress deadline."
@@ -70,4 +58,5 @@ steps:
       en: "All four pods run release 1 again. At least three were available throughout."
       zh: "四个 Pod 都恢复为版本 1，全程至少有三个可用。"
     rest_s: 2
+  - do: {type: end-fault, fault: "missing-image:shop:2"}
   - do: {type: set-rate, per_1000_s: 2000}
