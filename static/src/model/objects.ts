@@ -183,7 +183,7 @@ function initStatus(object: Fields): string {
   const all = list(at(object, 'status', 'initContainerStatuses')).map(record);
   const sidecars = new Set(list(at(object, 'spec', 'initContainers')).map(record).filter((container) => container.restartPolicy === 'Always').map((container) => container.name));
   const index = all.findIndex((container) => {
-    if (sidecars.has(container.name) && at(container, 'state', 'running') !== undefined) return false;
+    if (sidecars.has(container.name) && container.started === true) return false;
     const ended = at(container, 'state', 'terminated');
     return ended === undefined || ended === null || number(record(ended).exitCode) !== 0;
   });
@@ -297,7 +297,7 @@ const NORMAL_STATUSES: ReadonlySet<string> = new Set(['Running', 'Pending', 'Suc
 /** Count pods by abnormal status (CrashLoopBackOff, Evicted, SchedulingGated, ...), with terminating pods last. */
 function countAbnormal(pods: readonly Pod[]): Job['abnormal'] {
   const counts = new Map<string, number>();
-  for (const { status, deleting } of pods) if (!deleting && !NORMAL_STATUSES.has(status) && !status.startsWith('Init:')) counts.set(status, (counts.get(status) ?? 0) + 1);
+  for (const { status, deleting } of pods) if (!deleting && !NORMAL_STATUSES.has(status) && !/^Init:\d/.test(status)) counts.set(status, (counts.get(status) ?? 0) + 1);
   const terminating = pods.filter((pod) => pod.deleting && !isFinished(pod.phase)).length;
   const abnormal = [...counts].sort((a, b) => b[1] - a[1] || byName(a[0], b[0]));
   return terminating === 0 ? abnormal : [...abnormal, [TERMINATING, terminating]];

@@ -18,6 +18,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import { outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
   import { decisionOf } from './pod_progress';
+  import PodProblem from './PodProblem.svelte';
   import { taskKey } from './task_key';
   import { taskLayout } from './task_layout';
   import { queueOf } from './task_queue';
@@ -147,6 +148,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
           {label}
         </span>{/each}
     </p>
+    {#if !asking}<PodProblem {followed} />{/if}
   </div>
 </section>
 
@@ -217,9 +219,13 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     pointer-events: none;
   }
   .task-key {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
     padding-top: 0.25em;
   }
   .task-key p {
+    grid-column: 1;
     display: flex;
     align-items: center;
     gap: 0.3em;

@@ -39,6 +39,9 @@ The shape of a task, in the drawing and in its key. It fills its parent and take
     background: var(--hue, var(--ink-3));
     color: var(--surface);
   }
+  [data-shape='failing'] {
+    background: linear-gradient(135deg, var(--bad) 0.42em, var(--bad-soft) 0) var(--surface);
+  }
   [data-shape='stopped'] {
     --stripe: color-mix(in oklab, var(--hue, var(--ink-3)) 35%, var(--surface));
     border-color: var(--stripe);

@@ -99,6 +99,9 @@ The tasks, above the queue and the tiles. They share one tab stop: a click or an
   }
   .workload {
     flex: 1;
+  }
+  .workload,
+  .detail {
     overflow: hidden;
     text-overflow: ellipsis;
   }

@@ -5,7 +5,7 @@ import type { TaskLayout } from './task_layout';
 import type { Task } from './tasks';
 
 export type Shape =
-  'running' | 'waiting' | 'stopped' | 'terminating' | 'lingering' | 'uncommitted' | 'guarded';
+  'running' | 'waiting' | 'failing' | 'stopped' | 'terminating' | 'lingering' | 'uncommitted' | 'guarded';
 
 /** The shape of each state. */
 export const SHAPES: Readonly<Record<Task['state'], Shape>> = {
@@ -13,6 +13,7 @@ export const SHAPES: Readonly<Record<Task['state'], Shape>> = {
   pending: 'waiting',
   starting: 'waiting',
   unready: 'waiting',
+  failing: 'failing',
   stopped: 'stopped',
   terminating: 'terminating',
   lingering: 'lingering',
@@ -27,6 +28,7 @@ export interface TaskKey {
 const ORDER: readonly Shape[] = [
   'running',
   'waiting',
+  'failing',
   'stopped',
   'terminating',
   'lingering',

@@ -1,5 +1,6 @@
 /** What the Kubernetes drawing shows of pods and compute nodes. Pure. */
 import { ui } from '../../i18n';
+import { isFailing } from '../../model/diagnosis';
 import { failureLines, failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { boundPods, loadOf, type NodeLoad } from '../../model/load';
@@ -18,7 +19,7 @@ export interface Task {
   workload: string;
   /** The index of its workload's colour. */
   hue: number;
-  state: 'pending' | 'starting' | 'unready' | 'running' | 'stopped' | 'terminating' | 'lingering';
+  state: 'pending' | 'starting' | 'unready' | 'failing' | 'running' | 'stopped' | 'terminating' | 'lingering';
   /** Its state unless it is running or just waiting, or the node that it is nominated for. */
   detail: string;
   /** A disruption budget currently forbids evicting it. */
@@ -79,14 +80,17 @@ function stateOf(state: Entities, pod: Pod): Task['state'] {
     return runs && state.get('node', pod.node)?.state === 'up' ? 'lingering' : 'terminating';
   }
   if (['down', 'paused'].includes(text(state.get('node', pod.node)?.state))) return 'stopped';
+  if (isFailing(state, pod)) return 'failing';
   return pod.phase !== 'Running' ? 'starting' : pod.ready ? 'running' : 'unready';
 }
+
+const failureText = ({ status }: Pod): string => (status === 'Running' ? ui('task-state-unready') : status);
 
 export function taskOf(cluster: Entities, pod: Pod): Task {
   const state = stateOf(cluster, pod);
   const name = taskName(cluster, pod.id);
   const nominated = text(at(cluster.get('Pod', pod.id), 'status', 'nominatedNodeName'));
-  const stateText = ui(`task-state-${state}`);
+  const stateText = state === 'failing' ? failureText(pod) : ui(`task-state-${state}`);
   return {
     id: pod.id,
     name,

@@ -1,6 +1,6 @@
 <!--
 @component
-Explains a pod's placement: each scheduling attempt, its filter results and scores per node, the pods that it preempted and, if it is
+Explains a pod's problems and its placement: each scheduling attempt, its filter results and scores per node, the pods that it preempted and, if it is
 pending, what would have to change.
 -->
 <script lang="ts">
@@ -13,6 +13,7 @@ pending, what would have to change.
   import { Throttle } from '../../model/throttle.svelte';
   import { podOf, podsOf } from '../../model/objects';
   import { Advice } from './advice.svelte';
+  import Diagnoses from './Diagnoses.svelte';
   import EventTable from '../../widgets/EventTable.svelte';
   import { findEvents } from '../../model/workloads';
   import { explainedPod } from '../../page/explained_pod.svelte';
@@ -103,7 +104,7 @@ pending, what would have to change.
       <span class="state">{#if pod === undefined}{ui('why-gone')}{:else if pod.node !== ''}{ui('why-on', { phase: pod.status, node: pod.node })}{:else}{pod.status}{#if pod.reason !== '' && pod.reason !== pod.status}, {pod.reason}{/if}{/if}{#if pod !== undefined && pod.restarts > 0}, {ui('pod-restarts', { count: pod.restarts })}{/if}</span>
       <button class="btn" onclick={clearSelection}>{ui('why-another')}</button>
     </header>
-    {#if pod !== undefined && pod.waitingMessage !== ''}<p class="holdup">{pod.waitingMessage}</p>{/if}
+    {#if pod !== undefined}<Diagnoses {pod} />{/if}
     {#if proof !== undefined}<p class="proof" role="status"><Icon name={proof.confirmation ? 'check' : 'power'} size={12} /> {ui('why-followed', { sentence: proof.sentence })} {proof.confirmation ? ui('why-confirmed', { attempt: proof.confirmation.attempt, node: proof.confirmation.node }) : isPending ? ui('why-will-retry') : ''}</p>{/if}
     {#if attempt === undefined}
       <p>{pod?.message || ui(pod === undefined ? 'why-unknown' : pod.phase === 'Pending' ? 'not-tried' : 'no-placement')}</p>
@@ -161,7 +162,6 @@ pending, what would have to change.
   .advice .quiet { margin: 0; }
   .advice small { color: var(--ink-3); font-weight: 400; margin-left: 8px; }
   .advice li .btn { height: 20px; margin-left: 4px; }
-  .holdup { color: var(--bad); font-size: var(--t-12); }
   .proof { border-left: 3px solid var(--ink-2); padding: 2px 12px; background: var(--surface-2); color: var(--ink); margin: 4px 0 8px; }
   .said { margin-top: 14px; }
   .advice ol { padding-left: 18px; list-style: decimal; }

@@ -1,4 +1,5 @@
 /** Builds tables from the filter results and scores that the scheduler records for each attempt. */
+import { troubledPods } from '../../model/diagnosis';
 import { isBallot, ballotText } from '../../i18n';
 import { byName, list, number, record, text, type Entities, type Fields } from '../../model/state';
 import type { Pod } from '../../model/objects';
@@ -144,8 +145,9 @@ export function reasonsOf(attempt: Attempt): [reason: string, nodes: number][] {
 export function searchPods(state: Entities, pods: readonly Pod[], query: string, limit: number): { pods: Pod[]; rest: number } {
   const needle = query.trim().toLowerCase();
   const found = pods.filter((pod) => pod.id.toLowerCase().includes(needle));
-  const pendingRank = (pod: Pod): number => Number(pod.node === '' && pod.phase === 'Pending');
-  found.sort((a, b) => pendingRank(b) - pendingRank(a) || b.sinceUs - a.sinceUs || byName(a.name, b.name));
+  const troubled = new Set(troubledPods(state));
+  const urgency = (pod: Pod): number => Number(pod.node === '' && pod.phase === 'Pending') + Number(troubled.has(pod));
+  found.sort((a, b) => urgency(b) - urgency(a) || b.sinceUs - a.sinceUs || byName(a.name, b.name));
   return { pods: found.slice(0, limit), rest: Math.max(0, found.length - limit) };
 }
 

@@ -1,0 +1,74 @@
+<!--
+@component
+Names a pod that has a problem, preferably the followed one, and explains it on request.
+-->
+<script lang="ts">
+  import { ui } from '../../i18n';
+  import { isFailing, troubledPods } from '../../model/diagnosis';
+  import { taskName } from '../../model/task_names';
+  import { Throttle } from '../../model/throttle.svelte';
+  import { useApp } from '../../page/app.svelte';
+  import { explainPlacement } from '../../page/explained_pod.svelte';
+  import Popover from '../../widgets/Popover.svelte';
+  import Diagnoses from '../why/Diagnoses.svelte';
+
+  let { followed }: { followed: string } = $props();
+  const app = useApp();
+  const throttle = new Throttle(app, 200);
+  let open = $state(false);
+  /** The pod that was named last. An open card keeps it, so that the text does not change while it is read. */
+  let named = '';
+
+  const problem = $derived.by(() => {
+    void throttle.stamp;
+    const { state } = app.timeline;
+    const pods = troubledPods(state);
+    const preferred = pods.find(({ id }) => id === (open ? named : followed));
+    const pod = preferred ?? pods.find((one) => isFailing(state, one)) ?? pods[0];
+    named = pod?.id ?? '';
+    return pod && { pod, task: taskName(state, pod.id), failing: isFailing(state, pod) };
+  });
+</script>
+
+{#if problem}
+  {@const { pod, task, failing } = problem}
+  <div class="problem">
+    <Popover bind:open label={ui('diagnosis-title', { pod: pod.name })} placement="above">
+      {#snippet trigger()}
+        <span class:failing>{ui(failing ? 'diagnosis-failing' : 'diagnosis-restarted', { task })}</span>
+        <u>{ui('why-short')}</u>
+      {/snippet}
+      <div class="text">
+        <b>{pod.name}</b> · {pod.status}{#if pod.restarts > 0}&nbsp;· {ui('pod-restarts', {
+            count: pod.restarts,
+          })}{/if}
+        <Diagnoses {pod} />
+        {#if !app.embedded}
+          <button class="big-button" onclick={() => explainPlacement(app, pod.id)}>
+            {ui('diagnosis-events')}
+          </button>
+        {/if}
+      </div>
+    </Popover>
+  </div>
+{/if}
+
+<style>
+  .problem {
+    grid-area: 1 / 2 / 3;
+    align-self: center;
+    padding-left: 0.6em;
+    white-space: nowrap;
+  }
+  .failing {
+    color: var(--bad);
+    font-weight: 600;
+  }
+  u {
+    text-underline-offset: 3px;
+  }
+  .text {
+    max-height: min(340px, 55dvh);
+    overflow-y: auto;
+  }
+</style>
