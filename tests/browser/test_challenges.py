@@ -61,3 +61,24 @@ def test_chinese_page_is_accessible(page: Page, server: ServerProcess, theme: st
             f"{width}: {problem}" for problem in (*axe_violations(page), *page.evaluate("textFaults()"))
         ]
     assert not problems, "\n".join(problems)
+
+
+@REDUCED_MOTION
+def test_broken_pod_is_explained_and_repaired(page: Page, server: ServerProcess, shot: Shot) -> None:
+    run = server.request("POST", "/api/v1/challenges/bad-image/open", {})["run"]
+    page.goto(f"{server.url}/r/{run}?view=overview")
+    expect(page.locator(".task.failing")).to_contain_text(["ImagePull"] * 2)
+    page.get_by_role("button", name=text("ui-why-short")).click()
+    expect(page.locator("[data-diagnosis=image-missing]")).to_contain_text("shop:v1.4.0: not found")
+    shot(page, "broken-pod")
+    assert axe_violations(page) == []
+    page.get_by_role("button", name=text("ui-challenge-edit", kind="Deployment", name="shop")).click()
+    page.locator(".cm-content").press("Control+End")
+    page.locator(".cm-line", has_text="shop:v1.4.0").click()
+    for key in ("End", *["ArrowLeft"] * len("1.4.0"), "Backspace"):
+        page.keyboard.press(key)
+    page.get_by_role("dialog").get_by_role("button", name="Submit work").click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    server.set_playback(run, playing=True, speed=10)
+    expect(page.locator(".score")).to_contain_text(pattern("challenge-solved", seconds=..., reached=...))
+    expect(page.locator(".task.running")).to_have_count(4)

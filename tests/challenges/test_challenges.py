@@ -22,6 +22,8 @@ from app.world.world import World
 from tests.support.challenge_solutions import Plain, at, empty_two_nodes
 
 ALL = list(builtin_challenges())
+LIMITED = [name for name, challenge in builtin_challenges().items() if challenge.most]
+"""The others are solved in test_troubleshooting.py."""
 SERVERS = [f"s{n}" for n in range(1, 6)]
 
 
@@ -74,7 +76,7 @@ SOLUTIONS: dict[str, Callable[[Challenge], list[Plain]]] = {
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ALL)
+@pytest.mark.parametrize("name", LIMITED)
 def test_challenge_can_be_won_but_not_by_waiting(name: str) -> None:
     challenge = builtin_challenges()[name]
     setup = challenge.commands()
@@ -86,7 +88,7 @@ def test_challenge_can_be_won_but_not_by_waiting(name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("name", ALL)
+@pytest.mark.parametrize("name", LIMITED)
 def test_polled_score_is_that_of_a_fresh_replay(name: str) -> None:
     challenge, replays = builtin_challenges()[name], Replays(2)
     winning = challenge.commands() + SOLUTIONS[name](challenge)

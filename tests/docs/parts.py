@@ -154,7 +154,11 @@ def challenges() -> str:
     from app.teaching.script.schema import localize
 
     rows = [
-        (localize(one.title, "en"), localize(one.goal, "en"), ", ".join(one.may))
+        (
+            localize(one.title, "en"),
+            localize(one.goal, "en"),
+            "Any change to Kubernetes objects" if one.objects else ", ".join(one.may),
+        )
         for one in builtin_challenges().values()
     ]
     return table(("challenge", "goal", "allowed commands"), rows)

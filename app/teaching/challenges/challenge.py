@@ -12,6 +12,7 @@ from msgspec import Meta, Struct
 from app.scenarios import Scenario, load_shipped, scenario_from, to_plain
 from app.scenarios.document import parse_document
 from app.scenarios.pasted import with_manifests
+from app.scenarios.settings import with_settings
 from app.teaching.script.schema import Conditions, Name, Text
 from app.vocabulary.ids import SECOND
 
@@ -21,8 +22,15 @@ MEASURES = {
     "broken": "bugs_at_least",
     "running": "pods_running_at_least",
     "answered": "answered_at_least",
+    "stable": "stable_at_least",
 }
 """The script condition behind each `measure`."""
+OBJECT_COMMANDS = (
+    "api-request", "submit-manifest", "delete-object", "delete-pod", "evict-pod", "scale-object", "set-image",
+    "undo-rollout", "pause-rollout", "resume-rollout", "restart-rollout",
+    "cordon-node", "uncordon-node", "drain-node", "taint-node", "untaint-node", "label-node",
+)  # fmt: skip
+"""What kubectl can do, and the same actions in the dashboard."""
 Plain = dict[str, Any]
 
 
@@ -33,14 +41,23 @@ class SetupCommand(Struct, frozen=True, forbid_unknown_fields=True):
     do: Plain
 
 
-class Challenge(Struct, frozen=True, forbid_unknown_fields=True):
+class Requirement(Struct, frozen=True, forbid_unknown_fields=True):
+    """Conditions that a win needs in addition to the metric. The score shows `say` while they do not hold."""
+
+    say: Text
+    check: Conditions
+
+
+class Challenge(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True):
     """A cluster, a goal, and the commands that the player may use.
 
     explanation: why a solution works, shown after a win.
     plant: a planted bug, or "".
     given: the setup commands. The player's turn starts at `begins_s` and takes `lasts_s`.
-    may: the allowed command types. most: the command limit.
+    may: the allowed command types. most: the command limit, or 0 for none.
     measure: the metric, a key of `MEASURES`. reach: the value that wins.
+    settings: changes to the scenario, as `--set` takes them.
+    objects: the objects that the page offers to edit. The first is the default `of` of all conditions.
     """
 
     id: Name
@@ -52,12 +69,15 @@ class Challenge(Struct, frozen=True, forbid_unknown_fields=True):
     seed: int
     begins_s: int
     lasts_s: int
-    may: tuple[str, ...]
-    most: Annotated[int, Meta(ge=1)]
+    may: tuple[str, ...] = OBJECT_COMMANDS
+    most: Annotated[int, Meta(ge=0)] = 0
     measure: str
     reach: int
     plant: str = ""
     given: tuple[SetupCommand, ...] = ()
+    settings: Plain = {}
+    objects: tuple[str, ...] = ()
+    requires: tuple[Requirement, ...] = ()
 
     @property
     def begins_us(self) -> int:
@@ -68,9 +88,11 @@ class Challenge(Struct, frozen=True, forbid_unknown_fields=True):
         return (self.begins_s + self.lasts_s) * SECOND
 
     @property
-    def condition(self) -> Conditions:
-        """The goal as a script condition."""
-        return {MEASURES[self.measure]: self.reach}
+    def conditions(self) -> list[Conditions]:
+        """The metric's condition, and then those of each requirement."""
+        scope = {"of": self.objects[0]} if self.objects else {}
+        goal: Conditions = {MEASURES[self.measure]: self.reach}
+        return [scope | one for one in (goal, *(requirement.check for requirement in self.requires))]
 
     @property
     def ends_early(self) -> bool:
@@ -78,8 +100,10 @@ class Challenge(Struct, frozen=True, forbid_unknown_fields=True):
         return self.measure != "answered"
 
     def cluster(self) -> Scenario:
-        """Return the scenario, with the planted bug if there is one."""
+        """Return the scenario, with the challenge's settings and planted bug."""
         plain = load_shipped(self.scenario)
+        if self.settings:
+            plain = with_settings(plain, self.settings)
         if not self.plant:
             return plain
         return scenario_from({**to_plain(plain), "switches": [self.plant]})

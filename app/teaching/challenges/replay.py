@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from app.checking.invariants import Checker
 from app.teaching.challenges.challenge import Challenge
-from app.teaching.script.conditions import compile_conditions
+from app.teaching.script.conditions import compile_conditions, first_mismatch
 from app.teaching.script.conditions.base import Result
 from app.teaching.script.replay import Replay, ReplayCache
 from app.teaching.script.scene import Scene
@@ -18,10 +18,12 @@ class ChallengeReplay(Replay):
     def __init__(self, challenge: Challenge) -> None:
         self._challenge = challenge
         self._scene = Scene(now_us=challenge.begins_us)
-        (self._check,) = compile_conditions(challenge.condition, self._scene)
         # The checkers would slow down every replay, so run them only if the goal depends on them.
         self._checker = Checker() if challenge.measure == "broken" else None
         super().__init__(challenge, World(challenge.cluster(), challenge.seed))
+        (self._check,), *self._requirements = (
+            compile_conditions(one, self._scene) for one in challenge.conditions
+        )
 
     def add(self, entries: list[Entry]) -> None:
         for entry in entries:
@@ -36,7 +38,15 @@ class ChallengeReplay(Replay):
     def evaluate(self, now_us: int) -> Result:
         """Return whether the goal is reached, and the value of the challenge's metric."""
         self._scene.now_us = now_us
-        return self._check.evaluate(self._scene)
+        reached, metric = self._check.evaluate(self._scene)
+        return reached and self.unmet_requirement() is None, metric
+
+    def unmet_requirement(self) -> int | None:
+        """Return the index of the first requirement that does not hold, or None."""
+        unmet = (
+            index for index, checks in enumerate(self._requirements) if first_mismatch(checks, self._scene)
+        )
+        return next(unmet, None)
 
 
 Replays = ReplayCache[ChallengeReplay]

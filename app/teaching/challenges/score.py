@@ -23,6 +23,7 @@ class Score(Struct, frozen=True):
     figure: the value of the challenge's metric. used: the number of commands that counted.
     at_us: the time from the start of the player's turn until the win, or until now.
     why, fields: the `challenge-void` message and its arguments, if the attempt is void.
+    unmet: the index of the requirement that prevents a win although the metric is reached, or None.
     """
 
     challenge: str
@@ -32,6 +33,7 @@ class Score(Struct, frozen=True):
     at_us: int
     why: str = ""
     fields: dict[str, str | int] = {}
+    unmet: int | None = None
 
 
 def score(
@@ -61,6 +63,7 @@ def score(
     replay = replays.take(challenge, commands, now_us, lambda: ChallengeReplay(challenge))
     reached_us = replay.advance(commands, now_us)
     reached, metric = replay.evaluate(now_us if reached_us is None else reached_us)
+    unmet = replay.unmet_requirement() if metric >= challenge.reach else None
     replays.put(replay)
     if reason:
         state = VOID
@@ -71,7 +74,7 @@ def score(
     else:
         state = WON if reached else MISSED
     at_us = max(0, (now_us if reached_us is None else reached_us) - challenge.begins_us)
-    return Score(challenge.id, state, metric, used, at_us, reason, fields)
+    return Score(challenge.id, state, metric, used, at_us, reason, fields, unmet)
 
 
 def score_job(challenge: str, commands: list[Plain], until_us: int, modified: bool) -> Plain:
@@ -91,6 +94,6 @@ def _rule_violation(
         for part in moves_in(item["command"]):
             if part["type"] not in challenge.may:
                 return "not-allowed", {"command": str(part["type"]), "allowed": ", ".join(challenge.may)}
-    if used > challenge.most:
+    if used > challenge.most > 0:
         return "too-many", {"used": used, "most": challenge.most}
     return "", {}

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from app.i18n import translate_code
+from app.i18n.language import current_locale
 from app.teaching.challenges.challenge import Challenge, builtin_challenges
-from app.teaching.challenges.score import VOID, Score
+from app.teaching.challenges.score import VOID, WON, Score
+from app.teaching.script.schema import localize
 from app.vocabulary.ids import SECOND
 
 
@@ -15,6 +17,9 @@ def describe_score(score: Score) -> str:
         return translate_code(
             "challenge", VOID, {"why": translate_code("challenge-void", score.why, score.fields)}
         )
+    if score.unmet is not None:
+        problem = localize(challenge.requires[score.unmet].say, current_locale())
+        return translate_code("challenge", "unmet", {"state": score.state, "problem": problem})
     fields = {
         "seconds": score.at_us // SECOND,
         "used": score.used,
@@ -22,7 +27,9 @@ def describe_score(score: Score) -> str:
         "reached": _format_metric(challenge, score.figure),
         "wanted": _format_metric(challenge, challenge.reach),
     }
-    return translate_code("challenge", score.state, fields)
+    return translate_code(
+        "challenge", "solved" if score.state == WON and not challenge.most else score.state, fields
+    )
 
 
 def with_version_note(message: str, version: str, current_version: str) -> str:

@@ -27,8 +27,9 @@ class ChallengePath(Strict):
 
 
 class ChallengeModel(BaseModel):
-    """may: the allowed command types. most: the command limit. The player has lasts_us, starting at begins_us.
+    """may: the allowed command types. most: the command limit, or 0 for none.
 
+    The player has lasts_us, starting at begins_us. objects: what to repair, such as `Deployment/default/shop`.
     explanation: why a solution works. next: the ID of the next challenge, or "".
     """
 
@@ -40,6 +41,7 @@ class ChallengeModel(BaseModel):
     next: str
     may: list[str]
     most: int
+    objects: list[str]
     begins_us: int
     lasts_us: int
 
@@ -113,6 +115,7 @@ def _challenge_json(challenge: Challenge) -> dict[str, Any]:
         "next": dict(pairwise(builtin_challenges())).get(challenge.id, ""),
         "may": list(challenge.may),
         "most": challenge.most,
+        "objects": list(challenge.objects),
         "begins_us": challenge.begins_us,
         "lasts_us": challenge.ends_us - challenge.begins_us,
     }

@@ -29,7 +29,7 @@ A challenge's goal, remaining time and progress. With `children`, its actions, i
   <section class="attempt" class:column={children} aria-label={ui('challenge', { title: challenge.title })}>
     <div class="bar">
       <h2>{challenge.title}</h2>
-      <span class="left">{#if !isOver}{ui('challenge-left', { left: `${seconds(attempt.remainingUs(app.nowUs), 0)} s`, used: score?.used ?? 0, most: challenge.most })}{/if}</span>
+      <span class="left">{#if !isOver}{ui(challenge.most > 0 ? 'challenge-left' : 'challenge-time-left', { left: `${seconds(attempt.remainingUs(app.nowUs), 0)} s`, used: score?.used ?? 0, most: challenge.most })}{/if}</span>
     </div>
     <p class="goal">{won ? challenge.explanation : challenge.goal}</p>
     {#if !won && hintShownFor === challenge.id}<p class="hint">{challenge.hint}</p>{/if}

@@ -124,8 +124,9 @@ export interface ChallengeList {
 }
 
 /**
- * may: the allowed command types. most: the command limit. The player has lasts_us, starting at begins_us.
+ * may: the allowed command types. most: the command limit, or 0 for none.
  *
+ * The player has lasts_us, starting at begins_us. objects: what to repair, such as `Deployment/default/shop`.
  * explanation: why a solution works. next: the ID of the next challenge, or "".
  */
 export interface ChallengeModel {
@@ -138,6 +139,7 @@ export interface ChallengeModel {
   may: readonly string[];
   most: number;
   next: string;
+  objects: readonly string[];
   title: string;
 }
 

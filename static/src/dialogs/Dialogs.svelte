@@ -62,7 +62,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   <LazyView of={keysHelp} onclose={close} />
 {:else if dialogs.opened?.name === 'taint' && dialogs.opened.subject !== undefined}
   <LazyView of={taintForm} node={dialogs.opened.subject} onclose={close} />
-{:else if dialogs.opened?.name === 'yaml' && dialogs.opened.subject !== undefined}
+{:else if (dialogs.opened?.name === 'yaml' || dialogs.opened?.name === 'edit') && dialogs.opened.subject !== undefined}
   <LazyView of={objectYaml} subject={dialogs.opened.subject} onclose={close} />
 {:else if dialogs.opened?.name === 'add-node'}
   <LazyView of={addNodeForm} onclose={close} />

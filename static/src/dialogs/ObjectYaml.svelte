@@ -1,6 +1,6 @@
 <!--
 @component
-An object's YAML at the cursor, with later changes highlighted.
+An object's YAML at the cursor, with later changes highlighted. Opened as "edit", it continues to the editor once it has loaded.
 -->
 <script lang="ts">
   import type { ObjectDocuments } from '../contract/rest.gen';
@@ -32,7 +32,9 @@ An object's YAML at the cursor, with later changes highlighted.
       import('./yaml_text'),
     ]);
     const lines = yamlModule.diffDocuments(documents.then, documents.now);
-    return { lines, changed: lines.some((line) => line.mark !== ''), gone: documents.now === null, editable: yamlModule.toEditableManifest(documents.now ?? documents.then) };
+    const editable = yamlModule.toEditableManifest(documents.now ?? documents.then);
+    if (dialogs.opened?.name === 'edit') dialogs.open('submit', 'manifest', editable);
+    return { lines, changed: lines.some((line) => line.mark !== ''), gone: documents.now === null, editable };
   }
 </script>
 

@@ -1,5 +1,5 @@
 /** Tracks the open dialog. Only one is open at a time. */
-export type DialogName = 'submit' | 'keys' | 'lessons' | 'challenges' | 'taint' | 'add-node' | 'compare' | 'node-pool' | 'autoscaler' | 'descheduler' | 'yaml' | 'share' | 'until' | 'invite' | 'class';
+export type DialogName = 'submit' | 'keys' | 'lessons' | 'challenges' | 'taint' | 'add-node' | 'compare' | 'node-pool' | 'autoscaler' | 'descheduler' | 'yaml' | 'edit' | 'share' | 'until' | 'invite' | 'class';
 
 /** A trace's files. */
 export interface Tables {
@@ -15,7 +15,7 @@ export interface ImportNotes {
 
 export interface Opened {
   name: DialogName;
-  /** A tab for "submit", a node for "taint", a pool for "node-pool", "Pod/default/web" for "yaml". */
+  /** A tab for "submit", a node for "taint", a pool for "node-pool", "Pod/default/web" for "yaml" and "edit". */
   subject?: string;
   /** A manifest to prefill. */
   text?: string;

@@ -10,6 +10,7 @@ The challenge view: the part of the stage that the challenge is about, beside it
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
   import { challengeButtons } from '../panels/overview/challenge_actions';
+  import RepairActions from '../panels/overview/RepairActions.svelte';
   import Status from '../panels/overview/Status.svelte';
   import Playback from '../panels/playback/Playback.svelte';
   import CommandButtons from '../widgets/CommandButtons.svelte';
@@ -29,6 +30,7 @@ The challenge view: the part of the stage that the challenge is about, beside it
     <AttemptBand>
       {#if app.loaded}
         {#if app.disabledReason}<p>{app.disabledReason}</p>
+        {:else if attempt.challenge?.objects.length}<RepairActions objects={attempt.challenge.objects} />
         {:else}<CommandButtons
             buttonsOf={(state) => challengeButtons(state, attempt.challenge?.may ?? [])}
           />{/if}

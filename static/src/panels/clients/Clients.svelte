@@ -3,11 +3,10 @@
 Shows the two commands that connect kubectl to this cluster, and each client's requests and responses.
 -->
 <script lang="ts">
-  import type { Kubeconfig } from '../../contract/rest.gen';
   import { useApp } from '../../page/app.svelte';
   import { Throttle } from '../../model/throttle.svelte';
-  import { getJson, runPath } from '../../wire/rest';
   import { instantText, ui } from '../../i18n';
+  import ConnectKubectl from './ConnectKubectl.svelte';
   import { RequestLog } from './scene';
 
   const PAGE = 100;
@@ -15,17 +14,9 @@ Shows the two commands that connect kubectl to this cluster, and each client's r
   const throttle = new Throttle(app, 250);
 
   let reads = $state(false);
-  let copied = $state(false);
   const run = $derived(app.meta?.run);
   const requestLog = $derived((void run, new RequestLog()));
   const rows = $derived((void throttle.stamp, requestLog.rows(app.timeline, reads, PAGE)));
-  const kubeconfig = $derived(run === undefined ? null : getJson<Kubeconfig>(`${runPath(run)}/kubeconfig`));
-
-  async function copy(lines: readonly string[]): Promise<void> {
-    await navigator.clipboard.writeText(lines.join('\n'));
-    copied = true;
-    setTimeout(() => (copied = false), 2_000);
-  }
 </script>
 
 <h2 class="sr">{ui('view-clients')}</h2>
@@ -33,12 +24,7 @@ Shows the two commands that connect kubectl to this cluster, and each client's r
 <div class="scroll side" tabindex="0" role="group" aria-label={ui('clients-title')}>
   <details open={rows.length === 0}>
     <summary>{ui('clients-paste')}</summary>
-    {#await kubeconfig then config}
-      {#if config !== null}
-        <pre>{config.commands.join('\n')}</pre>
-        <button class="btn" onclick={() => copy(config.commands)}>{ui(copied ? 'copied' : 'copy-lines')}</button>
-      {/if}
-    {:catch problem}<p class="none">{problem.message}</p>{/await}
+    <ConnectKubectl />
   </details>
   <section aria-label={ui('clients-requests')}>
     <label><input type="checkbox" bind:checked={reads} />{ui('clients-reads')}</label>
@@ -59,7 +45,6 @@ Shows the two commands that connect kubectl to this cluster, and each client's r
   section { border-top: 1px solid var(--line); }
   summary { line-height: 18px; color: var(--ink-2); cursor: pointer; }
   p { line-height: 18px; color: var(--ink-2); }
-  pre { font: 500 var(--t-12)/18px var(--font-data); background: var(--surface-2); border: 1px solid var(--line); border-radius: var(--r-1); padding: 8px; margin: 8px 0; white-space: pre-wrap; overflow-wrap: anywhere; user-select: all; }
   label { display: flex; gap: 6px; align-items: center; color: var(--ink-3); font-size: var(--t-12); cursor: pointer; }
   label input { accent-color: var(--ink-2); }
   ol { font: 500 var(--t-12)/18px var(--font-data); padding-top: 4px; }

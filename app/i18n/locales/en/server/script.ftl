@@ -40,6 +40,7 @@ script-expected-text = Expected a single value.
 script-expected-one-node = Expected one node (got "{ $given }").
 script-expected-conditions = Expected a mapping of conditions.
 script-expected-comparison = Expected "FIELD = VALUE", "FIELD >= NUMBER" or "FIELD <= NUMBER".
+script-expected-fields = Expected a mapping from field paths to values.
 script-no-leader = There is no leader.
 script-no-follower = There is no running follower.
 script-no-candidate = There is no candidate.

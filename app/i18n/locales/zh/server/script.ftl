@@ -40,6 +40,7 @@ script-expected-text = 应为单个值。
 script-expected-one-node = 应为一个节点（实际为“{ $given }”）。
 script-expected-conditions = 应为由条件组成的映射。
 script-expected-comparison = 应为“字段 = 值”、“字段 >= 数字”或“字段 <= 数字”。
+script-expected-fields = 应为字段路径到值的映射。
 script-no-leader = 当前没有领导者。
 script-no-follower = 当前没有运行中的跟随者。
 script-no-candidate = 没有候选人。

@@ -1,0 +1,42 @@
+<!--
+@component
+The commands that connect kubectl to this run, with a button that copies them.
+-->
+<script lang="ts">
+  import type { Kubeconfig } from '../../contract/rest.gen';
+  import { ui } from '../../i18n';
+  import { useApp } from '../../page/app.svelte';
+  import { getJson, runPath } from '../../wire/rest';
+
+  const app = useApp();
+  let copied = $state(false);
+  const run = $derived(app.meta?.run);
+  const kubeconfig = $derived(run === undefined ? null : getJson<Kubeconfig>(`${runPath(run)}/kubeconfig`));
+
+  async function copy(lines: readonly string[]): Promise<void> {
+    await navigator.clipboard.writeText(lines.join('\n'));
+    copied = true;
+    setTimeout(() => (copied = false), 2_000);
+  }
+</script>
+
+{#await kubeconfig then config}
+  {#if config !== null}
+    <pre>{config.commands.join('\n')}</pre>
+    <button class="btn" onclick={() => copy(config.commands)}>{ui(copied ? 'copied' : 'copy-lines')}</button>
+  {/if}
+{:catch problem}<p>{problem.message}</p>{/await}
+
+<style>
+  pre {
+    font: 500 var(--t-12)/18px var(--font-data);
+    background: var(--surface-2);
+    border: 1px solid var(--line);
+    border-radius: var(--r-1);
+    padding: 8px;
+    margin: 8px 0;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+    user-select: all;
+  }
+</style>
