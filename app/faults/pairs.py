@@ -10,6 +10,9 @@ from app.faults.clock_drift import DriftClock
 from app.faults.heal import EndFault
 from app.faults.hold_message import HoldMessage, ReleaseMessage
 from app.faults.link_delay import DelayLink
+from app.faults.link_duplication import DuplicateOnLink
+from app.faults.link_loss import LoseOnLink
+from app.faults.link_reordering import ReorderLink
 from app.faults.wipe import WipeDisk
 from app.vocabulary.base import Command
 from app.vocabulary.commands import (
@@ -60,6 +63,18 @@ def cut_link(src: NodeId, dst: NodeId, both: bool) -> FaultPair:
 
 def delay_link(src: NodeId, dst: NodeId, delay_us: int) -> FaultPair:
     return FaultPair(DelayLink(delay_us, src, dst), EndFault(f"link-delay:{src}>{dst}"))
+
+
+def lose_between(one: NodeId, other: NodeId, ppm: int) -> FaultPair:
+    return FaultPair(LoseOnLink(ppm, one, other, both=True), EndFault(f"link-loss:{one}-{other}"))
+
+
+def duplicate_between(one: NodeId, other: NodeId, ppm: int) -> FaultPair:
+    return FaultPair(DuplicateOnLink(ppm, one, other, both=True), EndFault(f"link-duplication:{one}-{other}"))
+
+
+def reorder_between(one: NodeId, other: NodeId, ppm: int) -> FaultPair:
+    return FaultPair(ReorderLink(ppm, one, other, both=True), EndFault(f"link-reordering:{one}-{other}"))
 
 
 def hold_message(message: int) -> FaultPair:

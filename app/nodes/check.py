@@ -84,16 +84,24 @@ class WorkloadCheck:
         self._invoked: Counter[str] = Counter()
         self._served: Counter[str] = Counter()
         self._succeeded = 0
+        self._shortfalls: dict[str, str] = {}
 
     def _on_started(self, seq: int, event: Any) -> list[Verdict]:
         if event.constants.get("protocol") == "external":
             self._constants = event.constants
             self.handlers |= {
+                "command-taken": self._on_command,
                 "operation-invoked": self._on_invoked,
                 "operation-ended": self._on_ended,
                 "program-failed": self._on_failed,
                 "test-phase-changed": self._on_phase,
             }
+        return []
+
+    def _on_command(self, seq: int, event: Any) -> list[Verdict]:
+        command = event.command
+        if command["type"] == "record-shortfall":
+            self._shortfalls[command["reason"]] = command["detail"]
         return []
 
     def _on_invoked(self, seq: int, event: Any) -> list[Verdict]:
@@ -134,16 +142,23 @@ class WorkloadCheck:
 
     def _on_phase(self, seq: int, event: Any) -> list[Verdict]:
         if event.phase != "ended":
-            return []
+            overloaded = event.phase == "aborted" and "overloaded" in self._shortfalls
+            return [Verdict(WORKLOAD, UNKNOWN, seq, (seq,), "workload-overloaded", {})] if overloaded else []
         workload, operations = self._constants["workload"], list(self.operations.values())
         self.findings = check_history(WORKLOADS[workload], self._constants["consistency_models"], operations)
         fields: dict[str, str | int] = {"workload": workload}
-        if found := self.findings.anomalies:
+        required_ppm, invoked = self._constants["availability_ppm"], self._invoked.total()
+        unavailable = self._succeeded * 1_000_000 < required_ppm * invoked
+        found, lag = self.findings.anomalies, self._shortfalls.pop("lag", "")
+        # The programs' own timeouts expire while Synod lags. That can explain missing progress, but no wrong result.
+        only_progress = all(anomaly.name == WORKLOADS[workload].convergence_anomaly for anomaly in found)
+        if lag and (found or unavailable) and only_progress:
+            return [Verdict(WORKLOAD, UNKNOWN, seq, (seq,), "workload-lag", {"detail": lag})]
+        if found:
             fields |= {"anomaly": found[0].name, "count": len(found)}
             proof = tuple(_proof(found[0])[-PROOF_MAX:])
             return [Verdict(WORKLOAD, INVALID, seq, proof, "workload-invalid", fields)]
-        required_ppm, invoked = self._constants["availability_ppm"], self._invoked.total()
-        if self._succeeded * 1_000_000 < required_ppm * invoked:
+        if unavailable:
             fields = {"succeeded": self._succeeded, "invoked": invoked, "required_ppm": required_ppm}
             return [Verdict(AVAILABILITY, INVALID, seq, (seq,), "availability-too-low", fields)]
         code, details = self._inconclusive()
@@ -165,4 +180,6 @@ class WorkloadCheck:
                 final_reads[self.nodes[operation.index]] = operation.outcome == OK
         if unread := [node for node, succeeded in final_reads.items() if not succeeded]:
             return "workload-no-final-read", {"nodes": ", ".join(unread)}
+        for reason, detail in self._shortfalls.items():
+            return f"workload-{reason}", {"detail": detail}
         return ("workload-inconclusive" if self.findings.reason else ""), {}

@@ -25,6 +25,7 @@ class NetworkConditions(Struct, frozen=True):
     default: the quantiles for all other pairs.
     rates, authentication: the initial values, which healing restores.
     fifo: a link delivers messages in order, unless a fault reorders them.
+    reorder_us: the quantiles of a reordered message's additional delay. If empty, those of its link.
     """
 
     delays: Mapping[tuple[str, str], tuple[int, ...]]
@@ -32,3 +33,4 @@ class NetworkConditions(Struct, frozen=True):
     rates: FaultRates = FaultRates()
     authentication: bool = True
     fifo: bool = True
+    reorder_us: tuple[int, ...] = ()

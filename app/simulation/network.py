@@ -165,7 +165,7 @@ class Network:
             arrives_us += self._extra_delay_us(now_us, link, impairment, message)
         if (rates.reorder_ppm or impairment is not None) and self._is_reordered(impairment):
             # Later messages may overtake this one, and it does not delay them.
-            arrives_us += self._delay.delay_us(link.delays)
+            arrives_us += self._delay.delay_us(self.conditions.reorder_us or link.delays)
         elif arrives_us < link.arrived_us and self.conditions.fifo:
             arrives_us = link.arrived_us
         else:

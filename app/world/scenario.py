@@ -132,6 +132,7 @@ class NetworkSetting(Struct, frozen=True, forbid_unknown_fields=True):
     loss_ppm, duplicate_ppm, reorder_ppm: the messages per million that this happens to.
     authentication: nodes reject forged, altered and replayed messages.
     regions: the zones that represent distant regions. A node without a zone is in the first.
+    reorder_us: the additional delay of a reordered message. If empty, its link's delay is drawn again.
     """
 
     within_us: Quantiles
@@ -142,6 +143,7 @@ class NetworkSetting(Struct, frozen=True, forbid_unknown_fields=True):
     reorder_ppm: Ppm = 0
     authentication: bool = True
     regions: tuple[Zone, ...] = ()
+    reorder_us: Annotated[tuple[DelayUs, ...], Meta(max_length=256)] = ()
 
 
 class DiskSetting(Struct, frozen=True, forbid_unknown_fields=True):
@@ -266,7 +268,9 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
                 delays["", zone] = delays[zone, ""] = delays.get((home, zone), network.between_us)
         rates = FaultRates(network.loss_ppm, network.duplicate_ppm, network.reorder_ppm)
         fifo = PROTOCOLS[self.protocol].fifo
-        return NetworkConditions(delays, network.between_us, rates, network.authentication, fifo)
+        return NetworkConditions(
+            delays, network.between_us, rates, network.authentication, fifo, network.reorder_us
+        )
 
     def rules(self, seed: int) -> Rules:
         """Return the settings that determine the fault model."""
@@ -424,6 +428,7 @@ def _check_delays(scenario: Scenario) -> Iterator[tuple[tuple[str | int, ...], s
     tables: list[tuple[tuple[str | int, ...], tuple[int, ...]]] = [
         (("network", "within_us"), network.within_us),
         (("network", "between_us"), network.between_us),
+        (("network", "reorder_us"), network.reorder_us),
         (("disk", "fsync_us"), scenario.disk.fsync_us),
     ]
     tables += [(("network", "pairs", n, "delay_us"), pair.delay_us) for n, pair in enumerate(network.pairs)]

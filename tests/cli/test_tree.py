@@ -22,6 +22,7 @@ NOT_OFFERED = {
     "record-output",
     "record-failure",
     "invoke-operation",
+    "record-shortfall",
     "set-test-phase",
 }
 

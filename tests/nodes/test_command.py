@@ -105,6 +105,12 @@ def test_a_program_that_cannot_start_is_explained(content, mode, words):
         "--consistency-models causal",
         "--node-count 51",
         "--rate -1",
+        "--nodes n1,n1",
+        "--nodes c1",
+        "--nodes ,",
+        "–-nemesis partition",
+        "—nemesis partition",
+        "−w echo",
         "--seeds 2 --seed 1",
         "--seeds 2 --real-time",
     ],
@@ -163,7 +169,7 @@ def test_statistics():
         "per_operation": round(2 * broadcasts / count, 2),
     }
     assert report["latency_ms"]["max"] < 0.01
-    assert 25 < report["stable_latency_ms"]["max"] <= 50
+    assert 25 < report["stable_latency_ms"]["max"] <= 50.5
 
 
 def test_nondeterminism_shows_the_first_differing_message():

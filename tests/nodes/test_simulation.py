@@ -136,13 +136,14 @@ def test_a_node_may_forward_a_request_with_its_client_as_the_source():
 
 
 @pytest.mark.parametrize("distribution", ["constant", "uniform", "exponential"])
-def test_latency_has_the_given_mean_and_reorders_messages_unless_constant(distribution):
+def test_latency_has_the_given_mean_and_reorders_messages(distribution):
     cluster = Cluster(latency_us=100_000, latency_distribution=distribution)
     cluster.take(RecordOutput("n0", 0, ('{"src":"n0","dest":"n1","body":{}}',) * 3_000))
     sent = [entry.event for entry in cluster.entries if isinstance(entry.event, MessageSent)]
     delays = [event.arrives_us - event.sent_us for event in sent]
     assert sum(delays) / len(delays) == pytest.approx(100_000, rel=0.06)
-    assert (delays == sorted(delays)) == (distribution == "constant")
+    assert delays != sorted(delays)
+    assert (max(delays) - min(delays) <= 1_000) == (distribution == "constant")
 
 
 LIN_KV = {

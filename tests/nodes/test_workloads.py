@@ -7,6 +7,7 @@ from tests.nodes.rig import synod_test
 COMMON = "--node-count 3 --time-limit 5 --rate 20 --latency 10 --nemesis-interval 1 --concurrency 2n"
 TXN = "--key-count 3 --rate 30 --time-limit 3 --consistency-models"
 REAL_TIME = "--time-limit 0.5 --rate 50 --node-count 2 --concurrency 30n"
+GOSSIP = "-w g-counter --latency 0 --rate 100 --time-limit 1 --nemesis-interval 10 --nemesis"
 VALID = None
 
 # The options of a test -> the program and its argument -> the anomaly.
@@ -44,6 +45,18 @@ VIRTUAL_TIME_CASES = {
         "pn_counter.py keeps-maximum": "out-of-bounds",
         "pn_counter.py shared-key": "out-of-bounds",
     },
+    "-w kafka --latency 0 --rate 5 --time-limit 20 --key-count 1": {
+        "kafka.py correct": VALID,
+        "kafka.py blind-write": "inconsistent-offsets",
+    },
+    "-w unique-ids --latency 0 --node-count 2 --time-limit 1": {"spin_lock.py": VALID},
+    "-w broadcast --nemesis one-way,loss,duplication,reordering": {"broadcast.py correct": VALID},
+    **{
+        f"{GOSSIP} {fault}": {"gossip_counter.py deltas": "out-of-bounds"}
+        for fault in ("one-way", "loss", "duplication")
+    },
+    f"{GOSSIP} reordering": {"gossip_counter.py deltas": VALID, "gossip_counter.py latest": "out-of-bounds"},
+    f"{GOSSIP} duplication,reordering": {"gossip_counter.py maximum": VALID},
     "-w lin-kv": {
         "lin_kv.cjs lin-kv": VALID,
         "lin_kv.cjs seq-kv": "not-linearizable",
@@ -59,8 +72,8 @@ VIRTUAL_TIME_CASES = {
     **{
         f"-w {workload} {TXN} {model}": programs
         # A register's history does not reveal the order of its writes, so a cycle may not be visible.
-        for workload, write_skew, read_skew in (
-            ("txn-rw-register", "no-serial-order", "no-serial-order"),
+        for workload, write_skew, below_snapshot in (
+            ("txn-rw-register", "no-serial-order", "lost-update"),
             ("txn-list-append", "G2-item", "G-single"),
         )
         for model, programs in {
@@ -71,7 +84,7 @@ VIRTUAL_TIME_CASES = {
             "serializable": {
                 "txn.py serializable": VALID,
                 "txn.py snapshot-isolation": write_skew,
-                "txn.py read-committed": read_skew,
+                "txn.py read-committed": below_snapshot,
             },
             "snapshot-isolation": {"txn.py snapshot-isolation": VALID},
             "read-committed": {"txn.py read-committed": VALID, "txn.py none": "G1b"},

@@ -6,6 +6,7 @@ import os
 import re
 import shlex
 import sys
+import unicodedata
 from typing import TYPE_CHECKING, Any
 
 import click
@@ -37,6 +38,7 @@ test_options = combine(
     ),
     click.option("--bin", metavar="PROGRAM", required=True),
     click.option("--node-count", type=click.IntRange(1, 50), default=5, show_default=True),
+    click.option("--nodes", metavar="NAMES"),
     click.option(
         "--time-limit", type=NumberRange(0.001, 3_600), metavar="SECONDS", default=60, show_default=True
     ),
@@ -85,7 +87,10 @@ def read_options(params: dict[str, Any]) -> TestOptions:
     from app.nodes.cluster.settings import Settings
     from app.nodes.harness.options import Program, TestOptions
 
-    workload, nodes, latency_us = params["workload"], params["node_count"], round(params["latency"] * 1_000)
+    _check_arguments(params["arguments"])
+    names = () if params["nodes"] is None or is_given("node_count") else _node_names(params["nodes"])
+    workload, latency_us = params["workload"], round(params["latency"] * 1_000)
+    nodes = len(names) or params["node_count"]
     settings = Settings(
         workload,
         _concurrency(params["concurrency"], nodes),
@@ -99,6 +104,7 @@ def read_options(params: dict[str, Any]) -> TestOptions:
         Program((_locate(params["bin"]), *params["arguments"]), os.getcwd(), params["real_time"]),
         settings,
         node_count=nodes,
+        node_names=names,
         time_limit_us=_microseconds(params["time_limit"]),
         per_1000_s=round(params["rate"] * 1_000),
         latency_us=latency_us,
@@ -109,6 +115,26 @@ def read_options(params: dict[str, Any]) -> TestOptions:
         max_txn_length=params["max_txn_length"],
         max_writes_per_key=params["max_writes_per_key"] or 0,
     )
+
+
+def _check_arguments(arguments: tuple[str, ...]) -> None:
+    """Reject an option that was pasted with a typographic dash, because the test would silently run without it."""
+    for word in filter(None, arguments):
+        if word[0] == "\N{MINUS SIGN}" or (word[0] != "-" and unicodedata.category(word[0]) == "Pd"):
+            raise CliError(translate("test-unicode-dash", argument=word))
+
+
+def _node_names(text: str) -> tuple[str, ...]:
+    from app.nodes.cluster.settings import NODES_MAX
+
+    names = tuple(name.strip() for name in text.split(","))
+    if (
+        len(set(names)) != len(names)
+        or len(names) > NODES_MAX
+        or not all(re.fullmatch(r"n[0-9]{1,6}", name) for name in names)
+    ):
+        raise CliError(translate("test-bad-nodes", value=repr(text), limit=NODES_MAX))
+    return names
 
 
 def _microseconds(seconds: float) -> int:

@@ -111,14 +111,26 @@ def _statistics(report: Plain) -> str:
     counts = {name: f"{operations[name]:,}" for name in ("count", "ok", "failed", "unknown")}
     messages = report["messages"]
     rate = {"rate": f"{messages['per_operation']:g}", "total": f"{messages['servers']:,}"}
+    faults = ", ".join(f"{kind} × {count}" for kind, count in report["faults"].items())
     return format_fields(
         [
             ("test-label-operations", translate("test-operations", **counts)),
+            ("test-label-rate", _rate(**report["rate"])),
+            ("test-label-overlap", translate("test-overlap", share=f"{report['overlap']:.0%}")),
+            ("test-label-faults", faults or translate("test-no-faults")),
             ("test-label-availability", f"{report['availability']:.2%}"),
             ("test-label-latency", _latency(report["latency_ms"])),
             ("test-label-stable-latency", _latency(report["stable_latency_ms"])),
             ("test-label-messages", translate("test-messages", **rate)),
         ]
+    )
+
+
+def _rate(requested: float | None, achieved: float) -> str:
+    return (
+        ""
+        if requested is None
+        else translate("test-rate", achieved=f"{achieved:,g}", requested=f"{requested:,g}")
     )
 
 

@@ -81,7 +81,9 @@ class Session:
         search = self._extra["search"] = seeds.summary(campaign)
         if not campaign.findings and not search["unknown_seeds"]:
             reason = translate("test-seeds-valid", count=search["seeds"], number=f"{search['seeds']:,}")
-            passed = {"verdict": "valid", "code": "seeds-valid", "reason": reason, "warnings": []}
+            run = LocalRun(options, self.seed).finish()
+            warnings = report(options, self.seed, run.driver, run.observer)["warnings"]
+            passed = {"verdict": "valid", "code": "seeds-valid", "reason": reason, "warnings": warnings}
             return passed | {"workload": options.settings.workload, "deterministic": True, "search": search}
         if not campaign.findings:
             self.seed = search["unknown_seeds"][0]

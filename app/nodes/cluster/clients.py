@@ -12,6 +12,7 @@ from app.nodes.cluster.messages import (
     Envelope,
     InvokeOperation,
     ProgramFailed,
+    RecordShortfall,
     SetTestPhase,
     TestPhaseChanged,
 )
@@ -87,6 +88,8 @@ class Clients:
         return next((one for one in self._clients.values() if one.node == node and one.call is None), None)
 
     def on_command(self, at: Moment, command: Command) -> list[Effect]:
+        if isinstance(command, RecordShortfall):
+            return []
         if isinstance(command, SetTestPhase):
             self._phase = TestPhaseChanged(command.phase, command.deterministic)
             return [Emit(self._phase)]

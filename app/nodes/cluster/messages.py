@@ -37,6 +37,17 @@ class RecordFailure(Command, frozen=True, tag="record-failure"):
     detail: Annotated[str, Meta(max_length=DETAIL_MAX)] = ""
 
 
+class RecordShortfall(Command, frozen=True, tag="record-shortfall"):
+    """Enter a way in which the test fell short of its options. It changes only the verdict.
+
+    reason: selects the message `verdict-workload-REASON`.
+    """
+
+    node: ClassVar[NodeId] = CLIENTS
+    reason: Literal["starved", "never-invoked", "one-operation", "never-injected", "lag", "overloaded"]
+    detail: Annotated[str, Meta(max_length=DETAIL_MAX)]
+
+
 class InvokeOperation(Command, frozen=True, tag="invoke-operation", omit_defaults=True):
     """Make an idle client of the node `to` start an operation of the workload.
 
@@ -147,6 +158,6 @@ class TestPhaseChanged(Event, frozen=True, tag="test-phase-changed"):
         return [("test", "test", {"phase": self.phase, "deterministic": self.deterministic})]
 
 
-COMMANDS = (RecordOutput, RecordFailure, InvokeOperation, SetTestPhase)
+COMMANDS = (RecordOutput, RecordFailure, RecordShortfall, InvokeOperation, SetTestPhase)
 MESSAGES = (Envelope, ClientEnvelope, ResponseEnvelope)
 EVENTS = (ProgramInput, ProgramLogged, ProgramReady, ProgramFailed, TestPhaseChanged)

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections import Counter
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -16,10 +15,13 @@ from app.nodes.cluster.messages import (
     Phase,
     ProgramFailed,
     ProgramReady,
+    RecordShortfall,
     SetTestPhase,
 )
 from app.nodes.cluster.wire import to_json
 from app.nodes.harness import final_reads
+from app.nodes.harness.clock import POLL_S, RelayClock
+from app.nodes.harness.coverage import Coverage
 from app.nodes.harness.link import WATCHED, Link
 from app.nodes.harness.nemesis import Nemesis
 from app.nodes.harness.options import TestOptions
@@ -35,7 +37,12 @@ RECOVERY_US = 10 * SECOND
 """The time without faults before the final reads."""
 OWN_TAGS = frozenset(command.__struct_config__.tag for command in COMMANDS)
 STOP_ON: frozenset[type[Event]] = frozenset({*WATCHED, OperationEnded, ProgramFailed})
-POLL_S_MAX = 0.05
+PAIR_EVERY = 4
+"""One request in this many brings the next one forward, so that operations overlap at any rate."""
+STALLED_S_MAX = 2.0
+"""Beyond this, a lack of progress may be Synod's fault."""
+OVERLOADED_S = 120.0
+"""A test is aborted when its stalls exceed both this and its time limit."""
 
 
 class Recorder(Protocol):
@@ -55,7 +62,7 @@ class Driver:
     steps: the accepted operations and faults, without those of the final phases.
     rejected: the steps of the script that the simulation rejected.
     _open: client -> the node and the `f` of its operation in progress, and whether that is a final read.
-    lag_s: the longest time for which Synod kept plain programs waiting.
+    clock: the time that the simulation follows for plain programs.
     """
 
     def __init__(
@@ -68,8 +75,8 @@ class Driver:
         self.phase = "starting"
         self.steps: list[Timed] = []
         self.rejected: list[tuple[Timed, Refused]] = []
-        self.lag_s = 0.0
-        self._origin_us = 0
+        self.clock, self.coverage = RelayClock(), Coverage()
+        self._origin_us = self._brought_forward_us = 0
         self._rng = stream(world.seed, "test:load")
         self._load = Load(self._rng, options.key_count, options.max_writes_per_key, options.max_txn_length)
         self._operations = options.workload.generate(self._load)
@@ -78,7 +85,7 @@ class Driver:
         self._ready: set[NodeId] = set()
         self._open: dict[str, tuple[NodeId, str, bool]] = {}
         self._had_faults = self._failed = False
-        self._anchor: tuple[float, int] | None = None
+        self._suspended = True
 
     @property
     def finished(self) -> bool:
@@ -92,6 +99,10 @@ class Driver:
     @property
     def deterministic(self) -> bool:
         return bool(self._link.deterministic)
+
+    @property
+    def scripted(self) -> bool:
+        return self._script is not None
 
     @property
     def now_us(self) -> int:
@@ -109,21 +120,25 @@ class Driver:
         if not self.real_time:
             self._simulate(until_us)
             return
-        if self._anchor is None:
+        if self._suspended:
+            self._suspended = False
             self._link.set_suspended(False)
-            self._anchor = time.monotonic(), self._world.now_us
+            self.clock.resume(self._world.now_us / SECOND)
         while not self.finished and self._world.now_us < until_us:
             next_us = min(until_us, self.next_at_us() or until_us)
-            self._link.wait(min(POLL_S_MAX, (next_us - self._clock_us()) / SECOND), self._world.now_us)
-            self.lag_s = max(self.lag_s, (self._clock_us() - self._world.now_us) / SECOND - POLL_S_MAX)
-            self._simulate(min(until_us, self._clock_us()))
+            wait_s = max(0, min(POLL_S, next_us / SECOND - self.clock.tick()))
+            self._link.wait(wait_s)
+            self._simulate(min(until_us, int(self.clock.tick(wait_s) * SECOND)))
             self._link.record_output()
+            if self.clock.stalled_s > max(OVERLOADED_S, self._options.time_limit_us / SECOND):
+                self._runner.take(RecordShortfall("overloaded", ""))
+                self.close()
 
     def suspend(self) -> None:
         """Stop plain programs until the next `advance`. Their own clocks keep running."""
-        if self.real_time and self._anchor is not None:
+        if self.real_time and not self._suspended:
             self._link.set_suspended(True)
-            self._anchor = None
+            self._suspended = True
 
     def close(self) -> None:
         """Abort the test unless it has ended, and kill the programs."""
@@ -132,10 +147,6 @@ class Driver:
                 self._set_phase("aborted")
         finally:
             self._link.close()
-
-    def _clock_us(self) -> int:
-        assert self._anchor is not None
-        return self._anchor[1] + int((time.monotonic() - self._anchor[0]) * SECOND)
 
     def _simulate(self, until_us: int) -> None:
         world, link = self._world, self._link
@@ -161,6 +172,7 @@ class Driver:
 
     def on_entry(self, entry: Entry) -> None:
         """Note an entry. Whatever it requires happens in `advance`."""
+        self.coverage.on_entry(entry)
         event: Any = entry.event
         kind = type(event)
         if kind in WATCHED:
@@ -222,8 +234,12 @@ class Driver:
         else:
             self.rejected.append((step, refused))
 
-    def _schedule_operation(self) -> None:
-        self.schedule(self._rng.uniform_int(1, 2_000 * SECOND // self._options.per_1000_s), self._invoke)
+    def _schedule_operation(self, at_once: bool = False) -> None:
+        gap_us = self._brought_forward_us + self._rng.uniform_int(
+            1, 2_000 * SECOND // self._options.per_1000_s
+        )
+        self._brought_forward_us = gap_us - 1 if at_once else 0
+        self.schedule(gap_us - self._brought_forward_us, self._invoke)
 
     def _invoke(self) -> None:
         """Start an operation on a random node that has an idle client. If all are busy, the rate drops."""
@@ -234,11 +250,17 @@ class Driver:
             node = self._load.node = self._rng.pick(idle)
             f, value = next(self._operations)
             self.submit(InvokeOperation(node, f, to_json(value)))
-        self._schedule_operation()
+        else:
+            self.coverage.skipped += 1
+        self._schedule_operation(
+            len(self._open) < concurrency and self.coverage.invoked.total() % PAIR_EVERY == 1
+        )
 
     def _end_load(self) -> None:
         self._runner.clear()
         self._nemesis = None
+        if self._script is None and (shortfall := self.coverage.shortfall(self._options)):
+            self._runner.take(shortfall)
         self._set_phase("recovery")
         self._runner.take(HealEverything())
         if self._options.workload.final_reads is not None:
@@ -259,8 +281,10 @@ class Driver:
     def _end_if_idle(self) -> None:
         if self._open or self._final_reads.active:
             return
-        # After a fault, a correct program may drop a request silently.
-        if self.real_time and not self._had_faults:
+        if self.clock.stalled_s > STALLED_S_MAX:
+            self._runner.take(RecordShortfall("lag", f"{self.clock.total_lag_s:.1f}"))
+        elif self.real_time and not self._had_faults:
+            # After a fault, a correct program may drop a request silently.
             self._link.report_silence()
         if not self._failed:
             self._set_phase("ended")

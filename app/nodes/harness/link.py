@@ -19,6 +19,7 @@ from app.nodes.cluster.messages import (
     RecordFailure,
     RecordOutput,
 )
+from app.nodes.harness.clock import POLL_S, RelayClock
 from app.nodes.harness.options import TestOptions
 from app.nodes.harness.processes import NodeProcess, Processes
 from app.simulation.randomness import stream
@@ -64,10 +65,10 @@ class Link:
         inputs, self.pending = self.pending, deque()
         processes = [self._write(entry) for entry in inputs]
         self.deterministic = False
-        deadline_s = time.monotonic() + self._timeout_s
+        clock = RelayClock()
         for process in processes:
-            while not process.stdout and process.failure is None and time.monotonic() < deadline_s:
-                self._processes.poll(deadline_s - time.monotonic(), 0)
+            while not process.stdout and process.failure is None and clock.tick(POLL_S) < self._timeout_s:
+                self._processes.poll(POLL_S, 0)
             if not process.stdout:
                 self._fail(process, *(process.failure or _silence(process, "no-response", "init")))
                 return
@@ -116,7 +117,7 @@ class Link:
 
     def _finish_turn(self, process: NodeProcess, now_us: int) -> None:
         """Wait for a deterministic program's `idle` message, and record the lines before it."""
-        deadline_s, messages = time.monotonic() + self._timeout_s, []
+        clock, messages = RelayClock(), []
         while True:
             lines, process.stdout = process.stdout, []
             for position, line in enumerate(lines, 1):
@@ -126,11 +127,11 @@ class Link:
                 elif control.get("type") != "deterministic":
                     self._end_turn(process, messages, line, control, lines[position:])
                     return
-            if process.failure is not None or time.monotonic() > deadline_s:
+            if process.failure is not None or clock.tick(POLL_S) > self._timeout_s:
                 self._record(process, messages, None)
                 self._fail(process, *(process.failure or _silence(process, "hung", f"{self._timeout_s:g}")))
                 return
-            self._processes.poll(deadline_s - time.monotonic(), now_us)
+            self._processes.poll(POLL_S, now_us)
 
     def _end_turn(
         self, process: NodeProcess, messages: list[str], line: str, control: dict[str, Any], later: list[str]
@@ -163,12 +164,12 @@ class Link:
 
     # Real time
 
-    def wait(self, timeout_s: float, now_us: int) -> None:
+    def wait(self, timeout_s: float) -> None:
         """Wait for output from plain programs, unless some has been read already."""
         ready = any(
             process.stdout for node, process in self._processes.running.items() if node not in self._paused
         )
-        self._processes.poll(0 if ready else timeout_s, now_us)
+        self._processes.poll(0 if ready else timeout_s, int(time.monotonic() * SECOND))
 
     def record_output(self) -> None:
         """Record the output that has been read from plain programs."""

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from functools import partial
 from typing import Protocol
 
 from app.faults import pairs
@@ -19,6 +20,7 @@ from app.vocabulary.ids import MS, NodeId
 
 AIMED_PPM = 750_000
 """The share of seeds that crash a node directly after it sends a certain type of message, instead of at random."""
+IMPAIRED_PPM = (250_000, 500_000, 750_000)
 FIRST_TYPES = 4
 """The first interval targets one of the first message types that appear."""
 
@@ -49,8 +51,16 @@ class Nemesis:
         self._sent: Counter[object] = Counter()
         self._target = self._crashes_left = self._intervals = self._partitions = 0
         self._crash_next_sender = False
-        actions = {"partition": self._partition, "kill": self._kill, "pause": self._pause}
-        for name in options.nemeses:
+        actions: dict[str, Callable[[], None]] = {
+            "partition": self._partition,
+            "one-way": self._cut_one_way,
+            "loss": partial(self._impair, pairs.lose_between),
+            "duplication": partial(self._impair, pairs.duplicate_between),
+            "reordering": partial(self._impair, pairs.reorder_between),
+            "kill": self._kill,
+            "pause": self._pause,
+        }
+        for name in options.possible_nemeses:
             # Start early enough that a short test has a fault too.
             first_us = rng.uniform_int(0, min(self._interval_us, options.time_limit_us // 3))
             agenda.schedule(0 if name == "kill" and self._aimed else first_us, actions[name])
@@ -58,13 +68,32 @@ class Nemesis:
     def _wait_us(self) -> int:
         return self._rng.uniform_int(self._interval_us // 2, self._interval_us * 3 // 2)
 
-    def _inject(self, pair: FaultPair, again: Callable[[], None]) -> None:
+    def _inject(self, faults: Sequence[FaultPair], again: Callable[[], None]) -> None:
+        """Start faults together. If another fault prevents them, as a crash prevents a pause, try again soon."""
+        started = [pair for pair in faults if self._agenda.submit(pair.fault)]
+
         def end() -> None:
-            self._agenda.submit(pair.repair)
+            for pair in started:
+                self._agenda.submit(pair.repair)
             self._agenda.schedule(self._wait_us(), again)
 
-        self._agenda.submit(pair.fault)
-        self._agenda.schedule(self._wait_us(), end)
+        if started:
+            self._agenda.schedule(self._wait_us(), end)
+        else:
+            self._agenda.schedule(min(self._interval_us, self._time_limit_us) // 10, again)
+
+    def _cut_one_way(self) -> None:
+        """Let one node only send to its peers, or only receive from them."""
+        node, *peers = self._rng.shuffle(self._nodes)
+        outbound = self._rng.chance_ppm(500_000)
+        links = [(node, peer) if outbound else (peer, node) for peer in peers]
+        self._inject([pairs.cut_link(src, dst, both=False) for src, dst in links], self._cut_one_way)
+
+    def _impair(self, fault: Callable[[NodeId, NodeId, int], FaultPair]) -> None:
+        """Impair the links between one node and its peers. Clients and services rely on exactly-once delivery."""
+        node, *peers = self._rng.shuffle(self._nodes)
+        ppm = self._rng.pick(IMPAIRED_PPM)
+        self._inject([fault(node, peer, ppm) for peer in peers], partial(self._impair, fault))
 
     def _partition(self) -> None:
         nodes = tuple(self._rng.shuffle(self._nodes))
@@ -76,14 +105,14 @@ class Nemesis:
         if self._partitions:
             choices += [MakeBridge(nodes[0])] * (len(nodes) >= 3) + [MakeRing()] * (len(nodes) >= 4)
         self._partitions += 1
-        self._inject(pairs.until_network_heals(self._rng.pick(choices)), self._partition)
+        self._inject([pairs.until_network_heals(self._rng.pick(choices))], self._partition)
 
     def _pause(self) -> None:
-        self._inject(pairs.pause(self._rng.pick(self._nodes)), self._pause)
+        self._inject([pairs.pause(self._rng.pick(self._nodes))], self._pause)
 
     def _kill(self) -> None:
         if not self._aimed:
-            self._inject(pairs.kill(self._rng.pick(self._nodes)), self._kill)
+            self._inject([pairs.kill(self._rng.pick(self._nodes))], self._kill)
             return
         if self._crash_next_sender:  # No node has sent anything for a whole interval.
             self._crash(self._rng.pick(self._nodes))

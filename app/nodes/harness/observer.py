@@ -56,6 +56,7 @@ class Observer:
             self._inputs[event.node] = event
         elif kind is CommandTaken:
             self._on_command(event.command, entry.at_us)
+            self.check.handlers["command-taken"](entry.seq, event)
         elif kind is ProgramLogged:
             self.logs.setdefault(event.node, []).append((entry.at_us, event.text))
         elif (handler := self.check.handlers.get(kind.__struct_config__.tag)) is not None:

@@ -14,7 +14,11 @@ from app.nodes.workloads.base import Workload
 from app.vocabulary.ids import SECOND
 from app.world.scenario import Scenario, scenario_from
 
-NEMESES = ("partition", "kill", "pause")
+NETWORK_NEMESES = ("partition", "one-way", "loss", "duplication", "reordering")
+NEMESES = (*NETWORK_NEMESES, "kill", "pause")
+JITTER_US = 500
+"""How far a constant delay varies in each direction. It is also the mean delay at latency 0."""
+REORDER_US = SECOND // 2
 QUANTILES = 64
 DELAY_US_MAX = 60 * SECOND
 
@@ -35,6 +39,7 @@ class TestOptions(Struct, frozen=True):
 
     per_1000_s: the request rate of all clients together.
     key_count, max_writes_per_key: 0 selects the workload's default.
+    node_names: replace the default names `n0`, `n1` and so on.
     """
 
     __test__ = False
@@ -50,6 +55,7 @@ class TestOptions(Struct, frozen=True):
     key_count: int = 0
     max_txn_length: int = 4
     max_writes_per_key: int = 0
+    node_names: tuple[str, ...] = ()
 
     @property
     def workload(self) -> Workload:
@@ -57,7 +63,12 @@ class TestOptions(Struct, frozen=True):
 
     @property
     def nodes(self) -> tuple[str, ...]:
-        return tuple(f"n{number}" for number in range(self.node_count))
+        return self.node_names or tuple(f"n{number}" for number in range(self.node_count))
+
+    @property
+    def possible_nemeses(self) -> tuple[str, ...]:
+        """The requested faults, without those of the network if there is only one node."""
+        return tuple(name for name in self.nemeses if self.node_count > 1 or name not in NETWORK_NEMESES)
 
     def scenario(self) -> Scenario:
         """Return the simulated cluster. As in Maelstrom, messages of clients have no latency. Raises ScenarioError."""
@@ -71,7 +82,11 @@ class TestOptions(Struct, frozen=True):
                 "about": "",
                 "protocol": NAME,
                 "machines": machines,
-                "network": {"within_us": self._delay_quantiles(), "between_us": [1]},
+                "network": {
+                    "within_us": self._delay_quantiles(),
+                    "between_us": [1],
+                    "reorder_us": [1, max(REORDER_US, 2 * self.latency_us)],
+                },
                 "disk": {"write_us": 50, "fsync_us": [500, 2_000]},
                 "consensus": msgspec.to_builtins(self.settings),
                 "kube": {},
@@ -80,10 +95,14 @@ class TestOptions(Struct, frozen=True):
         )
 
     def _delay_quantiles(self) -> list[int]:
-        """Return the quantiles of a distribution whose mean is `latency_us`."""
-        factors = [1.0]
-        if self.latency_distribution == "uniform":
+        """Return the quantiles of a distribution whose mean is `latency_us`. Equal delays would hide races."""
+        if not self.latency_us:
+            return [1, 2 * JITTER_US]
+        if self.latency_distribution == "constant":
+            spread = min(1, JITTER_US / self.latency_us)
+            factors = [1 - spread, 1 + spread]
+        elif self.latency_distribution == "uniform":
             factors = [0.0, 2.0]
-        elif self.latency_distribution == "exponential":
+        else:
             factors = [-log(1 - step / QUANTILES) for step in range(QUANTILES)] + [log(QUANTILES) + 2]
         return [min(max(1, round(factor * self.latency_us)), DELAY_US_MAX) for factor in factors]

@@ -20,7 +20,7 @@ from app.vocabulary.ids import SECOND, NodeId
 LINE_BYTES_MAX = 4_000_000
 LINES_PER_S_MAX = 10_000
 BYTES_PER_S_MAX = 50_000_000
-"""The limits on one node's stdout. A second is a second of the test's time."""
+"""The limits on one node's stdout. Seconds are virtual only in deterministic mode."""
 UNREAD_BYTES_MAX = 64_000_000
 LOG_LINE_MAX = 2_000
 LOG_BYTES_MAX = 10_000_000

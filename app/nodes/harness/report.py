@@ -6,17 +6,20 @@ from typing import Any
 
 from app.checking.histories import Anomaly
 from app.checking.linearizability.history import OK, Operation, hashable
+from app.checking.verdict import VALID
 from app.i18n import translate, translate_code
 from app.nodes.check import PROGRAM
 from app.nodes.harness.driver import Driver
 from app.nodes.harness.observer import Observer
 from app.nodes.harness.options import TestOptions
+from app.vocabulary.ids import SECOND
 
 Plain = dict[str, Any]
 ERROR = "error"
 """The verdict of a test that a program's failure ended."""
 ANOMALIES_MAX = 100
-LAG_S_MAX = 1.0
+LAG_S_MAX, LAG_SHARE_MAX = 0.1, 0.05
+"""A longer lag, or lag for a larger share of the load, distorts the statistics."""
 PERCENTILES = {"p50": 50, "p95": 95, "p99": 99, "max": 100}
 
 
@@ -41,7 +44,8 @@ def report(options: TestOptions, seed: int, driver: Driver, observer: Observer) 
         "anomaly_count": len(findings.anomalies),
         "anomalies": [_anomaly(anomaly, observer) for anomaly in findings.anomalies[:ANOMALIES_MAX]],
         **_statistics(options, observer),
-        "warnings": _warnings(options, driver),
+        **_coverage(options, driver),
+        "warnings": _warnings(options, driver, observer),
     }
 
 
@@ -66,13 +70,42 @@ def _statistics(options: TestOptions, observer: Observer) -> Plain:
     }
 
 
-def _warnings(options: TestOptions, driver: Driver) -> list[str]:
-    warnings = []
-    if driver.lag_s > LAG_S_MAX:
-        warnings.append(translate("test-lag", seconds=f"{driver.lag_s:.1f}"))
+def _coverage(options: TestOptions, driver: Driver) -> Plain:
+    coverage, clock = driver.coverage, driver.clock
+    count = coverage.invoked.total()
+    lag_ms = {"max": round(clock.longest_lag_s * 1_000), "total": round(clock.total_lag_s * 1_000)}
+    return {
+        "rate": {
+            "requested": None if driver.scripted else options.per_1000_s / 1_000,
+            "achieved": round(count * SECOND / coverage.load_us, 2) if coverage.load_us else 0,
+        },
+        "overlap": round(coverage.overlapping / count, 4) if count else 0,
+        "faults": dict(coverage.faults),
+        "lag_ms": None if driver.deterministic else lag_ms,
+    }
+
+
+def _warnings(options: TestOptions, driver: Driver, observer: Observer) -> list[str]:
+    warnings, clock, coverage = [], driver.clock, driver.coverage
+    if clock.longest_lag_s > LAG_S_MAX or clock.total_lag_s > max(
+        LAG_S_MAX, LAG_SHARE_MAX * coverage.load_us / SECOND
+    ):
+        warnings.append(
+            translate("test-lag", seconds=f"{clock.longest_lag_s:.2f}", total=f"{clock.total_lag_s:.2f}")
+        )
+    if coverage.skipped > coverage.invoked.total():
+        warnings.append(translate("test-low-rate"))
+    valid = observer.verdict is not None and observer.verdict.status == VALID
+    if (
+        valid
+        and options.workload.shares_state
+        and options.node_count > 1
+        and not observer.messages["servers"]
+    ):
+        warnings.append(translate("test-no-messages"))
     if options.settings.concurrency < options.node_count:
         warnings.append(translate("test-few-clients", clients=options.settings.concurrency))
-    if "partition" in options.nemeses and options.node_count == 1:
+    if options.possible_nemeses != options.nemeses:
         warnings.append(translate("test-one-node"))
     return warnings
 

@@ -1704,6 +1704,13 @@ export interface RecordOutputCommand {
   wake_us?: number | null;
 }
 
+/** Enter a way in which the test fell short of its options. It changes only the verdict. */
+export interface RecordShortfallCommand {
+  type: 'record-shortfall';
+  reason: 'starved' | 'never-invoked' | 'one-operation' | 'never-injected' | 'lag' | 'overloaded';
+  detail: string;
+}
+
 /** Release a held message. */
 export interface ReleaseMessageCommand {
   type: 'release-message';
@@ -2103,6 +2110,7 @@ export type Command =
   | ReadRangeCommand
   | RecordFailureCommand
   | RecordOutputCommand
+  | RecordShortfallCommand
   | ReleaseMessageCommand
   | RemoveImageCommand
   | RemoveNodeCommand
@@ -2201,6 +2209,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'read-range': ['client', 'start', 'end'],
   'record-failure': ['node', 'problem', 'detail'],
   'record-output': ['node', 'input', 'stdout', 'stderr', 'wake_us'],
+  'record-shortfall': ['reason', 'detail'],
   'release-message': ['message'],
   'remove-image': ['image'],
   'remove-node': ['node'],

@@ -29,7 +29,7 @@ export function hasEnded(state: Entities, landmarks: readonly Landmark[]): boole
 }
 
 /** The commands that the test itself sends, by the thousand. */
-const TEST_COMMANDS: ReadonlySet<unknown> = new Set(['record-output', 'record-failure', 'invoke-operation', 'set-test-phase']);
+const TEST_COMMANDS: ReadonlySet<unknown> = new Set(['record-output', 'record-failure', 'record-shortfall', 'invoke-operation', 'set-test-phase']);
 
 export const isTestCommand = (command: unknown): boolean => TEST_COMMANDS.has(record(command).type);
 

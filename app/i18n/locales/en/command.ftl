@@ -106,3 +106,4 @@ command-record-output = record the output of { $node }
 command-record-failure = record a failure of the program on { $node }
 command-invoke-operation = send { $f }{ OPTIONAL($value, before: " ") } to { $to }
 command-set-test-phase = enter the test phase { $phase }
+command-record-shortfall = record a limitation of the test: { $reason }

@@ -96,3 +96,4 @@ command-record-output = 记录 { $node } 的输出
 command-record-failure = 记录 { $node } 上程序的故障
 command-invoke-operation = 向 { $to } 发送 { $f }{ OPTIONAL($value, before: " ") }
 command-set-test-phase = 进入测试阶段 { $phase }
+command-record-shortfall = 记录测试的不足之处：{ $reason }
