@@ -10,15 +10,17 @@ from collections.abc import Iterable
 from functools import cache
 from typing import Any
 
-from app.kubeapi.openapi_rules import enum, required_fields
 from app.kubeapi.resources import Resource
-from app.orchestration.manifests.strict import known_fields
+from app.orchestration.objects.schema import known_fields
 from app.orchestration.patching import APPLY, JSON, MERGE, STRATEGIC, Schema, field_schema
 
 V2 = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf"
 """The content type of OpenAPI v2. That document may be empty when v3 is available."""
 _SCALARS: dict[str, dict[str, Any]] = {
     "text": {"type": "string"},
+    "bytes": {"type": "string", "format": "byte"},
+    "time": {"type": "string", "format": "date-time"},
+    "micro-time": {"type": "string", "format": "date-time"},
     "integer": {"type": "integer", "format": "int64"},
     "number": {"type": "number"},
     "boolean": {"type": "boolean"},
@@ -29,7 +31,6 @@ _UNIONS = {
     "int-or-string": ("io.k8s.apimachinery.pkg.util.intstr.IntOrString", "integer"),
 }
 """The types that are a string or a number: their names, and the type of the number."""
-_INT_OR_STRING = ("maxSurge", "maxUnavailable", "minAvailable", "port", "targetPort")
 _TYPE_NAME = re.compile(r"([A-Z][a-z]+(?=V\d))?(V\d+(?:alpha\d+|beta\d+)?)(.+)")
 
 
@@ -117,13 +118,13 @@ def _add(kind: str, schemas: dict[str, Any]) -> None:
     if _name(kind) in schemas:
         return
     schemas[_name(kind)] = {}
-    properties = {}
-    for field, value in known_fields().types[kind].items():
-        schema = _schema("int-or-string" if value == "any" and field in _INT_OR_STRING else value, schemas)
-        if allowed := enum(kind, field):
+    known, properties = known_fields(), {}
+    for field in known.types[kind]:
+        schema = _schema(known.exact_type(kind, field), schemas)
+        if allowed := known.enums.get(kind, {}).get(field):
             schema.get("items", schema)["enum"] = allowed
         properties[field] = schema | _patch_strategy(field_schema(kind, field))
-    required = {"required": names} if (names := required_fields(kind)) else {}
+    required = {"required": names} if (names := known.required.get(kind)) else {}
     schemas[_name(kind)] = {"type": "object", "properties": properties, **required}
 
 

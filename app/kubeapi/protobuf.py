@@ -1,10 +1,6 @@
-"""Decode the Kubernetes protobuf that typed clients send since kubectl 1.32, using a table of field numbers.
+"""Decode the Kubernetes protobuf that typed clients send since kubectl 1.32, using the schema's field numbers.
 
-Go sends non-pointer fields even when they are zero, and omits nil pointers. `ZERO_SIGNIFICANT` lists the fields for
-which zero is meaningful.
-
-Source: kubernetes.io, "Kubernetes API Concepts", Protobuf encoding. The numbers in `protobuf_fields.json` are from
-kubernetes/api, */generated.proto (v1.33).
+Source: kubernetes.io, "Kubernetes API Concepts", Protobuf encoding.
 """
 
 from __future__ import annotations
@@ -13,45 +9,16 @@ import base64
 import struct
 from collections.abc import Iterator
 from datetime import UTC, datetime
-from functools import cache
-from importlib.resources import files
 from typing import Any
 
 import msgspec
 
 from app.orchestration.objects.api_status import ApiError
+from app.orchestration.objects.schema import known_fields
 
 MEDIA_TYPE = "application/vnd.kubernetes.protobuf"
 MAGIC = b"k8s\x00"
 DEPTH_MAX = 64
-ZERO_SIGNIFICANT = frozenset(
-    (
-        "replicas minReplicas completions parallelism backoffLimit backoffLimitPerIndex ttlSecondsAfterFinished partition"
-        " terminationGracePeriodSeconds activeDeadlineSeconds gracePeriodSeconds tolerationSeconds revisionHistoryLimit"
-        " successfulJobsHistoryLimit failedJobsHistoryLimit startingDeadlineSeconds priority runAsUser runAsGroup fsGroup"
-        " defaultMode mode value automountServiceAccountToken controller blockOwnerDeletion enableServiceLinks suspend"
-        " immutable optional runAsNonRoot privileged allowPrivilegeEscalation readOnlyRootFilesystem orphanDependents"
-        " leaseTransitions allocateLoadBalancerNodePorts"
-    ).split()
-)
-INLINE = frozenset(
-    (
-        "volumeSource persistentVolumeSource handler ephemeralContainerCommon localObjectReference ingressRuleValue"
-        " ruleWithOperations rule"
-    ).split()
-)
-"""Embedded messages whose fields are inlined into their parent in JSON."""
-_META = ("DeleteOptions", "Status", "CreateOptions", "UpdateOptions", "PatchOptions")
-
-Message = dict[str, str]
-"""Maps a field number to "name type". The type prefix `[]` means a list, and `{}` a map with string keys."""
-
-
-@cache
-def messages() -> dict[str, Message]:
-    """Return all message definitions, by a name such as `core.v1.Pod`."""
-    text = files(__package__).joinpath("protobuf_fields.json").read_bytes()
-    return msgspec.json.decode(text, type=dict[str, Message])
 
 
 def decode(body: bytes) -> dict[str, Any]:
@@ -61,27 +28,19 @@ def decode(body: bytes) -> dict[str, Any]:
             "BadRequest", "the body is not in Kubernetes' protobuf format: it does not begin with 'k8s'"
         )
     try:
-        envelope = dict(_fields(body[len(MAGIC) :]))
-        type_meta = {number: _text(value) for number, value in _fields(envelope.get(1, b""))}
+        envelope = dict(wire_fields(body[len(MAGIC) :]))
+        type_meta = {number: _text(value) for number, value in wire_fields(envelope.get(1, b""))}
         version, kind = type_meta.get(1, ""), type_meta.get(2, "")
-        name = message_of(version, kind)
-        if name not in messages():
+        name = known_fields().type_of(version, kind)
+        if name not in known_fields().protobuf:
             raise ApiError("BadRequest", f'no kind "{kind}" is registered for version "{version}"')
-        decoded = _message(envelope.get(2, b""), name, 0)
+        decoded = _value(envelope.get(2, b""), name, 0)
     except (ValueError, IndexError, TypeError, struct.error, OverflowError) as error:
         raise ApiError("BadRequest", f"the protobuf body cannot be read: {error}") from None
     return {"apiVersion": version, "kind": kind, **decoded}
 
 
-def message_of(version: str, kind: str) -> str:
-    """Return a kind's message name: `apps/v1` and `Deployment` give `apps.v1.Deployment`."""
-    if kind in _META:
-        return f"meta.v1.{kind}"
-    group, _, number = version.rpartition("/")
-    return f"{group.partition('.')[0] or 'core'}.{number}.{kind}"
-
-
-def _fields(data: bytes) -> Iterator[tuple[int, Any]]:
+def wire_fields(data: bytes) -> Iterator[tuple[int, Any]]:
     """Yield (number, value) for each encoded field. A value is an integer or bytes."""
     at = 0
     while at < len(data):
@@ -116,35 +75,42 @@ def _varint(data: bytes, at: int) -> tuple[int, int]:
         shift += 7
 
 
-def _message(data: bytes, name: str, depth: int) -> dict[str, Any]:
+def _message(data: bytes, name: str, numbers: dict[str, Any], depth: int) -> dict[str, Any]:
     if depth > DEPTH_MAX:
         raise ValueError("it is nested too deeply")
-    definition = messages()[name]
     decoded: dict[str, Any] = {}
-    for number, value in _fields(data):
-        # Drop unknown fields from newer clients, as an older API server would.
-        if str(number) not in definition:
+    for number, value in wire_fields(data):
+        entry = numbers.get(str(number))
+        if entry is None:
+            continue  # Drop unknown fields from newer clients, as an older API server would.
+        if isinstance(entry, dict):
+            decoded |= _message(value, name, entry, depth)
             continue
-        field, kind = definition[str(number)].split(" ")
+        field = entry.removeprefix("*")
+        kind = known_fields().exact_type(name, field)
         if kind.startswith("[]"):
             decoded.setdefault(field, []).append(_value(value, kind[2:], depth))
         elif kind.startswith("{}"):
-            pair = dict(_fields(value))
+            pair = dict(wire_fields(value))
             decoded.setdefault(field, {})[_text(pair.get(1, b""))] = _value(pair.get(2, b""), kind[2:], depth)
-        else:
-            field_value = _value(value, kind, depth)
-            if field in INLINE:
-                decoded |= field_value
-            elif field_value not in ("", 0, False, None) or (
-                field_value in (0, False) and field in ZERO_SIGNIFICANT and field_value != ""
-            ):
-                decoded[field] = field_value
+        elif _is_set(item := _value(value, kind, depth), name, entry):
+            decoded[field] = item
     return decoded
 
 
+def _is_set(value: Any, name: str, entry: str) -> bool:
+    """Check whether the client set a field. Go omits nil pointers, but sends other fields even when they are zero."""
+    if entry.startswith("*") or value not in ("", 0):
+        return value is not None
+    return value == 0 and entry in known_fields().required.get(name, ())
+
+
 def _value(value: Any, kind: str, depth: int) -> Any:
-    decoder = _SCALAR_DECODERS.get(kind)
-    return _message(value, kind, depth + 1) if decoder is None else decoder(value)
+    if kind in _SCALAR_DECODERS:
+        return _SCALAR_DECODERS[kind](value)
+    if kind.startswith("[]"):  # A list in a map is wrapped in a message.
+        return [_value(item, kind[2:], depth) for _, item in wire_fields(value)]
+    return _message(value, kind, known_fields().protobuf[kind], depth + 1)
 
 
 def _text(value: Any) -> str:
@@ -156,7 +122,7 @@ def _signed(value: int) -> int:
 
 
 def _time(value: bytes) -> str | None:
-    parts = dict(_fields(value))
+    parts = dict(wire_fields(value))
     if not parts:
         return None
     when = datetime.fromtimestamp(_signed(parts.get(1, 0)), UTC)
@@ -165,16 +131,16 @@ def _time(value: bytes) -> str | None:
 
 def _micro_time(value: bytes) -> str | None:
     seconds = _time(value)
-    return seconds and f"{seconds[:-1]}.{dict(_fields(value)).get(2, 0) // 1_000 % 1_000_000:06}Z"
+    return seconds and f"{seconds[:-1]}.{dict(wire_fields(value)).get(2, 0) // 1_000 % 1_000_000:06}Z"
 
 
 def _int_or_string(value: bytes) -> int | str:
-    parts = dict(_fields(value))
+    parts = dict(wire_fields(value))
     return _text(parts.get(3, b"")) if parts.get(1) else _signed(parts.get(2, 0))
 
 
 def _raw(value: bytes) -> Any:
-    return msgspec.json.decode(dict(_fields(value)).get(1, b"null"))
+    return msgspec.json.decode(dict(wire_fields(value)).get(1, b"null"))
 
 
 _SCALAR_DECODERS: dict[str, Any] = {
@@ -185,7 +151,7 @@ _SCALAR_DECODERS: dict[str, Any] = {
     "bytes": lambda value: base64.b64encode(value).decode(),
     "time": _time,
     "micro-time": _micro_time,
-    "quantity": lambda value: _text(dict(_fields(value)).get(1, b"")),
+    "quantity": lambda value: _text(dict(wire_fields(value)).get(1, b"")),
     "int-or-string": _int_or_string,
-    "raw": _raw,
+    "any": _raw,
 }

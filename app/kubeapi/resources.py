@@ -7,54 +7,19 @@ from functools import cache
 from typing import Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from app.orchestration.custom.definition import versions_of, written_schema
 from app.orchestration.manifests import READERS
-from app.orchestration.manifests.strict import known_fields
 from app.orchestration.objects import KINDS
+from app.orchestration.objects.schema import KnownKind, known_fields
 from app.orchestration.objects.unstructured import KNOWN, table_of
 from app.orchestration.store.responses import resource as named
 
 READ = ("get", "list", "watch")
 WRITE = ("create", "delete", "deletecollection", "get", "list", "patch", "update", "watch")
-SHORT_NAMES = {
-    "certificatesigningrequests": "csr",
-    "configmaps": "cm",
-    "cronjobs": "cj",
-    "customresourcedefinitions": "crd crds",
-    "daemonsets": "ds",
-    "deployments": "deploy",
-    "endpoints": "ep",
-    "events": "ev",
-    "horizontalpodautoscalers": "hpa",
-    "ingresses": "ing",
-    "limitranges": "limits",
-    "namespaces": "ns",
-    "networkpolicies": "netpol",
-    "nodes": "no",
-    "persistentvolumeclaims": "pvc",
-    "persistentvolumes": "pv",
-    "poddisruptionbudgets": "pdb",
-    "pods": "po",
-    "priorityclasses": "pc",
-    "replicasets": "rs",
-    "replicationcontrollers": "rc",
-    "resourcequotas": "quota",
-    "serviceaccounts": "sa",
-    "services": "svc",
-    "statefulsets": "sts",
-    "storageclasses": "sc",
-}
-"""Source: kubernetes.io, "kubectl reference", resource types."""
-ALL = frozenset(
-    (
-        "pods replicationcontrollers services daemonsets deployments replicasets statefulsets cronjobs jobs"
-        " horizontalpodautoscalers"
-    ).split()
-)
-"""The resources in `kubectl get all`."""
-ALWAYS_EMPTY = {"CSIDriver": False, "CSIStorageCapacity": True, "VolumeAttachment": False}
-"""Kinds of `storage.k8s.io` that are not simulated, and whether each is namespaced. kube-scheduler must list them."""
+ALWAYS_EMPTY = ("CSIDriver", "CSIStorageCapacity", "VolumeAttachment")
+"""Kinds of `storage.k8s.io` that are not simulated. kube-scheduler must list them."""
 
 
 class Subresource(Struct, frozen=True):
@@ -131,39 +96,32 @@ class Resource(Struct, frozen=True):
 @cache
 def built_in() -> tuple[Resource, ...]:
     """Return the resources that every cluster serves."""
-    resources = [_of_kind(kind.API_VERSION, name, kind.NAMESPACED, name) for name, kind in KINDS.items()]
-    for table, namespaced in KNOWN.items():
+    resources = [_of_kind(kind.API_VERSION, name, name) for name, kind in KINDS.items()]
+    for table in KNOWN:
         kind, _, group = table.partition(".")
-        resources.append(_of_kind(f"{group}/v1" if group else "v1", kind, namespaced, table))
-    for kind, namespaced in ALWAYS_EMPTY.items():
-        resources.append(_of_kind("storage.k8s.io/v1", kind, namespaced, f"{kind}.storage.k8s.io"))
+        resources.append(_of_kind(f"{group}/v1" if group else "v1", kind, table))
+    for kind in ALWAYS_EMPTY:
+        resources.append(_of_kind("storage.k8s.io/v1", kind, f"{kind}.storage.k8s.io"))
     leases = [resource for resource in resources if resource.name == "leases"]
     others = [resource for resource in resources if resource not in leases]
     # Node leases are a separate kind in the store, but clients see a single resource.
     lease_tables = tuple(sorted((resource.table for resource in leases), reverse=True))
-    lease = _of_kind("coordination.k8s.io/v1", "Lease", True, lease_tables[0])
-    events = _of_kind("events.k8s.io/v1", "Event", True, "Event")
-    return (*others, _with_tables(lease, lease_tables), events)
+    lease = _of_kind("coordination.k8s.io/v1", "Lease", lease_tables[0])
+    events = _of_kind("events.k8s.io/v1", "Event", "Event")
+    return (*others, replace(lease, tables=lease_tables), events)
 
 
-def _with_tables(resource: Resource, tables: tuple[str, ...]) -> Resource:
-    return Resource(
-        resource.group, resource.version, resource.name, resource.kind, resource.namespaced, tables,
-        singular=resource.singular,
-    )  # fmt: skip
-
-
-def _of_kind(version: str, kind: str, namespaced: bool, table: str) -> Resource:
+def _of_kind(version: str, kind: str, table: str) -> Resource:
     known = known_fields().kinds.get(f"{version} {kind}")
-    name = known.plural if known is not None else named(table).partition(".")[0]
+    known = known or KnownKind("any", named(table).partition(".")[0], KINDS[kind].NAMESPACED)
     group, _, number = version.rpartition("/")
     writable = table in KNOWN or (version, kind) in READERS or kind == "Event"
     return Resource(
-        group, number, name, kind, namespaced, (table,),
+        group, number, known.plural, kind, known.namespaced, (table,),
         verbs=WRITE if writable else READ,
         singular=kind.lower(),
-        short=tuple(SHORT_NAMES.get(name, "").split()),
-        categories=("all",) if name in ALL else (),
+        short=known.short_names,
+        categories=known.categories,
     )  # fmt: skip
 
 

@@ -98,7 +98,7 @@ class ControlPlane:
 
 
 @contextmanager
-def control_plane(controllers: bool = True) -> Iterator[ControlPlane]:
+def control_plane(controllers: bool = True, api_flags: str = "") -> Iterator[ControlPlane]:
     """Run an empty control plane in a private directory. Without `controllers`, it has only etcd and the API server.
 
     By default the Kubernetes programs listen on every interface. Here the API server binds to loopback and the others
@@ -110,7 +110,7 @@ def control_plane(controllers: bool = True) -> Iterator[ControlPlane]:
         plane = ControlPlane(directory, api_port)
         store, peer = f"http://{LOOPBACK}:{client_port}", f"http://{LOOPBACK}:{peer_port}"
         stack.enter_context(running(directory, _etcd(store, peer)))
-        check_alive = stack.enter_context(running(directory, _api_server(plane, store)))
+        check_alive = stack.enter_context(running(directory, f"{_api_server(plane, store)} {api_flags}"))
         wait_until(lambda: check_alive() or plane.is_ready(), "the API server is ready")
         if not controllers:
             yield plane

@@ -63,7 +63,7 @@ def words(folder=""):
         ".css",
         "package.json",
         "Makefile",
-        "known_fields.json",
+        "schema.gen.json",
     )
     chosen = [
         name

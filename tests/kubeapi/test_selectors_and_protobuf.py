@@ -2,9 +2,8 @@
 
 import pytest
 
-from app.kubeapi.protobuf import INLINE, MAGIC, decode, message_of, messages
+from app.kubeapi.protobuf import MAGIC, decode
 from app.kubeapi.selectors import parse_selectors
-from app.orchestration.manifests.strict import known_fields
 from app.orchestration.objects.api_status import ApiError
 
 POD = {"metadata": {"name": "web", "labels": {"a": "1", "b": "2"}}, "spec": {}}
@@ -52,23 +51,27 @@ def test_protobuf_body_is_decoded():
     assert decode(body) == {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "a"}}
 
 
-def test_every_protobuf_field_is_in_the_api_schema():
-    """Embedded messages must be listed in `INLINE`. An unknown field name would cause the object to be rejected."""
-    known, result, unknown = known_fields(), messages(), set()
-    pending = [(message_of(*kind.split(" ")), info.type) for kind, info in known.kinds.items()]
-    seen = set(pending)
-    while pending:
-        message, shape = pending.pop()
-        fields = known.types.get(shape)
-        if fields is None or message not in result:
-            continue
-        for field in result[message].values():
-            name, kind = field.split(" ")
-            inner = shape if name in INLINE and name not in fields else fields.get(name, "")
-            if not inner:
-                unknown.add(f"{message}.{name}")
-            pair = kind.strip("[]{}"), inner.strip("[]{}")
-            if pair not in seen:
-                seen.add(pair)
-                pending.append(pair)
-    assert not unknown
+def nested(*path):
+    """Encode a value inside messages with these field numbers."""
+    number, *rest = path
+    value = nested(*rest) if len(rest) > 1 else rest[0]
+    return bytes([number << 3, value]) if type(value) is int else bytes([number << 3 | 2, len(value)]) + value
+
+
+@pytest.mark.parametrize(
+    ("kind", "path", "expected"),
+    [
+        ("apps/v1 Deployment", (2, 1, 0), {"spec": {"replicas": 0}}),
+        ("apps/v1 Deployment", (2, 5, 0), {"spec": {}}),
+        ("apps/v1 Deployment", (2, 4, 2, 2, 2, 0), {"spec": {"strategy": {"rollingUpdate": {"maxSurge": 0}}}}),
+        ("policy/v1 PodDisruptionBudget", (2, 3, 2, 0), {"spec": {"maxUnavailable": 0}}),
+        ("v1 PersistentVolumeClaim", (2, 5, b""), {"spec": {"storageClassName": ""}}),
+        ("scheduling.k8s.io/v1 PriorityClass", (2, 0), {"value": 0}),
+        ("v1 Pod", (2, 1, 2, 2, b""), {"spec": {"volumes": [{"emptyDir": {}}]}}),
+        ("policy/v1beta1 Eviction", (2, 1, 0), {"deleteOptions": {"gracePeriodSeconds": 0}}),
+    ],
+)  # fmt: skip
+def test_zero_is_kept_where_the_client_set_it(kind, path, expected):
+    version, name = kind.split()
+    body = MAGIC + nested(1, nested(1, version.encode()) + nested(2, name.encode())) + nested(2, *path)
+    assert decode(body) == {"apiVersion": version, "kind": name, **expected}

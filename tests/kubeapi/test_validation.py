@@ -5,9 +5,9 @@ import json
 import pytest
 
 from app.orchestration.api.admission import admit
-from app.orchestration.manifests.strict import known_fields
 from app.orchestration.manifests.validation import CHECKS, RULES
 from app.orchestration.objects.quantity import canonical_quantity
+from app.orchestration.objects.schema import known_fields
 from app.orchestration.patching import STRATEGIC
 from app.orchestration.protocol.commands import ApiRequest
 from app.scenarios.pasted import read_manifest, read_manifest_unless_recorded

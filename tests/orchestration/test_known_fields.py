@@ -1,27 +1,23 @@
-"""Manifests are validated against the schema of the official Kubernetes client."""
+"""Manifests are validated against the generated Kubernetes schema."""
 
 from __future__ import annotations
 
-from pathlib import Path
+import json
 
 import pytest
 
 from app.i18n import translate_code
-from app.orchestration.manifests import objects_of, strict
+from app.orchestration.manifests import objects_of
 from app.orchestration.objects.fields import ManifestError
-from tests.orchestration.kubernetes_fields import format_schema
-
-SCHEMA_FILE = Path(strict.__file__).with_name("known_fields.json")
+from tests.differential import schema
 
 
 @pytest.mark.slow
-def test_checked_in_schema_matches_the_client(pytestconfig: pytest.Config) -> None:
-    generated = format_schema()
-    if pytestconfig.getoption("--rewrite"):
-        SCHEMA_FILE.write_text(generated, "utf-8")
-    assert SCHEMA_FILE.read_text("utf-8") == generated, (
-        "renew it: pytest tests/orchestration/test_known_fields.py --rewrite"
-    )
+def test_schema_has_every_kind_and_field_of_the_python_client() -> None:
+    sections = json.loads(schema.OUTPUT.read_bytes())
+    schema.add_client_kinds(sections)
+    assert sections == json.loads(schema.OUTPUT.read_bytes()), "run python -m tests.differential.schema"
+    assert schema.RELEASE in sections["source"]
 
 
 CONTAINER = {"name": "main", "image": "nginx"}

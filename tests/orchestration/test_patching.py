@@ -7,7 +7,6 @@ import sys
 
 import pytest
 
-from app.orchestration.manifests.strict import known_fields
 from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching import (
     JSON,
@@ -15,7 +14,6 @@ from app.orchestration.patching import (
     STRATEGIC,
     apply_patch,
     managed_fields_of,
-    schema,
     server_side_apply,
     three_way_merge,
     track_update,
@@ -146,12 +144,6 @@ def test_strategic_merge_patch_limits_repeated_items():
 def test_strategic_merge_patch_replaces_the_lists_of_a_custom_resource():
     patched = apply_patch(STRATEGIC, cases.widget(env=cases.env("A")), {"spec": {"env": cases.env("B")}})
     assert patched == cases.widget(env=cases.env("B"))
-
-
-def test_merge_rules_name_known_fields():
-    types = known_fields().types
-    assert all(field in types[name] for name, rules in schema._RULES.items() for field in rules)
-    assert all(name in types for name in schema._ATOMIC_TYPES)
 
 
 @table(cases.CLIENT_SIDE_CASES)

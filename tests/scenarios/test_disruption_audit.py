@@ -8,7 +8,7 @@ from app.experiments.disruption import Question, predict
 from app.experiments.disruption.results import DRAIN
 from app.experiments.disruption.reviewed import FIELDS, KINDS, OBJECT_TYPES
 from app.experiments.disruption.simulation import Baseline
-from app.orchestration.manifests.strict import known_fields
+from app.orchestration.objects.schema import known_fields
 from app.orchestration.protocol.commands import EvictPod
 from app.vocabulary.ids import SECOND
 from tests.scenarios.small_clusters import (

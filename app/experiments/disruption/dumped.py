@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from app.orchestration.manifests.strict import known_fields
 from app.orchestration.objects.meta import key_of
+from app.orchestration.objects.schema import known_fields
 from app.scenarios.cluster_import.dump import Document
 
 

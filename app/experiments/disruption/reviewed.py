@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
-from app.orchestration.manifests.strict import known_fields
+from app.orchestration.objects.schema import known_fields
 
 
 class Fields:

@@ -21,12 +21,13 @@ from app.orchestration.manifests.extra import with_bookkeeping, with_extra
 from app.orchestration.manifests.incoming import client_fields
 from app.orchestration.manifests.job_fields import with_stored_labels
 from app.orchestration.manifests.kinds import READERS
-from app.orchestration.manifests.strict import check_fields, known_fields
+from app.orchestration.manifests.strict import check_fields
 from app.orchestration.manifests.unstructured import read_metadata, read_unstructured
 from app.orchestration.manifests.validation import validate
 from app.orchestration.objects.fields import ManifestError, bad_value, expected, text
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import KubeObject
+from app.orchestration.objects.schema import known_fields
 from app.orchestration.objects.unstructured import Unstructured, is_storable
 
 Document = dict[str, Any]

@@ -29,10 +29,10 @@ from app.orchestration.manifests import (
 )
 from app.orchestration.manifests.metadata import check_written_annotations, object_meta
 from app.orchestration.manifests.reader import Checks, Document, ObjectReader
-from app.orchestration.manifests.strict import known_fields
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.rules import BY_TYPE
+from app.orchestration.objects.schema import known_fields
 
 _WRITABLE = (
     "DaemonSet Deployment ReplicaSet StatefulSet HorizontalPodAutoscaler CronJob Job PodDisruptionBudget"

@@ -1,11 +1,10 @@
-"""Derive the readers of documents from the field declarations (`objects/rules.py`) and `known_fields.json`."""
+"""Derive the readers of documents from the field declarations (`objects/rules.py`) and `objects/schema.py`."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from typing import Any, get_args, get_origin
 
-from app.orchestration.manifests.strict import known_fields
 from app.orchestration.objects.fields import ManifestError, Reader, bad_value, boolean, list_of, map_of, text
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.rules import (
@@ -16,6 +15,7 @@ from app.orchestration.objects.rules import (
     declarations,
     rules_of,
 )
+from app.orchestration.objects.schema import known_fields
 
 Document = dict[str, Any]
 Checks = Mapping[type[KubeStruct] | Rule, Callable[[Any, str, Document], Any]]
@@ -30,7 +30,7 @@ _REPORTED_FIRST = ("metadata", "selector")
 class ObjectReader:
     """Reads one JSON object into its struct. An unmodelled object has no struct, and is only validated.
 
-    schema: the name of the object's type in `known_fields.json`.
+    schema: the name of the object's type in `objects/schema.py`.
     rule: that of the field that holds the object.
     """
 

@@ -1,20 +1,14 @@
 """Schema validation of every field in a manifest, including fields that have no effect here.
 
 As with `kubectl --validate=strict`, an unknown name or a wrong type is rejected at any depth.
-`tests/orchestration/kubernetes_fields.py` generates the schema, `known_fields.json`, from the official Kubernetes
-client.
 """
 
 from __future__ import annotations
 
-from functools import cache
-from importlib.resources import files
 from typing import Any
 
-import msgspec
-from msgspec import Struct
-
 from app.orchestration.objects.fields import ManifestError, bad_value, expected
+from app.orchestration.objects.schema import known_fields
 
 STRICT, WARN, IGNORE = FIELD_VALIDATIONS = ("Strict", "Warn", "Ignore")
 WARNINGS_MAX = 20
@@ -25,28 +19,6 @@ _TYPES: dict[str, tuple[type | tuple[type, ...], str]] = {
     "boolean": (bool, "true or false"),
     "quantity": ((str, int, float), 'a quantity such as "500m", "2" or "1Gi"'),
 }
-
-
-class KnownKind(Struct, frozen=True, array_like=True):
-    """A built-in kind. `type` is its key in `KnownFields.types`."""
-
-    type: str
-    plural: str
-    namespaced: bool
-
-
-class KnownFields(Struct, frozen=True):
-    """`kinds` by name, such as "apps/v1 Deployment", and the field types of `types`. `[]` marks a list, `{}` a map."""
-
-    kinds: dict[str, KnownKind]
-    types: dict[str, dict[str, str]]
-
-
-@cache
-def known_fields() -> KnownFields:
-    """Load the schema."""
-    text = files(__package__).joinpath("known_fields.json").read_bytes()
-    return msgspec.json.decode(text, type=KnownFields)
 
 
 def check_fields(document: dict[str, Any]) -> None:

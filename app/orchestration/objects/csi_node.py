@@ -29,7 +29,6 @@ class CSINode(KubeObject, frozen=True):
 
     KIND: ClassVar[str] = "CSINode"
     API_VERSION: ClassVar[str] = "storage.k8s.io/v1"
-    NAMESPACED: ClassVar[bool] = False
 
     spec: CsiNodeSpec
 

@@ -36,7 +36,6 @@ class DeviceClassSpec(KubeStruct, frozen=True):
 class DeviceClass(KubeObject, frozen=True):
     KIND: ClassVar[str] = "DeviceClass"
     API_VERSION: ClassVar[str] = API
-    NAMESPACED: ClassVar[bool] = False
 
     spec: DeviceClassSpec
 
@@ -93,7 +92,6 @@ class ResourceSliceSpec(KubeStruct, frozen=True):
 class ResourceSlice(KubeObject, frozen=True):
     KIND: ClassVar[str] = "ResourceSlice"
     API_VERSION: ClassVar[str] = API
-    NAMESPACED: ClassVar[bool] = False
 
     spec: ResourceSliceSpec
 

@@ -15,6 +15,7 @@ from msgspec.structs import astuple
 from app.orchestration.objects.fields import label, list_of, name_prefix, qualified_name, subdomain, texts
 from app.orchestration.objects.fields import labels as label_map
 from app.orchestration.objects.rules import IGNORED, UNKNOWN, Rule, unsupported
+from app.orchestration.objects.schema import known_fields
 
 JOB_TRACKING = "batch.kubernetes.io/job-tracking"
 """Finalizer that keeps a Job's pod until the Job has counted it, so that each pod is counted exactly once."""
@@ -105,7 +106,7 @@ class KubeObject(KubeStruct, frozen=True):
     """Base class of top-level objects, which the store, controllers and garbage collection handle generically.
 
     KIND, API_VERSION: as in a manifest.
-    NAMESPACED: whether the kind is namespaced.
+    NAMESPACED: whether the kind is namespaced. A built-in kind gets this from the schema.
     """
 
     KIND: ClassVar[str]
@@ -113,6 +114,12 @@ class KubeObject(KubeStruct, frozen=True):
     NAMESPACED: ClassVar[bool] = True
 
     metadata: ObjectMeta
+
+    def __init_subclass__(cls) -> None:
+        declared = vars(cls)
+        known = known_fields().kinds.get(f"{declared.get('API_VERSION')} {declared.get('KIND')}")
+        if known and "NAMESPACED" not in declared:
+            cls.NAMESPACED = known.namespaced
 
     @property
     def key(self) -> str:

@@ -27,7 +27,6 @@ class NamespaceStatus(KubeStruct, frozen=True):
 class Namespace(KubeObject, frozen=True):
     KIND: ClassVar[str] = "Namespace"
     API_VERSION: ClassVar[str] = "v1"
-    NAMESPACED: ClassVar[bool] = False
 
     spec: Annotated[NamespaceSpec, IGNORED] = NamespaceSpec()
     status: NamespaceStatus = NamespaceStatus()

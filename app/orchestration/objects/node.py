@@ -129,7 +129,6 @@ class NodeStatus(KubeStruct, frozen=True):
 class Node(KubeObject, frozen=True):
     KIND: ClassVar[str] = "Node"
     API_VERSION: ClassVar[str] = "v1"
-    NAMESPACED: ClassVar[bool] = False
 
     spec: NodeSpec = NodeSpec()
     status: Annotated[NodeStatus, Rule()] = NodeStatus()

@@ -65,7 +65,6 @@ class VolumeStatus(KubeStruct, frozen=True):
 class PersistentVolume(KubeObject, frozen=True):
     KIND: ClassVar[str] = "PersistentVolume"
     API_VERSION: ClassVar[str] = "v1"
-    NAMESPACED: ClassVar[bool] = False
 
     spec: VolumeSpec
     status: VolumeStatus = VolumeStatus()

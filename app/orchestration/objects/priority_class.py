@@ -18,7 +18,6 @@ class PriorityClass(KubeObject, frozen=True):
 
     KIND: ClassVar[str] = "PriorityClass"
     API_VERSION: ClassVar[str] = "scheduling.k8s.io/v1"
-    NAMESPACED: ClassVar[bool] = False
 
     value: Annotated[int, Rule(integer(-(1 << 31), PRIORITY_MAX))]
     global_default: bool = False

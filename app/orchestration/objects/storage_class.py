@@ -36,7 +36,6 @@ class StorageClass(KubeObject, frozen=True):
 
     KIND: ClassVar[str] = "StorageClass"
     API_VERSION: ClassVar[str] = "storage.k8s.io/v1"
-    NAMESPACED: ClassVar[bool] = False
 
     provisioner: Annotated[str, Rule(qualified_name)]
     reclaim_policy: Annotated[str, Rule(one_of(DELETE, RETAIN))] = DELETE

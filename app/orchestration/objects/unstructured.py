@@ -1,8 +1,6 @@
 """Objects that are stored but have no effect: ConfigMaps, Roles, Ingresses, custom resources and so on.
 
-As in the Kubernetes dynamic client, one type holds them all, with the kind as a field.
-Source: kubernetes.io, API reference (groups, scopes).
-"""
+As in the Kubernetes dynamic client, one type holds them all, with the kind as a field."""
 
 from __future__ import annotations
 
@@ -10,6 +8,7 @@ import re
 from typing import Any, ClassVar
 
 from app.orchestration.objects.meta import KubeObject
+from app.orchestration.objects.schema import known_fields
 
 
 def table_of(version: str, kind: str) -> str:
@@ -25,24 +24,24 @@ INERT: dict[str, str] = {
 """Kinds, by group, that do not affect scheduling in Kubernetes either."""
 
 IDLE: dict[str, str] = {
-    "admissionregistration.k8s.io": "*MutatingAdmissionPolicy *MutatingAdmissionPolicyBinding"
-    " *MutatingWebhookConfiguration *ValidatingAdmissionPolicy *ValidatingAdmissionPolicyBinding"
-    " *ValidatingWebhookConfiguration",
-    "apiregistration.k8s.io": "*APIService",
-    "certificates.k8s.io": "*CertificateSigningRequest",
-    "flowcontrol.apiserver.k8s.io": "*FlowSchema *PriorityLevelConfiguration",
-    "networking.k8s.io": "Ingress *IngressClass NetworkPolicy",
-    "node.k8s.io": "*RuntimeClass",
-    "rbac.authorization.k8s.io": "*ClusterRole *ClusterRoleBinding Role RoleBinding",
+    "admissionregistration.k8s.io": "MutatingAdmissionPolicy MutatingAdmissionPolicyBinding"
+    " MutatingWebhookConfiguration ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding"
+    " ValidatingWebhookConfiguration",
+    "apiregistration.k8s.io": "APIService",
+    "certificates.k8s.io": "CertificateSigningRequest",
+    "flowcontrol.apiserver.k8s.io": "FlowSchema PriorityLevelConfiguration",
+    "networking.k8s.io": "Ingress IngressClass NetworkPolicy",
+    "node.k8s.io": "RuntimeClass",
+    "rbac.authorization.k8s.io": "ClusterRole ClusterRoleBinding Role RoleBinding",
 }
-"""Kinds, by group, that have an effect in Kubernetes but not here. `*` marks cluster-scoped kinds."""
+"""Kinds, by group, that have an effect in Kubernetes but not here."""
 
 SIMULATED = ("resource.k8s.io", "scheduling.k8s.io", "storage.k8s.io")
 """Groups that affect placement. Their unmodelled kinds are rejected, since ignoring them would change results."""
 
 KNOWN: dict[str, bool] = {
-    table_of(f"{group}/v1" if group else "v1", kind.removeprefix("*")): not kind.startswith("*")
-    for group, kinds in (INERT | IDLE | {"apiextensions.k8s.io": "*CustomResourceDefinition"}).items()
+    f"{kind}.{group}".rstrip("."): known_fields().kinds[f"{group}/v1 {kind}".lstrip("/")].namespaced
+    for group, kinds in (INERT | IDLE | {"apiextensions.k8s.io": "CustomResourceDefinition"}).items()
     for kind in kinds.split()
 }
 """Whether each known table is namespaced."""

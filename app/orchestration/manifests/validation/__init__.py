@@ -1,6 +1,6 @@
 """The API server's validation of the fields that the simulation does not use, and of the kinds that it only stores.
 
-Rules are declared per Kubernetes type (see `known_fields.json`), so they apply wherever the type occurs. The readers of
+Rules are declared per Kubernetes type (see `objects/schema.py`), so they apply wherever the type occurs. The readers of
 the structs decide whether an object can be simulated, and always run. These rules decide whether Kubernetes would accept
 it, and run only for new input: recorded commands and imported objects skip them.
 """
@@ -11,7 +11,6 @@ from collections.abc import Mapping
 from typing import Any
 
 from app.orchestration.manifests.convert import convert
-from app.orchestration.manifests.strict import known_fields
 from app.orchestration.manifests.validation import (
     access,
     containers,
@@ -25,6 +24,7 @@ from app.orchestration.manifests.validation.errors import Check, Document, descr
 from app.orchestration.manifests.validation.values import any_quantity
 from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.rules import Rule
+from app.orchestration.objects.schema import known_fields
 
 ERRORS_MAX = 20
 _MODULES = (access, containers, networking, nodes, pods, policies, storage)
