@@ -11,12 +11,14 @@ from pathlib import Path
 
 import flask_openapi3.utils
 import pytest
+from flask import request_started
 from hypothesis import HealthCheck, settings
 
 from app.i18n.language import ENGLISH, use_locale
 from app.orchestration.scheduler.plugins import PLUGINS
 from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
 from app.world.plugin_protocols import unregister_all
+from tests.api_schema import VIOLATION, ResponseChecker
 
 pytest.register_assert_rewrite("tests.support")
 
@@ -79,6 +81,24 @@ def strict_messages() -> None:
 def cached_openapi_schemas() -> None:
     """Generate each model's JSON Schema once. It is half of the cost of `create_app`, which hundreds of tests call."""
     flask_openapi3.utils.get_model_schema = cache(flask_openapi3.utils.get_model_schema)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def schema_violations() -> Iterator[set[str]]:
+    """Observe the Kubernetes API of every server in this process, including the requests that fixtures send."""
+    found: set[str] = set()
+    with request_started.connected_to(ResponseChecker(found.add)):
+        yield found
+
+
+@pytest.fixture(autouse=True)
+def responses_match_kubernetes_schema(schema_violations: set[str]) -> Iterator[None]:
+    """Fail a test during which the Kubernetes API returned an object that contradicts the schema."""
+    yield
+    found = sorted(schema_violations)
+    schema_violations.clear()
+    if found:
+        pytest.fail("\n".join([VIOLATION, *found]))
 
 
 @pytest.fixture(autouse=True)

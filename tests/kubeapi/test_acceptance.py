@@ -13,6 +13,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.api_schema import VIOLATION
 from tests.patience import PATIENCE_S
 from tests.support.server import ServerProcess
 
@@ -21,10 +22,12 @@ ROOT = Path(__file__).parents[2]
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory):
-    server = ServerProcess(tmp_path_factory.mktemp("kubernetes"), {"SYNOD_SCENARIO": "datacenter"})
+    command = (sys.executable, "-m", "tests.support.checked_server")
+    server = ServerProcess(tmp_path_factory.mktemp("kubernetes"), {"SYNOD_SCENARIO": "datacenter"}, command)
     server.start()
     yield server
     server.stop()
+    assert not {line for line in server.log.read_text().splitlines() if line.startswith(VIOLATION)}
 
 
 @pytest.fixture(scope="module")

@@ -10,10 +10,7 @@ from msgspec.structs import replace
 from app.orchestration.manifests.reader import Checks, Document
 from app.orchestration.objects.autoscaler import (
     AVERAGE_VALUE,
-    CONTAINER_RESOURCE,
-    EXTERNAL,
-    OBJECT,
-    PODS,
+    METRIC_SOURCES,
     RESOURCE,
     SCALE_DOWN,
     SCALE_UP,
@@ -33,13 +30,6 @@ from app.orchestration.objects.fields import (
 )
 
 DEFAULT_UTILIZATION = 80
-_SOURCES = {
-    RESOURCE: "resource",
-    PODS: "pods",
-    OBJECT: "object",
-    EXTERNAL: "external",
-    CONTAINER_RESOURCE: "containerResource",
-}
 _ALLOWED = {
     "resource": (UTILIZATION, AVERAGE_VALUE),
     "containerResource": (UTILIZATION, AVERAGE_VALUE),
@@ -62,7 +52,7 @@ def _target(read: MetricTarget, where: str, written: Document) -> MetricTarget:
 
 
 def _metric(read: MetricSpec, where: str, written: Document) -> MetricSpec:
-    name = _SOURCES[read.type]
+    name = METRIC_SOURCES[read.type]
     sources = {
         "resource": read.resource,
         "pods": read.pods,

@@ -13,9 +13,11 @@ from app.orchestration.custom.definition import with_status
 from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.extra import IMPLIED, POSITION, decode_extra
 from app.orchestration.manifests.shapes import SHAPES
-from app.orchestration.objects.meta import KubeObject, KubeStruct
+from app.orchestration.objects.autoscaler import MetricValue
+from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.pod import PREEMPT_LOWER, PodSpec, PodTemplate
 from app.orchestration.objects.rules import with_defaults
+from app.orchestration.objects.schema import known_fields
 from app.orchestration.objects.unstructured import DEFINITION, Unstructured
 from app.orchestration.objects.volume import Volume
 from app.vocabulary.ids import SECOND
@@ -23,21 +25,15 @@ from app.vocabulary.ids import SECOND
 Document = dict[str, Any]
 FIRST_VERSION = 1_000
 """Resource versions start here, so that none looks like "0" or "1", which have special meanings."""
-_TIMES = frozenset(
-    (
-        "creationTimestamp deletionTimestamp lastTransitionTime lastUpdateTime startTime completionTime startedAt finishedAt"
-        " timeAdded firstTimestamp lastTimestamp lastScheduleTime lastSuccessfulTime lastScaleTime"
-    ).split()
-)
-_MICRO_TIMES = frozenset(("renewTime", "acquireTime", "eventTime"))
-_ALWAYS = frozenset(
-    (
-        "ready restartCount replicas observedGeneration suspend partition maxSurge desiredReplicas disruptionsAllowed"
-        " currentHealthy desiredHealthy expectedPods currentNumberScheduled desiredNumberScheduled numberMisscheduled"
-        " numberReady"
-    ).split()
-)
-"""Fields that clients expect even when they are 0 or false."""
+_ALWAYS = frozenset(("replicas", "observedGeneration", "suspend", "partition", "maxSurge"))
+"""Optional fields that clients expect even when they are 0 or false."""
+_STRUCT_TYPES: dict[type[Struct], str] = {
+    ObjectMeta: "V1ObjectMeta",
+    PodSpec: "V1PodSpec",
+    PodTemplate: "V1PodTemplateSpec",
+    MetricValue: "any",
+}
+"""The types of structs that also occur where the schema has none, and of one that `shapes.py` converts."""
 
 
 class TimeFormat(Protocol):
@@ -71,9 +67,12 @@ def to_document(obj: KubeObject, times: TimeFormat = VIRTUAL_TIME) -> Document:
     extra = decode_extra(obj.metadata.extra)
     implied = extra.pop(IMPLIED, ())
     if type(obj) is Unstructured:
-        body = {"metadata": _struct(obj.metadata, extra.get("metadata", {}), times), **obj.content}
+        body = {
+            "metadata": _struct(obj.metadata, "V1ObjectMeta", extra.get("metadata", {}), times),
+            **obj.content,
+        }
     else:
-        body = _struct(obj, extra, times)
+        body = _struct(obj, known_fields().type_of(obj.API_VERSION, obj.KIND), extra, times)
     for path in implied:
         _remove(body, path)
     shape = SHAPES.get(obj.KIND)
@@ -93,36 +92,40 @@ def to_document(obj: KubeObject, times: TimeFormat = VIRTUAL_TIME) -> Document:
 
 def template_document(template: KubeStruct) -> Document:
     """Return the document of a pod template."""
-    return _struct(template, {}, VIRTUAL_TIME)
+    return _struct(template, "any", {}, VIRTUAL_TIME)
 
 
 @cache
-def _fields(kind: type[Struct]) -> tuple[tuple[str, str, Any], ...]:
-    """Return (attribute, API name, default) for each modelled field."""
-    return tuple(
-        (
-            field.name,
-            field.encode_name,
-            field.default if field.default_factory is NODEFAULT else field.default_factory(),
-        )
-        for field in msgspec.structs.fields(kind)
-        if field.default is not UNSET
-    )
+def _fields(struct: type[Struct], type_name: str) -> tuple[tuple[str, str, Any, str, bool], ...]:
+    """Return (attribute, API name, default, item type, whether it is shown if empty) for each field that clients see.
+
+    Fields that the Kubernetes type lacks are internal.
+    """
+    known, found = known_fields(), []
+    types, required = known.types.get(type_name), known.required.get(type_name, ())
+    for field in msgspec.structs.fields(struct):
+        name = field.encode_name
+        if field.default is not UNSET and (types is None or name in types):
+            default = field.default if field.default_factory is NODEFAULT else field.default_factory()
+            inner = known.exact_type(type_name, name).lstrip("[]{}") if types else "any"
+            found.append((field.name, name, default, inner, name in required or name in _ALWAYS))
+    return tuple(found)
 
 
-def _struct(obj: KubeStruct, extra: Document, times: TimeFormat) -> Document:
+def _struct(obj: KubeStruct, type_name: str, extra: Document, times: TimeFormat) -> Document:
+    type_name = _STRUCT_TYPES.get(type(obj), type_name)
     if type(obj) is PodSpec:
         extra = decode_extra(obj.extra)
     if obj.UNMODELLED:
         extra = with_defaults(obj.UNMODELLED, extra, obj)
     found: Document = {}
-    for attribute, name, default in _fields(type(obj)):
+    for attribute, name, default, inner, always in _fields(type(obj), type_name):
         value = getattr(obj, attribute)
-        if name not in extra and (value is None or (not value and value == default and name not in _ALWAYS)):
+        if name not in extra and (value is None or (not value and value == default and not always)):
             continue
-        shown = _value(name, value, extra.get(name), times)
+        shown = _value(inner, value, extra.get(name), times)
         # An empty value of an optional field is not the same as none: `selector: {}`, `storageClassName: ""`.
-        if shown not in (None, "", [], {}) or (default is None and shown is not None):
+        if shown not in (None, "", [], {}) or ((always or default is None) and shown is not None):
             found[name] = shown
     for name, value in extra.items():
         found.setdefault(name, value)
@@ -132,24 +135,25 @@ def _struct(obj: KubeStruct, extra: Document, times: TimeFormat) -> Document:
     return found
 
 
-def _value(name: str, value: Any, extra: Any, times: TimeFormat) -> Any:
+def _value(type_name: str, value: Any, extra: Any, times: TimeFormat) -> Any:
     if isinstance(value, KubeStruct):
-        return _struct(value, extra or {}, times)
+        return _struct(value, type_name, extra or {}, times)
     if isinstance(value, tuple):
-        if name == "volumes" and extra:
+        if type_name == "V1Volume" and extra:
             return _volumes(value, extra, times)
         extras = extra or ()
         return [
-            _value("", item, extras[at] if at < len(extras) else None, times) for at, item in enumerate(value)
+            _value(type_name, item, extras[at] if at < len(extras) else None, times)
+            for at, item in enumerate(value)
         ]
     if isinstance(value, dict):
         items = {
-            key: _value(name, item, None, times) for key, item in value.items() if key != LEGACY_CHECKSUM
+            key: _value(type_name, item, None, times) for key, item in value.items() if key != LEGACY_CHECKSUM
         }
         return {**items, **extra} if extra else items
-    if type(value) is int and name in _TIMES:
+    if type(value) is int and type_name == "time":
         return times.text(value)
-    if type(value) is int and name in _MICRO_TIMES:
+    if type(value) is int and type_name == "micro-time":
         return times.micro_text(value)
     return value
 
@@ -157,7 +161,7 @@ def _value(name: str, value: Any, extra: Any, times: TimeFormat) -> Any:
 def _volumes(modelled: tuple[Any, ...], extras: list[Document], times: TimeFormat) -> list[Document]:
     """Insert the unmodelled volumes where they were written. A StatefulSet's claim replaces a volume of its name."""
     by_name = {extra["name"]: extra for extra in extras if POSITION not in extra}
-    found = [_struct(volume, by_name.get(volume.name, {}), times) for volume in modelled]
+    found = [_struct(volume, "V1Volume", by_name.get(volume.name, {}), times) for volume in modelled]
     for extra in extras:
         if POSITION in extra and all(volume.name != extra["name"] for volume in modelled):
             written = {name: value for name, value in extra.items() if name != POSITION}

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from typing import Any
 
 from app.orchestration.manifests.job_fields import pod_labels, with_generated_selector, with_index_variable
+from app.orchestration.objects.autoscaler import METRIC_SOURCES
 from app.orchestration.objects.default_objects import DEFAULT_ACCOUNT
 
 Document = dict[str, Any]
@@ -38,16 +39,10 @@ def account_of(spec: Document) -> str:
 
 
 def _pod(pod: Document) -> Document:
-    status = {
-        name: value
-        for name, value in (pod.get("status") or {}).items()
-        if name not in ("finishTime", "exitCode", "restartCount", "result")
-    }
+    status = dict(pod.get("status", {}))
     for part in ("containerStatuses", "initContainerStatuses"):
         if part in status:
-            status[part] = [
-                {"ready": False, "restartCount": 0, "image": "", "imageID": "", **one} for one in status[part]
-            ]
+            status[part] = [{"imageID": "", **one} for one in status[part]]
     status |= {f"{name}s": [{"ip": status[name]}] for name in ("hostIP", "podIP") if name in status}
     return {
         **pod,
@@ -79,12 +74,34 @@ def _node(node: Document) -> Document:
 
 
 def _job(job: Document) -> Document:
-    status = {
-        name: value
-        for name, value in (job.get("status") or {}).items()
-        if name not in ("failureTime", "result", "failureStreak")
-    }
-    return {**job, "spec": with_generated_selector(job), "status": status}
+    return {**job, "spec": with_generated_selector(job), "status": job.get("status", {})}
+
+
+def _autoscaler(autoscaler: Document) -> Document:
+    """Give each metric of the spec its status, at the same position. That of a failed metric is empty."""
+    values = autoscaler["status"].get("currentMetrics")
+    if not values:
+        return autoscaler
+    metrics = autoscaler["spec"].get("metrics", ())
+    keys, statuses = [_metric_key(metric) for metric in metrics], []
+    for at, (metric, key) in enumerate(zip(metrics, keys, strict=True)):
+        # Stored values have only a type and a name. If metrics share both and one failed, none can be attributed.
+        found = [value for value in values if (value["type"], value.get("name")) == key]
+        is_known = len(found) == keys.count(key)
+        statuses.append(_metric_status(metric, found[keys[:at].count(key)]) if is_known else {"type": ""})
+    return {**autoscaler, "status": {**autoscaler["status"], "currentMetrics": statuses}}
+
+
+def _metric_key(metric: Document) -> tuple[str, str]:
+    source = metric[METRIC_SOURCES[metric["type"]]]
+    return metric["type"], source.get("metric", source)["name"]
+
+
+def _metric_status(metric: Document, value: Document) -> Document:
+    field = METRIC_SOURCES[metric["type"]]
+    source = {name: item for name, item in metric[field].items() if name != "target"}
+    current = {name: item for name, item in value.items() if name not in ("type", "name")}
+    return {"type": metric["type"], field: {**source, "current": current}}
 
 
 def _revision(revision: Document) -> Document:
@@ -136,6 +153,7 @@ SHAPES: dict[str, Callable[[Document], Document]] = {
     "ControllerRevision": _revision,
     "EndpointSlice": _endpoints,
     "Event": _event,
+    "HorizontalPodAutoscaler": _autoscaler,
     "Job": _job,
     "Lease": _node_lease,
     "Node": _node,

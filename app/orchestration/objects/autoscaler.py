@@ -14,6 +14,14 @@ from app.orchestration.objects.selector import LabelSelector
 UTILIZATION, VALUE, AVERAGE_VALUE = "Utilization", "Value", "AverageValue"
 RESOURCE, PODS, OBJECT, EXTERNAL = "Resource", "Pods", "Object", "External"
 CONTAINER_RESOURCE = "ContainerResource"
+METRIC_SOURCES = {
+    RESOURCE: "resource",
+    PODS: "pods",
+    OBJECT: "object",
+    EXTERNAL: "external",
+    CONTAINER_RESOURCE: "containerResource",
+}
+"""The field that describes each type of metric."""
 SELECT_MAX, SELECT_MIN, SELECT_DISABLED = "Max", "Min", "Disabled"
 ABLE_TO_SCALE, SCALING_ACTIVE, SCALING_LIMITED = "AbleToScale", "ScalingActive", "ScalingLimited"
 SCALABLE = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
