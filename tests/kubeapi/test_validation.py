@@ -5,9 +5,7 @@ import json
 import pytest
 
 from app.orchestration.api.admission import admit
-from app.orchestration.manifests.validation import CHECKS, RULES
 from app.orchestration.objects.quantity import canonical_quantity
-from app.orchestration.objects.schema import known_fields
 from app.orchestration.patching import STRATEGIC
 from app.orchestration.protocol.commands import ApiRequest
 from app.scenarios.pasted import read_manifest, read_manifest_unless_recorded
@@ -21,12 +19,6 @@ JOBS = "/apis/batch/v1/namespaces/default/jobs"
 
 def pod_with(name, **fields):
     return {**pod(name), "spec": {"containers": [{**container(), **fields}]}}
-
-
-def test_rules_name_known_types_and_fields():
-    types = known_fields().types
-    assert [kind for kind in CHECKS if kind not in types] == []
-    assert [(kind, name) for kind, rules in RULES.items() for name in rules if name not in types[kind]] == []
 
 
 @pytest.mark.parametrize(

@@ -8,15 +8,15 @@ from typing import Any
 import msgspec
 import pytest
 
-from app.orchestration.manifests import READERS, read_object
+from app.orchestration.manifests import READERS, read_object, rules, updates
 from app.orchestration.manifests.kinds import reader_of
 from app.orchestration.manifests.render import to_document
+from app.orchestration.manifests.rules.errors import describe
+from app.orchestration.manifests.validation import validate
 from app.orchestration.objects import KINDS, Container, Deployment, plain
 from app.orchestration.objects.fields import ManifestError, integer, one_of
-from app.orchestration.objects.rules import UNKNOWN, UNSUPPORTED, Rule, declarations
-from app.orchestration.objects.volume import Volume
-from app.orchestration.store import immutable
-from app.orchestration.store.immutable import forbidden_change
+from app.orchestration.objects.rules import UNKNOWN, UNSUPPORTED, Rule, TypeRules, declarations
+from app.orchestration.objects.schema import known_fields
 from tests.support.kubernetes_differences import levels
 
 
@@ -51,27 +51,47 @@ def _pull_policy(container: Container) -> str:
 @pytest.fixture
 def declared(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Declare rules for some unmodelled fields."""
-    rules = {
-        "imagePullPolicy": Rule(one_of("Always", "IfNotPresent", "Never"), default=_pull_policy),
-        "livenessProbe": Rule(fields={"periodSeconds": Rule(integer(1, 60), default=10)}),
-        "env": Rule(fields={"name": Rule(required=True)}),
-        "tty": UNSUPPORTED,
-    }
-    monkeypatch.setattr(Container, "UNMODELLED", rules)
-    monkeypatch.setattr(Volume, "UNMODELLED", {"configMap": Rule(fields={"defaultMode": Rule(default=420)})})
-    spec = declarations(KINDS["Service"])["spec"].type
     distribution = Rule(one_of("PreferSameZone", "PreferSameNode"), default="PreferSameZone", immutable=True)
-    monkeypatch.setattr(spec, "UNMODELLED", {"trafficDistribution": distribution})
-    port = declarations(spec)["ports"].type.__args__[0]
-    monkeypatch.setattr(port, "UNMODELLED", {"appProtocol": Rule(immutable=True)})
+    for type_name, fields in {
+        "V1Container": {
+            "imagePullPolicy": Rule(one_of("Always", "IfNotPresent", "Never"), default=_pull_policy),
+            "tty": UNSUPPORTED,
+            "workingDir": Rule(one_of("/"), new_input=True),
+        },
+        "V1Probe": {"periodSeconds": Rule(integer(1, 60), default=10)},
+        "V1EnvVar": {"name": Rule(required=True)},
+        "V1ServiceSpec": {"trafficDistribution": distribution},
+        "V1ServicePort": {"appProtocol": Rule(immutable=True)},
+    }.items():
+        monkeypatch.setitem(rules.RULES, type_name, TypeRules(fields))
     _clear_caches()
     yield
     _clear_caches()
 
 
 def _clear_caches() -> None:
-    reader_of.cache_clear()
-    immutable._immutable_fields.cache_clear()
+    for cached in (reader_of, rules.defaults_of, rules._unmodelled_rules, updates._immutable_fields):
+        cached.cache_clear()
+
+
+def forbidden_change(old: Any, new: Any) -> str:
+    error = updates.forbidden_change(old, new)
+    return describe(error) if error else ""
+
+
+def test_each_type_has_one_entry_with_known_fields() -> None:
+    assert len(rules.RULES) == sum(len(module.RULES) for module in rules.MODULES)
+    for name, entry in rules.RULES.items():
+        if isinstance(name, str):
+            # `rollbackTo` is left over from older API versions.
+            assert entry.fields.keys() - known_fields().types[name].keys() <= {"rollbackTo"}, name
+
+
+@pytest.mark.usefixtures("declared")
+def test_a_rule_for_new_input_does_not_keep_an_object_from_being_read() -> None:
+    assert read_object(pod(workingDir="/srv"))
+    with pytest.raises(ManifestError):
+        validate(pod(workingDir="/srv"))
 
 
 def test_every_declared_field_exists_in_kubernetes() -> None:
@@ -82,9 +102,9 @@ def test_every_declared_field_exists_in_kubernetes() -> None:
         assert all(callable(read) for _, read in reader.readers.values()), "a field hides its validator"
     del known[None]
     for struct, names in known.items():
-        rules = {**{name: one.rule for name, one in declarations(struct).items()}, **struct.UNMODELLED}
-        # `rollbackTo` is left over from older API versions.
-        assert {name for name, rule in rules.items() if rule is not UNKNOWN} - names <= {"rollbackTo"}, struct
+        assert {name for name, one in declarations(struct).items() if one.rule is not UNKNOWN} <= names, (
+            struct
+        )
 
 
 def test_decoding_a_stored_object_runs_no_validator() -> None:

@@ -14,9 +14,8 @@ from app.orchestration.kubelet.usage import usage_of
 from app.orchestration.manifests import objects_of
 from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.pod import Pod
-from app.orchestration.objects.requests import limits_of, requests_of, scoring_requests
+from app.orchestration.objects.requests import limits_of, qos_class, requests_of, scoring_requests
 from app.orchestration.protocol.api_events import ObjectApplied
-from app.orchestration.store.admission import qos_class
 from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.manifest_builders import make_object
 

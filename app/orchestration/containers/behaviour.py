@@ -27,7 +27,6 @@ from app.orchestration.containers.start_problems import (
     memory_limit,
     root_image_warning,
 )
-from app.orchestration.objects.defaults import pull_policy
 from app.orchestration.objects.meta import IMPORTED_UID
 from app.orchestration.objects.pod import (
     DURATION,
@@ -40,6 +39,7 @@ from app.orchestration.objects.pod import (
     Pod,
     PodSpec,
     PodTemplate,
+    pull_policy,
 )
 from app.orchestration.objects.quantity import CPU, MEMORY, QuantityError, parse_quantity
 from app.orchestration.settings import KubeSettings

@@ -17,9 +17,11 @@ from msgspec.structs import replace
 
 from app.orchestration.manifests.annotations import pod_annotations
 from app.orchestration.manifests.last_applied import LAST_APPLIED
+from app.orchestration.manifests.rules import defaults_of
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.pod import PodSpec
 from app.orchestration.objects.rules import without_defaults
+from app.orchestration.objects.schema import known_fields
 from app.orchestration.objects.selector import LabelSelector
 from app.orchestration.objects.unstructured import Unstructured
 from app.orchestration.objects.volume import Volume
@@ -46,7 +48,7 @@ def with_extra(obj: KubeObject, document: Document) -> KubeObject:
     extra: Document = {}
     if type(obj) is not Unstructured:
         body = {name: value for name, value in document.items() if name not in _OUTSIDE_BODY}
-        obj, extra = _split(obj, body)
+        obj, extra = _split(obj, known_fields().type_of(obj.API_VERSION, obj.KIND), body)
         if implied := list(_implied(obj, document)):
             extra[IMPLIED] = implied
     return _with_bookkeeping(obj, extra, document["metadata"])
@@ -75,7 +77,7 @@ def _attributes(kind: type[Struct]) -> dict[str, str]:
     return {field.encode_name: field.name for field in msgspec.structs.fields(kind)}
 
 
-def _split(obj: Any, written: Document) -> tuple[Any, Document]:
+def _split(obj: Any, type_name: str, written: Document) -> tuple[Any, Document]:
     """Return the struct, with `extra` set on the pod specs in it, and its remaining extra fields."""
     kind: Any = type(obj)
     attributes = _attributes(kind)
@@ -90,10 +92,8 @@ def _split(obj: Any, written: Document) -> tuple[Any, Document]:
         modelled_value = getattr(obj, attributes[name])
         if type(modelled_value) is ObjectMeta:
             # A template's name has no effect, but clients expect it back.
-            part, inner = (
-                modelled_value,
-                {key: value[key] for key in ("name", "namespace") if value and value.get(key)},
-            )
+            part = modelled_value
+            inner = {key: value[key] for key in ("name", "namespace") if value and value.get(key)}
             inner = {key: text for key, text in inner.items() if not getattr(modelled_value, key)}
         elif (
             isinstance(value, dict)
@@ -101,25 +101,25 @@ def _split(obj: Any, written: Document) -> tuple[Any, Document]:
             and type(modelled_value) is not LabelSelector
         ):
             # Selectors have no extra fields, and a ReplicationController writes its own as a plain map.
-            part, inner = _split(modelled_value, value)
+            part, inner = _split(modelled_value, known_fields().item_type(type_name, name), value)
         elif isinstance(value, list) and isinstance(modelled_value, tuple):
-            part, inner = _split_list(modelled_value, value, name)
+            part, inner = _split_list(modelled_value, value, known_fields().item_type(type_name, name))
         else:
             continue
         if inner:
             extra[name] = inner
         if part is not modelled_value:
             changed[attributes[name]] = part
-    if extra and obj.UNMODELLED:
-        extra = without_defaults(obj.UNMODELLED, extra, obj)
+    if extra and (defaults := defaults_of(type(obj), type_name)):
+        extra = without_defaults(defaults, extra, obj)
     if type(obj) is PodSpec and extra:
         changed["extra"], extra = encode_extra(extra), {}
     return (replace(obj, **changed) if changed else obj), extra
 
 
-def _split_list(modelled_value: tuple[Any, ...], written: list[Any], name: str) -> tuple[Any, Any]:
+def _split_list(modelled_value: tuple[Any, ...], written: list[Any], type_name: str) -> tuple[Any, Any]:
     """Items correspond by position, except for volumes: the struct has only those that affect scheduling."""
-    if name == "volumes":
+    if type_name == "V1Volume":
         return modelled_value, _split_volumes(modelled_value, written)
     if (
         len(modelled_value) != len(written)
@@ -127,7 +127,7 @@ def _split_list(modelled_value: tuple[Any, ...], written: list[Any], name: str) 
         or not isinstance(modelled_value[0], KubeStruct)
     ):
         return modelled_value, None
-    extras = [_split(one, item)[1] for one, item in zip(modelled_value, written, strict=True)]
+    extras = [_split(one, type_name, item)[1] for one, item in zip(modelled_value, written, strict=True)]
     return modelled_value, extras if any(extras) else None
 
 
@@ -137,9 +137,9 @@ def _split_volumes(modelled_value: tuple[Any, ...], written: list[Document]) -> 
     extras = []
     for position, volume in enumerate(written):
         if volume["name"] not in modelled:
-            fields = without_defaults(Volume.UNMODELLED, _without_nulls(volume))
+            fields = without_defaults(defaults_of(Volume, "V1Volume"), _without_nulls(volume))
             extras.append({**fields, **({"emptyDir": {}} if len(fields) == 1 else {}), POSITION: position})
-        elif extra := _split(modelled[volume["name"]], volume)[1]:
+        elif extra := _split(modelled[volume["name"]], "V1Volume", volume)[1]:
             extras.append({**extra, "name": volume["name"]})
     return sorted(extras, key=lambda extra: (extra.get(POSITION, -1), extra["name"]))
 

@@ -8,27 +8,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from app.orchestration.manifests import (
-    affinity,
-    autoscaler,
-    container,
-    cron_job,
-    device,
-    disruption_budget,
-    job,
-    metadata,
-    node,
-    persistent_volume,
-    persistent_volume_claim,
-    pod,
-    pod_group,
-    quota,
-    selectors,
-    service,
-    workload,
-)
 from app.orchestration.manifests.metadata import check_written_annotations, object_meta
-from app.orchestration.manifests.reader import Checks, Document, ObjectReader
+from app.orchestration.manifests.reader import ObjectReader
+from app.orchestration.manifests.rules.errors import Document
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.rules import BY_TYPE
@@ -39,38 +21,20 @@ _WRITABLE = (
     " DeviceClass ResourceClaim ResourceClaimTemplate ResourceSlice PriorityClass PodGroup Workload CSINode StorageClass"
     " Namespace Node PersistentVolume PersistentVolumeClaim Pod LimitRange ResourceQuota ReplicationController Service"
 )
-_CHECKS: Checks = {
-    **affinity.CHECKS,
-    **autoscaler.CHECKS,
-    **container.CHECKS,
-    **cron_job.CHECKS,
-    **device.CHECKS,
-    **disruption_budget.CHECKS,
-    **job.CHECKS,
-    **metadata.CHECKS,
-    **node.CHECKS,
-    **persistent_volume.CHECKS,
-    **persistent_volume_claim.CHECKS,
-    **pod.CHECKS,
-    **pod_group.CHECKS,
-    **quota.CHECKS,
-    **selectors.CHECKS,
-    **service.CHECKS,
-    **workload.CHECKS,
-}
 
 
 @cache
 def reader_of(kind: type[KubeObject]) -> ObjectReader:
     """Return the reader of a kind's fields. It is derived on first use."""
     schema = known_fields().kinds[f"{kind.API_VERSION} {kind.KIND}"].type
-    return ObjectReader(kind, schema, BY_TYPE, {**_CHECKS, kind: _check_object})
+    reader = ObjectReader(kind, schema, BY_TYPE)
+    reader.check = partial(_check_object, reader.check)
+    return reader
 
 
-def _check_object(read: KubeObject, where: str, written: Document) -> Any:
+def _check_object(check: Callable[..., Any] | None, read: KubeObject, where: str, written: Document) -> Any:
     read = replace(read, metadata=object_meta(read.metadata, read.NAMESPACED))
     check_written_annotations(read.KIND, read.metadata.annotations)
-    check = _CHECKS.get(type(read))
     return check(read, where, written) if check else read
 
 

@@ -1,10 +1,10 @@
-"""Derive the readers of documents from the field declarations (`objects/rules.py`) and `objects/schema.py`."""
+"""Derive the readers of documents from the structs, the rule table and the schema."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
 from typing import Any, get_args, get_origin
 
+from app.orchestration.manifests.rules import RULES, rules_of, type_rules
 from app.orchestration.objects.fields import ManifestError, Reader, bad_value, boolean, list_of, map_of, text
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.rules import (
@@ -13,16 +13,9 @@ from app.orchestration.objects.rules import (
     UNSUPPORTED,
     Rule,
     declarations,
-    rules_of,
 )
 from app.orchestration.objects.schema import known_fields
 
-Document = dict[str, Any]
-Checks = Mapping[type[KubeStruct] | Rule, Callable[[Any, str, Document], Any]]
-"""Cross-field checks by struct. Each takes the struct, its path and the fields as written, and returns the struct.
-
-The check of a rule replaces that of the struct in the fields that have this rule.
-"""
 _SCALARS: dict[Any, Reader] = {str: text, bool: boolean}
 _REPORTED_FIRST = ("metadata", "selector")
 
@@ -34,12 +27,12 @@ class ObjectReader:
     rule: that of the field that holds the object.
     """
 
-    def __init__(self, struct: type[KubeStruct] | None, schema: str, rule: Rule, checks: Checks) -> None:
+    def __init__(self, struct: type[KubeStruct] | None, schema: str, rule: Rule) -> None:
         modelled = declarations(struct) if struct else {}
-        rules = rules_of(struct, rule.fields)
+        rules = rules_of(struct, schema, rule.fields)
         types = {} if schema == "any" else known_fields().types[schema]
         self.struct = struct
-        self.check = checks.get(rule) or checks.get(struct or rule)
+        self.check = RULES.get(rule, type_rules(schema)).check if struct else None
         self.unsupported = {name for name, one in rules.items() if one is UNSUPPORTED}
         self.known = {name for name in types if rules.get(name) is not UNKNOWN}
         self.readers: dict[str, tuple[str | None, Reader]] = {}
@@ -56,7 +49,7 @@ class ObjectReader:
                 continue
             field = modelled.get(name)
             if field or one.validates:
-                reader = one.read or _derive(field and field.type, types[name], one, checks)
+                reader = one.read or _derive(field and field.type, types[name], one)
                 self.readers[name] = (field.attribute if field else None, reader)
             if field and one.default is not None:
                 self.defaults[field.attribute] = one.default
@@ -91,10 +84,10 @@ class ObjectReader:
         return self.check(obj, where, value) if self.check else obj
 
 
-def _derive(hint: Any, schema: str, rule: Rule, checks: Checks) -> Reader:
+def _derive(hint: Any, schema: str, rule: Rule) -> Reader:
     """Return the reader for a type. `hint` is None for an unmodelled field."""
     if schema.startswith("[]"):
-        return list_of(_derive(hint and get_args(hint)[0], schema[2:], rule, checks), *rule.items)
+        return list_of(_derive(hint and get_args(hint)[0], schema[2:], rule), *rule.items)
     if get_origin(hint) is dict:
-        return map_of(_derive(get_args(hint)[1], schema[2:], rule, checks), rule.items[1])
-    return _SCALARS.get(hint) or ObjectReader(hint, schema, rule, checks)
+        return map_of(_derive(get_args(hint)[1], schema[2:], rule), rule.items[1])
+    return _SCALARS.get(hint) or ObjectReader(hint, schema, rule)

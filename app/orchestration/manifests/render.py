@@ -12,6 +12,7 @@ from app.orchestration.cron.expression import rfc3339
 from app.orchestration.custom.definition import with_status
 from app.orchestration.manifests.annotations import LEGACY_CHECKSUM
 from app.orchestration.manifests.extra import IMPLIED, POSITION, decode_extra
+from app.orchestration.manifests.rules import defaults_of
 from app.orchestration.manifests.shapes import SHAPES
 from app.orchestration.objects.autoscaler import MetricValue
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
@@ -116,8 +117,8 @@ def _struct(obj: KubeStruct, type_name: str, extra: Document, times: TimeFormat)
     type_name = _STRUCT_TYPES.get(type(obj), type_name)
     if type(obj) is PodSpec:
         extra = decode_extra(obj.extra)
-    if obj.UNMODELLED:
-        extra = with_defaults(obj.UNMODELLED, extra, obj)
+    if defaults := defaults_of(type(obj), type_name):
+        extra = with_defaults(defaults, extra, obj)
     found: Document = {}
     for attribute, name, default, inner, always in _fields(type(obj), type_name):
         value = getattr(obj, attribute)
@@ -165,7 +166,7 @@ def _volumes(modelled: tuple[Any, ...], extras: list[Document], times: TimeForma
     for extra in extras:
         if POSITION in extra and all(volume.name != extra["name"] for volume in modelled):
             written = {name: value for name, value in extra.items() if name != POSITION}
-            found.insert(extra[POSITION], with_defaults(Volume.UNMODELLED, written))
+            found.insert(extra[POSITION], with_defaults(defaults_of(Volume, "V1Volume"), written))
     return found
 
 

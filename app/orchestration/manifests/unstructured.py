@@ -5,18 +5,21 @@ Source: kubernetes/kubernetes, staging/src/k8s.io/apimachinery/pkg/api/validatio
 
 from __future__ import annotations
 
+from functools import cache
 from typing import Any
 
 import msgspec
 
 from app.orchestration.manifests.config_data import CONTENT_READERS
 from app.orchestration.manifests.incoming import check_bounds
-from app.orchestration.manifests.metadata import check_written_annotations, metadata_reader, object_meta
+from app.orchestration.manifests.metadata import check_written_annotations, object_meta
+from app.orchestration.manifests.reader import ObjectReader
+from app.orchestration.manifests.rules import defaults_of
 from app.orchestration.manifests.strict import check_fields
-from app.orchestration.objects.defaults import STORED_KINDS
 from app.orchestration.objects.fields import Reader, bad_value, expected, subdomain
 from app.orchestration.objects.meta import KubeObject, ObjectMeta
-from app.orchestration.objects.rules import with_defaults
+from app.orchestration.objects.rules import Rule, with_defaults
+from app.orchestration.objects.schema import known_fields
 from app.orchestration.objects.unstructured import DEFINITION, GROUPS, KNOWN, Unstructured, table_of
 
 NOT_CONTENT = ("apiVersion", "kind", "metadata", "status")
@@ -36,8 +39,14 @@ def _segment(value: Any, where: str) -> str:
     return value
 
 
+@cache
+def _reader_with(name: Reader) -> Reader:
+    """Return the reader of an object's metadata, given the validator of its name."""
+    return ObjectReader(ObjectMeta, "V1ObjectMeta", Rule(fields={"name": Rule(name, default="")}))
+
+
 def _metadata_reader(version: str) -> Reader:
-    return metadata_reader(_segment if version.rpartition("/")[0] == _ROLES else subdomain)
+    return _reader_with(_segment if version.rpartition("/")[0] == _ROLES else subdomain)
 
 
 def read_metadata(old: KubeObject, value: Any) -> ObjectMeta:
@@ -91,8 +100,9 @@ def read_unstructured(document: dict[str, Any], accepted: bool = False) -> Unstr
     if table in CONTENT_READERS:
         check_fields(document)
         content = CONTENT_READERS[table](content, accepted)
-    content = with_defaults(STORED_KINDS.get(table, {}), content)
+    served = f"{group}/v1" if group and group in GROUPS else version
+    if table in KNOWN:
+        content = with_defaults(defaults_of(None, known_fields().type_of(served, kind)), content)
     if table == DEFINITION:
         _check_definition(content)
-    served = f"{group}/v1" if group and group in GROUPS else version
     return Unstructured(metadata, kind, served, content)

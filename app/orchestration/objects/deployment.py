@@ -8,7 +8,7 @@ from app.orchestration.objects.fields import INT32_MAX, count_or_percent, intege
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
 from app.orchestration.objects.pod import PodTemplate
 from app.orchestration.objects.replica_set import REPLICAS_MAX
-from app.orchestration.objects.rules import Rule, unsupported
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import LabelSelector
 
 ROLLING_UPDATE, RECREATE, ON_DELETE = "RollingUpdate", "Recreate", "OnDelete"
@@ -44,8 +44,6 @@ class DeploymentSpec(KubeStruct, frozen=True):
     revision_history_limit: Annotated[int, Rule(integer(0, INT32_MAX))] = 10
     paused: bool = False
     progress_deadline_seconds: Annotated[int, Rule(integer(0, INT32_MAX))] = 600
-
-    UNMODELLED = unsupported("rollbackTo")
 
 
 class DeploymentStatus(KubeStruct, frozen=True):

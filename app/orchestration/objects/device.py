@@ -9,7 +9,7 @@ from msgspec import field
 from app.orchestration.objects.fields import integer, label, one_of, subdomain
 from app.orchestration.objects.meta import TEMPLATE_METADATA, KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.quantity import quantity
-from app.orchestration.objects.rules import Rule, unsupported
+from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.selector import NodeSelector
 
 API = "resource.k8s.io/v1"
@@ -30,8 +30,6 @@ class DeviceSelector(KubeStruct, frozen=True):
 class DeviceClassSpec(KubeStruct, frozen=True):
     selectors: Annotated[tuple[DeviceSelector, ...], Rule(items=(0, 32))] = ()
 
-    UNMODELLED = unsupported("extendedResourceName")
-
 
 class DeviceClass(KubeObject, frozen=True):
     KIND: ClassVar[str] = "DeviceClass"
@@ -48,13 +46,9 @@ class DeviceAttribute(KubeStruct, frozen=True):
     truth: bool | None = field(default=None, name="bool")
     version: str | None = None
 
-    UNMODELLED = unsupported("strings ints bools versions")
-
 
 class DeviceCapacity(KubeStruct, frozen=True):
     value: Annotated[str, Rule(quantity())]
-
-    UNMODELLED = unsupported("requestPolicy")
 
 
 class Device(KubeStruct, frozen=True):
@@ -63,11 +57,6 @@ class Device(KubeStruct, frozen=True):
     name: Annotated[str, Rule(label)]
     attributes: Annotated[dict[str, DeviceAttribute], Rule(items=(0, COUNT_MAX))] = {}
     capacity: Annotated[dict[str, DeviceCapacity], Rule(items=(0, COUNT_MAX))] = {}
-
-    UNMODELLED = unsupported(
-        "allNodes allowMultipleAllocations bindingConditions bindingFailureConditions bindsToNode"
-        " consumesCounters nodeName nodeSelector taints"
-    )
 
 
 class ResourcePool(KubeStruct, frozen=True):
@@ -86,8 +75,6 @@ class ResourceSliceSpec(KubeStruct, frozen=True):
     node_selector: NodeSelector | None = None
     all_nodes: bool = False
 
-    UNMODELLED = unsupported("perDeviceNodeSelection sharedCounters")
-
 
 class ResourceSlice(KubeObject, frozen=True):
     KIND: ClassVar[str] = "ResourceSlice"
@@ -104,20 +91,14 @@ class ExactRequest(KubeStruct, frozen=True):
     allocation_mode: Annotated[str, Rule(one_of(EXACT_COUNT, ALL))] = EXACT_COUNT
     count: Annotated[int, Rule(integer(1, COUNT_MAX))] = 1
 
-    UNMODELLED = unsupported("adminAccess capacity")
-
 
 class DeviceRequest(KubeStruct, frozen=True):
     name: Annotated[str, Rule(label)]
     exactly: ExactRequest
 
-    UNMODELLED = unsupported("firstAvailable")
-
 
 class DeviceClaim(KubeStruct, frozen=True):
     requests: Annotated[tuple[DeviceRequest, ...], Rule(items=(0, 32))] = ()
-
-    UNMODELLED = unsupported("constraints")
 
 
 class ResourceClaimSpec(KubeStruct, frozen=True):

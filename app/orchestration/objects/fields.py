@@ -79,14 +79,14 @@ def bad_value(where: str, value: Any, allowed: str | Expected, problem: str = ""
     return ManifestError("manifest-value", where, value=shown, allowed=allowed, **words)
 
 
-def format_value(value: Any) -> str:
+def format_value(value: Any, length_max: int = SHOWN_MAX) -> str:
     """Format a value as short JSON for an error message. `...` and `[...]` stand for any object and any list."""
     if value is None:
         return "empty"
     if value is ... or value == [...]:
         return "an object" if value is ... else "a list"
     text = msgspec.json.encode(value).decode()
-    return text if len(text) <= SHOWN_MAX else text[:SHOWN_MAX] + "..."
+    return text if len(text) <= length_max else text[:length_max] + "..."
 
 
 def text(value: Any, where: str) -> str:

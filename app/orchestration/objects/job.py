@@ -16,7 +16,7 @@ from app.orchestration.objects.fields import (
 )
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct, condition_of
 from app.orchestration.objects.pod import DISRUPTION_TARGET, PodTemplate
-from app.orchestration.objects.rules import Rule, unsupported
+from app.orchestration.objects.rules import Rule
 
 COMPLETE, FAILED_CONDITION, SUSPENDED = "Complete", "Failed", "Suspended"
 FAILURE_TARGET, SUCCESS_CRITERIA_MET = "FailureTarget", "SuccessCriteriaMet"
@@ -107,8 +107,6 @@ class JobSpec(KubeStruct, frozen=True):
     pod_replacement_policy: Annotated[str, Rule(one_of(TERMINATING_OR_FAILED, ONLY_FAILED))] = (
         TERMINATING_OR_FAILED
     )
-
-    UNMODELLED = unsupported("managedBy manualSelector selector")
 
 
 class JobStatus(KubeStruct, frozen=True):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from functools import cache
 from itertools import compress
 from operator import is_not
@@ -28,9 +27,6 @@ class KubeStruct(Struct, frozen=True, rename="camel", gc=False):
 
     `omit_defaults` is not used: msgspec compares by identity, which does not survive copying the simulation.
     """
-
-    UNMODELLED: ClassVar[Mapping[str, Rule]] = {}
-    """Rules for fields that Kubernetes has and the struct lacks, by API name; see `rules.py`."""
 
 
 class OwnerReference(KubeStruct, frozen=True):

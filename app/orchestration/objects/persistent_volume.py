@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated, ClassVar
 
-from app.orchestration.objects import defaults
 from app.orchestration.objects.fields import label, one_of
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectReference
 from app.orchestration.objects.node import Node
@@ -52,8 +51,6 @@ class VolumeSpec(KubeStruct, frozen=True):
     volume_mode: Annotated[str, Rule(one_of(FILESYSTEM, BLOCK), immutable=True)] = FILESYSTEM
     node_affinity: VolumeNodeAffinity | None = None
     csi: CsiSource | None = None
-
-    UNMODELLED = defaults.HOST_PATH
 
 
 class VolumeStatus(KubeStruct, frozen=True):

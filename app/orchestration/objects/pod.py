@@ -6,7 +6,6 @@ from typing import Annotated, Any, ClassVar
 
 from msgspec import UNSET, UnsetType, field
 
-from app.orchestration.objects import defaults
 from app.orchestration.objects.affinity import Affinity, TopologySpreadConstraint
 from app.orchestration.objects.fields import (
     INT32_MAX,
@@ -18,7 +17,6 @@ from app.orchestration.objects.fields import (
     port_name,
     qualified_name,
     subdomain,
-    text,
 )
 from app.orchestration.objects.meta import (
     TEMPLATE_METADATA,
@@ -32,7 +30,7 @@ from app.orchestration.objects.meta import (
 )
 from app.orchestration.objects.node import NO_EXECUTE, NO_SCHEDULE, PREFER_NO_SCHEDULE
 from app.orchestration.objects.quantity import CPU, MEMORY, quantities
-from app.orchestration.objects.rules import UNKNOWN, Rule, unsupported
+from app.orchestration.objects.rules import Rule, unsupported
 from app.orchestration.objects.volume import Volume
 
 PENDING, RUNNING, SUCCEEDED, FAILED = "Pending", "Running", "Succeeded", "Failed"
@@ -80,7 +78,6 @@ LOST = "ContainerStatusUnknown"
 OUT_OF = "OutOf"
 """Prefix of kubelet admission failure reasons: OutOfcpu, OutOfmemory, OutOfpods."""
 PRIORITY_MAX = 1_000_000_000
-_REQUIRED_TEXT = Rule(text, required=True)
 
 
 class ContainerClaim(KubeStruct, frozen=True):
@@ -135,8 +132,6 @@ class Probe(KubeStruct, frozen=True):
     success_threshold: Annotated[int, Rule(_positive(1))] = 1
     failure_threshold: Annotated[int, Rule(_positive(3))] = 3
 
-    UNMODELLED = defaults.HANDLER
-
 
 class ResizePolicy(KubeStruct, frozen=True):
     """Whether resizing this resource restarts the container."""
@@ -156,12 +151,12 @@ class Container(KubeStruct, frozen=True):
     restart_policy: Annotated[str, Rule(one_of("Always"))] = ""
     resize_policy: tuple[ResizePolicy, ...] = ()
 
-    UNMODELLED = {
-        **defaults.CONTAINER,
-        **unsupported("restartPolicyRules"),
-        "volumeMounts": Rule(fields={"name": _REQUIRED_TEXT, "mountPath": _REQUIRED_TEXT}),
-        "volumeDevices": Rule(fields={"name": _REQUIRED_TEXT, "devicePath": _REQUIRED_TEXT}),
-    }
+
+def pull_policy(container: Container) -> str:
+    """Return the default imagePullPolicy of a container."""
+    name, _, digest = container.image.partition("@")
+    tag = name.rpartition("/")[2].partition(":")[2]
+    return "Always" if tag == "latest" or (name and not tag and not digest) else "IfNotPresent"
 
 
 class Toleration(KubeStruct, frozen=True):
@@ -217,12 +212,6 @@ class PodSpec(KubeStruct, frozen=True):
     scheduling_group: SchedulingGroup | None = None
     resource_claims: tuple[PodClaim, ...] = ()
     extra: str | UnsetType = UNSET
-
-    UNMODELLED = {
-        **defaults.POD_SPEC,
-        **unsupported("runtimeClassName ephemeralContainers readinessGates"),
-        "hostnameOverride": UNKNOWN,
-    }
 
 
 class PodTemplate(KubeStruct, frozen=True):

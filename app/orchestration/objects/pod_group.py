@@ -8,7 +8,7 @@ from typing import Annotated, ClassVar
 
 from app.orchestration.objects.fields import INT32_MAX, integer, label, subdomain
 from app.orchestration.objects.meta import Condition, KubeObject, KubeStruct
-from app.orchestration.objects.rules import Rule, unsupported
+from app.orchestration.objects.rules import Rule
 
 SCHEDULED = "PodGroupScheduled"
 TEMPLATES_MAX = 8
@@ -46,8 +46,6 @@ class PodGroupSpec(KubeStruct, frozen=True):
     scheduling_policy: Annotated[GroupPolicy, Rule(immutable=True)]
     pod_group_template_ref: Annotated[TemplateReference | None, Rule(immutable=True)] = None
 
-    UNMODELLED = unsupported("disruptionMode resourceClaims schedulingConstraints")
-
 
 class PodGroupStatus(KubeStruct, frozen=True):
     conditions: tuple[Condition, ...] = ()
@@ -70,8 +68,6 @@ class PodGroup(KubeObject, frozen=True):
 class PodGroupTemplate(KubeStruct, frozen=True):
     name: Annotated[str, Rule(label)]
     scheduling_policy: GroupPolicy
-
-    UNMODELLED = unsupported("disruptionMode resourceClaims schedulingConstraints")
 
 
 class ControllerReference(KubeStruct, frozen=True):

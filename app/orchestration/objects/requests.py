@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
-from app.orchestration.objects.pod import Container, Pod, PodSpec
+from app.orchestration.objects.pod import BEST_EFFORT, BURSTABLE, GUARANTEED, Container, Pod, PodSpec
 from app.orchestration.objects.quantity import CPU, EPHEMERAL_STORAGE, MEMORY, format_quantity, parse_quantity
 from app.orchestration.objects.resize import counted_specs
 
@@ -160,3 +160,22 @@ def _add(total: Amounts, amounts: Mapping[str, int]) -> None:
 def _raise_to_max(total: Amounts, amounts: Mapping[str, int]) -> None:
     for resource, amount in amounts.items():
         total[resource] = max(total.get(resource, 0), amount)
+
+
+def qos_class(spec: PodSpec) -> str:
+    """Compute the QoS class from the pod-level resources if present, else from the containers.
+
+    Guaranteed: CPU and memory requests equal their limits everywhere. BestEffort: neither is requested or limited.
+    """
+    guaranteed, specified = True, False
+    containers = [one.resources for one in (*spec.init_containers, *spec.containers)]
+    for resources in containers if spec.resources is None else [spec.resources]:
+        requests, limits = resources.requests, resources.limits
+        for name in (CPU, MEMORY):
+            request = parse_quantity(requests.get(name, ""), name)
+            limit = parse_quantity(limits.get(name, ""), name)
+            specified = specified or request > 0 or limit > 0
+            guaranteed = guaranteed and limit > 0 and request == limit
+    if not specified:
+        return BEST_EFFORT
+    return GUARANTEED if guaranteed else BURSTABLE

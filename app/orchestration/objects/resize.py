@@ -66,3 +66,9 @@ def same_resources(one: PodSpec, other: PodSpec) -> bool:
 def _amounts(resources: Resources | None) -> list[dict[str, int]]:
     parts = () if resources is None else (resources.requests, resources.limits)
     return [{name: parse_quantity(text, name) for name, text in part.items()} for part in parts]
+
+
+def is_resize(old: PodSpec, new: PodSpec) -> bool:
+    """Check whether the update changes the resources of the same containers, or the pod-level resources."""
+    before, after = resources_of(old), resources_of(new)
+    return list(before) == list(after) and (before != after or old.resources != new.resources)

@@ -1,13 +1,12 @@
 """Field declarations: how clients may write each field of a struct.
 
 A modelled field is declared on the struct: `replicas: Annotated[int, Rule(integer(0, 100))] = 1`. Any other field that
-Kubernetes knows is retained as written, unless it has a rule in the struct's `UNMODELLED`. `manifests/reader.py` derives
-the readers from these declarations, and `store/immutable.py` the immutable fields.
+Kubernetes knows is retained as written. All other rules are in the table of `manifests/rules`, by Kubernetes type.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cache, cached_property
 from types import NoneType, UnionType
@@ -16,7 +15,7 @@ from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
 import msgspec
 from msgspec import UNSET, Struct
 
-from app.orchestration.objects.fields import Reader
+from app.orchestration.objects.fields import ManifestError, Reader
 
 
 @dataclass(frozen=True, eq=False)
@@ -30,6 +29,8 @@ class Rule:
         For an unmodelled field, it may be a function of the enclosing struct (or dict, if that is unmodelled too).
     nullable: for an unmodelled field, zero or an empty string is a value. Otherwise it counts as omitted, as in Go.
     immutable: updates may not change the field. This does not apply inside a template.
+    new_input: `read` and `required` only make Synod as strict as Kubernetes, so recorded commands and imported objects
+        skip them. `read` then applies to each item of a list.
     items: the minimum and maximum length of a list or map whose reader follows from the type.
     fields: rules for the fields of the value, or of each item, by API name. They replace those of its struct.
     """
@@ -39,6 +40,7 @@ class Rule:
     default: Any = None
     nullable: bool = False
     immutable: bool = False
+    new_input: bool = False
     items: tuple[int, int] = (0, 64)
     fields: Mapping[str, Rule] = field(default_factory=dict)
 
@@ -73,6 +75,27 @@ def unsupported(names: str) -> dict[str, Rule]:
     return dict.fromkeys(names.split(), UNSUPPORTED)
 
 
+def _no_errors(*_: Any) -> Iterable[ManifestError]:
+    return ()
+
+
+class TypeRules(NamedTuple):
+    """The rules of one Kubernetes type.
+
+    fields: by API name. A modelled field can have only a rule for new input here, in addition to its declaration.
+    check: takes the struct, its path and the fields as written. It returns the struct with its defaults, or raises.
+    input_check: for new input only. It takes the fields without nulls, and their path.
+    defaulted_check: for new input, once the store has filled in its defaults. It takes the old struct, if any, and the new.
+    update_check: for a kind. It takes the old object, the new one and a function that renders an object.
+    """
+
+    fields: Mapping[str, Rule] = {}
+    check: Callable[[Any, str, dict[str, Any]], Any] | None = None
+    input_check: Callable[[dict[str, Any], str], Iterable[ManifestError]] = _no_errors
+    defaulted_check: Callable[[Any, Any], Iterable[ManifestError]] = _no_errors
+    update_check: Callable[[Any, Any, Any], Iterable[ManifestError]] = _no_errors
+
+
 class Declaration(NamedTuple):
     """A modelled field.
 
@@ -100,17 +123,6 @@ def declarations(struct: type[Struct]) -> dict[str, Declaration]:
         if one.default is not UNSET:
             found[one.encode_name] = Declaration(one.name, hint, rule, not one.required, one.default)
     return found
-
-
-def rules_of(struct: Any, overrides: Mapping[str, Rule]) -> dict[str, Rule]:
-    """Return all rules for the fields of an object. `struct` is None if the object is unmodelled."""
-    if struct is None:
-        return dict(overrides)
-    return {
-        **{name: one.rule for name, one in declarations(struct).items()},
-        **struct.UNMODELLED,
-        **overrides,
-    }
 
 
 def with_defaults(rules: Mapping[str, Rule], value: Any, owner: Any = None) -> Any:

@@ -81,6 +81,10 @@ class KnownFields:
         known = self.kinds.get(f"{version} {kind}")
         return known.type if known else self.bodies.get(kind, "")
 
+    def item_type(self, type_name: str, field: str) -> str:
+        """Return the type of a field or of its items, or `any` if it is unknown."""
+        return self.types.get(type_name, {}).get(field, "any").lstrip("[]{}")
+
     def exact_type(self, type_name: str, field: str) -> str:
         """Return the type of a field, with its format in place of `text` or `any`."""
         plain, format_ = self.types[type_name][field], self.formats.get(type_name, {}).get(field)

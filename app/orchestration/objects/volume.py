@@ -6,7 +6,6 @@ from typing import Annotated, NamedTuple
 
 from msgspec import field
 
-from app.orchestration.objects import defaults
 from app.orchestration.objects.fields import label, list_of, subdomain, text
 from app.orchestration.objects.meta import KubeStruct
 from app.orchestration.objects.persistent_volume_claim import VolumeClaimTemplate
@@ -67,8 +66,6 @@ class Volume(KubeStruct, frozen=True):
     aws_elastic_block_store: AwsDisk | None = None
     iscsi: IscsiDisk | None = None
     rbd: RbdImage | None = None
-
-    UNMODELLED = defaults.VOLUME
 
     def claim_for(self, pod: str) -> str:
         """Return the name of the claim that the named pod mounts, or ""."""

@@ -12,15 +12,10 @@ from msgspec.structs import replace
 
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.pod import (
-    BEST_EFFORT,
-    BURSTABLE,
-    GUARANTEED,
     PREEMPT_LOWER,
     Pod,
-    PodSpec,
 )
 from app.orchestration.objects.priority_class import HIGHEST_USER_PRIORITY, SYSTEM_PREFIX, PriorityClass
-from app.orchestration.objects.quantity import CPU, MEMORY, parse_quantity
 from app.orchestration.store.responses import failed, forbidden, invalid
 from app.vocabulary.replicated import Outcome
 
@@ -94,22 +89,3 @@ def priority_class_error(store: ObjectStore, new: PriorityClass) -> Outcome | No
                 why = f"PriorityClass {other.metadata.name} is already marked as default. Only one default can exist"
                 return forbidden(new, why)
     return None
-
-
-def qos_class(spec: PodSpec) -> str:
-    """Compute the QoS class from the pod-level resources if present, else from the containers.
-
-    Guaranteed: CPU and memory requests equal their limits everywhere. BestEffort: neither is requested or limited.
-    """
-    guaranteed, specified = True, False
-    containers = [one.resources for one in (*spec.init_containers, *spec.containers)]
-    for resources in containers if spec.resources is None else [spec.resources]:
-        requests, limits = resources.requests, resources.limits
-        for name in (CPU, MEMORY):
-            request = parse_quantity(requests.get(name, ""), name)
-            limit = parse_quantity(limits.get(name, ""), name)
-            specified = specified or request > 0 or limit > 0
-            guaranteed = guaranteed and limit > 0 and request == limit
-    if not specified:
-        return BEST_EFFORT
-    return GUARANTEED if guaranteed else BURSTABLE

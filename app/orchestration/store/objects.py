@@ -9,6 +9,8 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
+from app.orchestration.manifests.rules.errors import describe
+from app.orchestration.manifests.updates import forbidden_change
 from app.orchestration.objects.event import WARNING, Note
 from app.orchestration.objects.job import Job
 from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, ObjectMeta, key_of
@@ -17,6 +19,7 @@ from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume_claim import PersistentVolumeClaim
 from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.priority_class import PriorityClass
+from app.orchestration.objects.requests import qos_class
 from app.orchestration.objects.service import Service
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.protocol.events import JobStarted
@@ -24,14 +27,12 @@ from app.orchestration.protocol.operations import CreateObject, UpdateObject, Up
 from app.orchestration.store.admission import (
     namespace_error,
     priority_class_error,
-    qos_class,
     resolve_priority,
 )
 from app.orchestration.store.collection import remove_if_finalized
 from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.definitions import generation_fields, resolve_scope
 from app.orchestration.store.events import record
-from app.orchestration.store.immutable import forbidden_change
 from app.orchestration.store.limits import apply_limit_ranges
 from app.orchestration.store.pod_security import pod_security_error
 from app.orchestration.store.quota import charge
@@ -259,8 +260,8 @@ def store_update(
 
 
 def _update_error(store: ObjectStore, old: KubeObject, new: KubeObject) -> Outcome | None:
-    if why := forbidden_change(old, new):
-        return invalid(new, why)
+    if error := forbidden_change(old, new):
+        return invalid(new, describe(error))
     if type(new) is PriorityClass:
         return priority_class_error(store, new)
     if type(new) is PersistentVolumeClaim and type(old) is PersistentVolumeClaim:

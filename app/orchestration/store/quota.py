@@ -25,7 +25,7 @@ from app.orchestration.objects.quantity import (
     is_extended,
     parse_quantity,
 )
-from app.orchestration.objects.requests import effective_requests, limits_of
+from app.orchestration.objects.requests import effective_requests, limits_of, qos_class
 from app.orchestration.objects.resource_quota import (
     BEST_EFFORT,
     NOT_BEST_EFFORT,
@@ -37,7 +37,6 @@ from app.orchestration.objects.resource_quota import (
 )
 from app.orchestration.objects.selector import DOES_NOT_EXIST, EXISTS, IN
 from app.orchestration.objects.service import Service
-from app.orchestration.store.admission import qos_class
 from app.orchestration.store.default_objects import unstored_defaults
 from app.orchestration.store.responses import forbidden, resource
 from app.vocabulary.base import Event

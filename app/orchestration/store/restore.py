@@ -11,11 +11,11 @@ from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.persistent_volume import PersistentVolume
 from app.orchestration.objects.pod import Pod
+from app.orchestration.objects.requests import qos_class
 from app.orchestration.objects.service import Service
 from app.orchestration.objects.storage_class import STANDARD, StorageClass
 from app.orchestration.protocol.client_operations import Restore
 from app.orchestration.store.addresses import with_internal_ip, with_pod_ips
-from app.orchestration.store.admission import qos_class
 from app.orchestration.store.definitions import resolve_scope
 from app.orchestration.store.objects import first_generation, new_namespace
 from app.orchestration.store.services import with_addresses

@@ -5,12 +5,13 @@ Source: kubernetes/kubernetes, pkg/registry/core/service (strategy.go, storage/s
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from ipaddress import ip_address
 from typing import Any
 
 from msgspec.structs import replace
 
+from app.orchestration.manifests.rules import RULES
+from app.orchestration.manifests.rules.errors import Errors, cause_of, invalid
 from app.orchestration.objects.addresses import (
     API_SERVICE_IP,
     LOAD_BALANCER_IPS,
@@ -42,7 +43,6 @@ from app.orchestration.objects.service import (
 )
 from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.responses import reject_invalid
-from app.orchestration.store.service_rules import Cause, errors_of, invalid_value
 from app.orchestration.store.tables import Tables
 
 _OPTIONAL_FIELDS = {
@@ -73,8 +73,8 @@ def admit_service(store: Tables, old: KubeObject | None, new: Service, validate:
     else:
         spec, status = _with_defaults(_carried_over(old.spec, new.spec)), old.status
     if validate:
-        errors = errors_of(None if old is None else old.spec, spec) or _unavailable(store, old, spec)
-        reject_invalid(new.KIND, new.metadata.name, errors)
+        errors = RULES["V1ServiceSpec"].defaulted_check(None if old is None else old.spec, spec)
+        reject_invalid(new.KIND, new.metadata.name, map(cause_of, errors or _unavailable(store, old, spec)))
     return with_addresses(store, replace(new, spec=spec, status=status))
 
 
@@ -151,16 +151,16 @@ def _with_defaults(spec: ServiceSpec) -> ServiceSpec:
     )
 
 
-def _unavailable(store: Tables, old: Service | None, spec: ServiceSpec) -> Iterator[Cause]:
+def _unavailable(store: Tables, old: Service | None, spec: ServiceSpec) -> Errors:
     """Find the requested addresses and ports that the Service cannot have."""
     own, address = frozenset(held_by(old)), spec.cluster_ip
     if is_ip(address) and address not in own:
         failure = f"failed to allocate IP {address}: "
         if address in store.allocated or address == API_SERVICE_IP:
-            yield invalid_value("clusterIPs", spec.cluster_ips, f"{failure}provided IP is already allocated")
+            yield invalid("spec.clusterIPs", spec.cluster_ips, f"{failure}provided IP is already allocated")
         elif not _is_in_range(address) and not _has_other_range(store):
             why = f"{failure}the provided network does not match the current range"
-            yield invalid_value("clusterIPs", spec.cluster_ips, why)
+            yield invalid("spec.clusterIPs", spec.cluster_ips, why)
     ports = {
         f"ports[{at}].nodePort": port.node_port for at, port in enumerate(spec.ports) if spec.has_node_ports
     }
@@ -170,9 +170,9 @@ def _unavailable(store: Tables, old: Service | None, spec: ServiceSpec) -> Itera
             continue
         if port not in NODE_PORT_RANGE:
             valid = f"The range of valid ports is {NODE_PORT_RANGE[0]}-{NODE_PORT_RANGE[-1]}"
-            yield invalid_value(field, port, f"provided port is not in the valid range. {valid}")
+            yield invalid(f"spec.{field}", port, f"provided port is not in the valid range. {valid}")
         elif str(port) in store.allocated or (shared and field not in ports):
-            yield invalid_value(field, port, "provided port is already allocated")
+            yield invalid(f"spec.{field}", port, "provided port is already allocated")
 
 
 def _is_in_range(address: str) -> bool:

@@ -8,11 +8,11 @@ from app.orchestration.containers.behaviour import command_warnings
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.pod import Pod, template_of
+from app.orchestration.objects.resize import is_resize
 from app.orchestration.objects.unstructured import KNOWN, Unstructured
 from app.orchestration.patching import STRATEGIC
 from app.orchestration.protocol.commands import APPLY, CREATE, ApiRequest
 from app.orchestration.store.pod_security import namespace_warnings, template_warnings
-from app.orchestration.store.resize import is_resize
 from app.orchestration.store.tables import Tables
 
 IMAGE_WARNING = "a container has no image, which Kubernetes would reject"

@@ -1,6 +1,6 @@
-"""Deployment, ReplicaSet, ReplicationController, DaemonSet and StatefulSet.
+"""Deployments, ReplicaSets, ReplicationControllers, DaemonSets and StatefulSets.
 
-Source: kubernetes/kubernetes, pkg/apis/apps, validation/validation.go and v1/defaults.go.
+Source: kubernetes/kubernetes, pkg/apis/apps (validation and defaults).
 """
 
 from __future__ import annotations
@@ -10,29 +10,21 @@ from typing import Any
 from msgspec.structs import replace
 
 from app.orchestration.manifests.annotations import inherit_annotations
-from app.orchestration.manifests.reader import Checks, Document
-from app.orchestration.manifests.volumes import check_mounts
-from app.orchestration.objects.daemon_set import DaemonSet, DaemonSetUpdateStrategy, RollingUpdateDaemonSet
-from app.orchestration.objects.deployment import (
-    ROLLING_UPDATE,
-    Deployment,
-    DeploymentSpec,
-    DeploymentStrategy,
-    RollingUpdateDeployment,
-)
-from app.orchestration.objects.fields import bad_value, expected
+from app.orchestration.manifests.rules.errors import Document, Errors, InputRule, Render, Rules, forbidden
+from app.orchestration.manifests.rules.mounts import check_mounts
+from app.orchestration.objects.daemon_set import DaemonSetUpdateStrategy, RollingUpdateDaemonSet
+from app.orchestration.objects.deployment import ROLLING_UPDATE, DeploymentSpec, RollingUpdateDeployment
+from app.orchestration.objects.fields import bad_value, expected, label
 from app.orchestration.objects.pod import PodTemplate
-from app.orchestration.objects.replica_set import (
-    CONTROLLER_SPEC,
-    ReplicaSet,
-    ReplicaSetSpec,
-    ReplicationController,
-)
+from app.orchestration.objects.replica_set import ReplicaSetSpec
+from app.orchestration.objects.rules import TypeRules, unsupported
 from app.orchestration.objects.selector import LabelSelector
-from app.orchestration.objects.stateful_set import (
-    RollingUpdateStatefulSet,
-    StatefulSet,
-    StatefulSetUpdateStrategy,
+from app.orchestration.objects.stateful_set import RollingUpdateStatefulSet, StatefulSet
+
+_STATEFUL_SET = (
+    "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template',"
+    " 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are"
+    " forbidden"
 )
 
 
@@ -118,18 +110,25 @@ def _rolling_stateful_set(
     return read
 
 
-CHECKS: Checks = {
-    Deployment: _workload,
-    DeploymentSpec: _deployment_spec,
-    DeploymentStrategy: _strategy,
-    RollingUpdateDeployment: _rolling_deployment,
-    ReplicaSet: _workload,
-    ReplicationController: _workload,
-    CONTROLLER_SPEC: _controller_spec,
-    DaemonSet: _workload,
-    DaemonSetUpdateStrategy: _strategy,
-    RollingUpdateDaemonSet: _rolling_daemon_set,
-    StatefulSet: _workload,
-    StatefulSetUpdateStrategy: _strategy,
-    RollingUpdateStatefulSet: _rolling_stateful_set,
+def _stateful_set_update(old: StatefulSet, new: StatefulSet, render: Render) -> Errors:
+    fixed = ("selector", "service_name", "pod_management_policy", "volume_claim_templates")
+    if any(getattr(old.spec, name) != getattr(new.spec, name) for name in fixed):
+        yield forbidden("spec", _STATEFUL_SET)
+
+
+RULES: Rules = {
+    "V1Deployment": TypeRules(check=_workload),
+    "V1DeploymentSpec": TypeRules(unsupported("rollbackTo"), check=_deployment_spec),
+    "V1DeploymentStrategy": TypeRules(check=_strategy),
+    "V1RollingUpdateDeployment": TypeRules(check=_rolling_deployment),
+    "V1ReplicaSet": TypeRules(check=_workload),
+    "V1ReplicationController": TypeRules(check=_workload),
+    "V1ReplicationControllerSpec": TypeRules(check=_controller_spec),
+    "V1DaemonSet": TypeRules(check=_workload),
+    "V1DaemonSetUpdateStrategy": TypeRules(check=_strategy),
+    "V1RollingUpdateDaemonSet": TypeRules(check=_rolling_daemon_set),
+    "V1StatefulSet": TypeRules(check=_workload, update_check=_stateful_set_update),
+    "V1StatefulSetUpdateStrategy": TypeRules(check=_strategy),
+    "V1RollingUpdateStatefulSetStrategy": TypeRules(check=_rolling_stateful_set),
+    "V1StatefulSetSpec": TypeRules({"serviceName": InputRule(label)}),
 }

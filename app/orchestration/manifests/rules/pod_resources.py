@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.manifests.reader import Document
+from app.orchestration.manifests.rules.errors import Document
 from app.orchestration.objects.fields import bad_value, expected
 from app.orchestration.objects.pod import PodSpec, Resources
 from app.orchestration.objects.quantity import LIMIT, format_quantity

@@ -6,7 +6,7 @@ import re
 from ipaddress import IPv4Network, IPv6Network, ip_address, ip_network
 from typing import Any
 
-from app.orchestration.manifests.validation.errors import invalid
+from app.orchestration.manifests.rules.errors import invalid
 from app.orchestration.objects.fields import INT32_MAX, Reader, integer, port_name, qualified_name, subdomain
 from app.orchestration.objects.quantity import is_quantity
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
-from app.orchestration.manifests.reader import Document
+from app.orchestration.manifests.rules.errors import Document
 from app.orchestration.objects.fields import (
     ManifestError,
     bad_value,

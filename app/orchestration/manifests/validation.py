@@ -1,39 +1,21 @@
-"""The API server's validation of the fields that the simulation does not use, and of the kinds that it only stores.
+"""Apply the rules for new input, which decide whether Kubernetes would accept a document.
 
-Rules are declared per Kubernetes type (see `objects/schema.py`), so they apply wherever the type occurs. The readers of
-the structs decide whether an object can be simulated, and always run. These rules decide whether Kubernetes would accept
-it, and run only for new input: recorded commands and imported objects skip them.
+Recorded commands and imported objects skip them. The other rules decide whether an object can be simulated.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from typing import Any
 
 from app.orchestration.manifests.convert import convert
-from app.orchestration.manifests.validation import (
-    access,
-    containers,
-    networking,
-    nodes,
-    pods,
-    policies,
-    storage,
-)
-from app.orchestration.manifests.validation.errors import Check, Document, describe, invalid, required
-from app.orchestration.manifests.validation.values import any_quantity
+from app.orchestration.manifests.rules import type_rules
+from app.orchestration.manifests.rules.errors import Document, describe, invalid, required
+from app.orchestration.manifests.rules.values import any_quantity
 from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.rules import Rule
 from app.orchestration.objects.schema import known_fields
 
 ERRORS_MAX = 20
-_MODULES = (access, containers, networking, nodes, pods, policies, storage)
-RULES: dict[str, Mapping[str, Rule]] = {
-    name: one for module in _MODULES for name, one in module.RULES.items()
-}
-"""The rules of each type's fields. The reader of a list of scalars is applied to each item."""
-CHECKS: dict[str, Check] = {name: one for module in _MODULES for name, one in module.CHECKS.items()}
-"""The checks of each type that involve several fields."""
 _SCALARS: dict[str, Any] = {"text": str, "integer": int, "boolean": bool}
 
 
@@ -89,7 +71,10 @@ def _visit_object(value: Document, kind: str, where: str, errors: list[ManifestE
         for name, item in value.items()
         if item is not None and name in types
     }
-    for name, rule in RULES.get(kind, {}).items():
+    rules = type_rules(kind)
+    for name, rule in rules.fields.items():
+        if not rule.new_input or not (name in fields or rule.required):
+            continue
         item, path = fields.get(name), prefix + name
         if item is None or (item in ("", []) and not rule.nullable):
             errors += [required(path)] if rule.required else []
@@ -101,7 +86,7 @@ def _visit_object(value: Document, kind: str, where: str, errors: list[ManifestE
         else:
             _read(rule, item, path, errors)
     try:
-        for error in CHECKS[kind](fields, where) if kind in CHECKS else ():
+        for error in rules.input_check(fields, where):
             errors.append(error)
     except ManifestError as error:
         errors.append(error)

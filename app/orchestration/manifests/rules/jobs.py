@@ -1,6 +1,6 @@
-"""Job (batch/v1).
+"""Jobs and CronJobs.
 
-Source: kubernetes/kubernetes, pkg/apis/batch/validation/validation.go (ValidateJobSpec), pkg/apis/batch/v1/defaults.go.
+Source: kubernetes/kubernetes, pkg/apis/batch (validation and defaults).
 """
 
 from __future__ import annotations
@@ -11,14 +11,18 @@ from msgspec.structs import replace
 
 from app.orchestration.manifests.annotations import inherit_annotations
 from app.orchestration.manifests.metadata import check_label_name
-from app.orchestration.manifests.reader import Checks, Document
-from app.orchestration.manifests.volumes import check_mounts
-from app.orchestration.objects.fields import (
-    INT32_MAX,
-    ManifestError,
-    bad_value,
-    expected,
+from app.orchestration.manifests.rules.errors import (
+    NOT_EMPTY,
+    Document,
+    Errors,
+    Render,
+    Rules,
+    changed,
+    invalid,
 )
+from app.orchestration.manifests.rules.mounts import check_mounts
+from app.orchestration.objects.cron_job import CronJob
+from app.orchestration.objects.fields import INT32_MAX, ManifestError, bad_value, expected
 from app.orchestration.objects.job import (
     FAIL_INDEX,
     INDEXED,
@@ -31,6 +35,10 @@ from app.orchestration.objects.job import (
     parse_indexes,
 )
 from app.orchestration.objects.meta import ObjectMeta
+from app.orchestration.objects.rules import TypeRules, unsupported
+
+NAME_MAX = 52
+"""A Job's name is the CronJob's name plus up to 11 characters."""
 
 
 def _exit_codes(read: ExitCodes, where: str, written: Document) -> ExitCodes:
@@ -127,20 +135,75 @@ def _check_policies(spec: JobSpec, where: str) -> None:
             )
 
 
-def with_annotations(spec: JobSpec, owner: ObjectMeta) -> JobSpec:
+def _with_annotations(spec: JobSpec, owner: ObjectMeta) -> JobSpec:
     """Copy the Job's pod annotations into its template."""
     return replace(spec, template=inherit_annotations(spec.template, owner))
 
 
 def _job(read: Job, where: str, written: Document) -> Job:
     check_label_name(read.metadata)
-    return replace(read, spec=with_annotations(read.spec, read.metadata))
+    return replace(read, spec=_with_annotations(read.spec, read.metadata))
 
 
-CHECKS: Checks = {
-    ExitCodes: _exit_codes,
-    PodFailureRule: _rule,
-    SuccessRule: _success,
-    JobSpec: _spec,
-    Job: _job,
+def _cron_job(read: CronJob, where: str, written: Document) -> CronJob:
+    metadata, spec = read.metadata, read.spec
+    if len(metadata.name) > NAME_MAX:
+        raise bad_value("metadata.name", metadata.name, expected("at-most-characters", count=NAME_MAX))
+    job = spec.job_template
+    owner = replace(metadata, annotations={**metadata.annotations, **job.metadata.annotations})
+    return CronJob(
+        metadata, replace(spec, job_template=replace(job, spec=_with_annotations(job.spec, owner)))
+    )
+
+
+def _job_spec_input(spec: Document, where: str) -> Errors:
+    pod = spec.get("template", {}).get("spec", {})
+    names = [one.get("name") for one in (*pod.get("containers", ()), *pod.get("initContainers", ()))]
+    for at, rule in enumerate(spec.get("podFailurePolicy", {}).get("rules", ())):
+        name = rule.get("onExitCodes", {}).get("containerName")
+        if name and name not in names:
+            path = f"{where}.podFailurePolicy.rules[{at}].onExitCodes.containerName"
+            yield invalid(
+                path, name, "must be one of the container or initContainer names in the pod template"
+            )
+
+
+def _job_update(old: Job, new: Job, render: Render) -> Errors:
+    before, after = old.spec, new.spec
+    # An Indexed Job may be resized if completions and parallelism change together.
+    together = old.indexed and after.completions == after.parallelism
+    template = before.template
+    if before.suspend and old.status.start_time is None:
+        # The scheduling directives of a Job that has never started are mutable (KEP-2926).
+        placing = after.template.spec
+        spec = replace(
+            template.spec,
+            node_selector=placing.node_selector,
+            affinity=placing.affinity,
+            tolerations=placing.tolerations,
+            scheduling_gates=placing.scheduling_gates,
+        )
+        template = replace(template, spec=spec, metadata=after.template.metadata)
+    if not together and before.completions != after.completions:
+        yield changed("spec.completions", after.completions)
+    if template != after.template:
+        yield changed("spec.template", render(new)["spec"]["template"])
+
+
+RULES: Rules = {
+    "V1PodFailurePolicyOnExitCodesRequirement": TypeRules({"containerName": NOT_EMPTY}, check=_exit_codes),
+    "V1PodFailurePolicyRule": TypeRules(check=_rule),
+    "V1SuccessPolicyRule": TypeRules(check=_success),
+    "V1JobSpec": TypeRules(
+        {
+            "completionMode": NOT_EMPTY,
+            "podReplacementPolicy": NOT_EMPTY,
+            **unsupported("managedBy manualSelector selector"),
+        },
+        check=_spec,
+        input_check=_job_spec_input,
+    ),
+    "V1Job": TypeRules(check=_job, update_check=_job_update),
+    "V1CronJob": TypeRules(check=_cron_job),
+    "V1CronJobSpec": TypeRules({"timeZone": NOT_EMPTY}),
 }

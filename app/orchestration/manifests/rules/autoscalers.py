@@ -1,13 +1,22 @@
-"""HorizontalPodAutoscaler (autoscaling/v2; v1 and the betas are converted, see `convert.py`).
+"""HorizontalPodAutoscalers.
 
-Source: kubernetes/kubernetes, pkg/apis/autoscaling/validation/validation.go, pkg/apis/autoscaling/v2/defaults.go.
+Source: kubernetes/kubernetes, pkg/apis/autoscaling (validation and defaults).
 """
 
 from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.orchestration.manifests.reader import Checks, Document
+from app.orchestration.manifests.rules import values
+from app.orchestration.manifests.rules.errors import (
+    NOT_EMPTY,
+    Document,
+    Errors,
+    InputRule,
+    Rules,
+    invalid,
+    required,
+)
 from app.orchestration.objects.autoscaler import (
     AVERAGE_VALUE,
     METRIC_SOURCES,
@@ -23,11 +32,8 @@ from app.orchestration.objects.autoscaler import (
     ResourceMetric,
     ScalingRules,
 )
-from app.orchestration.objects.fields import (
-    ManifestError,
-    bad_value,
-    expected,
-)
+from app.orchestration.objects.fields import ManifestError, bad_value, expected
+from app.orchestration.objects.rules import TypeRules
 
 DEFAULT_UTILIZATION = 80
 _ALLOWED = {
@@ -93,9 +99,24 @@ def _defaulted(rules: ScalingRules, defaults: ScalingRules) -> ScalingRules:
     return replace(rules, policies=rules.policies or defaults.policies)
 
 
-CHECKS: Checks = {
-    MetricTarget: _target,
-    MetricSpec: _metric,
-    AutoscalerSpec: _spec,
-    AutoscalerBehavior: _behavior,
+def _autoscaler_input(spec: Document, where: str) -> Errors:
+    target = spec.get("scaleTargetRef", {})
+    if target.get("kind") != "ReplicationController" and "/" not in (version := target.get("apiVersion", "")):
+        yield invalid(f"{where}.scaleTargetRef.apiVersion", version, "apiVersion must specify API group")
+
+
+def _scaling_rules_input(rules: Document, where: str) -> Errors:
+    if rules.get("policies") == []:
+        yield required(f"{where}.policies", "must specify at least one Policy")
+
+
+RULES: Rules = {
+    "V2MetricTarget": TypeRules({"value": NOT_EMPTY}, check=_target),
+    "V2MetricSpec": TypeRules(check=_metric),
+    "V2HorizontalPodAutoscalerSpec": TypeRules(check=_spec, input_check=_autoscaler_input),
+    "V2HorizontalPodAutoscalerBehavior": TypeRules(check=_behavior),
+    "V2MetricIdentifier": TypeRules({"name": InputRule(values.path_segment, required=True)}),
+    "V2HPAScalingRules": TypeRules(
+        {"selectPolicy": NOT_EMPTY, "tolerance": NOT_EMPTY}, input_check=_scaling_rules_input
+    ),
 }

@@ -1,24 +1,16 @@
-"""Validation of devices and resource claims (resource.k8s.io/v1).
+"""Devices and resource claims.
 
-Source: kubernetes/kubernetes, pkg/apis/resource/validation/validation.go, pkg/apis/resource/v1/defaults.go.
+Source: kubernetes/kubernetes, pkg/apis/resource (validation and defaults).
 """
 
 from __future__ import annotations
 
-from app.orchestration.manifests.reader import Checks, Document
-from app.orchestration.objects.device import (
-    CelSelector,
-    DeviceAttribute,
-    DeviceClaim,
-    ResourceSliceSpec,
-)
+from app.orchestration.manifests.rules.errors import Document, Rules
+from app.orchestration.objects.device import CelSelector, DeviceAttribute, DeviceClaim, ResourceSliceSpec
 from app.orchestration.objects.device_selector import ALLOWED, terms_of
-from app.orchestration.objects.fields import (
-    bad_value,
-    check_unique,
-    expected,
-)
+from app.orchestration.objects.fields import bad_value, check_unique, expected
 from app.orchestration.objects.quantity import COUNT_MAX
+from app.orchestration.objects.rules import TypeRules, unsupported
 
 
 def _attribute(read: DeviceAttribute, where: str, written: Document) -> DeviceAttribute:
@@ -49,9 +41,19 @@ def _selector(read: CelSelector, where: str, written: Document) -> CelSelector:
     return read
 
 
-CHECKS: Checks = {
-    CelSelector: _selector,
-    DeviceAttribute: _attribute,
-    ResourceSliceSpec: _slice,
-    DeviceClaim: _claim,
+RULES: Rules = {
+    "V1CELDeviceSelector": TypeRules(check=_selector),
+    "V1DeviceAttribute": TypeRules(unsupported("strings ints bools versions"), check=_attribute),
+    "V1ResourceSliceSpec": TypeRules(unsupported("perDeviceNodeSelection sharedCounters"), check=_slice),
+    "V1DeviceClaim": TypeRules(unsupported("constraints"), check=_claim),
+    "V1DeviceRequest": TypeRules(unsupported("firstAvailable")),
+    "V1ExactDeviceRequest": TypeRules(unsupported("adminAccess capacity")),
+    "V1Device": TypeRules(
+        unsupported(
+            "allNodes allowMultipleAllocations bindingConditions bindingFailureConditions bindsToNode"
+            " consumesCounters nodeName nodeSelector taints"
+        )
+    ),
+    "V1DeviceCapacity": TypeRules(unsupported("requestPolicy")),
+    "V1DeviceClassSpec": TypeRules(unsupported("extendedResourceName")),
 }
