@@ -13,6 +13,7 @@ from msgspec import Struct
 
 from app.checking.properties import Properties
 from app.vocabulary.base import Entry
+from app.world.wire import is_same_entry
 
 LANDMARKS_MAX = 4
 KEY_EVENTS_MAX = 50_000
@@ -52,7 +53,7 @@ def common_prefix(
     """
     count = 0
     for left, right in zip(one, other, strict=False):
-        if left != right:
+        if not is_same_entry(left, right):
             return count, False
         on_common(left)
         count += 1

@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 
 from app.i18n import translate
+from app.world.wire import is_same_entry
 
 BLOCK = 1_000
 
@@ -68,7 +69,7 @@ def compare(recorded: Iterable[bytes], executed: Iterable[bytes], first_seq: int
     for seq, (left, right) in enumerate(zip_longest(recorded, executed), first_seq):
         if left is None:
             break
-        if left != right:
+        if right is None or not is_same_entry(left, right):
             return Verification(False, count, Difference(seq, _plain(left), _plain(right)))
         count += 1
     return Verification(True, count, None)

@@ -7,14 +7,17 @@ mark is a (seq, digest) checkpoint from which hashing can resume.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from functools import cache, reduce
 from hashlib import blake2b
-from operator import or_
+from operator import attrgetter, or_
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
+from app.orchestration.protocol.api_events import WORDING
 from app.vocabulary.base import AnnotatedEntry, Changes, Entry, Event
 
 _encode = msgspec.msgpack.Encoder().encode
@@ -88,11 +91,43 @@ def landmark_fields(entry: Entry) -> dict[str, Any]:
     }
 
 
+_WORDED_TAGS = {tag_of(kind): kind for kind in WORDING}
+_WORDED_EVENT = re.compile(f"..(?:{'|'.join(_WORDED_TAGS)})".encode(), re.DOTALL)
+"""Matches an encoded event: the headers of the array and of the tag, then the tag."""
+
+
+def _unworded(event: Event) -> Event:
+    return replace(event, **dict.fromkeys(WORDING[type(event)])) if type(event) in WORDING else event
+
+
+def _unworded_raw(event: msgspec.Raw) -> Any:
+    """Remove the text from an encoded event. Before simulation version 7, events had no codes and their text counted."""
+    if _WORDED_EVENT.match(event):
+        tag, *values = msgspec.msgpack.decode(event)
+        kind = _WORDED_TAGS.get(tag)
+        if kind and kind.__struct_fields__.index("errors") < len(values) <= len(kind.__struct_fields__):
+            return _unworded(kind(*values))
+    return event
+
+
+def is_same_entry(one: bytes, other: bytes) -> bool:
+    """Check whether two encoded entries are equal, apart from the wording of a response."""
+    if one == other:
+        return True
+    try:
+        left, right = (
+            (*parts[:3], _unworded_raw(parts[3]), parts[4]) for parts in map(_parts.decode, (one, other))
+        )
+    except msgspec.DecodeError:
+        return False
+    return left == right
+
+
 class Digest:
     """A hash chain over a log. Equal digests at a seq mean that two runs are identical up to there.
 
-    It covers `[seq, at_us, cause, event]`, but not the state changes. Each block of 1,024 entries is
-    hashed with BLAKE2b-128, and its digest seeds the next block.
+    It covers `[seq, at_us, cause, event]`, but not the state changes or the wording of responses. Each block of
+    1,024 entries is hashed with BLAKE2b-128, and its digest seeds the next block.
     """
 
     def __init__(self, *marks: tuple[int, str]) -> None:
@@ -104,7 +139,7 @@ class Digest:
     def add(self, wire: bytes) -> None:
         """Add the next entry, in wire form."""
         seq, at_us, cause, event, _ = _parts.decode(wire)
-        self._chain(_encode((seq, at_us, cause, event)), 1)
+        self._chain(_encode((seq, at_us, cause, _unworded_raw(event))), 1)
 
     def extend(self, entries: Sequence[Entry]) -> None:
         """Add the next entries, encoding up to one block at a time."""
@@ -113,7 +148,9 @@ class Digest:
             block_remaining = 1 - self._entries % -MARK_INTERVAL
             part = entries[done : done + block_remaining]
             done += len(part)
-            if AnnotatedEntry in map(type, part):
+            if not WORDING.keys().isdisjoint(map(type, map(attrgetter("event"), part))):
+                part = [Entry(e.seq, e.at_us, e.cause, _unworded(e.event)) for e in part]
+            elif AnnotatedEntry in map(type, part):
                 part = [e if type(e) is Entry else Entry(e.seq, e.at_us, e.cause, e.event) for e in part]
             # A MessagePack array is a header followed by its items.
             head = 1 if len(part) < 16 else 3

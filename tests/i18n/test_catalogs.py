@@ -119,5 +119,5 @@ def test_manifest_errors_are_translated_but_keep_english_fields():
     assert rejection.fields["allowed"] == "a whole number from 0 to 2,000"
     with use_locale("zh"):
         assert "0 到 2,000" in format_rejection(rejection.code, rejection.fields)
-    logged = rejected("Deployment", "web", rejection)
-    assert "expected" not in repr(logged)
+    logged = rejected("Deployment", "web", raised.value)
+    assert "expected" not in repr(logged.result["details"])

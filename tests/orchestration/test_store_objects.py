@@ -25,6 +25,7 @@ from app.orchestration.protocol.operations import (
     UpdateObject,
     UpdateStatus,
 )
+from app.orchestration.protocol.wording import with_wording
 from app.orchestration.store.events import EVENTS_MAX
 from tests.orchestration.store_log import SPEC, TEMPLATE, StoreLog, budget, deployment, replica_set, write_of
 
@@ -35,7 +36,7 @@ def image(name: str) -> PodTemplate:
 
 def message(outcome: Any) -> str:
     assert outcome.status == "failed", outcome
-    return str(outcome.result.get("message", outcome.result["why"]))
+    return str(with_wording(outcome.result).get("message", outcome.result["why"]))
 
 
 # Writing

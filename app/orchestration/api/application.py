@@ -23,6 +23,7 @@ from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructur
 from app.orchestration.protocol.api_events import ObjectApplied
 from app.orchestration.protocol.client_operations import ApiWrite
 from app.orchestration.protocol.commands import APPLY, CREATE, MANAGER, ApiRequest
+from app.orchestration.protocol.wording import with_wording
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store.responses import qualified_kind
 from app.orchestration.store.service_accounts import account_key
@@ -134,7 +135,7 @@ class ManifestApplication:
 
     def on_response(self, node: NodeId, completion: Completion) -> list[Effect]:
         """Report the response for an open object. A retry is reported only once per object."""
-        number, result = self.number(completion.op), completion.result or {}
+        number, result = self.number(completion.op), with_wording(completion.result)
         if completion.status == "unknown":
             repeated = number in self.reported
             self.reported[number] = None
@@ -150,7 +151,8 @@ class ManifestApplication:
                 Emit(self._applied_event(node, number, str(result.get("did", CREATED)), "", warning, name))
             ]
         why, message = str(result.get("why", completion.status)), str(result.get("message", ""))
-        return [Emit(self._applied_event(node, number, REFUSED, why, message))]
+        event = self._applied_event(node, number, REFUSED, why, message)
+        return [Emit(replace(event, errors=tuple(result.get("errors", ()))))]
 
     def _applied_event(
         self, node: NodeId, number: int, action: str, why: str = "", message: str = "", name: str = ""

@@ -39,6 +39,7 @@ from app.orchestration.protocol.commands import CREATE, READ, ApiRequest, Restor
 from app.orchestration.protocol.leader_hint import LeaderHint
 from app.orchestration.protocol.messages import JobsEnded, JobsWatched
 from app.orchestration.protocol.operations import CreateObject
+from app.orchestration.protocol.wording import with_wording
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Command, Fields, Message, Moment, Operation
 from app.vocabulary.commands import ReplayTrace, SubmitComputation, SubmitManifest, SubmitTasks
@@ -277,9 +278,10 @@ class ApiServer:
         elif type(completion.op) is CreateObject:
             effects += self._job_created(completion)
         if completion.status == "failed":
-            result = completion.result or {}
+            result = with_wording(completion.result)
             why, message = str(result.get("why", "")), str(result.get("message", ""))
-            effects.append(Emit(SubmissionFailed(self.node, completion.op.label(), why, message, cause)))
+            label, errors = completion.op.label(), tuple(result.get("errors", ()))
+            effects.append(Emit(SubmissionFailed(self.node, label, why, message, cause, errors)))
         effects += self._submit_next(at, session)
         if application is not None and completion.status != "unknown":
             effects += self._apply(at, application)

@@ -27,6 +27,7 @@ from app.orchestration.protocol.api_events import ApiRequestTaken, ClientAnswere
 from app.orchestration.protocol.client_operations import ApiWrite
 from app.orchestration.protocol.commands import BIND, CREATE, DELETE, EVICT, PATCH, READ, UPDATE, ApiRequest
 from app.orchestration.protocol.operations import BACKGROUND, FOREGROUND, ORPHAN
+from app.orchestration.protocol.wording import with_wording
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Label
 from app.vocabulary.ids import NodeId
@@ -134,11 +135,12 @@ def request_event(node: NodeId, requests: int, request: ApiRequest) -> ApiReques
 
 def response_event(node: NodeId, command: int, completion: Completion) -> ClientAnswered:
     """Return the event that carries the response to a client. The client decides whether to retry."""
-    result = completion.result if isinstance(completion.result, dict) else {}
+    result = with_wording(completion.result)
     why, message, key, uid, action, version = (
         str(result.get(name, "")) for name in ("why", "message", "key", "uid", "did", "version")
     )
     warnings, details = tuple(result.get("warnings", ())), result.get("details", {})
+    errors = tuple(result.get("errors", ()))
     return ClientAnswered(
-        node, command, completion.status, why, message, key, uid, action, version, warnings, details
+        node, command, completion.status, why, message, key, uid, action, version, warnings, details, errors
     )

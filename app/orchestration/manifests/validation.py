@@ -9,7 +9,7 @@ from typing import Any
 
 from app.orchestration.manifests.convert import convert
 from app.orchestration.manifests.rules import type_rules
-from app.orchestration.manifests.rules.errors import Document, describe, invalid, required
+from app.orchestration.manifests.rules.errors import MISSING, Document, describe, invalid, required
 from app.orchestration.manifests.rules.values import any_quantity
 from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.rules import Rule
@@ -27,12 +27,17 @@ def validate(written: Document, current: Document | None = None, needs_images: b
     errors = {describe(error): error for error in _errors(written)}
     for known in map(describe, _errors(current) if errors and current else ()):
         errors.pop(known, None)
-    lines = [line for line in errors if needs_images or not line.endswith("].image: Required value")]
+    lines = [line for line in errors if needs_images or not _is_missing_image(errors[line])]
     if lines:
         first = errors[lines[0]]
         if len(lines) > 1:
             first.refused.fields["others"] = "\n".join(lines[1:ERRORS_MAX])
+            first.codes = [errors[line].codes[0] for line in lines[:ERRORS_MAX]]
         raise first
+
+
+def _is_missing_image(error: ManifestError) -> bool:
+    return error.codes[0]["code"] == MISSING and str(error.codes[0]["field"]).endswith("].image")
 
 
 def _errors(written: Document) -> list[ManifestError]:

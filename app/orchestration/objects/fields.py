@@ -41,7 +41,7 @@ class Expected(msgspec.Struct, frozen=True):
     arguments: dict[str, str]
 
     def __str__(self) -> str:
-        # The text can reach the log, which must not depend on the user's language.
+        # The text is stored with the response, for viewers of any language.
         with use_locale(ENGLISH):
             return translate_code("expected", self.code, self.arguments)
 
@@ -55,16 +55,21 @@ class ManifestError(Exception):
     """A manifest is invalid. `refused` has the reason as a code with fields.
 
     An `Expected` field is stored as English text. The fields `expected` and `expected_*` add its ID and arguments,
-    so that the error can be translated.
+    so that the error can be translated. `codes` describes the error for the log, without any text.
     """
 
     def __init__(self, code: str, where: str, **fields: str | int | Expected) -> None:
         plain: dict[str, str | int] = {"where": where}
+        logged: dict[str, str | int] = {"code": code, "field": where}
         for name, value in fields.items():
             plain[name] = str(value) if isinstance(value, Expected) else value
             if isinstance(value, Expected):
                 plain["expected"] = value.code
                 plain |= {f"expected_{key}": text for key, text in value.arguments.items()}
+                logged |= {"expected": value.code, **value.arguments}
+            elif isinstance(value, int):
+                logged[name] = value
+        self.codes = [logged]
         super().__init__(code, where, plain)
         self.refused = Refused(code, plain)
 

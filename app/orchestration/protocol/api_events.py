@@ -50,6 +50,7 @@ class ObjectApplied(Event, frozen=True, tag="object-applied"):
     object: its name, such as `deployment.apps/web`.
     did: "created", "configured", "unchanged", "refused", or "waiting" (no quorum responded; it is retried).
     why, message: the API's reason and message for a rejection. Otherwise `message` has any warnings.
+    errors: as in `client-answered`.
     """
 
     node: NodeId
@@ -60,6 +61,7 @@ class ObjectApplied(Event, frozen=True, tag="object-applied"):
     did: str
     why: str = ""
     message: str = ""
+    errors: tuple[dict[str, Any], ...] = ()
 
 
 class ComputationSubmitted(ApiRequestTaken, frozen=True, tag="computation-submitted"):
@@ -141,6 +143,7 @@ class ClientAnswered(Event, frozen=True, tag="client-answered"):
     did: "created", "configured", "unchanged" or "deleted".
     warnings: for the client, about a write that succeeded.
     details: of a failure: the causes, or the code and fields of a validation error.
+    errors: the `code`, `field` and arguments of each validation error.
     """
 
     node: NodeId
@@ -154,6 +157,7 @@ class ClientAnswered(Event, frozen=True, tag="client-answered"):
     version: str = ""
     warnings: tuple[str, ...] = ()
     details: dict[str, Any] = {}
+    errors: tuple[dict[str, Any], ...] = ()
 
 
 class SubmissionFailed(Event, frozen=True, tag="submission-failed"):
@@ -161,6 +165,7 @@ class SubmissionFailed(Event, frozen=True, tag="submission-failed"):
 
     message: the Kubernetes error message, or "".
     command: the log entry of the command that requested the write.
+    errors: as in `client-answered`.
     """
 
     LANDMARK = True
@@ -169,6 +174,7 @@ class SubmissionFailed(Event, frozen=True, tag="submission-failed"):
     why: str
     message: str = ""
     command: int = 0
+    errors: tuple[dict[str, Any], ...] = ()
 
 
 class ResultReturned(Event, frozen=True, tag="result-returned"):
@@ -188,6 +194,13 @@ class ResultMissing(Event, frozen=True, tag="result-missing"):
     job: str
     why: str
 
+
+WORDING: dict[type[Event], tuple[str, ...]] = {
+    ClientAnswered: ("message", "warnings", "details"),
+    ObjectApplied: ("message",),
+    SubmissionFailed: ("message",),
+}
+"""The fields that put `why` and `errors` into words for clients. Digests and comparisons of logs leave them out."""
 
 API_EVENTS: tuple[type[Event], ...] = (
     ApiStarted,

@@ -54,6 +54,7 @@ from app.orchestration.store.responses import (
     failed,
     not_found,
     rejected,
+    with_codes,
     write_result,
 )
 from app.orchestration.store.service_accounts import account_warnings, with_stored_account
@@ -69,13 +70,17 @@ GENERATED_PREFIX_MAX = 58
 
 def execute(store: ObjectStore, slot: int, op: ApiWrite) -> Outcome:
     """Apply a write completely or not at all. The result names the version of the object that it left."""
+    return with_codes(_execute(store, slot, op))
+
+
+def _execute(store: ObjectStore, slot: int, op: ApiWrite) -> Outcome:
     request = op.request
     # Only the store knows whether a custom resource is namespaced.
     old = stored_or_default(store, request.kind, op.key) or store.get(request.kind, op.key.rpartition("/")[2])
     try:
         outcome = _VERBS[request.verb](store, slot, op, old)
     except ManifestError as error:
-        return rejected(request.kind, request.name, error.refused)
+        return rejected(request.kind, request.name, error)
     except ApiError as error:
         return Outcome("failed", {"why": error.reason, "message": error.message, "details": error.details})
     if outcome.status != "ok":

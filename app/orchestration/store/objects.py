@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
-from app.orchestration.manifests.rules.errors import describe
 from app.orchestration.manifests.updates import forbidden_change
 from app.orchestration.objects.event import WARNING, Note
 from app.orchestration.objects.job import Job
@@ -41,7 +40,7 @@ from app.orchestration.store.responses import (
     already_exists,
     conflict,
     failed,
-    invalid,
+    invalid_update,
     not_found,
     resource,
     write_result,
@@ -261,7 +260,7 @@ def store_update(
 
 def _update_error(store: ObjectStore, old: KubeObject, new: KubeObject) -> Outcome | None:
     if error := forbidden_change(old, new):
-        return invalid(new, describe(error))
+        return invalid_update(new, error)
     if type(new) is PriorityClass:
         return priority_class_error(store, new)
     if type(new) is PersistentVolumeClaim and type(old) is PersistentVolumeClaim:

@@ -8,11 +8,15 @@ from __future__ import annotations
 from collections.abc import Iterable
 from itertools import islice
 
+from msgspec.structs import replace
+
+from app.orchestration.manifests.rules.errors import describe
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.api_status import ApiError
+from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.meta import KubeObject, key_of
 from app.orchestration.objects.unstructured import table_of
-from app.vocabulary.base import Refused
+from app.orchestration.protocol.wording import separate_wording
 from app.vocabulary.replicated import Outcome
 
 CAUSES_MAX = 20
@@ -59,6 +63,20 @@ def invalid(obj: KubeObject, why: str) -> Outcome:
     return failed("Invalid", f'{obj.KIND} "{obj.metadata.name}" is invalid: {why}')
 
 
+def invalid_update(obj: KubeObject, error: ManifestError) -> Outcome:
+    return Outcome("failed", invalid(obj, describe(error)).result | {"errors": error.codes})
+
+
+def with_codes(outcome: Outcome) -> Outcome:
+    """Make the outcome of a client's write independent of the wording of its messages."""
+    result = outcome.result
+    if causes := result.get("details", {}).get("causes"):
+        result = result | {
+            "errors": [{"code": one["reason"], "field": one.get("field", "")} for one in causes]
+        }
+    return replace(outcome, result=separate_wording(result))
+
+
 def reject_invalid(table: str, name: str, causes: Iterable[tuple[str, str]]) -> None:
     """Raise an Invalid error if there are any causes, each a field and its problem."""
     shown = list(islice(causes, CAUSES_MAX))
@@ -86,8 +104,9 @@ _PROBLEMS = {
 }
 
 
-def rejected(kind: str, name: str, refused: Refused) -> Outcome:
+def rejected(kind: str, name: str, error: ManifestError) -> Outcome:
     """Report a validation error. The details let the edge phrase it like errors that it finds itself."""
+    refused = error.refused
     problem = refused.fields.get("problem") or _PROBLEMS.get(refused.code, "Invalid value").format_map(
         refused.fields
     )
@@ -95,7 +114,9 @@ def rejected(kind: str, name: str, refused: Refused) -> Outcome:
     # The details are logged. Translation hints are left out, as in the logs of stored runs.
     fields = {name: value for name, value in refused.fields.items() if not name.startswith("expected")}
     details = {"code": refused.code, "fields": fields}
-    return Outcome("failed", {"why": "Invalid", "message": message, "details": details})
+    return Outcome(
+        "failed", {"why": "Invalid", "message": message, "details": details, "errors": error.codes}
+    )
 
 
 def conflict(kind: str, key: str) -> Outcome:

@@ -9,7 +9,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'campaign-failed': ['node', 'ballot', 'reason'],
   'campaign-started': ['node', 'ballot', 'because'],
   'change-requested': ['node', 'requests', 'verb', 'kind', 'key', 'detail'],
-  'client-answered': ['node', 'command', 'status', 'why', 'message', 'key', 'uid', 'did', 'version', 'warnings', 'details'],
+  'client-answered': ['node', 'command', 'status', 'why', 'message', 'key', 'uid', 'did', 'version', 'warnings', 'details', 'errors'],
   'client-started': ['client', 'per_1000_s'],
   'clock-changed': ['node', 'drift_ppm', 'offset_us'],
   'cluster-began': ['objects'],
@@ -77,7 +77,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'node-restarted': ['node', 'at_us'],
   'node-resumed': ['node', 'at_us', 'waiting'],
   'node-unreachable': ['node', 'evicting'],
-  'object-applied': ['node', 'command', 'number', 'of', 'object', 'did', 'why', 'message'],
+  'object-applied': ['node', 'command', 'number', 'of', 'object', 'did', 'why', 'message', 'errors'],
   'object-deleted': ['kind', 'namespace', 'name', 'resource_version', 'placed', 'reason', 'notes'],
   'object-stored': ['kind', 'namespace', 'name', 'resource_version', 'object', 'notes'],
   'objects-read': ['node', 'requests', 'client', 'kind', 'key'],
@@ -111,7 +111,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'session-forgotten': ['session', 'slot'],
   'session-opened': ['session', 'beside', 'slot'],
   'state-received': ['node', 'slot', 'sender', 'digest'],
-  'submission-failed': ['node', 'operation', 'why', 'message', 'command'],
+  'submission-failed': ['node', 'operation', 'why', 'message', 'command', 'errors'],
   'tasks-submitted': ['node', 'requests', 'job', 'count'],
   'term-followed': ['node', 'ballot'],
   'test-phase-changed': ['phase', 'deterministic'],
@@ -268,6 +268,7 @@ export interface ClientAnsweredEvent {
   version: string;
   warnings: readonly string[];
   details: Readonly<Record<string, unknown>>;
+  errors: readonly (Readonly<Record<string, unknown>>)[];
 }
 
 /** A client node started, with all counters at zero. */
@@ -801,6 +802,7 @@ export interface ObjectAppliedEvent {
   did: string;
   why: string;
   message: string;
+  errors: readonly (Readonly<Record<string, unknown>>)[];
 }
 
 /** An object was removed. `placed` is true for a pod with scheduling attempts. */
@@ -1068,6 +1070,7 @@ export interface SubmissionFailedEvent {
   why: string;
   message: string;
   command: number;
+  errors: readonly (Readonly<Record<string, unknown>>)[];
 }
 
 /** A Job of identical tasks was submitted. `job` is its name, or "" if it is generated. */

@@ -23,6 +23,7 @@ Rules = dict[str | Rule, TypeRules]
 InputRule = partial(Rule, new_input=True)
 REQUIRED = InputRule(required=True)
 NOT_EMPTY = InputRule(nullable=True)
+MISSING = "FieldValueRequired"
 IMMUTABLE = "field is immutable"
 CHANGED_SHOWN_MAX = 200
 
@@ -31,29 +32,36 @@ def required_fields(names: str) -> dict[str, Rule]:
     return dict.fromkeys(names.split(), REQUIRED)
 
 
-def _error(where: str, problem: str, detail: str = "") -> ManifestError:
-    return ManifestError("manifest-invalid", where, problem=f"{problem}: {detail}" if detail else problem)
+def _error(cause: str, where: str, problem: str, detail: str = "") -> ManifestError:
+    error = ManifestError("manifest-invalid", where, problem=f"{problem}: {detail}" if detail else problem)
+    error.codes = [{"code": cause, "field": where}]
+    return error
 
 
 def required(where: str, detail: str = "") -> ManifestError:
-    return _error(where, "Required value", detail)
+    return _error(MISSING, where, "Required value", detail)
 
 
 def forbidden(where: str, detail: str) -> ManifestError:
-    return _error(where, "Forbidden", detail)
+    return _error("FieldValueForbidden", where, "Forbidden", detail)
 
 
 def invalid(where: str, value: Any, detail: str) -> ManifestError:
-    return _error(where, f"Invalid value: {'null' if value is None else format_value(value)}", detail)
+    return _error(
+        "FieldValueInvalid",
+        where,
+        f"Invalid value: {'null' if value is None else format_value(value)}",
+        detail,
+    )
 
 
 def changed(where: str, value: Any, detail: str = IMMUTABLE) -> ManifestError:
     shown = "null" if value is None else format_value(value, CHANGED_SHOWN_MAX)
-    return _error(where, f"Invalid value: {shown}", detail)
+    return _error("FieldValueInvalid", where, f"Invalid value: {shown}", detail)
 
 
 def duplicate(where: str, value: Any) -> ManifestError:
-    return _error(where, f"Duplicate value: {format_value(value)}")
+    return _error("FieldValueDuplicate", where, f"Duplicate value: {format_value(value)}")
 
 
 def duplicates(values: Iterable[Any], where: str, field: str = "") -> Errors:

@@ -99,9 +99,7 @@ def _check_claims(read: PodSpec, where: str) -> None:
             for at, one in enumerate(container.resources.claims):
                 if one.name not in names:
                     path = f"{where}.{field}[{number}].resources.claims[{at}].name"
-                    raise bad_value(
-                        path, one.name, expected("claim-pod", names=", ".join(names) or "it has none")
-                    )
+                    raise bad_value(path, one.name, expected("claim-pod", names=", ".join(names) or "[]"))
 
 
 def _check_resize_policy(container: Container, restart_policy: str, where: str) -> None:
