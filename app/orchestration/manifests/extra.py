@@ -110,7 +110,7 @@ def _split(obj: Any, type_name: str, written: Document) -> tuple[Any, Document]:
             extra[name] = inner
         if part is not modelled_value:
             changed[attributes[name]] = part
-    if extra and (defaults := defaults_of(type(obj), type_name)):
+    if extra and (defaults := defaults_of(kind, type_name)):
         extra = without_defaults(defaults, extra, obj)
     if type(obj) is PodSpec and extra:
         changed["extra"], extra = encode_extra(extra), {}

@@ -26,7 +26,7 @@ from app.vocabulary.ids import SECOND
 Document = dict[str, Any]
 FIRST_VERSION = 1_000
 """Resource versions start here, so that none looks like "0" or "1", which have special meanings."""
-_ALWAYS = frozenset(("replicas", "observedGeneration", "suspend", "partition", "maxSurge"))
+_ALWAYS = frozenset(("ready", "replicas", "observedGeneration", "suspend", "partition", "maxSurge"))
 """Optional fields that clients expect even when they are 0 or false."""
 _STRUCT_TYPES: dict[type[Struct], str] = {
     ObjectMeta: "V1ObjectMeta",
