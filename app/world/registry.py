@@ -96,9 +96,11 @@ def decode_command(plain: Any) -> Command:
 
     JSON allows lone surrogates and integers of any size. Both are rejected, since they cannot be sent or stored.
     """
-    if isinstance(plain, dict) and isinstance(plain.get("type"), str) and plain["type"] not in COMMANDS:
-        raise msgspec.ValidationError(_unknown_command_message(plain["type"]))
-    command: Command = msgspec.convert(plain, _command_union())
+    tag = plain.get("type") if isinstance(plain, dict) else None
+    if isinstance(tag, str) and tag not in COMMANDS:
+        raise msgspec.ValidationError(_unknown_command_message(tag))
+    # `convert` analyses a union on every call, so it only serves to report a missing or mistyped tag.
+    command: Command = msgspec.convert(plain, COMMANDS[tag] if isinstance(tag, str) else _command_union())
     try:
         msgspec.msgpack.encode(command)
     except UnicodeEncodeError as error:
