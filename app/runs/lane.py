@@ -24,7 +24,7 @@ PAUSE_EVERY_S = 0.003
 REST_MAX_S = 0.05
 BUSY_SLEEP_S = 1e-6
 """The sleep that lets other greenlets and sockets be served. gevent would round a longer one up to a millisecond."""
-_THREADED_METHODS = frozenset({"start", "advance", "take", "dry_run", "view"})
+_THREADED_METHODS = frozenset({"start", "take", "dry_run", "view"})
 
 
 class Lane:
@@ -113,6 +113,11 @@ class ThreadedWorld:
 
     def __init__(self, world: Any, lane: Lane) -> None:
         self._world, self._lane = world, lane
+
+    def advance(self, until_us: int, *limits: Any) -> Any:
+        """Advance the simulation. If nothing is due, only its clock moves, which costs less than a thread handoff."""
+        advance, next_us = partial(self._world.advance, until_us, *limits), self._world.next_at_us()
+        return advance() if next_us is not None and next_us >= until_us else self._lane.compute(advance)
 
     def __getattr__(self, name: str) -> Any:
         found = getattr(self._world, name)

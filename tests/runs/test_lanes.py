@@ -2,10 +2,12 @@
 
 import threading
 from contextlib import contextmanager
+from unittest.mock import Mock
 
 import pytest
 
 from app.runs import registry
+from app.runs.lane import ThreadedWorld
 from app.simulation import pickles
 from app.vocabulary.commands import KillNode
 from tests.patience import PATIENCE_S
@@ -131,3 +133,10 @@ def test_loop_serves_calls_while_a_large_run_starts(harness, gate, monkeypatch):
 def test_pickles_round_trip_across_frames():
     value = [list(range(50_000)), b"x" * 200_000, "é" * 100_000]
     assert pickles.loads(pickles.dumps(value)) == value
+
+
+@pytest.mark.parametrize(("until_us", "handoffs"), [(10, 0), (11, 1)])
+def test_advancing_uses_a_thread_only_if_something_is_due(until_us, handoffs):
+    world, lane = Mock(next_at_us=lambda: 10), Mock()
+    ThreadedWorld(world, lane).advance(until_us)
+    assert (lane.compute.call_count, world.advance.call_count) == (handoffs, 1 - handoffs)
