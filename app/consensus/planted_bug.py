@@ -27,9 +27,8 @@ class PlantedBug(Struct, frozen=True):
     mask the bug.
     overrides: consensus settings that only the replicas use. The checkers keep the scenario's values.
     kind: "safety", "liveness", "recorder" (the history is wrong, not the cluster) or "control".
-    needs: consensus settings required to trigger it. A search sets them.
-    replicas: the number of storage nodes required to trigger it, or 0 for any number from 3.
-    provoked_by: the faults that trigger it fastest.
+    settings, replicas: the consensus settings and the number of storage nodes (0 for any) that define a control.
+    needs, provoked_by: accepted for compatibility, and ignored. The search gets no hints.
     """
 
     id: str
@@ -43,6 +42,7 @@ class PlantedBug(Struct, frozen=True):
     needs: Mapping[str, Any] = {}
     replicas: int = 0
     provoked_by: tuple[str, ...] = ()
+    settings: Mapping[str, Any] = {}
 
 
 def conflict_error(bugs: Iterable[PlantedBug], enabled: Sequence[str]) -> str:

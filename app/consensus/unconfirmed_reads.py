@@ -28,6 +28,4 @@ def unconfirmed_reads(name: str) -> PlantedBug:
         source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 6.4, step 3",
         caught_by=("reads", "linearizability"),
         plants={"reads": UnconfirmedReads},
-        needs={"reads": "read-index"},
-        provoked_by=("clock-drift",),
     )

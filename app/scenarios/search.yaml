@@ -39,7 +39,21 @@ clients:
   keys: 2
   session: {retry_us: 50ms, busy_us: 10ms, timeout_us: 600ms}
 
-# Only the search uses these. Slower retries save messages; the read modes cover the code for ReadIndex and lease reads.
+# Only the search uses these. Slower retries save messages; each seed draws its read mode and one value from each list.
 search:
   session: {retry_us: 100ms, busy_us: 50ms, timeout_us: 600ms}
-  reads: {log: 44, read-index: 5, lease: 1}
+  reads: {log: 4, read-index: 2, lease: 4}
+  vary:
+    voters: [3, 3, 3, 4, 5, 5]
+    pre_vote: [true, true, false]
+    window: [4, 4, 2, 16]
+    batch_max: [2, 1]
+    batch_us: [0, 0, 0, 2ms]
+    retransmit_us: [40ms, 40ms, 12ms]
+    drift_ppm_max: [10_000, 300_000]
+    sessions_max: [16_384, 16_384, 16_384, 16_384, 3]
+    snapshot_every: [8, 8, 2, 64]
+    keep_slots: [4, 0]
+    hold_back_slots: [8, 0]
+    catchup_slots: [4, 4, 1]
+    catchup_us: [10ms, 10ms, 2ms]

@@ -12,7 +12,7 @@ from app.consensus.client import ClientSettings
 from app.consensus.configuration import Configurations
 from app.consensus.protocol import ProtocolSpec
 from app.consensus.session import SessionSettings
-from app.consensus.tuning import READS
+from app.consensus.tuning import DRIFT_PPM_MAX, READS
 from app.faults.base import Rules
 from app.i18n import translate, translate_code, without_full_stop
 from app.i18n.validation import validation_message
@@ -169,15 +169,45 @@ class CpuSetting(Struct, frozen=True, forbid_unknown_fields=True):
     message_us: Annotated[int, Meta(ge=0, le=1_000_000)] = 0
 
 
+_Sizes = tuple[Annotated[int, Meta(ge=0)], ...]
+_PositiveSizes = tuple[Annotated[int, Meta(ge=1)], ...]
+
+
+class Variation(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
+    """The values from which each seed of a search draws. A number varies only if the scenario has its first value.
+
+    voters: the number of voters. It does not vary if the scenario sets quorum sizes.
+    pre_vote: whether elections start with a pre-vote, which can mask a bug. Safety must not depend on it.
+    window, batch_max, batch_us, retransmit_us, drift_ppm_max, sessions_max: values of this `consensus` setting.
+    snapshot_every, keep_slots, hold_back_slots, catchup_slots, catchup_us: values of this `consensus` setting.
+    """
+
+    voters: tuple[Annotated[int, Meta(ge=3, le=7)], ...] = ()
+    pre_vote: tuple[bool, ...] = ()
+    window: _PositiveSizes = ()
+    batch_max: _PositiveSizes = ()
+    batch_us: _Sizes = ()
+    retransmit_us: _PositiveSizes = ()
+    drift_ppm_max: tuple[Annotated[int, Meta(ge=0, le=DRIFT_PPM_MAX)], ...] = ()
+    sessions_max: _PositiveSizes = ()
+    snapshot_every: _PositiveSizes = ()
+    keep_slots: _Sizes = ()
+    hold_back_slots: _Sizes = ()
+    catchup_slots: _PositiveSizes = ()
+    catchup_us: _PositiveSizes = ()
+
+
 class SearchSetting(Struct, frozen=True, forbid_unknown_fields=True):
     """Settings that only `synod search` uses.
 
     session: replaces `clients.session`.
     reads: read mode -> weight. Each seed draws its mode from these, if `consensus.reads` is `log`.
+    vary: the other settings that each seed draws.
     """
 
     session: SessionSettings | None = None
     reads: dict[str, Annotated[int, Meta(ge=1, le=100)]] = {}
+    vary: Variation | None = None
 
     def __post_init__(self) -> None:
         for mode in self.reads:

@@ -1,7 +1,6 @@
-"""Every planted bug is caught by one of its declared checks, and no control is reported.
+"""Scripts and single-slot schedules (`schedule.py`) expose planted bugs, and report no control.
 
-Bugs are triggered by their declared random faults (`hunt.py`), by a single-slot schedule of three or four ballots
-(`schedule.py`), or by a script where random faults would take too long.
+`tests/search/test_without_hints.py` finds every planted bug with random faults.
 """
 
 from __future__ import annotations
@@ -19,23 +18,19 @@ from app.consensus.multipaxos.assembly import PARTS, parts_with
 from app.consensus.multipaxos.broken import CONTROLS, SWITCHES
 from app.consensus.multipaxos.messages import Accepted, Promise
 from app.consensus.planted_bug import PlantedBug, conflict_error
-from app.faults import FAULTS
 from app.protocols import PROTOCOLS
 from app.vocabulary.base import Entry
 from app.vocabulary.events import RunStarted
 from app.vocabulary.replicated import ClientRequest, Request
 from tests.consensus.clocks import ClockedCluster
 from tests.consensus.cluster import QUICK, Cluster
-from tests.consensus.hunt import BASE_DELAY_US, BASE_FSYNC_US, SlowCluster, search_for_bug
 from tests.consensus.schedule import SCHEDULES, play
 from tests.consensus.single_slot import chosen
+from tests.consensus.slow_cluster import BASE_DELAY_US, BASE_FSYNC_US, SlowCluster
 from tests.support.read_clients import RecordingClient
 
-CORRECT = PlantedBug(
-    "", "Multi-Paxos as it should be.", "", provoked_by=("kill", "partition", "weather", "pause")
-)
+CORRECT = PlantedBug("", "Multi-Paxos as it should be.", "")
 BY_ID = {bug.id: bug for bug in (*SWITCHES, *CONTROLS)}
-MEMBERS = ("add-replica", "remove-replica")
 
 
 def verdicts_of(cluster: Cluster) -> list[str]:
@@ -189,23 +184,6 @@ SCRIPTS: dict[str, Callable[[PlantedBug], list[str]]] = {
     "counts-votes-across-ballots": votes_across_ballots,
     "counts-late-promises": promises_across_ballots,
 }
-TRAPPED = (
-    "adopts-first-vote-heard",
-    "prefers-its-own-vote",
-    "lower-vote-overwrites",
-    "reads-trust-the-clock",
-)
-"""Random faults rarely trigger these; the search's traps do. `tests/counterexamples` replays their schedules."""
-HUNTED = [bug for bug in SWITCHES if bug.id not in (*SCRIPTS, *TRAPPED)]
-
-
-@pytest.mark.sweep
-@pytest.mark.parametrize("bug", HUNTED, ids=lambda bug: bug.id)
-def test_random_faults_expose_planted_bug(bug: PlantedBug) -> None:
-    found = next(search_for_bug(bug, range(40)), None)
-    assert found is not None, "the bug was not detected"
-    _, _, checks = found
-    assert checks[0] in bug.caught_by, checks
 
 
 @pytest.mark.parametrize("name", SCRIPTS)
@@ -216,48 +194,29 @@ def test_script_exposes_planted_bug(name: str) -> None:
     assert checks[0] in bug.caught_by, checks
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("control", [CORRECT, *CONTROLS], ids=lambda control: control.id or "correct")
-def test_a_control_is_never_reported(control: PlantedBug) -> None:
-    all_faults = {fault: None for bug in SWITCHES for fault in bug.provoked_by if fault not in MEMBERS}
-    non_destructive = {*all_faults} - {"wipe", "bit-rot"}
-    for faults in (("kill", "partition", "cut-link", "weather", "pause"), tuple(sorted(non_destructive))):
-        assert list(search_for_bug(replace(control, provoked_by=faults), range(3))) == []
-
-
 @pytest.mark.sweep
 @pytest.mark.parametrize("control", [CORRECT, *CONTROLS], ids=lambda control: control.id or "correct")
 def test_no_script_reports_a_control(control: PlantedBug) -> None:
-    needs = dict(control.needs)
     for script in (*dict.fromkeys(SCRIPTS.values()), partial_partition):
-        if script is not single_slot_schedule and not needs:
+        if script is not single_slot_schedule and not control.settings:
             assert script(control) == [], script.__name__
     for schedule in SCHEDULES.values():
         assert len(chosen(play(schedule, _ids(control))[-1])) <= 1
-
-
-@pytest.mark.slow
-def test_correct_protocol_is_safe_under_reconfiguration() -> None:
-    moving = replace(CORRECT, provoked_by=("add-replica", "remove-replica", "kill"))
-    assert list(search_for_bug(moving, range(10))) == []
 
 
 def test_the_registry_is_complete() -> None:
     names = [bug.id for bug in (*SWITCHES, *CONTROLS)]
     assert len(SWITCHES) >= 25
     assert sorted(set(names)) == sorted(names)
-    faults = {fault.name for fault in FAULTS} | set(MEMBERS)
     for bug in SWITCHES:
         assert bug.sentence.endswith(".")
         assert bug.source
         assert bug.caught_by
         assert set(bug.caught_by) <= {*CHECKS, LINEARIZABILITY}, bug.id
-        assert set(bug.provoked_by) <= faults, bug.id
         assert bug.plants or bug.overrides, bug.id
         for part, plant in bug.plants.items():
             assert issubclass(plant, getattr(PARTS, part)), bug.id
         replace(QUICK, **dict(bug.overrides))
-        replace(QUICK, **dict(bug.needs))
     assert all(control.kind == "control" and not control.caught_by for control in CONTROLS)
     assert PROTOCOLS["multipaxos"].switches is SWITCHES
 

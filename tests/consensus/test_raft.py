@@ -19,7 +19,6 @@ from app.consensus.raft.settings import Settings
 from app.consensus.raft.voter import TERM, Voter
 from app.experiments.search.finding import plant_bug
 from app.experiments.search.trial import trial
-from app.faults import FAULTS
 from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
 from app.vocabulary.effects import Effect, Emit, Persist, Send
@@ -195,10 +194,8 @@ def test_the_registry_of_planted_bugs_is_complete() -> None:
     }
     names = [one.id for one in (*spec.switches, *spec.controls)]
     assert len({*names, *others}) == len(names) + len(others), "counterexamples are kept by these names"
-    faults = {fault.name for fault in FAULTS} | {"add-replica", "remove-replica"}
     for bug in spec.switches:
         assert set(bug.caught_by) <= {*CHECKS, "linearizability"}, bug.id
-        assert set(bug.provoked_by) <= faults, bug.id
         for part, plant in bug.plants.items():
             assert issubclass(plant, getattr(PARTS, part)), bug.id
 

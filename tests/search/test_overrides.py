@@ -24,8 +24,28 @@ def test_default_search_covers_every_read_mode() -> None:
     assert read_modes(SEARCH) == {"log", "read-index", "lease"}
 
 
-def test_read_mode_required_by_a_planted_bug_is_kept() -> None:
-    assert read_modes(plant_bug(SEARCH, "lease-ignores-drift")) == {"lease"}
+def drawn(scenario):
+    return [draw_overrides(scenario, seed).apply(scenario) for seed in range(60)]
+
+
+@pytest.mark.parametrize("name", ["search", "search:raft"])
+def test_seeds_draw_valid_configurations(name) -> None:
+    found = drawn(load_scenario(name))
+    assert {(len(one.members()), len(one.of_role("storage"))) for one in found} == {(3, 4), (4, 5), (5, 6)}
+    assert {one.consensus.window for one in found} == {2, 4, 16}
+    assert {len(one.switches) for one in found} == {0, 1}
+    assert all(scenarios.scenario_from(scenarios.to_plain(one)) == one for one in found)
+
+
+def test_settings_that_the_user_changed_are_kept() -> None:
+    scenario = load_scenario("search", {"replicas": 5, "consensus.reads": "lease", "consensus.window": 3})
+    found = {(len(one.members()), one.consensus.reads, one.consensus.window) for one in drawn(scenario)}
+    assert found == {(5, "lease", 3)}
+
+
+def test_planted_bug_is_searched_in_every_read_mode_of_any_scenario() -> None:
+    found = drawn(plant_bug(load_scenario("datacenter"), "lease-ignores-drift"))
+    assert {one.consensus.reads for one in found} == {"log", "read-index", "lease"}
 
 
 def test_scenario_without_a_search_section_is_used_as_it_is() -> None:

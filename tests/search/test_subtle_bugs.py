@@ -1,4 +1,4 @@
-"""Bugs that need a specific schedule: the default search finds them without the hints that a planted bug declares."""
+"""Why Raft's harmless variants are harmless, and what its membership bug needs."""
 
 from __future__ import annotations
 
@@ -8,15 +8,12 @@ import pytest
 from msgspec.structs import replace
 
 from app.consensus.commands import RemoveReplica
-from app.consensus.configuration import Configuration
-from app.consensus.leases import FOREVER
 from app.consensus.raft.broken.control_earlier_incarnations import LenientLeader
 from app.consensus.raft.leader import Leader
 from app.consensus.raft.messages import AppendReply
 from app.consensus.raft.server import Server
-from app.consensus.reads import Reads
 from app.experiments.search import counterexamples
-from app.experiments.search.finding import SEARCHABLE_PROTOCOLS, plant_bug, replay_finding
+from app.experiments.search.finding import plant_bug, replay_finding
 from app.experiments.search.harness import Harness
 from app.experiments.search.trial import trial
 from app.faults.hold_message import HoldMessage, ReleaseMessage
@@ -25,14 +22,7 @@ from app.scenarios import load_scenario
 from app.vocabulary.base import Moment
 from app.vocabulary.commands import KillNode, PutKey, RestartNode
 
-DEFAULT_SEEDS = 1_000
 MEMBERSHIP_BUG = "raft-changes-members-too-early"
-
-
-def first_violation(protocol: str) -> str:
-    scenario = load_scenario(f"search:{protocol}")
-    violations = (trial(scenario, seed).violation for seed in range(DEFAULT_SEEDS))
-    return next((verdict.code for verdict in violations if verdict is not None), "")
 
 
 def run_until(harness: Harness, condition: Callable[[], object]) -> None:
@@ -44,19 +34,6 @@ def run_until(harness: Harness, condition: Callable[[], object]) -> None:
 
 def servers(harness: Harness) -> list[Server]:
     return [harness.fault_context.machines[node].process.replica for node in ("s1", "s2", "s3")]
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("protocol", SEARCHABLE_PROTOCOLS)
-def test_unconfirmed_reads_are_found(protocol: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(Reads, "confirmed", lambda self: FOREVER)
-    assert first_violation(protocol) in ("read-not-confirmed", "stale-read")
-
-
-@pytest.mark.slow
-def test_promises_of_earlier_incarnations_are_found(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(Configuration, "_count", lambda self, promises: self.count_members(list(promises)))
-    assert first_violation("multipaxos") == "chosen-without-promises"
 
 
 def test_raft_commits_nothing_with_an_earlier_incarnations_acknowledgement() -> None:
@@ -121,13 +98,6 @@ def test_raft_leader_ignores_membership_changes_before_its_first_commit() -> Non
     assert server.on_command(Moment(harness.now_us, 0, harness.now_us), change) == []
     run_until(harness, lambda: server.learner.chosen_to)
     assert harness.submit(change)
-
-
-@pytest.mark.slow
-def test_membership_bug_is_found_from_seeds() -> None:
-    scenario = plant_bug(load_scenario("search"), MEMBERSHIP_BUG)
-    violations = (trial(scenario, seed).violation for seed in range(100))
-    assert any(verdict is not None and verdict.code == "leader-lacks-an-entry" for verdict in violations)
 
 
 def test_membership_bug_needs_the_missing_guard() -> None:

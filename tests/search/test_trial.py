@@ -83,11 +83,11 @@ def test_linearizability_violation_ends_trial_immediately() -> None:
     assert outcome.until_us < FAULT_PHASE_ELECTIONS * scenario.consensus.election_us_max
 
 
-def test_planted_bug_applies_its_required_settings() -> None:
+def test_control_gets_the_settings_that_define_it() -> None:
     for bug in switches_of("multipaxos"):
         scenario = plant_bug(SCENARIO, bug.id)
         assert scenario.switches == (bug.id,)
-        for name, value in bug.needs.items():
+        for name, value in bug.settings.items():
             assert getattr(scenario.consensus, name) == value
         if bug.replicas:
             assert len(scenario.members()) == bug.replicas

@@ -16,6 +16,7 @@ from functools import partial
 
 from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TransferLeadership
 from app.experiments.search.harness import Harness, Kinds, Watch, Watcher, kinds_of
+from app.experiments.search.overrides import WITHOUT_PRE_VOTE
 from app.experiments.search.palette import Palette
 from app.experiments.search.traps import TRAPS, Trap
 from app.faults import pairs
@@ -45,119 +46,53 @@ TRIGGER_TAGS = (
     "node-restarted",
 )
 """The tags of the events that can trigger a fault. Repeating a tag increases its weight."""
-STRATEGIES = (
-    "ambush",
-    "lone_vote",
-    "unsynced",
-    "split",
-    "late_proposal",
-    "lonely",
-    "rotate",
-    "members",
-    "succession",
-    "cut",
-    "weather",
-    "old_leader",
-    "late_request",
-    "kill",
-    "pause",
-    "lone_vote",
-    "relapse",
-    "massacre",
-    "late_answers",
-    "palette",
-    "late_proposal",
-    "members",
-    "relapse",
-    "palette",
-)
-"""Consecutive seeds take their first strategy from this list in turn, so that coverage is even."""
-STRATEGIES_BY_FAULT: dict[str, tuple[str, ...]] = {
-    "kill": ("kill", "unsynced", "massacre", "ambush", "succession"),
-    "partition": ("split", "lonely", "rotate", "lone_vote"),
-    "isolate": ("lonely",),
-    "pause": ("pause", "ambush", "old_leader"),
-    "hold-message": ("late_proposal", "late_answers", "palette"),
-    "clock-drift": ("old_leader",),
-    "link-delay": ("old_leader", "palette"),
-    "delay-message": ("late_request", "palette"),
-    "replay": ("late_request", "palette"),
-    "duplicate-message": ("late_request", "palette"),
-    "wipe": ("relapse", "palette"),
-    "cut-link": ("cut",),
-    "weather": ("weather",),
-    "add-replica": ("members",),
-    "remove-replica": ("members", "competing_changes"),
-}
-"""For each fault that provokes a planted bug, the strategies that inject it. Other faults come from the palette."""
-COMPETING_CHANGES_EVERY = 25
-"""One seed in this many starts with that trap. It is not in `STRATEGIES` because it enlarges the group, which is slow."""
 WATCHES_MAX = 3
-FAVOUR_PPM = 700_000
-"""The probability of favouring a fault that is known to provoke the planted bug."""
 
 
 class Adversary:
-    """Injects faults at random times until the harness's agenda is cleared.
+    """Injects faults at random times until the harness's agenda is cleared. It does not know which bug is planted.
 
-    turn: the seed's index. Consecutive seeds begin with different strategies.
-    pace: multiplies the interval between faults.
-    provoked_by: the faults that expose the planted bug soonest.
+    turn: the seed's index. Consecutive seeds favour different strategies, so that coverage is even.
     """
 
-    def __init__(
-        self,
-        harness: Harness,
-        scenario: Scenario,
-        rng: Stream,
-        turn: int = 0,
-        pace: int = 1,
-        provoked_by: tuple[str, ...] = (),
-    ) -> None:
+    def __init__(self, harness: Harness, scenario: Scenario, rng: Stream, turn: int = 0) -> None:
         self._harness, self._rng = harness, rng
         self._storage = scenario.of_role("storage")
         self._clients = scenario.of_role("client")
         self._election_us = scenario.consensus.election_us_max
         self._fsync_us = scenario.disk.fsync_us[-1]
-        favoured = tuple(name for name in provoked_by if rng.chance_ppm(FAVOUR_PPM))
-        names = self._pick_strategies(favoured, turn)
-        if turn % COMPETING_CHANGES_EVERY == COMPETING_CHANGES_EVERY - 1:
-            names.insert(0, "competing_changes")
-        if scenario.consensus.reads != "log":
-            # It replaces one of the other strategies.
-            names = ["old_leader", *rng.shuffle(names[:-1])]
         strategies = self._strategies_by_name(scenario)
+        # Traps appear twice, because many of their attempts miss.
+        pool = [*strategies, *TRAPS, "members", "palette", "wipe_twice"]
+        names = [pool[turn % len(pool)], *rng.shuffle(pool)[: rng.pick((0, 1, 1, 2, 3))]]
+        # These traps have the most effect in configurations that few seeds draw.
+        if WITHOUT_PRE_VOTE.get(scenario.protocol) in scenario.switches and rng.chance_ppm(400_000):
+            names = ["challenger", *names[:1]]
+        elif scenario.consensus.reads != "log" and rng.chance_ppm(300_000):
+            names = ["old_leader", *names[:1]]
         self._strategies = [strategies[name] for name in names]
-        drawn = tuple(name for name in favoured if name in DEFAULT and name not in STRATEGIES_BY_FAULT)
         sample = rng.shuffle(DEFAULT)[: rng.uniform_int(1, 6)]
-        self._faults = Palette(harness, drawn or tuple(sample), rng, self.draw_duration_us)
-        self._gap_us = pace * self._election_us * rng.pick((1, 2, 4)) // 4
+        self._faults = Palette(harness, tuple(sample), rng, self.draw_duration_us)
+        # A trap needs time to finish before the next fault disturbs it.
+        self._gap_us = self._election_us * rng.pick((2, 4, 6) if names[0] in TRAPS else (1, 2, 4)) // 4
         self._schedule_next()
-
-    def _pick_strategies(self, favoured: tuple[str, ...], turn: int) -> list[str]:
-        """Pick two to five strategies. The first is used most often."""
-        rng = self._rng
-        wanted = [rng.pick(STRATEGIES_BY_FAULT.get(name, ("palette",))) for name in favoured]
-        first = STRATEGIES[turn % len(STRATEGIES)]
-        others = [first, *rng.shuffle(STRATEGIES)[: rng.uniform_int(1, 4)]]
-        return rng.shuffle(wanted) + others[: max(1, len(others) - len(wanted))]
 
     def _strategies_by_name(self, scenario: Scenario) -> dict[str, Callable[[], None]]:
         traps = {name: trap(self._harness, scenario, self._rng) for name, trap in TRAPS.items()}
         return {
-            "ambush": self._ambush,
+            "fault_on_event": self._fault_on_event,
             "cut": self._cut,
             "kill": self._kill,
-            "lonely": self._lonely,
-            "massacre": self._massacre,
+            "isolate": self._isolate,
+            "kill_several": self._kill_several,
             "members": self._members,
             "palette": self._palette,
             "pause": self._pause,
-            "relapse": self._relapse,
+            "wipe_twice": self._wipe_twice,
             "rotate": self._rotate,
             "split": self._split,
             "unsynced": self._unsynced,
-            "weather": self._weather,
+            "degrade_network": self._degrade_network,
             **{name: partial(self._start_trap, trap) for name, trap in traps.items()},
         }
 
@@ -193,7 +128,7 @@ class Adversary:
     def _pause(self, node: NodeId = "") -> None:
         self._harness.inject(pairs.pause(node or self._victim()), self.draw_duration_us)
 
-    def _massacre(self, _: NodeId = "") -> None:
+    def _kill_several(self, _: NodeId = "") -> None:
         """Kill several replicas at once, possibly all, so that only their disk state survives."""
         for node in self._rng.shuffle(self._storage)[: self._rng.uniform_int(2, len(self._storage))]:
             self._kill(node)
@@ -204,7 +139,7 @@ class Adversary:
         split_at = self._rng.uniform_int(1, len(nodes) - 1)
         self._partition(tuple(nodes[:split_at]), tuple(nodes[split_at:]))
 
-    def _lonely(self, node: NodeId = "") -> None:
+    def _isolate(self, node: NodeId = "") -> None:
         """Partition off one replica, possibly with one other replica and one client."""
         node = node or self._victim()
         others = self._rng.shuffle([other for other in self._storage if other != node])
@@ -242,7 +177,7 @@ class Adversary:
         both = self._rng.chance_ppm(250_000)
         self._harness.inject(pairs.cut_link(src, dst, both), self.draw_duration_us)
 
-    def _weather(self, _: NodeId = "") -> None:
+    def _degrade_network(self, _: NodeId = "") -> None:
         """Set random rates of message loss, duplication and reordering."""
         levels = (0, 0, 50_000, 200_000, 500_000)
         ppm = [self._rng.pick(levels) for _ in range(3)]
@@ -264,12 +199,12 @@ class Adversary:
 
         self._watch(on_step)
 
-    def _ambush(self, _: NodeId = "") -> None:
+    def _fault_on_event(self, tags: tuple[str, ...] = TRIGGER_TAGS) -> None:
         """Wait for a protocol event, then immediately inject a fault, usually on the machine that it concerns."""
-        kinds = kinds_of([self._rng.pick(TRIGGER_TAGS)])
+        kinds = kinds_of([self._rng.pick(tags)])
         skipped = self._rng.pick((0, 0, 1, 2))
         inject = self._rng.pick(
-            (self._kill, self._kill, self._pause, self._lonely, self._cut, self._massacre)
+            (self._kill, self._kill, self._pause, self._isolate, self._cut, self._kill_several)
         )
         target = self._rng.pick(("it", "it", "other"))
         remaining = [skipped]
@@ -295,9 +230,14 @@ class Adversary:
         self._faults.inject()
 
     def _start_trap(self, trap: Trap) -> None:
-        """Start a multi-step trap."""
-        if len(self._harness.watches) < WATCHES_MAX:
-            trap.start(self._leader())
+        """Start a multi-step trap. Sometimes re-elect the leader first, so that it has state from an earlier term."""
+        if len(self._harness.watches) >= WATCHES_MAX:
+            return
+        leader = self._harness.leader()
+        if leader is None:
+            trap.start_when_led()
+        elif not (self._rng.chance_ppm(300_000) and trap.start_after_reelection(leader)):
+            trap.start(leader)
 
     def _members(self, _: NodeId = "") -> None:
         """Add or remove a replica, or transfer leadership. Sometimes make several changes in quick succession."""
@@ -308,11 +248,13 @@ class Adversary:
                 self._harness.submit(AddLearner(node))
             elif change is not RemoveReplica or self._may_remove():
                 self._harness.submit(change(node))
+        if self._rng.chance_ppm(400_000):
+            self._fault_on_event(("vote-cast", "configuration-chosen", "configuration-in-force"))
 
     def _may_remove(self) -> bool:
         return self._harness.group.may_remove(self._harness.fault_context, self._harness.steps)
 
-    def _relapse(self, _: NodeId = "") -> None:
+    def _wipe_twice(self, _: NodeId = "") -> None:
         """Wipe a replica and hold back its request to rejoin.
 
         The request arrives after the replica has been wiped again, removed and re-added, or restarted.

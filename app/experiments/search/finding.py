@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from app.checking.verdict import Verdict
 from app.consensus.planted_bug import PlantedBug
-from app.experiments.search.overrides import NO_OVERRIDES, Overrides, draw_overrides
+from app.experiments.search.overrides import NO_OVERRIDES, Overrides, default_search, draw_overrides
 from app.experiments.search.trial import Outcome, replay, trial
 from app.i18n import has_message, show, translate, translate_code
 from app.protocols import PROTOCOLS
@@ -58,7 +58,9 @@ class Finding(Struct, frozen=True):
 
 
 def plant_bug(scenario: Scenario, switch: str) -> Scenario:
-    """Return the scenario with a bug planted ("" for none), and with the protocol and settings that the bug needs.
+    """Return the scenario with a bug planted ("" for none), in the bug's protocol.
+
+    A bug may be in code that the scenario's settings never run, so a scenario without a `search` section gets one.
 
     Raises ScenarioError for an unknown bug, or for a protocol without a replicated log, which the key-value
     workload would not exercise.
@@ -76,10 +78,11 @@ def plant_bug(scenario: Scenario, switch: str) -> Scenario:
     if bug is not None and bug.replicas and bug.replicas != len(scenario.members()):
         scenario = with_size(scenario, bug.replicas, len(scenario.of_role("compute")))
     plain = scenario_to_plain(scenario)
-    needs = dict(bug.needs) if bug is not None else {}
+    settings = bug.settings if bug is not None else {}
     # Go through scenario validation, so that an unknown bug gets a clear error.
-    changed = {"switches": [*scenario.switches, switch], "consensus": {**plain["consensus"], **needs}}
-    return scenario_from({**plain, **changed})
+    changed = {"switches": [*scenario.switches, switch], "consensus": {**plain["consensus"], **settings}}
+    scenario = scenario_from({**plain, **changed})
+    return msgspec.structs.replace(scenario, search=scenario.search or default_search(scenario))
 
 
 def switches_of(protocol: str) -> tuple[PlantedBug, ...]:
@@ -146,6 +149,15 @@ def describe_steps(steps: Iterable[Timed]) -> list[Plain]:
         }
         for step in steps
     ]
+
+
+def describe_schedule(finding: Finding) -> Plain:
+    """Describe a finding's violation, its steps and the settings that its seed drew."""
+    return {
+        "sentence": finding.sentence,
+        "schedule": describe_steps(finding.steps),
+        "overrides": msgspec.to_builtins(finding.overrides),
+    }
 
 
 def to_plain(finding: Finding) -> Plain:

@@ -60,6 +60,7 @@ class Harness(Runner):
     stopped: a violation was found that no broken assumption explains, or the simulation has failed.
     violated_us: the shortest run length that includes the first such violation, or None.
     watches: the active triggers.
+    idle_until_us: the workload sends nothing until then, so that the replicas' logs stay equal.
     coverage: how often each command met each machine state; see `coverage`.
     skips_sends: log `message-sent` only while a watch waits for it. This is faster, but the checkers use those
     entries as a clock, so they may report a violation a few entries later.
@@ -78,6 +79,7 @@ class Harness(Runner):
         self.violated_us: int | None = None
         self.watches: list[Watch] = []
         self.coverage: Counter[str] = Counter()
+        self.idle_until_us = 0
         self.skips_sends = False
 
     @classmethod
@@ -116,13 +118,13 @@ class Harness(Runner):
         return [node for node in self._replicas if machines[node].state == UP]
 
     def leader(self) -> NodeId | None:
-        """Return a running replica that leads or is campaigning, or None."""
-        machines = self.fault_context.machines
+        """Return the running replica that leads or, failing that, campaigns in the highest ballot, or None."""
+        machines, ranked = self.fault_context.machines, []
         for node in self.running_replicas():
-            replica = getattr(machines[node].process, "replica", None)
-            if getattr(replica, "leader", None) is not None:
-                return node
-        return None
+            leader = getattr(getattr(machines[node].process, "replica", None), "leader", None)
+            if leader is not None:
+                ranked.append((leader.elected, leader.ballot, node))
+        return max(ranked)[2] if ranked else None
 
     def advance(self, until_us: int, stop_on: Set[type[Event]] = frozenset()) -> list[Entry]:
         if self.skips_sends:

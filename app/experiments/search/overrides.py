@@ -7,24 +7,49 @@ replays in the scenario as it is.
 from __future__ import annotations
 
 from msgspec import Struct
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from app.consensus.reads import LOG
 from app.consensus.session import SessionSettings
+from app.protocols import PROTOCOLS
+from app.scenarios import load_shipped
 from app.simulation.randomness import stream
-from app.world.scenario import Scenario
+from app.world.scenario import Scenario, SearchSetting, Variation
+from app.world.variants import with_size
+
+WITHOUT_PRE_VOTE = {"multipaxos": "campaigns-without-asking", "raft": "raft-without-pre-vote"}
 
 
 class Overrides(Struct, frozen=True, omit_defaults=True):
-    """reads: replaces `consensus.reads` unless empty. session: replaces `clients.session` unless None."""
+    """Changes to a scenario. An empty field changes nothing.
+
+    Attributes:
+        reads: Replaces `consensus.reads`.
+        session: Replaces `clients.session`.
+        consensus: Other `consensus` settings.
+        voters: Replaces the storage nodes with this many voters, and `spares` other nodes.
+        variant: A harmless variant of the protocol.
+    """
 
     reads: str = ""
     session: SessionSettings | None = None
+    consensus: dict[str, int] = {}
+    voters: int = 0
+    spares: int = 0
+    variant: str = ""
 
     def apply(self, scenario: Scenario) -> Scenario:
         """Return the scenario with these settings."""
-        if self.reads:
-            scenario = replace(scenario, consensus=replace(scenario.consensus, reads=self.reads))
+        if self.voters:
+            scenario = with_size(scenario, self.voters + self.spares, len(scenario.of_role("compute")))
+            spares = scenario.of_role("storage")[self.voters :]
+            machines = tuple(replace(one, spare=one.node in spares) for one in scenario.machines)
+            scenario = replace(scenario, machines=machines)
+        if self.variant:
+            scenario = replace(scenario, switches=(*scenario.switches, self.variant))
+        if self.reads or self.consensus:
+            reads = self.reads or scenario.consensus.reads
+            scenario = replace(scenario, consensus=replace(scenario.consensus, reads=reads, **self.consensus))
         if self.session is not None:
             scenario = replace(scenario, clients=replace(scenario.clients, session=self.session))
         return scenario
@@ -34,10 +59,50 @@ NO_OVERRIDES = Overrides()
 
 
 def draw_overrides(scenario: Scenario, seed: int) -> Overrides:
-    """Draw the settings for a seed. A scenario or planted bug that selects ReadIndex or lease reads keeps them."""
+    """Draw the settings for a seed. A scenario that selects ReadIndex or lease reads keeps them."""
     search = scenario.search
     if search is None:
         return NO_OVERRIDES
     modes = [mode for mode, weight in sorted(search.reads.items()) for _ in range(weight)]
     reads = stream(seed, "search:reads").pick(modes) if modes and scenario.consensus.reads == LOG else LOG
-    return Overrides("" if reads == LOG else reads, search.session)
+    drawn = _draw_variation(scenario, search.vary or Variation(), seed)
+    return replace(drawn, reads="" if reads == LOG else reads, session=search.session)
+
+
+def _draw_variation(scenario: Scenario, vary: Variation, seed: int) -> Overrides:
+    rng, changes = stream(seed, "search:settings"), {}
+    for name, (own_name, value) in _variable_settings(scenario).items():
+        values = getattr(vary, name)
+        if values and values[0] == value and (drawn := rng.pick(values)) != value:
+            changes[own_name] = drawn
+    voters = changes.pop("voters", 0)
+    spares = int(voters > 0 and scenario.members() != scenario.of_role("storage"))
+    variant = "" if rng.pick(vary.pre_vote or (True,)) else WITHOUT_PRE_VOTE.get(scenario.protocol, "")
+    if variant and PROTOCOLS[scenario.protocol].complaint((*scenario.switches, variant)):
+        variant = ""
+    return Overrides(consensus=changes, voters=voters, spares=spares, variant=variant)
+
+
+def _variable_settings(scenario: Scenario) -> dict[str, tuple[str, int]]:
+    """Return the protocol's name and the scenario's value for each number in `Variation` that applies."""
+    settings, shared_names = asdict(scenario.consensus), PROTOCOLS[scenario.protocol].also_called
+    if not (settings.get("quorum1") or settings.get("quorum2")):
+        settings["voters"] = len(scenario.members())
+    named = {shared_names.get(name, name): (name, value) for name, value in settings.items()}
+    return {name: named[name] for name in Variation.__struct_fields__ if name in named}
+
+
+def default_search(scenario: Scenario) -> SearchSetting:
+    """Return the read modes and variation of the `search` scenario, starting from this scenario's values."""
+    search = load_shipped("search").search
+    assert search is not None, "see search.yaml"
+    assert search.vary is not None, "see search.yaml"
+    # Times depend on the scenario's network, and kubelets need their sessions.
+    values = {
+        name: (value, *getattr(search.vary, name)[1:])
+        for name, (_, value) in _variable_settings(scenario).items()
+        if not name.endswith("_us")
+        and not (name == "sessions_max" and scenario.of_role("compute"))
+        and not (name == "voters" and value not in search.vary.voters)
+    }
+    return SearchSetting(None, search.reads, replace(Variation(pre_vote=search.vary.pre_vote), **values))

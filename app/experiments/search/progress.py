@@ -1,4 +1,4 @@
-"""A bounded liveness check: once all faults have ended, operations must get responses.
+"""A bounded liveness check: once all faults have ended, operations must get responses and members must catch up.
 
 Fischer, Lynch and Paterson (1985) rule out a stronger guarantee. Progress is promised only once the network and the
 machines behave for long enough (Paxos Made Simple, section 2.4).
@@ -50,7 +50,7 @@ class Progress:
         self.fault_free_since_us: int | None = now_us
         self.answered = 0
         self.decided = 0
-        self._longest_us = 0
+        self._longest_us = self._last_slot = self._fault_free_slot = 0
         self._decided_us = now_us
         self._seq = self._fault_free_seq = 0
         self._invoked_us: dict[tuple[str, int], int] = {}
@@ -98,7 +98,36 @@ class Progress:
 
     def verdicts(self, now_us: int, context: FaultContext) -> list[Verdict]:
         """Return the liveness violations at the end of a run."""
-        return [*self._displaced_member_verdicts(context), *self._stuck_verdicts(now_us)]
+        return [
+            *self._displaced_member_verdicts(context),
+            *self._stuck_verdicts(now_us),
+            *self._lag_verdicts(now_us, context),
+        ]
+
+    def lagging(self, context: FaultContext) -> dict[str, int]:
+        """Return the last applied slot of each member that lacks a slot from before the fault-free period."""
+        members = self.group.configurations[-1].members if self.group.configurations else ()
+        replicas = {node: getattr(context.machines[node].process, "replica", None) for node in members}
+        applied = {node: replica.applied for node, replica in replicas.items() if replica is not None}
+        return {node: slot for node, slot in applied.items() if slot < self._fault_free_slot}
+
+    def _lag_verdicts(self, now_us: int, context: FaultContext) -> list[Verdict]:
+        since_us = self.fault_free_since_us
+        if since_us is None or not self.answered or now_us - since_us < self.timeout_us:
+            return []
+        seqs = (self._fault_free_seq,)
+        shared = {"slot": self._fault_free_slot, "ms": (now_us - since_us) // 1_000}
+        return [
+            Verdict(
+                "progress",
+                INVALID,
+                self._seq,
+                seqs,
+                "replica-behind",
+                {"node": node, "applied": applied, **shared},
+            )
+            for node, applied in self.lagging(context).items()
+        ]
 
     def _displaced_member_verdicts(self, context: FaultContext) -> list[Verdict]:
         """Report healthy replicas that lost their vote without being removed, which silently reduces fault tolerance."""
@@ -125,6 +154,7 @@ class Progress:
 
     def _on_chosen(self, at_us: int, event: Any) -> None:
         self.decided += 1
+        self._last_slot = max(self._last_slot, event.slot)
         self._longest_us = max(self._longest_us, at_us - self._decided_us)
         self._decided_us = at_us
 
@@ -173,5 +203,5 @@ class Progress:
         self.fault_free_since_us = (
             None if self._active_faults else max([at_us, *[flight.arrives_us for flight in flights]])
         )
-        self._fault_free_seq = self._seq
+        self._fault_free_seq, self._fault_free_slot = self._seq, self._last_slot
         self.answered = 0

@@ -11,13 +11,11 @@ from msgspec import Struct
 
 from app.checking.linearizability.batch import BatchHistory
 from app.checking.verdict import Verdict
-from app.consensus.planted_bug import PlantedBug
 from app.experiments.search.adversary import Adversary
 from app.experiments.search.harness import Harness
 from app.experiments.search.overrides import draw_overrides
 from app.experiments.search.progress import TIMEOUT_ELECTIONS
 from app.experiments.search.workload import Workload
-from app.protocols import PROTOCOLS
 from app.simulation.randomness import stream
 from app.vocabulary.commands import PutKey
 from app.world.runner import Timed
@@ -82,9 +80,7 @@ def _run_trial(harness: Harness, seed: int) -> Outcome:
     clients = scenario.of_role("client")
     workload_rng, rare_rng = stream(seed, "search:workload"), stream(seed, "search:workload:rarely")
     Workload(harness, clients, scenario.consensus.election_us_min, workload_rng, rare_rng)
-    provoked_by = tuple(fault for switch in planted_in(scenario) for fault in switch.provoked_by)
-    rng = stream(seed, "search:adversary")
-    adversary = Adversary(harness, scenario, rng, turn=seed, provoked_by=provoked_by)
+    adversary = Adversary(harness, scenario, stream(seed, "search:adversary"), turn=seed)
     harness.run(FAULT_PHASE_ELECTIONS * election_us)
     if not harness.stopped:
         harness.clear()
@@ -106,14 +102,12 @@ def _probe_recovery(harness: Harness, clients: Sequence[str], election_us: int) 
             harness.run(min(harness.now_us + election_us // 4, next_us))
         if progress.answered:
             harness.run(harness.now_us + election_us)
+            while (
+                harness.now_us < until_us and not harness.stopped and progress.lagging(harness.fault_context)
+            ):
+                harness.run(min(harness.now_us + election_us, until_us))
             return
     harness.run(until_us)
-
-
-def planted_in(scenario: Scenario) -> tuple[PlantedBug, ...]:
-    """Return the planted bugs and controls that a scenario enables."""
-    spec = PROTOCOLS[scenario.protocol]
-    return tuple(bug for bug in (*spec.switches, *spec.controls) if bug.id in scenario.switches)
 
 
 def replay(scenario: Scenario, seed: int, steps: Iterable[Timed], until_us: int) -> Outcome:

@@ -49,7 +49,8 @@ class Workload:
 
     def _submit_operations(self, client: NodeId) -> None:
         # Send occasional bursts, because slots are reordered mostly with a full window and batching.
-        for _ in range(self._rng.pick((1, 1, 1, 1, 3))):
+        idle = self._harness.now_us < self._harness.idle_until_us
+        for _ in range(0 if idle else self._rng.pick((1, 1, 1, 1, 3))):
             self._harness.submit(self.draw(client))
         self._schedule_next(client)
 

@@ -131,7 +131,7 @@ class CommandModel(BaseModel):
 class TraceModel(BaseModel):
     """A counterexample. Its scenario, switch, overrides, seed and commands fully determine the run.
 
-    overrides: `reads` and `session`, if the seed used different values from the scenario.
+    overrides: the settings that the seed used instead of the scenario's.
     """
 
     scenario: str

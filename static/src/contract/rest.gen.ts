@@ -1589,7 +1589,7 @@ export interface TraceList {
 /**
  * A counterexample. Its scenario, switch, overrides, seed and commands fully determine the run.
  *
- * overrides: `reads` and `session`, if the seed used different values from the scenario.
+ * overrides: the settings that the seed used instead of the scenario's.
  */
 export interface TraceModel {
   command_line: string;

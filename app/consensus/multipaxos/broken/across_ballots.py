@@ -26,5 +26,4 @@ SWITCH = PlantedBug(
     source="van Renesse and Altinbuken, Paxos Made Moderately Complex (2015), section 2.3: a commander's ballot",
     caught_by=("quorums", "agreement", "applied"),
     plants={"leader": CrossBallotLeader},
-    provoked_by=("hold-message", "link-delay", "pause"),
 )

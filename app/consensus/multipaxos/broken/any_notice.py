@@ -28,5 +28,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.3; Junqueira, Reed and Serafini, Zab (2011), section 2",
     caught_by=("applied", "equal-states", "agreement"),
     plants={"learner": AnyBallotLearner},
-    provoked_by=("partition", "kill", "pause"),
 )

@@ -33,5 +33,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.3: a learner must find out what a majority accepted",
     caught_by=("applied", "equal-states", "agreement"),
     plants={"upkeep": VoteServingMaintenance},
-    provoked_by=("weather", "kill", "partition"),
 )

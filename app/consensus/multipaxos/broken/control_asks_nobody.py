@@ -26,5 +26,4 @@ CONTROL = PlantedBug(
     sentence="A replica campaigns without a pre-vote, and can be elected while the others still follow a leader.",
     source="Lamport, Paxos Made Simple (2001), section 2.4; Ongaro (2014), sections 4.2.3 and 9.6: disruptive servers",
     plants={"election": NoPreVoteElection},
-    provoked_by=("cut-link", "partition", "weather"),
 )

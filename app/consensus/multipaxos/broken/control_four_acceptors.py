@@ -10,6 +10,6 @@ CONTROL = PlantedBug(
     sentence="With four acceptors, three promises elect a leader and two votes choose a value. The quorums always "
     "intersect.",
     source="Howard, Malkhi and Spiegelman, Flexible Paxos (2016), section 4: even numbers of acceptors",
-    needs={"quorum1": 3, "quorum2": 2},
+    settings={"quorum1": 3, "quorum2": 2},
     replicas=4,
 )

@@ -11,5 +11,5 @@ CONTROL = PlantedBug(
     sentence="Replicas campaign without a pre-vote, and only leases prevent two concurrent leaders.",
     source="Chandra et al., Paxos Made Live (2007), section 5.2: master leases",
     plants={"election": NoPreVoteElection},
-    needs={"reads": "lease"},
+    settings={"reads": "lease"},
 )

@@ -27,6 +27,4 @@ SWITCH = PlantedBug(
     source="van Renesse and Altinbuken, Paxos Made Moderately Complex (2015), section 2.3: waitfor is a set",
     caught_by=("quorums", "agreement", "applied"),
     plants={"leader": DoubleCountingLeader},
-    replicas=5,
-    provoked_by=("weather", "partition"),
 )

@@ -23,9 +23,5 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.4; van Renesse and Altinbuken, Paxos Made Moderately Complex "
     "(2015), section 3",
     caught_by=("progress",),
-    replicas=3,
     plants={"election": DuellingElection},
-    needs={
-        "retransmit_us": 12_000
-    },  # The timeout must be shorter than a campaign, or one of them would succeed.
 )

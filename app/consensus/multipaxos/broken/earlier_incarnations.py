@@ -26,5 +26,4 @@ SWITCH = PlantedBug(
     source="Michael et al., Recovering Shared Objects Without Stable Storage (2017)",
     caught_by=("quorums",),
     plants={"leader": LenientLeader},
-    provoked_by=("wipe",),
 )

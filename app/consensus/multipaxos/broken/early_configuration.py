@@ -23,5 +23,4 @@ SWITCH = PlantedBug(
     "Ongaro, raft-dev (2015), bug in single-server membership changes; etcd issues 5004, 7625, 2397",
     caught_by=("configurations", "quorums", "agreement", "applied"),
     plants={"configurations": NoWindowConfigurations},
-    provoked_by=("add-replica", "remove-replica", "wipe"),
 )

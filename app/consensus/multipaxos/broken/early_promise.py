@@ -25,5 +25,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.5: records its intended response before sending it",
     caught_by=("quorums", "promises", "votes", "agreement"),
     plants={"acceptor": EarlyPromiseAcceptor},
-    provoked_by=("kill", "slow-disk"),
 )

@@ -25,5 +25,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.5; Chandra et al., Paxos Made Live (2007), section 4.2",
     caught_by=("quorums", "agreement", "applied"),
     plants={"acceptor": EarlyVoteAcceptor},
-    provoked_by=("kill", "slow-disk"),
 )

@@ -23,5 +23,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.2, P2c: the highest-numbered among the responses",
     caught_by=("votes-safe", "agreement", "applied", "equal-states"),
     plants={"leader": FirstPromiseLeader},
-    provoked_by=("kill", "partition", "weather"),
 )

@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.2, P2c: the highest-numbered proposal among the responses",
     caught_by=("votes-safe", "agreement", "applied", "equal-states"),
     plants={"leader": FirstVoteLeader},
-    provoked_by=("partition", "kill"),
 )

@@ -27,5 +27,4 @@ SWITCH = PlantedBug(
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 6.3: linearizable semantics",
     caught_by=("exactly-once", "linearizability"),
     plants={"sessions": NoDeduplicationTable},
-    provoked_by=("kill", "weather"),
 )

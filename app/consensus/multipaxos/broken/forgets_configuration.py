@@ -23,6 +23,4 @@ SWITCH = PlantedBug(
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 5.1: the latest configuration in the snapshot",
     caught_by=("equal-states", "configurations", "quorums", "agreement", "applied", "one-leader"),
     plants={"configurations": UnsavedConfigurations},
-    needs={"snapshot_every": 2, "window": 4},
-    provoked_by=("add-replica", "remove-replica", "kill", "wipe"),
 )

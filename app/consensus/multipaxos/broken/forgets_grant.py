@@ -23,6 +23,4 @@ SWITCH = PlantedBug(
     caught_by=("one-leader", "linearizability", "reads"),
     # Pre-votes would also delay the other candidates, and mask the bug.
     plants={"grants": ForgetfulGrants, "election": NoPreVoteElection},
-    needs={"reads": "lease"},
-    provoked_by=("kill", "cut-link", "partition"),
 )

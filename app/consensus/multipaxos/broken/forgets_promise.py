@@ -27,5 +27,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), sections 2.2 and 2.5: stable storage before the reply",
     caught_by=("promises", "votes", "votes-safe", "agreement"),
     plants={"acceptor": ForgetfulAcceptor},
-    provoked_by=("kill",),
 )

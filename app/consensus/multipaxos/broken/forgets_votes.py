@@ -26,5 +26,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.5; Kirsch and Amir, Paxos for System Builders (2008), section 4.4",
     caught_by=("votes-safe", "agreement", "votes", "one-value-per-ballot", "applied", "equal-states"),
     plants={"acceptor": VotelessAcceptor},
-    provoked_by=("kill", "partition"),
 )

@@ -23,5 +23,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.2, P2c; tlaplus/Examples, Paxos.tla, action Phase2a",
     caught_by=("votes-safe", "agreement", "applied", "equal-states"),
     plants={"leader": VoteIgnoringLeader},
-    provoked_by=("kill", "partition", "pause"),
 )

@@ -25,5 +25,4 @@ SWITCH = PlantedBug(
     source="van Renesse and Altinbuken, Paxos Made Moderately Complex (2015), section 2.3: a scout's ballot",
     caught_by=("quorums", "agreement", "applied"),
     plants={"leader": StalePromiseLeader},
-    provoked_by=("link-delay", "slow-disk", "weather"),
 )

@@ -29,7 +29,4 @@ SWITCH = PlantedBug(
     source="Gray and Cheriton, Leases (1989), section 2; Chandra et al., Paxos Made Live (2007), section 5.2",
     caught_by=("one-leader", "linearizability", "reads"),
     plants={"replica": ReplyTimeLeaseReplica},
-    needs={"reads": "lease"},
-    replicas=3,
-    provoked_by=("link-delay", "hold-message", "cut-link"),
 )

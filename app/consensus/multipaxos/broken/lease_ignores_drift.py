@@ -10,6 +10,4 @@ SWITCH = PlantedBug(
     source="Gray and Cheriton, Leases (1989), section 5: clock drift; Ongaro (2014), section 6.4.1",
     caught_by=("one-leader", "linearizability", "reads"),
     overrides={"drift_ppm_max": 0},
-    needs={"reads": "lease", "drift_ppm_max": 300_000},
-    provoked_by=("clock-drift", "partition"),
 )

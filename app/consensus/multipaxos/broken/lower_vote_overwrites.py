@@ -28,5 +28,4 @@ SWITCH = PlantedBug(
     "Paxos Made Moderately Complex (2015), section 2.3: phase 2 raises the ballot, too",
     caught_by=("promises", "votes", "votes-safe", "agreement"),
     plants={"acceptor": VoteOverwritingAcceptor},
-    provoked_by=("hold-message", "partition"),
 )

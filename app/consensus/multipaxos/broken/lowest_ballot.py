@@ -23,5 +23,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.2, P2c",
     caught_by=("votes-safe", "agreement", "applied", "equal-states"),
     plants={"leader": LowestBallotLeader},
-    provoked_by=("partition", "kill", "pause"),
 )

@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 6.2; etcd-io/raft, CheckQuorum",
     caught_by=("one-leader", "linearizability"),
     plants={"leader": NoCheckQuorumLeader},
-    provoked_by=("partition",),
 )

@@ -31,5 +31,4 @@ SWITCH = PlantedBug(
     "Chand, Liu and Stoller, Formal Verification of Multi-Paxos (2016)",
     caught_by=("votes-safe", "agreement", "applied", "equal-states"),
     plants={"leader": MajorityLeader},
-    provoked_by=("kill", "partition", "weather"),
 )

@@ -25,5 +25,4 @@ SWITCH = PlantedBug(
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 6.3; dslabs lab 1, at-most-once",
     caught_by=("exactly-once", "linearizability"),
     plants={"sessions": LatestOnlyTable},
-    provoked_by=("hold-message", "link-delay", "weather"),
 )

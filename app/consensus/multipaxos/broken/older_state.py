@@ -22,6 +22,4 @@ SWITCH = PlantedBug(
     source="etcd-io/raft, raft.restore: a snapshot at or below the commit index is ignored; etcd issue 10166",
     caught_by=("recovery", "applied", "agreement"),
     plants={"upkeep": AnySnapshotMaintenance},
-    needs={"keep_slots": 0, "hold_back_slots": 0, "snapshot_every": 2, "catchup_us": 2_000},
-    provoked_by=("weather", "partition", "pause"),
 )

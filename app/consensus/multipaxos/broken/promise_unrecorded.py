@@ -35,5 +35,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.2, P1b; tlaplus/Examples, Paxos.tla, action Phase1b",
     caught_by=("promises", "votes", "votes-safe", "agreement"),
     plants={"acceptor": UnrecordedPromiseAcceptor},
-    provoked_by=("partition", "kill", "pause"),
 )

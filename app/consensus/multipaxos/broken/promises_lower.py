@@ -26,5 +26,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.2, P1a and phase 1b",
     caught_by=("promises", "votes", "votes-safe", "agreement"),
     plants={"acceptor": LowerPromiseAcceptor},
-    provoked_by=("partition", "weather", "pause"),
 )

@@ -24,5 +24,4 @@ SWITCH = PlantedBug(
     "Jepsen, etcd and Consul (2014)",
     caught_by=("linearizability", "reads", "one-leader"),
     plants={"replica": LogBypassingReplica},
-    provoked_by=("partition", "pause"),
 )

@@ -36,6 +36,4 @@ SWITCH = PlantedBug(
         "reads",
     ),
     plants={"replica": EarlyReadReplica},
-    needs={"reads": "read-index"},
-    provoked_by=("kill", "partition", "slow-disk"),
 )

@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 3: phase 1 for infinitely many instances",
     caught_by=("votes-safe", "agreement", "applied", "equal-states"),
     plants={"acceptor": LatestVoteAcceptor},
-    provoked_by=("partition", "kill", "pause"),
 )

@@ -25,5 +25,4 @@ SWITCH = PlantedBug(
     source="tlaplus/Examples, Paxos.tla, Inv, third conjunct",
     caught_by=("votes-safe", "agreement", "applied", "equal-states"),
     plants={"acceptor": WrongBallotAcceptor},
-    provoked_by=("partition", "kill", "pause"),
 )

@@ -30,5 +30,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.5: remembers the highest-numbered proposal it has tried to issue",
     caught_by=("one-leader", "one-value-per-ballot", "agreement", "equal-states", "applied", "quorums"),
     plants={"election": BallotReusingElection},
-    provoked_by=("kill", "weather"),
 )

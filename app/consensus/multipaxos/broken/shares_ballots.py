@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.5: different proposers choose from disjoint sets of numbers",
     caught_by=("one-leader", "one-value-per-ballot", "agreement"),
     plants={"election": SharedBallotElection},
-    provoked_by=("kill", "partition"),
 )

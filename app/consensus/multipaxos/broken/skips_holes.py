@@ -27,5 +27,4 @@ SWITCH = PlantedBug(
     "section 2.1: slot_out",
     caught_by=("applied", "equal-states", "agreement"),
     plants={"learner": GapSkippingLearner},
-    provoked_by=("weather", "partition"),
 )

@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     source="tlaplus/Examples, MultiPaxos-SMR, README: MajorityNum - 1; dslabs lab 3, IncorrectSingleInstancePaxos",
     caught_by=("quorums", "agreement", "applied"),
     plants={"leader": SmallAcceptQuorumLeader},
-    provoked_by=("kill", "partition"),
 )

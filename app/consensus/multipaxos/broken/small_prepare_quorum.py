@@ -26,5 +26,4 @@ SWITCH = PlantedBug(
     source="tlaplus/Examples, Voting.tla, assumption QuorumAssumption; Howard et al., Flexible Paxos (2016), section 3",
     caught_by=("quorums", "votes-safe", "agreement", "applied"),
     plants={"leader": SmallPrepareQuorumLeader},
-    provoked_by=("kill", "partition"),
 )

@@ -24,6 +24,4 @@ SWITCH = PlantedBug(
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), sections 5.1 and 6.3: sessions are part of the state",
     caught_by=("equal-states", "exactly-once", "linearizability"),
     plants={"sessions": TruncatedTable},
-    needs={"snapshot_every": 2},
-    provoked_by=("kill", "weather"),
 )

@@ -29,5 +29,4 @@ SWITCH = PlantedBug(
     source="etcd-io/raft, testdata/async_storage_writes_append_aba_race.txt",
     caught_by=("quorums", "agreement", "applied"),
     plants={"acceptor": StaleAckAcceptor},
-    provoked_by=("kill", "slow-disk", "partition"),
 )

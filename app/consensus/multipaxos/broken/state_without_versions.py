@@ -26,5 +26,4 @@ SWITCH = PlantedBug(
     "equal states; Chandra et al., Paxos Made Live (2007), section 6.2, checksums of replicated data",
     caught_by=("equal-states",),
     plants={"sessions": VersionlessTable},
-    provoked_by=("kill", "partition"),
 )

@@ -23,5 +23,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.3: accepted by a majority of the acceptors",
     caught_by=("applied", "equal-states", "agreement"),
     plants={"learner": EagerLearner},
-    provoked_by=("partition", "kill"),
 )

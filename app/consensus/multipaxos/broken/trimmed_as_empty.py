@@ -25,6 +25,4 @@ SWITCH = PlantedBug(
     source="dslabs lab 3, garbage collection; Chandra et al., Paxos Made Live (2007), section 5.5, snapshots",
     caught_by=("votes-safe", "agreement", "applied", "equal-states"),
     plants={"acceptor": TrimmedAsEmptyAcceptor},
-    needs={"keep_slots": 0, "hold_back_slots": 0, "snapshot_every": 2},
-    provoked_by=("partition", "kill", "pause"),
 )

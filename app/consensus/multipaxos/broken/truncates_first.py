@@ -26,6 +26,4 @@ SWITCH = PlantedBug(
     source="Chandra et al., Paxos Made Live (2007), section 5.5, snapshots; etcd-io/raft, the contract of Ready",
     caught_by=("recovery", "agreement", "applied"),
     plants={"upkeep": TrimFirstMaintenance},
-    needs={"keep_slots": 0, "hold_back_slots": 0, "snapshot_every": 2},
-    provoked_by=("kill", "slow-disk"),
 )

@@ -24,5 +24,4 @@ SWITCH = PlantedBug(
     source="tlaplus/Examples, Voting.tla, OneValuePerBallot; Lamport, Paxos Made Simple (2001), section 2.2, P2b",
     caught_by=("one-value-per-ballot", "agreement", "applied", "equal-states"),
     plants={"leader": TwoValuesLeader},
-    provoked_by=("weather", "partition", "kill"),
 )

@@ -24,5 +24,4 @@ SWITCH = PlantedBug(
     source="Jepsen, the semantics of :info and :fail; knossos, data/cas-register/bad/immediate-failure.edn",
     caught_by=("linearizability",),
     plants={"recorder": TimeoutAsFailureRecorder},
-    provoked_by=("kill", "partition", "weather"),
 )

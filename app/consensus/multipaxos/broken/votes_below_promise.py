@@ -31,5 +31,4 @@ SWITCH = PlantedBug(
     source="Lamport, Paxos Made Simple (2001), section 2.2, P1a; dslabs lab 3, IncorrectSingleInstancePaxos",
     caught_by=("votes", "votes-safe", "agreement"),
     plants={"acceptor": PromiseIgnoringAcceptor},
-    provoked_by=("partition", "pause", "weather"),
 )

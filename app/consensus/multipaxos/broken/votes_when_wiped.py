@@ -26,5 +26,4 @@ SWITCH = PlantedBug(
     "Recovering Shared Objects Without Stable Storage (2017)",
     caught_by=("promises", "votes", "votes-safe", "agreement", "one-value-per-ballot", "recovery", "applied"),
     plants={"membership": WipeIgnoringMembership},
-    provoked_by=("wipe", "bit-rot", "kill"),
 )

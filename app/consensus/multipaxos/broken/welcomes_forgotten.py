@@ -26,6 +26,4 @@ SWITCH = PlantedBug(
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 6.3: expired sessions must be refused",
     caught_by=("exactly-once", "linearizability"),
     plants={"sessions": NoExpiryTable},
-    needs={"sessions_max": 2},
-    provoked_by=("link-delay", "weather"),
 )

@@ -36,5 +36,4 @@ SWITCH = PlantedBug(
     source="Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014), section 5.4.1",
     caught_by=("leader-completeness", "votes-safe", "agreement", "append-only", "applied"),
     plants={"voter": AnyLogVoter, "election": AnyLogElection},
-    provoked_by=("kill", "partition", "isolate"),
 )

@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     "AppendEntries 5: the index of the last new entry",
     caught_by=("equal-states", "applied", "agreement"),
     plants={"server": OvercommittingServer},
-    provoked_by=("partition", "kill", "isolate"),
 )

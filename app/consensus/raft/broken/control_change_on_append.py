@@ -94,5 +94,4 @@ CONTROL = PlantedBug(
     sentence="A server uses a new configuration as soon as it is in its log, before it is committed.",
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 4.1, with the fix from raft-dev (July 2015)",
     plants={"server": AppendTimeServer, "election": AppendTimeElection},
-    provoked_by=("add-replica", "remove-replica", "partition"),
 )

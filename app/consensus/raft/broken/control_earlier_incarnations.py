@@ -40,5 +40,4 @@ CONTROL = PlantedBug(
     sentence="A leader counts the votes and acknowledgements that a wiped server sent before it rejoined.",
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 3.8: rejoining after losing state",
     plants={"leader": LenientLeader},
-    provoked_by=("wipe",),
 )

@@ -21,5 +21,4 @@ CONTROL = PlantedBug(
     sentence="A server starts a new term without a pre-vote, and deposes a leader that the others can still reach.",
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), sections 4.2.3 and 9.6: disruptive servers",
     plants={"election": NoPreVoteElection},
-    provoked_by=("cut-link", "partition", "weather"),
 )

@@ -34,6 +34,4 @@ SWITCH = PlantedBug(
     "groups.google.com/g/raft-dev/c/t4xj6dJTP6E",
     caught_by=("leader-completeness", "agreement", "append-only"),
     plants={"server": EarlyChangeServer, "election": AppendTimeElection},
-    replicas=4,
-    provoked_by=("remove-replica",),
 )

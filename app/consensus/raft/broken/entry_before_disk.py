@@ -28,5 +28,4 @@ SWITCH = PlantedBug(
     "persistent; etcd-io/raft, the contract of Ready",
     caught_by=("quorums", "agreement", "applied"),
     plants={"server": EarlyAckServer},
-    provoked_by=("kill", "slow-disk"),
 )

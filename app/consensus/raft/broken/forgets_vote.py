@@ -30,5 +30,4 @@ SWITCH = PlantedBug(
     caught_by=("one-leader", "quorums", "log-matching", "append-only", "agreement"),
     # Pre-votes would prevent two campaigns in one term, and mask the bug.
     plants={"voter": ForgetfulVoter, "election": NoPreVoteElection},
-    provoked_by=("kill",),
 )

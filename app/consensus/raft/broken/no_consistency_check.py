@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     "figure 2, AppendEntries 2",
     caught_by=("log-matching", "quorums", "equal-states", "applied", "agreement"),
     plants={"log": UncheckedLog},
-    provoked_by=("kill", "partition", "isolate"),
 )

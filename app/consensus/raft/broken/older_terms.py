@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     "figure 8",
     caught_by=("quorums", "agreement", "leader-completeness", "applied"),
     plants={"leader": CountingLeader},
-    provoked_by=("kill", "partition", "isolate"),
 )

@@ -27,6 +27,4 @@ SWITCH = PlantedBug(
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 6.4, step 1",
     caught_by=("linearizability", "reads"),
     plants={"server": EarlyReadServer},
-    needs={"reads": "read-index"},
-    provoked_by=("kill", "partition", "slow-disk"),
 )

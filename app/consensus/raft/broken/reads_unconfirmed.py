@@ -40,6 +40,4 @@ SWITCH = PlantedBug(
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 6.4; Jepsen, etcd and Consul (2014)",
     caught_by=("linearizability", "reads", "one-leader"),
     plants={"server": UnconfirmedReadServer},
-    needs={"reads": "read-index"},
-    provoked_by=("partition", "isolate"),
 )

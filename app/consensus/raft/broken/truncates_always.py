@@ -36,5 +36,4 @@ SWITCH = PlantedBug(
         "equal-states",
     ),
     plants={"log": ShrinkingLog},
-    provoked_by=("weather", "duplicate-message", "reorder-message", "kill"),
 )

@@ -22,5 +22,4 @@ SWITCH = PlantedBug(
     source="Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014), section 5.2",
     caught_by=("one-leader", "quorums", "log-matching", "append-only", "agreement"),
     plants={"voter": MultipleVoteVoter},
-    provoked_by=("kill", "partition", "weather"),
 )

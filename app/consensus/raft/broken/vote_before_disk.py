@@ -26,5 +26,4 @@ SWITCH = PlantedBug(
     "on stable storage before responding to RPCs",
     caught_by=("quorums", "one-leader", "votes-safe", "agreement"),
     plants={"voter": EarlyReplyVoter},
-    provoked_by=("kill", "slow-disk"),
 )

@@ -6,12 +6,19 @@ from collections.abc import Callable
 
 from app.experiments.search.harness import Harness
 from app.experiments.search.traps.base import Trap
+from app.experiments.search.traps.challenger import Challenger
 from app.experiments.search.traps.competing_changes import CompetingChanges
+from app.experiments.search.traps.early_read import EarlyRead
+from app.experiments.search.traps.lagging_replica import LaggingReplica
 from app.experiments.search.traps.late_answers import LateAnswers
 from app.experiments.search.traps.late_proposal import LateProposal
 from app.experiments.search.traps.late_request import LateRequest
 from app.experiments.search.traps.lone_vote import LoneVote
 from app.experiments.search.traps.old_leader import OldLeader
+from app.experiments.search.traps.restart_after_reply import RestartAfterReply
+from app.experiments.search.traps.returning_leader import ReturningLeader
+from app.experiments.search.traps.rival_candidates import RivalCandidates
+from app.experiments.search.traps.stale_messages import StaleMessages
 from app.experiments.search.traps.succession import Succession
 from app.simulation.randomness import Stream
 from app.world.scenario import Scenario
@@ -26,4 +33,11 @@ TRAPS: dict[str, Callable[[Harness, Scenario, Stream], Trap]] = {
     "succession": Succession,
     "old_leader": OldLeader,
     "competing_changes": CompetingChanges,
+    "returning_leader": ReturningLeader,
+    "stale_messages": StaleMessages,
+    "restart_after_reply": RestartAfterReply,
+    "rival_candidates": RivalCandidates,
+    "early_read": EarlyRead,
+    "challenger": Challenger,
+    "lagging_replica": LaggingReplica,
 }

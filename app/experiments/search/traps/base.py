@@ -6,14 +6,19 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Sequence
 from typing import Any
 
+from app.consensus.commands import TransferLeadership
 from app.experiments.search.harness import Harness, Watch, kinds_of
 from app.faults import pairs
 from app.faults.pairs import FaultPair
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Entry
+from app.vocabulary.commands import GetKey, PutKey
+from app.vocabulary.events import MessageSent
 from app.vocabulary.ids import NodeId
 from app.world.scenario import Scenario
 
+RESTART_US = 50
+"""A restart this quick loses the node's memory, but hardly any of the messages on their way to it."""
 WAIT_ELECTIONS = 6
 """How long a step waits for its event, in minimum election timeouts."""
 
@@ -33,9 +38,72 @@ class Trap(ABC):
     def start(self, leader: NodeId) -> None:
         """Start the trap against the current leader."""
 
+    def start_when_led(self) -> None:
+        """Start the trap soon after the next leader is ready, when the clients have found it."""
+
+        def start_soon(event: Any) -> None:
+            delay_us = self.rng.uniform_int(1, self.election_us)
+            self.harness.schedule(delay_us, lambda: self.start(self.harness.leader() or event.node))
+
+        self.when(("leader-ready",), start_soon, lambda event: True)
+
+    def start_after_reelection(self, leader: NodeId) -> bool:
+        """Transfer the leadership away and back, and then start the trap. Return False if that is rejected."""
+
+        def hand_back(event: Any) -> None:
+            for delay_us in (1, self.election_us // 2):
+                self.harness.submit_after(delay_us, TransferLeadership(leader))
+            self.start_when_led()
+
+        if transferred := self._transfer(leader):
+            self.when(("leader-ready",), hand_back, lambda event: True)
+        return transferred
+
+    def _transfer(self, leader: NodeId) -> bool:
+        return any(self.harness.submit(TransferLeadership(node)) for node in self.followers(leader))
+
     def others(self, *excluded: NodeId) -> list[NodeId]:
         """Return the other replicas in random order."""
         return self.rng.shuffle([node for node in self.storage if node not in excluded])
+
+    def followers(self, leader: NodeId) -> list[NodeId]:
+        """Return the other voters in random order."""
+        configurations = self.harness.group.configurations
+        members = configurations[-1].members if configurations else self.storage
+        return [node for node in self.others(leader) if node in members]
+
+    def write(self, client: NodeId = "") -> None:
+        self.harness.submit(PutKey(client or self.rng.pick(self.clients), "k0", self.value()))
+
+    def read_repeatedly(self, count: int, interval_us: int) -> None:
+        """Read the key that `write` writes, from every client."""
+        for number in range(count):
+            for client in self.clients:
+                self.harness.submit_after(number * interval_us, GetKey(client, "k0"))
+
+    def pause_clients(self, duration_us: int) -> None:
+        """Keep the clients from retrying their requests."""
+        for client in self.clients:
+            self.harness.inject(pairs.pause(client), duration_us)
+
+    def depose(self, leader: NodeId) -> None:
+        """Cause an election, by a leadership transfer or by restarting the leader."""
+        if not (self.rng.chance_ppm(500_000) and self._transfer(leader)):
+            self.kill_for_up_to(leader, self.election_us // 10)
+
+    def on_each_send(self, duration_us: int, then: Callable[[MessageSent], None]) -> None:
+        """Call `then` for every message between replicas, for a while."""
+
+        def on_step(entries: Sequence[Entry]) -> bool:
+            for entry in entries:
+                event = entry.event
+                if type(event) is MessageSent and event.src in self.storage and event.dst in self.storage:
+                    then(event)
+            return False
+
+        self.harness.watches.append(
+            Watch(on_step, self.harness.now_us + duration_us, frozenset([MessageSent]))
+        )
 
     def inject_briefly(self, pair: FaultPair) -> None:
         """Inject a fault for one to three election timeouts."""

@@ -26,10 +26,10 @@ ISOLATION_ELECTIONS = 3
 
 
 class OldLeader(Trap):
-    """Skews clocks, delays responses or restarts followers, then isolates the leader and sends requests to both sides."""
+    """Skews clocks or delays responses, then isolates the leader and sends requests to both sides."""
 
     def start(self, leader: NodeId) -> None:
-        by_mode = {READ_INDEX: (self._slow_clock,), LEASE: (self._drift, self._delay, self._restart)}
+        by_mode = {READ_INDEX: (self._slow_clock,) * 3, LEASE: (self._drift, self._delay)}
         inject = self.rng.pick((self._pause, *by_mode.get(self.reads, ())))
         inject(leader, self.others(leader))
 
@@ -45,6 +45,8 @@ class OldLeader(Trap):
             and self.harness.inject(self.partition((leader, reader), (*others, *writers)), isolation_us)
         ):
             return
+        # A write would get no response, and make the reader look for another leader.
+        self.harness.idle_until_us = self.harness.now_us + isolation_us
 
         def read(event: Any) -> None:
             self.harness.submit(GetKey(reader, KEY))
@@ -65,18 +67,6 @@ class OldLeader(Trap):
         for node in others:
             self.harness.inject(pairs.delay_link(node, leader, delay_us), 4 * self.election_us)
         self.harness.schedule(self._draw_delay_us(), lambda: self._cut(leader, others))
-
-    def _restart(self, leader: NodeId, others: list[NodeId]) -> None:
-        """Cut one follower off from the leader so that it campaigns, and restart the other followers meanwhile."""
-        isolated, *granters = others
-        self.harness.inject(pairs.cut_link(leader, isolated, True), 4 * self.election_us)
-
-        def action() -> None:
-            for node in granters:
-                self.kill_for_up_to(node, self.election_us // 20)
-            self._read_and_write()
-
-        self.harness.schedule(self.election_us + self._draw_delay_us(), action)
 
     def _pause(self, leader: NodeId, others: list[NodeId]) -> None:
         """Pause the leader while the others elect and write. Reads sent just before it resumes wait in its inbox."""

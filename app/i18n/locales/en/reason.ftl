@@ -55,6 +55,7 @@ reason-node-unreachable = The control plane cannot tell whether it is down or on
 reason-node-reachable = Pods can be scheduled on it again.
 reason-disruption-began = When all nodes become unreachable at once, the network is the likely cause. Recreating every pod would not help.
 reason-nothing-answered = The log is correct, but no client is being served, and no fault explains it.
+reason-replica-behind = A replica that never catches up cannot take over, so the cluster tolerates fewer failures than it seems to.
 reason-seat-given-away = A healthy machine lost its vote to one that does not exist. If this repeats, the cluster loses its quorum.
 reason-handler-failed = The machine stops partway through its work. Any other machine running the same code may do so too.
 reason-promise-went-back = It may vote for an older leader again. Two majorities could then choose different values and lose a client's write.

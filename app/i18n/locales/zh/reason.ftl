@@ -53,6 +53,7 @@ reason-node-unreachable = 控制平面无法判断它是宕机还是被隔离，
 reason-node-reachable = Pod 可以重新调度到该节点。
 reason-disruption-began = 所有节点同时失联，多半是网络问题。重建所有 Pod 无济于事。
 reason-nothing-answered = 日志没有错误，也没有故障，客户端却得不到服务。
+reason-replica-behind = 始终追不上的副本无法接替领导者，因此集群实际能容忍的故障比看起来少。
 reason-seat-given-away = 正常机器的投票权被交给了不存在的机器。如果反复发生，集群将不足法定人数。
 reason-handler-failed = 这台机器在工作中途停下了。运行相同代码的其他机器也可能如此。
 reason-promise-went-back = 它可能又为旧领导者投票。那样两个多数派就可能选出不同的结果，客户端的写入也可能丢失。

@@ -1,4 +1,5 @@
 verdict-nothing-answered = 所有机器都正常且连通，却有 { $ms } ms 没有响应任何请求
+verdict-replica-behind = 最后一个故障结束 { $ms } 毫秒后，{ $node } 仍未追上：{ $slot } 条日志中只应用了 { $applied } 条
 verdict-seat-given-away = { $node } 运行正常，但其成员资格被交给了不存在的第 { $incarnation } 代实例
 verdict-handler-failed = 处理程序抛出了异常：{ $problem }
 verdict-promise-went-back = { $node } 承诺提案编号 { $before } 之后，又承诺了 { NAME($ballot) }

@@ -1,0 +1,64 @@
+"""The search finds every planted bug without being told about it, and reports no harmless variant."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from app.experiments.search.finding import SEARCHABLE_PROTOCOLS, plant_bug
+from app.experiments.search.trial import trial
+from app.protocols import PROTOCOLS
+from app.scenarios import load_scenario
+from tests.mutation.__main__ import harmless_mutants
+from tests.mutation.mutants import all_mutants
+
+SEARCH = load_scenario("search")
+BUGS = [bug for name in SEARCHABLE_PROTOCOLS for bug in PROTOCOLS[name].switches]
+CONTROLS = [control for name in SEARCHABLE_PROTOCOLS for control in PROTOCOLS[name].controls]
+
+
+def first_violation(switch, seeds):
+    scenario = plant_bug(SEARCH, switch)
+    return next(filter(None, (trial(scenario, seed).violation for seed in range(seeds))), None)
+
+
+def test_planted_bugs_carry_no_hints():
+    assert [bug.id for bug in BUGS if bug.needs or bug.provoked_by or bug.settings or bug.replicas] == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("bug", BUGS, ids=lambda bug: bug.id)
+def test_planted_bug_is_found_within_500_seeds(bug):
+    verdict = first_violation(bug.id, 500)
+    assert verdict is not None
+    assert verdict.check in bug.caught_by
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("control", CONTROLS, ids=lambda control: control.id)
+def test_harmless_variant_is_not_reported(control):
+    assert first_violation(control.id, 40) is None
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.platform == "win32", reason="mutants run in forked processes")
+@pytest.mark.parametrize(
+    "mutant",
+    [
+        "raft Server._on_append_reply: drop operand `message.ballot != leader.ballot`",
+        "raft Server.on_start: drop statement `self.grants.begin(at.now_us)`",
+    ],
+)
+def test_bug_that_is_not_planted_is_found_within_500_seeds(mutant):
+    command = [sys.executable, "-m", "tests.mutation", "--seconds", "200", "--match", mutant]
+    output = subprocess.check_output(command, text=True, cwd=Path(__file__).parents[2])
+    assert "Killed 1 of 1" in output
+    assert int(output.split()[1]) <= 500
+
+
+@pytest.mark.slow
+def test_every_harmless_mutant_exists():
+    assert harmless_mutants().keys() <= {mutant.name for mutant in all_mutants()}
