@@ -30,13 +30,14 @@ def run_campaign(
     scenario: Any,
     params: dict[str, Any],
     workers: int | None,
-    shrinking: bool,
+    shrink_s: int | None,
     resume: bool,
     interrupts: Interrupts,
 ) -> dict[str, Any]:
     """Run a search that is recorded in the database. Return its report, with the exit `status`.
 
     params: name, switch (the planted bug), seeds, first_seed and until_found.
+    shrink_s: the time budget for shrinking the first finding, or None not to shrink it.
     """
     from app.history.searches import Searches
     from app.server import search_records
@@ -45,13 +46,15 @@ def run_campaign(
         searches = Searches(database)
         resumed = _find_resumable(searches, scenario, params) if resume else None
         stored, campaign, state = _search(searches, scenario, params, resumed, pool, interrupts)
-        status = 0
+        status, shrunk = 0, {}
         if campaign.stopped:
             status = SIGNAL_STATUS + interrupts.number
             warn(translate("cli-search-stopped", command=_resume_command(params)))
-        elif shrinking:
-            _shrink_first(searches, stored, pool)
+        elif shrink_s is not None:
+            shrunk = _shrink_first(searches, stored, scenario, shrink_s)
         record = search_records.report(searches, stored.search)
+    if shrunk:
+        record["findings"][0] |= shrunk
     return _report(campaign, state, record) | {"status": status}
 
 
@@ -165,11 +168,17 @@ def _format_option(value: int) -> str:
     return translate("cli-on" if value else "cli-off") if isinstance(value, bool) else f"{value:,}"
 
 
-def _shrink_first(searches: Any, stored: Any, pool: Any) -> None:
+def _shrink_first(searches: Any, stored: Any, scenario: Any, budget_s: int) -> dict[str, Any]:
+    """Shrink and save the first finding, and return its schedule and settings for the report."""
+    from app.cli.shrinking import shrink_with_progress
+    from app.experiments.search.finding import describe_schedule, from_plain, to_plain
+
     findings = searches.findings(stored.search, 1)
-    if findings and findings[0].shrunk is None:
-        job = {"scenario": stored.scenario_text, "finding": findings[0].content}
-        searches.save_shrunk(findings[0].finding, pool.submit("shrunk", **job).result())
+    if not findings:
+        return {}
+    shortest = shrink_with_progress(scenario, from_plain(findings[0].shrunk or findings[0].content), budget_s)
+    searches.save_shrunk(findings[0].finding, to_plain(shortest))
+    return describe_schedule(shortest)
 
 
 @contextmanager

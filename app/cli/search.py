@@ -31,6 +31,7 @@ workers_option = click.option("--workers", type=click.IntRange(1, 256))
 @click.option("--until-found", is_flag=True)
 @click.option("--exhaustive", is_flag=True)
 @click.option("--shrink", "shrinking", is_flag=True)
+@click.option("--shrink-seconds", type=click.IntRange(0, 86_400), default=60, show_default=True)
 @click.option("--resume", is_flag=True)
 @click.option("--list-bugs", is_flag=True)
 @database_option
@@ -43,6 +44,7 @@ def search(
     workers: int | None,
     exhaustive: bool,
     shrinking: bool,
+    shrink_seconds: int,
     resume: bool,
     list_bugs: bool,
     as_json: bool,
@@ -54,15 +56,16 @@ def search(
         return
     if resume and (exhaustive or seed is not None):
         raise CliError(translate("cli-resume-conflict", option="--exhaustive" if exhaustive else "--seed"))
+    shrink_s = shrink_seconds if shrinking else None
     with Interrupts() as interrupts:
         loaded, label = _load_with_bug(scenario, settings, bug)
         if exhaustive:
             report = _search_exhaustively(loaded, bug)
         elif seed is not None:
-            report = _try_seed(loaded, label, bug, seed, shrinking)
+            report = _try_seed(loaded, label, bug, seed, shrink_s)
         else:
             params = {"name": label, "switch": bug, **seed_range}
-            report = run_campaign(loaded, params, workers, shrinking, resume, interrupts)
+            report = run_campaign(loaded, params, workers, shrink_s, resume, interrupts)
         status = report.pop("status", 0)
         _print_report(report, as_json)
     if status or (report["violations"] and not loaded.switches):
@@ -98,11 +101,11 @@ def _print_bugs(as_json: bool) -> None:
             click.echo(f"{'':<{width}} {row['source']}")
 
 
-def _try_seed(scenario: Any, name: str, bug: str, seed: int, shrinking: bool) -> dict[str, Any]:
+def _try_seed(scenario: Any, name: str, bug: str, seed: int, shrink_s: int | None) -> dict[str, Any]:
     """Simulate one seed in this process, and return a report with its full fault schedule."""
+    from app.cli.shrinking import shrink_with_progress
     from app.experiments.search.campaign import IncompleteSeed, incomplete_summary
     from app.experiments.search.finding import try_seed
-    from app.experiments.search.shrink import shrink
 
     started_s = time.perf_counter()
     outcome, finding = try_seed(scenario, seed, name, bug)
@@ -110,9 +113,9 @@ def _try_seed(scenario: Any, name: str, bug: str, seed: int, shrinking: bool) ->
     findings = []
     if finding is not None:
         steps = len(finding.steps)
-        if shrinking:
-            finding = shrink(scenario, finding)
-        shrunk = len(finding.steps) if shrinking else None
+        if shrink_s is not None:
+            finding = shrink_with_progress(scenario, finding, shrink_s)
+        shrunk = None if shrink_s is None else len(finding.steps)
         findings = [{**_finding_json(finding), "steps": steps, "shrunk": shrunk}]
     incomplete = IncompleteSeed(seed, outcome.unknown[0]) if outcome.unknown and not findings else None
     return {
@@ -126,17 +129,16 @@ def _try_seed(scenario: Any, name: str, bug: str, seed: int, shrinking: bool) ->
 
 
 def _finding_json(finding: Any) -> dict[str, Any]:
-    from app.experiments.search.finding import describe_steps
+    from app.experiments.search.finding import describe_schedule
 
     return {
         "seed": finding.seed,
         "check": finding.verdict.check,
         "code": finding.verdict.code,
-        "sentence": finding.sentence,
         "seq": finding.verdict.seq,
         "until_us": finding.until_us,
         "command": finding.command_line(),
-        "schedule": describe_steps(finding.steps),
+        **describe_schedule(finding),
     }
 
 
@@ -183,5 +185,9 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
             click.echo(f"  {finding['command']}")
         else:
             click.echo(finding["sentence"])
+        drawn = finding.get("overrides", {})
+        values = drawn | drawn.get("consensus", {})
+        if settings := [f"{name}={value}" for name, value in values.items() if not isinstance(value, dict)]:
+            click.echo(f"  {translate('cli-seed-settings', settings=', '.join(settings))}")
         for step in finding.get("schedule", ()):
             click.echo(f"  {step['at_us'] / 1_000:>10.3f} ms  {step['sentence']}")

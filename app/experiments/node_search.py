@@ -76,11 +76,10 @@ class ProgramShrinker(Shrinker):
     def __init__(
         self, options: TestOptions, finding: Finding, on_progress: Callable[[Shrinker], None]
     ) -> None:
-        super().__init__(options.scenario(), finding, SHRINK_TESTS_MAX)
-        self._options, self._on_progress, self._code = options, on_progress, finding.verdict.code
+        super().__init__(options.scenario(), finding, SHRINK_TESTS_MAX, on_progress)
+        self._options, self._code = options, finding.verdict.code
 
     def outcome(self, steps: tuple[Timed, ...], until_us: int) -> Outcome:
-        self._on_progress(self)
         run = LocalRun(replace(self._options, time_limit_us=until_us), self.best.seed, steps).finish()
         verdict = run.observer.verdict
         violations = (verdict,) if verdict is not None and verdict.code == self._code else ()

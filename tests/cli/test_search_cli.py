@@ -255,3 +255,13 @@ def stored_states(database: Path) -> list[str]:
     states = [one.state for one in Searches(db).newest()]
     db.dispose()
     return states
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("seconds", "message"), [("0", "Shrinking stopped after 0 s"), ("600", "Schedules tried")]
+)
+def test_shrinking_reports_its_progress_and_prints_a_schedule(cli: Any, seconds: str, message: str) -> None:
+    result = cli("search", *QUICK, "--workers", "1", "--until-found", "--shrink", "--shrink-seconds", seconds)
+    assert message in result.stderr
+    assert " ms  " in result.stdout

@@ -9,12 +9,14 @@ A finding is a violation with the seed and the steps (timed commands) that repro
 
 from __future__ import annotations
 
+import math
+import time
 from collections.abc import Callable, Iterator, Sequence
 
 from msgspec.structs import replace
 
 from app.experiments.search.finding import Finding
-from app.experiments.search.overrides import NO_OVERRIDES
+from app.experiments.search.overrides import NO_OVERRIDES, Overrides
 from app.experiments.search.trial import Outcome, replay
 from app.vocabulary.base import Command
 from app.vocabulary.commands import AppendKey, CompareAndSet, PutKey, SetNetwork, Transact
@@ -22,6 +24,7 @@ from app.world.runner import Timed
 from app.world.scenario import Scenario
 
 TESTS_MAX = 800
+BUDGET_S = 60
 ROUNDING_STEPS_US = (100_000, 50_000, 20_000, 10_000, 5_000, 1_000, 500, 100)
 """Each time is rounded down to a multiple of the largest of these that preserves the violation."""
 
@@ -30,9 +33,20 @@ class Shrinker:
     """Tries shorter schedules, and keeps the shortest that violates the same check.
 
     tests: the number of schedules tried, at most `tests_max`.
+    on_progress: called before each of them.
+    timed_out: `budget_s` seconds have passed, so `best` is only the shortest schedule so far.
     """
 
-    def __init__(self, scenario: Scenario, finding: Finding, tests_max: int = TESTS_MAX) -> None:
+    def __init__(
+        self,
+        scenario: Scenario,
+        finding: Finding,
+        tests_max: int = TESTS_MAX,
+        on_progress: Callable[[Shrinker], None] = lambda shrinker: None,
+        budget_s: float = math.inf,
+    ) -> None:
+        self._on_progress, self._deadline_s = on_progress, time.monotonic() + budget_s
+        self.timed_out = False
         self._scenario, self._finding = scenario, finding
         self._tests_left = tests_max
         self._slack_us: int = getattr(scenario.consensus, "election_us_max", 0)
@@ -44,7 +58,7 @@ class Shrinker:
         return len(self._tried)
 
     def shrink(self) -> Finding:
-        """Return the shortest finding. The result is deterministic."""
+        """Return the shortest finding. The result is deterministic unless the time runs out."""
         before: tuple[Timed, ...] = ()
         while before != self.best.steps and self._tests_left > 0:
             before = self.best.steps
@@ -53,7 +67,8 @@ class Shrinker:
             self._simplify()
         self._drop_overrides()
         self._round()
-        self.end_early()
+        if not self.timed_out:
+            self.end_early()
         return self.best
 
     def _reproduces(self, steps: Sequence[Timed]) -> bool:
@@ -61,6 +76,10 @@ class Shrinker:
         key = tuple(steps)
         if key in self._tried or self._tests_left <= 0:
             return False
+        if time.monotonic() >= self._deadline_s:
+            self.timed_out, self._tests_left = True, 0
+            return False
+        self._on_progress(self)
         self._tests_left -= 1
         outcome = self.outcome(key, self._until_us(key))
         violation = outcome.violation
@@ -85,10 +104,18 @@ class Shrinker:
         return replay(self.best.overrides.apply(self._scenario), self._finding.seed, steps, until_us)
 
     def _drop_overrides(self) -> None:
-        """Use the scenario's own settings if the schedule fails the same check with them."""
+        """Use the scenario's own settings wherever the schedule fails the same check with them."""
+        self._try_overrides(NO_OVERRIDES)
+        self._try_overrides(replace(self.best.overrides, variant=""))
+        self._try_overrides(replace(self.best.overrides, reads=""))
+        for name in self.best.overrides.consensus:
+            others = {key: value for key, value in self.best.overrides.consensus.items() if key != name}
+            self._try_overrides(replace(self.best.overrides, consensus=others))
+
+    def _try_overrides(self, overrides: Overrides) -> None:
         best = self.best
-        if best.overrides != NO_OVERRIDES:
-            self.best = replace(best, overrides=NO_OVERRIDES)
+        if overrides != best.overrides and self._tests_left > 0:
+            self.best = replace(best, overrides=overrides)
             self._tried.pop(best.steps, None)
             if not self._reproduces(best.steps):
                 self.best = best
@@ -115,7 +142,7 @@ class Shrinker:
                 self._reproduces(steps[:index] + steps[index + 1 :])
             index -= 1
         for steps in _pairs(self.best.steps):
-            if len(steps) < len(self.best.steps) and self._reproduces(steps):
+            if self._tests_left <= 0 or self._reproduces(steps):
                 return
 
     def _simplify(self) -> None:
@@ -192,14 +219,7 @@ def _simpler(command: Command) -> Iterator[Command]:
 
 
 def shrink(
-    scenario: Scenario,
-    finding: Finding,
-    tests_max: int = TESTS_MAX,
-    report_tests: Callable[[int], None] | None = None,
+    scenario: Scenario, finding: Finding, tests_max: int = TESTS_MAX, budget_s: float = math.inf
 ) -> Finding:
     """Return a finding with the same violation and as few steps as possible."""
-    shrinker = Shrinker(scenario, finding, tests_max)
-    shortest = shrinker.shrink()
-    if report_tests is not None:
-        report_tests(shrinker.tests)
-    return shortest
+    return Shrinker(scenario, finding, tests_max, budget_s=budget_s).shrink()

@@ -24,7 +24,7 @@ from app.experiments.placement.balance import Balance
 from app.experiments.placement.explain import closest_pod, explain
 from app.experiments.placement.recorded_state import state_at
 from app.experiments.search.finding import from_plain, plain_steps, to_plain, try_seed
-from app.experiments.search.shrink import shrink
+from app.experiments.search.shrink import BUDGET_S, shrink
 from app.scenarios import scenario_from
 from app.teaching.challenges.score import score_job
 from app.teaching.lessons.attempt import check_attempt_job
@@ -129,7 +129,7 @@ def shrink_finding(scenario: str, finding: Plain) -> Plain:
         scenario: With the bug planted.
     """
     decoded = scenario_from(msgspec.json.decode(scenario))
-    return to_plain(shrink(decoded, from_plain(finding)))
+    return to_plain(shrink(decoded, from_plain(finding), budget_s=BUDGET_S))
 
 
 def _decode_commands(commands: list[Plain]) -> list[Timed]:

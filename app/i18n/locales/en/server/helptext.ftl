@@ -264,6 +264,7 @@ helptext-search--seed = Try only this seed, and print its fault schedule if it f
 helptext-search--until-found = Stop at the first violation.
 helptext-search--exhaustive = Explore every interleaving of a small instance instead of random seeds.
 helptext-search--shrinking = Shrink the first counterexample.
+helptext-search--shrink-seconds = Time budget for --shrink.
 helptext-search--resume = Resume the most recently stopped search with this scenario and bug.
 helptext-search--list-bugs = List the planted bugs and harmless variants, then exit.
 helptext-init = Writes an echo node and a single-file library with which it runs deterministically. Existing files are kept.

@@ -264,6 +264,7 @@ helptext-search--seed = 只尝试此种子；如发现违反，则输出其故�
 helptext-search--until-found = 发现第一次违反时即停止。
 helptext-search--exhaustive = 穷举一个小规模实例的所有交错顺序，而不使用随机种子。
 helptext-search--shrinking = 缩减第一个反例。
+helptext-search--shrink-seconds = --shrink 的时间预算。
 helptext-search--resume = 继续最近停止的、场景和缺陷均相同的搜索。
 helptext-search--list-bugs = 列出可植入的缺陷和无害变体，然后退出。
 helptext-init = 生成一个 echo 节点，以及让它以确定性模式运行的单文件库。已有的文件不会被覆盖。
