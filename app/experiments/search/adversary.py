@@ -21,7 +21,6 @@ from app.experiments.search.palette import Palette
 from app.experiments.search.traps import TRAPS, Trap
 from app.faults import pairs
 from app.faults.heal import HealEverything
-from app.faults.memory import can_rejoin, is_intact
 from app.faults.nemesis import DEFAULT
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Entry
@@ -283,15 +282,7 @@ class Adversary:
         self._watch(on_step)
 
     def _wipe(self, node: NodeId) -> bool:
-        """Wipe a disk if the protocol's fault model allows it. An already blank disk may be wiped again."""
-        harness, context = self._harness, self._harness.fault_context
-        others = [other for other in self._storage if other != node]
-        tolerable = all(is_intact(context, other) for other in others) and can_rejoin(context, node)
-        return (
-            tolerable
-            and harness.group.may_lose_disk(context, harness.steps, node)
-            and harness.inject(pairs.wipe(node), self.draw_duration_us)
-        )
+        return self._harness.may_wipe(node) and self._harness.inject(pairs.wipe(node), self.draw_duration_us)
 
     def _hold(self, message: int) -> None:
         pair = pairs.hold_message(message)

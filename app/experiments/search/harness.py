@@ -13,6 +13,7 @@ from app.experiments.search.coverage import coverage_key
 from app.experiments.search.group import Group
 from app.experiments.search.progress import Progress
 from app.faults.base import FaultContext
+from app.faults.memory import can_rejoin, is_intact
 from app.simulation.machine import UP
 from app.vocabulary.base import Command, Entry, Event
 from app.vocabulary.events import MessageSent
@@ -112,6 +113,16 @@ class Harness(Runner):
     def group(self) -> Group:
         """The group's membership, as tracked from the log."""
         return self.progress.group
+
+    def may_wipe(self, node: NodeId) -> bool:
+        """Check whether the fault model allows wiping a disk. An already blank disk may be wiped again."""
+        context = self.fault_context
+        others_intact = all(is_intact(context, other) for other in self._replicas if other != node)
+        return (
+            others_intact
+            and can_rejoin(context, node)
+            and self.group.may_lose_disk(context, self.steps, node)
+        )
 
     def running_replicas(self) -> list[NodeId]:
         machines = self.fault_context.machines

@@ -21,6 +21,6 @@ SWITCH = PlantedBug(
     id="snapshot-without-configuration",
     sentence="A replica restored from a snapshot loses the configuration and uses the initial set of voters.",
     source="Ongaro, Consensus: Bridging Theory and Practice (2014), section 5.1: the latest configuration in the snapshot",
-    caught_by=("equal-states", "configurations", "quorums", "agreement", "applied", "one-leader"),
+    caught_by=("progress", "equal-states", "configurations", "quorums", "agreement", "applied", "one-leader"),
     plants={"configurations": UnsavedConfigurations},
 )

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 
 from app.experiments.search.harness import Harness
+from app.experiments.search.traps.bare_quorum import BareQuorum
 from app.experiments.search.traps.base import Trap
 from app.experiments.search.traps.challenger import Challenger
 from app.experiments.search.traps.competing_changes import CompetingChanges
@@ -40,4 +41,5 @@ TRAPS: dict[str, Callable[[Harness, Scenario, Stream], Trap]] = {
     "early_read": EarlyRead,
     "challenger": Challenger,
     "lagging_replica": LaggingReplica,
+    "bare_quorum": BareQuorum,
 }

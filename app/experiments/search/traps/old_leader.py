@@ -29,7 +29,11 @@ class OldLeader(Trap):
     """Skews clocks or delays responses, then isolates the leader and sends requests to both sides."""
 
     def start(self, leader: NodeId) -> None:
-        by_mode = {READ_INDEX: (self._slow_clock,) * 3, LEASE: (self._drift, self._delay)}
+        if self.harness.now_us < self.harness.idle_until_us:
+            return
+        # A write would get no response, and make the reader look for another leader.
+        self.harness.idle_until_us = self.harness.now_us + 4 * self.election_us
+        by_mode = {READ_INDEX: (self._slow_clock,) * 3, LEASE: (self._drift, self._delay) * 2}
         inject = self.rng.pick((self._pause, *by_mode.get(self.reads, ())))
         inject(leader, self.others(leader))
 
@@ -45,8 +49,6 @@ class OldLeader(Trap):
             and self.harness.inject(self.partition((leader, reader), (*others, *writers)), isolation_us)
         ):
             return
-        # A write would get no response, and make the reader look for another leader.
-        self.harness.idle_until_us = self.harness.now_us + isolation_us
 
         def read(event: Any) -> None:
             self.harness.submit(GetKey(reader, KEY))
@@ -62,8 +64,8 @@ class OldLeader(Trap):
         self.harness.schedule(self._draw_delay_us(), lambda: self._isolate(leader, others))
 
     def _delay(self, leader: NodeId, others: list[NodeId]) -> None:
-        """Delay responses by almost a lease period, so that they are still in flight when the leader is cut off."""
-        delay_us = self.election_us * self.rng.uniform_int(4, 9) // 10
+        """Delay responses by much of a lease period, so that they are still in flight when the leader is cut off."""
+        delay_us = self.election_us * self.rng.uniform_int(2, 7) // 10
         for node in others:
             self.harness.inject(pairs.delay_link(node, leader, delay_us), 4 * self.election_us)
         self.harness.schedule(self._draw_delay_us(), lambda: self._cut(leader, others))

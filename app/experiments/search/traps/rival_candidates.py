@@ -5,34 +5,32 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from app.experiments.search.traps.base import Trap
+from app.experiments.search.traps.base import RESTART_US, Trap
 from app.faults import pairs
 from app.vocabulary.ids import NodeId
 
 
 class RivalCandidates(Trap):
-    """Pause the replicas until all election timers have expired, and resume them together. Sometimes restart voters."""
+    """Make two replicas campaign at once. After a third has voted, silence its candidate and sometimes restart it."""
 
     def start(self, leader: NodeId) -> None:
+        if len(followers := self.followers(leader)) < 2:
+            return
         pause_us = self.harness.world.scenario.consensus.election_us_max + self.election_us // 10
-        self.kill_for_up_to(leader, 1)
-        self.harness.idle_until_us = self.harness.now_us + pause_us
-        self.harness.schedule(self.election_us // 10, partial(self._pause, pause_us))
+        self.harness.idle_until_us = self.harness.now_us + pause_us + self.election_us
+        # When the candidates resume, their timeouts have expired. The voters have waited only the minimum.
+        for node in followers[:2]:
+            self.harness.schedule(
+                self.election_us // 20, partial(self.harness.inject, pairs.pause(node), pause_us)
+            )
+        for node in (leader, *followers[2:]):
+            self.harness.inject(pairs.kill(node), pause_us - self.election_us)
+        self.when(
+            ("ballot-promised",), self._on_vote, lambda event: event.ballot.node in self.others(event.node)
+        )
 
-    def _pause(self, pause_us: int) -> None:
-        voter, *candidates = self.others()
-        for node in candidates:
-            self.harness.inject(pairs.pause(node), pause_us)
-        # One candidate's messages arrive after the voter has answered another's.
-        delay_us = self.rng.uniform_int(1, self.election_us // 10)
-        self.harness.inject(pairs.delay_link(candidates[0], voter, delay_us), pause_us + self.election_us)
-        if self.rng.chance_ppm(500_000):
-            self.harness.schedule(pause_us, partial(self._restart_next_voter, 2))
-
-    def _restart_next_voter(self, remaining: int) -> None:
-        def restart(event: Any) -> None:
-            self.kill_for_up_to(event.node, 1)
-            if remaining:
-                self._restart_next_voter(remaining - 1)
-
-        self.when(("ballot-promised",), restart, lambda event: event.ballot.node != event.node)
+    def _on_vote(self, event: Any) -> None:
+        for node in self.others(event.ballot.node):
+            self.harness.inject(pairs.cut_link(event.ballot.node, node, False), self.election_us)
+        if self.rng.chance_ppm(700_000):
+            self.kill_for_up_to(event.node, RESTART_US)
