@@ -135,6 +135,7 @@ def _finding_json(finding: Any) -> dict[str, Any]:
         "seed": finding.seed,
         "check": finding.verdict.check,
         "code": finding.verdict.code,
+        "sentence": finding.sentence,
         "seq": finding.verdict.seq,
         "until_us": finding.until_us,
         "command": finding.command_line(),

@@ -18,6 +18,7 @@ from app.history.searches import Searches, StoredSearch
 from app.scenarios import load_scenario
 from app.server import search_records
 from app.server.scenario_text import text_of
+from tests.support.checker_limits import lower_linearizability_limits
 
 SCENARIO = load_scenario("search")
 
@@ -270,12 +271,12 @@ def test_search_runs_on_a_pool_share(broken: set[int]) -> None:
 
 
 @pytest.mark.slow
-def test_incomplete_seed_is_reported_and_survives_a_resume(tmp_path: Path) -> None:
-    """This seed has 16 concurrent operations, transactions among them, and 16 with an unknown outcome."""
+def test_incomplete_seed_is_reported_and_survives_a_resume(tmp_path: Path, monkeypatch) -> None:
+    lower_linearizability_limits(monkeypatch)
     database = Database(f"sqlite:///{tmp_path / 'searches.sqlite'}")
     database.upgrade()
     searches = Searches(database)
-    seeds = {"seeds": 2, "first_seed": 1592, "until_found": False}
+    seeds = {"seeds": 2, "first_seed": 7, "until_found": False}
     stored = search_records.begin(
         searches, load_scenario("datacenter"), name="datacenter", switch="", core_version="v1", **seeds
     )
@@ -283,9 +284,9 @@ def test_incomplete_seed_is_reported_and_survives_a_resume(tmp_path: Path) -> No
         resumed = search_records.campaign_of(searches.get(stored.search), lambda campaign: None)
         search_records.run_campaign(searches, stored, resumed, InProcessPool())
         report = search_records.report(searches, stored.search)
-        assert (report["seeds_done"], report["violations"], report["incomplete"]) == (2, 0, 1)
+        assert (report["seeds_done"], report["violations"], report["incomplete"]) == (2, 0, 2)
         assert (report["first_incomplete"]["seed"], report["first_incomplete"]["check"]) == (
-            1592,
+            7,
             "linearizability",
         )
         assert "not checked for linearizability" in report["first_incomplete"]["message"]

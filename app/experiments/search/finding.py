@@ -152,9 +152,8 @@ def describe_steps(steps: Iterable[Timed]) -> list[Plain]:
 
 
 def describe_schedule(finding: Finding) -> Plain:
-    """Describe a finding's violation, its steps and the settings that its seed drew."""
+    """Describe a finding's steps and the settings that its seed drew."""
     return {
-        "sentence": finding.sentence,
         "schedule": describe_steps(finding.steps),
         "overrides": msgspec.to_builtins(finding.overrides),
     }

@@ -81,7 +81,8 @@ def _changes(command: Command) -> tuple[Change, ...] | None:
         pass
     if shell.unknown or shell.assumed.keys() & {"cp", "ln", "mkdir", "mv", "test"}:
         return None
-    changes, present = [], dict[str, bool]()
+    changes: list[Change] = []
+    present: dict[str, bool] = {}
     for change in sorted(map(Change._make, shell.file_changes), key=lambda change: change.at_us):
         if not _PLAIN_PATH.fullmatch(change.path) or len(changes) == CHANGES_MAX:
             return None

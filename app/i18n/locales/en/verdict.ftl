@@ -1,5 +1,5 @@
 verdict-nothing-answered = No request was answered for { $ms } ms, although all machines are up and connected
-verdict-replica-behind = { $node } has not caught up { $ms } ms after the last fault ended: it has applied { $applied } of { $slot } log entries
+verdict-replica-behind = { $node } has not caught up { $ms } ms after the last fault ended: its log is applied up to { $applied } instead of { $slot }
 verdict-seat-given-away = { $node } is healthy, but its membership was given to incarnation { $incarnation }, which does not exist
 verdict-handler-failed = A handler raised an exception: { $problem }
 verdict-promise-went-back = { $node } promised ballot { $ballot } after it had promised { $before }

@@ -1,0 +1,11 @@
+"""Make the linearizability checks of a search give up on ordinary histories."""
+
+from __future__ import annotations
+
+from app.checking.linearizability import frontier
+from app.checking.linearizability.batch import BatchHistory
+
+
+def lower_linearizability_limits(monkeypatch):
+    monkeypatch.setattr(BatchHistory, "is_linearizable", lambda self: False)
+    monkeypatch.setattr(frontier, "CONFIGURATIONS_MAX", 1)
