@@ -38,7 +38,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   map: ['faults', 'inspector'],
   nodes: ['map'],
   operations: ['spacetime'],
-  overview: ['caption', 'faults', 'log'],
+  overview: ['caption', 'clients', 'faults', 'log'],
   presenter: ['bugs', 'caption', 'cluster', 'header', 'map', 'overview', 'properties', 'playback'],
   program: ['checks', 'events', 'properties'],
   runs: ['header'],

@@ -172,7 +172,7 @@ describe('a pod\'s status matches kubectl\'s', () => {
     ['Terminating', { metadata: { deletionTimestamp: 0 } }, { phase: 'Running', containerStatuses: [runs] }],
     ['Init:1/2', { spec: { initContainers: [{}, {}] } }, { phase: 'Pending', initContainerStatuses: [ended({ reason: 'Completed' }), { state: { running: {} } }], containerStatuses: [waiting('PodInitializing')] }],
     ['Init:CrashLoopBackOff', {}, { phase: 'Pending', initContainerStatuses: [waiting('CrashLoopBackOff')] }],
-    ['Running', { spec: { initContainers: [{ name: 'car', restartPolicy: 'Always' }] } }, { phase: 'Running', initContainerStatuses: [{ name: 'car', ...runs }], containerStatuses: [runs] }],
+    ['Running', { spec: { initContainers: [{ name: 'car', restartPolicy: 'Always' }] } }, { phase: 'Running', initContainerStatuses: [{ name: 'car', started: true, ...runs }], containerStatuses: [runs] }],
   ])('%s', (expected, object, status) => expect(podStatus({ ...object, status })).toBe(expected));
 
   it('includes its restarts and its waiting message', () => {
