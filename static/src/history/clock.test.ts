@@ -38,7 +38,7 @@ describe('playout clock', () => {
     expect(clock.at(10_000)).toBe(100_000);
   });
 
-  it('never stands still when a busy server sends a frame only every 150 ms', () => {
+  it('never stops when a busy server sends a frame only every 150 ms', () => {
     const clock = new PlayoutClock();
     for (let ms = 0; ms < 6000; ms += 15) {
       if (ms % 150 === 0) clock.update(ms * 1000, 1, true, ms);

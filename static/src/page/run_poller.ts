@@ -4,7 +4,7 @@ import type { AppState } from './app.svelte';
 
 const WATCH_INTERVAL_MS = 100;
 
-/** `final` ends the polling, and `incomplete` asks again even if the run stands still. */
+/** `final` ends the polling, and `incomplete` asks again even if the run is paused. */
 export type Freshness = 'final' | 'current' | 'incomplete';
 
 /** Request `/runs/RUN/resource` now, and then at most every `intervalMs`. Return a function that stops this. */

@@ -82,7 +82,7 @@ The root component of the static site: its contents, or a recorded lesson or dem
     overflow-y: auto;
     background: var(--surface);
   }
-  /* Without a server, the actions of the stage and the panels would stay disabled for good. */
+  /* Without a server, the actions of the stage and the panels would always be disabled. */
   .site :global(:is([data-stage] .actions, [role='menu'], .view, .panel) button:disabled) {
     display: none;
   }

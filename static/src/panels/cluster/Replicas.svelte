@@ -58,11 +58,11 @@ The consensus layer: the storage nodes with their roles, terms and election time
       Math.max(2, Math.floor(width / ((CLIENT.widthMin + 6) * unit))),
     );
     // Slightly narrower boxes may leave room for the top replica between them.
-    const beside = (width - 3.7 * radius) / 2;
+    const sideWidth = (width - 3.7 * radius) / 2;
     const [w, h] = [
       Math.min(
         CLIENT.width * unit,
-        beside >= CLIENT.widthMin * unit ? beside : Infinity,
+        sideWidth >= CLIENT.widthMin * unit ? sideWidth : Infinity,
         (0.96 * width) / Math.max(2, count),
       ),
       CLIENT.height * unit,

@@ -124,7 +124,7 @@ the stage. No text is under 18 px at 1920 x 1080.
       </div>
     </Navigation>
   </div>
-  <main class:beside={follower.active && course.lesson !== null}>
+  <main class:columns={follower.active && course.lesson !== null}>
     <div class="figure">
       <section class="stage" aria-label={showsPanel ? view.label : ui('keys-cluster')} data-stage>
         {#if showsPanel}<div class="enlarged" style:zoom><LazyView of={view.component} /></div>
@@ -212,17 +212,17 @@ the stage. No text is under 18 px at 1920 x 1080.
   }
   /* A student's poll takes height from the stage, so their lesson text goes beside it. */
   @media (min-width: 861px) {
-    .beside {
+    .columns {
       display: grid;
       grid-template: minmax(0, 1fr) auto / minmax(0, 1fr) 30%;
     }
-    .beside > .text {
+    .columns > .text {
       grid-area: 1 / 2 / 3;
       padding-block: var(--s-3);
       border-left: 1px solid var(--line);
       overflow-y: auto;
     }
-    .beside > .text :global(.lesson) {
+    .columns > .text :global(.lesson) {
       font-size: var(--t-16);
       line-height: 1.4;
     }
