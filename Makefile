@@ -28,7 +28,7 @@ test:  ## Run all static checks and the quick tests of every feature (STAGES="my
 
 .PHONY: test-slow
 test-slow:  ## Run the other tests: more seeds, real servers, installation and most browser tests
-	@since=$$(date +%s); $(MAKE) .venv/.installed-dev; exec $(PY) .ci/stages.py --since $$since "slow pytest" "slow browser"
+	@since=$$(date +%s); $(MAKE) .venv/.installed-dev; exec $(PY) .ci/stages.py --since $$since go "slow pytest" "slow browser"
 
 .PHONY: check
 check:  ## Run the Python linters, the type checker and the quick Python tests
@@ -80,7 +80,7 @@ dev: .venv/.installed-dev static/node_modules/.installed  ## Install the develop
 lock: .build/node-path  ## Regenerate the lock files (UPGRADE=--upgrade selects the newest versions)
 	@compile="./.ci/uv.sh pip compile --universal --python-version 3.11 --generate-hashes --no-emit-index-url --no-emit-find-links --quiet"; \
 	export UV_CUSTOM_COMPILE_COMMAND="make lock"; \
-	$$compile $(UPGRADE) --extra postgres pyproject.toml -o requirements.txt; \
+	$$compile $(UPGRADE) --extra postgres --extra wasm pyproject.toml -o requirements.txt; \
 	$$compile $(UPGRADE) --all-extras --group dev -c requirements.txt pyproject.toml -o requirements-dev.txt; \
 	$$compile $(UPGRADE) --group client -o requirements-client.txt; \
 	$$compile $(UPGRADE) --group node -o requirements-node.txt; \

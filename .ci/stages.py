@@ -57,7 +57,7 @@ def pytest(*arguments: str) -> list[str]:
 def python_tests(name: str, markers: str, default: bool = True) -> Stage:
     # Three workers, because many tests wait for a server or a subprocess. With worksteal, each worker starts with
     # consecutive tests, which share their module's fixtures. Taking both cores, this starts after `system` has installed
-    # PostgreSQL, but it also runs if that failed.
+    # PostgreSQL and `go` has installed Go, but it also runs if that failed.
     command = pytest("-n", "3", "--dist", "worksteal", "-m", markers, "--ignore", "tests/browser")
     return Stage(name, command, cores=2, after=("front end", "collect"), default=default)
 
@@ -71,6 +71,7 @@ STAGES = [
     Stage("ruff", [f"{BIN}ruff", "check", "."]),
     Stage("format", [f"{BIN}ruff", "format", "--check", "."]),
     Stage("system", [".ci/system.sh"]),
+    Stage("go", [".ci/go.sh"], default=False),
     Stage("front end", ["make", "static/dist/manifest.json"]),
     # Compile the tests and what they import once, instead of once in each worker.
     Stage("collect", pytest("--collect-only", "-qq")),

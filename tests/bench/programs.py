@@ -1,11 +1,12 @@
-"""The speed of `synod test` in deterministic mode: a five-node Python broadcast at rate 10. The target is 20.
+"""The speed of `synod test` in deterministic mode: a five-node broadcast at rate 10. The target is 20.
 
 The figure is virtual time divided by wall time, including the start of the processes and the check. It counts only the
-time under load, not the idle 10 s before the final reads.
+time under load, not the idle 10 s before the final reads. Go is compiled beforehand, and left out if it is not in PATH.
 """
 
 from __future__ import annotations
 
+import shutil
 import sys
 import time
 from functools import partial
@@ -17,6 +18,7 @@ from msgspec.structs import replace
 from app.nodes.cluster.settings import Settings
 from app.nodes.harness.local import LocalRun
 from app.nodes.harness.options import Program, TestOptions
+from app.nodes.harness.wasm.build import prepare
 from app.vocabulary.ids import SECOND
 from tests.bench.measure import Row, rates
 from tests.nodes.rig import install
@@ -40,6 +42,9 @@ def run() -> list[Row]:
             program, Settings("broadcast", 5), time_limit_us=LOAD_S * SECOND, per_1000_s=10_000
         )
         cases = {"broadcast": options, "broadcast, partitions": replace(options, nemeses=("partition",))}
+        if shutil.which("go"):
+            go = prepare(Program((str(Path(folder, "go")), "correct"), folder))
+            cases |= {f"Go {name}": replace(case, program=go) for name, case in cases.items()}
         work = {name: partial(run_test, case) for name, case in cases.items()}
         results = rates(work, clock=time.perf_counter)
     return [

@@ -11,6 +11,7 @@ import psutil
 import pytest
 
 from app import ROOT
+from app.nodes.harness.crash_log import CrashLog
 from tests.nodes.scripted import arguments, run_test, synod
 from tests.patience import PATIENCE_S, eventually
 
@@ -238,3 +239,15 @@ def test_no_process_is_left_behind(ending):
             process.send_signal(ending)
         process.communicate()
     eventually(lambda: all(map(is_gone, pids)), "the node and its children have exited")
+
+
+@pytest.mark.parametrize("frames", [0, 11, 12, 5_000])
+@pytest.mark.parametrize(
+    "cause", ["panic: nil map", "fatal error: deadlock", "thread 'main' panicked at a.rs:1:", "TypeError: x"]
+)
+def test_the_cause_of_a_crash_is_shown_once(cause, frames):
+    log = CrashLog()
+    for line in ["Error: an earlier one", *["working"] * 50, cause, *["  frame"] * frames]:
+        log.add(line)
+    assert [line for line in log.lines() if ":" in line] == [cause]
+    assert len(log.lines()) <= 21

@@ -48,8 +48,31 @@ node.on("echo", (request) => {
 node.run();
 """
 
+GO_STARTER = """\
+// An echo node. The methods of Node are documented in synod_node.go.
+package main
+
+import "log"
+
+func main() {
+\tnode := NewNode()
+\tnode.On("echo", func(request Message) (Body, error) {
+\t\tvar body struct{ Echo any }
+\t\trequest.Decode(&body)
+\t\tlog.Println("echo from", request.Src)
+\t\treturn Body{"echo": body.Echo}, nil
+\t})
+\tnode.Run()
+}
+"""
+GO_MODULE = "module node\n\ngo 1.21\n"
+
 # A .js file would be an ES module below a package.json with "type": "module".
-LANGUAGES = {"python": (".py", PYTHON_STARTER), "javascript": (".cjs", JAVASCRIPT_STARTER)}
+LANGUAGES = {
+    "python": (".py", PYTHON_STARTER),
+    "javascript": (".cjs", JAVASCRIPT_STARTER),
+    "go": (".go", GO_STARTER),
+}
 """Language -> the file extension and the starter node."""
 
 
@@ -66,6 +89,9 @@ def init(folder: str, language: str, update_library: bool) -> None:
             Path(folder).mkdir(parents=True)
         click.echo(_write_library(library, update_library))
         click.echo(_write_starter(program, starter))
+        if language == "go":
+            click.echo(_write_starter(Path(folder, "go.mod"), GO_MODULE))
+            program = Path(folder)
     except OSError as error:
         path = str(error.filename or folder)
         raise CliError(translate("test-cannot-write", path=path, problem=str(error.strerror))) from None
@@ -75,7 +101,7 @@ def init(folder: str, language: str, update_library: bool) -> None:
         "-w",
         "echo",
         "--bin",
-        os.path.join(".", program),
+        os.path.join(".", program).removesuffix("/."),
         "--time-limit",
         "10",
     ]
@@ -94,9 +120,10 @@ def _write_library(path: Path, update: bool) -> str:
 
 
 def _write_starter(path: Path, text: str) -> str:
-    """Write an executable file unless it exists, and return what happened."""
+    """Write a file unless it exists, and return what happened. A script is made executable."""
     if os.path.lexists(path):
         return translate("init-kept", path=str(path))
-    with open(path, "xb", opener=lambda name, flags: os.open(name, flags, 0o777)) as file:
+    mode = 0o777 if text.startswith("#!") else 0o666
+    with open(path, "xb", opener=lambda name, flags: os.open(name, flags, mode)) as file:
         file.write(text.encode())
     return translate("init-written", path=str(path))

@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import re
 import shlex
+import shutil
 import sys
 import unicodedata
 from typing import TYPE_CHECKING, Any
@@ -142,8 +143,9 @@ def _microseconds(seconds: float) -> int:
 
 
 def _locate(program: str) -> str:
-    """Return the path of a file that exists here. Any other name without a directory is looked up in PATH."""
-    return os.path.abspath(program) if os.sep in program or os.path.isfile(program) else program
+    """Return the path of a file or folder here. Any other name without a directory is looked up in PATH."""
+    is_here = os.path.isfile(program) or (os.path.isdir(program) and not shutil.which(program))
+    return os.path.abspath(program) if os.sep in program or is_here else program
 
 
 def _names(option: str, text: str, choices: tuple[str, ...]) -> tuple[str, ...]:

@@ -25,6 +25,7 @@ from app.history.run_file import RunNotSavedError
 from app.i18n import format_rejection, translate
 from app.nodes.harness.local import LocalRun
 from app.nodes.harness.report import ERROR, report
+from app.nodes.harness.wasm.build import prepare
 from app.release import ROOT
 from app.world.runner import Timed
 
@@ -60,6 +61,8 @@ class Session:
         """Print the report and return the exit status. Raises CliError and StartError."""
         if self._script_path is not None:
             self.script = read_commands(self._script_path)
+        program = prepare(self.options.program, lambda: warn(translate("test-compiling")))
+        self.options = replace(self.options, program=program)
         if self._params["seeds"] and (passed := self._search()) is not None:
             return print_report(passed, self._params["as_json"])
         if self._params["open_page"]:

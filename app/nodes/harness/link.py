@@ -159,7 +159,7 @@ class Link:
         self._record(process, [], None)
         if not self._failed:
             self._failed = True
-            detail = detail if len(detail) <= DETAIL_MAX else f"{detail[:200]}\n...\n{detail[-1_700:]}"
+            detail = detail if len(detail) <= DETAIL_MAX else f"{detail[:1_000]}\n...\n{detail[-900:]}"
             self._take(RecordFailure(process.node, problem, detail))
 
     # Real time

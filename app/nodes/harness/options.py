@@ -27,11 +27,13 @@ class Program(Struct, frozen=True):
     """How to start a node. It comes only from the local command line, and is never stored with a run.
 
     real_time: do not offer the deterministic mode.
+    module: the file with the machine code of a WASI program, which then runs in place of `arguments[0]`.
     """
 
     arguments: tuple[str, ...]
     directory: str
     real_time: bool = False
+    module: str = ""
 
 
 class TestOptions(Struct, frozen=True):

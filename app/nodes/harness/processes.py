@@ -7,11 +7,11 @@ import os
 import selectors
 import subprocess
 import sys
-from collections import deque
 from contextlib import suppress
-from typing import IO, cast
+from typing import IO, Protocol, cast
 
 from app.i18n import translate
+from app.nodes.harness.crash_log import CrashLog
 from app.nodes.harness.options import Program
 from app.nodes.harness.reaper import MARKER, reaper, signal_group
 from app.vocabulary.errors import SynodError
@@ -25,7 +25,6 @@ UNREAD_BYTES_MAX = 64_000_000
 LOG_LINE_MAX = 2_000
 LOG_BYTES_MAX = 10_000_000
 """The stderr that is recorded for each process. Later lines are dropped."""
-LOG_TAIL_LINES = 12
 READ_BYTES = 65_536
 EXIT_WAIT_S = 1.0
 
@@ -36,6 +35,17 @@ class StartError(SynodError):
     code, status = "program-not-started", 422
 
 
+class Child(Protocol):
+    """The part of `subprocess.Popen` that a node needs."""
+
+    pid: int
+    stdin: IO[bytes] | None
+    stdout: IO[bytes] | None
+    stderr: IO[bytes] | None
+
+    def wait(self, timeout: float | None = None) -> int: ...
+
+
 class NodeProcess:
     """One process, in its own process group.
 
@@ -43,9 +53,7 @@ class NodeProcess:
     failure: the arguments of `RecordFailure`, once the process has exited or exceeded a limit.
     """
 
-    def __init__(
-        self, node: NodeId, popen: subprocess.Popen[bytes], selector: selectors.BaseSelector
-    ) -> None:
+    def __init__(self, node: NodeId, popen: Child, selector: selectors.BaseSelector) -> None:
         self.node, self._popen, self._selector = node, popen, selector
         self._stdin, self._stdout, self._stderr = cast(
             "list[IO[bytes]]", [popen.stdin, popen.stdout, popen.stderr]
@@ -54,7 +62,7 @@ class NodeProcess:
         self.stderr: list[str] = []
         self.failure: tuple[str, str] | None = None
         self._unwritten, self._partial_line, self._partial_log = bytearray(), bytearray(), b""
-        self._log_tail: deque[str] = deque(maxlen=LOG_TAIL_LINES)
+        self._crash_log = CrashLog()
         self._log_bytes = self._second = self._lines = self._bytes = 0
         self._registered: set[IO[bytes]] = set()
         for pipe in (self._stdin, self._stdout, self._stderr):
@@ -70,7 +78,7 @@ class NodeProcess:
 
     @property
     def log_tail(self) -> str:
-        return "\n".join([*self._log_tail, self._partial_log.decode(errors="replace")]).strip()
+        return "\n".join([*self._crash_log.lines(), self._partial_log.decode(errors="replace")]).strip()
 
     def _watch(self, pipe: IO[bytes], wanted: bool) -> None:
         if wanted and pipe not in self._registered:
@@ -132,11 +140,9 @@ class NodeProcess:
         *lines, rest = (self._partial_log + (data or b"\n" * bool(self._partial_log))).split(b"\n")
         self._partial_log = rest[:LOG_LINE_MAX]
         self._watch(self._stderr, bool(data))
-        if self._log_bytes > LOG_BYTES_MAX:
-            lines = lines[-LOG_TAIL_LINES:]
         for line in lines:
             text = line[:LOG_LINE_MAX].decode(errors="replace").rstrip("\r").replace("\0", "\ufffd")
-            self._log_tail.append(text)
+            self._crash_log.add(text)
             if self._log_bytes <= LOG_BYTES_MAX:
                 self._log_bytes += len(text) + 100
                 self.stderr.append(text if self._log_bytes <= LOG_BYTES_MAX else "[log truncated]")
@@ -189,20 +195,8 @@ class Processes:
         program = self._program
         if sys.platform == "win32":
             raise StartError(translate("error-program-windows"))
-        # `#!/usr/bin/env python3` with a carriage return does start, and then fails with a confusing message.
-        if (line := _first_line(program.arguments[0])).startswith("#!") and line.endswith("\r"):
-            raise StartError(translate("error-program-crlf", path=program.arguments[0], line=line.strip()))
-        environment = {name: value for name, value in os.environ.items() if not name.startswith("SYNOD_")}
-        environment[MARKER] = reaper().marker
-        if not program.real_time:
-            # Python would otherwise iterate over sets of strings in a different order in each process.
-            environment |= {"SYNOD_SEED": str(seed), "PYTHONHASHSEED": str(seed)}
-        pipe = subprocess.PIPE
         try:
-            popen = subprocess.Popen(
-                program.arguments, stdin=pipe, stdout=pipe, stderr=pipe, bufsize=0, cwd=program.directory,
-                env=environment, start_new_session=True,
-            )  # fmt: skip
+            popen = _fork(program, seed) if program.module else _execute(program, seed)
         except OSError as error:
             raise StartError(_start_problem(program.arguments[0], error)) from None
         reaper().track(popen.pid, True)
@@ -222,6 +216,30 @@ class Processes:
         for node in list(self.running):
             self.kill(node)
         self._selector.close()
+
+
+def _fork(program: Program, seed: int) -> Child:
+    if sys.platform == "win32":
+        raise StartError(translate("error-program-windows"))
+    from app.nodes.harness.wasm.fork_server import ForkedProcess
+
+    return ForkedProcess(program.module, ("node", *program.arguments[1:]), seed)
+
+
+def _execute(program: Program, seed: int) -> Child:
+    # `#!/usr/bin/env python3` with a carriage return does start, and then fails with a confusing message.
+    if (line := _first_line(program.arguments[0])).startswith("#!") and line.endswith("\r"):
+        raise StartError(translate("error-program-crlf", path=program.arguments[0], line=line.strip()))
+    environment = {name: value for name, value in os.environ.items() if not name.startswith("SYNOD_")}
+    environment[MARKER] = reaper().marker
+    if not program.real_time:
+        # Python would otherwise iterate over sets of strings in a different order in each process.
+        environment |= {"SYNOD_SEED": str(seed), "PYTHONHASHSEED": str(seed)}
+    pipe = subprocess.PIPE
+    return subprocess.Popen(
+        program.arguments, stdin=pipe, stdout=pipe, stderr=pipe, bufsize=0, cwd=program.directory,
+        env=environment, start_new_session=True,
+    )  # fmt: skip
 
 
 def _first_line(path: str) -> str:

@@ -422,12 +422,17 @@ error-not-linearizable = no order of the operations on key { $key } explains the
 error-program-windows = synod test needs Linux or macOS. On Windows, run it in WSL.
 error-program-missing = Cannot start { $path }: there is no such file.
 error-program-with-arguments = Cannot start { $path }: there is no such file. To pass arguments, leave out the quotes, as in --bin python3 node.py.
-error-program-directory = Cannot start { $path }: it is a directory.
+error-program-directory = Cannot start { $path }: it is a directory without Go files.
 error-program-not-executable = Cannot start { $path }: it is not executable. Run chmod +x on it, or name its interpreter, as in --bin python3 node.py.
 error-program-format = Cannot start { $path }: it is not a program for this system. A script must begin with a line such as #!/usr/bin/env python3, without a byte order mark.
 error-program-interpreter = Cannot start { $path }: its interpreter does not exist. Its first line is { $line }
 error-program-crlf = Cannot start { $path }: its first line, { $line }, has a Windows line ending (CRLF). Save the file with LF line endings.
 error-program-start = Cannot start { $path }: { $problem }.
+error-program-go-build = go build failed in { $path }:
+error-program-no-go = Cannot build { $path }: Go 1.21 or newer is not in PATH.
+error-program-not-wasi = Cannot start { $path }: it is not a WASI preview 1 program ({ $problem }). In Go, build with GOOS=wasip1 GOARCH=wasm.
+error-program-no-wasmtime = Cannot start { $path }: WebAssembly needs Synod's extra wasm. Run pip install "wasmtime~=51.0" in Synod's environment.
+error-program-wasm-real-time = { $path } runs as WebAssembly, which is always deterministic. For --real-time, build a native executable, as with go build.
 error-quantiles = { $field } must list its quantiles in increasing order (got { $value })
 
 error-protocol-roles = The protocol { $protocol } cannot replace { $current }, whose nodes have different roles.

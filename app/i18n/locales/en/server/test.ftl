@@ -33,7 +33,7 @@ test-seeds-valid = No anomalies in { $number } { $count ->
    *[other] seeds
   }
 test-seeds-unknown = No seed failed, but the verdict of { $count } of { $seeds } is unknown. Seed { $seed }: { $reason }
-test-seeds-need-determinism = --seeds needs a deterministic program, and this one runs in real time, where a seed does not reproduce a run. Use the node library that synod init writes, or leave out --seeds.
+test-seeds-need-determinism = --seeds needs a deterministic program, and this one runs in real time, where a seed does not reproduce a run. For Go, give --bin the package's folder. Otherwise use a WASI module or the library that synod init writes, or leave out --seeds.
 test-seeds-conflict = --seeds cannot be combined with { $option }.
 test-count-conflict = --open shows one test, so it cannot be combined with --test-count.
 test-shrinking = Seed { $seed } failed. Shrinking its { $count } requests and faults.
@@ -55,3 +55,4 @@ test-low-rate = Warning: most requests were not sent, because all clients were b
 test-no-messages = Warning: no node sent a message to another node or a service, so nothing was replicated.
 test-unicode-dash = The argument { $argument } starts with a typographic dash. Retype the option with plain hyphens (--).
 test-bad-nodes = Invalid --nodes { $value }: expected up to { $limit } different names such as n1,n2,n3.
+test-compiling = Compiling the WebAssembly module. The result is cached until the program changes.

@@ -428,12 +428,17 @@ error-not-linearizable = 键 { $key } 上的操作不存在既能解释其结果
 error-program-windows = synod test 需要 Linux 或 macOS。在 Windows 上请在 WSL 中运行。
 error-program-missing = 无法启动 { $path }：文件不存在。
 error-program-with-arguments = 无法启动 { $path }：文件不存在。如需传递参数，请去掉引号，例如 --bin python3 node.py。
-error-program-directory = 无法启动 { $path }：这是一个目录。
+error-program-directory = 无法启动 { $path }：它是一个不含 Go 文件的目录。
 error-program-not-executable = 无法启动 { $path }：文件不可执行。请对它执行 chmod +x，或指定解释器，例如 --bin python3 node.py。
 error-program-format = 无法启动 { $path }：它不是本系统的程序。脚本的第一行必须类似 #!/usr/bin/env python3，且不能有字节顺序标记（BOM）。
 error-program-interpreter = 无法启动 { $path }：它的解释器不存在。其第一行为 { $line }
 error-program-crlf = 无法启动 { $path }：其第一行 { $line } 使用了 Windows 换行符（CRLF）。请以 LF 换行符保存文件。
 error-program-start = 无法启动 { $path }：{ $problem }。
+error-program-go-build = 在 { $path } 中执行 go build 失败：
+error-program-no-go = 无法构建 { $path }：PATH 中没有 Go 1.21 或更高版本。
+error-program-not-wasi = 无法启动 { $path }：它不是 WASI preview 1 程序（{ $problem }）。Go 程序请用 GOOS=wasip1 GOARCH=wasm 构建。
+error-program-no-wasmtime = 无法启动 { $path }：WebAssembly 需要 Synod 的可选依赖 wasm。请在 Synod 的环境中运行 pip install "wasmtime~=51.0"。
+error-program-wasm-real-time = { $path } 以 WebAssembly 方式运行，始终是确定性的。要使用 --real-time，请用 go build 等命令构建本机可执行文件。
 error-quantiles = { $field } 的分位数必须递增（实际为 { $value }）
 
 error-protocol-roles = 协议 { $protocol } 不能替换 { $current }：二者的节点角色不同。

@@ -1,0 +1,194 @@
+// A small library for nodes that speak Maelstrom's protocol, written by `synod init`.
+//
+// It has nothing specific to Synod. Use goroutines, time and math/rand as usual: `synod test --bin FOLDER`
+// makes them deterministic.
+package main
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log"
+	"os"
+	"sync"
+	"time"
+)
+
+// Body is the body of an outgoing message.
+type Body map[string]any
+
+// Message is a received message.
+type Message struct {
+	Src    string
+	Body   json.RawMessage
+	header struct {
+		Type      string
+		MsgID     *int `json:"msg_id"`
+		InReplyTo *int `json:"in_reply_to"`
+	}
+}
+
+// Decode stores the body in the value that target points to. It panics if the types do not match.
+func (m Message) Decode(target any) {
+	must(json.Unmarshal(m.Body, target))
+}
+
+// Code is the code of an error response. Compare with errors.Is(err, KeyDoesNotExist).
+type Code int
+
+const (
+	Timeout                Code = 0
+	NotSupported           Code = 10
+	TemporarilyUnavailable Code = 11
+	Crash                  Code = 13
+	Abort                  Code = 14
+	KeyDoesNotExist        Code = 20
+	PreconditionFailed     Code = 22
+	TxnConflict            Code = 30
+)
+
+func (c Code) Error() string { return fmt.Sprintf("error %d", int(c)) }
+
+// Handler returns the body of the response, which may be nil, or an error. An error without a Code is sent as Crash.
+// Each call has its own goroutine, so guard shared state with a mutex.
+type Handler func(request Message) (Body, error)
+
+// Node is one node. ID, IDs and Peers are set before any handler runs.
+type Node struct {
+	ID         string
+	IDs, Peers []string
+	handlers   map[string]Handler
+	mutex      sync.Mutex
+	lastID     int
+	waiting    map[int]chan Message
+}
+
+// NewNode returns a node that handles only init.
+func NewNode() *Node {
+	return &Node{
+		handlers: map[string]Handler{"init": func(Message) (Body, error) { return nil, nil }},
+		// A response from before a restart must not match a new request.
+		lastID:  int(time.Now().UnixMicro()),
+		waiting: map[int]chan Message{},
+	}
+}
+
+// On registers the handler for a type of message. Call it before Run.
+func (n *Node) On(kind string, handler Handler) {
+	n.handlers[kind] = handler
+}
+
+// Send sends a one-way message.
+func (n *Node) Send(dest string, body Body) {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	must(json.NewEncoder(os.Stdout).Encode(Body{"src": n.ID, "dest": dest, "body": body}))
+}
+
+// RPC sends a request to a node or a service, and waits for the response. Its errors have a Code.
+func (n *Node) RPC(dest string, body Body, timeout time.Duration) (Message, error) {
+	responses := make(chan Message, 1)
+	n.mutex.Lock()
+	n.lastID++
+	id := n.lastID
+	n.waiting[id] = responses
+	n.mutex.Unlock()
+	defer n.takeWaiting(id)
+	timer := time.NewTimer(timeout)
+	defer timer.Stop()
+	n.Send(dest, merge(body, Body{"msg_id": id}))
+	select {
+	case <-timer.C:
+		return Message{}, fmt.Errorf("%w: no response from %s", Timeout, dest)
+	case response := <-responses:
+		if response.header.Type != "error" {
+			return response, nil
+		}
+		var failure struct {
+			Code Code
+			Text string
+		}
+		response.Decode(&failure)
+		return response, fmt.Errorf("%w: %s", failure.Code, failure.Text)
+	}
+}
+
+// Run handles messages until stdin ends.
+func (n *Node) Run() {
+	for input := json.NewDecoder(os.Stdin); ; {
+		var message Message
+		err := input.Decode(&message)
+		if err == io.EOF {
+			return
+		}
+		must(err)
+		message.Decode(&message.header)
+		if message.header.Type == "init" {
+			n.setNames(message)
+		}
+		if message.header.InReplyTo == nil {
+			go n.handle(message)
+		} else if responses := n.takeWaiting(*message.header.InReplyTo); responses != nil {
+			responses <- message
+		}
+	}
+}
+
+func (n *Node) takeWaiting(id int) chan Message {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	responses := n.waiting[id]
+	delete(n.waiting, id)
+	return responses
+}
+
+func (n *Node) setNames(request Message) {
+	var names struct {
+		ID  string   `json:"node_id"`
+		IDs []string `json:"node_ids"`
+	}
+	request.Decode(&names)
+	n.ID, n.IDs = names.ID, names.IDs
+	for _, id := range n.IDs {
+		if id != n.ID {
+			n.Peers = append(n.Peers, id)
+		}
+	}
+}
+
+func (n *Node) handle(request Message) {
+	var body Body
+	var err error
+	kind := request.header.Type
+	if handler := n.handlers[kind]; handler != nil {
+		body, err = handler(request)
+	} else {
+		err = fmt.Errorf("%w: no handler for %s", NotSupported, kind)
+	}
+	if err != nil {
+		log.Print(err)
+		code := Crash
+		errors.As(err, &code)
+		body = Body{"type": "error", "code": code, "text": err.Error()}
+	}
+	if id := request.header.MsgID; id != nil {
+		n.Send(request.Src, merge(Body{"type": kind + "_ok"}, body, Body{"in_reply_to": *id}))
+	}
+}
+
+func merge(bodies ...Body) Body {
+	merged := Body{}
+	for _, body := range bodies {
+		for name, value := range body {
+			merged[name] = value
+		}
+	}
+	return merged
+}
+
+func must(err error) {
+	if err != nil {
+		panic(err)
+	}
+}

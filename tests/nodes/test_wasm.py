@@ -1,0 +1,127 @@
+"""Go packages and WASI modules run deterministically, within limits."""
+
+import os
+import shlex
+import sys
+from pathlib import Path
+
+import pytest
+from wasmtime import wat2wasm
+
+from tests.nodes.rig import path_with_go, synod_test
+from tests.nodes.scripted import synod
+
+BROADCAST = "-w broadcast --node-count 3 --time-limit 3 --nemesis"
+IDS = "-w unique-ids --node-count 3 --time-limit 2"
+MEMORY = '(memory (export "memory") 1)'
+RANDOM = '(import "wasi_snapshot_preview1" "random_get" (func $random (param i32 i32) (result i32)))'
+
+
+@pytest.fixture(autouse=True)
+def in_empty_folder(tmp_path, tmp_path_factory, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(
+        "platformdirs.user_cache_path", lambda *_, **__: tmp_path_factory.getbasetemp() / "cache"
+    )
+
+
+@pytest.fixture
+def go(monkeypatch):
+    if (path := path_with_go()) is None:
+        (pytest.fail if os.environ.get("CI") else pytest.skip)("needs Go 1.21 or newer")
+    monkeypatch.setenv("PATH", path)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("variant", "options"),
+    [
+        ("correct", f"{BROADCAST} partition,loss,duplication,reordering,pause"),
+        *(
+            (variant, f"{IDS} --nemesis kill")
+            for variant in ("correct", "crypto", "time-seeded", "timestamp")
+        ),
+    ],
+)
+def test_correct_go_program_is_valid_and_repeats(go, folder, variant, options):
+    status, report = synod_test(folder, f"go {variant}", options)
+    assert (status, report["deterministic"]) == (0, True), report["reason"]
+
+
+@pytest.mark.slow
+def test_goroutines_sleep_concurrently_in_virtual_time(go, folder):
+    _, report = synod_test(folder, "go sleeps", f"{IDS} --concurrency 3n")
+    assert 3_000 <= report["latency_ms"]["p50"] <= report["latency_ms"]["max"] < 3_001
+
+
+@pytest.mark.slow
+def test_go_failure_is_shrunk_and_replayed_without_compiling_again(go, folder):
+    status, report = synod_test(folder, "go no-retry", f"{BROADCAST} partition --seeds 5 --workers 1")
+    assert (status, len(report["steps"])) == (1, 2)
+    replayed = synod(*shlex.split(report["reproduce"])[1:])
+    assert (replayed.exit_code, replayed.stderr) == (1, "")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("variant", "words"),
+    [
+        ("panics", "panic: too deep"),
+        ("allocates", "fatal error: out of memory"),
+        ("reads-file FILE", "file readable: false, variables: 0"),
+    ],
+)
+def test_go_exit_is_explained(go, folder, variant, words):
+    status, report = synod_test(folder, f"go {variant}".replace("FILE", str(folder / "echo.py")), IDS)
+    assert (status, report["code"]) == (2, "program-exited")
+    assert words in report["reason"]
+
+
+@pytest.mark.slow
+def test_go_starter_passes_and_a_compile_error_is_shown(go):
+    _, *words = shlex.split(synod("init", "--language", "go").stdout.splitlines()[-1])
+    assert synod(*words, "--program-timeout", "300").exit_code == 0
+    Path("node.go").write_text("package main\nfunc main() { missing() }\n")
+    result = synod(*words)
+    assert result.exit_code == 2
+    assert "undefined: missing" in result.stderr
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("module", "options", "words"),
+    [
+        (f'{MEMORY} (func (export "_start") unreachable)', "", "unreachable"),
+        (f'{MEMORY} (func (export "_start"))', "", "exited with status 0"),
+        (f'{MEMORY} (func $f (export "_start") call $f)', "", "call stack exhausted"),
+        (f'{MEMORY} (func (export "_start") (loop br 0))', "--program-timeout 2", "hangs"),
+        ('(memory (export "memory") 5000) (func (export "_start"))', "", "exceeds memory limits"),
+        (
+            f'{RANDOM} {MEMORY} (func (export "_start") (drop (call $random (i32.const -1) (i32.const 8))))',
+            "",
+            "out of bounds",
+        ),
+        ('(import "gojs" "debug" (func))', "", "unknown import gojs.debug"),
+        (MEMORY, "", "missing export _start"),
+        (MEMORY, "--real-time", "native executable"),
+    ],
+)
+def test_a_module_that_cannot_run_is_explained(module, options, words):
+    Path("node").write_bytes(wat2wasm(f"(module {module})"))
+    result = synod("test", "--bin", "node", "--node-count", "1", *options.split())
+    assert result.exit_code == 2
+    assert words in result.output
+
+
+@pytest.mark.parametrize("content", [b"", b"\0asm truncated"])
+def test_a_damaged_module_is_explained(content):
+    Path("node.wasm").write_bytes(content)
+    assert "not a WASI preview 1 program" in synod("test", "--bin", "node.wasm").stderr
+
+
+def test_missing_tools_are_named(monkeypatch):
+    Path("main.go").touch()
+    monkeypatch.setenv("PATH", "")
+    assert "Go 1.21 or newer" in synod("test", "--bin", ".").stderr
+    monkeypatch.setitem(sys.modules, "wasmtime", None)
+    assert "extra wasm" in synod("test", "--bin", ".").stderr
