@@ -1,4 +1,4 @@
-"""The server process of `synod test --open`. Its only argument is the test as JSON; see `app.cli.nodes.session`."""
+"""The server process of `synod test --open` and `synod view`. Its only argument is a request as JSON."""
 
 # ruff: noqa: I001
 from app import serve  # First, because it applies gevent's monkey patches.
@@ -10,11 +10,12 @@ import time
 from contextlib import suppress
 from functools import partial
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 import msgspec
 
-from app.cli.base import CliError
+from app.cli.base import CliError, read_text
 from app.cli.failures import FAILURE_STATUS, describe_failure, is_machine_failure
 from app.cli.nodes import results
 from app.cli.nodes.output import log_entry, print_report
@@ -24,11 +25,12 @@ from app.world.runner import SimulationFailedError
 from app.nodes.harness.options import TestOptions
 from app.nodes.harness.report import report
 from app.history.database import DatabaseError
+from app.history.run_file import FILE_BYTES_MAX
 from app.i18n import translate
 from app.i18n.language import language_from_environment, set_locale, use_locale
 from app.server.offload import call_in_thread
-from app.server.program_test import LiveTest
-from app.server.run_file import save
+from app.server.program_test import LiveTest, replace_default_run
+from app.server.run_file import open_file, save
 from app.server.service import Synod
 from app.vocabulary.errors import SynodError
 
@@ -36,7 +38,11 @@ DATABASE_FILE = "synod.db"
 VIEWER_WAIT_S = 5.0
 
 
-class Request(msgspec.Struct):
+class ViewRequest(msgspec.Struct, tag="view"):
+    file: str
+
+
+class Request(msgspec.Struct, tag="test"):
     options: TestOptions
     seed: int
     commands: str | None
@@ -51,6 +57,7 @@ class ServedTest:
 
     def __init__(self, request: Request, language: str) -> None:
         self._request, self._language = request, language
+        self.folder = request.folder
         self._finished = threading.Event()
         self._status = FAILURE_STATUS
 
@@ -96,7 +103,14 @@ class ServedTest:
         failed = False
         try:
             call_in_thread(
-                partial(results.write_results, folder, request.options.nodes, test.observer, result)
+                partial(
+                    results.write_results,
+                    folder,
+                    request.options.nodes,
+                    test.observer,
+                    test.driver.coverage,
+                    result,
+                )
             )
             text = save(synod.archive, synod.stored(test.run)).text
             results.write_lines(folder / results.RUN_FILE, [text.rstrip()])
@@ -108,19 +122,43 @@ class ServedTest:
         return FAILURE_STATUS if failed else status
 
 
+class SavedTest:
+    """Shows a run file. Its database is temporary."""
+
+    def __init__(self, file: str) -> None:
+        self._file, self._temporary = file, TemporaryDirectory(ignore_cleanup_errors=True)
+        self.folder = self._temporary.name
+
+    def start(self, synod: Synod) -> None:
+        print(translate("test-opening", file=self._file), file=sys.stderr, flush=True)
+        try:
+            opened = open_file(synod, read_text(self._file, FILE_BYTES_MAX))
+        except BaseException:
+            synod.stop()  # Before its database is deleted.
+            raise
+        synod.call_in_loop(lambda: replace_default_run(synod, opened["run"]))
+        if not opened["identical"]:
+            print(opened["sentence"], file=sys.stderr, flush=True)
+
+    def exit_status(self) -> int:
+        self._temporary.cleanup()
+        return 0
+
+
 def main(argument: str) -> int:
     """Serve until Ctrl-C. Return only if the server or the programs cannot start."""
-    request, language = msgspec.json.decode(argument, type=Request), "en"
+    request, language = msgspec.json.decode(argument, type=Request | ViewRequest), "en"
     with suppress(ValueError):
         set_locale(language := language_from_environment(os.environ))
-    database = Path(request.folder, DATABASE_FILE)
+    guest = SavedTest(request.file) if isinstance(request, ViewRequest) else ServedTest(request, language)
+    database = Path(guest.folder, DATABASE_FILE)
     os.environ |= {
         "SYNOD_DATABASE_URL": f"sqlite:///{database}",
         "SYNOD_SCALABILITY": "0",
         "SYNOD_CLASS_MODE": "0",
     }
     try:
-        serve.serve(read_settings().with_tokens(), True, ServedTest(request, language))
+        serve.serve(read_settings().with_tokens(), True, guest)
     except (SettingsError, serve.StartError, DatabaseError, SynodError, CliError) as error:
         print(error, file=sys.stderr)
         return FAILURE_STATUS if is_machine_failure(error) else CliError.exit_code

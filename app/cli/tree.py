@@ -46,7 +46,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "check-suite": "check:check_suite",
             "conformance": "conformance.command:conformance",
         },
-        "programs": {"init": "nodes.init:init", "test": "nodes.command:test"},
+        "programs": {"init": "nodes.init:init", "test": "nodes.command:test", "view": "nodes.view:view"},
         "teaching": {
             "class": "classes:serve_class",
             "class-results": "classes:export_results",
@@ -270,6 +270,7 @@ EXAMPLES = {
         "test -w broadcast --bin ./node --time-limit 20 --nemesis partition",
         "test -w lin-kv --bin ./node --nemesis partition,kill --seeds 1000",
     ),
+    "view": ("view", "view results/run.synod"),
     "class": ("class --open", "class --url https://synod.example.edu"),
     "class-results": ("class-results --output results.csv",),
     "site": ("site public", "site public --lessons my-lessons"),

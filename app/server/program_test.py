@@ -18,6 +18,14 @@ from app.world.runner import Timed
 from app.world.wire import decode_entry
 
 
+def replace_default_run(synod: Synod, run: str) -> None:
+    """Make a live run the default, and discard the former one if nothing of it is stored. Call this in the run loop."""
+    registry = synod.registry
+    unused, registry.default = registry.live[registry.default], run
+    if unused.stored.head_seq < 0:
+        registry.discard(unused.run)
+
+
 class LiveTest:
     """A test that replaces the server's default run. It is paused at its start. Raises StartError.
 
@@ -38,13 +46,9 @@ class LiveTest:
         registry, scenario = synod.registry, options.scenario()
 
         def start() -> None:
-            unused, live = (
-                registry.live[registry.default],
-                registry.create(scenario.name, text_of(scenario), seed),
-            )
-            self.run = registry.default = live.run
-            if unused.stored.head_seq < 0:
-                registry.discard(unused.run)
+            live = registry.create(scenario.name, text_of(scenario), seed)
+            self.run = live.run
+            replace_default_run(synod, live.run)
 
             def observe(entry: Entry) -> None:
                 if may_end_test(entry):

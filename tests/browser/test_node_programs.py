@@ -12,6 +12,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
+from tests.nodes.scripted import run_test
 from tests.support.server import ServerProcess
 
 NODE = Path(__file__).with_name("forgetful_node.py")
@@ -62,3 +63,20 @@ def test_user_kills_a_node_reads_its_stderr_and_follows_the_violation(
     page.get_by_role("alert").get_by_role("button", name=text("program-show-invalid")).click()
     proof.get_by_role("button", name="add 0 → ok").click()
     expect(inputs).to_contain_text("<b>stored</b> 0")
+
+
+def test_one_command_opens_a_saved_result(page: Page, tmp_path: Path) -> None:
+    _, report = run_test(
+        "correct", f"-w broadcast --node-count 2 --rate 50 --latency 50 --output {tmp_path}/out"
+    )
+    server = ServerProcess(
+        tmp_path, {"BROWSER": "true"}, (sys.executable, "synod.py", "view", report["output"])
+    )
+    server.start()
+    try:
+        page.goto(server.url)
+        expect(page.locator("[data-stat=stable-latency] b")).to_have_text(
+            "{p50:.1f} / {max:.1f} ms".format(**report["stable_latency_ms"])
+        )
+    finally:
+        server.stop()

@@ -54,6 +54,7 @@ def words(folder=""):
         ".py",
         ".ts",
         ".cjs",
+        ".go",
         ".svelte",
         ".toml",
         ".ftl",

@@ -8,7 +8,7 @@ As in Elle's examples, transactions need neither `f` nor invocations, and events
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Any, Protocol
 
@@ -283,8 +283,14 @@ class _Reader:
         return self.operations
 
 
-def events(operations: Iterable[Operation]) -> list[dict[str, Any]]:
-    """Convert operations back to events, one per line. `index` counts from 0."""
+def events(
+    operations: Iterable[Operation], times_us: Mapping[int, int] | None = None
+) -> list[dict[str, Any]]:
+    """Convert operations back to events, one per line. `index` counts from 0.
+
+    Args:
+        times_us: The time of each `invoked` and `returned` position. It adds Jepsen's `time`, in nanoseconds.
+    """
     timed_events: list[tuple[int, dict[str, Any]]] = []
     for operation in operations:
         event = {"process": operation.process, "f": operation.f}
@@ -298,5 +304,7 @@ def events(operations: Iterable[Operation]) -> list[dict[str, Any]]:
             timed_events.append(
                 (operation.returned, {"type": operation.outcome, **event, "value": operation.result})
             )
+    if times_us is not None:
+        timed_events = [(at, {**event, "time": times_us[at] * 1_000}) for at, event in timed_events]
     timed_events.sort(key=lambda mark: mark[0])
     return [{"index": index, **event} for index, (_, event) in enumerate(timed_events)]

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import json
+import shlex
 from collections.abc import Collection
 from typing import Any
 
 import click
 
+from app.cli.nodes.options import program_words
 from app.cli.output import format_fields, print_json, seconds, warn
 from app.i18n import translate
 from app.nodes.cluster.messages import ProgramInput, ProgramLogged
@@ -167,6 +169,8 @@ def _next_steps(report: Plain) -> str:
         lines.append(translate("test-not-reproducible"))
     if report.get("output"):
         lines.append(translate("test-output", folder=report["output"]))
-    if report.get("run_file") and report["verdict"] != "valid":
-        lines.append(translate("test-view", file=report["run_file"]))
+    if report.get("charts"):
+        lines.append(translate("test-charts", file=report["charts"]))
+    if report.get("run_file"):
+        lines.append(translate("test-view", command=shlex.join([*program_words(), "view", report["output"]])))
     return "\n".join(lines)

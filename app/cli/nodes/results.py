@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import time
 from collections.abc import Iterable
 from itertools import count
@@ -11,9 +12,11 @@ from typing import Any
 
 from app.checking.linearizability.jsonl import events
 from app.cli.base import CliError
+from app.cli.nodes import charts
 from app.cli.output import seconds
 from app.history.run_file import FORMAT, RunFile, TimedCommand, encode
 from app.i18n import translate
+from app.nodes.harness.coverage import Coverage
 from app.nodes.harness.local import LocalRun
 from app.nodes.harness.observer import Observer
 from app.runs.engine import core_version
@@ -22,7 +25,7 @@ from app.world.registry import plain_command
 from app.world.scenario import to_plain
 
 DEFAULT_FOLDER = "synod-results"
-RUN_FILE, SCHEDULE_FILE = "run.synod", "schedule.jsonl"
+RUN_FILE, SCHEDULE_FILE, CHARTS_FILE = "run.synod", "schedule.jsonl", "charts.svg"
 
 
 def create_folder(given: str | None, workload: str) -> Path:
@@ -41,6 +44,17 @@ def create_folder(given: str | None, workload: str) -> Path:
     return folder
 
 
+def find_run_file(given: str | None) -> Path:
+    """Return the given file, the run in the given folder, or the newest run one level below it. Raises CliError."""
+    path = Path(given or DEFAULT_FOLDER)
+    for candidate in (path, path / RUN_FILE):
+        if os.path.isfile(candidate):
+            return candidate
+    if os.path.isdir(path) and (found := list(filter(os.path.isfile, path.glob(f"*/{RUN_FILE}")))):
+        return max(found, key=os.path.getmtime)
+    raise CliError(translate("test-no-result", path=str(path)))
+
+
 def write_lines(path: Path, lines: Iterable[str]) -> None:
     """Write a text file. Raises CliError."""
     try:
@@ -50,10 +64,18 @@ def write_lines(path: Path, lines: Iterable[str]) -> None:
         raise CliError(translate("test-cannot-write", path=str(path), problem=str(error.strerror))) from None
 
 
-def write_results(folder: Path, nodes: Iterable[str], observer: Observer, report: dict[str, Any]) -> None:
-    """Write the report, the client history and each node's stderr."""
+def write_results(
+    folder: Path, nodes: Iterable[str], observer: Observer, coverage: Coverage, report: dict[str, Any]
+) -> None:
+    """Write the report, the client history and each node's stderr. Add the file of the charts to the report."""
+    if observer.completions:
+        write_lines(folder / CHARTS_FILE, [charts.draw(observer.completions, coverage.periods)])
+        report["charts"] = str(folder / CHARTS_FILE)
     write_lines(folder / "report.json", [json.dumps(report, indent=1)])
-    write_lines(folder / "history.jsonl", map(json.dumps, events(observer.check.operations.values())))
+    write_lines(
+        folder / "history.jsonl",
+        map(json.dumps, events(observer.check.operations.values(), observer.times_us)),
+    )
     for node in nodes:
         blocks = observer.logs.get(node, ())
         lines = (f"{seconds(at_us):>10}  {line}" for at_us, text in blocks for line in text.split("\n"))

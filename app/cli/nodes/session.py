@@ -4,12 +4,10 @@ from __future__ import annotations
 
 import json
 import os
-import sys
 from functools import partial
 from pathlib import Path
 from typing import Any, NoReturn
 
-import msgspec
 from msgspec.structs import replace
 
 from app.cli.base import CliError
@@ -17,6 +15,7 @@ from app.cli.failures import is_machine_failure
 from app.cli.nodes import results, seeds
 from app.cli.nodes.options import command_line, read_options
 from app.cli.nodes.output import LOG_FLAGS, describe_difference, log_entry, print_report
+from app.cli.nodes.view import become_server
 from app.cli.output import warn
 from app.cli.simulate import read_commands
 from app.experiments.node_search import NONDETERMINISTIC, SLOW_FAILURES
@@ -26,11 +25,9 @@ from app.i18n import format_rejection, translate
 from app.nodes.harness.local import LocalRun
 from app.nodes.harness.report import ERROR, report
 from app.nodes.harness.wasm.build import prepare
-from app.release import ROOT
 from app.world.runner import Timed
 
 Plain = dict[str, Any]
-SERVER_MODULE = __name__.partition(".cli.")[0] + ".serve_test"
 
 
 def _describe(steps: tuple[Timed, ...]) -> list[Plain]:
@@ -149,15 +146,16 @@ class Session:
     def _save(self, run: LocalRun, result: Plain) -> None:
         folder = self.folder()
         result["output"] = str(folder)
-        results.write_results(folder, self.options.nodes, run.observer, result)
+        results.write_results(folder, self.options.nodes, run.observer, run.driver.coverage, result)
         results.write_lines(folder / results.RUN_FILE, [results.run_file_text(run).rstrip()])
         result["run_file"] = str(folder / results.RUN_FILE)
 
     def _serve(self) -> NoReturn:
-        """Replace this process by a server, because gevent must patch the standard library before it is imported."""
+        """Run the test in a server."""
         if "steps" in self._extra:
             warn(f"{translate('test-reproduce')}\n  {self._reproduce()}")
         request = {
+            "type": "test",
             "options": self.options,
             "seed": self.seed,
             "commands": self._script_path and os.path.abspath(self._script_path),
@@ -166,6 +164,4 @@ class Session:
             "as_json": self._params["as_json"],
             "extra": self._extra,
         }
-        sys.stdout.flush()
-        os.chdir(ROOT)
-        os.execv(sys.executable, [sys.executable, "-m", SERVER_MODULE, msgspec.json.encode(request).decode()])
+        become_server(request)

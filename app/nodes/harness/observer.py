@@ -24,6 +24,14 @@ class Output(NamedTuple):
     after: ProgramInput | None
 
 
+class Completion(NamedTuple):
+    """An operation that has ended as "ok", "failed" or "unknown"."""
+
+    invoked_us: int
+    latency_us: int
+    status: str
+
+
 class Observer:
     """Follows a test from entry 0.
 
@@ -31,6 +39,7 @@ class Observer:
     times_us: the time of each entry that invoked or ended an operation, or has the verdict.
     statuses: (f, status) -> the number of operations.
     latencies_us: of the operations that succeeded.
+    completions: of the load, without the final reads.
     messages: "clients" or "servers" -> the number of messages sent.
     """
 
@@ -40,11 +49,12 @@ class Observer:
         self.times_us: dict[int, int] = {}
         self.statuses: Counter[tuple[str, str]] = Counter()
         self.latencies_us: list[int] = []
+        self.completions: list[Completion] = []
         self.messages: Counter[str] = Counter()
         self.outputs: list[Output] = []
         self.logs: dict[NodeId, list[tuple[int, str]]] = {}
         self.first_error = ""
-        self._functions: dict[str, str] = {}
+        self._open: dict[str, Any] = {}
         self._inputs: dict[NodeId, ProgramInput] = {}
 
     def on_entry(self, entry: Entry) -> None:
@@ -61,7 +71,7 @@ class Observer:
             self.logs.setdefault(event.node, []).append((entry.at_us, event.text))
         elif (handler := self.check.handlers.get(kind.__struct_config__.tag)) is not None:
             self.times_us[entry.seq] = entry.at_us
-            self._count(event)
+            self._count(event, entry.at_us)
             for verdict in handler(entry.seq, event):
                 self.verdict = self.verdict or verdict
 
@@ -73,12 +83,15 @@ class Observer:
             if wake_us is not None:
                 self.outputs.append(Output(at_us, node, f'{{"type":"idle","wake_us":{wake_us}}}', after))
 
-    def _count(self, event: Any) -> None:
+    def _count(self, event: Any, at_us: int) -> None:
         if type(event) is OperationInvoked:
-            self._functions[event.session] = str(event.op[2])
+            self._open[event.session] = event.op
         elif type(event) is OperationEnded:
             status = "failed" if event.status == "refused" else event.status
-            self.statuses[self._functions.pop(event.session), status] += 1
+            kind, _, f, _ = self._open.pop(event.session)
+            self.statuses[f, status] += 1
+            if kind == "request":
+                self.completions.append(Completion(at_us - event.latency_us, event.latency_us, status))
             if status == "ok":
                 self.latencies_us.append(event.latency_us)
             elif event.status != "failed":

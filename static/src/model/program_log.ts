@@ -1,5 +1,6 @@
 /** An index of a test's log: what each program received and logged, and the clients' operations. Entries are added in order. */
 import type { WireEntry } from '../history/types';
+import { StableLatencies } from './stable_latency';
 
 /** A message that a program received, with the stderr that followed it. */
 export interface ProgramInput {
@@ -50,6 +51,7 @@ export class ProgramLog {
   /** The operations by the entries that invoked and ended them. */
   readonly operations = new Map<number, Operation>();
   readonly successes: { seq: number; latencyUs: number }[] = [];
+  readonly stable = new StableLatencies();
   /** The entries that sent a message between nodes, or to or from a service. */
   readonly messageSeqs: number[] = [];
   /** The next entry to add. */
@@ -148,5 +150,8 @@ export class ProgramLog {
     if (operation === undefined) return;
     this.#inProgress.delete(client);
     this.operations.set(seq, Object.assign(operation, { status, result: shorten(result ?? '', TEXT_MAX), endedUs: atUs }));
+    if (status !== 'ok') return;
+    if (operation.f === 'read') this.stable.read(seq, result ?? '', operation.invokedUs, operation.final);
+    if (operation.f === 'add' || operation.f === 'broadcast') this.stable.acknowledge(seq, Number(operation.value), atUs);
   }
 }

@@ -28,12 +28,12 @@ A test's statistics at the cursor, in place of the property tiles.
 </dl>
 
 <style>
-  dl { contain: content; display: grid; grid-template-columns: repeat(4, minmax(0, 1fr)); height: 100%; }
+  dl { contain: content; display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); height: 100%; }
   div { display: grid; align-content: center; padding: 4px var(--s-4); border-left: 1px solid var(--line); font-size: var(--t-12); cursor: help; }
   div:first-child { border-color: transparent; }
   div:focus-visible { outline-offset: -2px; }
   dt { color: var(--ink-3); font-weight: 500; }
   dd { color: var(--ink-2); }
   b { margin-right: 4px; color: var(--ink); font-size: var(--t-16); font-weight: 600; white-space: nowrap; }
-  @media (max-width: 700px) { dl { grid-template-columns: repeat(2, minmax(0, 1fr)); } div { align-content: start; border: 0; } }
+  @media (max-width: 700px) { dl { grid-auto-flow: row; grid-template-columns: repeat(2, minmax(0, 1fr)); } div { align-content: start; border: 0; } }
 </style>

@@ -92,6 +92,13 @@ describe('statistics', () => {
     expect(statistics(state, logOf(...events), 3).map(({ value }) => value)).toEqual(['3', '66.66 %', '1.0 / 250 ms', '0.33']);
   });
 
+  it.each([[0, '–'], [1, '0.0 / 0.0 ms'], [3, '1.0 / 1.0 ms'], [5, '1.0 / 1.0 ms'], [7, '–']])('have the stable latency at entry %i', (seq, value) => {
+    const set = testState(1, { run: { run: { constants: { protocol: 'external', workload: 'g-set' } } } });
+    const read = (result: string, kind?: string) => [invoked('read', 'null', kind), ended('ok', result)];
+    const log = logOf(invoked('add', '7'), ended('ok', '7'), ...read('[]'), ...read('[7]'), ...read('[]', 'final-request'));
+    expect(statistics(set, log, seq).find(({ code }) => code === 'stable-latency')?.value).toBe(value);
+  });
+
   it('have no value if entries are missing', () => {
     const log = new ProgramLog();
     for (const entry of entriesOf(...events).slice(3)) log.add(entry);

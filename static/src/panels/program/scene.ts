@@ -2,6 +2,7 @@
 import { countText, formatMessage, type FieldsOf } from '../../i18n';
 import { countUpTo, shorten, type ProgramInput, type ProgramLog } from '../../model/program_log';
 import { number, type Entities } from '../../model/state';
+import { testStatus } from '../../model/test_run';
 import { percentile } from '../../model/window';
 
 export const programText = (code: string, fields: FieldsOf = {}): string => formatMessage('program', code, fields);
@@ -33,13 +34,19 @@ function firstLines(text: string): string {
 }
 
 export interface Statistic {
-  code: 'operations' | 'availability' | 'latency' | 'messages';
+  code: 'operations' | 'availability' | 'latency' | 'stable-latency' | 'messages';
   value: string;
   detail: string;
 }
 
 const NONE = '–';
 const milliseconds = (us = 0): string => (us / 1000).toFixed(us < 100_000 ? 1 : 0);
+const SET_WORKLOADS = ['broadcast', 'g-set'];
+
+function stableLatency(sortedUs: number[]): Statistic {
+  const value = `${milliseconds(percentile(sortedUs, 0.5))} / ${milliseconds(sortedUs.at(-1))} ms`;
+  return { code: 'stable-latency', value: sortedUs.length === 0 ? NONE : value, detail: 'p50 / max' };
+}
 
 /** Return the statistics up to the cursor, defined as in the report of `synod test`. Those that need missing entries have no value. */
 export function statistics(state: Entities, log: ProgramLog, cursorSeq: number): Statistic[] {
@@ -53,10 +60,12 @@ export function statistics(state: Entities, log: ProgramLog, cursorSeq: number):
   // Round down, so that a single failure never shows as 100 %.
   const availability = count === 0 ? NONE : `${Math.floor((ok * 10_000) / count) / 100} %`;
   const latency = latencies.length === 0 ? NONE : `${milliseconds(percentile(latencies, 0.5))} / ${milliseconds(percentile(latencies, 0.99))} ms`;
+  const isSet = SET_WORKLOADS.includes(testStatus(state).workload);
   return [
     { code: 'operations', value: countText(count), detail: programText('outcomes', { ok, failed, unknown }) },
     { code: 'availability', value: availability, detail: '' },
     { code: 'latency', value: latency, detail: 'p50 / p99' },
+    ...(isSet ? [stableLatency(complete ? log.stable.upTo(cursorSeq) : [])] : []),
     { code: 'messages', value: complete && count > 0 ? (messages / count).toFixed(2) : NONE, detail: programText('per-operation') },
   ];
 }

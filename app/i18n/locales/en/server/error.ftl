@@ -68,8 +68,8 @@ error-kafka-nonmonotonic-send = a client's send to key { $key } got offset { $of
 error-no-snapshot-order = no order of snapshots and commits explains the reads of these transactions
 error-no-serial-order = no order of these transactions explains their reads
 error-register-internal = { $key } was read as { $value }, but earlier operations of the same transaction imply { $expected }
-error-register-future = { $value } was read from { $key } before it was written
-error-lost-update = several transactions read { $value } from { $key } and then all wrote it
+error-register-future = { $value } was read from key { $key } before it was written
+error-lost-update = several transactions read { $value } from key { $key } and then all wrote it
 
 error-set-read = a read must return a list of elements (got { $value })
 error-set-initial-lost = { $value } is in the initial set but not in the last read
@@ -82,9 +82,9 @@ error-set-early = { $value } was read before it was added
 error-duplicate-write = { $value } is written to { $key } twice; the values written to a key must be unique.
 error-txn-steps = ["r", key, result] and ["{ $write }", key, value]
 error-txn-value = the value of txn must be a list of { $steps } for the { $model } model (got { $value })
-error-aborted-read = { $value } was read from { $key }, but the transaction that wrote it failed
-error-unwritten-read = { $value } was read from { $key } but never written
-error-intermediate-read = { $value } was read from { $key }, but the transaction that wrote it also overwrote it
+error-aborted-read = { $value } was read from key { $key }, but the transaction that wrote it failed
+error-unwritten-read = { $value } was read from key { $key } but never written. A key without a value must be read as null
+error-intermediate-read = { $value } was read from key { $key }, but the transaction that wrote it also overwrote it
 
 error-model-function = f must be one of { $choices } for the { $model } model (got { $value })
 

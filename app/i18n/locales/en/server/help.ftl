@@ -168,6 +168,7 @@ help-search = Search for fault schedules that violate an invariant.
 help-search-all = Regenerate the counterexample for every planted bug.
 help-init = Write a starter node and its library.
 help-test = Test a node program that speaks Maelstrom's protocol.
+help-view = Open a saved test in the dashboard.
 help-check = Check a history for linearizability or anomalies.
 help-check-suite = Check a directory of histories against known verdicts.
 help-conformance = Run test cases taken from Kubernetes.

@@ -69,7 +69,7 @@ error-no-snapshot-order = 快照与提交的任何顺序都无法解释这些事
 error-no-serial-order = 这些事务的任何顺序都无法解释它们的读结果
 error-register-internal = { $key } 被读为 { $value }，但按同一事务中先前的操作应为 { $expected }
 error-register-future = { $key } 的值 { $value } 在写入之前就被读到
-error-lost-update = 多个事务都从 { $key } 读到 { $value }，随后又都写入了它
+error-lost-update = 多个事务都从键 { $key } 读到 { $value }，随后又都写入了它
 
 error-set-read = 读操作必须返回元素列表（实际为 { $value }）
 error-set-initial-lost = { $value } 在初始集合中，却不在最后一次读的结果中
@@ -82,9 +82,9 @@ error-set-early = { $value } 在添加之前就被读到
 error-duplicate-write = { $value } 被两次写入 { $key }；写入同一个键的值必须互不相同。
 error-txn-steps = ["r", key, result] 和 ["{ $write }", key, value]
 error-txn-value = 在 { $model } 模型中，txn 的值必须是由 { $steps } 组成的列表（实际为 { $value }）
-error-aborted-read = 从 { $key } 读到了 { $value }，但写入它的事务已失败
-error-unwritten-read = 从 { $key } 读到了 { $value }，但它从未被写入
-error-intermediate-read = 从 { $key } 读到了 { $value }，但写入它的事务随后又覆盖了它
+error-aborted-read = 从键 { $key } 读到了 { $value }，但写入它的事务已失败
+error-unwritten-read = 从键 { $key } 读到了 { $value }，但它从未被写入。没有值的键必须读作 null
+error-intermediate-read = 从键 { $key } 读到了 { $value }，但写入它的事务随后又覆盖了它
 
 error-model-function = 在 { $model } 模型中，f 必须是 { $choices } 之一（实际为 { $value }）
 

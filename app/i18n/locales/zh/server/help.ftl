@@ -168,6 +168,7 @@ help-search = 搜索会违反不变式的故障序列。
 help-search-all = 为每个植入的缺陷重新生成反例。
 help-init = 生成入门节点程序及其所用的库。
 help-test = 测试使用 Maelstrom 协议的节点程序。
+help-view = 在仪表盘中打开已保存的测试。
 help-check = 检查操作历史是否可线性化或存在异常。
 help-check-suite = 检查目录中的历史，并与已知结论比较。
 help-conformance = 运行取自 Kubernetes 的测试用例。
