@@ -33,7 +33,7 @@ PLAIN_TEXT = {
     "delete", "manifest", "what", "text", "rows", "gpu_models", "propagation", "image", "container", "effect",
     "strategies", "thresholds", "target_thresholds", "labels", "taints", "extended", "expander", "verb", "object",
     "resource_version", "uid", "patch_type", "subresource", "manager", "field_validation", "objects",
-    "full_validation", "accepted", "stdout", "stderr", "wake_us", "problem", "detail", "to", "f", "phase",
+    "full_validation", "accepted", "stdout", "stderr", "wake_us", "problem", "detail", "to", "f", "phase", "reason",
 }  # fmt: skip
 """Other text fields. A missing container or taint is only detected when the write commits, and is tested separately."""
 VALID: Fields = {
@@ -47,6 +47,7 @@ SPECIAL: dict[str, Fields] = {
     "api-request": {"name": "web", "namespace": "default"},
     "add-node": {"node": "new"},
     "edit-message": {"value": "1"},
+    "record-shortfall": {"reason": "lag", "detail": "3"},
 }
 
 

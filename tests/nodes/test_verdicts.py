@@ -7,8 +7,10 @@ import pytest
 
 from app.i18n import translate
 from app.nodes.cluster.messages import RecordShortfall
+from app.nodes.cluster.settings import Settings
 from app.nodes.harness import clock, driver
-from app.nodes.harness.options import NEMESES
+from app.nodes.harness.local import LocalRun
+from app.nodes.harness.options import NEMESES, Program, TestOptions
 from tests.nodes.rig import synod_test
 from tests.nodes.scripted import Cluster, run_test
 
@@ -113,3 +115,9 @@ def test_lag_excuses_only_missing_progress(shortfall, final_read, verdict):
     cluster.operation("n1", "read", final=True, value=final_read)
     cluster.take(RecordShortfall(shortfall, "13"))
     assert cluster.verdict() == verdict
+
+
+def test_a_program_that_exits_at_once_ends_the_test_without_another_step():
+    run = LocalRun(TestOptions(Program(("false",), "."), Settings("echo", 1), 1), 1)
+    run.start()
+    assert (run.driver.finished, run.observer.verdict.code) == (True, "program-exited")

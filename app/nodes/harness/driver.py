@@ -133,6 +133,8 @@ class Driver:
             if self.clock.stalled_s > max(OVERLOADED_S, self._options.time_limit_us / SECOND):
                 self._runner.take(RecordShortfall("overloaded", ""))
                 self.close()
+        if self._failed:  # A live run pauses at the failure, and would not call this again.
+            self.close()
 
     def suspend(self) -> None:
         """Stop plain programs until the next `advance`. Their own clocks keep running."""

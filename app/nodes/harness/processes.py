@@ -221,9 +221,10 @@ class Processes:
 def _fork(program: Program, seed: int) -> Child:
     if sys.platform == "win32":
         raise StartError(translate("error-program-windows"))
-    from app.nodes.harness.wasm.fork_server import ForkedProcess
+    else:
+        from app.nodes.harness.wasm.fork_server import ForkedProcess
 
-    return ForkedProcess(program.module, ("node", *program.arguments[1:]), seed)
+        return ForkedProcess(program.module, ("node", *program.arguments[1:]), seed)
 
 
 def _execute(program: Program, seed: int) -> Child:

@@ -18,7 +18,7 @@ from contextlib import suppress
 from functools import cache
 from typing import IO
 
-from app import ROOT
+from app.release import ROOT
 
 assert sys.platform != "win32"
 
