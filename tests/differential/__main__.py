@@ -18,6 +18,7 @@ from tests.differential.pod_security import compare_pod_security
 from tests.differential.rbac import compare_rbac
 from tests.differential.scheduling import compare_scheduling
 from tests.differential.services import compare_services
+from tests.differential.zones import compare_zones
 
 LAST_RUN = ROOT / ".build" / "differential" / "drains.json.gz"
 RECORDED_DRAINS = 40
@@ -51,6 +52,7 @@ def compare_drains(options: argparse.Namespace) -> bool:
 
 COMPARISONS = (
     compare_drains,
+    compare_zones,
     compare_scheduling,
     compare_rbac,
     compare_pod_security,
@@ -64,14 +66,15 @@ COMPARISONS = (
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.differential", description=__doc__)
     parser.add_argument("--drains", type=int, default=200, help="number of clusters to drain")
+    parser.add_argument("--zones", type=int, default=80, help="number of clusters that lose a zone")
     parser.add_argument("--failovers", type=int, default=250, help="leaders to kill in each etcd cluster")
     parser.add_argument("--etcd", action="store_true", help="compare only with etcd, without Kubernetes")
     parser.add_argument("--seed", type=int, default=1, help="seed of the first cluster")
     parser.add_argument("--record", action="store_true", help="replace the cases that the test suite checks")
     parser.add_argument("--replay", type=Path, metavar="FILE", help="use the real outcomes of an earlier run")
     options = parser.parse_args()
-    if options.drains < 1:
-        parser.error("--drains must be at least 1")
+    if min(options.drains, options.zones) < 1:
+        parser.error("--drains and --zones must be at least 1")
     if options.failovers < 2:
         parser.error("--failovers must be at least 2")
     comparisons = (compare_etcd,) if options.etcd else (compare_drains,) if options.replay else COMPARISONS

@@ -47,6 +47,8 @@ class Cluster:
         name, special = f"{self.name}-{number}", number > 1
         host = f"host-{name}" if self.chance(20) else name
         labels = {"pool": self.name, HOST: host, ZONE: self.zones[number % len(self.zones)]}
+        # The node controller limits evictions per region and zone.
+        labels["topology.kubernetes.io/region"] = self.name
         labels |= {"disk": "ssd"} if self.chance(60) else {}
         offer = {
             "cpu": self.rng.choice(["2", "3920m", "4", "8"]),

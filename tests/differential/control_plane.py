@@ -98,7 +98,7 @@ class ControlPlane:
 
 
 @contextmanager
-def control_plane(controllers: bool = True, api_flags: str = "") -> Iterator[ControlPlane]:
+def control_plane(controllers: bool = True, api_flags: str = "", node_grace: str = "240h") -> Iterator[ControlPlane]:
     """Run an empty control plane in a private directory. Without `controllers`, it has only etcd and the API server.
 
     By default the Kubernetes programs listen on every interface. Here the API server binds to loopback and the others
@@ -117,8 +117,8 @@ def control_plane(controllers: bool = True, api_flags: str = "") -> Iterator[Con
             return
         common = "--kubeconfig kubeconfig --secure-port 0 --leader-elect=false --kube-api-qps 200 --kube-api-burst 400"
         stack.enter_context(running(directory, f"kube-scheduler {common}"))
-        # No kubelet renews a lease, so the grace period must outlast the comparison.
-        nodes = "--node-monitor-grace-period 240h --flex-volume-plugin-dir flex"
+        # Unless the kubelets renew their leases, the grace period must outlast the comparison.
+        nodes = f"--node-monitor-grace-period {node_grace} --flex-volume-plugin-dir flex"
         keys = "--service-account-private-key-file key.pem --root-ca-file cert.pem"
         stack.enter_context(running(directory, f"kube-controller-manager {common} {nodes} {keys}"))
         yield plane

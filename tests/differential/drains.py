@@ -13,6 +13,7 @@ from typing import Any
 
 import msgspec
 
+from app import ROOT
 from app.experiments.disruption import Question, predict
 from app.experiments.disruption.results import DRAIN, SAFE, UNSAFE, Prediction
 from app.scenarios.cluster_import import read_cluster
@@ -22,7 +23,8 @@ from tests.differential.control_plane import ControlPlane, control_plane, wait_u
 from tests.differential.kubelets import report, start_kubelets
 
 RECORDED = Path(__file__).with_name("recorded_drains.json.gz")
-KINDS = "nodes,ns,pods,deploy,rs,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,pc,quota,limits"
+GUIDE = ROOT / "docs" / "guides" / "real-cluster.md"
+KINDS = GUIDE.read_text(encoding="utf-8").partition("kubectl get ")[2].split()[0]
 """The kinds that the documentation tells users to dump."""
 CLUSTERS_AT_ONCE = 40
 QUIET_S = 18
@@ -56,9 +58,9 @@ def load(path: Path) -> list[RealDrain]:
     return msgspec.json.decode(gzip.decompress(path.read_bytes()), type=list[RealDrain])
 
 
-def save(path: Path, drains: Sequence[RealDrain]) -> None:
+def save(path: Path, cases: Sequence[msgspec.Struct]) -> None:
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_bytes(gzip.compress(msgspec.json.encode(drains), mtime=0))
+    path.write_bytes(gzip.compress(msgspec.json.encode(cases), mtime=0))
 
 
 def real_drains(seeds: Sequence[int]) -> Iterator[RealDrain]:
@@ -71,18 +73,20 @@ def real_drains(seeds: Sequence[int]) -> Iterator[RealDrain]:
 
 
 def _drain_all(plane: ControlPlane, clusters: list[Cluster]) -> list[RealDrain]:
-    _build(plane, clusters)
-    items = json.loads(plane.kubectl("get", KINDS, "-A", "-o", "json").stdout)["items"]
-    dumps = [[item for item in items if _belongs_to(cluster, item)] for cluster in clusters]
+    dumps = build_and_dump(plane, clusters)
     nodes = [_choose_node(cluster, dump) for cluster, dump in zip(clusters, dumps, strict=True)]
     finished = _drain(plane, nodes)
-    after, drains = _settled_pods(plane), []
+    after, drains = settled_pods(plane), []
     for cluster, dump, node in zip(clusters, dumps, nodes, strict=True):
-        wanted = Counter(_app(pod) for pod in _placed(dump) if _node(pod) != node or not _stays(pod))
-        own = [pod for pod in after if pod["metadata"]["namespace"] == cluster.name]
-        missing = wanted - Counter(_app(pod) for pod in _placed(own) if _node(pod) != node)
-        drains.append(RealDrain(cluster.seed, plane.version(), node, dump, node in finished, dict(missing)))
+        missing = missing_pods(dump, part_of(cluster, after), [node])
+        drains.append(RealDrain(cluster.seed, plane.version(), node, dump, node in finished, missing))
     return drains
+
+
+def missing_pods(before: list[Document], after: list[Document], nodes: Sequence[str]) -> dict[str, int]:
+    """Count the pods that each app lacks after leaving these nodes."""
+    wanted = Counter(app_of(pod) for pod in placed(before) if node_of(pod) not in nodes or not stays(pod))
+    return dict(wanted - Counter(app_of(pod) for pod in placed(after) if node_of(pod) not in nodes))
 
 
 def _drain(plane: ControlPlane, nodes: list[str]) -> set[str]:
@@ -98,14 +102,14 @@ def _drain(plane: ControlPlane, nodes: list[str]) -> set[str]:
         finished |= {node for node, result in zip(nodes, results, strict=True) if not result.returncode}
         before, pods = remaining, plane.items("/api/v1/pods")
         # Pods that replace an evicted one on the same node do not count as progress.
-        remaining = {node: {pod["metadata"]["uid"] for pod in pods if _node(pod) == node} for node in nodes}
+        remaining = {node: {pod["metadata"]["uid"] for pod in pods if node_of(pod) == node} for node in nodes}
         remaining = {node: uids & before.get(node, uids) for node, uids in remaining.items()}
         nodes = [node for node in nodes if node not in finished and remaining[node] != before.get(node)]
     return finished
 
 
-def _build(plane: ControlPlane, clusters: list[Cluster]) -> None:
-    """Create the clusters, wait for their pods, and make some of those unready."""
+def build_and_dump(plane: ControlPlane, clusters: list[Cluster]) -> list[list[Document]]:
+    """Create the clusters, wait for their pods, make some of those unready, and return the dumps."""
     names = {cluster.name for cluster in clusters}
     namespaces = [
         {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}} for name in sorted(names)
@@ -116,12 +120,14 @@ def _build(plane: ControlPlane, clusters: list[Cluster]) -> None:
         "every namespace has its ServiceAccount",
     )
     _create(plane, [item for cluster in clusters for item in cluster.workloads])
-    pods = list(_placed(_settled_pods(plane)))
+    pods = list(placed(settled_pods(plane)))
     for cluster in clusters:
-        own = [pod for pod in pods if pod["metadata"]["namespace"] == cluster.name]
+        own = part_of(cluster, pods)
         if own and cluster.chance(30):
             report(plane, cluster.rng.choice(own), "Running", ready=False)
-    _settled_pods(plane, QUIET_S // 3)
+    settled_pods(plane, QUIET_S // 3)
+    items = json.loads(plane.kubectl("get", KINDS, "-A", "-o", "json").stdout)["items"]
+    return [part_of(cluster, items) for cluster in clusters]
 
 
 def _create(plane: ControlPlane, items: list[Document]) -> None:
@@ -129,34 +135,38 @@ def _create(plane: ControlPlane, items: list[Document]) -> None:
     plane.kubectl("create", "-f", "-", stdin=manifest)
 
 
-def _settled_pods(plane: ControlPlane, quiet_s: int = QUIET_S) -> list[Document]:
+def settled_pods(plane: ControlPlane, quiet_s: int = QUIET_S) -> list[Document]:
     pods: list[Document] = []
 
     def is_unchanged() -> bool:
-        before = [(pod["metadata"]["uid"], _node(pod), pod["status"]["phase"]) for pod in pods]
+        before = [(pod["metadata"]["uid"], node_of(pod), pod["status"]["phase"]) for pod in pods]
         time.sleep(quiet_s if pods else 0)
         pods[:] = plane.items("/api/v1/pods")
         return bool(pods) and before == [
-            (pod["metadata"]["uid"], _node(pod), pod["status"]["phase"]) for pod in pods
+            (pod["metadata"]["uid"], node_of(pod), pod["status"]["phase"]) for pod in pods
         ]
 
     wait_until(is_unchanged, "no pod changes")
     return pods
 
 
+def part_of(cluster: Cluster, items: list[Document]) -> list[Document]:
+    return [item for item in items if _belongs_to(cluster, item)]
+
+
 def _belongs_to(cluster: Cluster, item: Document) -> bool:
     metadata = item["metadata"]
-    if item["kind"] in ("PriorityClass", "StorageClass"):
+    if item.get("kind") in ("PriorityClass", "StorageClass"):
         return True
     return metadata.get("namespace", metadata["name"].partition("-")[0]) == cluster.name
 
 
 def _choose_node(cluster: Cluster, dump: list[Document]) -> str:
     """Choose a node in proportion to its pods."""
-    return str(cluster.rng.choice([_node(pod) for pod in _placed(dump)] or [f"{cluster.name}-0"]))
+    return str(cluster.rng.choice([node_of(pod) for pod in placed(dump)] or [f"{cluster.name}-0"]))
 
 
-def _placed(items: list[Document]) -> Iterator[Document]:
+def placed(items: list[Document]) -> Iterator[Document]:
     pods = (item for item in items if item.get("kind", "Pod") == "Pod")
     return (
         pod
@@ -165,15 +175,15 @@ def _placed(items: list[Document]) -> Iterator[Document]:
     )
 
 
-def _stays(pod: Document) -> bool:
+def stays(pod: Document) -> bool:
     metadata = pod["metadata"]
     daemon = any(owner["kind"] == "DaemonSet" for owner in metadata.get("ownerReferences", ()))
     return daemon or "kubernetes.io/config.mirror" in metadata.get("annotations", {})
 
 
-def _node(pod: Document) -> Any:
+def node_of(pod: Document) -> Any:
     return pod["spec"].get("nodeName")
 
 
-def _app(pod: Document) -> Any:
+def app_of(pod: Document) -> Any:
     return pod["metadata"]["labels"]["app"]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import threading
 import time
+from collections.abc import Collection
 from contextlib import suppress
 from typing import Any
 
@@ -13,10 +14,12 @@ from urllib3.exceptions import HTTPError
 from tests.differential.control_plane import ControlPlane
 
 Document = dict[str, Any]
+LEASES = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases"
+RENEW_S = 20
 
 
-def start_kubelets(plane: ControlPlane) -> None:
-    """Sync the pods in a thread, which ends with the control plane."""
+def start_kubelets(plane: ControlPlane, down: Collection[str] = ()) -> None:
+    """Sync the pods in a thread, which ends with the control plane. Nodes may be added to `down` later."""
 
     def watch() -> None:
         with suppress(HTTPError):
@@ -24,10 +27,27 @@ def start_kubelets(plane: ControlPlane) -> None:
                 path = "/api/v1/pods?watch=1&resourceVersion=0&fieldSelector=spec.nodeName%21%3D"
                 for line in plane.request("GET", path, preload_content=False):
                     event = json.loads(line)
-                    if event["type"] in ("ADDED", "MODIFIED"):
+                    if event["type"] in ("ADDED", "MODIFIED") and event["object"]["spec"]["nodeName"] not in down:
                         _sync(plane, event["object"])
 
     threading.Thread(target=watch, daemon=True).start()
+
+
+def start_heartbeats(plane: ControlPlane, nodes: Collection[str], down: Collection[str]) -> None:
+    """Renew the leases of the nodes that are not down, in a thread that ends with the control plane."""
+
+    def renew() -> None:
+        headers = {"Content-Type": "application/apply-patch+yaml"}
+        with suppress(HTTPError):
+            while True:
+                spec = {"renewTime": time.strftime("%Y-%m-%dT%H:%M:%S.000000Z", time.gmtime())}
+                lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "spec": spec}
+                for node in nodes:
+                    if node not in down:
+                        plane.request("PATCH", f"{LEASES}/{node}?fieldManager=kubelet", lease, headers)
+                time.sleep(RENEW_S)
+
+    threading.Thread(target=renew, daemon=True).start()
 
 
 def report(plane: ControlPlane, pod: Document, phase: str, ready: bool) -> None:
