@@ -13,6 +13,7 @@ from app.kubeapi.environment import Environment, reads_variables
 from app.orchestration.containers.command import command_of, predict
 from app.orchestration.kubelet.container import START_ERROR
 from app.orchestration.objects.api_status import ApiError
+from app.orchestration.objects.hashing import public_uid
 from app.orchestration.objects.pod import COMPUTATION, DURATION
 from app.orchestration.shell.interpreter import Interpreter
 from app.orchestration.shell.programs import FOREVER_US
@@ -92,7 +93,7 @@ class ContainerLog:
         stored = self.client.cache.tables["Pod"].get(f"{self._namespace}/{self._name}")
         return (
             stored.fields
-            if stored is not None and stored.fields["metadata"].get("uid") == self._uid
+            if stored is not None and public_uid(stored.fields["metadata"].get("uid", "")) == self._uid
             else None
         )
 

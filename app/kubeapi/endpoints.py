@@ -13,7 +13,7 @@ from typing import Any
 from app.orchestration.controllers.service import MANAGED_BY
 from app.orchestration.objects.addresses import family_of
 from app.orchestration.objects.default_objects import API_SERVICE
-from app.orchestration.objects.hashing import suffix
+from app.orchestration.objects.hashing import public_uid, suffix
 from app.orchestration.objects.service import HEADLESS, HEADLESS_LABEL, SERVICE_NAME
 from app.vocabulary.base import Fields
 
@@ -88,8 +88,10 @@ def _metadata(source: Fields, uid_prefix: str, version: int, labels: dict[str, s
 
 
 def _location(endpoint: Fields, with_target: bool = True) -> Fields:
-    names = ("hostname", "nodeName", "targetRef") if with_target else ("hostname", "nodeName")
-    return {name: endpoint[name] for name in names if endpoint.get(name)}
+    found = {name: endpoint[name] for name in ("hostname", "nodeName") if endpoint.get(name)}
+    if with_target and (target := endpoint.get("targetRef")):
+        found["targetRef"] = {**target, "uid": public_uid(target.get("uid", ""))}
+    return found
 
 
 def _objects(parent: Fields, name: str) -> list[Any]:

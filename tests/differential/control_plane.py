@@ -98,7 +98,9 @@ class ControlPlane:
 
 
 @contextmanager
-def control_plane(controllers: bool = True, api_flags: str = "", node_grace: str = "240h") -> Iterator[ControlPlane]:
+def control_plane(
+    controllers: bool = True, api_flags: str = "", node_grace: str = "240h"
+) -> Iterator[ControlPlane]:
     """Run an empty control plane in a private directory. Without `controllers`, it has only etcd and the API server.
 
     By default the Kubernetes programs listen on every interface. Here the API server binds to loopback and the others

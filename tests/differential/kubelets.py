@@ -27,7 +27,10 @@ def start_kubelets(plane: ControlPlane, down: Collection[str] = ()) -> None:
                 path = "/api/v1/pods?watch=1&resourceVersion=0&fieldSelector=spec.nodeName%21%3D"
                 for line in plane.request("GET", path, preload_content=False):
                     event = json.loads(line)
-                    if event["type"] in ("ADDED", "MODIFIED") and event["object"]["spec"]["nodeName"] not in down:
+                    if (
+                        event["type"] in ("ADDED", "MODIFIED")
+                        and event["object"]["spec"]["nodeName"] not in down
+                    ):
                         _sync(plane, event["object"])
 
     threading.Thread(target=watch, daemon=True).start()

@@ -15,6 +15,7 @@ from app.orchestration.manifests.extra import IMPLIED, POSITION, decode_extra
 from app.orchestration.manifests.rules import defaults_of
 from app.orchestration.manifests.shapes import SHAPES
 from app.orchestration.objects.autoscaler import MetricValue
+from app.orchestration.objects.hashing import public_uid
 from app.orchestration.objects.meta import KubeObject, KubeStruct, ObjectMeta
 from app.orchestration.objects.pod import PREEMPT_LOWER, PodSpec, PodTemplate
 from app.orchestration.objects.rules import with_defaults
@@ -63,6 +64,11 @@ def resource_version(revision: int | str) -> str:
     return str(FIRST_VERSION + int(revision or 0))
 
 
+def uid_of(obj: KubeObject) -> str:
+    """Return the UID that clients see. Events are stored without one, since their names are never reused."""
+    return public_uid(obj.metadata.uid or f"{obj.KIND}/{obj.key}")
+
+
 def to_document(obj: KubeObject, times: TimeFormat = VIRTUAL_TIME) -> Document:
     """Return the complete document of an object: modelled fields with their defaults, and all extra fields."""
     extra = decode_extra(obj.metadata.extra)
@@ -81,6 +87,8 @@ def to_document(obj: KubeObject, times: TimeFormat = VIRTUAL_TIME) -> Document:
     # Objects without a creation time existed when the run began.
     metadata = {"creationTimestamp": times.text(0), **body["metadata"]}
     metadata["resourceVersion"] = resource_version(obj.metadata.resource_version)
+    if not obj.metadata.uid:
+        metadata["uid"] = uid_of(obj)
     if obj.KIND == DEFINITION:
         body = with_status(body, metadata["creationTimestamp"])
     return {
@@ -128,6 +136,8 @@ def _struct(obj: KubeStruct, type_name: str, extra: Document, times: TimeFormat)
         # An empty value of an optional field is not the same as none: `selector: {}`, `storageClassName: ""`.
         if shown not in (None, "", [], {}) or ((always or default is None) and shown is not None):
             found[name] = shown
+    if found.get("uid"):
+        found["uid"] = public_uid(found["uid"])
     for name, value in extra.items():
         found.setdefault(name, value)
     if type(obj) is PodTemplate and obj.spec.preemption_policy == PREEMPT_LOWER:

@@ -11,6 +11,7 @@ from typing import Any
 from app.orchestration.manifests.job_fields import pod_labels, with_generated_selector, with_index_variable
 from app.orchestration.objects.autoscaler import METRIC_SOURCES
 from app.orchestration.objects.default_objects import DEFAULT_ACCOUNT
+from app.orchestration.objects.hashing import hex_digest, public_uid
 
 Document = dict[str, Any]
 VERSION = "v1.36.0+sim"
@@ -21,15 +22,12 @@ ACCOUNT_FIELDS = ("serviceAccountName", "serviceAccount")
 """The field of a pod spec that names its ServiceAccount, and the deprecated alias."""
 _SYSTEM = {
     "architecture": "amd64",
-    "bootID": "",
     "containerRuntimeVersion": "simulated",
     "kernelVersion": "simulated",
     "kubeProxyVersion": VERSION,
     "kubeletVersion": VERSION,
-    "machineID": "",
     "operatingSystem": "linux",
     "osImage": "Synod, simulated",
-    "systemUUID": "",
 }
 
 
@@ -42,7 +40,7 @@ def _pod(pod: Document) -> Document:
     status = dict(pod.get("status", {}))
     for part in ("containerStatuses", "initContainerStatuses"):
         if part in status:
-            status[part] = [{"imageID": "", **one} for one in status[part]]
+            status[part] = [_container_status(pod["metadata"].get("uid", ""), one) for one in status[part]]
     status |= {f"{name}s": [{"ip": status[name]}] for name in ("hostIP", "podIP") if name in status}
     return {
         **pod,
@@ -58,6 +56,28 @@ def _pod(pod: Document) -> Document:
     }
 
 
+def _container_status(pod_uid: str, status: Document) -> Document:
+    """Add the IDs that a runtime assigns once it has created the container. Each restart creates a new one."""
+    status = {"ready": False, "restartCount": 0, "image": "", "imageID": "", **status}
+    attempt = status["restartCount"]
+    for field in ("state", "lastState"):
+        state = status.get(field, {})
+        if "running" in state or "terminated" in state:
+            container_id = "containerd://" + hex_digest(f"{pod_uid}/{status['name']}/{attempt}")
+            attempt -= 1
+            status.setdefault("containerID", container_id)
+            status["imageID"] = _image_id(status["image"])
+            if "terminated" in state:
+                status[field] = {"terminated": {**state["terminated"], "containerID": container_id}}
+    return status
+
+
+def _image_id(image: str) -> str:
+    name, _, digest = image.partition("@")
+    path, slash, last = name.rpartition("/")
+    return f"{path}{slash}{last.partition(':')[0]}@{digest or 'sha256:' + hex_digest(image)}"
+
+
 def _labelled(metadata: Document) -> Document:
     """Add the generated labels to a Job's pod."""
     generated = pod_labels(metadata)
@@ -65,7 +85,12 @@ def _labelled(metadata: Document) -> Document:
 
 
 def _node(node: Document) -> Document:
-    status = {**(node.get("status") or {}), "nodeInfo": _SYSTEM}
+    name = node["metadata"]["name"]
+    ids = {field: public_uid(f"{field}/{name}") for field in ("bootID", "systemUUID")}
+    status = {
+        **(node.get("status") or {}),
+        "nodeInfo": {**_SYSTEM, **ids, "machineID": hex_digest(name)[:32]},
+    }
     # A kubelet posts its status only on a change. Its Lease is the real heartbeat.
     status["conditions"] = [
         {"lastHeartbeatTime": one.get("lastTransitionTime"), **one} for one in status.get("conditions", ())
@@ -118,7 +143,7 @@ def _event(event: Document) -> Document:
         "source": {"component": source},
         "reportingComponent": source,
         "reportingInstance": "",
-        "eventTime": event.get("lastTimestamp", "1970-01-01T00:00:00Z").replace("Z", ".000000Z"),
+        "eventTime": event.get("firstTimestamp", "1970-01-01T00:00:00Z").replace("Z", ".000000Z"),
     }
 
 

@@ -1,4 +1,4 @@
-"""Hash-based name suffixes in the Kubernetes style.
+"""Hash-based name suffixes and UIDs in the Kubernetes style.
 
 Source: kubernetes/kubernetes, pkg/controller/controller_utils.go (ComputeHash), apimachinery/pkg/util/rand/rand.go
 (SafeEncodeString).
@@ -6,6 +6,8 @@ Source: kubernetes/kubernetes, pkg/controller/controller_utils.go (ComputeHash),
 
 from __future__ import annotations
 
+import re
+from hashlib import sha256
 from typing import Any
 
 import msgspec
@@ -15,6 +17,7 @@ from app.orchestration.objects.meta import plain
 _LETTERS = "bcdfghjklmnpqrstvwxz2456789"
 """No vowels, to avoid forming words, and no easily confused characters."""
 _SUFFIX_LENGTH = 5
+_UUID = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 
 
 def fnv32a(data: bytes) -> int:
@@ -44,3 +47,19 @@ def suffix(seed: str) -> str:
         number, place = divmod(number, len(_LETTERS))
         letters.append(_LETTERS[place])
     return "".join(letters)
+
+
+def hex_digest(seed: str) -> str:
+    """Return 64 hexadecimal digits, as in the ID of a container or an image."""
+    return sha256(seed.encode()).hexdigest()
+
+
+def public_uid(uid: str) -> str:
+    """Return the version 4 UUID that clients see for a UID. A UUID and "" are returned unchanged.
+
+    The store's own UIDs are short, which keeps the log small, and they show where an object came from.
+    """
+    if not uid or _UUID.fullmatch(uid):
+        return uid
+    digits = hex_digest(uid)
+    return f"{digits[:8]}-{digits[8:12]}-4{digits[13:16]}-a{digits[17:20]}-{digits[20:32]}"

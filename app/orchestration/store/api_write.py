@@ -50,6 +50,7 @@ from app.orchestration.store.definitions import resolve_scope
 from app.orchestration.store.desired import check_preconditions, creates_missing, desired_document
 from app.orchestration.store.nodes import restore_server_fields
 from app.orchestration.store.pod_status import with_scheduler_status
+from app.orchestration.store.references import with_stored_uids
 from app.orchestration.store.responses import (
     failed,
     not_found,
@@ -116,7 +117,7 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         document, unknown = drop_unknown_fields(document, request.field_validation, current)
         warnings += unknown
     accepted = bool(request.accepted)
-    new = _read_document(old, current, document, accepted)
+    new = with_stored_uids(store, old, _read_document(old, current, document, accepted))
     if request.kind != new.KIND:
         raise bad_value("kind", new.KIND, request.kind)
     new = _validated(store, op, new, document, current)

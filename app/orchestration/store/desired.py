@@ -11,10 +11,11 @@ from app.orchestration import patching
 from app.orchestration.manifests.convert import convert
 from app.orchestration.manifests.incoming import SERVER_METADATA, check_bounds
 from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED, encode_last_applied
-from app.orchestration.manifests.render import resource_version
+from app.orchestration.manifests.render import resource_version, uid_of
 from app.orchestration.manifests.scale import scale_of, with_scale
 from app.orchestration.manifests.strict import check_fields
 from app.orchestration.objects.api_status import ApiError
+from app.orchestration.objects.hashing import public_uid
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.protocol.client_operations import ApiWrite
 from app.orchestration.protocol.commands import APPLY, CREATE, EDIT, UPDATE, ApiRequest
@@ -62,8 +63,8 @@ def check_preconditions(old: KubeObject, uid: str, revision: str, explain: bool 
     """
     metadata = old.metadata
     start = f'Operation cannot be fulfilled on {resource(old.KIND)} "{metadata.name}"'
-    if uid and uid != metadata.uid:
-        problem = f"Precondition failed: UID in precondition: {uid}, UID in object meta: {metadata.uid}"
+    if uid and public_uid(uid) != uid_of(old):
+        problem = f"Precondition failed: UID in precondition: {uid}, UID in object meta: {uid_of(old)}"
         raise ApiError("Conflict", f"{start}: {problem}")
     if revision in ("", metadata.resource_version):
         return
@@ -161,7 +162,7 @@ def _client_side_apply(manifest: Document, current: Document | None, namespaced:
 
 def _is_copy(manifest: Document, current: Document) -> bool:
     """Return whether a manifest is an edited copy of this very object."""
-    return bool(manifest["metadata"].get("uid") == current["metadata"].get("uid", ""))
+    return bool(public_uid(str(manifest["metadata"].get("uid") or "")) == current["metadata"]["uid"])
 
 
 def _previous(manifest: Document, current: Document) -> Document:

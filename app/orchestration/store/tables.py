@@ -168,6 +168,11 @@ class Tables:
 
     def owner(self, obj: KubeObject, reference: OwnerReference) -> KubeObject | None:
         """Resolve an owner reference, or return None if the owner is gone."""
+        found = self.named_owner(obj, reference)
+        return found if found is not None and found.metadata.uid == reference.uid else None
+
+    def named_owner(self, obj: KubeObject, reference: OwnerReference) -> KubeObject | None:
+        """Return the object with a reference's kind and name, whatever its UID."""
         kind = KINDS.get(reference.kind)
         namespace = obj.metadata.namespace if kind is None or kind.NAMESPACED else ""
         table = reference.kind if kind is not None else table_of(reference.api_version, reference.kind)
@@ -175,7 +180,7 @@ class Tables:
         found: KubeObject | None = objects.get(key_of(namespace, reference.name)) or objects.get(
             reference.name
         )
-        return found if found is not None and found.metadata.uid == reference.uid else None
+        return found
 
     def surplus_finished(self) -> list[Pod]:
         """Return the oldest finished pods beyond the limit, except those that their Job has not counted yet."""
