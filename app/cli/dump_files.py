@@ -15,33 +15,46 @@ from app.scenarios.cluster_import.report import some_names
 
 SUFFIXES = (".yaml", ".yml", ".json")
 _PART_OF_DUMP = re.compile(rb"""^[\s{-]*["']?(apiVersion|kind)["']? *:""", re.MULTILINE)
+_API_VERSION = re.compile(r"""\bapiVersion["']? *: *["']?([\w./-]*)""")
 _TEMPLATE = re.compile(rb"(?:^|[\s\"'])\{\{", re.MULTILINE)
 _SERVER_FIELDS = re.compile(rb"\b(resourceVersion|creationTimestamp|items)\"? *:")
 _SNIFFED_BYTES = 64_000
 
 
 def read_dump(paths: Iterable[str]) -> tuple[Dump, list[str]]:
-    """Return the objects, and a line about the files in directories that hold none, if any. Raises CliError."""
-    dump, unrelated = Dump(), []
+    """Return the objects, and lines about the files in directories that were skipped. Raises CliError."""
+    dump, untyped = Dump(), ""
+    skipped: dict[str, list[str]] = {}
     for path in paths:
-        if path == "-" or not Path(path).is_dir():
-            _add(dump, path)
-            continue
-        for file in _files(path):
-            try:
-                found = _add(dump, str(file))
-            except CliError:
-                if _may_hold_objects(file):
-                    raise
-                found = 0
-            unrelated += [] if found else [str(file)]
-    return dump, [translate("import-not-objects", names=some_names(unrelated))] if unrelated else []
+        is_directory = path != "-" and Path(path).is_dir()
+        for file in map(str, _files(path)) if is_directory else [path]:
+            if not is_directory:
+                _add(dump, file)
+            elif message := _add_or_skip(dump, Path(file)):
+                skipped.setdefault(message, []).append(file)
+            if dump.has_untyped_list and not untyped:
+                untyped = file
+    if untyped and not any(one["kind"] == "Node" for one in dump.documents):
+        raise in_files([untyped], translate("error-import-old-dump"))
+    return dump, [translate(message, names=some_names(files)) for message, files in skipped.items()]
 
 
 def in_files(paths: Iterable[str], problem: object) -> CliError:
     """Return an error that names the files which it is about."""
     names = some_names(["stdin" if path == "-" else path for path in paths])
     return CliError(translate("import-in-file", path=names, problem=str(problem)))
+
+
+def _add_or_skip(dump: Dump, file: Path) -> str:
+    """Add a file of a directory. Return the ID of the message that says why it was skipped, or ""."""
+    try:
+        return "" if _add(dump, str(file)) else "import-not-objects"
+    except CliError:
+        if _holds_only_custom_resources(file):
+            return "import-damaged-custom"
+        if _may_hold_objects(file):
+            raise
+        return "import-not-objects"
 
 
 def _add(dump: Dump, path: str) -> int:
@@ -67,6 +80,17 @@ def _files(directory: str) -> list[Path]:
     if not files:
         raise CliError(translate("cli-import-no-files", path=directory, suffixes=", ".join(SUFFIXES)))
     return files
+
+
+def _holds_only_custom_resources(file: Path) -> bool:
+    """Check a file that cannot be parsed, such as one that the redaction of a support bundle has damaged."""
+    if "custom-resources" in file.parts[-3:]:
+        return True
+    try:
+        versions = set(_API_VERSION.findall(read_file(str(file), DUMP_BYTES_MAX)))
+    except FileError:
+        return False
+    return bool(versions) and all("." in one and ".k8s.io/" not in one for one in versions)
 
 
 def _may_hold_objects(file: Path) -> bool:

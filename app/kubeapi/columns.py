@@ -96,25 +96,44 @@ def _pod_status(pod: Document) -> str:
     reason = status.get("reason") or status.get("phase", "")
     gated = [item for item in status.get("conditions", ()) if item.get("reason") == "SchedulingGated"]
     reason = "SchedulingGated" if gated and not spec.get("nodeName") else reason
-    init_statuses = status.get("initContainerStatuses", ())
-    for number, item in enumerate(init_statuses):
+    reason = _init_reason(pod) or _container_reason(pod, reason)
+    if pod["metadata"].get("deletionTimestamp") and status.get("reason") == "NodeLost":
+        return "Unknown"
+    finished = status.get("phase") in ("Succeeded", "Failed")
+    return "Terminating" if pod["metadata"].get("deletionTimestamp") and not finished else reason
+
+
+def _init_reason(pod: Document) -> str:
+    """Describe the first unfinished init container. Once the pod is initialised, its containers take precedence."""
+    if _has_condition(pod, "Initialized") and _container_reason(pod, ""):
+        return ""
+    statuses = at("status.initContainerStatuses", ())(pod)
+    for number, item in enumerate(statuses):
         ended = item.get("state", {}).get("terminated")
-        if (ended is not None and ended.get("exitCode", 0) == 0) or item.get("started"):
-            continue
-        waiting = item.get("state", {}).get("waiting", {}).get("reason", "")
-        init_reason = (ended or {}).get("reason", "") or (waiting if waiting != "PodInitializing" else "")
-        reason = f"Init:{init_reason}" if init_reason else f"Init:{number}/{len(init_statuses)}"
-        break
-    else:
-        for item in reversed(status.get("containerStatuses", ())):
-            state = item.get("state", {})
-            ended = state.get("terminated")
-            reason = state.get("waiting", {}).get("reason") or (ended or {}).get("reason") or reason
-            if ended is not None and not ended.get("reason"):
-                reason = f"ExitCode:{ended.get('exitCode', 0)}"
-    if pod["metadata"].get("deletionTimestamp"):
-        return "Unknown" if status.get("reason") == "NodeLost" else "Terminating"
-    return str(reason)
+        is_up = item.get("started") and item["name"] in _sidecars(pod)
+        if not is_up and (ended is None or ended.get("exitCode")):
+            reason = _state_reason(item)
+            return f"Init:{number}/{len(statuses)}" if reason in ("", "PodInitializing") else f"Init:{reason}"
+    return ""
+
+
+def _container_reason(pod: Document, default: str) -> str:
+    statuses = at("status.containerStatuses", ())(pod)
+    reason = next(filter(None, map(_state_reason, statuses)), default)
+    if reason == "Completed" and any(one.get("ready") and "running" in one["state"] for one in statuses):
+        return "Running" if _has_condition(pod, "Ready") else "NotReady"
+    return reason
+
+
+def _state_reason(status: Document) -> str:
+    state = status.get("state", {})
+    if (ended := state.get("terminated")) is not None:
+        return str(ended.get("reason") or f"ExitCode:{ended.get('exitCode', 0)}")
+    return str(state.get("waiting", {}).get("reason", ""))
+
+
+def _has_condition(pod: Document, name: str) -> bool:
+    return any((one["type"], one["status"]) == (name, "True") for one in at("status.conditions", ())(pod))
 
 
 def _long_running(pod: Document) -> list[Document]:
@@ -136,7 +155,7 @@ def _ready(pod: Document) -> str:
 
 
 def _restarts(pod: Document) -> str:
-    initializing = _pod_status({**pod, "metadata": {}}).startswith("Init:")
+    initializing = _init_reason(pod) and not _has_condition(pod, "Initialized")
     statuses = pod["status"]["initContainerStatuses"] if initializing else _long_running(pod)
     ends = [item.get("lastState", {}).get("terminated", {}).get("finishedAt", "") for item in statuses]
     count = sum(int(item.get("restartCount", 0)) for item in statuses)

@@ -47,7 +47,8 @@ def start_heartbeats(plane: ControlPlane, nodes: Collection[str], down: Collecti
                 lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", "spec": spec}
                 for node in nodes:
                     if node not in down:
-                        plane.request("PATCH", f"{LEASES}/{node}?fieldManager=kubelet", lease, headers)
+                        named = {**lease, "metadata": {"name": node}}
+                        plane.request("PATCH", f"{LEASES}/{node}?fieldManager=kubelet", named, headers)
                 time.sleep(RENEW_S)
 
     threading.Thread(target=renew, daemon=True).start()

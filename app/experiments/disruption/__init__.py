@@ -81,7 +81,9 @@ def predict(
     ]
     verdict = min((one.verdict for one in results), key=(UNSAFE, UNKNOWN, SAFE).index)
     assumed = (*cluster.assumed, translate("whatif-assumed"))
-    return Predictions(verdict, results, assumed, cluster.left_out)
+    # A run has no CSIDrivers, but a prediction reads them from the dump.
+    left_out = tuple(line for line in cluster.left_out if not line.startswith("CSIDriver: "))
+    return Predictions(verdict, results, assumed, left_out)
 
 
 def _targets(cluster: ImportedCluster, question: Question) -> dict[str, list[str]]:

@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable, Iterator
 
 from app.experiments.disruption.admission import Admission
 from app.experiments.disruption.dumped import Dumped, texts_in
+from app.experiments.disruption.failing_pods import FailingPods
 from app.experiments.disruption.outcome import Outcome
 from app.experiments.disruption.quotas import possibly_exceeded
 from app.experiments.disruption.references import absent_secrets, service_account
@@ -32,6 +33,7 @@ class Audit:
     def __init__(self, dumped: Dumped, store: ObjectStore) -> None:
         self._dumped, self._store = dumped, store
         self._admission = Admission(dumped, store)
+        self._failing = FailingPods(dumped)
         self._finalizers = list(_finalizers(dumped))
 
     def of_cluster(self) -> Iterator[str]:
@@ -65,6 +67,7 @@ class Audit:
             yield translate("import-gap-field", name=f"{subject}: {path}")
 
     def _of_replacement(self, outcome: Outcome, pod: Pod, new: Pod) -> Iterator[str]:
+        yield from self._failing.doubts(pod)
         yield from outcome.storage.doubts(new)
         for name in absent_secrets(self._dumped, new):
             yield translate("import-gap-object", name=name)

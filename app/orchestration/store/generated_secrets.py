@@ -1,7 +1,7 @@
-"""Assume the Secrets that a setup Job or init container would have created.
+"""Assume the Secrets that a setup Job, an init container or an operator would have created.
 
-Charts such as ingress-nginx and Argo CD generate a certificate or password this way. No program runs in Synod, so their
-pods would wait forever. Helm deletes the Job and its Role afterwards, so the assumption is recorded on the namespace.
+Charts such as ingress-nginx, Argo CD and KEDA generate a certificate or password this way. No program runs in Synod, so
+their pods would wait forever. Helm deletes the Job and its Role afterwards, so the assumption is recorded on the namespace.
 """
 
 from __future__ import annotations
@@ -19,7 +19,8 @@ from app.vocabulary.base import Event
 
 SECRETS_CREATED_BY = "synod/secrets-created-by"
 """Annotation on a namespace: the pod that is taken to have created its missing Secrets."""
-_ROLE, _BINDING = "Role.rbac.authorization.k8s.io", "RoleBinding.rbac.authorization.k8s.io"
+_RBAC = "rbac.authorization.k8s.io"
+_BINDINGS = (f"RoleBinding.{_RBAC}", f"ClusterRoleBinding.{_RBAC}")
 _CREATE_SECRETS = {"apiGroups": "", "resources": "secrets", "verbs": "create"}
 
 
@@ -29,11 +30,9 @@ def assumes_secrets(store: Tables, namespace: str) -> bool:
 
 
 def note_secret_creator(store: Tables, pod: Pod) -> list[Event]:
-    """Annotate the namespace if this pod or one of its init containers succeeded, and a Role lets it create Secrets."""
-    ends = (one.state.terminated for one in pod.status.init_container_statuses)
-    succeeded = pod.status.phase == SUCCEEDED or any(end is not None and not end.exit_code for end in ends)
+    """Annotate the namespace if this pod has done its setup, and a role lets it create Secrets."""
     namespace = store.namespaces.get(pod.metadata.namespace)
-    if not succeeded or not store.objects.get(_BINDING) or namespace is None or pod.imported:
+    if not any(map(store.objects.get, _BINDINGS)) or namespace is None or pod.imported or not _is_set_up(pod):
         return []
     if assumes_secrets(store, namespace.key) or not any(map(_creates_secrets, _rules_of(store, pod))):
         return []
@@ -41,15 +40,26 @@ def note_secret_creator(store: Tables, pod: Pod) -> list[Event]:
     return [store.put(replace(namespace, metadata=replace(namespace.metadata, annotations=annotations)))]
 
 
+def _is_set_up(pod: Pod) -> bool:
+    """Check whether the pod or one of its init containers has succeeded, or it is a ready replica of a workload."""
+    ends = (one.state.terminated for one in pod.status.init_container_statuses)
+    serves = pod.ready and pod.controller is not None and pod.job is None
+    return serves or pod.status.phase == SUCCEEDED or any(end and not end.exit_code for end in ends)
+
+
 def _rules_of(store: Tables, pod: Pod) -> Iterator[dict[str, Any]]:
-    """Yield the rules of the Roles that are bound to the pod's own ServiceAccount."""
+    """Yield the rules that the pod's own ServiceAccount has in its namespace, apart from those of default roles."""
     namespace, _, account = account_key(pod).partition("/")
-    for binding in store.objects[_BINDING].values() if account != "default" else ():
-        subjects = [(it.get("kind"), it.get("name")) for it in binding.content.get("subjects") or () if it]
-        if binding.metadata.namespace == namespace and ("ServiceAccount", account) in subjects:
-            role = store.get(
-                _ROLE, key_of(namespace, (binding.content.get("roleRef") or {}).get("name") or "")
-            )
+    bindings = (one for kind in _BINDINGS for one in store.objects.get(kind, {}).values())
+    for binding in bindings if account != "default" else ():
+        scope, reference = binding.metadata.namespace, binding.content.get("roleRef") or {}
+        subjects = (
+            (it.get("kind"), it.get("namespace") or scope, it.get("name"))
+            for it in filter(None, binding.content.get("subjects") or ())
+        )
+        if scope in ("", namespace) and ("ServiceAccount", namespace, account) in subjects:
+            kind, name = reference.get("kind"), reference.get("name") or ""
+            role = store.get(f"{kind}.{_RBAC}", key_of(scope if kind == "Role" else "", name))
             yield from filter(None, () if role is None else role.content.get("rules") or ())
 
 

@@ -45,6 +45,7 @@ from app.orchestration.store.responses import (
     resource,
     write_result,
 )
+from app.orchestration.store.service_accounts import with_pull_secrets
 from app.orchestration.store.storage import admit_storage, expansion_error
 from app.orchestration.store.tables import Tables
 from app.vocabulary.base import Event
@@ -106,7 +107,7 @@ def _create_new(
         ),
     )
     if type(obj) is Pod:
-        admitted = resolve_priority(store, obj)
+        admitted = resolve_priority(store, with_pull_secrets(store, obj))
         if type(admitted) is Outcome:
             return _failed_create(store, obj, admitted, op.at_us)
         assert type(admitted) is Pod

@@ -9,7 +9,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.orchestration.manifests.extra import decode_extra
+from msgspec.structs import replace
+
+from app.orchestration.manifests.extra import decode_extra, encode_extra
 from app.orchestration.manifests.shapes import ACCOUNT_FIELDS, account_of
 from app.orchestration.objects.meta import KubeObject, key_of
 from app.orchestration.objects.pod import Pod, PodSpec, template_of
@@ -36,6 +38,16 @@ def account_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> 
         return []
     missing = f'serviceaccount "{key.partition("/")[2]}" not found'
     return [f"{missing}: Kubernetes would reject pods that use it, but Synod runs them"]
+
+
+def with_pull_secrets(store: Tables, pod: Pod) -> Pod:
+    """Give a new pod the `imagePullSecrets` of its ServiceAccount, unless it has its own."""
+    accounts = store.objects.get("ServiceAccount")
+    account = accounts.get(account_key(pod)) if accounts else None
+    secrets = account and account.content.get("imagePullSecrets")
+    if not secrets or (extra := decode_extra(pod.spec.extra)).get("imagePullSecrets"):
+        return pod
+    return replace(pod, spec=replace(pod.spec, extra=encode_extra(extra | {"imagePullSecrets": secrets})))
 
 
 def with_stored_account(old: Pod, document: Document) -> Document:

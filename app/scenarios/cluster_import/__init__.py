@@ -106,7 +106,7 @@ def read_cluster(dump: Dump) -> ImportedCluster:
     inventory = Inventory()
     for document in dump.documents:
         inventory.add(document)
-    _require_nodes(inventory)
+    _require_nodes(inventory, dump)
     _drop_undefined_resources(inventory)
     drop_terminating_pods(inventory)
     counts = dict(Counter(item.kind for item in inventory))
@@ -155,13 +155,15 @@ def _check_size(dump: Dump) -> None:
             )
 
 
-def _require_nodes(inventory: Inventory) -> None:
+def _require_nodes(inventory: Inventory, dump: Dump) -> None:
     if inventory.all("Node"):
         return
     refused = [line for line in inventory.report.left_out() if line.startswith("Node: ")]
     if refused:
         raise ScenarioError(translate("error-import-no-usable-node", problem=refused[0]))
-    raise ScenarioError(translate("error-import-no-node"))
+    raise ScenarioError(
+        translate("error-import-old-dump" if dump.has_untyped_list else "error-import-no-node")
+    )
 
 
 def _drop_undefined_resources(inventory: Inventory) -> None:

@@ -43,11 +43,13 @@ class Dump:
     """The objects of one or more files, without Secret values.
 
     lists: the kinds of the lists that held them, such as `List` or `NodeList`. They show how the dump was made.
+    has_untyped_list: a list was skipped that names no kinds, as old versions of `cluster-info dump` wrote it.
     """
 
     def __init__(self, text: str = "") -> None:
         self.documents: list[Document] = []
         self.lists: dict[str, None] = {}
+        self.has_untyped_list = False
         self.add(text)
 
     def add(self, text: str) -> int:
@@ -57,6 +59,8 @@ class Dump:
             value = pending.pop()
             if isinstance(value, list):
                 pending += reversed(value)
+            elif _is_untyped_list(value):
+                self.has_untyped_list = True
             elif _is_list(value):
                 pending += reversed(self._items(value))
                 found += "kind" in value
@@ -112,6 +116,13 @@ def _is_list(value: Any) -> bool:
     if not isinstance(value, dict) or not isinstance(value.get("items", 0), list | None):
         return False
     return str(value.get("kind", "List")).endswith("List")
+
+
+def _is_untyped_list(value: Any) -> bool:
+    if not isinstance(value, dict) or "kind" in value or "apiVersion" in value:
+        return False
+    items = mappings_in(value, "Items") or mappings_in(value, "items")
+    return bool(items) and all("kind" not in one and {"metadata", "Spec"} & one.keys() for one in items)
 
 
 def _is_object(value: Any) -> bool:

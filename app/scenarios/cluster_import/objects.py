@@ -154,6 +154,8 @@ def _skip_reason(dumped: Document) -> str:
     kind, status = dumped["kind"], mapping_at(dumped, "status")
     if kind == "HorizontalPodAutoscaler":
         return translate("import-skipped-autoscaler")
+    if kind == "CSIDriver":
+        return translate("import-skipped-driver")
     if kind == "Pod" and status.get("phase") in ("Succeeded", "Failed"):
         return translate("import-skipped-finished")
     if kind == "Job":

@@ -180,6 +180,9 @@ function containerReason(container: Fields): string {
 
 /** Return the status of the first unfinished init container ("Init:0/2", "Init:CrashLoopBackOff"), or "" if all are done. */
 function initStatus(object: Fields): string {
+  // A sidecar that stops after the containers does not decide the status.
+  const containers = list(at(object, 'status', 'containerStatuses')).map(record);
+  if (isTrue(object, 'Initialized') && containers.some((container) => containerReason(container) !== '')) return '';
   const all = list(at(object, 'status', 'initContainerStatuses')).map(record);
   const sidecars = new Set(list(at(object, 'spec', 'initContainers')).map(record).filter((container) => container.restartPolicy === 'Always').map((container) => container.name));
   const index = all.findIndex((container) => {

@@ -59,6 +59,7 @@ whatif-gap-schedulable = The dump lacks whatever keeps these pods Pending, since
 whatif-gap-budget = The status of PodDisruptionBudget { $budget } allows { $allowed } disruptions, but the pods in the dump allow { $simulated }.
 whatif-gap-admission = The pods of { $workload } differ from their template. Either it was edited, or the dump lacks what changed them, such as a webhook or a LimitRange.
 whatif-gap-self-affinity = The pods of { $workload } require affinity to each other, and all of them leave. Kubernetes may take five minutes to schedule the first replacement.
+whatif-gap-failing = Pod { $pod } is failing ({ $reason }), so a new pod with its template or image may fail too.
 whatif-gap-unready = The drain waits for new pods of { $workload } to become ready, but some of its present pods are not.
 
 whatif-heading-data = Loses local data:

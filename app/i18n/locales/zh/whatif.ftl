@@ -51,6 +51,7 @@ whatif-gap-schedulable = 以下 Pod 在模拟中可以调度，导出文件缺�
 whatif-gap-budget = PodDisruptionBudget { $budget } 的状态允许 { $allowed } 次干扰，而按导出文件中的 Pod 计算为 { $simulated } 次。
 whatif-gap-admission = { $workload } 的 Pod 与其模板不一致。可能是模板被编辑过，也可能是导出文件缺少修改它们的来源，例如 Webhook 或 LimitRange。
 whatif-gap-self-affinity = { $workload } 的 Pod 要求彼此亲和，而它们全部都要离开。Kubernetes 可能需要五分钟才会调度第一个替代的 Pod。
+whatif-gap-failing = Pod { $pod } 运行异常（{ $reason }），使用相同模板或镜像的新 Pod 也可能失败。
 whatif-gap-unready = 排空需要等待 { $workload } 的新 Pod 就绪，但它现有的部分 Pod 并未就绪。
 
 whatif-heading-data = 丢失本地数据：

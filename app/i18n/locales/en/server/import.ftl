@@ -4,6 +4,7 @@ import-and-more = { $names } and { $more } more
 import-in-file = { $path }: { $problem }
 import-too-deep = it is nested too deeply
 import-too-many-aliases = its aliases expand to too many values
+import-damaged-custom = unreadable files of custom resources: { $names }
 import-not-objects = files without Kubernetes objects: { $names }
 
 import-skipped-autoscaler = it would scale down without its original load
@@ -11,6 +12,7 @@ import-skipped-finished = it has ended
 import-skipped-old-revision = it belongs to an older revision
 import-skipped-terminating = it is being deleted
 import-skipped-volume = its claim is not in the dump
+import-skipped-driver = only synod what-if uses this kind
 import-skipped-kind = this kind is not simulated
 import-skipped-field = only the field { $field }
 

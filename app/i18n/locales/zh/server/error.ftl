@@ -281,6 +281,7 @@ error-import-no-node = 该文件中没有 Node。要导出集群，请运行 kub
 error-import-too-many = 导出文件中有 { $count } 个{ OPTIONAL($kind, before: " ", after: " ") }对象，而上限是 { $limit }。
 error-yaml-at-line = 第 { $line } 行：YAML 无效：{ $problem }。
 error-yaml = YAML 无效：{ $problem }。
+error-import-old-dump = 这些对象没有 kind 字段，旧版 kubectl cluster-info dump 的输出即是如此。不支持此格式。请用 kubectl get nodes,pods,deployments,... -A -o json 导出集群。
 error-import-truncated = 该文件不完整：kubectl 最后会输出 `kind: List`，但文件中没有。
 error-import-node = 无法导入 Node { $node }：{ $problem }。
 

@@ -4,6 +4,7 @@ import-and-more = { $names } 及另外 { $more } 个
 import-in-file = { $path }：{ $problem }
 import-too-deep = 嵌套层级过深
 import-too-many-aliases = 别名展开后的值过多
+import-damaged-custom = 无法读取的自定义资源文件：{ $names }
 import-not-objects = 不含 Kubernetes 对象的文件：{ $names }
 
 import-skipped-autoscaler = 没有原来的负载，它会缩容
@@ -11,6 +12,7 @@ import-skipped-finished = 已结束
 import-skipped-old-revision = 属于旧的修订版本
 import-skipped-terminating = 正在被删除
 import-skipped-volume = 其申领不在导出文件中
+import-skipped-driver = 只有 synod what-if 使用此类别
 import-skipped-kind = 不模拟此类别
 import-skipped-field = 仅跳过字段 { $field }
 
