@@ -24,6 +24,7 @@ from app.orchestration.protocol.client_operations import ApiWrite
 from app.orchestration.protocol.commands import ApiRequest, UndoRollout
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
+from app.orchestration.store.api_write import DRY_RUN_UID
 from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.rollback import rollback_problem
 from app.protocols import PROTOCOLS
@@ -120,7 +121,7 @@ class Observer:
             ]
         else:
             assert type(command) is ApiRequest, "no other command can be tried"
-            ops = [write_operation(command, at_us, settings, uid="dry-run")]
+            ops = [write_operation(command, at_us, settings, uid=DRY_RUN_UID)]
         return [dry_run(copy, op) for op in ops]
 
     def announce(self, host: Host, effect: Announce, cause: int) -> None:

@@ -157,3 +157,15 @@ def test_each_node_starts_with_a_table_of_verdicts() -> None:
     assert [row[:3] for row in rows] == [
         [one["target"], one["verdict"], str(len(one["moved"]))] for one in results
     ]
+
+
+def test_redacted_custom_resources_are_listed_as_skipped_but_drivers_are_not(directory: Path) -> None:
+    (directory / "redacted.yaml").write_text("- apiVersion: a.example/v1\n  kind: A\n  spec: ***HIDDEN***\n")
+    (directory / "csi.json").write_text(as_text([item("CSIDriver", "a", apiVersion="storage.k8s.io/v1")]))
+    (line,) = json.loads(synod("what-if dump --drain n1 --json").stdout)["left_out"]
+    assert "redacted.yaml" in line
+
+
+def test_error_for_an_old_dump_names_its_format_and_file(directory: Path) -> None:
+    (directory / "all.json").write_text('{"Items": [{"name": "n1", "Spec": {}}]}')
+    assert "all.json: These objects have no kind" in synod("what-if dump --drain n1", 2).output

@@ -57,6 +57,11 @@ def pod_with_init(container, **status):
          {"Ready": "0/1", "Status": "Init:CrashLoopBackOff", "Restarts": "2"}),
         ("Pod", pod_with_init({}, state={"terminated": {"exitCode": 0}}), {"Ready": "0/1", "Restarts": "1"}),
         ("Pod", pod_with_init({"restartPolicy": "Always"}, started=True, ready=True), {"Ready": "1/2", "Restarts": "3"}),
+        ("Pod", {"spec": {}, "status": {
+            "conditions": [{"type": "Initialized", "status": "True"}],
+            "initContainerStatuses": [{"name": "sidecar", "state": {"terminated": {"exitCode": 143}}}],
+            "containerStatuses": [{"name": "main", "state": {"terminated": {"reason": "Completed"}}}],
+        }}, {"Status": "Completed"}),
         ("Role", {}, {"Created At": CREATED}),
         ("ResourceClaim", {"status": {"allocation": {"x": 1}, "reservedFor": [{}]}}, {"State": "allocated,reserved"}),
         ("ResourceClaim", {}, {"State": "pending"}),

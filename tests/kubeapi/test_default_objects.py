@@ -27,7 +27,8 @@ def test_default_object_can_be_changed_and_returns_after_deletion(api, collectio
     path = f"{collection}/{name}"
     original = api.get(path)
     assert name in names(api, collection)
-    assert api.send("POST", collection, original).status_code == 409
+    copy = {**original, "metadata": {"name": original["metadata"]["name"]}}
+    assert api.send("POST", collection, copy).status_code == 409
     assert api.ok("PUT", f"{path}?dryRun=All", original) == api.ok("PUT", path, original) == original
     labelled = api.ok("PUT", path, {**original, "metadata": {**original["metadata"], "labels": {"a": "b"}}})
     assert api.get(path) == labelled != original

@@ -186,14 +186,14 @@ def test_speed_changes_do_not_shift_past_timestamps():
 
 
 @pytest.mark.slow
-def test_copy_of_a_job_gives_a_warning_and_its_template_is_immutable(api):
+def test_copy_of_a_job_is_rejected_and_its_template_is_immutable(api):
     path, spec = (
         "/apis/batch/v1/namespaces/default/jobs",
         {"restartPolicy": "Never", "containers": [{"name": "main", "image": "x", "command": ["true"]}]},
     )
     job = api.ok("POST", path, {"metadata": {"name": "original"}, "spec": {"template": {"spec": spec}}})
     copy = api.send("POST", path, {"metadata": {"name": "copy"}, "spec": job["spec"]})
-    assert "another Job's selector" in copy.headers["Warning"]
+    assert "`selector` not auto-generated" in copy.json["message"]
     job["spec"]["template"]["spec"]["containers"][0]["image"] = "other"
     del job["metadata"]["resourceVersion"]
     message = api.send("PUT", f"{path}/original", job).json["message"]

@@ -120,7 +120,7 @@ class Kubectl:
         if known:
             names = "|".join(sorted(map(re.escape, known), key=len, reverse=True))
             text = re.sub(rf"(?<![a-z0-9-])({names})(?![a-z0-9-])", lambda found: known[found[1]], text)
-        return re.sub(r"\([0-9]+\.[0-9]+\)", "(uid)", text)
+        return re.sub(r"\([0-9a-f-]{36}\)", "(uid)", text)
 
     # Commands
 

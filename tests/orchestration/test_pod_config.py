@@ -119,7 +119,10 @@ def test_pods_of_an_imported_workload_need_no_sources() -> None:
 
 
 @pytest.mark.parametrize(("verb", "starts"), [("create", True), ("get", False)])
-def test_setup_job_is_assumed_to_create_secrets_if_it_may(verb: str, starts: bool) -> None:
+@pytest.mark.parametrize("is_operator", [False, True])
+def test_job_or_operator_is_assumed_to_create_secrets_if_it_may(
+    is_operator: bool, verb: str, starts: bool
+) -> None:
     cluster, spec = cluster_of(), pod(restartPolicy="Never", serviceAccountName="it")["spec"]
     role = make_object(
         f"{RBAC}/v1", "Role", rules=[{"apiGroups": [""], "resources": ["secrets"], "verbs": [verb]}]
@@ -136,7 +139,9 @@ def test_setup_job_is_assumed_to_create_secrets_if_it_may(verb: str, starts: boo
         make_object("v1", "ServiceAccount"),
         role,
         binding,
-        job,
+        workload("Deployment", template={**TEMPLATE, "spec": spec | {"restartPolicy": "Always"}})
+        if is_operator
+        else job,
         mounting(secret={"secretName": "tls"}),
     )
     cluster.run(30)

@@ -7,6 +7,7 @@ from typing import Any
 
 import pytest
 
+from app.orchestration.objects.hashing import public_uid
 from app.runs.outcomes import FAILED, OK, Outcome
 from app.runs.preconditions import NO_UID, adapt
 from app.server.scripts import to_stored_commands
@@ -69,3 +70,12 @@ def test_missing_outcomes_are_inferred(commands: list[dict[str, Any]], succeed: 
 def test_preconditions_inside_a_patch_are_removed(before: Any, after: Any) -> None:
     (command,) = adapted([request("patch", body=before)], OK)
     assert json.loads(command["object"]) == after
+
+
+@pytest.mark.parametrize("short", ["api1.1.3", "12.40", "imported-7"])
+def test_short_uids_become_uuids(short: str) -> None:
+    def naming(uid: str) -> dict[str, Any]:
+        body = {"ownerReferences": [{"uid": uid}], "controller-uid": uid, "volumeName": f"pvc-{uid}"}
+        return request("patch", name=f"pvc-{uid}", body=body | {"other": short})
+
+    assert adapted([naming(short)], OK) == [naming(public_uid(short))]

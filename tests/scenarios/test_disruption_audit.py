@@ -90,6 +90,11 @@ def webhook(kind, resource="pods", created=EARLIER, served_on="n2", **fields):
     return [*web(), *server, service, configuration]
 
 
+def waiting(items, reason):
+    items[-1]["status"]["containerStatuses"] = [{"name": "main", "state": {"waiting": {"reason": reason}}}]
+    return items
+
+
 def finished(on):
     return pod("done", on) | {"status": {"phase": "Succeeded"}}
 
@@ -214,6 +219,15 @@ CASES = {
     "harmless kind": ([*web(), item("Certificate", "c", apiVersion="cert-manager.io/v1")], "safe", ""),
     "field of a later release": (web(evictionResponders=[{"name": "a"}]), "unknown", "evictionResponders"),
     "readiness gate": (web(readinessGates=[{"conditionType": "a.b/c"}]), "unknown", "readinessGates"),
+    "crashing sibling": (waiting(deployment("web", "n1 n2"), "CrashLoopBackOff"), "unknown", "CrashLoop"),
+    "other crashing pod": (waiting([*web(), pod("a", "n2")], "CrashLoopBackOff"), "safe", ""),
+    "image cannot be pulled": (waiting([*web(), pod("a", "n2")], "ErrImagePull"), "unknown", "ErrImagePull"),
+    "healthy despite its probe": (
+        container(command=["sleep", "infinity"], readinessProbe={"httpGet": {"port": 80}}),
+        "safe",
+        "",
+    ),
+    "healthy despite its limit": (container(resources={"limits": {"memory": "2Mi"}}), "safe", ""),
     "local image": (container(imagePullPolicy="Never"), "unknown", "imagePullPolicy: Never"),
     "other architecture": ([*web(), *labelled("n1", "amd64"), *labelled("n2", "arm64")], "unknown", "arm64"),
     "emptyDir": (

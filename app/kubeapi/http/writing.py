@@ -42,6 +42,9 @@ def create(client: Client, http_request: KubeRequest, resource: Resource) -> Res
     """Serve a POST to a collection."""
     document = _with_url_identity(http_request, resource, http_request.object())
     metadata = document["metadata"]
+    if metadata.get("resourceVersion") not in (None, "", "0") and not http_request.is_dry_run:
+        client.authorize_write()
+        raise ApiError("InternalError", "resourceVersion should not be set on objects to be created")
     request = _request(
         http_request, resource.table, CREATE, _without_server_metadata(document),
         name=str(metadata.get("name") or ""), namespace=str(metadata.get("namespace") or ""),

@@ -35,6 +35,7 @@ from app.orchestration.kubelet.resizing import OBSERVE_US, Resizing, needs_resta
 from app.orchestration.kubelet.status import conditions_of, phase_of
 from app.orchestration.kubelet.usage import memory_of, usage_of
 from app.orchestration.objects.event import NORMAL, WARNING, Note
+from app.orchestration.objects.hashing import public_uid
 from app.orchestration.objects.meta import Condition, with_condition
 from app.orchestration.objects.pod import FAILED, FINISHED, SUCCEEDED, Pod, PodStatus
 from app.orchestration.objects.pod import RUNNING as POD_RUNNING
@@ -241,7 +242,7 @@ class PodRun:
             pause_us = run.restart(at.now_us)
             if pause_us:
                 metadata = self.pod.metadata
-                pod_id = f"{metadata.name}_{metadata.namespace}({self.uid})"
+                pod_id = f"{metadata.name}_{metadata.namespace}({public_uid(self.uid)})"
                 self._note(
                     WARNING, "BackOff", f"Back-off restarting failed container {run.name} in pod {pod_id}"
                 )
@@ -263,7 +264,7 @@ class PodRun:
                 self.changed = True
         for name in config.assumed:
             if name not in old.assumed:
-                text = f'Secret "{name}" does not exist. Synod assumes that a setup container created it'
+                text = f'Secret "{name}" does not exist. Synod assumes that another container created it'
                 self._note(WARNING, "SecretAssumed", text)
 
     def update_images(self, at: Moment, latest: Pod) -> bool:

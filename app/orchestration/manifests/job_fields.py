@@ -56,6 +56,19 @@ def without_generated_selector(job: Document) -> Document:
     return _without_selector(job)
 
 
+def foreign_uid_problem(job: Document) -> str:
+    """Return the error for a new Job that names a Job's UID, or ""."""
+    selected, labels = (job["spec"].get("selector") or {}).get("matchLabels") or {}, _template_labels(job)
+    for name in (JOB_UID, OLD_JOB_UID):
+        if name in selected:
+            return f'spec.selector: Invalid value: "{name}={selected[name]}": `selector` not auto-generated'
+        if name in labels:
+            return (
+                f'spec.template.metadata.labels[{name}]: Invalid value: "{labels[name]}": must be the new UID'
+            )
+    return ""
+
+
 def _without_selector(job: Document) -> Document:
     return {**job, "spec": {name: value for name, value in job["spec"].items() if name != "selector"}}
 

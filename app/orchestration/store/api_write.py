@@ -47,7 +47,7 @@ from app.orchestration.store import collection, events, objects, pods
 from app.orchestration.store.custom_resources import admit_custom_resource, admit_definition
 from app.orchestration.store.default_objects import stored_or_default
 from app.orchestration.store.definitions import resolve_scope
-from app.orchestration.store.desired import check_preconditions, creates_missing, desired_document
+from app.orchestration.store.desired import check_new, check_preconditions, creates_missing, desired_document
 from app.orchestration.store.nodes import restore_server_fields
 from app.orchestration.store.pod_status import with_scheduler_status
 from app.orchestration.store.references import with_stored_uids
@@ -60,13 +60,14 @@ from app.orchestration.store.responses import (
 )
 from app.orchestration.store.service_accounts import account_warnings, with_stored_account
 from app.orchestration.store.services import admit_service, service_warnings
-from app.orchestration.store.warnings import leniency_warnings, write_warnings
+from app.orchestration.store.warnings import ORPHAN_WARNING, leniency_warnings, write_warnings
 from app.vocabulary.replicated import Outcome
 
 if TYPE_CHECKING:
     from app.orchestration.store import ObjectStore
 
 GENERATED_PREFIX_MAX = 58
+DRY_RUN_UID = "dry-run"
 
 
 def execute(store: ObjectStore, slot: int, op: ApiWrite) -> Outcome:
@@ -90,7 +91,7 @@ def _execute(store: ObjectStore, slot: int, op: ApiWrite) -> Outcome:
     latest = stored_or_default(store, request.kind, result["key"])
     if latest is None or (old is not None and old.metadata.uid != latest.metadata.uid):
         # An object that the write removed is reported with its last version.
-        version = "0" if old is None else old.metadata.resource_version
+        version = result.get("version", "0") if old is None else old.metadata.resource_version
         return replace(outcome, result={**result, "did": "deleted", "version": version})
     return replace(outcome, result={**result, "version": latest.metadata.resource_version})
 
@@ -103,8 +104,6 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         old = None
     elif old is None and not creates_missing(request):
         return not_found(request.kind, op.key)
-    if old is None and request.uid:
-        raise ApiError("Conflict", f"Precondition failed: UID in precondition: {request.uid}, no such object")
     current = None if old is None else to_document(old)
     document = desired_document(store, op, old, current)
     if type(old) is Pod and current is not None:
@@ -133,6 +132,7 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
     outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))
     if outcome.status != "ok":
         return outcome
+    warnings += outcome.result.get("warnings", ())
     warnings += [] if request.subresource else write_warnings(store, old, new)
     return replace(outcome, result={**outcome.result, "warnings": warnings}) if warnings else outcome
 
@@ -163,6 +163,8 @@ def _validated(
         return new
     if op.request.verb != CREATE and not op.request.accepted:
         validate(document, current)
+    if current is None and not op.request.accepted:
+        check_new(new, document)
     return new if new.metadata.name else _with_generated_name(store, new, op.uid)
 
 
@@ -203,8 +205,7 @@ def _store(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None, 
     """Hand the object to admission and storage, which controllers' writes also pass."""
     accepted = op.request.accepted or None
     if old is None:
-        obj = replace(new, metadata=replace(new.metadata, uid=op.uid))
-        return objects.create(store, slot, CreateObject(obj, op.at_us), accepted)
+        return _create(store, slot, op, replace(new, metadata=replace(new.metadata, uid=op.uid)))
     scoped = resolve_scope(store, new)
     if isinstance(scoped, Outcome):
         return scoped
@@ -222,6 +223,21 @@ def _store(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None, 
     elif type(whole) is Service and type(new) is Service:
         whole = replace(whole, status=new.status)
     return objects.store_update(store, old, whole, op.at_us, accepted)
+
+
+def _create(store: ObjectStore, slot: int, op: ApiWrite, new: KubeObject) -> Outcome:
+    """Create an object. A Kubernetes client's object whose owners are all gone is accepted, and then collected."""
+    request, owners = op.request, new.metadata.owner_references
+    is_client = bool(request.full_validation)
+    outcome = objects.create(store, slot, CreateObject(new, op.at_us), request.accepted or None, is_client)
+    if outcome.status != "ok" or not owners or op.uid == DRY_RUN_UID:
+        return outcome
+    stored = store.get(new.KIND, outcome.result["key"])
+    if any(store.owner(stored, one) for one in owners):
+        return outcome
+    deletion = collection.start_deletion(store, stored, DeleteObject(new.KIND, stored.key, op.at_us))
+    result = {**outcome.result, "version": stored.metadata.resource_version, "warnings": [ORPHAN_WARNING]}
+    return Outcome("ok", result, (*outcome.events, *deletion))
 
 
 def _act(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject | None) -> Outcome:

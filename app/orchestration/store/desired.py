@@ -10,6 +10,7 @@ import msgspec
 from app.orchestration import patching
 from app.orchestration.manifests.convert import convert
 from app.orchestration.manifests.incoming import SERVER_METADATA, check_bounds
+from app.orchestration.manifests.job_fields import foreign_uid_problem
 from app.orchestration.manifests.last_applied import LAST_APPLIED, UNRECORDED, encode_last_applied
 from app.orchestration.manifests.render import resource_version, uid_of
 from app.orchestration.manifests.scale import scale_of, with_scale
@@ -39,11 +40,17 @@ def desired_document(
 ) -> Document:
     """Return the document to validate and store. Raises ApiError or ManifestError."""
     request = op.request
+    if old is None and request.uid:
+        raise ApiError("Conflict", f"Precondition failed: UID in precondition: {request.uid}, no such object")
     body = msgspec.json.decode(request.object)
     if request.verb == APPLY:
         return _client_side_apply(body, current, is_namespaced(store, request.kind))
     if old is None or current is None:
         applied = request.verb != CREATE
+        if applied and (uid := _object(body)["metadata"].get("uid")):
+            start = f'Operation cannot be fulfilled on {resource(request.kind)} "{request.name}"'
+            problem = f"the provided object specified uid {uid}, and no existing object was found"
+            raise ApiError("Conflict", f"{start}: uid mismatch: {problem}")
         return (
             patching.server_side_apply(None, body, request.manager, request.force)
             if applied
@@ -54,6 +61,12 @@ def desired_document(
     return _SUBRESOURCES[request.subresource](
         current, lambda target: _apply_change(request, old, target, body)
     )
+
+
+def check_new(new: KubeObject, document: Document) -> None:
+    """Raise ApiError if a new Job still has the selector or UID labels of the one that it was exported from."""
+    if new.KIND == "Job" and (problem := foreign_uid_problem(document)):
+        raise ApiError("Invalid", f'Job.batch "{new.metadata.name}" is invalid: {problem}')
 
 
 def check_preconditions(old: KubeObject, uid: str, revision: str, explain: bool = False) -> None:
@@ -89,9 +102,9 @@ def _apply_change(request: ApiRequest, old: KubeObject, target: Document, body: 
     check_bounds(changed)
     # A patch that names a uid or resourceVersion is conditional on it.
     metadata = written.get("metadata") or {}
-    check_preconditions(old, str(metadata.get("uid") or ""), "")
     if metadata.get("resourceVersion") not in (None, "", target["metadata"]["resourceVersion"]):
         raise ApiError("Conflict", conflict(old.KIND, old.key).result["message"])
+    check_preconditions(old, str(metadata.get("uid") or ""), "")
     return changed
 
 

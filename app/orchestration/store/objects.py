@@ -68,7 +68,13 @@ _GENERATIONS = frozenset(
 """Kinds that track metadata.generation."""
 
 
-def create(store: ObjectStore, slot: int, op: CreateObject, accepted: Acceptance | None = None) -> Outcome:
+def create(
+    store: ObjectStore,
+    slot: int,
+    op: CreateObject,
+    accepted: Acceptance | None = None,
+    allow_orphan: bool = False,
+) -> Outcome:
     """Create an object. Repeating a creation with the same UID is idempotent."""
     obj = resolve_scope(store, op.object)
     if type(obj) is Outcome:
@@ -82,6 +88,8 @@ def create(store: ObjectStore, slot: int, op: CreateObject, accepted: Acceptance
         if existing.metadata.uid == obj.metadata.uid:
             return Outcome("ok", write_result(existing, "created"))
         return already_exists(obj)
+    if not allow_orphan and not namespace_error(store, obj) and (error := _orphan_error(store, obj)):
+        return error
     return _create_new(store, slot, obj, op, accepted)
 
 
@@ -128,7 +136,7 @@ def _create_new(
 
 
 def _create_error(store: ObjectStore, obj: KubeObject, accepted: Acceptance | None) -> Outcome | None:
-    refused = namespace_error(store, obj) or _orphan_error(store, obj) or _limit_error(store, obj)
+    refused = namespace_error(store, obj) or _limit_error(store, obj)
     refused = refused or (None if accepted else pod_security_error(store, None, obj))
     if refused is None and type(obj) is PriorityClass and not (accepted and accepted.confirmed):
         return priority_class_error(store, obj)

@@ -23,6 +23,9 @@ STRATEGIC_WARNING = "Kubernetes rejects strategic merge patches of custom resour
 SELECTOR_WARNING = (
     "Kubernetes rejects a new Job with another Job's selector: remove it and the controller-uid labels"
 )
+ORPHAN_WARNING = (
+    "its owners do not exist, so this object is garbage-collected: remove metadata.ownerReferences"
+)
 RESIZE_WARNING = (
     "Kubernetes rejects this update: it changes the resources of a pod only with --subresource=resize"
 )

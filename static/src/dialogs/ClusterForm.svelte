@@ -48,7 +48,7 @@ Takes a dump of a real cluster, and predicts a drain or the loss of a zone, or s
 
 <form onsubmit={predict} class="form">
   <p class="about">{ui('cluster-about')}</p>
-  <code class="whole">kubectl get nodes,ns,pods,deploy,rs,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,csidrivers,pc,quota,limits,sa,mutatingwebhookconfigurations,validatingwebhookconfigurations,validatingadmissionpolicies,validatingadmissionpolicybindings -A -o json &gt; mine.json</code>
+  <code class="whole">kubectl get nodes,ns,pods,deploy,rs,rc,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,csidrivers,pc,quota,limits,sa,mutatingwebhookconfigurations,validatingwebhookconfigurations,validatingadmissionpolicies,validatingadmissionpolicybindings -A -o json &gt; mine.json</code>
   <label class="whole">{ui('cluster-files')}<input type="file" multiple disabled={submission.busy || !app.driver} onchange={(event) => read([...(event.currentTarget.files ?? [])])} /></label>
   {#if dump !== undefined}
     <fieldset>
