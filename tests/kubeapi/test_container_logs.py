@@ -38,7 +38,7 @@ def test_crash_looping_container_shows_its_last_run(previous):
 
 
 def test_container_that_never_ran_has_no_log():
-    with pytest.raises(ApiError, match="is waiting to start: ImagePullBackOff"):
+    with pytest.raises(ApiError, match="is waiting to start: trying and failing to pull image"):
         logged_run(pod(state={"waiting": {"reason": "ImagePullBackOff"}}), "app", False)
 
 

@@ -11,7 +11,9 @@ from app.orchestration.manifests import read_object
 from app.orchestration.manifests.render import to_document
 from app.orchestration.objects import KINDS
 from app.orchestration.protocol.commands import ApiRequest
+from app.orchestration.store import ObjectStore
 from app.orchestration.store.objects import with_server_fields
+from app.orchestration.store.references import with_stored_uids
 from app.orchestration.store.service_accounts import with_stored_account
 
 MANIFEST = """
@@ -116,7 +118,7 @@ def test_document_round_trip_preserves_the_object(cache):
             continue
         obj = object_of(one.table, one.fields)
         document = with_stored_account(obj, to_document(obj)) if one.table == "Pod" else to_document(obj)
-        parsed = with_server_fields(obj, read_object(document))
+        parsed = with_server_fields(obj, with_stored_uids(ObjectStore(), obj, read_object(document)))
         assert parsed == obj, (one.table, one.key)
 
 
