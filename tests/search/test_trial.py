@@ -6,6 +6,8 @@ import pickle
 
 import pytest
 
+from app.consensus.commands import RemoveReplica
+from app.consensus.multipaxos.maintenance import LogMaintenance
 from app.experiments.search.finding import (
     SEARCHABLE_PROTOCOLS,
     from_plain,
@@ -168,3 +170,20 @@ def test_planted_bug_ids_are_unique() -> None:
     for spec in PROTOCOLS.values():
         ids = [bug.id for bug in (*spec.switches, *spec.controls)]
         assert len(ids) == len(set(ids))
+
+
+@pytest.mark.parametrize(("switch", "codes"), [("", ["nothing-answered"]), ("raft-without-pre-vote", [])])
+def test_progress_after_a_removal_is_required_only_with_pre_votes(switch, codes, monkeypatch) -> None:
+    harness = Harness.new(plant_bug(load_scenario("search:raft"), switch), 1)
+    harness.run(1_000_000)
+    assert harness.submit(RemoveReplica("s1"))
+    monkeypatch.setattr(harness.progress, "is_stuck", lambda now_us: True)
+    harness.end()
+    assert [verdict.code for verdict in harness.violations] == codes
+
+
+@pytest.mark.slow
+def test_replica_that_never_catches_up_is_reported(monkeypatch) -> None:
+    monkeypatch.setattr(LogMaintenance, "on_state", lambda self, sender, message: [])
+    violations = filter(None, (trial(SCENARIO, seed).violation for seed in range(40)))
+    assert "replica-behind" in (verdict.code for verdict in violations)

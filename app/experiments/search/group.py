@@ -30,11 +30,13 @@ class Group:
     configurations: the events of the configurations that may govern an open slot, in order. Each has number, members,
     incarnations, q1 and q2.
     proposed: the event of the latest proposed configuration, which may still be chosen.
+    has_removed: whether the removal of a member was ever proposed.
     """
 
     def __init__(self) -> None:
         self.configurations: list[Any] = []
         self.proposed: list[Any] = []
+        self.has_removed = False
         self.handlers: dict[str, Callable[[int, Any], None]] = {
             "configuration-proposed": self._on_proposed,
             "configuration-chosen": self._on_chosen,
@@ -43,6 +45,7 @@ class Group:
 
     def _on_proposed(self, at_us: int, event: Any) -> None:
         self.proposed = [event]
+        self.has_removed |= event.change == "remove"
 
     def _on_chosen(self, at_us: int, event: Any) -> None:
         self.configurations.append(event)

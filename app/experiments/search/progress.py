@@ -11,6 +11,7 @@ from typing import Any
 
 from app.checking.verdict import INVALID, Verdict
 from app.experiments.search.group import Group
+from app.experiments.search.overrides import WITHOUT_PRE_VOTE
 from app.faults.base import FaultContext
 from app.vocabulary.base import Entry, Event
 from app.world.registry import EVENTS
@@ -19,6 +20,7 @@ from app.world.scenario import Scenario
 TIMEOUT_ELECTIONS = 8
 """The cluster is stuck after this many maximum election timeouts without faults and without any response."""
 
+_WITHOUT_PRE_VOTE = frozenset((*WITHOUT_PRE_VOTE.values(), "leases-without-pre-vote"))
 _BEGINS = {
     "node-killed": "node",
     "node-paused": "node",
@@ -56,6 +58,7 @@ class Progress:
         self._invoked_us: dict[tuple[str, int], int] = {}
         self._active_faults: dict[str, None] = {}
         self._baseline_rates = scenario.conditions().rates
+        self._has_pre_vote = _WITHOUT_PRE_VOTE.isdisjoint(scenario.switches)
         self.group = Group()
         handlers: dict[str, Callable[[int, Any], None]] = {
             "value-chosen": self._on_chosen,
@@ -98,6 +101,9 @@ class Progress:
 
     def verdicts(self, now_us: int, context: FaultContext) -> list[Verdict]:
         """Return the liveness violations at the end of a run."""
+        if self.group.has_removed and not self._has_pre_vote:
+            # Removed servers can depose every leader. (Ongaro's dissertation, 4.2.3)
+            return self._displaced_member_verdicts(context)
         return [
             *self._displaced_member_verdicts(context),
             *self._stuck_verdicts(now_us),
