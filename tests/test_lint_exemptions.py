@@ -9,6 +9,8 @@ import pytest
 
 ROOT = Path(__file__).parent.parent
 LAST_COMMIT_WITHOUT_LINT = "f6273660"
+MOVED = {"app/nodes/libraries/synod_node.cjs"}
+"""Files that this commit has in another folder."""
 
 
 def exempt_files() -> list[str]:
@@ -30,5 +32,5 @@ def test_only_files_that_predate_the_linters_are_exempt() -> None:
     )
     if listing.returncode:
         pytest.skip(f"the Git history lacks commit {LAST_COMMIT_WITHOUT_LINT}")
-    added = sorted(set(exempt_files()) - set(listing.stdout.splitlines()))
+    added = sorted(set(exempt_files()) - MOVED - set(listing.stdout.splitlines()))
     assert not added, f"new files must pass `npm run lint`; remove them from .prettierignore: {added}"

@@ -19,6 +19,7 @@ from app.vocabulary.commands import KillNode, Partition
 from app.vocabulary.ids import SECOND
 from app.world.variants import in_protocol
 from app.world.world import World
+from tests.faults.harness import default_command
 
 CHECKS = {action.command: action.check for action in ACTIONS}
 LIMITING = [fault for fault in FAULTS if fault.group in ("machines", "network", "links", "disks")]
@@ -66,7 +67,7 @@ def draw(fault: Fault, world: World, rng: Stream, extreme=False) -> Command | No
     context = world.fault_context()
     others = {node for node, machine in context.machines.items() if machine.spec.role != "storage"}
     for _ in range(50):
-        command = fault.draw(context, rng) if fault.draw else fault.begin.command()
+        command = fault.draw(context, rng) if fault.draw else default_command(fault)
         if command is None:
             continue
         if type(command) is Partition:

@@ -111,3 +111,8 @@ def assert_healthy(ground: FaultContext) -> None:
         assert not any(disk_faults), f"the disk of {node} is faulty"
         assert not disk.cached
         assert not disk.damaged
+
+
+def default_command(fault):
+    """Return the command of a fault that no nemesis draws."""
+    return fault.begin.command(**{field.name: field.default for field in fault.form if field.kind == "text"})

@@ -15,7 +15,7 @@ from app.faults.heal import EndFault, HealEverything
 from app.simulation.randomness import stream
 from app.vocabulary.base import Command, Refused
 from app.world.registry import COMMANDS, decode_command
-from tests.faults.harness import Run, assert_healthy
+from tests.faults.harness import Run, assert_healthy, default_command
 
 TOKENS = Path(__file__).parents[2] / "static" / "src" / "tokens.css"
 UNDOABLE = [fault for fault in FAULTS if fault.undo is not None]
@@ -24,9 +24,7 @@ UNDOABLE = [fault for fault in FAULTS if fault.undo is not None]
 def any_command(fault: Fault, run: Run, seed: int = 0) -> Command:
     """Return a command that can start the fault now."""
     if fault.draw is None:
-        return fault.begin.command(
-            **{field.name: field.default for field in fault.form if field.kind == "text"}
-        )
+        return default_command(fault)
     for attempt in range(200):
         command = fault.draw(run.fault_context, stream(seed, f"test:{attempt}"))
         if command is not None and fault.begin.check(run.fault_context, command) is None:
