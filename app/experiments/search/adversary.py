@@ -235,7 +235,9 @@ class Adversary:
         leader = self._harness.leader()
         if leader is None:
             trap.start_when_led()
-        elif not (self._rng.chance_ppm(300_000) and trap.start_after_reelection(leader)):
+        elif self._rng.chance_ppm(300_000):
+            trap.start_after_reelection(leader)
+        else:
             trap.start(leader)
 
     def _members(self, _: NodeId = "") -> None:

@@ -9,6 +9,8 @@ from typing import Any
 from app.consensus.commands import TransferLeadership
 from app.experiments.search.harness import Harness, Watch, kinds_of
 from app.faults import pairs
+from app.faults.duplicate_message import DuplicateMessage
+from app.faults.hold_message import ReleaseMessage
 from app.faults.pairs import FaultPair
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Entry
@@ -47,17 +49,32 @@ class Trap(ABC):
 
         self.when(("leader-ready",), start_soon, lambda event: True)
 
-    def start_after_reelection(self, leader: NodeId) -> bool:
-        """Transfer the leadership away and back, and then start the trap. Return False if that is rejected."""
+    def start_after_reelection(self, leader: NodeId) -> None:
+        """Transfer the leadership away and back, repeat responses from the first term, and then start the trap."""
+        held: dict[tuple[NodeId, str], int] = {}
+
+        def copy(sent: MessageSent) -> None:
+            if sent.dst == leader and (sent.src, sent.kind) not in held:
+                held[sent.src, sent.kind] = sent.id
+                self.harness.submit(DuplicateMessage(sent.id))
+                self.harness.inject(pairs.hold_message(sent.id), WAIT_ELECTIONS * self.election_us)
+
+        def release(event: Any) -> None:
+            for message in held.values():
+                self.harness.submit(ReleaseMessage(message))
 
         def hand_back(event: Any) -> None:
             for delay_us in (1, self.election_us // 2):
                 self.harness.submit_after(delay_us, TransferLeadership(leader))
+            self.when(("leader-elected",), release, lambda event: True)
             self.start_when_led()
 
-        if transferred := self._transfer(leader):
-            self.when(("leader-ready",), hand_back, lambda event: True)
-        return transferred
+        def hand_over() -> None:
+            if self._transfer(leader):
+                self.when(("leader-ready",), hand_back, lambda event: True)
+
+        self.on_each_send(self.election_us // 2, copy)
+        self.harness.schedule(self.election_us // 2, hand_over)
 
     def _transfer(self, leader: NodeId) -> bool:
         return any(self.harness.submit(TransferLeadership(node)) for node in self.followers(leader))
