@@ -30,15 +30,6 @@ from app.world.runner import Timed
 Plain = dict[str, Any]
 
 
-def _describe(steps: tuple[Timed, ...]) -> list[Plain]:
-    """Describe a schedule. A partition's sentence has only its label, so add the groups."""
-    described = describe_steps(steps)
-    for step in described:
-        if groups := step["command"].get("groups"):
-            step["sentence"] += translate("list-colon") + " | ".join(map(" ".join, groups))
-    return described
-
-
 class Session:
     """One invocation of the command. A search replaces the seed and the script by those of its failure.
 
@@ -95,7 +86,7 @@ class Session:
                 replace(options, time_limit_us=shortest.until_us),
                 list(shortest.steps),
             )
-            search["steps"], self._extra["steps"] = len(finding.steps), _describe(shortest.steps)
+            search["steps"], self._extra["steps"] = len(finding.steps), describe_steps(shortest.steps)
             self._script_path = str(self.folder() / results.SCHEDULE_FILE)
             results.write_lines(Path(self._script_path), map(json.dumps, plain_steps(shortest.steps)))
         return None

@@ -145,10 +145,16 @@ def describe_steps(steps: Iterable[Timed]) -> list[Plain]:
         {
             "at_us": step.at_us,
             "command": plain_command(step.command),
-            "sentence": describe_command(step.command),
+            "sentence": describe_command(step.command) + _describe_groups(step.command),
         }
         for step in steps
     ]
+
+
+def _describe_groups(command: Command) -> str:
+    """Name the sides of a partition, whose own description has only its label."""
+    groups = getattr(command, "groups", ())
+    return translate("list-colon") + " | ".join(map(" ".join, groups)) if groups else ""
 
 
 def describe_schedule(finding: Finding) -> Plain:
