@@ -85,6 +85,7 @@ def test_go_starter_passes_and_a_compile_error_is_shown(go):
     result = synod(*words)
     assert result.exit_code == 2
     assert "undefined: missing" in result.stderr
+    assert "undefined: missing" in synod("test", "-w", "echo", "--bin", "./node.go").stderr
 
 
 @pytest.mark.sweep

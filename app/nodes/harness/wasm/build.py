@@ -24,8 +24,13 @@ OUTPUT_MAX = 4_000
 
 
 def prepare(program: Program, on_compile: Callable[[], None] = lambda: None) -> Program:
-    """Compile a program that is a Go package or a module. Return any other unchanged. Raises StartError."""
+    """Compile a program that is a module, a Go package or one of its files. Return any other unchanged.
+
+    Raises StartError.
+    """
     path = Path(program.arguments[0])
+    if path.suffix == ".go" and path.is_file() and not os.access(path, os.X_OK):
+        path = path.parent
     if not _is_webassembly(path):
         return program
     if program.real_time:
