@@ -55,10 +55,13 @@ Names a pod that has a problem, preferably the followed one, and explains it on 
 
 <style>
   .problem {
-    grid-area: 1 / 2 / 3;
-    align-self: center;
+    grid-area: 2 / 2;
+    line-height: 1.35;
     padding-left: 0.6em;
     white-space: nowrap;
+  }
+  .problem :global(.popover > button) {
+    min-height: 0;
   }
   .failing {
     color: var(--bad);

@@ -224,8 +224,10 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     grid-template-columns: minmax(0, 1fr) auto;
     padding-top: 0.25em;
   }
+  .task-key p:first-child {
+    grid-column: 1 / -1;
+  }
   .task-key p {
-    grid-column: 1;
     display: flex;
     align-items: center;
     gap: 0.3em;

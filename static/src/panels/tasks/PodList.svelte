@@ -7,6 +7,7 @@ A job's pods, each with its node, its phase and any reason why it is pending.
   import { ui } from '../../i18n';
   import { topK } from '../../model/top_k';
   import { byName } from '../../model/state';
+  import { isFailing } from '../../model/diagnosis';
   import { explainPlacement } from '../../page/explained_pod.svelte';
   import type { Pod } from '../../model/objects';
 
@@ -32,7 +33,7 @@ A job's pods, each with its node, its phase and any reason why it is pending.
     <li class:lit={app.selection?.kind === 'Pod' && app.selection.id === pod.id}>
       <button class="name" onclick={() => app.select('Pod', pod.id)}>{pod.name}</button>
       <span class="node" class:lit={app.hover === pod.node && pod.node !== ''}>{pod.node === '' ? '–' : pod.node}</span>
-      <span class="phase {pod.phase.toLowerCase()}" class:failed={pod.waitingMessage !== ''} title={pod.waitingMessage || undefined}>{pod.status}{#if pod.restarts > 0}, {ui('pod-restarts', { count: pod.restarts })}{/if}</span>
+      <span class="phase {pod.phase.toLowerCase()}" class:failed={isFailing(app.timeline.state, pod)} title={pod.waitingMessage || undefined}>{pod.status}{#if pod.status === 'Running' && !pod.ready}, {ui('task-state-unready')}{/if}{#if pod.restarts > 0}, {ui('pod-restarts', { count: pod.restarts })}{/if}</span>
       {#if placed.has(pod.id)}<button class="why" onclick={() => explainPlacement(app, pod.id)}>{ui('why-short')}</button>{/if}
     </li>
   {/each}
