@@ -12,7 +12,7 @@ from app.teaching.challenges.summary import describe_score
 from app.vocabulary.ids import SECOND
 from tests.support.challenge_solutions import at
 
-SOLVED, BROKEN = "Solved", "0 up-to-date pods"
+SOLVED, BROKEN = "Solved", "0 stable"
 BUDGET = "PodDisruptionBudget"
 
 

@@ -18,10 +18,10 @@ challenge-measure-running = { $figure } running { $figure ->
    *[other] pods
   }
 challenge-measure-answered = { $figure } of 100 requests answered
-challenge-measure-stable = { $figure } up-to-date { $figure ->
+challenge-measure-stable = { $figure } stable, up-to-date { $figure ->
     [one] pod
    *[other] pods
-  } ready for 10 s
+  }
 challenge-void-too-early = a command was sent before the challenge started
 challenge-void-modified = its scenario, seed or setup commands differ from those of the challenge
 challenge-void-not-allowed = { $command } is not allowed. Allowed commands: { $allowed }

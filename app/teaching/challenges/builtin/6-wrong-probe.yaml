@@ -1,8 +1,8 @@
 id: wrong-probe
 title: {en: A healthy server that keeps restarting, zh: 不断重启的健康服务}
 goal:
-  en: "The Deployment web runs an unchanged nginx, yet its pods are never ready and keep restarting. Get three pods to stay ready, and keep both probes."
-  zh: "Deployment web 运行的是未经修改的 nginx，但它的 Pod 始终未就绪，还不断重启。让三个 Pod 保持就绪，并保留两个探针。"
+  en: "The Deployment web runs an unchanged nginx, yet its pods are never ready and keep restarting. Get three pods to stay ready, and keep both network probes."
+  zh: "Deployment web 运行的是未经修改的 nginx，但它的 Pod 始终未就绪，还不断重启。让三个 Pod 保持就绪，并保留两个网络探针。"
 hint:
   en: "There are two mistakes, each with its own Unhealthy Event. By default, nginx serves the path / on port 80."
   zh: "有两处错误，各对应一条 Unhealthy 事件。nginx 默认在 80 端口提供路径 /。"
@@ -34,8 +34,8 @@ requires:
         spec.template.spec.containers.0.readinessProbe.httpGet.path: [/, /index.html]
         spec.template.spec.containers.0.readinessProbe.httpGet.port: [80, http]
   - say:
-      en: The liveness probe must connect to the port on which nginx listens.
-      zh: 存活探针必须连接 nginx 监听的端口。
+      en: The liveness probe must connect to the port on which nginx listens, with tcpSocket or httpGet.
+      zh: 存活探针必须用 tcpSocket 或 httpGet 连接 nginx 监听的端口。
     check:
       fields: {spec.template.spec.containers.0.livenessProbe.*.port: [80, http]}
   - say:

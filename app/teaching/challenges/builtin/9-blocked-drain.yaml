@@ -1,8 +1,8 @@
 id: blocked-drain
 title: {en: The drain that never ends, zh: 无法完成的节点腾空}
 goal:
-  en: "The node c1 is being drained for maintenance, but a pod of the Deployment api does not leave. Let this drain and future ones finish. Keep at least three replicas, and at least two of them protected from eviction."
-  zh: "节点 c1 正在腾空以便维护，但 Deployment api 的一个 Pod 始终没有离开。让本次及以后的腾空都能完成。至少保留三个副本，并保护其中至少两个不被驱逐。"
+  en: "The node c1 is being drained for maintenance, but a pod of the Deployment api does not leave. Let this drain and future ones finish. Keep at least three replicas, and the budget api protecting at least two of them."
+  zh: "节点 c1 正在腾空以便维护，但 Deployment api 的一个 Pod 始终没有离开。让本次及以后的腾空都能完成。至少保留三个副本，并让预算 api 保护其中至少两个。"
 hint:
   en: "A drain evicts pods, and an eviction must respect the PodDisruptionBudget. How many disruptions does the budget allow?"
   zh: "腾空节点要驱逐 Pod，而驱逐必须遵守 PodDisruptionBudget。这个预算允许多少次干扰？"
