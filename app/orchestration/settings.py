@@ -12,7 +12,8 @@ from app.orchestration.objects.pod import PodSpec, Toleration
 from app.orchestration.objects.quantity import extended_error
 from app.vocabulary.ids import MS, SECOND
 
-ImagePattern = Annotated[str, Meta(pattern=r"^[a-zA-Z0-9*][a-zA-Z0-9_.:/@*-]*$", max_length=255)]
+IMAGE_PATTERN = r"^(?!.*//)[a-z0-9*][a-zA-Z0-9_.:/@*-]*$"
+ImagePattern = Annotated[str, Meta(pattern=IMAGE_PATTERN, max_length=255)]
 
 
 class NodePool(Struct, frozen=True, forbid_unknown_fields=True):

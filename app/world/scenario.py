@@ -20,7 +20,7 @@ from app.orchestration.manifests import objects_of_text
 from app.orchestration.objects.fields import ManifestError, labels
 from app.orchestration.objects.quantity import PODS, extended_error, quantities
 from app.orchestration.scheduler.configuration import ConfigurationError, read_configuration
-from app.orchestration.settings import KubeSettings
+from app.orchestration.settings import IMAGE_PATTERN, KubeSettings
 from app.protocols import DEFAULT, PROTOCOLS, DefaultSettings
 from app.simulation.conditions import FaultRates, NetworkConditions
 from app.simulation.disk import DiskModel
@@ -37,6 +37,7 @@ Zone = Annotated[str, Meta(pattern=_ZONE)]
 PATTERN_MESSAGES = {
     _NAME: "error-form-name",
     _ZONE: "error-form-short-name",
+    IMAGE_PATTERN: "error-form-image",
 }
 """Field pattern -> ID of the message that describes it."""
 Ppm = Annotated[int, Meta(ge=0, le=1_000_000)]

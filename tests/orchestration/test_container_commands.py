@@ -120,7 +120,7 @@ def workload(kind: str, policy: str, container: dict[str, Any], **annotations: s
         (workload("Pod", "Always", {"command": ["/server"]}), "Running", None, "the container keeps running"),
         (workload("Pod", "Always", {"command": ["/server"]}, duration="1h"), "Running", None, ""),
         (workload("Pod", "Always", {}), "Running", None, "would exit at once"),
-        (workload("Job", "Never", {"image": "nginx"}), "Succeeded", 0, ""),
+        (workload("Job", "Never", {"image": "nginx"}), "Succeeded", 0, "would never exit"),
         (workload("Job", "Never", {"command": ["perl"]}), "Succeeded", 0, 'cannot interpret "perl"'),
         (workload("Job", "Never", {"args": ["sh", "-c", "touch x; exit 1"]}), "Failed", 1, 'does not run "touch"'),
         (workload("Job", "Never", {"args": ["sh", "-c", "echo a > /no/f"]}), "Succeeded", 0, "not open files"),

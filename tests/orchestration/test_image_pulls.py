@@ -2,9 +2,21 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 
+from app.faults.heal import EndFault
+from app.faults.missing_image import RemoveImage
+from app.faults.registry_down import StopRegistry
 from app.orchestration.containers.registry import Registry
+from app.orchestration.protocol.events import ContainerStarted
+from app.scenarios import ScenarioError, load_scenario
+from app.vocabulary.commands import SubmitManifest
+from app.vocabulary.ids import SECOND
+from app.world.runner import Runner
+from app.world.world import World
+from tests.orchestration.manifest_builders import pod
 from tests.orchestration.single_pod import SinglePod
 
 
@@ -71,3 +83,24 @@ def test_policy_never_needs_the_image_on_the_node():
     never = {"imagePullPolicy": "Never"}
     assert SinglePod(never).run(60).history == [(0, "ErrImageNeverPull")]
     assert SinglePod(never, {"name": "other", "image": "nginx:1"}).run(60).state == "Ready"
+
+
+@pytest.mark.parametrize("image", ["", "Nginx:1", "nginx: 1", "https://ghcr.io/*"])
+def test_scenario_rejects_an_invalid_image(image, tmp_path):
+    path = tmp_path / "own.yaml"
+    path.write_text(f'extends: classroom\nname: own\nkube: {{images: ["{image}"]}}\n')
+    with pytest.raises(ScenarioError, match="an image name such as"):
+        load_scenario(str(path))
+
+
+def test_faults_reach_the_kubelets_and_end():
+    runner = Runner(World(load_scenario("datacenter"), 1))
+    runner.start()
+    runner.submit(RemoveImage("x"))
+    runner.submit(SubmitManifest(json.dumps([pod()])))
+    assert runner.run_until(ContainerStarted, 8 * SECOND) is None
+    runner.submit(StopRegistry())
+    runner.submit(EndFault("missing-image:x"))
+    assert runner.run_until(ContainerStarted, 20 * SECOND) is None
+    runner.submit(EndFault("registry-down"))
+    assert runner.run_until(ContainerStarted, 45 * SECOND) is not None

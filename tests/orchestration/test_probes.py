@@ -53,6 +53,7 @@ UNKNOWN = "always succeeds"
         (mounted("/etc/nginx/conf.d"), http(81), "", ""),
         ({"image": "example.com/nginx"}, http(81), "", ""),
         ({"image": "redis"}, {"tcpSocket": {"port": 80}}, "failed: dial tcp IP:80: connect: connection refused", ""),
+        ({"image": "redis"}, http(6379), "failed: Get", ""),
         ({"image": "redis", "args": ["--port", "80"]}, {"tcpSocket": {"port": 80}}, "", ""),
         ({"image": "mine", "ports": [{"containerPort": 80}]}, http(81), "", "port 81, which no container declares"),
         ({"command": ["sleep", "1d"]}, http(80), "failed: Get", ""),

@@ -21,6 +21,7 @@ from app.orchestration.containers.command import (
 )
 from app.orchestration.containers.probes import READINESS, Probes, ProbeScript
 from app.orchestration.containers.registry import BUILT_IN_IMAGES
+from app.orchestration.containers.servers import image_warnings, is_server
 from app.orchestration.containers.start_problems import (
     INIT_KILLED,
     RUNTIME_MEMORY_BYTES,
@@ -142,16 +143,12 @@ def _process_script(
         exempt = container.image in BUILT_IN_IMAGES or _has_imported_template(pod)
         if not exempt and 0 < memory_limit(container) <= RUNTIME_MEMORY_BYTES:
             return Script(0, START_ERROR_CODE, start_error=INIT_KILLED)
-        must_end = (
-            pod.job is not None
-            or HELM_HOOK in pod.metadata.annotations
-            or code is not None
-            or times is not None
-        )
+        must_end = pod.job is not None or HELM_HOOK in pod.metadata.annotations
+        annotated = code is not None or times is not None
         usual_us = settings.init_us if is_init else settings.task_us
-        ends = _ends_by_default(pod.spec, container, fields, is_init, must_end)
+        ends = _ends_by_default(pod.spec, container, fields, is_init, must_end, annotated)
         default_us, default_code = _outcome(prediction, usual_us if ends else None)
-        if default_us is None and ends and (code is not None or times is not None):
+        if default_us is None and ends and annotated:
             default_us = usual_us
     return Script(
         default_us if duration is None else _us(duration, default_us or settings.task_us),
@@ -172,12 +169,16 @@ def _start_failure(fields: Document) -> Script | None:
 
 
 def _ends_by_default(
-    spec: PodSpec, container: Container, fields: Document, is_init: bool, must_end: bool
+    spec: PodSpec, container: Container, fields: Document, is_init: bool, must_end: bool, annotated: bool
 ) -> bool:
-    """Guess whether a program that Synod does not know exits, or is a server."""
+    """Guess whether a program that Synod does not know exits, or is a server. `annotated`: it has an exit code."""
     if is_init:
         return container.restart_policy != "Always"
     if spec.restart_policy == "Always":
+        return False
+    if annotated:
+        return True
+    if len(spec.containers) > 1 and is_server(fields or {"image": container.image}):
         return False
     if must_end or container.image in BUILT_IN_IMAGES:
         return True
@@ -206,19 +207,21 @@ def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
                 annotation_for(pod, key, container.name, is_init) for key in (DURATION, EXIT_CODE, FAIL_TIMES)
             )
             fields = documents[container.name]
-            ends = _ends_by_default(spec, container, fields, is_init, must_end or any(failures))
+            ends = _ends_by_default(spec, container, fields, is_init, must_end, any(failures))
             found = []
             if duration is None and not any(failures) and (name := missing_executable(fields)):
                 found.append(
                     f'it fails to start because the executable "{name[:60]}" is not found.'
                     ' Pass each argument separately, or use "sh -c"'
                 )
-            elif duration is None and (assumption := _assumption(fields, ends)):
+            elif duration is None and (assumption := _assumption(fields, ends, any(failures))):
                 key = f"{DURATION}.{container.name}" if is_init else DURATION
                 found.append(f"{assumption}. The annotation {key} sets its run time")
                 if memory_limit(container) and not is_init and USAGE not in pod.metadata.annotations:
                     found[-1] += f", and {USAGE} its memory usage"
             annotated = annotation_for(pod, READY_AFTER, container.name, is_init) is not None
+            earlier = () if is_init else containers[: containers.index(container)]
+            found += image_warnings(fields, (documents[one.name] for one in earlier))
             found += Probes(spec, container, documents).warnings(annotated)
             found += filter(
                 None, [root_image_warning(extra, fields), _memory_warning(pod, container, fields)]
@@ -235,12 +238,14 @@ def _memory_warning(pod: Pod, container: Container, fields: Document) -> str:
     return f"its memory limit is very low, but Synod assumes that it is enough. The annotation {USAGE} sets its usage"
 
 
-def _assumption(fields: Document, ends: bool) -> str:
+def _assumption(fields: Document, ends: bool, annotated: bool) -> str:
     prediction = predict(fields)
     behaviour = "succeeds after the default run time" if ends else "keeps running"
     if prediction is None:
         if fields.get("args"):
             return f"Synod cannot interpret its arguments, and assumes that it {behaviour}" if ends else ""
+        if ends and not annotated and is_server(fields):
+            return "its server would never exit in Kubernetes, but Synod ends it after the default run time"
         if image_name(fields["image"]) in BASE_IMAGES and not ends and not fields.get("stdin"):
             return "without a command it would exit at once in Kubernetes, but Synod keeps it running"
         return ""

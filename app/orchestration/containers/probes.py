@@ -187,6 +187,8 @@ def _responses(server: Server, probe: Document, port: int) -> Outcomes:
     path = _path(http).partition("?")[0]
     if server.healthy_us is not None and path == "/healthz":
         return (*HEALTHY, Outcome(FAILED, "HTTP probe failed with statuscode: 500", server.healthy_us))
+    if not server.speaks_http:
+        return (Outcome(FAILED, f"{_request(http, port)}: EOF"),)
     if server.pages is None:
         return ()
     if http.get("scheme") == "HTTPS":

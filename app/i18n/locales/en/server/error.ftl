@@ -410,6 +410,7 @@ error-together-part = Command { $number } of { $count }: { $problem }
 
 error-form-name = up to 63 lowercase letters, digits, '-' and '.', starting and ending with a letter or digit
 error-form-short-name = up to 16 lowercase letters, digits and '-', starting and ending with a letter or digit
+error-form-image = an image name such as nginx:1.27 or ghcr.io/*
 error-spare-role = { $node } has the role { $role }; only storage nodes can be spare
 error-compute-fields = { $node } has the role { $role }; only compute nodes have cpu_milli, memory_mib, gpu, extended and labels
 error-duplicate-node = node { $node } is already defined

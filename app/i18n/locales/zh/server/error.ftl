@@ -416,6 +416,7 @@ error-together-part = 第 { $number } 条命令（共 { $count } 条）：{ $pro
 
 error-form-name = 最多 63 个小写字母、数字、'-' 或 '.'，且以字母或数字开头和结尾
 error-form-short-name = 最多 16 个小写字母、数字或 '-'，且以字母或数字开头和结尾
+error-form-image = 镜像名称，例如 nginx:1.27 或 ghcr.io/*
 error-spare-role = { $node } 的角色是 { $role }；只有存储节点可以作为备用节点
 error-compute-fields = { $node } 的角色是 { $role }；只有计算节点才有 cpu_milli、memory_mib、gpu、extended 和 labels
 error-duplicate-node = node { $node } 已经定义过
