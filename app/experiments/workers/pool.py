@@ -140,7 +140,8 @@ class DaskPool:
                 translate("error-dask-unreachable", address=repr(address), problem=reason)
             ) from None
         # Dask would log a traceback for each failure that `submit` reports.
-        logging.getLogger("distributed.client").setLevel(logging.CRITICAL)
+        for name in ("distributed.batched", "distributed.client"):
+            logging.getLogger(name).setLevel(logging.CRITICAL)
         self._address = address
         self.size = max(1, sum(self._client.ncores().values()))
         self._executor: Any = self._client.get_executor(pure=False)
