@@ -40,6 +40,7 @@ def test_invalid_value_is_named_and_a_long_measurement_can_be_cancelled(page, se
     page.goto(f"{server.url}/measure")
     values = page.get_by_role("textbox", name=text("ui-measure-values", setting="").strip())
     values.fill("1s, soon")
+    expect(page.locator("form button.primary")).to_be_enabled()
     values.press("Enter")
     expect(page.get_by_role("alert")).to_contain_text("election_timeout")
 
