@@ -20,7 +20,7 @@ from app.experiments.search.finding import (
 from app.experiments.search.harness import Harness
 from app.experiments.search.overrides import draw_overrides
 from app.experiments.search.progress import TIMEOUT_ELECTIONS
-from app.experiments.search.trial import FAULT_PHASE_ELECTIONS, replay, trial
+from app.experiments.search.trial import replay, trial
 from app.faults.nemesis import DEFAULT
 from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
@@ -82,7 +82,7 @@ def test_linearizability_violation_ends_trial_immediately() -> None:
     assert outcome.violation is not None
     assert outcome.violation.check == "linearizability"
     assert outcome == replay(finding.overrides.apply(scenario), finding.seed, outcome.steps, outcome.until_us)
-    assert outcome.until_us < FAULT_PHASE_ELECTIONS * scenario.consensus.election_us_max
+    assert outcome.until_us - outcome.violated_us < scenario.consensus.election_us_min
 
 
 def test_control_gets_the_settings_that_define_it() -> None:

@@ -19,7 +19,7 @@ from app.cli.nodes.view import become_server
 from app.cli.output import warn
 from app.cli.simulate import read_commands
 from app.experiments.node_search import NONDETERMINISTIC, SLOW_FAILURES
-from app.experiments.search.finding import describe_steps, describe_verdict, plain_steps
+from app.experiments.search.finding import describe_steps_with_groups, describe_verdict, plain_steps
 from app.history.run_file import RunNotSavedError
 from app.i18n import format_rejection, translate
 from app.nodes.harness.local import LocalRun
@@ -86,7 +86,10 @@ class Session:
                 replace(options, time_limit_us=shortest.until_us),
                 list(shortest.steps),
             )
-            search["steps"], self._extra["steps"] = len(finding.steps), describe_steps(shortest.steps)
+            search["steps"], self._extra["steps"] = (
+                len(finding.steps),
+                describe_steps_with_groups(shortest.steps),
+            )
             self._script_path = str(self.folder() / results.SCHEDULE_FILE)
             results.write_lines(Path(self._script_path), map(json.dumps, plain_steps(shortest.steps)))
         return None

@@ -145,22 +145,25 @@ def describe_steps(steps: Iterable[Timed]) -> list[Plain]:
         {
             "at_us": step.at_us,
             "command": plain_command(step.command),
-            "sentence": describe_command(step.command) + _describe_groups(step.command),
+            "sentence": describe_command(step.command),
         }
         for step in steps
     ]
 
 
-def _describe_groups(command: Command) -> str:
-    """Name the sides of a partition, whose own description has only its label."""
-    groups = getattr(command, "groups", ())
-    return translate("list-colon") + " | ".join(map(" ".join, groups)) if groups else ""
+def describe_steps_with_groups(steps: Iterable[Timed]) -> list[Plain]:
+    """Describe steps for a terminal, which has no drawing: add the sides of each partition."""
+    described = describe_steps(steps)
+    for step in described:
+        if groups := step["command"].get("groups"):
+            step["sentence"] += translate("list-colon") + " | ".join(map(" ".join, groups))
+    return described
 
 
 def describe_schedule(finding: Finding) -> Plain:
     """Describe a finding's steps and the settings that its seed drew."""
     return {
-        "schedule": describe_steps(finding.steps),
+        "schedule": describe_steps_with_groups(finding.steps),
         "overrides": msgspec.to_builtins(finding.overrides),
     }
 
