@@ -1,4 +1,4 @@
-"""The search finds every planted bug without being told about it, and reports no harmless variant."""
+"""The search finds every planted bug without hints, and reports no harmless variant."""
 
 from __future__ import annotations
 

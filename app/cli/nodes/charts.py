@@ -23,7 +23,7 @@ Points = dict[str, list[tuple[float, float]]]
 
 
 class Bands(leather.Dots):  # type: ignore[misc]
-    """Shades the periods of one kind of fault, and marks them in a lane of its own at the top."""
+    """Shades the periods of one kind of fault, and marks them in a separate row at the top."""
 
     def __init__(self, lane: int, periods_s: list[tuple[float, float]]) -> None:
         self._lane, self._periods_s, self._colour = lane, periods_s, FAULT_COLOURS[lane % len(FAULT_COLOURS)]

@@ -1,4 +1,4 @@
-"""Broadcast: every node eventually has every message. Each node is told a suggested set of neighbours."""
+"""Broadcast: every node eventually has every message. Each node receives a suggested set of neighbours."""
 
 from __future__ import annotations
 

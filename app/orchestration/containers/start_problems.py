@@ -37,7 +37,7 @@ def is_valid_image(image: str) -> bool:
 
 
 def is_image_pattern(pattern: str) -> bool:
-    """Check whether a text is an image name, in which `*` may stand for any characters."""
+    """Check whether a pattern is a valid image name, with `*` as a wildcard."""
     return bool(pattern) and is_valid_image(pattern.replace("*", "x"))
 
 

@@ -38,7 +38,7 @@ class Images:
         return self.pulled.get(full_name(image), now_us + 1) <= now_us
 
     def pull(self, image: str, now_us: int) -> int:
-        """Download the image unless that has already begun, and return the time until it is available."""
+        """Start the download if necessary, and return the time until it is available."""
         pull_us = size_of(image) * SECOND // (MIB * self.mib_per_s) if self.mib_per_s else 0
         return max(0, self.pulled.setdefault(full_name(image), now_us + pull_us) - now_us)
 

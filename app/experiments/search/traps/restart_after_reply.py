@@ -1,4 +1,4 @@
-"""A trap for replicas that forget, in a restart, what they have just told another replica."""
+"""A trap for replicas that reply before their state is on disk, or do not restore it after a restart."""
 
 from __future__ import annotations
 

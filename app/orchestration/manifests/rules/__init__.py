@@ -60,7 +60,7 @@ def defaults_of(struct: Any, type_name: str) -> dict[str, Rule]:
 
 @cache
 def _unmodelled_rules(struct: Any, type_name: str) -> dict[str, Rule]:
-    """Return the rules of the fields that the struct lacks, each with the rules of its own type in `fields`."""
+    """Return the rules for unmodelled fields. Each rule has the nested type's rules in `fields`."""
     known, declared, found = known_fields(), type_rules(type_name).fields, {}
     for name in {**declared, **known.types.get(type_name, {})}:
         if type_name == _RECURSIVE or (struct and name in struct.__struct_encode_fields__):
