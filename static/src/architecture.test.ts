@@ -58,6 +58,7 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
   model: ['contract', 'i18n'],
   page: ['contract', 'geometry', 'history', 'model', 'wire', 'i18n'],
   widgets: ['model', 'page', 'i18n'],
+  follow: BASE_FOLDERS,
   demos: BASE_FOLDERS,
   design: BASE_FOLDERS,
   lessons: BASE_FOLDERS,
@@ -71,7 +72,7 @@ const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 const allowed = (folder: string): readonly string[] =>
-  ALLOWED_IMPORTS[folder] ?? [...BASE_FOLDERS, 'demos', 'design', 'lessons', 'challenges', 'audience', 'classroom', ...(NEIGHBOURS[folder.slice('panels/'.length)] ?? []).map((panel) => `panels/${panel}`)];
+  ALLOWED_IMPORTS[folder] ?? [...BASE_FOLDERS, 'follow', 'demos', 'design', 'lessons', 'challenges', 'audience', 'classroom', ...(NEIGHBOURS[folder.slice('panels/'.length)] ?? []).map((panel) => `panels/${panel}`)];
 
 const folders = [...new Set(shipped.map(folderOf))].filter((folder) => !['shell', 'panels', 'main.ts', 'phone.ts'].includes(folder)).sort();
 

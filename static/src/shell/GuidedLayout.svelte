@@ -4,6 +4,7 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
 -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
+  import FollowStrip from '../follow/FollowStrip.svelte';
   import { afterPaint } from '../model/after_paint';
   import { useApp } from '../page/app.svelte';
   import { keys } from '../page/keys.svelte';
@@ -58,7 +59,7 @@ The layout of lessons and challenges: the stage beside a column of text. It fits
         {@render stage()}
         <Toasts />
       </section>
-      {#if app.loaded}{@render below()}{/if}
+      {#if app.loaded}<FollowStrip padded />{@render below()}{/if}
     </div>
     <div class="column">
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->

@@ -8,6 +8,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   import { attempt } from '../challenges/attempt.svelte';
   import AttemptBand from '../challenges/AttemptBand.svelte';
   import { demoPlayer } from '../demos/player.svelte';
+  import { following } from '../follow/following.svelte';
+  import FollowStrip from '../follow/FollowStrip.svelte';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { curves } from '../page/curves.svelte';
@@ -86,7 +88,8 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
     {#if details}<DetailsBar /><Panel region="panel" /><Panel region="side" />{/if}
     <div class="controls">
-      {#if app.loaded}
+      {#if app.loaded && following.subject !== null}<FollowStrip />
+      {:else if app.loaded}
         {#if app.isTest}<div class="verdict"><Verdict /></div>{/if}
         <div class="narration" data-narration>
           {#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status />{/if}
