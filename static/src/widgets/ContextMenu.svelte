@@ -1,13 +1,17 @@
 <!--
 @component
-The context menu for the item under the pointer. It opens away from the ring; arrow keys move and Escape closes. Irreversible actions
-ask for confirmation and describe what will be lost.
+The menu of a drawn thing: its title, any content, and its actions. It opens beside its anchor and stays inside the window. Arrow keys move,
+and Escape or a click elsewhere closes it and returns the focus. Irreversible actions ask for confirmation and describe what will be lost.
 -->
 <script lang="ts" module>
   export interface MenuItem {
     label: string;
     key?: string;
     disabled?: boolean;
+    /** Hidden until "More" is chosen. */
+    secondary?: boolean;
+    /** The menu stays open after it is chosen. */
+    keepsOpen?: boolean;
     run: () => void;
     /** Returns the confirmation text when the item is chosen. If set, the item must be confirmed. */
     confirm?: () => string;
@@ -15,79 +19,131 @@ ask for confirmation and describe what will be lost.
 </script>
 
 <script lang="ts">
+  import { tick, untrack, type Snippet } from 'svelte';
   import { useApp } from '../page/app.svelte';
-  import { ui } from '../i18n';
+  import { formatMessage, ui } from '../i18n';
+  import { placeMenu } from './menu_position';
 
   interface Props {
     title: string;
-    items: readonly MenuItem[];
-    x: number;
-    y: number;
+    items?: readonly MenuItem[];
+    /** The element beside which it opens. A click on it is not a click elsewhere, so that it can toggle the menu. */
+    anchor?: Element | undefined;
+    /** Without an anchor, the point in the window beside which it opens. */
+    x?: number;
+    y?: number;
     /** End at `y` instead of starting there, for a button at the bottom of the window. */
     above?: boolean;
     onclose: () => void;
+    /** Shown between the title and the items. An element with `data-autofocus` gets the focus instead of the first item. */
+    children?: Snippet;
   }
 
-  let { title, items, x, y, above = false, onclose }: Props = $props();
+  let { title, items = [], anchor, x = 0, y = 0, above = false, onclose, children }: Props = $props();
+  const CONTROLS = ':is(button, input, select, a[href]):not(:disabled)';
   const id = $props.id();
   const app = useApp();
   let menu = $state<HTMLDivElement>();
   let confirming = $state.raw<{ item: MenuItem; text: string } | null>(null);
+  let expanded = $state(false);
+  let size = $state({ w: 0, h: 0 });
+  let viewportChanges = $state(0);
+  const shown = $derived(items.filter((item) => expanded || !item.secondary));
   const position = $derived.by(() => {
-    const height = Math.min(40 + items.length * 30, innerHeight - 16);
-    return { left: Math.max(8, Math.min(above ? x : x + 6, innerWidth - 330)), top: Math.max(8, Math.min(y + 6, innerHeight - height - 8)) };
+    void viewportChanges;
+    const box = anchor?.getBoundingClientRect();
+    const beside = box ? { x: box.x, y: box.y, w: box.width, h: box.height } : { x, y, w: 0, h: 0 };
+    return placeMenu(beside, size, { w: innerWidth, h: innerHeight }, above);
   });
+  const controls = (): HTMLElement[] => [...(menu?.querySelectorAll<HTMLElement>(CONTROLS) ?? [])];
 
   $effect(() => {
+    const element = menu!;
     const previousFocus = document.activeElement;
-    menu?.querySelector<HTMLElement>('button:not(:disabled)')?.focus();
-    return () => previousFocus instanceof HTMLElement && previousFocus.focus({ preventScroll: true });
+    // In the top layer, no ancestor can clip, cover or dim it.
+    if ('showPopover' in HTMLElement.prototype) {
+      element.popover = 'manual';
+      element.showPopover();
+    }
+    size = { w: element.offsetWidth, h: element.offsetHeight };
+    const first = ['[data-autofocus]:not(:disabled)', '[role=menuitem]:not(:disabled)'].map((selector) => element.querySelector<HTMLElement>(selector));
+    untrack(() => (first[0] ?? first[1] ?? element).focus({ preventScroll: true }));
+    return () => {
+      const hasFocus = document.activeElement === document.body || element.contains(document.activeElement);
+      if (hasFocus && (previousFocus instanceof HTMLElement || previousFocus instanceof SVGElement)) previousFocus.focus({ preventScroll: true });
+    };
   });
 
+  function run(item: MenuItem): void {
+    if (!item.keepsOpen) onclose();
+    item.run();
+  }
+
   function choose(item: MenuItem): void {
-    if (item.confirm === undefined) return void (onclose(), item.run());
+    if (item.confirm === undefined) return run(item);
     confirming = { item, text: item.confirm() };
+  }
+
+  async function expand(): Promise<void> {
+    const before = controls();
+    expanded = true;
+    await tick();
+    (controls().find((control) => !before.includes(control)) ?? menu)?.focus();
   }
 
   const focus = (button: HTMLButtonElement) => button.focus();
 
   function onKeyDown(event: KeyboardEvent): void {
-    if (event.key === 'Escape' || event.key === 'Tab') return void (event.preventDefault(), onclose());
-    const by = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
-    const buttons = [...(menu?.querySelectorAll<HTMLElement>('button:not(:disabled)') ?? [])];
+    const target = event.target as HTMLElement;
+    if (event.key === 'Escape' || (event.key === 'Tab' && children === undefined)) return void (event.preventDefault(), onclose());
+    const arrow = target.matches('select') ? 0 : event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+    const by = event.key === 'Tab' ? (event.shiftKey ? -1 : 1) : arrow;
     if (by !== 0) {
       event.preventDefault();
-      const at = buttons.indexOf(document.activeElement as HTMLElement);
-      return buttons[(at + by + buttons.length) % buttons.length]?.focus();
+      const all = controls();
+      return all[(all.indexOf(target) + by + all.length) % all.length]?.focus();
     }
-    const item = confirming === null ? items.find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase() && !candidate.disabled) : undefined;
+    if (confirming !== null || target.matches('input, select') || event.ctrlKey || event.metaKey || event.altKey) return;
+    const item = items.find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase() && !candidate.disabled);
     if (item !== undefined) {
       event.preventDefault();
       event.stopPropagation();
       choose(item);
     }
   }
+
+  function closeIfElsewhere({ target }: PointerEvent): void {
+    if (![menu, anchor].some((element) => element?.contains(target as Node))) onclose();
+  }
 </script>
 
-<svelte:window onpointerdown={(event) => !menu?.contains(event.target as Node) && onclose()} onblur={onclose} />
+<svelte:window onpointerdowncapture={closeIfElsewhere} onresize={() => viewportChanges++} onscrollcapture={() => viewportChanges++} />
 
-<div class="menu" role="menu" aria-label={title} tabindex="-1" bind:this={menu} style:left="{position.left}px" style:top={above ? undefined : `${position.top}px`} style:bottom={above ? `${innerHeight - y + 4}px` : undefined} onkeydown={onKeyDown} data-own-keys>
-  {#if confirming !== null}{@const { item, text } = confirming}
-    <p class="says" id="{id}-says">{text}</p>
-    <button role="menuitem" class="bad" aria-describedby="{id}-says" disabled={item.disabled} onclick={() => (onclose(), item.run())}>{item.label}</button>
-    <button role="menuitem" aria-describedby="{id}-says" {@attach focus} onclick={onclose}>{ui('menu-leave')}</button>
-  {:else}
-    <p>{title}{#if app.disabledReason !== '' && items.some((item) => item.disabled)}<span class="not">{app.disabledReason}</span>{/if}</p>
-    {#each items as item (item.label)}
-      <button role="menuitem" disabled={item.disabled} onclick={() => choose(item)}>{item.label}{#if item.key}<kbd>{item.key}</kbd>{/if}</button>
-    {/each}
+<div class="menu" role={children ? 'dialog' : 'menu'} aria-label={title} tabindex="-1" bind:this={menu} bind:offsetWidth={size.w} bind:offsetHeight={size.h} style:left="{position.x}px" style:top="{position.y}px" onkeydown={onKeyDown} data-own-keys data-off-slides>
+  {#if confirming === null}
+    <p class="title">{title}</p>
+    {#if children}<div class="content">{@render children()}</div>{/if}
   {/if}
+  <div role={children && items.length > 0 ? 'menu' : 'none'} aria-label={children && items.length > 0 ? title : undefined}>
+    {#if confirming !== null}{@const { item, text } = confirming}
+      <p class="says" id="{id}-says">{text}</p>
+      <button role="menuitem" class="bad" aria-describedby="{id}-says" disabled={item.disabled} onclick={() => run(item)}>{item.label}</button>
+      <button role="menuitem" aria-describedby="{id}-says" {@attach focus} onclick={onclose}>{ui('menu-leave')}</button>
+    {:else}
+      {#each shown as item (item.label)}
+        <button role="menuitem" disabled={item.disabled} aria-keyshortcuts={item.key} onclick={() => choose(item)}>{item.label}{#if item.key}<kbd aria-hidden="true">{item.key}</kbd>{/if}</button>
+      {/each}
+      {#if shown.length < items.length}<button role="menuitem" onclick={expand}>{formatMessage('stage', 'more')}</button>{/if}
+    {/if}
+  </div>
+  {#if app.disabledReason !== '' && items.some((item) => item.disabled)}<p class="not">{app.disabledReason}</p>{/if}
 </div>
 
 <style>
-  .menu { max-height: calc(100vh - 16px); overflow-y: auto; }
-  p { padding: 4px 10px 6px; color: var(--ink-3); font-size: var(--t-12); max-width: 300px; overflow-wrap: anywhere; }
-  .not { display: block; max-width: 220px; color: var(--ink-2); line-height: 16px; padding-top: 3px; }
-  .says { color: var(--ink); line-height: 17px; border-left: 3px solid var(--bad); margin: 4px 0 4px 4px; }
+  .menu { inset: auto; width: max-content; max-width: min(24em, 100vw - 16px); max-height: calc(100dvh - 16px); margin: 0; overflow-y: auto; border-color: var(--line-strong); color: var(--ink); font-size: max(1em, var(--t-14)); font-weight: 400; line-height: 1.3; text-align: left; white-space: normal; pointer-events: auto; }
+  p, .content { padding: 4px 10px 6px; overflow-wrap: anywhere; }
+  .title { font-weight: 600; }
+  .not { max-width: 18em; color: var(--ink-2); }
+  .says { border-left: 3px solid var(--bad); margin: 4px 0 4px 4px; }
   .bad:not(:disabled) { color: var(--bad); font-weight: 600; }
 </style>

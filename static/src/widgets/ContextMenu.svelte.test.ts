@@ -1,8 +1,8 @@
 import { render, screen } from '@testing-library/svelte';
 import userEvent from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { AppState, appContext } from '../../page/app.svelte';
-import ContextMenu from '../../widgets/ContextMenu.svelte';
+import { AppState, appContext } from '../page/app.svelte';
+import ContextMenu from './ContextMenu.svelte';
 
 function shown() {
   const [remove, cordon, onclose] = [vi.fn(), vi.fn(), vi.fn()];

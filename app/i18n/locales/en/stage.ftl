@@ -1,0 +1,3 @@
+# The stage: menus, gestures and labels.
+
+stage-more = More…
