@@ -239,4 +239,5 @@ def partition(server: Server, groups: tuple[str, ...], label: str, id: str | Non
 def nemesis(server: Server, per_1000_s: int, faults: str, seed: int, id: str | None) -> None:
     """Submit a `set-nemesis` command."""
     names = [name for name in faults.split(",") if name]
-    send(server, {"type": "set-nemesis", "per_1000_s": per_1000_s, "faults": names, "seed": seed}, id)
+    selection = {"faults": names} if names else {"faults": _table()["nemesis_faults"], "only_inside": True}
+    send(server, {"type": "set-nemesis", "per_1000_s": per_1000_s, "seed": seed, **selection}, id)

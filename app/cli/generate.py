@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from app.cli.tree import walk
+from app.faults.nemesis import DEFAULT
 from app.orchestration.api.requests import NEED_OBJECT
 from app.orchestration.objects import KINDS
 from app.orchestration.objects.unstructured import KNOWN
@@ -26,7 +27,7 @@ TYPE_NAMES: dict[Any, str] = {
 
 
 def actions_json() -> str:
-    """Return the Kubernetes kinds, the commands that need an existing object, and the fields of each command."""
+    """Return the Kubernetes kinds, the commands that need an object, the default faults and all command fields."""
     kinds = sorted({*KINDS, *KNOWN, *(table.partition(".")[0] for table in KNOWN)})
     need_object = sorted(tag for tag, kind in COMMANDS.items() if kind in (*NEED_OBJECT, RemoveNode))
     commands = [
@@ -39,6 +40,7 @@ def actions_json() -> str:
             '{"generated_by": "python -m app.generate",',
             f' "kinds": {json.dumps(kinds)},',
             f' "need_object": {json.dumps(need_object)},',
+            f' "nemesis_faults": {json.dumps(DEFAULT)},',
             ' "commands": {',
             ",\n".join(commands),
             "}}\n",

@@ -111,7 +111,9 @@ class FaultContext(Protocol):
     @property
     def nemesis_active(self) -> bool: ...
 
-    def set_nemesis(self, per_1000_s: int, faults: tuple[str, ...], seed: int, cause: int) -> None: ...
+    def set_nemesis(
+        self, per_1000_s: int, faults: tuple[str, ...], seed: int, only_inside: bool, cause: int
+    ) -> None: ...
 
 
 @dataclass(frozen=True, slots=True)

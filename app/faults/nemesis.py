@@ -34,13 +34,22 @@ DEFAULT: tuple[str, ...] = tuple(
     for fault in FAULTS
     if fault.draw is not None and (callable(fault.model) or fault.model == INSIDE)
 )
-"""The default faults: all that can be within the protocol's fault model."""
+"""The faults that the CLI, the dashboard and searches select: all that can be within the protocol's fault model."""
+
+IF_EMPTY: tuple[str, ...] = (
+    "kill", "pause", "partition", "cut-link", "majority", "isolate", "ring", "bridge", "weather", "link-delay",
+    "link-loss", "link-duplication", "link-reordering", "link-bandwidth", "link-corruption", "hold-message",
+    "drop-message", "duplicate-message", "delay-message", "reorder-message", "edit-message", "clock-step",
+    "clock-skew", "clock-drift", "slow-disk", "full-disk", "failing-disk", "torn-write", "bit-rot", "wipe", "forge",
+    "forge-message", "tamper", "replay-message", "replay", "authentication",
+)  # fmt: skip
+"""The meaning of an empty list. Stored commands rely on these names and their order, so never change it."""
 
 
 class Nemesis:
     """Generates commands that start and end faults. The same seed and states always give the same commands.
 
-    faults: names from `FAULTS`, or () for `DEFAULT`.
+    faults: names from `FAULTS`, or () for `IF_EMPTY`.
     per_1000_s: the average number of actions per 1,000 seconds.
     only_inside: never start a fault that is currently outside the fault model, such as forging without
     authentication.
@@ -62,7 +71,7 @@ class Nemesis:
             )
         if per_1000_s < 1:
             raise ValueError(translate("error-minimum", value=per_1000_s, field="per_1000_s", low=1))
-        self.faults = faults or DEFAULT
+        self.faults = faults or IF_EMPTY
         self.per_1000_s = per_1000_s
         self.only_inside = not faults if only_inside is None else only_inside
         self.rng = stream(seed, "nemesis")

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from msgspec import UNSET, UnsetType
+
 from app.faults.base import Action, FaultContext, invalid_choice, out_of_range
 from app.vocabulary.base import Command, Refused
 
@@ -12,13 +14,15 @@ class SetNemesis(Command, frozen=True, tag="set-nemesis"):
     """Start injecting and healing random faults, derived from the run's seed. `HealEverything` stops it.
 
     per_1000_s: actions per 1,000 seconds (500 is one every two seconds), or 0 to stop.
-    faults: the fault names. If empty, all faults within the fault model.
+    faults: the fault names. If empty, a fixed list of faults that can be within the fault model.
     seed: selects a different fault schedule.
+    only_inside: never start a fault that is outside the fault model at that time. By default, true if `faults` is empty.
     """
 
     per_1000_s: int
     faults: tuple[str, ...] = ()
     seed: int = 0
+    only_inside: bool | UnsetType = UNSET
 
 
 def act(drawable: tuple[str, ...]) -> Action:
@@ -35,6 +39,7 @@ def act(drawable: tuple[str, ...]) -> Action:
         return refused
 
     def perform(context: FaultContext, command: SetNemesis, cause: int) -> None:
-        context.set_nemesis(command.per_1000_s, command.faults, command.seed, cause)
+        only_inside = not command.faults if command.only_inside is UNSET else command.only_inside
+        context.set_nemesis(command.per_1000_s, command.faults, command.seed, only_inside, cause)
 
     return Action(SetNemesis, check, perform)

@@ -19,6 +19,7 @@ from msgspec import Struct
 
 from app.checking.health.effects import effect_of
 from app.faults import FAULTS
+from app.faults.nemesis import DEFAULT as NEMESIS_FAULTS
 from app.world.entities import ENTITIES
 from app.world.registry import COMMANDS, EVENTS, LANDMARKS
 
@@ -202,7 +203,8 @@ def faults_ts() -> str:
             "form": [msgspec.to_builtins(field) for field in fault.form],
         }
         lines.append(f"  {json.dumps(fields, ensure_ascii=False)},")
-    return "\n".join([*lines, "];", ""])
+    default = f"export const NEMESIS_FAULTS: readonly string[] = {json.dumps(NEMESIS_FAULTS)};"
+    return "\n".join([*lines, "];", "", "/** The faults that a nemesis injects by default. */", default, ""])
 
 
 def outputs() -> dict[Path, str]:

@@ -322,9 +322,11 @@ class Host:
         """Whether a nemesis is running."""
         return self.active_nemesis is not None
 
-    def set_nemesis(self, per_1000_s: int, faults: tuple[str, ...], seed: int, cause: int) -> None:
+    def set_nemesis(
+        self, per_1000_s: int, faults: tuple[str, ...], seed: int, only_inside: bool, cause: int
+    ) -> None:
         """Start a nemesis, or stop it if `per_1000_s` is 0."""
-        nemesis.replace_nemesis(self, per_1000_s, faults, seed, cause)
+        nemesis.replace_nemesis(self, per_1000_s, faults, seed, only_inside, cause)
 
     def change_disk(
         self, machine: Machine, reason: str, change: Callable[[], tuple[str, ...]], cause: int

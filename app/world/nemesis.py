@@ -34,9 +34,12 @@ class ActiveNemesis:
         self.item = 0
 
 
-def replace_nemesis(host: Host, per_1000_s: int, faults: tuple[str, ...], seed: int, cause: int) -> None:
+def replace_nemesis(
+    host: Host, per_1000_s: int, faults: tuple[str, ...], seed: int, only_inside: bool, cause: int
+) -> None:
     """Replace the nemesis, or remove it if `per_1000_s` is 0."""
-    nemesis = Nemesis(host.rules.seed * _SEED_MULTIPLIER + seed, faults, per_1000_s) if per_1000_s else None
+    seed += host.rules.seed * _SEED_MULTIPLIER
+    nemesis = Nemesis(seed, faults, per_1000_s, only_inside) if per_1000_s else None
     host.active_nemesis = ActiveNemesis(nemesis, host.seq) if nemesis is not None else None
     host.emit(NemesisSet(per_1000_s, nemesis.faults if nemesis is not None else ()), cause)
     _arm(host)

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import hashlib
 import pickle
+import subprocess
+import sys
 
 import pytest
 
 from app.faults import DRAWABLE, FAULTS
 from app.faults.events import NemesisActed, NemesisSet
 from app.faults.heal import HealEverything
-from app.faults.nemesis import DEFAULT, Nemesis
+from app.faults.nemesis import DEFAULT, IF_EMPTY, Nemesis
 from app.faults.set_nemesis import SetNemesis
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.ids import SECOND
@@ -56,6 +59,43 @@ def test_default_faults_stay_inside_the_model():
         run, _ = run_with_nemesis(seed, 60)
         began = [entry.event for entry in run.log.entries if getattr(entry.event, "inside", True) is False]
         assert not began, f"seed {seed}: {began[0]} is outside"
+
+
+def test_empty_list_keeps_its_released_meaning():
+    assert hashlib.sha256(" ".join(IF_EMPTY).encode()).hexdigest()[:16] == "c8bcca7d195eb2ef"
+
+
+DIGEST_SCRIPT = """
+import dataclasses, hashlib, sys
+import app.faults as faults
+if sys.argv[1:]:
+    faults.FAULTS = (dataclasses.replace(faults.slow_disk.FAULT, name="extra"), *faults.FAULTS)
+    faults.DRAWABLE = ("extra", *faults.DRAWABLE)
+from app.faults.nemesis import DEFAULT
+from app.faults.set_nemesis import SetNemesis
+from app.scenarios.loader import load_scenario
+from app.world.world import World
+assert ("extra" in DEFAULT) == bool(sys.argv[1:])
+world = World(load_scenario("raft"), 1)
+entries = world.start() + world.take(SetNemesis(1_000)) + world.advance(10_000_000)
+print(hashlib.sha256(repr(entries).encode()).hexdigest())
+"""
+
+
+@pytest.mark.slow
+def test_an_extra_fault_does_not_change_a_stored_run():
+    before, after = (
+        subprocess.check_output([sys.executable, "-c", DIGEST_SCRIPT, *extra]) for extra in ([], ["extra"])
+    )
+    assert before == after
+
+
+def test_naming_the_faults_gives_the_same_schedule_as_an_empty_list():
+    runs = Run(), Run()
+    for run, command in zip(runs, (SetNemesis(3_000), SetNemesis(3_000, IF_EMPTY, 0, True)), strict=True):
+        run.submit(command)
+        run.advance(8 * SECOND)
+    assert runs[0].events_of(NemesisActed) == runs[1].events_of(NemesisActed)
 
 
 @pytest.mark.parametrize(
