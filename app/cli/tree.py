@@ -168,6 +168,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "add-learner": "add-learner",
             "remove": "remove-replica",
             "transfer-leadership": "transfer-leadership",
+            "time-out": "time-out-node",
             "propose": "propose-value",
         },
     },

@@ -11,7 +11,7 @@ from __future__ import annotations
 from typing import Protocol
 
 from app.consensus.configuration import Configurations, proposer_name
-from app.consensus.log_events import PrevoteStarted
+from app.consensus.log_events import ElectionTimedOut, PrevoteStarted
 from app.consensus.tuning import LogSettings
 from app.vocabulary.base import Message, Moment
 from app.vocabulary.effects import Effect, Emit, Send, SetTimer
@@ -118,6 +118,10 @@ class Candidacy:
         rest_us = self.heard_us + self.timeout_us - at.now_us
         return SetTimer(TIMER, rest_us, self.leader or None) if rest_us > 0 else None
 
+    def expire(self) -> None:
+        """End the current timeout, so that no `remaining_timer` is left."""
+        self.timeout_us = 0
+
     def cancel_prevote(self) -> None:
         """Abandon the pre-vote after voting for another candidate, whom a campaign would only disrupt."""
         self.asking = None
@@ -153,12 +157,17 @@ class Candidacy:
         )
 
     def start_prevote(self, at: Moment, ballot: Ballot, prevote: Message) -> list[Effect]:
-        """Start a pre-vote, to find out whether a campaign could succeed before disrupting the cluster."""
+        """Start a pre-vote, to find out whether a campaign could succeed before disrupting the cluster.
+
+        If `pre_vote` is off, nobody is asked and the pre-vote counts as `won`.
+        """
         self.asking = ballot
         self.why = at.cause
         self.asked_us = at.now_us
         self.granted = [self.node]
         self.forget_leader()
+        if self.settings.pre_vote is False:
+            return [Emit(ElectionTimedOut(self.node))]
         peers = [node for node in self.configurations.nodes() if node != self.node]
         asked = tuple([Send(peer, prevote) for peer in peers])
         self.timeout_us = self.draw_timeout_us()
@@ -183,7 +192,9 @@ class Candidacy:
 
     def won(self) -> bool:
         """Return whether a phase-1 quorum granted the pre-vote in every configuration that may govern an open slot."""
-        return self.asking is not None and all(
+        if self.asking is None:
+            return False
+        return self.settings.pre_vote is False or all(
             configuration.count_members(self.granted) >= configuration.q1
             for configuration in self.configurations.held
         )

@@ -144,7 +144,7 @@ class ClientMachine:
     invoked, ok, failed, unknown: totals since the node started.
     _due: a generated operation is waiting for a free session.
     _idle: a heap of the free sessions, as (number, session). `_numbers` has the number of each session ID.
-    _waiting: the queued user commands, as (operation, log entry that caused it).
+    _waiting: the queued user commands, as (operation, replica to send it to or "", log entry that caused it).
     _seen_to: the highest slot that a stale read (`GetAsIs`) has reported.
     """
 
@@ -192,7 +192,7 @@ class ClientMachine:
         self._idle: list[tuple[int, ClientSession]] = []
         self._begun_us: dict[str, int] = {}
         self._due = False
-        self._waiting: deque[tuple[Operation, int]] = deque()
+        self._waiting: deque[tuple[Operation, NodeId, int]] = deque()
         self._values: dict[str, str] = {}
         self._seen_to = 0
 
@@ -251,11 +251,11 @@ class ClientMachine:
         build = OPERATION_BUILDERS.get(type(command))
         if build is None:
             return []
-        op = build(command)
+        op, via = build(command), getattr(command, "via", "")
         if self._idle:
-            return self._begin(at, op)
+            return self._begin(at, op, via)
         if len(self._waiting) < WAITING_MAX:
-            self._waiting.append((op, at.cause))
+            self._waiting.append((op, via, at.cause))
         return []
 
     # Operations
@@ -278,7 +278,7 @@ class ClientMachine:
             return CompareAndSet(key, self._values.get(key, ""), value)
         return Put(key, value)
 
-    def _begin(self, at: Moment, op: Operation, because: int | None = None) -> list[Effect]:
+    def _begin(self, at: Moment, op: Operation, via: NodeId = "", because: int | None = None) -> list[Effect]:
         """Start an operation in the first free session."""
         _, session = heappop(self._idle)
         self.invoked += 1
@@ -287,7 +287,7 @@ class ClientMachine:
             op = structs.replace(op, after=self._seen_to)
             effects = session.submit(at, op, op.replica)
         else:
-            effects = session.submit(at, op)
+            effects = session.submit(at, op, via=via)
         event = OperationInvoked(
             self.node, session.session_id, session.number, op.label(), self.invoked, self.busy
         )
@@ -318,8 +318,7 @@ class ClientMachine:
         )
         effects: list[Effect] = [Emit(ended)]
         if self._waiting:
-            op, because = self._waiting.popleft()
-            effects += self._begin(at, op, because)
+            effects += self._begin(at, *self._waiting.popleft())
         elif self._due:
             self._due = False
             effects += [*self._begin(at, self._draw()), *self._arm_next()]

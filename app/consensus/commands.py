@@ -40,6 +40,12 @@ class TransferLeadership(Command, frozen=True, tag="transfer-leadership"):
     node: NodeId
 
 
+class TimeOutNode(Command, frozen=True, tag="time-out-node"):
+    """Make a replica's election timer expire now. It starts a pre-vote, or an election if `pre_vote` is off."""
+
+    node: NodeId
+
+
 CHANGES: dict[type[Command], str] = {AddReplica: "add", RemoveReplica: "remove", AddLearner: "learn"}
 """The `Reconfigure.change` value for each command."""
-MEMBERSHIP_COMMANDS: tuple[type[Command], ...] = (*CHANGES, TransferLeadership)
+MEMBERSHIP_COMMANDS: tuple[type[Command], ...] = (*CHANGES, TransferLeadership, TimeOutNode)

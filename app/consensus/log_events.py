@@ -98,6 +98,15 @@ class PrevoteStarted(Event, frozen=True, tag="prevote-started"):
         return [("memory", self.node, {"leader": ""})]
 
 
+class ElectionTimedOut(Event, frozen=True, tag="election-timed-out"):
+    """A replica's election timer expired. It campaigns at once, because `pre_vote` is off."""
+
+    node: NodeId
+
+    def changes(self) -> Changes:
+        return [("memory", self.node, {"leader": ""})]
+
+
 class CampaignStarted(Event, frozen=True, tag="campaign-started"):
     """A replica started phase 1 with a new ballot.
 
@@ -275,6 +284,7 @@ EVENTS: tuple[type[Event], ...] = (
     ReplicaInvited,
     ConfigurationProposed,
     PrevoteStarted,
+    ElectionTimedOut,
     CampaignStarted,
     CampaignFailed,
     LeaderElected,

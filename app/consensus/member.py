@@ -9,9 +9,10 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from typing import Any, Generic, TypeVar
 
+from app.consensus.candidacy import TIMER as ELECTION
 from app.consensus.candidacy import Candidacy
 from app.consensus.chosen import Chosen
-from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TransferLeadership
+from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TimeOutNode, TransferLeadership
 from app.consensus.configuration import Configuration
 from app.consensus.keys import GetAsIs
 from app.consensus.leadership import NEVER_US, HeartbeatAnswer, Leadership
@@ -81,6 +82,10 @@ class Member(ABC, Generic[L]):
     leading: bool
 
     @abstractmethod
+    def on_timer(self, at: Moment, name: str) -> list[Effect]:
+        """Handle an expired timer."""
+
+    @abstractmethod
     def transfer_message(self, leader: L) -> Message:
         """Return the message that makes another replica campaign immediately, for a leadership transfer."""
 
@@ -137,6 +142,9 @@ class Member(ABC, Generic[L]):
 
     def on_command(self, at: Moment, command: Command) -> list[Effect]:
         """Handle a membership or leadership command that has passed validation."""
+        if type(command) is TimeOutNode:
+            self.election.expire()
+            return self.on_timer(at, ELECTION)
         if type(command) is TransferLeadership:
             return self.hand_over(at, command.node, "transferred")
         if type(command) is AddLearner:
@@ -163,6 +171,20 @@ class Member(ABC, Generic[L]):
         since_us = at.now_us - self.settings.election_us_min
         if leader is None or node not in leader.heard_since(since_us):
             return Refused("does-not-answer", {"node": node})
+        return None
+
+    def timeout_refused(self, at: Moment) -> Refused | None:
+        """Return why this replica's election timer cannot expire now, or None."""
+        if self.role == "leader":
+            return Refused("leads-already", {"node": self.node})
+        if self.membership.blank:
+            return Refused("not-rejoined", {"node": self.node})
+        if not self.election.eligible():
+            voters = ", ".join(self.membership.configurations.latest.nodes)
+            return Refused("not-a-member", {"node": self.node, "allowed": voters})
+        if at.now_us < self.grants.until_us:
+            # A candidate votes for itself. Real timers outlast the lease, and lease reads depend on that.
+            return Refused("lease-granted", {"node": self.node, "rest_us": self.grants.until_us - at.now_us})
         return None
 
     def may_propose(self, leader: L) -> bool:

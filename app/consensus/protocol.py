@@ -61,6 +61,10 @@ class Replica(Protocol):
         """Return why leadership cannot be transferred to `node` now, or None."""
         ...
 
+    def timeout_refused(self, at: Moment) -> Refused | None:
+        """Return why this replica's election timer cannot expire now, or None."""
+        ...
+
     def on_command(self, at: Moment, command: Command) -> list[Effect]:
         """Handle a membership or leadership command that has passed validation."""
         ...

@@ -62,6 +62,7 @@ class ClientSession:
     _opening: the request number for reopening it, or 0 until it first expires.
     _hops: the redirects followed in this attempt, or -1 during a back-off.
     _asked: the replicas already tried for this request.
+    _via: the replica that the user chose for this operation, or "".
     """
 
     __slots__ = (
@@ -75,6 +76,7 @@ class ClientSession:
         "_opened",
         "_opening",
         "_timer",
+        "_via",
         "group",
         "replicas",
         "session_id",
@@ -102,6 +104,7 @@ class ClientSession:
         self._opened = 0
         self._op: Operation | None = None
         self._only: NodeId = ""
+        self._via: NodeId = ""
         self._message: ClientRequest | None = None
         self._deadline_us = 0
         self._hops = 0
@@ -121,10 +124,14 @@ class ClientSession:
         self._deadline_us = at.now_us + self.settings.timeout_us
         return self._open(at)
 
-    def submit(self, at: Moment, op: Operation, only: NodeId = "") -> list[Effect]:
-        """Start an operation. The session must not be `busy`. If `only` is set, contact only that replica."""
+    def submit(self, at: Moment, op: Operation, only: NodeId = "", via: NodeId = "") -> list[Effect]:
+        """Start an operation. The session must not be `busy`.
+
+        only: contact only this replica.
+        via: start at this replica, and send the request again only after a reply that shows it was not proposed.
+        """
         assert self._op is None, f"session {self.session_id} is busy"
-        self._op, self._only = op, only
+        self._op, self._only, self._via = op, only, via
         self._deadline_us = at.now_us + self.settings.timeout_us
         self._number += 1
         return self._proceed(at)
@@ -152,6 +159,9 @@ class ClientSession:
         if message is None or reply.number != message.request.number or reply.client != self.session_id:
             return [], None
         if reply.status == "redirect":
+            if self._sends_once() and sender == self.target and not reply.leader:
+                # A leader that steps down replies like this too, and it may have proposed the request.
+                return [CancelTimer(self._timer)], self._complete("unknown")
             return self._redirected(at, sender, reply.leader), None
         if reply.status == "busy":
             if sender != (self._only or self.target):
@@ -212,7 +222,15 @@ class ClientSession:
     def _request(self, at: Moment, number: int, op: Operation) -> list[Effect]:
         self._message = ClientRequest(Request(self.session_id, number, op, self._opened))
         self._asked = []
+        self.target = self._via or self.target
         return self._ask(at)
+
+    def _sends_once(self) -> bool:
+        """Return whether the current request must not be retried. Opening a session may always be."""
+        return bool(self._via) and self._message is not None and self._message.request.op is self._op
+
+    def _wait_for_reply(self, at: Moment) -> SetTimer:
+        return self._wait(at, self.settings.timeout_us if self._sends_once() else self.settings.retry_us)
 
     def _ask(self, at: Moment) -> list[Effect]:
         assert self._message is not None, "no operation is in progress"
@@ -220,7 +238,7 @@ class ClientSession:
         if self._only:
             return [Send(self._only, self._message), self._wait(at, self.settings.retry_us)]
         self._asked.append(self.target)
-        return [Send(self.target, self._message), self._wait(at, self.settings.retry_us)]
+        return [Send(self.target, self._message), self._wait_for_reply(at)]
 
     def _wait(self, at: Moment, for_us: int) -> SetTimer:
         return SetTimer(self._timer, min(for_us, self._deadline_us - at.now_us), self._only or self.target)
@@ -238,7 +256,7 @@ class ClientSession:
             return [self._wait(at, self.settings.busy_us)]
         self.target = leader
         self._asked.append(leader)
-        return [Send(leader, message), self._wait(at, self.settings.retry_us)]
+        return [Send(leader, message), self._wait_for_reply(at)]
 
     def _rotate(self) -> None:
         """Target the next untried replica. A removed replica may keep naming an old leader forever."""
@@ -253,6 +271,7 @@ class ClientSession:
         """End the operation and return its completion, or None if the session was only being opened."""
         op = self._op
         self._message = self._op = None
+        self._via = ""
         self._asked = []
         if self.group.opener is self:
             self.group.opener = None

@@ -53,6 +53,9 @@ class LogSettings(Protocol):
     def rejoin_as_new(self) -> bool: ...
 
     @property
+    def pre_vote(self) -> bool | None: ...
+
+    @property
     def grant_us(self) -> int: ...
 
     @property

@@ -102,12 +102,17 @@ class SetRate(Command, frozen=True, tag="set-rate"):
     client: NodeId = ""
 
 
-class PutKey(Command, frozen=True, tag="put-key"):
-    """Write a key through a client."""
+class PutKey(Command, frozen=True, tag="put-key", omit_defaults=True):
+    """Write a key through a client.
+
+    via: send the request to this replica, which may redirect it to its leader, and never retry it. By default the
+    client finds the leader and retries until it times out.
+    """
 
     client: NodeId
     key: str
     value: str
+    via: NodeId = ""
 
 
 class GetKey(Command, frozen=True, tag="get-key", omit_defaults=True):
@@ -115,11 +120,13 @@ class GetKey(Command, frozen=True, tag="get-key", omit_defaults=True):
 
     replica: a storage node that responds from its local state and reports how old it is; "" for a linearizable
     read.
+    via: the replica that receives a linearizable read, as in `put-key`.
     """
 
     client: NodeId
     key: str
     replica: NodeId = ""
+    via: NodeId = ""
 
 
 class CompareAndSet(Command, frozen=True, tag="compare-and-set"):

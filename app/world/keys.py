@@ -22,6 +22,9 @@ def check(host: Host, command: Command) -> Refused | None:
     refused = _check_key(getattr(command, "key", ""))
     if isinstance(command, GetKey) and command.replica:
         refused = refused or not_storage(host, command.replica)
+    if via := getattr(command, "via", ""):
+        both = Refused("via-and-replica", {}) if getattr(command, "replica", "") else None
+        refused = refused or not_storage(host, via) or both
     for field in ("value", "expected"):
         refused = refused or _check_length(field, getattr(command, field, ""), VALUE_MAX)
     return refused

@@ -497,6 +497,8 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
         for name in names:
             if name in section and not section[name]:
                 del section[name]
+    if plain["consensus"].get("pre_vote", False) is None:
+        del plain["consensus"]["pre_vote"]
     if not scenario.cpu.message_us:
         del plain["cpu"]
     return plain

@@ -55,7 +55,7 @@ class StorageNode:
         return self._notify_control_plane(at, self.replica.on_timer(at, name))
 
     def on_command(self, at: Moment, command: Command) -> list[Effect]:
-        """Pass a membership or leadership command to the replica, which must be the leader."""
+        """Pass a membership or leadership command to the replica."""
         return self._notify_control_plane(at, self.replica.on_command(at, command))
 
     def _notify_control_plane(self, at: Moment, effects: list[Effect]) -> list[Effect]:

@@ -47,6 +47,8 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     sessions each, so this must exceed the number of nodes.
     drift_ppm_max: the clock drift bound, in parts per million. Leases and leaderships are shortened to allow for
     it, and are unsafe beyond it.
+    pre_vote: if false, a replica campaigns as soon as its election timer expires, as in the paper, and can depose a
+    working leader. By default it first asks whether a majority has lost the leader too.
 
     Raises: ValueError if a value is out of range.
     """
@@ -72,6 +74,7 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     read_lease_us: int = 0
     sessions_max: int = SESSIONS_MAX
     drift_ppm_max: int = 10_000
+    pre_vote: bool | None = None
 
     def __post_init__(self) -> None:
         check_numbers(self, _FROM_ZERO)

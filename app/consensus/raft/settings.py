@@ -33,6 +33,8 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     steady_heartbeat: an idle leader also sends a heartbeat every `heartbeat_us`, as in etcd.
     count_ticks: followers count time in ticks of `heartbeat_us`, as in etcd. The first tick comes at any point of an
     interval, so timeouts and the rejection of pre-votes end up to one tick early.
+    pre_vote: if false, a replica campaigns as soon as its election timer expires, as in the paper, and can depose a
+    working leader. By default it first asks whether a majority has lost the leader too.
 
     Raises: ValueError if a value is out of range.
     """
@@ -55,6 +57,7 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     drift_ppm_max: int = 10_000
     steady_heartbeat: bool | None = None
     count_ticks: bool | None = None
+    pre_vote: bool | None = None
 
     @property
     def pulse_us(self) -> int:

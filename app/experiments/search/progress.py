@@ -58,7 +58,10 @@ class Progress:
         self._invoked_us: dict[tuple[str, int], int] = {}
         self._active_faults: dict[str, None] = {}
         self._baseline_rates = scenario.conditions().rates
-        self._has_pre_vote = _WITHOUT_PRE_VOTE.isdisjoint(scenario.switches)
+        self._has_pre_vote = (
+            _WITHOUT_PRE_VOTE.isdisjoint(scenario.switches)
+            and getattr(scenario.consensus, "pre_vote", None) is not False
+        )
         self.group = Group()
         handlers: dict[str, Callable[[int, Any], None]] = {
             "value-chosen": self._on_chosen,

@@ -30,6 +30,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'disk-changed': ['node', 'reason', 'keys', 'shown'],
   'disruption-began': ['nodes'],
   'disruption-ended': ['nodes'],
+  'election-timed-out': ['node'],
   'entry-backed': ['node', 'slot', 'ballot', 'value', 'mark'],
   'entry-stored': ['node', 'slot', 'ballot', 'value', 'mark', 'last'],
   'events-recorded': ['notes'],
@@ -426,6 +427,11 @@ export interface DisruptionBeganEvent {
 /** A node is reporting again, which ends the full disruption. The others get a new grace period. */
 export interface DisruptionEndedEvent {
   nodes: number;
+}
+
+/** A replica's election timer expired. It campaigns at once, because `pre_vote` is off. */
+export interface ElectionTimedOutEvent {
+  node: string;
 }
 
 /** An entry from an earlier term is now followed on this server's disk by one from the current leader. */
@@ -1226,6 +1232,7 @@ export interface EventFields {
   'disk-changed': DiskChangedEvent;
   'disruption-began': DisruptionBeganEvent;
   'disruption-ended': DisruptionEndedEvent;
+  'election-timed-out': ElectionTimedOutEvent;
   'entry-backed': EntryBackedEvent;
   'entry-stored': EntryStoredEvent;
   'events-recorded': EventsRecordedEvent;
@@ -1549,6 +1556,7 @@ export interface GetKeyCommand {
   client: string;
   key: string;
   replica?: string;
+  via?: string;
 }
 
 /** End all active faults and stop the nemesis. */
@@ -1679,6 +1687,7 @@ export interface PutKeyCommand {
   client: string;
   key: string;
   value: string;
+  via?: string;
 }
 
 /** Read the keys from `start` up to but excluding `end` atomically, through a client. An empty bound is open. */
@@ -1887,6 +1896,7 @@ export interface SetNemesisCommand {
   per_1000_s: number;
   faults?: readonly string[];
   seed?: number;
+  only_inside?: boolean;
 }
 
 /** Set the loss, duplication and reordering rates of all links, in parts per million (0 to 1,000,000). */
@@ -2009,6 +2019,12 @@ export interface TamperOnLinkCommand {
 /** Crash a node in the middle of its current or next fsync. */
 export interface TearWriteCommand {
   type: 'tear-write';
+  node: string;
+}
+
+/** Make a replica's election timer expire now. It starts a pre-vote, or an election if `pre_vote` is off. */
+export interface TimeOutNodeCommand {
+  type: 'time-out-node';
   node: string;
 }
 
@@ -2152,6 +2168,7 @@ export type Command =
   | TaintNodeCommand
   | TamperOnLinkCommand
   | TearWriteCommand
+  | TimeOutNodeCommand
   | TogetherCommand
   | TransactCommand
   | TransferLeadershipCommand
@@ -2189,7 +2206,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'fill-disk': ['node'],
   'forge-message': ['kind', 'target', 'claims'],
   'forge-prepare': ['target', 'claims'],
-  'get-key': ['client', 'key', 'replica'],
+  'get-key': ['client', 'key', 'replica', 'via'],
   'heal-everything': [],
   'heal-link': ['src', 'dst', 'both'],
   'heal-network': [],
@@ -2208,7 +2225,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'pause-node': ['node'],
   'pause-rollout': ['name', 'namespace'],
   'propose-value': ['node', 'value'],
-  'put-key': ['client', 'key', 'value'],
+  'put-key': ['client', 'key', 'value', 'via'],
   'read-range': ['client', 'start', 'end'],
   'record-failure': ['node', 'problem', 'detail'],
   'record-output': ['node', 'input', 'stdout', 'stderr', 'wake_us'],
@@ -2235,7 +2252,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'set-descheduler': ['strategies', 'thresholds', 'target_thresholds', 'interval_ms', 'evictions_max', 'once'],
   'set-image': ['kind', 'name', 'image', 'container', 'namespace'],
   'set-load': ['kind', 'name', 'cpu_milli', 'namespace'],
-  'set-nemesis': ['per_1000_s', 'faults', 'seed'],
+  'set-nemesis': ['per_1000_s', 'faults', 'seed', 'only_inside'],
   'set-network': ['loss_ppm', 'duplicate_ppm', 'reorder_ppm'],
   'set-node-pool': ['pool', 'max', 'min', 'cpu_milli', 'memory_mib', 'gpu', 'zone', 'labels', 'taints', 'boot_ms', 'priority', 'extended'],
   'set-rate': ['per_1000_s', 'client'],
@@ -2251,6 +2268,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'taint-node': ['node', 'key', 'effect', 'value'],
   'tamper-on-link': ['tamper_ppm', 'src', 'dst', 'both'],
   'tear-write': ['node'],
+  'time-out-node': ['node'],
   'together': ['commands'],
   'transact': ['client', 'expect', 'put', 'delete'],
   'transfer-leadership': ['node'],

@@ -11,8 +11,8 @@ command-heal-link = heal the link from { $src } to { $dst }
 command-heal-network = heal the network
 command-set-network = set loss to { $loss_ppm }, duplication to { $duplicate_ppm }, reordering to { $reorder_ppm }
 command-set-rate = set the client rate to { $per_1000_s } operations per 1,000 s
-command-put-key = put { $key } = { $value } as { $client }
-command-get-key = get { $key } as { $client }{ OPTIONAL($replica, before: ", from the local state of ") }
+command-put-key = put { $key } = { $value } as { $client }{ OPTIONAL($via, before: ", through ") }
+command-get-key = get { $key } as { $client }{ OPTIONAL($via, before: ", through ") }{ OPTIONAL($replica, before: ", from the local state of ") }
 command-compare-and-set = set { $key } to { $value } if it equals { $expected }, as { $client }
 command-delete-key = delete { $key } as { $client }
 command-append-key = append { $value } to { $key } as { $client }
@@ -61,6 +61,7 @@ command-add-replica = add { $node } as a voter
 command-remove-replica = remove { $node } from the voters
 command-add-learner = add { $node } as a learner
 command-transfer-leadership = transfer leadership to { $node }
+command-time-out-node = make the election timer of { $node } expire
 command-end-fault = end { $fault }
 command-heal-everything = heal everything
 command-make-ring = partition the storage nodes into a ring

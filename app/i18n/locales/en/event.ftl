@@ -53,6 +53,7 @@ event-configuration-in-force = Configuration { $number } took effect: { $members
 event-learner-added = { $node } is now a learner: it receives the log but does not vote
 event-learner-gone = { $node } is no longer a learner
 event-prevote-started = { $node } has not heard from a leader and started a pre-vote for round { $round }
+event-election-timed-out = The election timer of { $node } expired
 event-prepare-deferred = Election delayed: { $node } cannot promise ballot { $ballot } for another { $rest_us }, { $holder ->
     [none] because it has just started and may have granted a lease
    *[other] because it granted a lease to the leader of ballot { $holder }

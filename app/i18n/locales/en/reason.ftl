@@ -25,6 +25,7 @@ reason-add-replica = A new member changes what counts as a majority. Old and new
 reason-add-learner = A learner does not count towards a majority, so it makes the group neither safer nor slower.
 reason-remove-replica = Removing a member changes what counts as a majority. Old and new majorities must still overlap.
 reason-transfer-leadership = The leader steps down voluntarily, so there is no election timeout to wait for. The next leader still needs a majority.
+reason-time-out-node = A replica cannot tell a slow leader from a dead one, so a timeout can happen at any time. It still needs a majority to lead.
 reason-put-key = Once it is acknowledged, this write must never be lost.
 reason-get-key = The response must reflect every write that was acknowledged earlier.
 reason-compare-and-set = It succeeds only if no other write changed the value first, so all replicas must agree on the order.

@@ -10,8 +10,8 @@ command-heal-link = 恢复 { $src } 到 { $dst } 的链路
 command-heal-network = 恢复网络
 command-set-network = 把丢包设为 { $loss_ppm }，重复设为 { $duplicate_ppm }，乱序设为 { $reorder_ppm }
 command-set-rate = 把客户端速率设为每 1,000 s { $per_1000_s } 个操作
-command-put-key = 以 { $client } 的身份写入 { $key } = { $value }
-command-get-key = 以 { $client } 的身份读取 { $key }{ OPTIONAL($replica, before: "（读取 ", after: " 的本地状态）") }
+command-put-key = 以 { $client } 的身份{ OPTIONAL($via, before: "通过 ", after: " ") }写入 { $key } = { $value }
+command-get-key = 以 { $client } 的身份{ OPTIONAL($via, before: "通过 ", after: " ") }读取 { $key }{ OPTIONAL($replica, before: "（读取 ", after: " 的本地状态）") }
 command-compare-and-set = 以 { $client } 的身份，若 { $key } 为 { $expected } 则设为 { $value }
 command-delete-key = 以 { $client } 的身份删除 { $key }
 command-append-key = 以 { $client } 的身份将 { $value } 追加到 { $key }
@@ -54,6 +54,7 @@ command-add-replica = 将 { $node } 加为投票成员
 command-remove-replica = 将 { $node } 移出投票成员
 command-add-learner = 将 { $node } 加为学习者
 command-transfer-leadership = 将领导权转移给 { $node }
+command-time-out-node = 让 { $node } 的选举计时器立即超时
 command-end-fault = 结束 { $fault }
 command-heal-everything = 全部恢复
 command-make-ring = 将存储节点分区成环形

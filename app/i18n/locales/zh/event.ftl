@@ -47,6 +47,7 @@ event-configuration-in-force = 配置 { $number } 生效：{ $members }；法定
 event-learner-added = { $node } 成为学习者：接收日志，但不投票
 event-learner-gone = { $node } 不再是学习者
 event-prevote-started = { $node } 未收到领导者的消息，发起第 { $round } 轮预投票
+event-election-timed-out = { $node } 的选举计时器已超时
 event-prepare-deferred = 选举推迟：{ $node } 在 { $rest_us } 内不能承诺提案编号 { NAME($ballot) }，{ $holder ->
     [none] 因为它刚启动，此前可能授予过租约
    *[other] 因为它已向提案编号 { NAME($holder) } 的领导者授予租约

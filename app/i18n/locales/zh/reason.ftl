@@ -23,6 +23,7 @@ reason-add-replica = 新成员改变了多数派的构成。新旧多数派仍�
 reason-add-learner = 它不计入任何多数派，因此不会让集群更安全，也不会更慢。
 reason-remove-replica = 移除成员改变了多数派的构成。新旧多数派仍须有交集。
 reason-transfer-leadership = 领导者主动卸任，因此无需等待选举超时。下一任领导者仍需要多数派。
+reason-time-out-node = 副本无法区分领导者是变慢还是宕机，因此超时随时可能发生。它仍需多数派支持才能成为领导者。
 reason-put-key = 写入一经确认，就绝不能丢失。
 reason-get-key = 响应必须反映此前已确认的每次写入。
 reason-compare-and-set = 只有在值未被其他写入抢先修改时才会成功，因此所有副本必须对顺序达成一致。

@@ -130,6 +130,7 @@ help-replica-add = Add a voting replica.
 help-replica-add-learner = Add a non-voting replica.
 help-replica-remove = Remove a voting or non-voting replica.
 help-replica-transfer-leadership = Transfer leadership to another voter.
+help-replica-time-out = Make a replica's election timer expire now.
 help-replica-propose = Propose a value in single-decree Paxos.
 help-apply = Apply the Kubernetes manifests in a file.
 help-kubeconfig = Print a kubeconfig for kubectl, Helm and other clients.

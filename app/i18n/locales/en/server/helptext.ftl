@@ -164,6 +164,8 @@ helptext-fault-heal-all = Restarts and resumes nodes, restores links, releases h
 helptext-kv = A simulated client sends each request. Its response appears in the event log.
 helptext-kv-get = By default the leader responds, and the read is linearizable.
 helptext-kv-get--replica = Read from this replica's local state instead (a stale read). The response includes the age of the data.
+helptext-kv-get--via = Send the request to this replica, which may redirect it to its leader. The client does not retry.
+helptext-kv-put--via = Send the request to this replica, which may redirect it to its leader. The client does not retry.
 helptext-kv-append--value = The text to append.
 helptext-kv-cas--expected = Value that the key must have; "" means that it must not exist.
 helptext-kv-range = The response has the first 100 keys and says whether there are more.
@@ -180,6 +182,8 @@ helptext-kv-rate--client = Change only this client. Defaults to all clients.
 helptext-replica-add = The membership change is committed through the log. A learner is promoted to a voter.
 helptext-replica-add-learner = A learner receives the whole log but does not vote. Promote it with 'synod replica add'.
 helptext-replica-transfer-leadership--node = Voter that should lead. It starts an election at once.
+helptext-replica-time-out = With pre-vote, the other replicas refuse while they still hear from a leader.
+helptext-replica-time-out--node = A voter that is not the leader.
 helptext-replica-propose--node = Node of the proposer.
 helptext-replica-propose--value = The value to propose.
 

@@ -130,6 +130,7 @@ help-replica-add = 添加有投票权的副本。
 help-replica-add-learner = 添加无投票权的副本（学习者）。
 help-replica-remove = 移除一个副本或学习者。
 help-replica-transfer-leadership = 将领导权转移给另一个投票成员。
+help-replica-time-out = 让副本的选举计时器立即超时。
 help-replica-propose = 在单决议 Paxos 中提议一个值。
 help-apply = 应用文件中的 Kubernetes 清单。
 help-kubeconfig = 输出供 kubectl、Helm 等客户端使用的 kubeconfig。

@@ -164,6 +164,8 @@ helptext-fault-heal-all = 重启并恢复节点、恢复链路、放行被扣留
 helptext-kv = 每个请求都由模拟客户端发送。响应会出现在事件日志中。
 helptext-kv-get = 默认由领导者响应，读取是可线性化的。
 helptext-kv-get--replica = 改为读取此副本的本地状态（陈旧读）。响应中包含数据的陈旧程度。
+helptext-kv-get--via = 将请求发送给此副本，它可能把请求重定向到领导者。客户端不会重试。
+helptext-kv-put--via = 将请求发送给此副本，它可能把请求重定向到领导者。客户端不会重试。
 helptext-kv-append--value = 要追加的文本。
 helptext-kv-cas--expected = 键必须具有的值；"" 表示键必须不存在。
 helptext-kv-range = 响应包含前 100 个键，并说明是否还有更多。
@@ -180,6 +182,8 @@ helptext-kv-rate--client = 只修改此客户端。默认为所有客户端。
 helptext-replica-add = 成员变更通过日志提交。学习者会被提升为投票成员。
 helptext-replica-add-learner = 学习者接收完整的日志，但不参与投票。可用 'synod replica add' 将其提升。
 helptext-replica-transfer-leadership--node = 要成为领导者的投票成员。它会立即发起选举。
+helptext-replica-time-out = 启用预投票时，其他副本只要仍能收到领导者的消息就会拒绝。
+helptext-replica-time-out--node = 不是领导者的投票成员。
 helptext-replica-propose--node = 提议者所在的节点。
 helptext-replica-propose--value = 要提议的值。
 
