@@ -3,6 +3,8 @@
 The replicated log as an aligned grid: one row per replica, one column per slot, and one colour per term or ballot.
 -->
 <script lang="ts">
+  import { following } from '../../follow/following.svelte';
+  import RuleCard from '../../follow/RuleCard.svelte';
   import { ballotText, ui } from '../../i18n';
   import { healthOf } from '../../model/health';
   import { ballotName, termColour } from '../../model/terms';
@@ -126,6 +128,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
               >
                 <div
                   class="entry {state}"
+                  class:dimmed={following.dims('slot', column.slot)}
                   class:slot={isMarked(column.slot)}
                   class:violated={violations.slots.includes(column.slot)}
                   style:--term="var(--{termColour(ballot)})"
@@ -149,26 +152,28 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
       </tbody>
     </table>
   </div>
-  <div class="summary">
-    {#if scene.loss}<p class="loss" data-loss title={scene.loss}>{scene.loss}</p>
-    {:else if scene.progress}
-      {@const { text, outage, ...votes } = scene.progress}
-      <p class:outage data-progress title={text}>{text} <Pips {...votes} /></p>
-    {/if}
-  </div>
-  <div class="key">
-    <ul>
-      {#each scene.ballots.slice(count < 5 ? -2 : -4) as ballot (ballotText(ballot))}
-        <li><i style:--term="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
-      {/each}
-      <li><i class="stored"></i>{ui('grid-key-stored')}</li>
-      {#if scene.foldsRoutine && count > 5}<li>{ui('grid-routine-hidden')}</li>{/if}
-    </ul>
-    <Popover label={ui('cluster-key')} placement="above">
-      {#snippet trigger()}<u>{ui('cluster-key')}</u>{/snippet}
-      <Legend ballots={scene.ballots} />
-    </Popover>
-  </div>
+  {#if following.stepping}<RuleCard />{:else}
+    <div class="summary">
+      {#if scene.loss}<p class="loss" data-loss title={scene.loss}>{scene.loss}</p>
+      {:else if scene.progress}
+        {@const { text, outage, ...votes } = scene.progress}
+        <p class:outage data-progress title={text}>{text} <Pips {...votes} /></p>
+      {/if}
+    </div>
+    <div class="key">
+      <ul>
+        {#each scene.ballots.slice(count < 5 ? -2 : -4) as ballot (ballotText(ballot))}
+          <li><i style:--term="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
+        {/each}
+        <li><i class="stored"></i>{ui('grid-key-stored')}</li>
+        {#if scene.foldsRoutine && count > 5}<li>{ui('grid-routine-hidden')}</li>{/if}
+      </ul>
+      <Popover label={ui('cluster-key')} placement="above">
+        {#snippet trigger()}<u>{ui('cluster-key')}</u>{/snippet}
+        <Legend ballots={scene.ballots} />
+      </Popover>
+    </div>
+  {/if}
 </section>
 
 <style>
