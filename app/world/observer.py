@@ -23,6 +23,7 @@ from app.orchestration.protocol.api_events import ClientAnswered
 from app.orchestration.protocol.client_operations import ApiWrite
 from app.orchestration.protocol.commands import ApiRequest, UndoRollout
 from app.orchestration.settings import KubeSettings
+from app.orchestration.protocol.events import ObjectDeleted, ObjectStored
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.api_write import DRY_RUN_UID
 from app.orchestration.store.default_objects import stored_or_default
@@ -34,7 +35,7 @@ from app.vocabulary.effects import Announce
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import Completion, Outcome, Request
 from app.vocabulary.state import fold
-from app.world import fleet
+from app.world import fleet, task_numbers
 from app.world.events import LeadershipTallied, OperationsTallied
 from app.world.host import Host
 from app.world.registry import EVENTS
@@ -87,6 +88,7 @@ class Observer:
         self.operations: OperationsTallied | None = None
         self.leadership: LeadershipTallied | None = None
         self._invoked = 0
+        self._task_numbers = task_numbers.TaskNumbers()
         self._tracker = StateTracker()
         self._lost_us: int | None = None
         self.pending_seq: int | None = None
@@ -132,7 +134,9 @@ class Observer:
         for request in effect.value:
             outcome = self._apply(effect.slot, request)
             for event in outcome.events:
-                host.emit(event, cause)
+                seq = host.emit(event, cause)
+                if type(event) is ObjectStored or type(event) is ObjectDeleted:
+                    self._task_numbers.publish(host, event, seq)
             if type(request.op) is ApiWrite and request.op.request.kind == Node.KIND and outcome.events:
                 self._start_machine(host, outcome, cause)
         if len(self.configurations.held) > 1 and self.configurations.settle(effect.slot):
@@ -211,6 +215,7 @@ class Observer:
             "configuration": self._configuration(),
             **self._learners(),
             **objects.view(),
+            task_numbers.KIND: self._task_numbers.view(),
             **tallies,
         }
 

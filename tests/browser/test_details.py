@@ -69,7 +69,7 @@ def test_branch_notice_closes_when_another_run_opens(explore: Page) -> None:
 
 @pytest.mark.look(width=390, height=750)
 def test_phone_scrolls_to_the_result_of_an_action(explore: Page) -> None:
-    explore.get_by_role("button", name=text("ui-overview-submit", count=6)).click()
+    explore.get_by_role("button", name=text("ui-cluster-add-task")).click()
     queue = box(explore.locator("[data-waiting='6']"))
     assert queue["y"] >= 0
     assert queue["y"] + queue["height"] <= box(explore.locator("[data-status]"))["y"]

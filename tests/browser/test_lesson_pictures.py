@@ -108,7 +108,7 @@ def test_pod_is_filtered_scored_bound_and_run_in_turn(page: Page, server: Server
     ]:
         stage = show(page, server, "tasks-and-nodes", title)
         expect(stage.locator("[aria-current=step]")).to_have_attribute("data-pod-stage", current)
-        expect(stage.locator(f".task.highlighted{pod}")).to_have_text("A0")
+        expect(stage.locator(f".task.highlighted{pod}")).to_have_text("F")
         expect(stage.locator("[data-note=filtered]")).to_have_text(["Insufficient cpu"] * 2)
         expect(stage.locator("[data-note]", has_text=re.compile(r"scored \d+"))).to_have_count(scores)
     assert not axe_violations(page)

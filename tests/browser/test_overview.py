@@ -95,7 +95,7 @@ def test_losing_the_quorum_stops_scheduling_but_not_running_tasks(overview: Page
     # Pause first, so that the submission cannot time out on a slow machine.
     button(overview, "ui-pause").click()
     expect(button(overview, "ui-play")).to_be_visible()
-    button(overview, "ui-overview-submit", count=6).click()
+    button(overview, "ui-cluster-add-task").click()
     expect(queue).to_have_attribute("data-waiting", "6")
     expect(queue).to_contain_text(text("ui-cluster-queue-down"))
     expect(overview.locator(".task.running")).to_have_count(8)

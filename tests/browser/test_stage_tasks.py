@@ -48,13 +48,36 @@ def test_task_is_followed_from_the_queue_to_its_node(stage: Page, server: Server
     assert axe_violations(stage) == []
 
 
+def test_added_tasks_are_named_in_order_also_after_a_reload(stage, server, run):
+    for at_s in (26, 32):
+        stage.get_by_role("button", name=text("ui-cluster-add-task")).click()
+        expect(stage.locator(".placeholder")).to_have_count(1)
+        server.play_to(run, at_s)
+    stage.reload()
+    expect(stage.locator(".task.running")).to_have_count(10)
+    assert sorted(one.strip() for one in stage.locator(".task").all_inner_texts()) == list("ABCDEFGHIJ")
+    expect(stage.locator("[data-task='default/job-2-0']")).to_have_text("J")
+
+
+def test_task_menu_names_the_pod_and_deletes_it(stage, server, run):
+    tasks = stage.get_by_role("listbox", name=text("ui-task-list"))
+    tasks.press("Enter")
+    pod = tasks.get_by_role("option", selected=True).get_attribute("data-task")
+    menu = stage.get_by_role("menu", name=pod.partition("/")[2])
+    expect(menu.get_by_role("menuitem", name=text("ui-task-follow"))).to_be_focused()
+    menu.get_by_role("menuitem", name=text("ui-task-delete")).click()
+    expect(stage.locator(".toast")).to_be_visible()
+    server.play_to(run, 60)
+    expect(stage.locator(f"[data-task='{pod}']")).to_have_count(0)
+
+
 def test_arrow_keys_reach_every_task_from_one_tab_stop(stage: Page) -> None:
     tasks, reached = stage.get_by_role("listbox", name=text("ui-task-list")), set()
     for _ in range(8):
         tasks.press("ArrowRight")
         reached.add(tasks.get_by_role("option", selected=True).get_attribute("data-task"))
     assert len(reached) == 8
-    expect(stage.get_by_text(text("ui-overview-in-past"))).to_have_count(0)
+    expect(stage.get_by_text(text("ui-overview-to-live"))).to_have_count(0)
 
 
 def test_failed_node_counts_down_to_eviction(stage: Page, server: ServerProcess, run: str) -> None:

@@ -104,7 +104,7 @@ def test_log_describes_the_imported_state():
     for at_us, command in cluster.commands(world.scenario):
         entries += [*world.advance(at_us), *world.take(command)]
     for entry in [*entries, *world.advance(20 * SECOND)]:
-        fold(state, entry.event.changes())
+        fold(state, entry.changes())
     for table in ("Pod", "Node", "PersistentVolume", "StorageClass"):
         assert state[table] == world.view()[table]
 

@@ -38,7 +38,7 @@ class Trial:
         for entry in cluster.entries[self.checked_count :]:
             verdicts = self.checker.on_entry(entry)
             assert not verdicts, f"{verdicts[0]} at {entry}"
-            fold(self.state, entry.event.changes())
+            fold(self.state, entry.changes())
         self.checked_count = len(cluster.entries)
         self.instants += 1
         if self.instants % 100 == 0:

@@ -91,6 +91,8 @@ ui-cluster-response-read = read { $key }: { $value }
 ui-cluster-response-failed = failed: { $operation }
 ui-cluster-response-unknown = timed out: { $operation }
 ui-cluster-queue = Queue
+ui-cluster-add-task = + Task
+ui-cluster-add-task-about = Submit one task that needs 1 CPU core and runs for 60 s
 ui-cluster-queue-down = No quorum: scheduling has stopped
 ui-cluster-queue-no-leader = Waiting for a leader
 ui-cluster-queue-full = { $task } fits on no node
@@ -111,10 +113,14 @@ ui-cluster-key-terminating = terminating
 ui-cluster-key-uncommitted = not committed
 ui-cluster-key-guarded = protected by a disruption budget
 ui-cluster-key-cpu = CPU requested
+ui-cluster-hint = Drag to cut links. Click anything to act on it.
+ui-cluster-hint-read-only = Click anything to inspect it.
 ui-cluster-cpu = { $percent } % of the CPU is requested
 ui-cluster-tasks-on = Tasks: { $count }
 ui-cluster-zone-name = Zone { $zone }
-ui-task-list = Tasks. Choose one with the arrow keys to follow it.
+ui-task-list = Tasks. Choose one with the arrow keys, and press Enter for its menu.
+ui-task-follow = Follow
+ui-task-delete = Delete the pod
 ui-task-description = { $task } ({ $pod }){ OPTIONAL($node, before: " on ") }: { $state }
 ui-task-state-pending = pending
 ui-task-state-starting = starting
@@ -264,10 +270,6 @@ ui-overview-why-leaderless = A proposer first collects promises from { $q1 } of 
 ui-overview-causes = What happened
 ui-overview-kill-leader = Kill the leader
 ui-overview-partition = Partition the network
-ui-overview-submit = Submit { $count } { $count ->
-    [one] task
-   *[other] tasks
-  }
 ui-overview-restart-one = Restart { $node }
 ui-overview-restart-all = Restart { $count } { $count ->
     [one] node
@@ -1237,8 +1239,6 @@ ui-toast-add-replica = The leader proposes adding { $node } as a voter.
 ui-toast-add-learner = The leader proposes adding { $node } as a learner.
 ui-toast-remove-replica = The leader proposes removing { $node }.
 ui-toast-transfer-leadership = The leader steps down, and { $node } starts an election.
-ui-overview-in-past = You are viewing the past.
-ui-overview-branch-about = Continue from this moment in a copy of the run
 ui-branch-here = Branch from this moment
 ui-what-if-open = What-if runs: try random faults from here
 ui-action-cordon = Cordon: accept no new pods

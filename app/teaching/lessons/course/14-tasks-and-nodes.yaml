@@ -38,8 +38,8 @@ steps:
     watch: {en: "The pod joins the queue. Watch the nodes.", zh: "Pod 进入队列。注意各个节点。"}
     until: {pending_at_least: 1, job: job-1}
     say:
-      en: "Our pod, A0, has no node yet, so it is **pending**. The **scheduler** first **filters** the nodes. It rejects those with fewer than two free cores: “Insufficient cpu”."
-      zh: "我们的 Pod A0 还没有节点，处于**等待**（Pending）状态。**调度器**首先**过滤**节点，排除空闲不足两个核的节点，原因是“Insufficient cpu”（CPU 不足）。"
+      en: "Our pod, F, has no node yet, so it is **pending**. The **scheduler** first **filters** the nodes. It rejects those with fewer than two free cores: “Insufficient cpu”."
+      zh: "我们的 Pod F 还没有节点，处于**等待**（Pending）状态。**调度器**首先**过滤**节点，排除空闲不足两个核的节点，原因是“Insufficient cpu”（CPU 不足）。"
     claim: {pending_at_least: 1, job: job-1}
     look: {panel: pod, scores: false, pod: job-1-0}
   - title: {en: "Schedule: score", zh: "调度：打分"}
@@ -49,28 +49,28 @@ steps:
     claim: {pending_at_least: 1, job: job-1}
     look: {panel: pod, pod: job-1-0}
   - title: {en: "Schedule: bind", zh: "调度：绑定"}
-    watch: {en: "Watch A0 leave the queue.", zh: "观察 A0 离开队列。"}
+    watch: {en: "Watch F leave the queue.", zh: "观察 F 离开队列。"}
     until: {bound_at_least: 1, job: job-1}
     let: {home: $node_of_pod(job-1-0), full: $rejected_nodes(job-1-0)}
     say:
-      en: "{full} had no room, and {home} scored highest. The scheduler records its choice in the log as a **binding**. A0 now belongs to {home}, but it is still hollow: the scheduler does not start pods."
-      zh: "{full} 资源不足，而 {home} 得分最高。调度器把这个选择作为一次**绑定**写入日志。A0 现在属于 {home}，但它仍是空心的，因为调度器并不启动 Pod。"
+      en: "{full} had no room, and {home} scored highest. The scheduler records its choice in the log as a **binding**. F now belongs to {home}, but it is still hollow: the scheduler does not start pods."
+      zh: "{full} 资源不足，而 {home} 得分最高。调度器把这个选择作为一次**绑定**写入日志。F 现在属于 {home}，但它仍是空心的，因为调度器并不启动 Pod。"
     claim: {increasing: $scores(job-1-0), empty: $home}
     look: {panel: pod, pod: job-1-0, machine: $home}
   - title: {en: "Run", zh: "运行"}
-    watch: {en: "Watch A0 on {home}.", zh: "注意 {home} 上的 A0。"}
+    watch: {en: "Watch F on {home}.", zh: "注意 {home} 上的 F。"}
     until: {pods_running_at_least: 1, job: job-1}
     say:
-      en: "Each compute node has an agent, the **kubelet**, which looks for pods bound to its node. The kubelet of {home} has found A0 and started it, so A0 is now filled in."
-      zh: "每个计算节点上都有一个代理程序 **kubelet**，它会查找绑定到本节点的 Pod。{home} 的 kubelet 发现并启动了 A0，所以 A0 变成了实心。"
+      en: "Each compute node has an agent, the **kubelet**, which looks for pods bound to its node. The kubelet of {home} has found F and started it, so F is now filled in."
+      zh: "每个计算节点上都有一个代理程序 **kubelet**，它会查找绑定到本节点的 Pod。{home} 的 kubelet 发现并启动了 F，所以 F 变成了实心。"
     claim: {running_at_least: 1, job: job-1, unless: {empty: $home}}
     look: {panel: pod, pod: job-1-0, machine: $home}
   - title: {en: "Report", zh: "上报"}
     watch: {en: "The task takes four seconds. Watch it finish.", zh: "这个任务需要四秒。观察它运行结束。"}
     until: {job_done: job-1}
     say:
-      en: "The kubelet reported that A0 had succeeded. With that result in the log, the Job is complete, and the cores of {home} are free again."
-      zh: "kubelet 上报了 A0 已成功结束。这个结果写入日志后，Job 即告完成，{home} 的核也被释放。"
+      en: "The kubelet reported that F had succeeded. With that result in the log, the Job is complete, and the cores of {home} are free again."
+      zh: "kubelet 上报了 F 已成功结束。这个结果写入日志后，Job 即告完成，{home} 的核也被释放。"
     claim: {status: phase = Succeeded, of: Pod/default/job-1-0, empty: $home}
     look: {panel: pod, pod: job-1-0, machine: $home, slot: $slot_of(Succeeded)}
   - title: {en: "Desired state", zh: "期望状态"}

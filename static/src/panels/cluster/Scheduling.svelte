@@ -3,9 +3,11 @@
 The Kubernetes layer: the task queue and the compute nodes. A task moves to its node when its binding is committed.
 -->
 <script lang="ts">
+  import { following } from '../../follow/following.svelte';
   import type { Rect } from '../../geometry/plane';
   import { ui } from '../../i18n';
   import { currentNodeFailures } from '../../model/shared.svelte';
+  import { nodesOf } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { podId } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
@@ -21,7 +23,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import PodProblem from './PodProblem.svelte';
   import { taskKey } from './task_key';
   import { taskLayout } from './task_layout';
-  import { queueOf } from './task_queue';
+  import { ONE_TASK, queueOf } from './task_queue';
   import TaskMark from './TaskMark.svelte';
   import { tilesOf, withFreeCores } from './tasks';
   import Tasks from './Tasks.svelte';
@@ -54,7 +56,11 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
       tiles: app.look?.panel === 'pod' ? nodes.map((tile) => withFreeCores(state, tile)) : nodes,
     };
   });
-  const layout = $derived(taskLayout(queue, tiles, { width, height, unit, named, followed }));
+  /** A lesson's reader adds tasks only once they have left its recording, and a challenge may forbid it. */
+  const addsTasks = $derived(
+    app.canCreate && !app.embedded && (app.look === null || app.branchBeforeCommand === null) && (app.allowedCommands?.includes(ONE_TASK.type) ?? true) && (app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0),
+  );
+  const layout = $derived(taskLayout(queue, tiles, { width, height, unit, named, followed, addsTasks }));
   const key = $derived(taskKey(layout));
   const outlines = $derived.by(() => {
     if (app.look === null) return [];
@@ -74,6 +80,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     {#if height > 0}
       <div class="queue" class:blocked={queue.blocked} style={box(layout.queue)} data-waiting={waiting}>
         <b>{ui('cluster-queue')}</b>
+        {#if addsTasks}<button class="add" disabled={!app.canAct} title={app.disabledReason || ui('cluster-add-task-about')} onclick={() => app.send(ONE_TASK)}>{ui('cluster-add-task')}</button>{/if}
         <div class="reason">
           <span title={queue.reason}>{queue.reason}</span>
           {#if queue.unschedulable}
@@ -106,7 +113,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
             lines={place.lines}
             highlighted={app.highlighted.has(tile.id)}
           />{/snippet}
-        <div class="tile" style={box(place)} data-compute={tile.id} data-tasks={tile.tasks.length}>
+        <div class="tile" class:dimmed={!tile.isZone && following.dims('node', tile.id)} style={box(place)} data-compute={tile.id} data-tasks={tile.tasks.length}>
           {#if tile.isZone}
             <button disabled={app.embedded} onclick={() => showView(app, 'panel', 'nodes')}>
               {@render face()}
@@ -134,22 +141,23 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
         </span>{/each}
     {/if}
   </div>
+  {#snippet swatches(entries: typeof key.shapes)}
+    {#each entries as { shape, hue, label } (`${shape} ${hue}`)}
+      <i style:--hue={hue === undefined ? undefined : `var(--family-${hue})`}><TaskMark {shape} /></i>
+      <span title={label}>{label}</span>
+    {/each}
+  {/snippet}
   <div class="task-key">
     <p>
-      {#each key.colours as { hue, label } (hue)}
-        <i style:--hue="var(--family-{hue})"><TaskMark shape="running" /></i><span title={label}>
-          {label}
-        </span>
-      {/each}
+      {@render swatches(key.colours)}
       <i class="bar"></i><span title={ui('cluster-key-cpu')}>{ui('cluster-key-cpu')}</span>
     </p>
-    <p>
-      {#each key.shapes as { shape, label } (shape)}<i><TaskMark {shape} /></i><span title={label}>
-          {label}
-        </span>{/each}
-    </p>
+    <p>{@render swatches(key.shapes)}</p>
     {#if !asking}<PodProblem {followed} />{/if}
   </div>
+  {#if continued && app.view === 'dash' && app.look === null && !app.embedded}
+    <p class="hint">{ui(app.canCreate ? 'cluster-hint' : 'cluster-hint-read-only')}</p>
+  {/if}
 </section>
 
 <style>
@@ -165,7 +173,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   }
   .queue {
     display: grid;
-    grid-template: 1fr auto / minmax(0, 1fr);
+    grid-template: 1fr auto / minmax(0, 1fr) auto;
     align-items: center;
     padding: 0.2em 0.5em;
     border: 1px solid var(--line-strong);
@@ -176,7 +184,30 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     border-color: var(--bad);
     background: var(--bad-soft);
   }
+  .add {
+    position: relative;
+    width: 4.9em;
+    height: 1.85em;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    background: var(--surface-2);
+    font-weight: 600;
+  }
+  .add:hover:enabled {
+    background: var(--surface-3);
+  }
+  .add:disabled {
+    color: var(--ink-3);
+  }
+  @media (pointer: coarse) {
+    .add::after {
+      content: '';
+      position: absolute;
+      inset: -10px -4px;
+    }
+  }
   .reason {
+    grid-column: 1 / -1;
     display: flex;
     align-items: center;
     gap: 0.7em;
@@ -184,6 +215,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   }
   .reason > span,
   .task-key span,
+  .hint,
   h3 {
     color: var(--ink-2);
     white-space: nowrap;

@@ -1,10 +1,14 @@
 <!--
 @component
-The tasks, above the queue and the tiles. They share one tab stop: a click or an arrow key chooses the task to follow.
+The tasks, above the queue and the tiles. They share one tab stop: arrow keys choose a task, and Enter or a click opens its menu.
 -->
 <script lang="ts">
+  import { following } from '../../follow/following.svelte';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
+  import { explainPlacement } from '../../page/explained_pod.svelte';
+  import { showView } from '../../page/views.svelte';
+  import ContextMenu, { type MenuItem } from '../../widgets/ContextMenu.svelte';
   import { SHAPES } from './task_key';
   import type { TaskLayout } from './task_layout';
   import TaskMark from './TaskMark.svelte';
@@ -16,8 +20,27 @@ The tasks, above the queue and the tiles. They share one tab stop: a click or an
   const current = $derived(layout.tasks.findIndex(({ task }) => task.id === followed));
   // A stable order keeps each element in place in the DOM, so that its transition plays.
   const tasks = $derived(layout.tasks.toSorted((a, b) => (a.task.id < b.task.id ? -1 : 1)));
+  let menuFor = $state('');
+  const opened = $derived(menuFor === followed ? layout.tasks[current]?.task : undefined);
+
+  function itemsOf(id: string): MenuItem[] {
+    const [namespace, name] = id.split('/');
+    const items: MenuItem[] = [{ label: ui('task-follow'), run: () => following.start(app, { kind: 'pod', id }) }];
+    if (app.view === 'dash')
+      items.push(
+        { label: ui('why-here'), run: () => explainPlacement(app, id) },
+        { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') },
+      );
+    if (app.allowedCommands?.includes('delete-pod') ?? true)
+      items.push({ label: ui('task-delete'), disabled: !app.canAct, run: () => void app.send({ type: 'delete-pod', namespace, name }) });
+    return items;
+  }
 
   function onkeydown(event: KeyboardEvent): void {
+    if (event.key === 'Enter' && layout.tasks.length > 0) {
+      event.preventDefault();
+      return toggleMenu(layout.tasks[Math.max(0, current)]!.task.id);
+    }
     const step = STEPS[event.key];
     if (step === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
@@ -27,7 +50,13 @@ The tasks, above the queue and the tiles. They share one tab stop: a click or an
 
   function onclick({ target }: MouseEvent): void {
     const id = (target as Element).closest<HTMLElement>('[data-task]')?.dataset.task;
-    if (id !== undefined) app.select(id === followed ? null : 'Pod', id);
+    if (id !== undefined) toggleMenu(id);
+  }
+
+  function toggleMenu(id: string): void {
+    const closes = app.embedded ? id === followed : id === opened?.id;
+    app.select(closes ? null : 'Pod', id);
+    menuFor = closes || app.embedded ? '' : id;
   }
 </script>
 
@@ -46,6 +75,7 @@ The tasks, above the queue and the tiles. They share one tab stop: a click or an
       id="{uid}-{task.id}"
       class="task {task.state} {form}"
       class:highlighted={task.id === followed}
+      class:dimmed={following.dims('pod', task.id)}
       role="option"
       aria-selected={task.id === followed}
       aria-label={task.description}
@@ -64,6 +94,11 @@ The tasks, above the queue and the tiles. They share one tab stop: a click or an
     </div>
   {/each}
 </div>
+{#if opened}
+  {#key opened.id}
+    <ContextMenu title={opened.description} items={itemsOf(opened.id)} anchor={document.getElementById(`${uid}-${opened.id}`) ?? undefined} onclose={() => (menuFor = '')} />
+  {/key}
+{/if}
 
 <style>
   .tasks {

@@ -21,8 +21,15 @@ export const SHAPES: Readonly<Record<Task['state'], Shape>> = {
 
 export interface TaskKey {
   /** One entry for each colour. Workloads share colours if there are many. */
-  colours: { hue: number; label: string }[];
-  shapes: { shape: Shape; label: string }[];
+  colours: Swatch[];
+  shapes: Swatch[];
+}
+
+/** A swatch has the colour and shape of a task that is drawn. */
+interface Swatch {
+  shape: Shape;
+  hue: number | undefined;
+  label: string;
 }
 
 const ORDER: readonly Shape[] = [
@@ -37,18 +44,23 @@ const ORDER: readonly Shape[] = [
 ];
 
 export function taskKey({ tasks, placeholders }: TaskLayout): TaskKey {
-  const workloads = new Map<number, Set<string>>();
-  const used = new Set<Shape>(placeholders.length > 0 ? ['uncommitted'] : []);
+  const workloads = new Map<number, { shape: Shape; names: Set<string> }>();
+  const hues = new Map<Shape, number | undefined>(placeholders.length > 0 ? [['uncommitted', undefined]] : []);
   for (const { task, form } of tasks) {
-    workloads.set(task.hue, (workloads.get(task.hue) ?? new Set<string>()).add(task.workload));
-    used.add(SHAPES[task.state]);
-    if (task.guarded && form === 'wide') used.add('guarded');
+    const shape = SHAPES[task.state];
+    const workload = workloads.get(task.hue) ?? { shape, names: new Set() };
+    workload.names.add(task.workload);
+    if (shape === 'running') workload.shape = shape;
+    workloads.set(task.hue, workload);
+    if (!hues.has(shape)) hues.set(shape, task.hue);
+    if (task.guarded && form === 'wide') hues.set('guarded', undefined);
   }
-  const colours = [...workloads].map(([hue, names]) => ({ hue, label: [...names].sort(byName).join(', ') }));
+  const colours = [...workloads].map(([hue, { shape, names }]) => ({ shape, hue, label: [...names].sort(byName).join(', ') }));
   return {
     colours: colours.sort((a, b) => byName(a.label, b.label)),
-    shapes: ORDER.filter((shape) => used.has(shape)).map((shape) => ({
+    shapes: ORDER.filter((shape) => hues.has(shape)).map((shape) => ({
       shape,
+      hue: hues.get(shape),
       label: ui(`cluster-key-${shape}`),
     })),
   };

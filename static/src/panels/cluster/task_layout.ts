@@ -35,18 +35,22 @@ export interface Canvas {
   named: boolean;
   /** The ID of a pod that is never left out, or "". */
   followed: string;
+  /** Leave room for the queue's button. */
+  addsTasks?: boolean;
 }
 
 const GAP = 6;
 const PAD = 6;
 const SPACING = 3;
 const LINE = 17;
-const QUEUE = { height: 60, titleWidth: 62 };
+const QUEUE = { height: 60, titleWidth: 62, buttonWidth: 74 };
 const TITLE_HEIGHT = 25;
 const ZONE_HEIGHT = 22;
 const NODES_PER_COLUMN = 3;
 const COLUMNS_MAX = 4;
 const TILE_WIDTH_MIN = 112;
+/** Taller tiles would be mostly empty, unless each task has a row of its own. */
+const TILE_HEIGHT_MAX = 130;
 /** A wide task stretches to fill its row. */
 const SIZES: Readonly<Record<Form, { w: number; h: number }>> = {
   wide: { w: 170, h: 24 },
@@ -80,12 +84,14 @@ function gridOf(area: Rect, columns: number, rows: number, gap: number) {
   });
 }
 
-function plainBoxes(tiles: readonly Tile[], area: Rect, unit: number): Rect[] {
+function plainBoxes(tiles: readonly Tile[], area: Rect, { unit, named }: Canvas): Rect[] {
+  const heightOf = (columns: number): number => Math.ceil(tiles.length / columns) * (TILE_HEIGHT_MAX + GAP) * unit;
   const fit = Math.floor((area.w / unit + GAP) / (TILE_WIDTH_MIN + GAP));
-  const wanted = tiles.length > 9 ? COLUMNS_MAX : tiles.length === 4 ? 2 : 3;
+  const wanted = tiles.length > 9 ? COLUMNS_MAX : tiles.length === 4 || (!named && 0.85 * heightOf(2) <= area.h) ? 2 : 3;
   const stacked = tiles[0]?.isZone === true && tiles.length <= NODES_PER_COLUMN;
   const columns = stacked ? 1 : Math.min(tiles.length, wanted, Math.max(3, fit));
-  const cell = gridOf(area, columns, Math.ceil(tiles.length / columns), GAP * unit);
+  const h = named ? area.h : Math.min(area.h, heightOf(columns));
+  const cell = gridOf({ ...area, h }, columns, Math.ceil(tiles.length / columns), GAP * unit);
   return tiles.map((_, index) => cell(index % columns, Math.floor(index / columns)));
 }
 
@@ -149,7 +155,7 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
   const top = queueBox.h + GAP * unit;
   const area = { x: 0, y: top, w: width, h: height - top };
   const { boxes, zones } = (named && zonedBoxes(tiles, area, unit)) || {
-    boxes: plainBoxes(tiles, area, unit),
+    boxes: plainBoxes(tiles, area, canvas),
     zones: [],
   };
   const layout: TaskLayout = {
@@ -169,7 +175,7 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
   };
   fill(
     layout,
-    { x: left, y: pad, w: width - left - pad, h: SIZES.short.h * unit + 1 },
+    { x: left, y: pad, w: width - left - pad - (canvas.addsTasks ? QUEUE.buttonWidth * unit : 0), h: SIZES.short.h * unit + 1 },
     forms,
     waiting,
     canvas,

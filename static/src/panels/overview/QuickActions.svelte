@@ -1,29 +1,26 @@
 <!--
 @component
-The buttons below the overview's drawing: kill the leader, partition or heal the network, submit tasks and restart crashed nodes.
+The buttons below the overview's drawing: kill the leader, partition or heal the network, and restart crashed nodes.
 -->
 <script lang="ts">
   import { attempt } from '../../challenges/attempt.svelte';
   import { HEALTH_KINDS } from '../../model/health';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
-  import { branchHere } from '../../page/branch';
-  import { singleClick } from '../../page/single_click';
   import { showView } from '../../page/views.svelte';
   import { allowedActions, quickActions, type QuickAction } from './actions';
 
   const app = useApp();
-  const canBranch = $derived(!app.live && !app.canAct && app.canCreate && app.connection === 'connected');
   const actions = $derived.by(() => {
     for (const kind of HEALTH_KINDS) app.kind(kind);
     return allowedActions(quickActions(app.timeline.state), attempt.challenge?.may);
   });
 
-  function perform({ id, command }: QuickAction): void {
+  function perform({ command }: QuickAction): void {
     if (command === undefined) return;
     void app.send(command);
     // On a phone the stage is taller than the screen, so show the part that will change.
-    const result = document.querySelector(`[data-stage] ${id === 'submit' ? '[data-waiting]' : '[data-replica]'}`);
+    const result = document.querySelector('[data-stage] [data-replica]');
     if (matchMedia('(max-width: 1023px)').matches) (result?.closest('.layer') ?? result)?.scrollIntoView({ block: 'start' });
   }
 </script>
@@ -34,9 +31,7 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   {/each}
   {#if attempt.topic === 'pods'}<button class="big-button" onclick={() => showView(app, 'panel', 'nodes')}>{ui('challenge-node-actions')}</button>
   {:else if attempt.topic === 'votes'}<button class="big-button" onclick={() => showView(app, 'side', 'faults')}>{ui('challenge-faults')}</button>{/if}
-  {#if canBranch}<button class="big-button" title={ui('overview-branch-about')} onclick={singleClick(() => branchHere(app))}>{ui('branch-here')}</button>
-    <p>{ui('overview-in-past')}</p>
-  {:else if app.disabledReason}<p>{app.disabledReason}</p>{/if}
+  {#if app.disabledReason}<p>{app.disabledReason}</p>{/if}
 </div>
 
 <style>

@@ -7,14 +7,11 @@ import { batch, unbatch } from '../../wire/batch';
 import type { Command } from '../../wire/socket';
 
 export interface QuickAction {
-  id: 'kill' | 'restart' | 'network' | 'submit' | `propose-${string}`;
+  id: 'kill' | 'restart' | 'network' | `propose-${string}`;
   label: string;
   /** Undefined while the action is not possible. */
   command: Command | undefined;
 }
-
-/** Large enough that a few submissions fill the default cluster, and long enough to outlast an election. */
-const TASKS = { type: 'submit-tasks', count: 6, cpu_milli: 1000, memory_mib: 256, duration_ms: 30_000 } as const;
 
 /** Cut off the largest minority of the replicas that includes the leader, so that the others can elect a new one. */
 export function partitionCommand(state: Entities): Command | undefined {
@@ -44,7 +41,6 @@ export function quickActions(state: Entities): QuickAction[] {
     isFullyConnected(state)
       ? { id: 'network', label: ui('overview-partition'), command: partitionCommand(state) }
       : { id: 'network', label: ui('key-heal'), command: { type: 'heal-network' } },
-    nodesOf(state, 'api').length > 0 && { id: 'submit', label: ui('overview-submit', { count: TASKS.count }), command: TASKS },
     crashed.length > 0 && {
       id: 'restart',
       label: crashed.length === 1 ? ui('overview-restart-one', { node: crashed[0] }) : ui('overview-restart-all', { count: crashed.length }),
