@@ -22,8 +22,8 @@ from app.orchestration.objects.node import Node
 from app.orchestration.protocol.api_events import ClientAnswered
 from app.orchestration.protocol.client_operations import ApiWrite
 from app.orchestration.protocol.commands import ApiRequest, UndoRollout
-from app.orchestration.settings import KubeSettings
 from app.orchestration.protocol.events import ObjectDeleted, ObjectStored
+from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.api_write import DRY_RUN_UID
 from app.orchestration.store.default_objects import stored_or_default

@@ -70,7 +70,7 @@ def test_branch_notice_closes_when_another_run_opens(explore: Page) -> None:
 @pytest.mark.look(width=390, height=750)
 def test_phone_scrolls_to_the_result_of_an_action(explore: Page) -> None:
     explore.get_by_role("button", name=text("ui-cluster-add-task")).click()
-    queue = box(explore.locator("[data-waiting='6']"))
+    queue = box(explore.locator("[data-waiting='1']"))
     assert queue["y"] >= 0
     assert queue["y"] + queue["height"] <= box(explore.locator("[data-status]"))["y"]
     explore.get_by_role("button", name=text("ui-overview-kill-leader")).click()

@@ -58,7 +58,11 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   });
   /** A lesson's reader adds tasks only once they have left its recording, and a challenge may forbid it. */
   const addsTasks = $derived(
-    app.canCreate && !app.embedded && (app.look === null || app.branchBeforeCommand === null) && (app.allowedCommands?.includes(ONE_TASK.type) ?? true) && (app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0),
+    app.canCreate &&
+      !app.embedded &&
+      (app.look === null || app.branchBeforeCommand === null) &&
+      (app.allowedCommands?.includes(ONE_TASK.type) ?? true) &&
+      (app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0),
   );
   const layout = $derived(taskLayout(queue, tiles, { width, height, unit, named, followed, addsTasks }));
   const key = $derived(taskKey(layout));
@@ -80,7 +84,14 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     {#if height > 0}
       <div class="queue" class:blocked={queue.blocked} style={box(layout.queue)} data-waiting={waiting}>
         <b>{ui('cluster-queue')}</b>
-        {#if addsTasks}<button class="add" disabled={!app.canAct} title={app.disabledReason || ui('cluster-add-task-about')} onclick={() => app.send(ONE_TASK)}>{ui('cluster-add-task')}</button>{/if}
+        {#if addsTasks}<button
+            class="add"
+            disabled={!app.canAct}
+            title={app.disabledReason || ui('cluster-add-task-about')}
+            onclick={() => app.send(ONE_TASK)}
+          >
+            {ui('cluster-add-task')}
+          </button>{/if}
         <div class="reason">
           <span title={queue.reason}>{queue.reason}</span>
           {#if queue.unschedulable}
@@ -113,7 +124,13 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
             lines={place.lines}
             highlighted={app.highlighted.has(tile.id)}
           />{/snippet}
-        <div class="tile" class:dimmed={!tile.isZone && following.dims('node', tile.id)} style={box(place)} data-compute={tile.id} data-tasks={tile.tasks.length}>
+        <div
+          class="tile"
+          class:dimmed={!tile.isZone && following.dims('node', tile.id)}
+          style={box(place)}
+          data-compute={tile.id}
+          data-tasks={tile.tasks.length}
+        >
           {#if tile.isZone}
             <button disabled={app.embedded} onclick={() => showView(app, 'panel', 'nodes')}>
               {@render face()}

@@ -25,14 +25,20 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
 
   function itemsOf(id: string): MenuItem[] {
     const [namespace, name] = id.split('/');
-    const items: MenuItem[] = [{ label: ui('task-follow'), run: () => following.start(app, { kind: 'pod', id }) }];
+    const items: MenuItem[] = [
+      { label: ui('task-follow'), run: () => following.start(app, { kind: 'pod', id }) },
+    ];
     if (app.view === 'dash')
       items.push(
         { label: ui('why-here'), run: () => explainPlacement(app, id) },
         { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') },
       );
     if (app.allowedCommands?.includes('delete-pod') ?? true)
-      items.push({ label: ui('task-delete'), disabled: !app.canAct, run: () => void app.send({ type: 'delete-pod', namespace, name }) });
+      items.push({
+        label: ui('task-delete'),
+        disabled: !app.canAct,
+        run: () => void app.send({ type: 'delete-pod', namespace, name }),
+      });
     return items;
   }
 
@@ -96,7 +102,12 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
 </div>
 {#if opened}
   {#key opened.id}
-    <ContextMenu title={opened.description} items={itemsOf(opened.id)} anchor={document.getElementById(`${uid}-${opened.id}`) ?? undefined} onclose={() => (menuFor = '')} />
+    <ContextMenu
+      title={opened.description}
+      items={itemsOf(opened.id)}
+      anchor={document.getElementById(`${uid}-${opened.id}`) ?? undefined}
+      onclose={() => (menuFor = '')}
+    />
   {/key}
 {/if}
 

@@ -45,7 +45,9 @@ const ORDER: readonly Shape[] = [
 
 export function taskKey({ tasks, placeholders }: TaskLayout): TaskKey {
   const workloads = new Map<number, { shape: Shape; names: Set<string> }>();
-  const hues = new Map<Shape, number | undefined>(placeholders.length > 0 ? [['uncommitted', undefined]] : []);
+  const hues = new Map<Shape, number | undefined>(
+    placeholders.length > 0 ? [['uncommitted', undefined]] : [],
+  );
   for (const { task, form } of tasks) {
     const shape = SHAPES[task.state];
     const workload = workloads.get(task.hue) ?? { shape, names: new Set() };
@@ -55,7 +57,13 @@ export function taskKey({ tasks, placeholders }: TaskLayout): TaskKey {
     if (!hues.has(shape)) hues.set(shape, task.hue);
     if (task.guarded && form === 'wide') hues.set('guarded', undefined);
   }
-  const colours = [...workloads].map(([hue, { shape, names }]) => ({ shape, hue, label: [...names].sort(byName).join(', ') }));
+  // The colours already show running tasks, so that shape needs a label only beside another.
+  if (hues.size === 1) hues.delete('running');
+  const colours = [...workloads].map(([hue, { shape, names }]) => ({
+    shape,
+    hue,
+    label: [...names].sort(byName).join(', '),
+  }));
   return {
     colours: colours.sort((a, b) => byName(a.label, b.label)),
     shapes: ORDER.filter((shape) => hues.has(shape)).map((shape) => ({

@@ -50,7 +50,7 @@ const NODES_PER_COLUMN = 3;
 const COLUMNS_MAX = 4;
 const TILE_WIDTH_MIN = 112;
 /** Taller tiles would be mostly empty, unless each task has a row of its own. */
-const TILE_HEIGHT_MAX = 130;
+const TILE_HEIGHT_MAX = 115;
 /** A wide task stretches to fill its row. */
 const SIZES: Readonly<Record<Form, { w: number; h: number }>> = {
   wide: { w: 170, h: 24 },
@@ -85,9 +85,11 @@ function gridOf(area: Rect, columns: number, rows: number, gap: number) {
 }
 
 function plainBoxes(tiles: readonly Tile[], area: Rect, { unit, named }: Canvas): Rect[] {
-  const heightOf = (columns: number): number => Math.ceil(tiles.length / columns) * (TILE_HEIGHT_MAX + GAP) * unit;
+  const heightOf = (columns: number): number =>
+    Math.ceil(tiles.length / columns) * (TILE_HEIGHT_MAX + GAP) * unit;
   const fit = Math.floor((area.w / unit + GAP) / (TILE_WIDTH_MIN + GAP));
-  const wanted = tiles.length > 9 ? COLUMNS_MAX : tiles.length === 4 || (!named && 0.85 * heightOf(2) <= area.h) ? 2 : 3;
+  const wanted =
+    tiles.length > 9 ? COLUMNS_MAX : tiles.length === 4 || (!named && 0.85 * heightOf(2) <= area.h) ? 2 : 3;
   const stacked = tiles[0]?.isZone === true && tiles.length <= NODES_PER_COLUMN;
   const columns = stacked ? 1 : Math.min(tiles.length, wanted, Math.max(3, fit));
   const h = named ? area.h : Math.min(area.h, heightOf(columns));
@@ -175,7 +177,12 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
   };
   fill(
     layout,
-    { x: left, y: pad, w: width - left - pad - (canvas.addsTasks ? QUEUE.buttonWidth * unit : 0), h: SIZES.short.h * unit + 1 },
+    {
+      x: left,
+      y: pad,
+      w: width - left - pad - (canvas.addsTasks ? QUEUE.buttonWidth * unit : 0),
+      h: SIZES.short.h * unit + 1,
+    },
     forms,
     waiting,
     canvas,

@@ -24,7 +24,13 @@ export interface Queue {
 }
 
 /** What the queue's button submits. It runs long enough to be followed and interfered with. */
-export const ONE_TASK = { type: 'submit-tasks', count: 1, cpu_milli: 1000, memory_mib: 256, duration_ms: 60_000 } as const;
+export const ONE_TASK = {
+  type: 'submit-tasks',
+  count: 1,
+  cpu_milli: 1000,
+  memory_mib: 256,
+  duration_ms: 60_000,
+} as const;
 
 /** More tasks than this never fit in the queue's box. */
 const TASKS_MAX = 100;
