@@ -188,10 +188,10 @@ it.each([
       ['lease', 'c1'],
       ['bind', 'job-1-3', 'c2'],
     ],
-    'A3→c2',
+    'A→c2',
   ],
-  [[['bind', 'job-1-3', 'gpu-worker-42']], 'bind A3'],
-  [[['status', 'job-1-3', 'Succeeded']], 'A3 done'],
+  [[['bind', 'job-1-3', 'gpu-worker-42']], 'bind A'],
+  [[['status', 'job-1-3', 'Succeeded']], 'A done'],
   [[['create', 'Job', 'job-']], '+Job'],
   [[['reconfigure', 1, 'remove', 's2']], '−s2'],
   [
@@ -205,5 +205,5 @@ it.each([
   ],
   [[], 'no-op'],
 ])('labels %j as %s', (value, expected) => {
-  expect(entryLabel(stateOf({}), value)).toBe(expected);
+  expect(entryLabel(stateOf({ 'task-number': { 'default/job-1-3': { number: 0 } } }), value)).toBe(expected);
 });
