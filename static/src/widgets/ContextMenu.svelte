@@ -16,6 +16,9 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
     /** Returns the confirmation text when the item is chosen. If set, the item must be confirmed. */
     confirm?: () => string;
   }
+
+  /** "done": an item was chosen. */
+  export type CloseReason = 'done' | 'escape' | 'outside';
 </script>
 
 <script lang="ts">
@@ -34,9 +37,9 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
     y?: number;
     /** End at `y` instead of starting there, for a button at the bottom of the window. */
     above?: boolean;
-    onclose: () => void;
+    onclose: (reason: CloseReason) => void;
     /** Shown between the title and the items. An element with `data-autofocus` gets the focus instead of the first item. */
-    children?: Snippet;
+    children?: Snippet | undefined;
   }
 
   let { title, items = [], anchor, x = 0, y = 0, above = false, onclose, children }: Props = $props();
@@ -48,7 +51,7 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   let expanded = $state(false);
   let size = $state({ w: 0, h: 0 });
   let viewportChanges = $state(0);
-  const shown = $derived(items.filter((item) => expanded || !item.secondary));
+  const shown = $derived([...items.filter((item) => !item.secondary), ...items.filter((item) => expanded && item.secondary)]);
   const position = $derived.by(() => {
     void viewportChanges;
     const box = anchor?.getBoundingClientRect();
@@ -60,6 +63,8 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   $effect(() => {
     const element = menu!;
     const previousFocus = document.activeElement;
+    // After a click, no item gets the focus, so that Space still pauses the run instead of choosing it.
+    const byKeyboard = previousFocus !== null && previousFocus.matches(':focus-visible');
     // In the top layer, no ancestor can clip, cover or dim it.
     if ('showPopover' in HTMLElement.prototype) {
       element.popover = 'manual';
@@ -67,15 +72,15 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
     }
     size = { w: element.offsetWidth, h: element.offsetHeight };
     const first = ['[data-autofocus]:not(:disabled)', '[role=menuitem]:not(:disabled)'].map((selector) => element.querySelector<HTMLElement>(selector));
-    untrack(() => (first[0] ?? first[1] ?? element).focus({ preventScroll: true }));
+    untrack(() => (first[0] ?? (byKeyboard ? (first[1] ?? controls()[0]) : null) ?? element).focus({ preventScroll: true }));
     return () => {
       const hasFocus = document.activeElement === document.body || element.contains(document.activeElement);
-      if (hasFocus && (previousFocus instanceof HTMLElement || previousFocus instanceof SVGElement)) previousFocus.focus({ preventScroll: true });
+      if (hasFocus && byKeyboard && (previousFocus instanceof HTMLElement || previousFocus instanceof SVGElement)) previousFocus.focus({ preventScroll: true });
     };
   });
 
   function run(item: MenuItem): void {
-    if (!item.keepsOpen) onclose();
+    if (!item.keepsOpen) onclose('done');
     item.run();
   }
 
@@ -85,23 +90,22 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   }
 
   async function expand(): Promise<void> {
-    const before = controls();
     expanded = true;
     await tick();
-    (controls().find((control) => !before.includes(control)) ?? menu)?.focus();
+    (menu?.querySelector<HTMLElement>('[data-secondary]:not(:disabled)') ?? menu)?.focus();
   }
 
   const focus = (button: HTMLButtonElement) => button.focus();
 
   function onKeyDown(event: KeyboardEvent): void {
     const target = event.target as HTMLElement;
-    if (event.key === 'Escape' || (event.key === 'Tab' && children === undefined)) return void (event.preventDefault(), onclose());
+    if (event.key === 'Escape' || (event.key === 'Tab' && children === undefined)) return void (event.preventDefault(), onclose('escape'));
     const arrow = target.matches('select') ? 0 : event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
     const by = event.key === 'Tab' ? (event.shiftKey ? -1 : 1) : arrow;
     if (by !== 0) {
       event.preventDefault();
       const all = controls();
-      return all[(all.indexOf(target) + by + all.length) % all.length]?.focus();
+      return all.at(all.includes(target) ? (all.indexOf(target) + by) % all.length : Math.min(0, by))?.focus();
     }
     if (confirming !== null || target.matches('input, select') || event.ctrlKey || event.metaKey || event.altKey) return;
     const item = items.find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase() && !candidate.disabled);
@@ -113,13 +117,13 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   }
 
   function closeIfElsewhere({ target }: PointerEvent): void {
-    if (![menu, anchor].some((element) => element?.contains(target as Node))) onclose();
+    if (![menu, anchor].some((element) => element?.contains(target as Node))) onclose('outside');
   }
 </script>
 
 <svelte:window onpointerdowncapture={closeIfElsewhere} onresize={() => viewportChanges++} onscrollcapture={() => viewportChanges++} />
 
-<div class="menu" role={children ? 'dialog' : 'menu'} aria-label={title} tabindex="-1" bind:this={menu} bind:offsetWidth={size.w} bind:offsetHeight={size.h} style:left="{position.x}px" style:top="{position.y}px" onkeydown={onKeyDown} data-own-keys data-off-slides>
+<div class="menu" role={children ? 'dialog' : 'menu'} aria-label={title} tabindex="-1" bind:this={menu} bind:offsetWidth={size.w} bind:offsetHeight={size.h} style:left="{position.x}px" style:top="{position.y}px" onkeydown={onKeyDown} data-own-keys={confirming === null ? undefined : ''} data-off-slides>
   {#if confirming === null}
     <p class="title">{title}</p>
     {#if children}<div class="content">{@render children()}</div>{/if}
@@ -128,10 +132,10 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
     {#if confirming !== null}{@const { item, text } = confirming}
       <p class="says" id="{id}-says">{text}</p>
       <button role="menuitem" class="bad" aria-describedby="{id}-says" disabled={item.disabled} onclick={() => run(item)}>{item.label}</button>
-      <button role="menuitem" aria-describedby="{id}-says" {@attach focus} onclick={onclose}>{ui('menu-leave')}</button>
+      <button role="menuitem" aria-describedby="{id}-says" {@attach focus} onclick={() => onclose('escape')}>{ui('menu-leave')}</button>
     {:else}
-      {#each shown as item (item.label)}
-        <button role="menuitem" disabled={item.disabled} aria-keyshortcuts={item.key} onclick={() => choose(item)}>{item.label}{#if item.key}<kbd aria-hidden="true">{item.key}</kbd>{/if}</button>
+      {#each shown as item, index (index)}
+        <button role="menuitem" disabled={item.disabled} aria-keyshortcuts={item.key} data-secondary={item.secondary || undefined} onclick={() => choose(item)}>{item.label}{#if item.key}<kbd aria-hidden="true">{item.key}</kbd>{/if}</button>
       {/each}
       {#if shown.length < items.length}<button role="menuitem" onclick={expand}>{formatMessage('stage', 'more')}</button>{/if}
     {/if}
@@ -142,6 +146,7 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
 <style>
   .menu { inset: auto; width: max-content; max-width: min(24em, 100vw - 16px); max-height: calc(100dvh - 16px); margin: 0; overflow-y: auto; border-color: var(--line-strong); color: var(--ink); font-size: max(1em, var(--t-14)); font-weight: 400; line-height: 1.3; text-align: left; white-space: normal; pointer-events: auto; }
   p, .content { padding: 4px 10px 6px; overflow-wrap: anywhere; }
+  .menu:focus-visible { outline: none; }
   .title { font-weight: 600; }
   .not { max-width: 18em; color: var(--ink-2); }
   .says { border-left: 3px solid var(--bad); margin: 4px 0 4px 4px; }

@@ -1,12 +1,17 @@
 <!--
 @component
 The stage of every view: the replicas, the log that they agree on, and the compute nodes that it drives. It fills its container and scales
-with it. During a lesson, `app.look` selects its layers and highlights.
+with it. During a lesson, `app.look` selects its layers and highlights. The canvas replaces them in a neutral run or on request, and so can
+the list.
 -->
 <script lang="ts">
+  import { formatMessage } from '../../i18n';
   import { hasLeaders, nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
+  import NodeList from '../actions/NodeList.svelte';
+  import { stageView } from '../actions/stage_view.svelte';
   import Violation from '../checks/Violation.svelte';
+  import Machines from './canvas/Machines.svelte';
   import Chart from './Chart.svelte';
   import Decree from './Decree.svelte';
   import Key from './Key.svelte';
@@ -32,9 +37,11 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   let { topic, focused = false, minFontPx = 14 }: Props = $props();
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
   const BASE = {
-    replicas: 410,
-    log: 520,
-    tasks: 390,
+    replicas: 400,
+    log: 580,
+    tasks: 340,
+    /** The replicas or the tasks, where they have more room because a layer is left out. */
+    roomy: 520,
     namedTasks: 800,
     decree: 840,
     chart: 410,
@@ -71,17 +78,19 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     decree
       ? [BASE.decree]
       : [
-          ...(consensus ? [log ? BASE.replicas : BASE.log] : []),
+          ...(consensus ? [log ? BASE.replicas : BASE.roomy] : []),
           ...(log ? [BASE.log] : chart ? [BASE.chart] : []),
-          ...(kubernetes ? [topic === 'pods' ? BASE.namedTasks : consensus ? BASE.tasks : BASE.log] : []),
+          ...(kubernetes ? [topic === 'pods' ? BASE.namedTasks : consensus ? BASE.tasks : BASE.roomy] : []),
         ],
   );
   const widthOf = (layers: number): number => widths.slice(0, layers).reduce((sum, one) => sum + one, 0);
+  /** In Explore, half of any extra width goes to more log columns rather than to larger text. */
+  const fit = $derived((width / widthOf(widths.length)) ** (app.view === 'dash' && app.look === null && log && !decree ? 0.5 : 1));
   const unit = $derived(
     Math.max(
       1,
       minFontPx / 14,
-      Math.min(width / widthOf(widths.length), height / (BASE.height + (strip ? BASE.strip : 0))),
+      Math.min(fit, height / (BASE.height + (strip ? BASE.strip : 0))),
     ),
   );
   const columns = $derived(
@@ -92,6 +101,9 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   const hasTiles = $derived(
     (app.kind('node'), kubernetes && nodesOf(app.timeline.state, 'compute').length <= TILES_MAX),
   );
+
+  // Another run or a lesson starts with the drawing.
+  $effect(() => () => void (stageView.mode = 'drawing'));
 
   // Stacked layers may not all fit, so scroll to the one that a lesson step highlights.
   $effect(() => {
@@ -106,11 +118,17 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   class:compact
   class:crowded
   class:with-strip={strip !== undefined}
-  class:wide={!decree && !wraps && width >= BANNER_WIDTH * unit}
+  class:wide={!decree && !app.isNeutral && stageView.mode === 'drawing' && !wraps && width >= BANNER_WIDTH * unit}
   style:font-size="{14 * unit}px"
   bind:offsetWidth={width}
   bind:offsetHeight={height}
 >
+  {#if stageView.mode !== 'drawing'}
+    <button class="btn back" onclick={() => (stageView.mode = 'drawing')} data-off-slides>{formatMessage('stage', 'back')}</button>
+  {/if}
+  {#if stageView.mode === 'list'}<NodeList />
+  {:else if app.isNeutral || stageView.mode === 'machines'}<Machines />
+  {:else}
   <div
     class="layers"
     class:decree
@@ -141,7 +159,8 @@ with it. During a lesson, `app.look` selects its layers and highlights.
   </div>
   {#if decree && app.look?.chart}<div class="strip"><Chart chart={app.look.chart} compact /></div>
   {:else if strip === 'operations'}<Requests {unit} />{:else if strip === 'pod'}<PodProgress {compact} />{/if}
-  <Violation />
+  {/if}
+  {#if !app.isTest}<Violation />{/if}
 </div>
 
 <style>
@@ -151,6 +170,18 @@ with it. During a lesson, `app.look` selects its layers and highlights.
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+  }
+  .back {
+    flex: none;
+    align-self: start;
+    min-height: var(--hit);
+    margin: var(--s-1) var(--s-4) 0;
+    font-size: 1em;
+  }
+  /* Terms and values own the colours here, so consensus messages differ only in shape. */
+  .layers :global(:is(.links, .gl)) {
+    --p1: var(--ink);
+    --p2: var(--ink);
   }
   /* A violation takes the place of the headings, so that nothing moves. */
   .wide {

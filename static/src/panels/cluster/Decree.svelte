@@ -66,15 +66,15 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
   <div class="drawing" bind:clientWidth={width} bind:clientHeight={height} style:min-height="{minHeight}px" style:font-size="{rows.fontPx}px" style:line-height={LINE_HEIGHT}>
     {#if height > 0}
       <Outlines {outlines} />
-      <Traffic ring={{ places: rows.nodes, barriers: [] }} ports={{ client: () => ({ x: 0, y: 0 }), kubernetes: { x: width, y: 0 } }} {pairs} {unit} {throttle}
+      <Traffic ring={{ places: rows.nodes, barriers: [] }} ports={{ client: () => ({ x: 0, y: 0 }), kubernetes: { x: width, y: 0 } }} {pairs} corner="top" {unit} {throttle}
         space={{ ...space, obstacles: [...space.obstacles, ...placedLabels, ...halos] }} inset={Math.max(...[...rows.nodes.values()].map(({ radius }) => radius)) + 10 * unit}
         describe={(message) => messageText(app.timeline.state, message)} />
       {#each rows.titles as title (title.role)}<h3 style={box(title)}>{ui(`decree-${title.role}s`)}</h3>{/each}
       {#each participants as { node, state, mark, value, wants, lines } (node)}
         {@const place = rows.nodes.get(node)!}
-        <div class="participant {state}" class:selected={app.selection?.id === node} data-replica={node} data-state={state} data-value={value}>
+        <div class="participant {state}" data-replica={node} data-state={state} data-value={value}>
           <div class="place" style={box(discOf(place))} style:--radius="{place.radius}px" style:--value={value && colourOf(value)} style:--wants={wants && colourOf(wants)}>
-            <NodeButton {node} description={mark} above={place.y > rows.height / 2} alignRight={place.x > width / 2}>
+            <NodeButton {node} description={mark}>
               <span class="disc" class:filled={value !== ''} class:wants={wants !== ''} class:highlighted={app.highlighted.has(node)}>{node}</span>
             </NodeButton>
             {#if mark}<span class="mark" aria-hidden="true">{mark}</span>{/if}
@@ -92,8 +92,8 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
 
 <style>
   h3, .place, p, .label { position: absolute; }
+  h3, .label { pointer-events: none; }
   h3 { display: flex; align-items: center; color: var(--ink-3); white-space: nowrap; }
-  .selected .place { z-index: 4; }
   .disc { display: grid; place-items: center; width: calc(2 * var(--radius)); aspect-ratio: 1; border: 2px solid var(--line-strong); border-radius: 50%; background: var(--node); font-size: max(1em, .6 * var(--radius)); font-weight: 700; overflow: hidden; transition: background var(--d-calm); }
   .filled { border-color: var(--value); background: var(--value); color: var(--surface); }
   .wants { border: calc(.2 * var(--radius)) solid var(--wants); }

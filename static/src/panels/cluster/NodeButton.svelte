@@ -1,67 +1,106 @@
 <!--
 @component
-Makes a node selectable, and shows its actions next to it while it is selected.
+Makes a drawn machine a button. A click selects it and opens its menu, and a shift-click adds it to the selection. A warning sign marks
+a fault that its drawing does not show, such as a slow disk.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { ui } from '../../i18n';
-  import { canPropose, PROPOSED_VALUES, valueName } from '../../model/roles';
+  import { following } from '../../follow/following.svelte';
+  import { faultTitle } from '../../i18n/faults';
+  import { list, record, text } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
-  import { showView } from '../../page/views.svelte';
-  import { actionsFor, perform } from '../map/actions';
-  import { MapView } from '../map/view.svelte';
+  import type { CloseReason } from '../../widgets/ContextMenu.svelte';
+  import Icon from '../../widgets/Icon.svelte';
+  import NodeMenu from '../actions/NodeMenu.svelte';
 
   interface Props {
     node: string;
     /** The node's state, for screen readers. */
     description: string;
-    /** Where the actions open, so that they stay inside the drawing. */
-    above: boolean;
-    alignRight: boolean;
     children: Snippet;
   }
 
-  let { node, description, above, alignRight, children }: Props = $props();
+  let { node, description, children }: Props = $props();
   const app = useApp();
-  const view = new MapView(app, false);
-  const selected = $derived(app.selection?.kind === 'node' && app.selection.id === node);
-  const proposes = $derived((app.kind('memory'), canPropose(app.timeline.state, node)));
   let button = $state<HTMLButtonElement>();
+  let open = $state(false);
+  const faults = $derived(
+    [...app.kind('fault').values()]
+      .filter(({ nodes, detail }) => list(nodes).includes(node) && !('src' in record(detail)))
+      .map(({ fault }) => faultTitle(text(fault)))
+      .join(', '),
+  );
 
-  function close({ detail }: MouseEvent): void {
-    app.select(null);
-    // A click from the keyboard has no detail.
-    if (detail === 0) button?.focus();
+  function onClick(event: MouseEvent): void {
+    event.preventDefault();
+    if (event.shiftKey && event.type === 'click') return app.toggleSelected(node);
+    open = !open || event.type === 'contextmenu';
+    if (!app.group.has(node)) app.select('node', node);
+  }
+
+  function close(reason: CloseReason): void {
+    open = false;
+    if (reason === 'escape') app.select(null);
   }
 </script>
 
 <div class="anchor">
-  <button class="node" bind:this={button} aria-label="{node} {description}" aria-expanded={selected} disabled={app.embedded}
-    onclick={() => app.select(selected ? null : 'node', node)}>{@render children()}</button>
-  {#if selected}
-    <div class="actions" class:above class:right={alignRight} role="group" aria-label={ui('node-actions', { node })}>
-      {#each proposes ? PROPOSED_VALUES : [] as value (value)}
-        <button disabled={!app.canAct} onclick={(event) => (void app.send({ type: 'propose-value', node, value }), close(event))}>{ui('decree-propose', { value: valueName(value) })}</button>
-      {/each}
-      {#each actionsFor(view.nodes.get(node)?.health ?? 'up').filter(({ code }) => app.allowedCommands?.includes(`${code}-node`) ?? true) as { code, label, enabled } (code)}
-        <button disabled={!enabled || !app.canAct} onclick={(event) => (void perform(app, code, [node], view.layout), close(event))}>{label}</button>
-      {/each}
-      {#if app.view === 'dash'}<button onclick={() => showView(app, 'side', 'inspector')}>{ui('cluster-details')}</button>{/if}
-      {#if app.disabledReason}<p>{app.disabledReason}</p>{/if}
-    </div>
-  {/if}
+  <button
+    class="node"
+    class:hovered={app.hover === node}
+    class:dimmed={following.dims('node', node)}
+    bind:this={button}
+    aria-label={`${node} ${description} ${faults}`.trimEnd()}
+    aria-pressed={app.group.has(node)}
+    aria-haspopup="menu"
+    disabled={app.embedded}
+    onclick={onClick}
+    oncontextmenu={onClick}
+    data-node={node}
+  >
+    {@render children()}
+    {#if faults}<span class="fault" title={faults} data-fault><Icon name="warning" /></span>{/if}
+  </button>
+  {#if open}<NodeMenu {node} anchor={button} onclose={close} />{/if}
 </div>
 
 <style>
-  .anchor { position: relative; }
-  .node { display: block; border-radius: 50%; }
-  .node[aria-expanded='true'] { outline: 2px solid var(--ink); outline-offset: 2px; }
-  .node:hover:enabled { filter: brightness(1.12); }
-  .actions { position: absolute; left: 0; top: calc(100% + 8px); z-index: 5; display: grid; width: max-content; min-width: 8em; max-width: 13em; padding: 4px; border: 1px solid var(--line-strong); border-radius: var(--r-2); background: var(--raise); box-shadow: var(--shadow); }
-  .above { top: auto; bottom: calc(100% + 8px); }
-  .right { left: auto; right: 0; }
-  .actions button { min-height: max(var(--hit), 2.1em); padding: 0 .7em; border-radius: var(--r-1); text-align: left; }
-  .actions button:hover:enabled { background: var(--surface-2); }
-  .actions button:disabled, p { color: var(--ink-3); }
-  p { padding: .3em .7em; }
+  .anchor,
+  .node {
+    position: relative;
+  }
+  .node {
+    display: block;
+    border-radius: 50%;
+    pointer-events: auto;
+  }
+  .node[aria-pressed='true'],
+  .hovered {
+    outline: 2px solid var(--ink);
+    outline-offset: 2px;
+  }
+  .node:focus-visible {
+    outline: 3px solid var(--accent-ink);
+    outline-offset: 2px;
+  }
+  .node:hover:enabled {
+    filter: brightness(1.12);
+  }
+  .fault {
+    position: absolute;
+    inset: -0.3em -0.3em auto auto;
+    z-index: 2;
+    display: flex;
+    padding: 2px;
+    border-radius: 50%;
+    background: var(--bad);
+    color: var(--on-bad);
+  }
+  @media (pointer: coarse) {
+    .node::before {
+      content: '';
+      position: absolute;
+      inset: min(0px, (100% - var(--hit)) / 2);
+    }
+  }
 </style>

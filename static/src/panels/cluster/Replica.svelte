@@ -19,22 +19,22 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     timer?: number | undefined;
     /** Whether it is on a smaller side of a partition. */
     apart: boolean;
-    selected?: boolean;
     highlighted?: boolean;
     /** Wraps the disc in a button. */
     control: Snippet<[disc: Snippet]>;
   }
 
-  let { replica, at, count, timer, apart, selected = false, highlighted = false, control }: Props = $props();
-  const { node, state, label, ballot, ballotLabel, tally } = $derived(replica);
+  let { replica, at, count, timer, apart, highlighted = false, control }: Props = $props();
+  const { node, state, label, ballot, ballotLabel, ballotNumber, tally } = $derived(replica);
   const detailed = $derived(count <= DETAILED_MAX);
+  const ballotFits = $derived(detailed && ballotLabel.length <= (count <= 5 ? 9 : 8));
 </script>
 
 {#snippet disc()}
   <span class="disc" class:highlighted title="{node} {label} {ballotLabel}">
     <b>{node}</b>
     {#if ballot}<small>
-        {detailed ? ballotLabel : tally ? `${tally.votes}/${tally.needed}` : ballot[0]}
+        {!detailed && tally ? `${tally.votes}/${tally.needed}` : ballotFits ? ballotLabel : ballotNumber}
       </small>{/if}
   </span>
 {/snippet}
@@ -42,7 +42,6 @@ A storage node on the stage or on a phone: its term or ballot, its election time
 <div
   class="replica {state}"
   class:apart
-  class:selected
   class:compact={!detailed}
   style:left="{at.x}px"
   style:top="{at.y}px"
@@ -78,9 +77,6 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     width: 0;
     margin-top: calc(-1 * var(--radius));
   }
-  .selected {
-    z-index: 4;
-  }
   .disc {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
@@ -102,7 +98,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     font-size: 1.2em;
   }
   .disc small {
-    margin-inline: -2px;
+    margin-inline: -4px;
     color: var(--term);
     font-size: 1em;
     font-weight: 500;
@@ -147,6 +143,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     color: var(--ink-3);
     line-height: 1.15;
     text-align: center;
+    pointer-events: none;
   }
   .leader .disc {
     background: var(--accent);

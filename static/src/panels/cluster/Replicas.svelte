@@ -5,10 +5,12 @@ The consensus layer: the storage nodes with their roles, terms and election time
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { distance, type Rect } from '../../geometry/plane';
-  import { ui } from '../../i18n';
+  import { formatMessage, termName, ui } from '../../i18n';
+  import { marksOf } from '../../model/health';
   import { nodesOf, protocolOf } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
+  import { allows } from '../actions/commands';
   import { clientOf } from './client';
   import { isAsking, loadRecentEntries } from './lesson.svelte';
   import NodeButton from './NodeButton.svelte';
@@ -17,9 +19,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { regionOf, regionsOf } from './regions';
   import Regions from './Regions.svelte';
   import Replica from './Replica.svelte';
-  import { DETAILED_MAX, partitionSides, radiusOf, replicasOf, timerLeft } from './replicas';
+  import { DETAILED_MAX, markText, partitionSides, radiusOf, replicasOf, timerLeft } from './replicas';
   import { pairsOf, ringOf, withClientInside } from './ring';
   import { routeBetween } from './traffic';
+  import { TILES_MAX } from './tasks';
   import Traffic from './Traffic.svelte';
 
   interface Props {
@@ -31,6 +34,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
 
   let { unit, continued }: Props = $props();
   const CLIENT = { width: 122, widthMin: 104, height: 58 };
+  const API_SERVER = { width: 92, height: 26 };
   /** Finer steps would be invisible, and each one costs a style recalculation. */
   const TIMER_STEPS = 50;
   const RESPONSE_US = 15_000_000;
@@ -45,10 +49,13 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const asking = $derived(isAsking(app));
   const nodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'storage')));
   const clientNodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'client')));
-  const hasApiServer = $derived((app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0));
+  const apiServer = $derived((app.kind('node'), nodesOf(app.timeline.state, 'api')[0]));
+  const hasApiServer = $derived(apiServer !== undefined);
+  const large = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length > TILES_MAX));
   const detailed = $derived(nodes.length <= DETAILED_MAX);
   const radius = $derived(radiusOf(nodes.length) * unit);
   const replicas = $derived((void throttle.stamp, replicasOf(app.timeline.state, !asking)));
+  const apiMark = $derived((void throttle.stamp, apiServer === undefined ? '' : marksOf(app.timeline.state)(apiServer)));
   const protocol = $derived((app.kind('run'), protocolOf(app.timeline.state)));
 
   /** The clients are along the top edge. If they do not all fit, the last box counts the rest. */
@@ -85,7 +92,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const bottom =
       radius +
       (detailed ? 44 * unit : 8 * unit + margin) +
-      (hasApiServer && app.look === null ? 16 * unit : 0);
+      (app.look === null ? (detailed ? 16 : 24) * unit : 0);
     // With an odd number of nodes, none is at the bottom of the ring.
     const depth = 1 + (nodes.length % 2 === 1 && nodes.length > 1 ? Math.cos(Math.PI / nodes.length) : 1);
     const available = Math.max(0, (height - top - bottom) / depth);
@@ -101,16 +108,27 @@ The consensus layer: the storage nodes with their roles, terms and election time
       const replica = nodes.find((node) => side >= 0 && side !== placed.largest && sideOf(node) === side);
       if (replica) placed = withClientInside(placed, box, placed.places.get(replica)!, 1.3 * radius);
     });
-    return { ...placed, middle: top + available };
+    return placed;
   });
+  const apiBox = $derived({ x: width - API_SERVER.width * unit, y: height - API_SERVER.height * unit, w: API_SERVER.width * unit, h: API_SERVER.height * unit });
   const ports = $derived({
     client(node: string) {
       const { x = 0, w = 0, h = 0 } = boxes[clientNodes.indexOf(node)] ?? boxes.at(-1) ?? {};
       return { x: x + w / 2, y: h };
     },
-    kubernetes: { x: width - 10 * unit, y: height - 22 * unit },
+    kubernetes: { x: width - 20 * unit, y: apiBox.y },
   });
   const pairs = $derived(pairsOf(nodes));
+  const places = $derived(
+    new Map([
+      ...ring.places,
+      ...clientNodes
+        .slice(0, boxes.length - Number(boxes.length < clientNodes.length))
+        .map((node, index) => [node, { x: boxes[index]!.x + boxes[index]!.w / 2, y: boxes[index]!.h / 2 }] as const),
+    ]),
+  );
+  /** A lesson's picture invites nothing until the reader tries it. */
+  const invites = $derived(app.canAct && allows(app, 'put-key') && (app.look === null || app.branchBeforeCommand === null));
 
   /** Each replica's disc with its timer, and below that its role. */
   const extents = $derived(
@@ -136,7 +154,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   );
   const room = $derived({
     width,
-    height: height - (hasApiServer ? 18 * unit : 0),
+    height: height - (hasApiServer || app.look === null ? apiBox.h : 0),
     fontPx: 14 * unit,
     obstacles: [...[...extents.values()].flatMap((extent) => extent.boxes), ...boxes],
   });
@@ -196,31 +214,42 @@ The consensus layer: the storage nodes with their roles, terms and election time
     {#if height > 0}
       {#if regions.length > 0}<Regions {regions} />{/if}
       <Outlines {outlines} />
-      <Traffic {ring} {ports} {pairs} {space} {unit} {throttle} bands={apart.bands} inset={1.3 * radius} />
+      <Traffic corner="bottom" {large} {places} {ring} {ports} {pairs} {space} {unit} {throttle} bands={apart.bands} inset={1.3 * radius} />
       {#each clients as { node, state, text, problem }, index (node)}
         {@const region = regionOf(app.timeline.state, node)}
-        <p
-          class="client {state}"
-          class:apart={apart.members.includes(node)}
-          class:highlighted={app.highlighted.has(node)}
-          style={place(boxes[index]!)}
-          title="{ui('cluster-client', { node })} {text} {problem}"
-          data-client={node}
-          data-activity={state}
-        >
-          <b>{region ? `${node} · ${region}` : ui('cluster-client', { node })}</b>{#if text}<span>
-              {text}
-            </span>{/if}{#if problem && !asking}<em>
-              {problem}
-            </em>{/if}
-        </p>
+        <div class="box" style={place(boxes[index]!)}>
+          <NodeButton {node} description={`${termName('client')} ${text} ${problem}`.trim()}>
+            <span
+              class="client {state}"
+              class:apart={apart.members.includes(node)}
+              class:highlighted={app.highlighted.has(node)}
+              title="{ui('cluster-client', { node })} {text} {problem}"
+              data-client={node}
+              data-activity={state}
+            >
+              <b>{region ? `${node} · ${region}` : ui('cluster-client', { node })}</b>{#if text}<span>
+                  {text}
+                </span>{:else if invites}<span class="invitation">
+                  {formatMessage('stage', 'invitation')}
+                </span>{/if}{#if problem && !asking}<em>
+                  {problem}
+                </em>{/if}
+            </span>
+          </NodeButton>
+        </div>
       {/each}
       {#if clients.length < boxes.length}
-        <p class="client" style={place(boxes.at(-1)!)}>
+        <p class="box client" style={place(boxes.at(-1)!)}>
           <b>{ui('cluster-more-clients', { count: clientNodes.length - clients.length })}</b>
         </p>
       {/if}
-      {#if hasApiServer}<p class="port">{ui('cluster-api-server')}</p>{/if}
+      {#if apiServer !== undefined}
+        <div class="box" style={place(apiBox)}>
+          <NodeButton node={apiServer} description="{ui('cluster-api-server')} {apiMark && markText(apiMark)}">
+            <span class="port" class:impaired={apiMark !== ''} title={apiMark && markText(apiMark)}>{ui('cluster-api-server')}</span>
+          </NodeButton>
+        </div>
+      {/if}
       {#each replicas as replica (replica.node)}
         {@const { node, label, ballotLabel } = replica}
         {@const at = ring.places.get(node)}
@@ -231,15 +260,12 @@ The consensus layer: the storage nodes with their roles, terms and election time
             count={nodes.length}
             timer={timers.get(node)}
             apart={apart.members.includes(node)}
-            selected={app.selection?.id === node}
             highlighted={app.highlighted.has(node)}
           >
             {#snippet control(disc)}
               <NodeButton
                 {node}
                 description={`${label} ${ballotLabel} ${regionOf(app.timeline.state, node)}`.trimEnd()}
-                above={at.y > ring.middle}
-                alignRight={at.x > width / 2}
                 children={disc}
               />
             {/snippet}
@@ -254,8 +280,17 @@ The consensus layer: the storage nodes with their roles, terms and election time
   .drawing {
     margin-top: 0.4em;
   }
-  .client {
+  .box {
     position: absolute;
+  }
+  .box > :global(.anchor),
+  .box :global(.node) {
+    width: 100%;
+    height: 100%;
+    border-radius: var(--r-3);
+  }
+  .client {
+    height: 100%;
     display: grid;
     grid-auto-rows: min-content;
     align-content: center;
@@ -295,11 +330,26 @@ The consensus layer: the storage nodes with their roles, terms and election time
     border: 1.5px dashed var(--bad);
     background: var(--bad-soft);
   }
+  .client .invitation {
+    justify-self: center;
+    margin-top: 0.1em;
+    padding: 0.1em 0.45em;
+    border-radius: var(--r-2);
+    background: var(--client);
+    color: var(--surface);
+  }
   .port {
-    position: absolute;
-    right: 0;
-    bottom: 0;
-    color: var(--ink-3);
-    line-height: 1.2;
+    display: grid;
+    place-items: center;
+    height: 100%;
+    border: 1.5px solid var(--kube);
+    border-radius: var(--r-3);
+    background: var(--surface);
+    line-height: 1;
+    white-space: nowrap;
+  }
+  .port.impaired {
+    border: 1.5px dashed var(--bad);
+    color: var(--bad);
   }
 </style>

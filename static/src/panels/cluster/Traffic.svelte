@@ -1,23 +1,34 @@
 <!--
 @component
 The network of the consensus layer: messages in flight with their labels, dropped messages, blocked links and partition lines.
+Its `Surface` makes them respond to the pointer.
 -->
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import type { MessageEntity } from '../../contract/entities.gen';
+  import { following } from '../../follow/following.svelte';
+  import { formatMessage } from '../../i18n';
   import { shortMessageLabel } from '../../i18n/message_labels';
   import { GLYPH_STROKE, glyphPath } from '../../model/message_shapes';
   import { stepOf } from '../../model/message_styles';
   import type { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
+  import { isMoving } from '../actions/catch_message';
+  import type { Places } from '../actions/gestures';
+  import { stageView } from '../actions/stage_view.svelte';
+  import Surface from '../actions/Surface.svelte';
   import Barriers from './Barriers.svelte';
   import { messageLabels, type Space } from './labels';
   import { linksOf, type Ring, type Segment } from './ring';
-  import { dropsOf, packetsOf, type Packet, type Ports } from './traffic';
+  import { dropsOf, packetsOf, spread, type Packet, type Ports } from './traffic';
 
   interface Props {
     ring: Ring;
     ports: Ports;
+    /** The centres of all drawn machines, if some are not on the ring. */
+    places?: Places;
+    corner: 'top' | 'bottom';
+    large?: boolean;
     /** The pairs of nodes that exchange messages. */
     pairs: readonly (readonly [string, string])[];
     /** Shaded bands that join the machines on the smaller sides of a partition. */
@@ -33,18 +44,22 @@ The network of the consensus layer: messages in flight with their labels, droppe
   let {
     ring,
     ports,
+    places,
+    corner,
+    large = false,
     pairs,
     bands = [],
     space,
     unit,
     inset,
     throttle,
-    describe = ({ label }) => shortMessageLabel(label),
+    describe = plainLabel,
   }: Props = $props();
   /** Above this speed, messages are too fast to follow, so their links light up instead. */
   const SPEED_MAX = 5;
   const DROP_US = 400_000;
   const GLYPH_SCALE = 1.1;
+  const GLYPH_GAP = 18;
 
   const app = useApp();
   const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
@@ -54,8 +69,19 @@ The network of the consensus layer: messages in flight with their labels, droppe
     return linksOf(app.timeline.state, ring, pairs);
   });
 
+  /** Write "prepare 2.s4" as "prepare, ballot 2". A lesson's text refers to whole ballots, so it keeps them. */
+  function plainLabel({ label }: MessageEntity): string {
+    const text = shortMessageLabel(label);
+    const [, message, round] = (app.look === null && /^(\S+) (\d+)\.[a-z]\w*$/.exec(text)) || [];
+    return round === undefined ? text : formatMessage('stage', 'message-ballot', { message, round });
+  }
+
+  const isMuted = ({ id }: Packet): boolean => following.dims('message', id);
+
   /** A lesson step labels only the message types that it names. */
-  function textOf({ message, style }: Packet): string {
+  function textOf(packet: Packet): string {
+    const { message, style } = packet;
+    if (isMuted(packet)) return '';
     const labelled =
       app.look === null
         ? animated && !style.faint && style.family !== 'kube'
@@ -63,14 +89,16 @@ The network of the consensus layer: messages in flight with their labels, droppe
     return labelled ? describe(message) : '';
   }
 
-  const animated = $derived(!reducedMotion.current && (app.speed <= SPEED_MAX || !app.playing));
+  const moving = $derived((void app.tick, isMoving(app.timeline)));
+  const animated = $derived(!moving || (!reducedMotion.current && (app.speed <= SPEED_MAX || !app.live)));
   const frame = $derived.by(() => {
     void (animated ? app.tick : throttle.stamp);
     const { state, nowUs } = app.timeline;
-    const packets = packetsOf(state, ring, ports, nowUs, inset);
+    const exact = packetsOf(state, ring, ports, nowUs, inset, stageView.hidden);
+    const packets = moving ? exact : spread(exact, GLYPH_GAP * unit);
     // A log has many entries in flight, so only the oldest message of each type gets a label.
     const oldest = new Map(
-      packets.toReversed().map((packet) => [packet.message.kind, packet.message.label.join()]),
+      exact.filter((packet) => !isMuted(packet)).reverse().map((packet) => [packet.message.kind, packet.message.label.join()]),
     );
     const isLabelled = ({ message }: Packet): boolean =>
       app.look !== null ||
@@ -78,16 +106,18 @@ The network of the consensus layer: messages in flight with their labels, droppe
       oldest.get(message.kind) === message.label.join();
     return {
       packets,
+      drawn: animated ? packets : packets.filter(({ message }) => typeof message.held_us === 'number'),
       labels: messageLabels(packets, (packet) => (isLabelled(packet) ? textOf(packet) : ''), space),
       drops: dropsOf(state, ring, app.timeline.recentDrops(nowUs, DROP_US)),
     };
   });
   /** The messages, as one path per style. Positions are whole pixels, so that a slow message does not change it in every frame. */
   const glyphs = $derived.by(() => {
-    const paths = new Map<string, { hue: string; hollow: boolean; path: string }>();
-    for (const { style, x, y, angle } of animated ? frame.packets : []) {
-      const key = `${style.hue} ${style.hollow}`;
-      const own = paths.get(key) ?? { hue: `var(--${style.hue})`, hollow: style.hollow, path: '' };
+    const paths = new Map<string, { hue: string; hollow: boolean; muted: boolean; path: string }>();
+    for (const packet of frame.drawn) {
+      const [{ style, x, y, angle }, muted] = [packet, isMuted(packet)];
+      const key = `${!muted} ${style.hue} ${style.hollow}`;
+      const own = paths.get(key) ?? { hue: `var(--${style.hue})`, hollow: style.hollow, muted, path: '' };
       own.path += glyphPath(style, Math.round(x), Math.round(y), angle, GLYPH_SCALE * unit);
       paths.set(key, own);
     }
@@ -112,16 +142,22 @@ The network of the consensus layer: messages in flight with their labels, droppe
       d={path}
       style:stroke={animated ? undefined : `var(--${hue})`}
     />{/each}
+</svg>
+<Surface places={places ?? ring.places} links={pairs} barriers={ring.barriers} messages={frame.drawn} {unit} {corner} {large} />
+<svg class="links messages" width={space.width} height={space.height} aria-hidden="true">
   {#each frame.drops as { id, x, y } (id)}<path
       class="drop"
       d="M-5 -5L5 5M5 -5L-5 5"
       transform="translate({x} {y}) scale({unit})"
     />{/each}
   <g stroke-width={GLYPH_STROKE * GLYPH_SCALE * unit} stroke-linejoin="round">
-    {#each glyphs as [key, { hue, hollow, path }] (key)}
-      <path class="packet" d={path} style:stroke={hue} style:fill={hollow ? undefined : hue} />
+    {#each glyphs as [key, { hue, hollow, muted, path }] (key)}
+      <path class="packet" class:dimmed={muted} d={path} style:stroke={hue} style:fill={hollow ? undefined : hue} />
     {/each}
   </g>
+  {#each moving ? [] : frame.drawn as { id, x, y, message } (id)}
+    <circle cx={x} cy={y} r="1" data-packet="{message.kind} {message.src} {message.dst}" />
+  {/each}
   {#each frame.labels as { text, x, y, w, h, packet } (text)}
     <g
       class="message-label"
@@ -140,7 +176,12 @@ The network of the consensus layer: messages in flight with their labels, droppe
     inset: 0;
     contain: layout size;
     overflow: visible;
+    pointer-events: none;
   }
+  .messages {
+    z-index: 2;
+  }
+  circle,
   path {
     fill: none;
   }

@@ -1,6 +1,7 @@
 /** What the consensus drawing shows of each replica: its role, its term or ballot, and a candidate's votes. Pure. */
-import { ballotText, compareBallots, isBallot, termName, ui, type Ballot } from '../../i18n';
+import { compareBallots, formatMessage, isBallot, termName, ui, type Ballot } from '../../i18n';
 import { healthOf, replicaMarksOf, type ReplicaMark } from '../../model/health';
+import { linksOf } from '../../model/health/links';
 import { configurationsOf } from '../../model/quorums';
 import { at, canReach, leaderOf, list, nodesOf, number, text, type Entities } from '../../model/state';
 import { promisesOf } from '../log/election';
@@ -18,7 +19,10 @@ export interface Replica {
   label: string;
   /** The highest ballot or term on its disk. */
   ballot: Ballot | undefined;
+  /** "ballot 2". If another replica has another ballot of that round, its proposer is added: "ballot 2 (s4)". */
   ballotLabel: string;
+  /** The same where there is little room: "2", or "2 (s4)". */
+  ballotNumber: string;
   /** A candidate's votes. */
   tally: { votes: number; needed: number; members: number } | undefined;
 }
@@ -44,11 +48,20 @@ function isOutdated(state: Entities, node: string): boolean {
   return members.includes(node) && voters.length >= q1 && voters.length - newer.length < q1;
 }
 
+/** Describe a replica that cannot reach the voters. It is "cut off" only if it has no link to another running replica. */
+function isolationText(state: Entities, node: string): string {
+  const all = nodesOf(state, 'storage');
+  const peers = all.filter((peer) => peer !== node && state.get('node', peer)?.state === 'up');
+  const reached = peers.filter((peer) => linksOf(state).connected(node, peer)).length;
+  if (reached > 0) return formatMessage('stage', 'reaches', { count: reached + 1, all: all.length });
+  return peers.some((peer) => canReach(state, node, peer) !== canReach(state, peer, node)) ? formatMessage('stage', 'one-way') : markText('cut');
+}
+
 function roleOf(state: Entities, node: string, forecasts: boolean): Pick<Replica, 'state' | 'label'> {
   const mark = replicaMarksOf(state)(node);
   const memory = state.get('memory', node);
   const role = text(memory?.role);
-  if (mark !== '' && (mark !== 'cut' || role === 'follower')) return { state: mark === 'down' ? 'down' : 'impaired', label: markText(mark) };
+  if (mark !== '' && (mark !== 'cut' || role === 'follower')) return { state: mark === 'down' ? 'down' : 'impaired', label: mark === 'cut' ? isolationText(state, node) : markText(mark) };
   if (healthOf(state).leader === node) return { state: 'leader', label: termName('leader') };
   if (forecasts && role !== 'leader' && healthOf(state).leader === '' && isOutdated(state, node)) return { state: 'outdated', label: ui('cluster-log-too-old') };
   if (role === 'candidate') return { state: role, label: termName(role) };
@@ -70,12 +83,16 @@ function tallyOf(state: Entities, node: string, drawnAsCandidate: boolean): Repl
 
 /** Describe the replicas. Without `forecasts`, none is marked as unable to win an election. */
 export function replicasOf(state: Entities, forecasts = true): Replica[] {
+  const usesTerms = at(state.get('run', 'run'), 'constants', 'terms') === true;
+  const ballots = nodesOf(state, 'storage').map((node) => state.get('node', node)?.promised).filter(isBallot);
   return nodesOf(state, 'storage').map((node) => {
     const promised = state.get('node', node)?.promised;
     const ballot = isBallot(promised) && promised[0] > 0 ? promised : undefined;
-    const ballotLabel = ballot === undefined ? '' : ui('stat-ballot', { ballot: ballotText(ballot) });
+    const isTied = !usesTerms && ballots.some(([round, proposer]) => round === ballot?.[0] && proposer !== ballot[1]);
+    const ballotNumber = ballot === undefined ? '' : isTied ? `${ballot[0]} (${ballot[1]})` : String(ballot[0]);
+    const ballotLabel = ballotNumber && formatMessage('stage', usesTerms ? 'term' : 'ballot', { round: ballotNumber });
     const role = roleOf(state, node, forecasts);
-    return { node, ...role, ballot, ballotLabel, tally: tallyOf(state, node, role.state === 'candidate') };
+    return { node, ...role, ballot, ballotLabel, ballotNumber, tally: tallyOf(state, node, role.state === 'candidate') };
   });
 }
 

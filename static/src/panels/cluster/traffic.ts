@@ -2,9 +2,8 @@
 import type { MessageEntity } from '../../contract/entities.gen';
 import { distance, distanceToSegment, type Point } from '../../geometry/plane';
 import type { WireEntry } from '../../history/types';
-import { messageStyle, type MessageStyle } from '../../model/message_styles';
+import { messageStyle, type Family, type MessageStyle } from '../../model/message_styles';
 import { canReach, text, type Entities } from '../../model/state';
-import { blockedShare, progressOf } from '../map/scene';
 import { firstCrossing, pointAlong, type Ring, type Segment } from './ring';
 
 export interface Packet extends Point {
@@ -30,6 +29,21 @@ const PACKETS_MAX = 60;
 /** The distances of a route's bend from the straight line, in multiples of the clearance. */
 const DETOURS = [1, -1, 1.5, -1.5, 2, -2, 3, -3];
 
+/** The network drops a blocked message at this share of its delay. */
+const DROP_SHARE = 0.5;
+/** Messages start and end this far from a port, as a share of their distance from a node's centre. */
+const PORT_INSET = 0.3;
+
+/** Return the fraction of its delay that a message has travelled, without easing. A held message stays where it was stopped. */
+export function progressOf(message: Pick<MessageEntity, 'sent_us' | 'arrives_us' | 'held_us'>, nowUs: number): number {
+  const delay = message.arrives_us - message.sent_us;
+  const us = message.held_us ?? nowUs;
+  return delay <= 0 ? 1 : Math.min(1, Math.max(0, (us - message.sent_us) / delay));
+}
+
+/** Convert the progress of a blocked message to a share of its link, so that it is dropped at `barrier`, if there is one. */
+export const blockedShare = (progress: number, barrier = DROP_SHARE): number => Math.min(1, progress / DROP_SHARE) * barrier;
+
 const roleOf = (state: Entities, node: string): string => text(state.get('node', node)?.role);
 
 /** Return a straight line or, if that would pass through one of `others`, the smallest detour with one bend. */
@@ -54,7 +68,8 @@ function routeOf(state: Entities, ring: Ring, ports: Ports, src: string, dst: st
   const route = leaves && !arrives ? routeBetween(placeOf(dst), placeOf(src), others, inset).map(([a, b]): Segment => [b, a]).reverse() : routeBetween(placeOf(src), placeOf(dst), others, inset);
   return route.map((part, index) => {
     const margin = Math.min(0.4, inset / (distance(...part) || 1));
-    return [pointAlong(part, leaves && index === 0 ? margin : 0), pointAlong(part, arrives && index === route.length - 1 ? 1 - margin : 1)];
+    const [start, end] = [index === 0 ? (leaves ? 1 : PORT_INSET) : 0, index === route.length - 1 ? (arrives ? 1 : PORT_INSET) : 0];
+    return [pointAlong(part, start * margin), pointAlong(part, 1 - end * margin)];
   });
 }
 
@@ -63,24 +78,38 @@ function travelled(share: number, link: Segment, ring: Ring, blocked: boolean): 
   return blocked ? blockedShare(share, firstCrossing(link, ring.barriers)) : share;
 }
 
-/** Position the messages in flight. They start and end `inset` from a node's centre, so that the node does not hide them. */
-export function packetsOf(state: Entities, ring: Ring, ports: Ports, nowUs: number, inset = 0): Packet[] {
+/** Position the messages in flight. They start and end `inset` from a node's centre, so that the node does not hide them. Held ones are never left out. */
+export function packetsOf(state: Entities, ring: Ring, ports: Ports, nowUs: number, inset = 0, hidden?: ReadonlySet<Family>): Packet[] {
   const packets: Packet[] = [];
   for (const [id, fields] of state.kind('message')) {
     const message = fields as unknown as MessageEntity;
     const { kind, src, dst } = message;
+    const held = typeof message.held_us === 'number';
+    if (packets.length >= PACKETS_MAX && !held) continue;
     const style = messageStyle(kind, roleOf(state, src), roleOf(state, dst), message.label);
     // Leave out routine kubelet traffic, which would hide everything else.
-    const route = style.family === 'kube' && style.faint ? undefined : routeOf(state, ring, ports, src, dst, inset);
+    const route = !held && ((style.family === 'kube' && style.faint) || hidden?.has(style.family)) ? undefined : routeOf(state, ring, ports, src, dst, inset);
     if (route === undefined) continue;
     const progress = route.length * travelled(progressOf(message, nowUs), route[0]!, ring, !canReach(state, src, dst));
     const part = Math.min(route.length - 1, Math.floor(progress));
     const [link, share] = [route[part]!, progress - part];
     const angle = (Math.atan2(link[1].y - link[0].y, link[1].x - link[0].x) * 180) / Math.PI;
     packets.push({ id, style, route, link, angle, share, message, ...pointAlong(link, share) });
-    if (packets.length === PACKETS_MAX) break;
   }
   return packets;
+}
+
+/** Move overlapping messages along their links until they are `gap` apart, so that each can be seen and clicked while time stands still. */
+export function spread(packets: readonly Packet[], gap: number): Packet[] {
+  const placed: Packet[] = [];
+  // Heartbeats give way to other messages.
+  for (const packet of packets.toSorted((a, b) => Number(a.style.faint) - Number(b.style.faint))) {
+    const step = ((packet.share < 0.5 ? 0.25 : -0.25) * gap) / (distance(...packet.link) || 1);
+    const shares = Array.from({ length: 25 }, (_, index) => packet.share + index * step).filter((share) => share >= 0 && share <= 1);
+    const share = shares.find((one) => placed.every((other) => distance(other, pointAlong(packet.link, one)) >= gap)) ?? packet.share;
+    placed.push({ ...packet, share, ...pointAlong(packet.link, share) });
+  }
+  return placed;
 }
 
 /** Return where each `message-dropped` entry ended. Drops outside the ring are left out. */

@@ -15,7 +15,7 @@ A fault's form, built from the fields that the server declares. Its values becom
   interface Props {
     fault: FaultInfo;
     /** The fault's target, which prefills the matching fields. */
-    target?: Target;
+    target?: Target | undefined;
     ondone?: () => void;
   }
 

@@ -10,7 +10,6 @@ The fault palette: active faults with buttons to end them, available faults with
   import { faultsOf, groupFaults } from './catalogue';
   import FaultForm from './FaultForm.svelte';
   import Nemesis from './Nemesis.svelte';
-  import { palette } from './palette.svelte';
   import { faultTitle } from '../../i18n/faults';
   import { activeFaults, type ActiveFault } from './scene';
 
@@ -18,17 +17,14 @@ The fault palette: active faults with buttons to end them, available faults with
   const throttle = new Throttle(app, 150);
   const groups = $derived((app.kind('run'), groupFaults(faultsOf(app.timeline.state))));
   const active = $derived((void throttle.stamp, activeFaults(app.timeline.state)));
-  const open = $derived(palette.open?.target?.kind === 'message' ? null : palette.open);
-
-  /** Scroll the form into view if a map menu opened it. */
-  const scrollIntoView = (row: HTMLElement) => void (open?.target && row.scrollIntoView({ block: 'center' }));
+  let open = $state<string | null>(null);
 
   function end(one: ActiveFault): void {
     void app.send(one.end, { text: ui('toast-end-fault', { title: one.title }) });
   }
 
   function toggle(name: string): void {
-    palette.expand(open?.name === name ? null : name);
+    open = open === name ? null : name;
   }
 
   function highlight(one: ActiveFault, on: boolean): void {
@@ -63,14 +59,14 @@ The fault palette: active faults with buttons to end them, available faults with
       <h3>{ui(`fault-group-${group}`)}</h3>
       <ul>
         {#each faults as fault (fault.name)}
-          <li class:open={open?.name === fault.name}>
-            <button class="row" aria-expanded={open?.name === fault.name} onclick={() => toggle(fault.name)}>
+          <li class:open={open === fault.name}>
+            <button class="row" aria-expanded={open === fault.name} onclick={() => toggle(fault.name)}>
               <i style:background="var(--{fault.band}, var(--bad))"></i><span>{faultTitle(fault.name)}</span>
               {#if fault.model !== 'inside' && !app.isNeutral}<span class="tag {fault.model === 'outside' ? 'out' : ''}" title={ui(`fault-${fault.model}-why`)}>{ui(`fault-${fault.model}`)}</span>{/if}
             </button>
-            {#if open?.name === fault.name}
-              <div class="body" {@attach scrollIntoView}>
-                {#key open}<FaultForm {fault} target={open.target} />{/key}
+            {#if open === fault.name}
+              <div class="body">
+                <FaultForm {fault} />
                 {#if !app.isNeutral}<p class="model">{ui(`fault-${fault.model}-why`)}</p>{/if}
               </div>
             {/if}

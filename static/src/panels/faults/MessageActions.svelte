@@ -7,8 +7,7 @@ Actions on the selected message: hold, release, drop, duplicate, delay and edit.
   import { ui } from '../../i18n';
   import { needsMoreInput, commandOf, appliesTo, faultsOf, initialValues, type FaultInfo, type Target } from './catalogue';
   import FaultForm from './FaultForm.svelte';
-  import { hold, isEdit, openForm } from './menu';
-  import { palette } from './palette.svelte';
+  import { hold, isEdit } from './hold';
   import { faultTitle } from '../../i18n/faults';
   import { isAuthenticated } from './scene';
 
@@ -23,13 +22,13 @@ Actions on the selected message: hold, release, drop, duplicate, delay and edit.
   const held = $derived(typeof message?.held_us === 'number');
   const authentic = $derived((app.kind('fault'), isAuthenticated(app.timeline.state)));
   const faults = $derived(faultsOf(app.timeline.state).filter((fault) => appliesTo(fault, target) && fault.begin !== 'hold-message'));
-  const openFault = $derived(palette.open);
-  const open = $derived(openFault?.target?.kind === 'message' && openFault.target.id === id ? openFault.name : null);
+  /** The name of the fault whose form is open. Selecting another message closes it. */
+  let open = $derived<string | null>((void id, null));
 
   async function applyFault(fault: FaultInfo): Promise<void> {
     if (needsMoreInput(fault, target)) {
-      if (open === fault.name) palette.expand(null);
-      else openForm(app, fault, target);
+      open = open === fault.name ? null : fault.name;
+      if (open !== null && isEdit(fault) && !held) await hold(app, id, true);
     } else await app.send(commandOf(fault, initialValues(fault, app.timeline.state, target)));
   }
 </script>
@@ -44,7 +43,7 @@ Actions on the selected message: hold, release, drop, duplicate, delay and edit.
   {#each faults.filter((fault) => fault.name === open) as fault (fault.name)}
     <div class="form">
       {#if isEdit(fault)}<p class="auth">{ui(authentic ? 'edit-refused' : 'edit-accepted')}</p>{/if}
-      {#key `${fault.name} ${id} ${held}`}<FaultForm {fault} {target} ondone={() => palette.expand(null)} />{/key}
+      {#key `${fault.name} ${id} ${held}`}<FaultForm {fault} {target} ondone={() => (open = null)} />{/key}
     </div>
   {/each}
 {/if}

@@ -12,7 +12,7 @@ export type FaultInfo = Known;
 
 export type Values = Readonly<Record<string, unknown>>;
 
-/** A fault's target on the map. */
+/** A fault's target on the stage. */
 export type Target = { kind: 'node'; node: string; role: string } | { kind: 'link'; src: string; dst: string } | { kind: 'message'; id: string };
 
 const MACHINE_KINDS: Readonly<Record<string, string>> = { node: '', 'any-node': '', storage: 'storage', client: 'client' };
@@ -78,7 +78,7 @@ function machinesOf(state: Entities): string[] {
   return [...first, ...others.sort(byName)];
 }
 
-function messagesOf(state: Entities): Option[] {
+export function messagesOf(state: Entities): Option[] {
   const rows = [...state.kind('message')].sort(([, a], [, b]) => Number(a.held_us == null) - Number(b.held_us == null) || number(a.arrives_us) - number(b.arrives_us));
   return rows.slice(0, 60).map(([id, message]) => ({ value: id, label: messageName(message) }));
 }

@@ -4,7 +4,7 @@ import { stateOf } from '../../model/fixture';
 import { statusLine } from '../../model/health/text';
 import { familiesOf } from '../../model/message_styles';
 import { isNeutral, termsOf } from '../../model/neutral';
-import { describeNode, nodeViews } from './cluster';
+import { describeNode, nodeViews } from './node_view';
 
 /** Return a run in which two of three nodes are down. */
 function runOf(constants: Record<string, unknown>) {
@@ -31,7 +31,7 @@ describe('the neutral view', () => {
     const state = runOf({ protocol: 'two-phase', ...settings });
     useProtocolTerms(termsOf(state));
     expect(statusLine(state, [], 0)).toBeUndefined();
-    expect([...nodeViews(state).values()].map(describeNode)).toEqual(['p0, node', 'p1, node, down', 'p2, node, down']);
+    expect([...nodeViews(state).values()].map(describeNode)).toEqual(['node', 'node, down', 'node, down']);
     expect(familiesOf(state).size).toBe(0);
   });
 });

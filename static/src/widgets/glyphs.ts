@@ -1,5 +1,5 @@
-import type { Colours } from '../../widgets/colours';
-import type { MessageStyle } from '../../model/message_styles';
+import type { Colours } from './colours';
+import type { MessageStyle } from '../model/message_styles';
 
 /** Draw a message glyph. Its dimensions are given for `size` 14 and scaled. */
 export function drawGlyph(g: CanvasRenderingContext2D, colours: Colours, style: MessageStyle, size: number, angle: number): void {
@@ -72,40 +72,4 @@ export function drawCross(g: CanvasRenderingContext2D, colours: Colours, half: n
   g.strokeStyle = colours.bad;
   g.lineWidth = half * 0.5;
   g.stroke();
-}
-
-const CROWN: readonly (readonly [number, number])[] = [
-  [-9, 5], [-10.5, -5], [-5, -1], [0, -7.5], [5, -1], [10.5, -5], [9, 5],
-];
-
-export function drawCrown(g: CanvasRenderingContext2D, colour: string, x: number, y: number, scale: number): void {
-  g.save();
-  g.translate(x, y);
-  g.scale(scale, scale);
-  g.beginPath();
-  trace(g, CROWN);
-  g.lineJoin = 'round';
-  g.lineWidth = 1.4;
-  g.fillStyle = g.strokeStyle = colour;
-  g.fill();
-  g.stroke();
-  g.restore();
-}
-
-export function drawScissors(g: CanvasRenderingContext2D, colour: string, x: number, y: number, scale: number): void {
-  g.save();
-  g.translate(x, y);
-  g.scale(scale, scale);
-  g.beginPath();
-  for (const side of [-1, 1]) {
-    g.moveTo(-2.4, side * 4.4);
-    g.arc(-5, side * 4.4, 2.6, 0, 2 * Math.PI);
-    g.moveTo(-2.9, side * 2.8);
-    g.lineTo(7, side * -5);
-  }
-  g.strokeStyle = colour;
-  g.lineWidth = 1.8;
-  g.lineCap = 'round';
-  g.stroke();
-  g.restore();
 }

@@ -1,7 +1,7 @@
 /** Paints the animated layer once per animation frame: trails, messages, drops and labels. */
-import { interpolate, type Point } from '../../geometry/plane';
-import type { Colours } from '../../widgets/colours';
-import { drawCross, drawGlyph } from './glyphs';
+import { interpolate, type Point } from '../../../geometry/plane';
+import type { Colours } from '../../../widgets/colours';
+import { drawCross, drawGlyph } from '../../../widgets/glyphs';
 import { pointOn, type Path, type Paths } from './paths';
 import type { Drop, Flight, MovingScene, Plate } from './scene';
 
@@ -34,40 +34,15 @@ function paintFlights(brush: Brush, flights: readonly Flight[]): void {
   const plain = flights.length > PLAIN_ABOVE;
   for (const flight of flights) {
     if (plain && flight.style.faint) continue;
-    paintTrail(brush, flight.style.hue, flight.style.hollow, tailOf(flight.path, flight.progress, TRAIL * brush.unit), flight.at, plain);
+    paintTrail(brush, flight.style.hue, flight.style.hollow, tailOf(flight.path, flight.progress, TRAIL * brush.unit), flight, plain);
   }
   // Paint held messages last, so that they are on top.
   for (const flight of [...flights].sort((a, b) => Number(a.held) - Number(b.held))) {
     brush.g.save();
-    brush.g.translate(flight.at.x, flight.at.y);
+    brush.g.translate(flight.x, flight.y);
     drawGlyph(brush.g, brush.colours, flight.style, brush.glyph, flight.path.angle);
     brush.g.restore();
-    if (flight.held) paintHold(brush, flight.at);
   }
-}
-
-/** Mark a held message with a ring and a pause symbol. */
-function paintHold({ g, colours, unit }: Brush, at: Point): void {
-  const radius = 13 * unit;
-  g.beginPath();
-  g.arc(at.x, at.y, radius, 0, 2 * Math.PI);
-  g.strokeStyle = colours.ink;
-  g.lineWidth = 1.8 * unit;
-  g.stroke();
-  const [x, y] = [at.x + radius * 0.78, at.y - radius * 0.78];
-  g.beginPath();
-  g.arc(x, y, 6.5 * unit, 0, 2 * Math.PI);
-  g.fillStyle = colours.ink;
-  g.fill();
-  g.beginPath();
-  for (const side of [-1.8, 1.8]) {
-    g.moveTo(x + side * unit, y - 2.6 * unit);
-    g.lineTo(x + side * unit, y + 2.6 * unit);
-  }
-  g.strokeStyle = colours.bg;
-  g.lineWidth = 1.8 * unit;
-  g.lineCap = 'round';
-  g.stroke();
 }
 
 function tailOf(path: Path, share: number, length: number): Point {
@@ -110,7 +85,7 @@ function paintStreak(brush: Brush, flight: Flight): void {
   g.lineCap = 'round';
   g.beginPath();
   g.moveTo(from.x, from.y);
-  g.lineTo(flight.at.x, flight.at.y);
+  g.lineTo(flight.x, flight.y);
   g.stroke();
   g.globalAlpha = 1;
 }
@@ -137,7 +112,7 @@ function paintGlow({ g, colours, unit }: Brush, paths: Paths, glow: ReadonlyMap<
 /** For reduced motion, paint a static arrow and a message count on each link. */
 function paintCounts(brush: Brush, paths: Paths, scene: MovingScene): void {
   const { g, colours, unit } = brush;
-  const styles = new Map(scene.flights.map((flight) => [`${flight.src} ${flight.dst}`, flight.style]));
+  const styles = new Map(scene.flights.map((flight) => [`${flight.message.src} ${flight.message.dst}`, flight.style]));
   for (const [key, count] of scene.glow) {
     const [src = '', dst = ''] = key.split(' ');
     const path = paths.of(src, dst);
@@ -198,24 +173,4 @@ function paintPlate({ g, colours, unit }: Brush, plate: Plate): void {
   g.textBaseline = 'middle';
   g.fillStyle = colours[plate.style.hue];
   g.fillText(plate.text, plate.x + plate.w / 2, plate.y + plate.h / 2 + 0.5);
-}
-
-/** Paint the line being drawn, and highlight the links that it would cut. */
-export function paintStroke(g: CanvasRenderingContext2D, colours: Colours, from: Point, to: Point, crossed: readonly [Point, Point][]): void {
-  g.strokeStyle = colours.bad;
-  g.lineWidth = 3;
-  for (const [a, b] of crossed) {
-    g.globalAlpha = 0.55;
-    g.beginPath();
-    g.moveTo(a.x, a.y);
-    g.lineTo(b.x, b.y);
-    g.stroke();
-  }
-  g.globalAlpha = 1;
-  g.setLineDash([10, 6]);
-  g.beginPath();
-  g.moveTo(from.x, from.y);
-  g.lineTo(to.x, to.y);
-  g.stroke();
-  g.setLineDash([]);
 }

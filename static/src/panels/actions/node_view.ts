@@ -1,25 +1,22 @@
 import type { Fields } from '../../history/types';
-import type { NodeEntity, PartitionEntity, CutEntity, StorageMemory } from '../../contract/entities.gen';
+import type { NodeEntity, StorageMemory } from '../../contract/entities.gen';
 import { roleLines, rolesOf } from '../../model/roles';
-import { byName, hasLeaders, list, number, type Entities } from '../../model/state';
+import { hasLeaders, list, number, type Entities } from '../../model/state';
 import { healthOf, marksOf, type Mark } from '../../model/health';
 import { configurationsOf } from '../../model/quorums';
 import { isNeutral } from '../../model/neutral';
-import { isTest } from '../../model/test_run';
-import { ballotText, firstNames, listText, termName, ui } from '../../i18n';
+import { ballotText, listText, termName, ui } from '../../i18n';
 import { podsOf } from '../../model/objects';
 
 export type Health = 'up' | 'down' | 'paused';
 
-/** A machine's state, as shown by the map, the list view and the tooltip. */
+/** A machine's state, as shown in its menu, in the list and on the canvas. */
 export interface NodeView {
   id: string;
   role: NodeEntity['role'];
   zone: string;
   health: Health;
   waiting: number;
-  /** Part of a test of node programs. */
-  inTest: boolean;
   /** Synod knows nothing of the node's protocol or state. */
   neutral: boolean;
   /** Separated from the larger side by a partition or by cut links. */
@@ -37,7 +34,6 @@ export interface NodeView {
   roles: readonly string[];
   lines: readonly string[];
   promised: string;
-  applied: number;
   chosen: number;
   /** Slots voted for beyond what is chosen. */
   open: number;
@@ -47,30 +43,24 @@ export interface NodeView {
   memory: number;
 }
 
-export interface CutView {
-  id: string;
-  /** The nodes on the minority side. */
-  minority: string[];
-  title: string;
-}
-
-/** Return every machine's view, unsorted: in a large cluster, sorting would cost more than everything else. */
-export function nodeViews(state: Entities): Map<string, NodeView> {
+/** Return the views of these machines, or of all, unsorted: in a large cluster, sorting would cost more than everything else. */
+export function nodeViews(state: Entities, nodes: Iterable<string> = state.kind('node').keys()): Map<string, NodeView> {
   const { leader } = healthOf(state);
   const markOf = marksOf(state);
   const loads = loadsOf(state);
   const leaderBased = hasLeaders(state);
   const voters: ReadonlySet<string> = new Set(configurationsOf(state).at(-1)?.members);
   const views = new Map<string, NodeView>();
-  for (const [id, fields] of state.kind('node')) {
-    views.set(id, nodeView(state, id, fields as unknown as NodeEntity, leader, markOf(id), loads, leaderBased, voters));
+  for (const id of nodes) {
+    const fields = state.get('node', id);
+    if (fields !== undefined) views.set(id, nodeView(state, id, fields as unknown as NodeEntity, leader, markOf(id), loads, leaderBased, voters));
   }
   return views;
 }
 
-/** Describe a machine, for tooltips and screen readers. */
+/** Describe a machine's role and state, for tooltips and screen readers. */
 export function describeNode(view: NodeView): string {
-  const parts = [view.id, roleOf(view)];
+  const parts = [roleOf(view)];
   if (view.health !== 'up') parts.push(termName(view.health));
   if (view.cutOff) parts.push(termName('cut-off'));
   if (view.lines.length > 0) parts.push(...view.lines.filter((line) => !view.roles.includes(line)));
@@ -105,7 +95,6 @@ function nodeView(
     zone: node.zone,
     health: node.state,
     waiting: number(node.waiting),
-    inTest: isTest(state),
     neutral,
     cutOff: mark === 'cut',
     leader: id === leader,
@@ -117,7 +106,6 @@ function nodeView(
     roles: leaderBased || neutral ? [] : rolesOf(memory),
     lines: leaderBased || neutral ? [] : roleLines(state, id),
     promised: ballotText(node.promised),
-    applied: number(memory.applied),
     chosen,
     open: Math.max(0, number(memory.last) - chosen),
     running: list(memory.running).length,
@@ -144,27 +132,4 @@ function loadsOf(state: Entities): Map<string, Load> {
     loads.set(pod.node, load);
   }
   return loads;
-}
-
-/** Return the partitions, each with the nodes that it separates from the side with the most storage nodes. */
-export function cutViews(state: Entities): CutView[] {
-  const cuts: CutView[] = [];
-  for (const [id, fields] of state.kind('partition')) {
-    const { groups, label } = fields as unknown as PartitionEntity;
-    const weight = (group: readonly string[]) =>
-      group.reduce((sum, node) => sum + (state.get('node', node)?.role === 'storage' ? 1000 : 1), 0);
-    const majority = groups.reduce((a, b) => (weight(b) > weight(a) ? b : a));
-    for (const group of groups) {
-      if (group === majority) continue;
-      const name = label !== '' && groups.length === 2 ? label : firstNames([...group].sort(byName));
-      cuts.push({ id, minority: [...group], title: capitalize(ui('partition-cut-off', { label: name })) });
-    }
-  }
-  return cuts;
-}
-
-const capitalize = (name: string): string => (/^[a-z]\d+\b/.test(name) ? name : name.charAt(0).toUpperCase() + name.slice(1));
-
-export function oneWayCuts(state: Entities): CutEntity[] {
-  return [...state.kind('cut').values()] as unknown as CutEntity[];
 }

@@ -1,6 +1,6 @@
 <!--
 @component
-The keyboard-accessible equivalent of the map: tables of machines, cuts and messages, with the same actions.
+The text equivalent of the stage: tables of machines, cuts and messages, with the same actions.
 -->
 <script lang="ts">
   import { duration } from '../../geometry/time_text';
@@ -9,24 +9,20 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
   import { singleClick } from '../../page/single_click';
   import { termName, ui } from '../../i18n';
   import { messageLabel } from '../../i18n/message_labels';
-  import { hold } from '../faults/menu';
+  import { hold } from '../faults/hold';
   import { byName, nodesOf } from '../../model/state';
-  import { nodeActions, forge, perform } from './actions';
-  import { roleOf } from './cluster';
-  import type { MapView } from './view.svelte';
+  import { nodeActions, forge, perform } from './commands';
+  import { Throttle } from '../../model/throttle.svelte';
+  import { nodeViews, roleOf } from './node_view';
 
-  interface Props {
-    view: MapView;
-  }
-
-  let { view }: Props = $props();
   const app = useApp();
   const MESSAGES_MAX = 60;
   const NODES_MAX = 150;
+  const throttle = new Throttle(app, 100);
   let filter = $state('');
-  const ids = $derived([...view.layout.places.keys()].sort(byName));
+  const ids = $derived([...app.kind('node').keys()].sort(byName));
   const found = $derived(ids.filter((id) => id.includes(filter.trim())));
-  const nodes = $derived(found.slice(0, NODES_MAX).flatMap((id) => view.nodes.get(id) ?? []));
+  const nodes = $derived((void throttle.stamp, [...nodeViews(app.timeline.state, found.slice(0, NODES_MAX)).values()]));
   const partitions = $derived([...app.kind('partition')]);
   const cutLinks = $derived([...app.kind<{ src: string; dst: string }>('cut').values()].map(({ src, dst }) => ({ src, dst })));
   const messages = $derived.by(() => {
@@ -61,7 +57,7 @@ The keyboard-accessible equivalent of the map: tables of machines, cuts and mess
             <td class="m">{node.role === 'storage' && node.health !== 'down' ? `${node.chosen}${node.open ? `+${node.open}` : ''}` : ''}</td>
             <td class="m">{node.role === 'compute' ? node.running : ''}</td>
           {/if}
-          <td class="acts">{#each nodeActions(node, view.layout) as action (action.code)}<button class="btn" disabled={!app.canAct || !action.enabled} aria-label="{action.label} {node.id}" onclick={singleClick(() => perform(app, action.code, [node.id], view.layout))}>{action.label}</button>{/each}
+          <td class="acts">{#each nodeActions(app.timeline.state, node.id) as action (action.code)}<button class="btn" disabled={!app.canAct || !action.enabled} aria-label="{action.label} {node.id}" onclick={singleClick(() => perform(app, action.code, [node.id]))}>{action.label}</button>{/each}
             {#if node.role === 'intruder'}<button class="btn" disabled={!app.canAct || node.health !== 'up'} onclick={() => forge(app)}>{ui('action-forge')}</button>{/if}</td>
         </tr>
       {/each}

@@ -3,9 +3,9 @@
 The legend of message families. A click hides or shows a family. Dropped messages are always shown.
 -->
 <script lang="ts">
-  import Glyph from '../../widgets/MessageGlyph.svelte';
-  import { LEGEND, type Family } from '../../model/message_styles';
-  import { termName, ui } from '../../i18n';
+  import Glyph from './MessageGlyph.svelte';
+  import { LEGEND, type Family } from '../model/message_styles';
+  import { termName, ui } from '../i18n';
 
   interface Props {
     /** Kinds that this cluster can send. */
@@ -28,11 +28,12 @@ The legend of message families. A click hides or shows a family. Dropped message
 </ul>
 
 <style>
-  .legend { display: flex; color: var(--ink-2); font-size: var(--t-12); min-width: 0; flex-wrap: wrap; justify-content: space-between; }
+  .legend { display: flex; color: var(--ink-2); font-size: var(--t-12); min-width: 0; flex-wrap: wrap; gap: 0 var(--s-3); }
+  :global(.menu) .legend { --t-12: 1em; flex-direction: column; }
+  :global(.menu) .legend :is(li, button) { flex: auto; min-height: var(--hit); }
   li { display: flex; }
   button, .dropped { display: flex; align-items: center; gap: 4px; padding: 0 3px; height: 24px; border-radius: var(--r-1); white-space: nowrap; }
   button:hover { background: var(--surface-2); }
-  @media (max-width: 700px) { .legend { justify-content: start; } li { flex: 0 0 25%; } }
   .off { text-decoration: line-through; color: var(--ink-3); }
   .off :global(svg) { opacity: .35; }
 </style>

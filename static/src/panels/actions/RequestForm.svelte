@@ -1,0 +1,99 @@
+<!--
+@component
+A client's next request. Enter writes "x=7" and reads "x".
+-->
+<script lang="ts" module>
+  let lastTyped = 'x=7';
+</script>
+
+<script lang="ts">
+  import { formatMessage } from '../../i18n';
+  import { nodesOf } from '../../model/state';
+  import { useApp } from '../../page/app.svelte';
+  import { allows, parseRequest } from './commands';
+
+  interface Props {
+    client: string;
+    onsent: () => void;
+  }
+
+  let { client, onsent }: Props = $props();
+  const app = useApp();
+  const stage = (code: string): string => formatMessage('stage', code);
+  let typed = $state(lastTyped);
+  let via = $state('');
+  const { key, value } = $derived(parseRequest(typed));
+  const canRead = $derived(app.canAct && key !== '');
+  const canWrite = $derived(canRead && Boolean(value) && allows(app, 'put-key'));
+
+  function send(request: { type: string; value?: string | undefined }): void {
+    lastTyped = typed;
+    void app.send({ ...request, client, key, ...(via === '' ? {} : { via }) });
+    onsent();
+  }
+
+  const write = (): void => send({ type: 'put-key', value });
+  const read = (): void => send({ type: 'get-key' });
+
+  function onEnter(event: KeyboardEvent): void {
+    if (event.key !== 'Enter' || event.isComposing) return;
+    event.preventDefault();
+    if (canWrite) write();
+    else if (canRead && value === undefined) read();
+  }
+</script>
+
+<div>
+  <input
+    bind:value={typed}
+    aria-label={stage('request')}
+    placeholder="x=7"
+    autocapitalize="off"
+    autocomplete="off"
+    spellcheck="false"
+    enterkeyhint="send"
+    disabled={!app.canAct}
+    onfocus={({ currentTarget }) => currentTarget.select()}
+    onkeydown={onEnter}
+    data-autofocus
+  />
+  <button class="big-button" disabled={!canWrite} onclick={write}>{stage('write')}</button>
+  <button class="big-button" disabled={!canRead} onclick={read}>{stage('read')}</button>
+  <label>
+    {stage('via')}
+    <select bind:value={via} disabled={!app.canAct}>
+      <option value="">{stage('via-any')}</option>
+      {#each nodesOf(app.timeline.state, 'storage') as node (node)}<option>{node}</option>{/each}
+    </select>
+  </label>
+</div>
+
+<style>
+  div {
+    display: grid;
+    grid-template-columns: minmax(4em, 7em) auto auto;
+    gap: 0.4em;
+  }
+  label {
+    grid-column: 1 / -1;
+    display: flex;
+    align-items: center;
+    gap: 0.6em;
+    color: var(--ink-2);
+  }
+  input,
+  select {
+    flex: 1;
+    min-width: 0;
+    min-height: var(--hit);
+    padding: 0 0.5em;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    background: var(--surface);
+    color: var(--ink);
+    font: inherit;
+  }
+  button:disabled {
+    color: var(--ink-3);
+  }
+</style>

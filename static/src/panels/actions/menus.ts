@@ -1,0 +1,229 @@
+/** The items in the menus of machines, links, messages and the network. */
+import { tick } from 'svelte';
+import { following } from '../../follow/following.svelte';
+import { formatMessage, ui, type FieldsOf } from '../../i18n';
+import { faultTitle } from '../../i18n/faults';
+import { canPropose, PROPOSED_VALUES, valueName } from '../../model/roles';
+import { byName, canReach, hasLeaders, list, nodesOf, number, text } from '../../model/state';
+import type { AppState } from '../../page/app.svelte';
+import { showView } from '../../page/views.svelte';
+import type { Command } from '../../wire/socket';
+import type { MenuItem } from '../../widgets/ContextMenu.svelte';
+import { nodeItems } from '../../widgets/node_items';
+import {
+  appliesTo,
+  commandOf,
+  faultsOf,
+  initialValues,
+  needsMoreInput,
+  type FaultInfo,
+  type Target,
+} from '../faults/catalogue';
+import { hold, isEdit, isHeld } from '../faults/hold';
+import { activeFaults, type ActiveFault } from '../faults/scene';
+import { membershipActions } from '../inspector/membership';
+import { roleCommandsOf, roleCommandTitle } from '../inspector/role_commands';
+import { allows, forge, nodeActions, perform, zoneMates } from './commands';
+
+/** Replaces the menu's items with a fault's form. */
+export type OpenForm = (fault: FaultInfo) => void;
+
+/** Faults that have their own items. */
+const DEDICATED = ['kill-node', 'pause-node', 'cut-link', 'forge-prepare', 'hold-message'];
+/** A message's main actions, in order. They apply at once, with their default values. */
+const MESSAGE_ACTIONS = ['deliver-message', 'drop-message', 'delay-message', 'duplicate-message'];
+/** The engine accepts these only for a message that is not held. */
+const NEEDS_RELEASE = ['delay-message', 'duplicate-message', 'reorder-message'];
+
+const stage = (code: string, fields?: FieldsOf): string => formatMessage('stage', code, fields);
+const secondary = (items: MenuItem[]): MenuItem[] => items.map((item) => ({ ...item, secondary: true }));
+
+/** Return an item that sends a command of this type, or nothing if the open challenge does not allow it. */
+function acting(app: AppState, type: string, item: MenuItem): MenuItem[] {
+  return allows(app, type) ? [{ ...item, disabled: !app.canAct || item.disabled === true }] : [];
+}
+
+function sending(app: AppState, label: string, command: Command, disabled = false): MenuItem[] {
+  return acting(app, command.type, { label, disabled, run: () => void app.send(command) });
+}
+
+function formItem(app: AppState, name: string, openForm: OpenForm): MenuItem[] {
+  const fault = faultsOf(app.timeline.state).find((one) => one.name === name);
+  if (fault === undefined) return [];
+  const label = ui('fault-form', { title: faultTitle(name) });
+  return acting(app, fault.begin, { label, keepsOpen: true, run: () => openForm(fault) });
+}
+
+/** Return the other faults that apply to a target. One that needs more input opens its form. */
+function faultItems(app: AppState, target: Target, openForm: OpenForm): MenuItem[] {
+  const { state } = app.timeline;
+  return faultsOf(state)
+    .filter((fault) => appliesTo(fault, target) && !DEDICATED.includes(fault.begin))
+    .flatMap((fault) =>
+      needsMoreInput(fault, target)
+        ? formItem(app, fault.name, openForm)
+        : sending(app, faultTitle(fault.name), commandOf(fault, initialValues(fault, state, target))),
+    );
+}
+
+function endItems(app: AppState, isWanted: (fault: ActiveFault) => boolean): MenuItem[] {
+  return activeFaults(app.timeline.state)
+    .filter(isWanted)
+    .flatMap(({ title, end }) =>
+      acting(app, end.type, {
+        label: ui('end-of', { title }),
+        run: () => void app.send(end, { text: ui('toast-end-fault', { title }) }),
+      }),
+    );
+}
+
+function healItems(app: AppState, isWanted: (groups: (readonly unknown[])[]) => boolean): MenuItem[] {
+  return [...app.timeline.state.kind('partition')]
+    .filter(([, { groups }]) => isWanted(list(groups).map(list)))
+    .flatMap(([partition, { label }]) =>
+      sending(app, ui('action-heal', { label: text(label) || partition }), { type: 'heal-partition', partition }),
+    );
+}
+
+/** Return the items for the commands that a machine's roles accept. Each opens a form in the inspector. */
+function roleItems(app: AppState, node: string): MenuItem[] {
+  return roleCommandsOf(app.timeline.state.get('memory', node)).flatMap((command) =>
+    acting(app, command.type, {
+      label: ui('fault-form', { title: roleCommandTitle(command) }),
+      run: async () => {
+        showView(app, 'side', 'inspector');
+        await tick();
+        document.querySelector<HTMLElement>(`form[data-ask="${command.type}"] input`)?.focus();
+      },
+    }),
+  );
+}
+
+/** Return the machines that a node's menu acts on: the whole selection, if the node is part of it. */
+export const actedOn = (app: AppState, node: string): string[] =>
+  app.group.has(node) ? [...app.group].sort(byName) : [node];
+
+export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuItem[] {
+  const { state } = app.timeline;
+  const nodes = actedOn(app, node);
+  const power = nodeActions(state, node).flatMap(({ code, label, key, type, enabled }) =>
+    acting(app, type, {
+      label: nodes.length > 1 ? ui('action-on-many', { act: label, count: nodes.length }) : label,
+      key,
+      disabled: !enabled,
+      run: () => void perform(app, code, nodes),
+    }),
+  );
+  if (nodes.length > 1) return power;
+  const fields = state.get('node', node) ?? {};
+  const [role, zone, isUp] = [text(fields.role), text(fields.zone), fields.state === 'up'];
+  const elects = role === 'storage' && hasLeaders(state) && !app.isNeutral;
+  const leads = state.get('memory', node)?.role === 'leader';
+  const mates = zoneMates(state, node);
+  const hasDetails = app.view === 'dash';
+  const follow = { label: stage('follow-election'), run: () => following.start(app, { kind: 'election', node }) };
+  const isolateZone = { label: stage('isolate-zone', { zone }), run: () => void perform(app, 'isolate', mates) };
+  const details = { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') };
+  return [
+    ...(canPropose(state, node) ? PROPOSED_VALUES : []).flatMap((value) =>
+      sending(app, ui('decree-propose', { value: valueName(value) }), { type: 'propose-value', node, value }),
+    ),
+    ...(elects && !leads ? sending(app, stage('time-out'), { type: 'time-out-node', node }, !isUp) : []),
+    ...(role === 'intruder'
+      ? acting(app, 'forge-prepare', { label: ui('action-forge'), disabled: !isUp, run: () => void forge(app) })
+      : []),
+    ...(role === 'client' && !app.isNeutral && isUp ? secondary(power) : power),
+    ...healItems(app, (groups) => groups.some((group) => group.includes(node))),
+    ...endItems(app, (fault) => fault.end.type === 'end-fault' && fault.nodes.includes(node)),
+    ...(elects && (leads || state.get('memory', node)?.role === 'candidate') ? [follow] : []),
+    ...(hasDetails ? [details] : []),
+    ...secondary([
+      ...(elects && !leads && state.get('memory', node)?.role !== 'candidate' ? [follow] : []),
+      ...formItem(app, 'cut-link', openForm),
+      ...(mates.length > 1 && mates.length < state.kind('node').size && !app.isTest
+        ? acting(app, 'partition', isolateZone)
+        : []),
+      ...(hasDetails ? roleItems(app, node) : []),
+      ...membershipActions(state, node).flatMap(({ label, command }) => sending(app, label, command)),
+      ...(['cordon-node', 'drain-node', 'taint-node'].some((type) => allows(app, type)) ? nodeItems(app, node) : []),
+      ...faultItems(app, { kind: 'node', node, role }, openForm),
+    ]),
+  ];
+}
+
+export function linkMenu(app: AppState, a: string, b: string, openForm: OpenForm): MenuItem[] {
+  const { state } = app.timeline;
+  const isCut = (src: string, dst: string): boolean => state.kind('cut').has(`${src}>${dst}`);
+  const oneWay = (src: string, dst: string): MenuItem[] =>
+    isCut(src, dst)
+      ? sending(app, ui('action-heal-one', { src, dst }), { type: 'heal-link', src, dst, both: false })
+      : sending(app, ui('action-cut-one', { src, dst }), { type: 'cut-link', src, dst, both: false });
+  const both = { src: a, dst: b, both: true };
+  const isOpen = canReach(state, a, b) && canReach(state, b, a);
+  const sideOf = (groups: (readonly unknown[])[], node: string) => groups.findIndex((group) => group.includes(node));
+  return [
+    ...healItems(app, (groups) => sideOf(groups, a) !== sideOf(groups, b)),
+    ...(isOpen ? sending(app, ui('action-cut-both'), { type: 'cut-link', ...both }) : []),
+    ...(isCut(a, b) && isCut(b, a) ? sending(app, ui('action-heal-both'), { type: 'heal-link', ...both }) : []),
+    ...oneWay(a, b),
+    ...oneWay(b, a),
+    ...endItems(
+      app,
+      ({ end, links }) => end.type === 'end-fault' && links.some((link) => link.includes(a) && link.includes(b)),
+    ),
+    ...secondary(faultItems(app, { kind: 'link', src: a, dst: b }, openForm)),
+  ];
+}
+
+/** `caught` says that the message is held only because it was clicked, so that Hold keeps it held. */
+export function messageMenu(app: AppState, id: string, caught: boolean, openForm: OpenForm): MenuItem[] {
+  const { state } = app.timeline;
+  if (state.get('message', id) === undefined) return [];
+  const target: Target = { kind: 'message', id };
+  const held = isHeld(state, id);
+  const release = { type: 'release-message', message: Number(id) };
+  const itemOf = (fault: FaultInfo): MenuItem[] => {
+    const isMain = MESSAGE_ACTIONS.includes(fault.begin);
+    const label = isMain ? stage(fault.begin) : faultTitle(fault.name);
+    if (isEdit(fault)) return formItem(app, fault.name, openForm);
+    const command = commandOf(fault, initialValues(fault, state, target));
+    const commands = held && NEEDS_RELEASE.includes(fault.begin) ? [release, command] : [command];
+    const toast = commands.length > 1 ? { text: stage('message-done', { action: label }) } : {};
+    return acting(app, fault.begin, { label, run: () => void app.sendAll(commands, toast) });
+  };
+  const faults = faultsOf(state).filter((fault) => appliesTo(fault, target) && !DEDICATED.includes(fault.begin));
+  const releases = held && !caught;
+  return [
+    ...MESSAGE_ACTIONS.flatMap((type) => faults.filter(({ begin }) => begin === type).flatMap(itemOf)),
+    ...acting(app, releases ? 'release-message' : 'hold-message', {
+      label: ui(releases ? 'action-release' : 'action-hold'),
+      run: () => void (caught || hold(app, id, !held)),
+    }),
+    ...secondary(faults.filter(({ begin }) => !MESSAGE_ACTIONS.includes(begin)).flatMap(itemOf)),
+  ];
+}
+
+export function networkMenu(app: AppState, openForm: OpenForm): MenuItem[] {
+  const { state } = app.timeline;
+  const isLossy = number(state.get('network', 'network')?.loss_ppm) > 0;
+  const weather = { loss_ppm: isLossy ? 0 : 100_000, duplicate_ppm: 0, reorder_ppm: isLossy ? 0 : 50_000 };
+  const isBroken = isLossy || state.kind('partition').size + state.kind('cut').size > 0;
+  const heal = { label: stage('heal-network'), key: 'H', run: () => void app.send({ type: 'heal-network' }) };
+  return [
+    ...formItem(app, 'partition', openForm),
+    ...formItem(app, 'cut-link', openForm),
+    ...(isBroken ? acting(app, 'heal-network', heal) : []),
+    ...endItems(app, ({ nodes }) => nodes.length === 0),
+    ...secondary([
+      ...sending(app, ui(isLossy ? 'action-reliable-network' : 'action-lossy-network'), {
+        type: 'set-network',
+        ...weather,
+      }),
+      ...(nodesOf(state, 'intruder').length > 0 && !app.isNeutral
+        ? acting(app, 'forge-prepare', { label: ui('action-forge'), run: () => void forge(app) })
+        : []),
+      ...sending(app, ui('heal-everything'), { type: 'heal-everything' }, activeFaults(state).length === 0),
+      ...(app.view === 'dash' ? [{ label: ui('fault-palette'), run: () => showView(app, 'side', 'faults') }] : []),
+    ]),
+  ];
+}

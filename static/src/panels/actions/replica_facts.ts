@@ -1,0 +1,43 @@
+/** A replica's state in plain words. Pure. */
+import { formatMessage, isBallot, type FieldsOf } from '../../i18n';
+import { healthOf } from '../../model/health';
+import { isNeutral } from '../../model/neutral';
+import { at, hasLeaders, number, type Entities } from '../../model/state';
+
+const stage = (code: string, fields?: FieldsOf): string => formatMessage('stage', code, fields);
+const constant = (state: Entities, name: string): unknown => at(state.get('run', 'run'), 'constants', name);
+
+export const usesTerms = (state: Entities): boolean => constant(state, 'terms') === true;
+
+const isReplica = (state: Entities, node: string): boolean =>
+  state.get('node', node)?.role === 'storage' && hasLeaders(state) && !isNeutral(state);
+
+/** Return a replica's term or ballot, its vote and the extent of its log. What a crash erased is left out. */
+export function replicaFacts(state: Entities, node: string): [name: string, value: string][] {
+  if (!isReplica(state, node)) return [];
+  const promised = state.get('node', node)?.promised;
+  const [round, vote] = isBallot(promised) ? promised : [0, ''];
+  const [unit, none] = [usesTerms(state) ? 'term' : 'ballot', stage('fact-none')];
+  const facts: [string, string][] = [
+    [stage(`fact-${unit}`), round === 0 ? none : String(round)],
+    [stage(`fact-${unit}-vote`), round === 0 || vote === '' ? stage('fact-nobody') : vote],
+  ];
+  const memory = state.get('memory', node);
+  if (memory === undefined) return facts;
+  const committed = Math.max(number(memory.chosen), number(memory.applied));
+  const last = Math.max(number(memory.last), committed);
+  const ballot = state.get('vote', `${last}/${node}`)?.ballot;
+  const lastText = isBallot(ballot) ? stage(`fact-${unit}-entry`, { slot: last, round: ballot[0] }) : String(last);
+  return [
+    ...facts,
+    [stage(`fact-${unit}-committed`), committed === 0 ? none : String(committed)],
+    [stage('fact-last'), last === 0 ? none : lastText],
+  ];
+}
+
+/** Say why a timeout of this replica is unlikely to start an election, or return "". */
+export function electionObstacle(state: Entities, node: string): string {
+  const { leader } = healthOf(state);
+  if (!isReplica(state, node) || leader === '' || leader === node) return '';
+  return constant(state, 'pre_vote') === false ? '' : stage('pre-vote', { leader });
+}
