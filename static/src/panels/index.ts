@@ -11,7 +11,7 @@ import { registerViews, type View } from '../page/views.svelte';
 import Events from './events/Events.svelte';
 import Inspector from './inspector/Inspector.svelte';
 import Log from './log/Log.svelte';
-import ClusterMap from './map/Map.svelte';
+import ClusterMap from './cluster/Cluster.svelte';
 import Inputs from './program/Inputs.svelte';
 import Result from './program/Result.svelte';
 import Tasks from './tasks/Tasks.svelte';

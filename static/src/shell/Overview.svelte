@@ -19,11 +19,9 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   import { CURVES } from '../panels';
   import Caption from '../panels/caption/Caption.svelte';
   import { guideOf } from '../panels/caption/guide';
-  import Violation from '../panels/checks/Violation.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
   import Summary from '../panels/header/Summary.svelte';
-  import ClusterMap from '../panels/map/Map.svelte';
   import QuickActions from '../panels/overview/QuickActions.svelte';
   import Status from '../panels/overview/Status.svelte';
   import Playback from '../panels/playback/Playback.svelte';
@@ -80,7 +78,6 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   <main class:details class:has-panel={hasPanel} class:has-side={hasSide}>
     <section class="stage" aria-label={ui('keys-cluster')} data-stage>
       {#if !app.loaded}<Waiting />
-      {:else if app.isNeutral}<ClusterMap />{#if !app.isTest}<Violation />{/if}
       {:else}<Cluster topic={attempt.topic ?? demo?.shows} />{#if curves.visible}<LazyView
             of={CURVES}
           />{/if}{/if}

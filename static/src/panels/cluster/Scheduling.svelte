@@ -140,8 +140,6 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
             <NodeButton
               node={tile.id}
               description="{tile.label} {count} {tile.note?.description ?? ''}"
-              above={place.y > height / 2}
-              alignRight={place.x > width / 3}
             >
               {@render face()}
             </NodeButton>

@@ -9,9 +9,9 @@ The nodes by zone, with their pods' requests and usage and the node actions. Lar
   import { plural, ui } from '../../i18n';
   import Term from '../../i18n/Term.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
-  import { actionsFor } from '../map/actions';
+  import { nodeActions, perform } from '../actions/commands';
   import { Throttle, RowCache } from '../../model/throttle.svelte';
-  import { hasLeaders, text } from '../../model/state';
+  import { hasLeaders } from '../../model/state';
   import { nodeItems } from '../../widgets/node_items';
   import { formatMetric } from '../../model/balance';
   import { currentLoad } from '../../model/shared.svelte';
@@ -39,11 +39,9 @@ The nodes by zone, with their pods' requests and usage and the node actions. Lar
 
   const drainsByNode = $derived((void throttle.stamp, drains(app.timeline.state)));
 
-  const COMMANDS = { kill: 'kill-node', restart: 'restart-node', pause: 'pause-node', resume: 'resume-node' } as const;
   function items(node: string) {
-    const state = text(app.timeline.state.get('node', node)?.state);
-    const machine = actionsFor(state === 'down' || state === 'paused' ? state : 'up').flatMap((action) =>
-      action.code === 'isolate' ? [] : [{ label: action.label, key: action.key, disabled: !app.canAct || !action.enabled, run: () => void app.send({ type: COMMANDS[action.code as keyof typeof COMMANDS], node }) }]);
+    const machine = nodeActions(app.timeline.state, node).flatMap((action) =>
+      action.code === 'isolate' ? [] : [{ label: action.label, key: action.key, disabled: !app.canAct || !action.enabled, run: () => void perform(app, action.code, [node]) }]);
     return [...nodeItems(app, node), ...machine];
   }
   let measure = $state<Measure>(urlOption('heat', MEASURES));

@@ -23,8 +23,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   import LazyView from '../../widgets/LazyView.svelte';
   import Cluster from '../cluster/Cluster.svelte';
   import Navigation from '../header/Navigation.svelte';
-  import { mapKeys } from '../map/keys';
-  import { MapView } from '../map/view.svelte';
+  import { machineKeys } from '../actions/keys';
   import Playback from '../playback/Playback.svelte';
   import Properties from '../properties/Properties.svelte';
   import DemoPicker from './DemoPicker.svelte';
@@ -91,7 +90,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   onMount(() => {
     wake();
     const removeKeys = keys.add([
-      ...mapKeys(app, new MapView(app, false), () => undefined).filter(({ key }) => key !== 'Escape'),
+      ...machineKeys(app).filter(({ key }) => key !== 'Escape'),
       { key: '1', label: 'key-stage', group: 'view', first: true, run: toggleMap },
       { key: 'v', label: 'key-topic', group: 'view', run: nextTopic },
     ]);

@@ -6,8 +6,8 @@ import { statusLine } from '../../model/health/text';
 import { ProgramLog, TEXT_MAX } from '../../model/program_log';
 import { hasEnded, otherSide, testStatus } from '../../model/test_run';
 import { faultsOf } from '../faults/catalogue';
-import { describeNode, nodeViews } from '../map/cluster';
-import { layoutOf } from '../map/layout';
+import { describeNode, nodeViews } from '../actions/node_view';
+import { layoutOf } from '../cluster/canvas/layout';
 import type { VerdictRow } from '../properties/scene';
 import { LogLoader } from './log_loader.svelte';
 import { inputRows, statistics } from './scene';
@@ -169,7 +169,7 @@ describe('the cluster of a test', () => {
   });
 
   it.each([1, 2, 5, 25, 50].flatMap((count) => [[count, 683, 290], [count, 390, 440], [count, 1200, 900]]))('%i nodes fit %i x %i without overlapping', (count, width, height) => {
-    const places = [...layoutOf(machinesOf(count), width, height, true).places.values()];
+    const places = [...layoutOf(machinesOf(count), width, height).places.values()];
     const outside = places.filter(({ x, y, w, h }) => x < w / 2 || y < h / 2 || x + w / 2 > width || y + h / 2 > height);
     const discs = places.filter(({ shape }) => shape === 'disc');
     const overlapping = discs.filter((a) => discs.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < a.w));

@@ -8,7 +8,7 @@ The space-time diagram: machines as lanes, virtual time across, messages as arro
   import { keys } from '../../page/keys.svelte';
   import { ui } from '../../i18n';
   import { familiesOf, type Family } from '../../model/message_styles';
-  import Legend from '../map/Legend.svelte';
+  import Legend from '../../widgets/MessageLegend.svelte';
   import AxisControls from './AxisControls.svelte';
   import { axisOf } from './axis.svelte';
   import Chart from './Chart.svelte';

@@ -1,7 +1,6 @@
 import type { AppState } from '../../page/app.svelte';
 import type { KeyBinding } from '../../page/keys.svelte';
-import { mapKeys } from '../map/keys';
-import { MapView } from '../map/view.svelte';
+import { machineKeys } from '../actions/keys';
 import type { TimeAxis } from './axis.svelte';
 import { widthOf } from './window';
 
@@ -10,7 +9,7 @@ export function diagramKeys(app: AppState, axis: TimeAxis, toggleList: () => voi
   const zoom = (factor: number) => () => axis.zoom(factor);
   const pan = (share: number) => () => axis.pan(widthOf(axis.span) * share);
   return [
-    ...mapKeys(app, new MapView(app, false), toggleList),
+    ...machineKeys(app, toggleList),
     { key: '+', label: 'zoom-in', group: 'view', run: zoom(1.6) },
     { key: '=', label: 'zoom-in', group: 'view', run: zoom(1.6) },
     { key: '-', label: 'zoom-out', group: 'view', run: zoom(1 / 1.6) },

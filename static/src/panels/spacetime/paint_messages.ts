@@ -1,6 +1,6 @@
 /** Paints messages and marks, as arrows or, if there are too many, as a heat map. */
 import type { Colours } from '../../widgets/colours';
-import { drawCross, drawGlyph } from '../map/glyphs';
+import { drawCross, drawGlyph } from '../../widgets/glyphs';
 import type { MessageStyle } from '../../model/message_styles';
 import { COLUMN_PX, HUES, laneY, type Arrow, type Heat, type Mark } from './scene';
 import type { Lanes } from '../../model/lanes';
