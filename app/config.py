@@ -87,7 +87,7 @@ class Settings(BaseSettings):
     api_timeout_s: float = Field(30.0, gt=0, le=600, description="request timeout in seconds")
     unwatched_pause_s: float = Field(600.0, gt=0, description="seconds without viewers before a run pauses")
     pause_on_violation: bool = Field(True, description="pause a live run when it violates an invariant")
-    scenario: str = Field("intro", min_length=1, description="scenario of the first run")
+    scenario: str = Field("explore", min_length=1, description="scenario of the first run")
     seed: int = Field(42, ge=0, le=2**53 - 1, description="seed of the first run")
     limit_per_minute: int = Field(
         6000, ge=1, description="REST requests per minute per client address or student"

@@ -123,6 +123,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
         "messages": {
             "hold-message": "hold-message",
             "release-message": "release-message",
+            "deliver-message": "deliver-message",
             "drop-message": "drop-message",
             "duplicate-message": "duplicate-message",
             "delay-message": "delay-message",

@@ -8,7 +8,7 @@ from app.i18n import translate
 from app.vocabulary.base import Moment, Operation
 from app.vocabulary.effects import CancelTimer, Effect, Send, SetTimer
 from app.vocabulary.ids import MS, SECOND, NodeId
-from app.vocabulary.replicated import ClientReply, ClientRequest, Completion, OpenSession, Request
+from app.vocabulary.replicated import IMPLICIT, ClientReply, ClientRequest, Completion, OpenSession, Request
 
 
 class SessionSettings(Struct, frozen=True, forbid_unknown_fields=True):
@@ -17,14 +17,16 @@ class SessionSettings(Struct, frozen=True, forbid_unknown_fields=True):
     retry_us: how long to wait for a reply before trying the next replica.
     busy_us: the back-off when the leader is unknown or not ready.
     timeout_us: the overall deadline, after which the outcome is unknown.
+    implicit: a session's first write opens it, without a log entry of its own, while the session table has room.
     """
 
     retry_us: int = 2 * SECOND
     busy_us: int = 500 * MS
     timeout_us: int = 10 * SECOND
+    implicit: bool | None = None
 
     def __post_init__(self) -> None:
-        for name in self.__struct_fields__:
+        for name in ("retry_us", "busy_us", "timeout_us"):
             if getattr(self, name) < 1:
                 raise ValueError(translate("error-minimum", field=name, value=getattr(self, name), low=1))
 
@@ -58,7 +60,7 @@ class ClientSession:
     An operation that times out or finds its session expired ends as "unknown", never "failed": it may have taken
     effect, or may do so at any later time.
 
-    _opened: the slot in which it was opened, or 0.
+    _opened: the slot in which it was opened, 0 or `IMPLICIT`.
     _opening: the request number for reopening it, or 0 until it first expires.
     _hops: the redirects followed in this attempt, or -1 during a back-off.
     _asked: the replicas already tried for this request.
@@ -101,7 +103,7 @@ class ClientSession:
         self._timer = f"session:{session_id}"
         self._number = 0
         self._opening = 0
-        self._opened = 0
+        self._opened = IMPLICIT if settings.implicit else 0
         self._op: Operation | None = None
         self._only: NodeId = ""
         self._via: NodeId = ""
@@ -121,6 +123,8 @@ class ClientSession:
 
     def open(self, at: Moment) -> list[Effect]:
         """Open all sessions of the group in advance, so that the first write does not have to wait."""
+        if self._opened:
+            return []
         self._deadline_us = at.now_us + self.settings.timeout_us
         return self._open(at)
 

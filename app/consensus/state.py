@@ -9,7 +9,7 @@ from msgspec import Struct
 
 from app.vocabulary.base import Event, Label, Operation
 from app.vocabulary.ids import Ballot
-from app.vocabulary.replicated import OpenSession, Outcome, Request
+from app.vocabulary.replicated import IMPLICIT, OpenSession, Outcome, Request
 
 SESSIONS_MAX = 16_384
 """Twice the number that the largest cluster uses, where most of 5,000 nodes have two sessions."""
@@ -85,7 +85,8 @@ class SessionTable:
     """Routes each request to its store exactly once. (Ongaro's dissertation, section 6.3)
 
     A repeated request number gets the stored response, and an older one is "stale". Sessions are opened through the
-    log, and a write in an unknown session is "expired". Reads are safe to repeat, so they need no session.
+    log, and a write in an unknown session is "expired". Until the table is full, a write can also open its own
+    session. Reads are safe to repeat, so they need no session.
 
     epoch: the ballot of the latest `LeaderStarted`. Stores that define `on_leader_started(ballot)` are notified.
     sessions: ID -> record, least recently used first.
@@ -113,6 +114,9 @@ class SessionTable:
         opens = type(op) is OpenSession
         if opens and (known is None or number > known.number):
             return self._open(slot, request, op.beside)
+        if known is None and opened == IMPLICIT and len(self.sessions) < self.sessions_max:
+            # The table never shrinks, so no session has been evicted and this write is not a duplicate.
+            known = SessionRecord(IMPLICIT, 0, "ok", None)
         if known is None or (opened != known.opened and not opens):
             return self.expired(slot, request)
         if number <= known.number:

@@ -11,6 +11,7 @@ from app.faults import (
     clock_step,
     cut_link,
     delay_message,
+    deliver_message,
     drop_message,
     duplicate_message,
     edit_message,
@@ -101,6 +102,7 @@ ACTIONS: tuple[Action, ...] = tuple(
         for action in (
             *(action for fault in FAULTS for action in (fault.begin, fault.end) if action is not None),
             *HEALER.actions(),
+            deliver_message.ACTION,
             nemesis_action(DRAWABLE),
         )
     }.values()

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from app.faults.base import Action, Fault, FaultContext, FormField, out_of_range
-from app.faults.message_faults import MESSAGE, any_flight, not_in_flight, reschedule
+from app.faults.hold_message import release_if_held
+from app.faults.message_faults import MESSAGE, any_flight, find_flight, reschedule, unknown_message
 from app.simulation.randomness import Stream
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.ids import SECOND
@@ -12,7 +13,7 @@ BY_US_MAX = 600 * SECOND
 
 
 class DelayMessage(Command, frozen=True, tag="delay-message"):
-    """Delay a message in flight.
+    """Delay a message in flight. A held message is released first.
 
     message: the message's ID.
     by_us: the extra delay, at most 600 s.
@@ -23,10 +24,13 @@ class DelayMessage(Command, frozen=True, tag="delay-message"):
 
 
 def check(context: FaultContext, command: DelayMessage) -> Refused | None:
-    return not_in_flight(context, command.message) or out_of_range("by_us", command.by_us, 1, BY_US_MAX)
+    if find_flight(context, command.message) is None:
+        return unknown_message(command.message)
+    return out_of_range("by_us", command.by_us, 1, BY_US_MAX)
 
 
 def delay(context: FaultContext, command: DelayMessage, cause: int) -> None:
+    release_if_held(context, command.message, cause)
     flight = context.network.flights[command.message]
     reschedule(context, flight, flight.arrives_us + command.by_us, "delayed", cause)
 

@@ -99,7 +99,7 @@ class MessageMoved(Event, frozen=True, tag="message-moved"):
     """A message's arrival time changed.
 
     sent_us: adjusted so that it continues from its current position.
-    reason: "delayed", or "overtaken" or "overtaking" for two messages that swapped places on a link.
+    reason: "delayed", "expedited", or "overtaken" or "overtaking" for two messages that swapped places on a link.
     """
 
     id: int

@@ -82,7 +82,7 @@ class Healer:
 
     def heal_everything(self, context: FaultContext, command: HealEverything, cause: int) -> None:
         if context.nemesis_active:
-            context.set_nemesis(0, (), 0, cause)
+            context.set_nemesis(0, (), 0, False, cause)
         self.heal_all(context, cause)
 
     def heal_all(self, context: FaultContext, cause: int) -> None:

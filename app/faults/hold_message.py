@@ -65,6 +65,11 @@ def release(context: FaultContext, command: ReleaseMessage, cause: int) -> None:
     context.schedule_arrival(flight)
 
 
+def release_if_held(context: FaultContext, message: int, cause: int) -> None:
+    if message in context.network.held:
+        release(context, ReleaseMessage(message), cause)
+
+
 def endings(context: FaultContext) -> list[Command]:
     return [ReleaseMessage(id_) for id_ in context.network.held]
 

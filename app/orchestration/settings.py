@@ -94,6 +94,8 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     verdict_rows: maximum number of nodes for which a scheduling attempt stores a row for every node.
     binds_per_turn: pods scheduled before the leader yields to other work.
     ties_by_chance: break score ties at random, as Kubernetes does, instead of taking the first node.
+    unlogged_leases: the leader renews node leases in its memory, as etcd does, so a stored Lease keeps its `renewTime`.
+    unreported_images: kubelets do not list their images in the node status (--node-status-max-images=0).
     """
 
     lease_us: int = 10 * SECOND
@@ -145,6 +147,8 @@ class KubeSettings(Struct, frozen=True, kw_only=True, forbid_unknown_fields=True
     verdict_rows: int = 50
     binds_per_turn: int = 32
     ties_by_chance: bool = False
+    unlogged_leases: bool | None = None
+    unreported_images: bool | None = None
 
     def with_default_toleration(self, spec: PodSpec) -> PodSpec:
         """Add the default toleration of this cluster to a pod spec."""

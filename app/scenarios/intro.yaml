@@ -1,4 +1,3 @@
-# The first run of a new server.
 extends: classroom
 name: intro
 about: The classroom cluster with light traffic, readable values and eight running tasks.

@@ -10,14 +10,17 @@ from app.vocabulary.base import Event, Label, Message, Moment, Operation
 from app.vocabulary.effects import Effect
 from app.vocabulary.ids import NodeId
 
+IMPLICIT = -1
+"""`Request.opened` of a session that its first write opens."""
+
 
 class Request(Struct, frozen=True, array_like=True, gc=False):
     """An operation and the client session that submitted it.
 
     client: the session ID; "" for the leader's own writes (scheduler, controllers), which need no session.
     number: the session's sequence number, from 1. A repeated number takes effect only once.
-    opened: the slot in which the session was opened, or 0. The request is rejected if that session has expired.
-    Reads need no session.
+    opened: the slot in which the session was opened, 0 or `IMPLICIT`. The request is rejected if that session has
+    expired. Reads need no session.
     """
 
     client: str

@@ -11,6 +11,7 @@ from typing import Any
 from app.consensus import plugin
 from app.faults import ACTIONS, FAULTS, HEALER
 from app.faults.base import Action, not_storage, out_of_range, unknown_node
+from app.faults.deliver_message import DeliverMessage
 from app.orchestration.api.admission import admit
 from app.orchestration.api.server import ApiServer
 from app.orchestration.protocol.commands import COMMANDS as API_COMMANDS
@@ -30,6 +31,7 @@ _ACTIONS: dict[type[Command], Action] = {action.command: action for action in AC
 _FAULT_GROUPS: dict[type[Command], str] = {
     **{action.command: fault.group for fault in FAULTS for action in (fault.begin, fault.end) if action},
     **{action.command: "healing" for action in HEALER.actions()},
+    DeliverMessage: "messages",
 }
 _NODE_COMMANDS: tuple[type[Command], ...] = tuple(
     command for spec in PROTOCOLS.values() if not spec.replicates for command in spec.commands
@@ -84,6 +86,12 @@ def perform(host: Host, command: Command, cause: int) -> None:
             _dispatch(host, api_server(host), command, cause)
     else:
         _dispatch(host, api_server(host), command, cause)
+
+
+def perform_if_valid(host: Host, command: Command, cause: int) -> None:
+    """Execute a scenario's own command, unless the cluster would reject it now."""
+    if refusal(host, command) is None:
+        perform(host, command, cause)
 
 
 def completion_of(command: Command) -> str:

@@ -279,6 +279,10 @@ class Host:
         """Schedule a message's arrival or drop."""
         self.loop.at(flight.ends_us, messaging.DELIVER, flight.id, None)
 
+    def arrive(self, message: int) -> None:
+        """End the flight of a message that is due now, without waiting for the loop."""
+        messaging.arrive(self, (self.now_us, 0, messaging.DELIVER, message, None))
+
     def drop(self, flights: Sequence[Flight], cause: int, reason: str = "cut") -> None:
         """Log the drop of messages that were removed from the network."""
         for flight in flights:
@@ -356,12 +360,15 @@ class Host:
 
 
 SYNC = 2
+CALL = 5
+"""The loop action that calls a module-level function with the host and a tuple of arguments."""
 _ACTIONS: tuple[Callable[[Host, Item], None], ...] = (
     messaging.arrive,
     timers.on_timer_due,
     Host._on_sync_due,
     nemesis.inject_next,
     messaging.handle_next,
+    lambda host, item: item[3](host, *item[4]),
 )
 
 

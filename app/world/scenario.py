@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Meta, Struct
 
 from app.consensus.client import ClientSettings
+from app.consensus.commands import TimeOutNode
 from app.consensus.configuration import Configurations
 from app.consensus.protocol import ProtocolSpec
 from app.consensus.session import SessionSettings
@@ -24,7 +25,8 @@ from app.orchestration.settings import IMAGE_PATTERN, KubeSettings
 from app.protocols import DEFAULT, PROTOCOLS, DefaultSettings
 from app.simulation.conditions import FaultRates, NetworkConditions
 from app.simulation.disk import DiskModel
-from app.vocabulary.commands import SubmitManifest
+from app.vocabulary.base import Command
+from app.vocabulary.commands import PutKey, SubmitManifest
 from app.vocabulary.errors import SynodError
 from app.vocabulary.events import MachineSpec
 
@@ -218,6 +220,27 @@ class SearchSetting(Struct, frozen=True, forbid_unknown_fields=True):
                 )
 
 
+class OpeningStep(Struct, frozen=True, forbid_unknown_fields=True):
+    """A command that is part of the scenario.
+
+    at_us: its virtual time.
+    command: a `put-key` or `time-out-node` command, with its `type`.
+    """
+
+    at_us: Amount
+    command: dict[str, str]
+
+    def __post_init__(self) -> None:
+        try:
+            self.decode()
+        except msgspec.ValidationError as error:
+            raise ValueError(without_full_stop(validation_message(error))) from None
+
+    def decode(self) -> Command:
+        command: Command = msgspec.convert(self.command, PutKey | TimeOutNode)
+        return command
+
+
 class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
     """A cluster and its settings. `(scenario, seed, commands)` fully determines a run.
 
@@ -239,6 +262,8 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
     scheduler: a KubeSchedulerConfiguration document. If empty, the Kubernetes defaults apply.
     show_election_timers: add each replica's election timer to the cluster state. Events and digests stay the same.
     objects: Kubernetes objects that the API server applies at the start, as if they were submitted in a manifest.
+    objects_at_us: when it applies them.
+    opening: commands that every run starts with. One that is rejected at its time is skipped.
     """
 
     name: Name
@@ -257,6 +282,8 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
     show_election_timers: bool = False
     objects: tuple[dict[str, Any], ...] = ()
     cpu: CpuSetting = CpuSetting()
+    objects_at_us: Amount = 0
+    opening: Annotated[tuple[OpeningStep, ...], Meta(max_length=100)] = ()
 
     def manifest(self) -> SubmitManifest:
         """Return the command that applies the initial objects."""
@@ -488,7 +515,10 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
     plain: dict[str, Any] = msgspec.to_builtins(scenario)
     # Settings that were added after a release are omitted while unused, so that stored scenario texts still match.
     for section, names in (
-        (plain, ("instead", "search", "show_election_timers", "objects")),
+        (plain, ("instead", "search", "show_election_timers", "objects", "objects_at_us", "opening")),
+        (plain["clients"]["session"], ("implicit",)),
+        ((plain["search"] or {}).get("session") or {}, ("implicit",)),
+        (plain["kube"], ("unlogged_leases", "unreported_images")),
         (plain["clients"], ("key_names", "value_max", "closed_loop")),
         (plain["network"], ("regions",)),
         (plain["consensus"], ("steady_heartbeat", "count_ticks")),

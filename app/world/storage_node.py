@@ -9,7 +9,7 @@ from collections.abc import Iterable
 
 from app.consensus.protocol import Replica
 from app.orchestration import MESSAGES as KUBE_MESSAGES
-from app.orchestration.control_plane.plane import ControlPlane
+from app.orchestration.control_plane.plane import ControlPlane, is_renewal
 from app.orchestration.protocol.effects import Propose
 from app.vocabulary.base import Command, Message, Moment
 from app.vocabulary.effects import Effect
@@ -23,12 +23,13 @@ CONTROL_PLANE = "cp:"
 class StorageNode:
     """A composite `Process`. The replica handles its messages and timers, then the control plane is notified."""
 
-    __slots__ = ("_was_leading", "control", "replica")
+    __slots__ = ("_renews_leases", "_was_leading", "control", "replica")
 
     def __init__(self, replica: Replica, control: ControlPlane) -> None:
         self.replica = replica
         self.control = control
         self._was_leading = False
+        self._renews_leases = bool(control.settings.unlogged_leases)
 
     @property
     def leading(self) -> bool:
@@ -39,7 +40,7 @@ class StorageNode:
         return self._notify_control_plane(at, self.replica.on_start(at))
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
-        if type(message) in _KUBE:
+        if type(message) in _KUBE or (self._renews_leases and self.leading and is_renewal(message)):
             return self._notify_control_plane(
                 at, self._route_proposals(at, self.control.on_message(at, sender, message))
             )

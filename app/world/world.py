@@ -25,9 +25,9 @@ from app.vocabulary.base import ClusterState, Command, Entry, Event, Refused
 from app.vocabulary.commands import Together
 from app.vocabulary.events import CommandTaken, HandlerFailed, RunStarted
 from app.vocabulary.ids import NodeId
-from app.world.dispatch import api_process, perform, refusal
+from app.world.dispatch import api_process, perform, perform_if_valid, refusal
 from app.world.election_timers import ElectionTimers
-from app.world.host import Host
+from app.world.host import CALL, Host
 from app.world.observer import DryRunResult, Observer
 from app.world.plugin_protocols import event_types
 from app.world.programs import Programs, composite_state
@@ -119,7 +119,11 @@ class World:
         try:
             for machine in host.machines.values():
                 host.boot(machine, seq)
-            if scenario.objects:
+            for step in scenario.opening:
+                host.loop.at(step.at_us, CALL, perform_if_valid, (step.decode(), seq))
+            if scenario.objects and scenario.objects_at_us:
+                host.loop.at(scenario.objects_at_us, CALL, perform_if_valid, (scenario.manifest(), seq))
+            elif scenario.objects:
                 perform(host, scenario.manifest(), seq)
             self._settle()
         except Exception as error:

@@ -1,6 +1,6 @@
 """Run the shell examples of the tutorials and guides against one server.
 
-Each page gets a new `intro` run in place of the server's default run. Runs stay paused and advance by `STEP_S`
+Each page gets a new `explore` run in place of the server's default run. Runs stay paused and advance by `STEP_S`
 after every change, so the results do not depend on the speed of the machine. `RUN` and `BRANCH` are replaced with
 the IDs of the newest run and branch. A command must succeed unless its comment says "exits with status 1". Blocks marked
 `sh manual` are skipped, and `synod test` tries only `TEST_SEEDS` seeds.
@@ -118,7 +118,7 @@ def test_documented_commands_succeed(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     shell = Shell(server)
-    shell.execute("synod runs new intro")
+    shell.execute("synod runs new explore")
     for language, name, text in BLOCK.findall(file.read_text("utf-8")):
         if language == "sh" and name != "manual":
             for line in text.splitlines():

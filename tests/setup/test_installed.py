@@ -141,7 +141,7 @@ def test_installed_server_runs_a_job(installed, home):
         output = server.stop()
     assert "All runs are saved" in output
     (recorded,) = json.loads(run(installed / "synod", "runs", "--json", **commands))
-    assert recorded["scenario"] == "intro"
+    assert recorded["scenario"] == "explore"
     assert list(home.rglob("synod.sqlite"))
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Set
 from typing import Any, TypeVar
 
 from app.checking.invariants import Checker
@@ -34,8 +34,8 @@ class CheckedRun:
         self.entries += entries
         return entries
 
-    def advance(self, seconds: float) -> list[Entry]:
-        return self._check(self.world.advance(self.world.now_us + round(seconds * SECOND)))
+    def advance(self, seconds: float, stop_on: Set[type[Event]] = frozenset()) -> list[Entry]:
+        return self._check(self.world.advance(self.world.now_us + round(seconds * SECOND), None, stop_on))
 
     def submit(self, command: Command) -> list[Entry]:
         result = self.world.take(command)

@@ -91,7 +91,7 @@ def test_first_run_is_intro_by_default(tmp_path: Path, monkeypatch: pytest.Monke
     try:
         (first,) = server.request("GET", "/api/v1/runs")["runs"]
         run = first["run"]
-        assert first["scenario"] == "intro"
+        assert first["scenario"] == "explore"
         server.set_playback(run, speed=100)
 
         def phases() -> list[str]:

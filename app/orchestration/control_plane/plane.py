@@ -20,22 +20,33 @@ from app.orchestration.controllers.base import Controller, ReconcileContext
 from app.orchestration.objects.node import Node
 from app.orchestration.objects.pod import FAILED, Pod
 from app.orchestration.protocol.effects import Propose
-from app.orchestration.protocol.events import ClusterBegan, ObjectDeleted, ObjectStored, entity_id
+from app.orchestration.protocol.events import (
+    ClusterBegan,
+    LeaseRenewed,
+    ObjectDeleted,
+    ObjectStored,
+    entity_id,
+)
 from app.orchestration.protocol.messages import JobsWatched, KubeletSync
-from app.orchestration.protocol.operations import BindPod, ForgetNode, UpdateStatus
+from app.orchestration.protocol.operations import BindPod, ForgetNode, RenewLease, UpdateStatus
 from app.orchestration.scheduler.configuration import Configuration, default_configuration
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import OPERATIONS, ObjectStore
 from app.vocabulary.base import Message, Moment, Operation
-from app.vocabulary.effects import CancelTimer, Effect, SetTimer
+from app.vocabulary.effects import CancelTimer, Effect, Emit, Send, SetTimer
 from app.vocabulary.ids import MS, Ballot, NodeId
-from app.vocabulary.replicated import Outcome, RandomSource, Value
+from app.vocabulary.replicated import ClientReply, ClientRequest, Outcome, RandomSource, Request, Value
 
 MONITOR, SCHEDULE, WORK = "cp:monitor", "cp:schedule", "cp:work"
 TIMERS = (MONITOR, SCHEDULE, WORK)
 
 Applied = Sequence[tuple[int, Value, Sequence[Outcome]]]
 _OBJECT_OPERATIONS = frozenset(OPERATIONS)
+
+
+def is_renewal(message: Message) -> bool:
+    """Return whether a message is a lease renewal. With `unlogged_leases`, it goes to the leader's control plane."""
+    return type(message) is ClientRequest and type(message.request.op) is RenewLease
 
 
 class ControlPlane:
@@ -125,9 +136,21 @@ class ControlPlane:
         if type(message) is KubeletSync:
             memory.record_usage(message)
             return [memory.notifications.assignment(message.node)]
+        if type(message) is ClientRequest:
+            return self._renew(at, memory, sender, message.request)
         if type(message) is JobsWatched:
             return memory.notifications.on_watch(sender, message)
         return []
+
+    def _renew(self, at: Moment, memory: LeaderState, sender: NodeId, request: Request) -> list[Effect]:
+        """Renew a lease in memory. Nothing is lost with the leader, since the next one restarts every grace period."""
+        op: RenewLease = request.op
+        lease = self.store.leases.get(op.node)
+        if lease is None:
+            return [Send(sender, ClientReply(request.client, request.number, "failed"))]
+        memory.nodes.on_change(at, replace(lease, spec=replace(lease.spec, renew_time=op.at_us)))
+        reply = Send(sender, ClientReply(request.client, request.number, "ok"))
+        return [Emit(LeaseRenewed(op.node, self.node), (reply,)), *self._process_pending(at, memory)]
 
     def _record_cause(self, at: Moment) -> None:
         """Record the latest log entry that has a number. The entry of a timer that just fired has none yet."""
@@ -251,4 +274,4 @@ class ControlPlane:
         return [Propose(op, because)] if memory.writes.send(op, at.now_us, item) else []
 
 
-__all__ = ["TIMERS", "Applied", "ControlPlane"]
+__all__ = ["TIMERS", "Applied", "ControlPlane", "is_renewal"]

@@ -179,7 +179,7 @@ class Kubelet:
         report = ReportNode(
             self.node,
             self._conditions(),
-            self.images.available(at.now_us),
+            () if self.settings.unreported_images else self.images.available(at.now_us),
             at.wall_us,
             tuple(self.node_notes),
         )

@@ -151,6 +151,13 @@ class NodeRegistered(Event, frozen=True, tag="node-registered"):
     node: NodeId
 
 
+class LeaseRenewed(Event, frozen=True, tag="lease-renewed"):
+    """The leader renewed a node's lease in its memory, because `unlogged_leases` is set."""
+
+    node: NodeId
+    leader: NodeId
+
+
 class NodeUnreachable(Event, frozen=True, tag="node-unreachable"):
     """A node's lease expired, so Ready=Unknown. If `evicting`, its pods are evicted when their tolerations expire."""
 
@@ -304,7 +311,8 @@ class PodRejected(Event, frozen=True, tag="pod-rejected"):
 EVENTS: tuple[type[Event], ...] = (
     ObjectStored, ObjectDeleted, EventsRecorded, ClusterBegan,
     PodBound, PodUnschedulable, PodEvicted, WriteSuperseded, ReportIgnored,
-    NodeRegistered, NodeUnreachable, NodeReachable, DisruptionBegan, DisruptionEnded, JobStarted, JobFinished,
+    NodeRegistered, LeaseRenewed, NodeUnreachable, NodeReachable, DisruptionBegan, DisruptionEnded,
+    JobStarted, JobFinished,
     KubeletStarted, UsageMeasured, NodePressed, NodeRelieved,
     ContainerStarted, ContainerFinished, ContainerKilled, ContainerLost, PodRejected,
     *API_EVENTS,

@@ -34,7 +34,8 @@ class DemoCluster(DedicatedCluster, frozen=True, forbid_unknown_fields=True):
 class Demo(Struct, frozen=True):
     """A script for a live run.
 
-    scenario: the scenario that it needs, with no earlier commands. If empty, any cluster with a leader will do.
+    scenario: the scenario that it needs, with no earlier commands. If empty, any cluster with a leader and logged
+    leases will do.
     offered_from: another scenario in which the dashboard offers it.
     compute: the number of idle compute nodes that it needs.
     shows: what presenter mode displays next to the captions.
@@ -83,8 +84,9 @@ class Demo(Struct, frozen=True):
         if self.scenario:
             return self.scenario == run["scenario"] and not run.get("commands")
         compute = sum(node["role"] == "compute" for node in state["node"].values())
-        has_leader = "heartbeat_us" in run["constants"]
-        return has_leader and compute >= self.compute and (not self.compute or _is_idle(state))
+        # Demos wait for log entries, which keep coming only if lease renewals are logged.
+        is_busy = "heartbeat_us" in run["constants"] and not run["constants"].get("unlogged_leases")
+        return is_busy and compute >= self.compute and (not self.compute or _is_idle(state))
 
 
 def _is_idle(state: ClusterState) -> bool:

@@ -50,6 +50,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'leadership-tallied': ['leader', 'led_us', 'since_us', 'gains', 'recovered_us'],
   'learner-added': ['node'],
   'learner-gone': ['node'],
+  'lease-renewed': ['node', 'leader'],
   'link-cut': ['src', 'dst', 'at_us'],
   'link-healed': ['src', 'dst'],
   'log-cut': ['node', 'first', 'last', 'highest'],
@@ -576,6 +577,12 @@ export interface LearnerAddedEvent {
 /** A learner was promoted to voter or removed. */
 export interface LearnerGoneEvent {
   node: string;
+}
+
+/** The leader renewed a node's lease in its memory, because `unlogged_leases` is set. */
+export interface LeaseRenewedEvent {
+  node: string;
+  leader: string;
 }
 
 /** The link from src to dst was cut. The other direction is unaffected. */
@@ -1252,6 +1259,7 @@ export interface EventFields {
   'leadership-tallied': LeadershipTalliedEvent;
   'learner-added': LearnerAddedEvent;
   'learner-gone': LearnerGoneEvent;
+  'lease-renewed': LeaseRenewedEvent;
   'link-cut': LinkCutEvent;
   'link-healed': LinkHealedEvent;
   'log-cut': LogCutEvent;
@@ -1431,7 +1439,7 @@ export interface DelayLinkCommand {
   both?: boolean;
 }
 
-/** Delay a message in flight. */
+/** Delay a message in flight. A held message is released first. */
 export interface DelayMessageCommand {
   type: 'delay-message';
   message: number;
@@ -1466,6 +1474,12 @@ export interface DeletePodCommand {
   type: 'delete-pod';
   name: string;
   namespace?: string;
+}
+
+/** Make a message that is in flight or held arrive now. If the network has lost it, it is dropped now. */
+export interface DeliverMessageCommand {
+  type: 'deliver-message';
+  message: number;
 }
 
 /** Drain a node (`kubectl drain`): cordon it and evict its pods as fast as PodDisruptionBudgets allow. */
@@ -2094,6 +2108,7 @@ export type Command =
   | DeleteKeyCommand
   | RemoveObjectCommand
   | DeletePodCommand
+  | DeliverMessageCommand
   | DrainCommand
   | DriftClockCommand
   | DropMessageCommand
@@ -2194,6 +2209,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'delete-key': ['client', 'key'],
   'delete-object': ['kind', 'name', 'namespace', 'propagation'],
   'delete-pod': ['name', 'namespace'],
+  'deliver-message': ['message'],
   'drain-node': ['node'],
   'drift-clock': ['node', 'drift_ppm'],
   'drop-message': ['message'],

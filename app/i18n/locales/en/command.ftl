@@ -82,6 +82,7 @@ command-drop-message = drop message { $message }
 command-duplicate-message = duplicate message { $message }
 command-delay-message = delay message { $message } by { $by_us }
 command-reorder-message = reorder message { $message }
+command-deliver-message = deliver message { $message } now
 command-edit-message = set { $field } of message { $message } to { $value }
 command-step-clock = step { $node }'s wall clock by { $by_us }
 command-skew-clock = skew { $node }'s wall clock by { $offset_us }

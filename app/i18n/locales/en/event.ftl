@@ -124,6 +124,7 @@ event-pod-evicted = { $pod } was evicted from { $node }
 event-write-superseded = A write from the leader of ballot { $ballot } was ignored: ballot { $epoch } had already started
 event-report-ignored = { $node } reported { $pod } as { $phase }, but the report is stale and was ignored
 event-node-registered = { $node } joined the cluster
+event-lease-renewed = { $leader } renewed the lease of { $node } in its memory
 event-machine-added = { $node } was added{ OPTIONAL($zone, before: " in zone ") }
 event-machine-removed = { $node } was removed
 event-node-unreachable = { $node } is unreachable: it stopped renewing its lease

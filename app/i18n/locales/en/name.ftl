@@ -11,6 +11,7 @@ name-scenario-autoscaling = Autoscaling
 name-scenario-classroom = Classroom
 name-scenario-datacenter = Datacenter
 name-scenario-intro = Intro
+name-scenario-explore = Explore
 name-scenario-raft = Raft
 name-scenario-search = Search
 name-scenario-spares = Spares

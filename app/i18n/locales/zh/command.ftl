@@ -75,6 +75,7 @@ command-drop-message = 丢弃消息 { $message }
 command-duplicate-message = 重复发送消息 { $message }
 command-delay-message = 使消息 { $message } 延迟 { $by_us }
 command-reorder-message = 使消息 { $message } 乱序
+command-deliver-message = 立即送达消息 { $message }
 command-edit-message = 把消息 { $message } 的 { $field } 改为 { $value }
 command-step-clock = 使 { $node } 的墙上时钟跳变 { $by_us }
 command-skew-clock = 使 { $node } 的墙上时钟偏差 { $offset_us }

@@ -112,6 +112,7 @@ event-pod-evicted = { $pod } 已从 { $node } 驱逐
 event-write-superseded = 提案编号 { NAME($ballot) } 的领导者的写入被忽略：提案编号 { $epoch } 已经生效
 event-report-ignored = { $node } 报告 { $pod } 为 { NAME($phase) }，但该报告已过时，被忽略
 event-node-registered = { $node } 加入了集群
+event-lease-renewed = { $leader } 在内存中续期了 { $node } 的租约
 event-machine-added = 新增了 { $node }{ OPTIONAL(ZONE($zone), before: "，位于可用区 ") }
 event-machine-removed = { $node } 已移除
 event-node-unreachable = { $node } 不可达：已停止续租

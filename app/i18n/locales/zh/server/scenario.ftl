@@ -3,6 +3,7 @@ scenario-classroom = 分布在三个可用区的五个存储节点、六个计�
 scenario-datacenter = 与课堂场景相同的集群，使用数据中心的延迟和 Kubernetes 的默认设置。
 scenario-etcd = 五个 Raft 成员，使用 etcd 的默认时间参数：心跳间隔 100 毫秒，选举超时 1 秒。
 scenario-intro = 与课堂场景相同的集群，请求较少，键值简单易读，并有八个任务在运行。
+scenario-explore = 与课堂场景相同的集群，有两个键和两个任务。此后，在你操作之前不会写入任何内容。
 scenario-raft = 使用 Raft 复制日志的课堂集群。速度经过放慢，可以看清任期、投票和日志条目。
 scenario-search = 三个副本、一个备用副本和两个客户端。超时时间很短，用于在大量随机种子中搜索缺陷。
 scenario-single-decree = 两个提案者、五个接受者和两个学习者分别运行在不同机器上，就一个值达成一致。
