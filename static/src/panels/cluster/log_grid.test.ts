@@ -3,7 +3,7 @@ import { useProtocolTerms } from '../../i18n';
 import { stateOf } from '../../model/fixture';
 import type { Entities, Fields } from '../../model/state';
 import { logScene } from '../log/scene';
-import { entryLabel } from './entry_label';
+import { entryLabel } from '../../model/entry_label';
 import { logGrid, type GridOptions } from './log_grid';
 import { lossOf, progressOf } from './log_summary';
 

@@ -4,7 +4,7 @@ import { ballotText, compareBallots, ui, type Ballot } from '../../i18n';
 import { replicaMarksOf } from '../../model/health';
 import { canReach, number, text, type Entities } from '../../model/state';
 import { ballotName } from '../../model/terms';
-import { bindsPod, entryLabel, entryText, isRoutine } from './entry_label';
+import { bindsPod, entryLabel, entryText, isRoutine } from '../../model/entry_label';
 import { ReplicatedLog, type Copy } from '../../model/replicated_log';
 
 /**

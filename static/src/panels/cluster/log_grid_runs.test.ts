@@ -7,7 +7,7 @@ import { collectMarks } from '../../history/marks';
 import { ClusterState } from '../../history/state';
 import type { Landmark, WireEntry } from '../../history/types';
 import { list } from '../../model/state';
-import { entryText } from './entry_label';
+import { entryText } from '../../model/entry_label';
 import { logGrid, receivedSnapshots, type Cell } from './log_grid';
 
 const ROOT = join(import.meta.dirname, '../../../..');

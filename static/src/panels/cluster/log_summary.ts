@@ -2,7 +2,7 @@
 import { ballotText, firstNames, ui } from '../../i18n';
 import { healthOf } from '../../model/health';
 import { leaderOf, type Entities } from '../../model/state';
-import { entryLabel, isRoutine } from './entry_label';
+import { entryLabel, isRoutine } from '../../model/entry_label';
 import type { LogGrid } from './log_grid';
 
 export interface Progress {

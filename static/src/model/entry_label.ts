@@ -1,7 +1,7 @@
 /** Names a log entry in a few characters, such as `x=2` or `A→c1`. Pure. */
-import { formatLabel, has, ui } from '../../i18n';
-import { list, number, type Entities } from '../../model/state';
-import { podId, taskName } from '../../model/task_names';
+import { formatLabel, has, ui } from '../i18n';
+import { list, number, type Entities } from './state';
+import { podId, taskName } from './task_names';
 
 /** The width of a cell, in Latin characters. */
 const WIDTH = 8;
