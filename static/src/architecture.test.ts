@@ -43,9 +43,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   program: ['checks', 'events', 'properties'],
   runs: ['header'],
   spacetime: ['actions', 'events', 'playback'],
-  tasks: ['why'],
   playback: ['bugs'],
-  workloads: ['tasks'],
 };
 
 /** The other folders that each folder may import. `shell`, `panels/index.ts`, `main.ts` and `phone.ts` may import anything. */

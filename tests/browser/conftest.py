@@ -33,7 +33,7 @@ FLAGS = (
     "--disable-background-networking --disable-component-update --disable-sync"
 ).split()
 RETURNING_VISITOR = "if (location.protocol === 'http:') localStorage['synod-layout'] ??= 'panels';"
-"""A script for a visitor who prefers Details open, with the map and the events. `?view=overview` closes it."""
+"""A script for a visitor who prefers Details open, with the events. `?view=overview` closes it."""
 FEWER_FRAMES = """{
     let waiting = new Map(), last = 0;
     const nextFrame = requestAnimationFrame.bind(window);

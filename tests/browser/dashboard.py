@@ -12,10 +12,23 @@ from tests.browser.messages import pattern, text
 
 NOW = "parseFloat(document.querySelector('.playback .clock').textContent.replaceAll(',', ''))"
 
-OPEN_PANEL = """(view) => {
+TABS = {
+    "kubernetes": ("workloads", "nodes", "why"),
+    "history": ("spacetime", "log", "operations"),
+    "events": ("events",),
+    "inspector": ("inspector",),
+    "faults": ("faults",),
+    "checks": ("checks", "bugs"),
+    "clients": ("clients",),
+}
+"""The views in each tab of Details."""
+
+OPEN_VIEW = """([tab, view, label]) => {
+    if (document.querySelector(`[data-panel=${view}]`) !== null) return true;
     if (document.querySelector('.playback') === null) return false;
-    document.querySelector(`[role=tab][id^=view-][id$=-${view}]`)?.click();
-    return true;
+    document.getElementById(`tab-${tab}`)?.click();
+    [...document.querySelectorAll('[data-panel] > .views button')].find((one) => one.textContent.trim() === label)?.click();
+    return false;
 }"""
 
 # Record every caption: each is shown for about a second, which polling could miss on a busy machine.
@@ -46,7 +59,7 @@ class NodeRow:
 
 
 class Dashboard:
-    """The dashboard, open on a run with Details. Reading `map`, `tasks` and so on opens that panel."""
+    """The dashboard, open on a run with Details. Reading `log`, `tasks` and so on opens that panel."""
 
     def __init__(self, page: Page) -> None:
         self.page = page
@@ -68,17 +81,24 @@ class Dashboard:
 
     def open(self, view: str) -> Locator:
         """Open a panel and locate it. The pointer and the focus stay where they are."""
-        self.wait_for(OPEN_PANEL, view)
+        tab = next(tab for tab, views in TABS.items() if view in views)
+        self.wait_for(OPEN_VIEW, [tab, view, text(f"ui-view-{view}")])
         return self.panel(view)
+
+    def open_named(self, label: str) -> Locator:
+        """Open the view with this label and locate it."""
+        return self.open(
+            next(one for views in TABS.values() for one in views if text(f"ui-view-{one}") == label)
+        )
 
     @property
     def map(self) -> Locator:
-        """The zone map. In a test or a plugin's run it is the stage."""
-        return self.open("map").or_(self.page.locator("[data-stage]:has(.legend-slot)"))
+        """The stage."""
+        return self.page.locator("[data-stage]")
 
     @property
     def tasks(self) -> Locator:
-        return self.open("tasks")
+        return self.open("workloads")
 
     @property
     def log(self) -> Locator:
@@ -145,18 +165,21 @@ class Dashboard:
         return self.leader()
 
     def node(self, node: str) -> Locator:
-        """Locate a node on the map."""
-        return self.map.get_by_role("button", name=re.compile(rf"^{node}, "))
+        """Locate a node on the stage."""
+        return self.map.locator(f"button[data-node={node}]")
 
     def select(self, *nodes: str) -> None:
-        """Click the first node on the map and shift-click the others."""
+        """Click the first node, close its menu, and shift-click the others."""
         for at, node in enumerate(nodes):
             self.node(node).click(modifiers=["Shift"] if at else [])
             expect(self.node(node)).to_have_attribute("aria-pressed", "true")
+            if self.page.locator(".menu").count() > 0:
+                self.node(node).click()
 
     def open_list(self) -> None:
-        """Show the node list instead of the map."""
-        if self.map.get_by_role("button", name=text("ui-map-list"), pressed=False).count() > 0:
+        """Show the node list instead of the drawing."""
+        expect(self.clock).to_be_visible()
+        if not self.table.is_visible():
             self.page.keyboard.press("m")
         expect(self.table).to_be_visible()
 
@@ -216,9 +239,11 @@ class Dashboard:
         return field
 
     def play_demo(self, title: str) -> None:
-        """Start a demo from the run menu."""
-        self.header.locator("[aria-haspopup=dialog]").click()
-        self.page.get_by_role("dialog").get_by_role("button", name=title, exact=True).click()
+        """Start a demo from the gallery, and return from presenter mode to Explore."""
+        self.header.get_by_role("button", name=text("ui-present")).click()
+        self.page.get_by_role("button", name=text("ui-picker-play-demo", title=title), exact=True).click()
+        expect(self.page.locator(".present .demo")).to_be_visible()
+        self.header.get_by_role("button", name=text("ui-nav-explore")).click()
 
     def record_captions(self) -> None:
         """Record captions for `wait_for_caption`, until the page is reloaded."""
@@ -253,20 +278,20 @@ class Dashboard:
         expect(dialog).to_be_hidden()
 
     def job(self, name: str) -> Locator:
-        """Locate a job's progress bar."""
-        return self.tasks.get_by_role("progressbar", name=name, exact=True)
+        """Locate a job's row, which shows "done/all" and a summary."""
+        return self.tasks.locator(f"[data-workload={name}]")
 
     def expect_running(self, name: str, tasks: int, running: int) -> None:
         """Wait until `running` of a job's tasks are running and none has finished."""
-        progress = text("ui-job-label", done=0, all=tasks, says=text("ui-job-running", count=running))
-        expect(self.job(name)).to_have_attribute("aria-valuetext", progress)
+        expect(self.job(name).locator(".m")).to_have_text(f"0/{tasks}")
+        expect(self.job(name).locator(".says")).to_have_text(text("ui-job-running", count=running))
 
     def pods(self, job: str) -> dict[str, str]:
         """Expand a job and return pod name -> node."""
-        toggle = self.tasks.get_by_role("button", name=job, exact=True)
+        toggle = self.job(job)
         if toggle.get_attribute("aria-expanded") == "false":
             toggle.click()
-        rows = self.tasks.locator("ul li:has(button.name)").evaluate_all(
+        rows = self.tasks.locator("li:has(> button.name)").evaluate_all(
             "(rows) => rows.map((row) => [row.querySelector('.name').textContent, row.querySelector('.node').textContent])"
         )
         return {pod: node for pod, node in rows if pod.startswith(job)}

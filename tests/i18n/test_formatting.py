@@ -115,10 +115,8 @@ def test_counted_nouns_have_a_singular_form() -> None:
 @pytest.mark.parametrize(
     ("section", "code", "fields", "text"),
     [
-        pytest.param(
-            "search", "futures-none", {"count": 100}, "0 of 100 what-if runs finished", id="none yet"
-        ),
-        pytest.param("search", "futures-none", {"count": 1}, "0 of 1 what-if run finished", id="none of one"),
+        pytest.param("search", "futures-none", {"count": 100}, "0 of 100 trials finished", id="none yet"),
+        pytest.param("search", "futures-none", {"count": 1}, "0 of 1 trial finished", id="none of one"),
         pytest.param(
             "ui", "search-counts", {"done": 0, "of": 1, "violations": "x"}, "0 of 1 seed, x", id="one seed"
         ),

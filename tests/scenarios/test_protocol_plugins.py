@@ -233,7 +233,7 @@ def test_run_resumes_only_with_a_plugin_that_reproduces_it(plugin):
         cli("runs", "send", "greet", "node=p0", 'name="17"', "--run", run)
         eventually(greetings, "the greeting arrives")
         assert server.request("POST", f"{path}/verify")["identical"]
-        with pytest.raises(ApiError, match="What-if runs do not support the protocol greeter"):
+        with pytest.raises(ApiError, match="does not support the protocol greeter"):
             server.request("POST", f"{path}/futures", {})
         server.stop()
 

@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from playwright.sync_api import Locator, Page
 
+from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 
 
 def side_panel(page: Page, name: str) -> Locator:
-    """Open a side panel by its tab."""
-    page.get_by_role("tablist", name=text("ui-views-side")).get_by_role("tab", name=name).click()
-    return page.locator("#region-side")
+    """Open the narrow view with this label."""
+    return Dashboard(page).open_named(name)
 
 
 def active_faults(panel: Locator) -> Locator:

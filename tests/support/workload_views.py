@@ -55,9 +55,8 @@ def send_command(server: ServerProcess, run: str, **command: Any) -> None:
 
 
 def open_view(ui: Dashboard, name: str) -> Locator:
-    """Open a main view by its tab and return it."""
-    ui.page.get_by_role("tab", name=name, exact=True).click()
-    return ui.page.locator("section").and_(ui.page.get_by_role("region", name=name, exact=True))
+    """Open the wide view with this label."""
+    return ui.open_named(name)
 
 
 def web_is_ready(replicas: int) -> re.Pattern[str]:

@@ -162,16 +162,16 @@ def test_what_if_runs(client: FlaskClient, run: str, recorded: bool) -> None:
     params = {"at_seq": at_seq, "count": 6, "horizon_s": 8}
     started = client.post(f"{API}/runs/{run}/futures", json=params)
     assert started.status_code == 202, started.get_json()
-    assert started.get_json()["sentence"] == "0 of 6 what-if runs finished"
+    assert started.get_json()["sentence"] == "0 of 6 trials finished"
     name = started.get_json()["futures"]
     result = until(
         lambda: client.get(f"{API}/futures/{name}").get_json(), lambda one: one["state"] != "running"
     )
     assert (result["state"], result["of"], result["done"], result["unsafe"]) == ("done", 6, 6, 0)
     assert result["sentence"].startswith("6 runs: 0 unsafe, ")
-    assert f"worst is what-if run {result['worst_seed']}" in result["sentence"]
+    assert f"worst is trial {result['worst_seed']}" in result["sentence"]
     opened = client.post(f"{API}/futures/{name}/open", json={"seed": result["worst_seed"]}).get_json()
-    assert opened["origin"].startswith(f"What-if run {result['worst_seed']} of 6, from ")
+    assert opened["origin"].startswith(f"Trial {result['worst_seed']} of 6, from ")
     opened = opened["run"]
     meta = until(lambda: client.get(f"{API}/runs/{opened}").get_json(), lambda one: one["rebuilding"] is None)
     assert (meta["playing"], meta["error"], meta["now_us"]) == (False, "", result["at_us"] + 8_000_000)

@@ -44,7 +44,7 @@ class Demo(Struct, frozen=True):
     source: the publication that it is based on, shown with the captions.
     then: the ID of the demo that continues it.
     subject, order: its group in the demo picker, and its position there.
-    needs_map: presenter mode shows the zone map instead of the stage.
+    needs_map: has no effect, because the stage shows everything that the former zone map did.
     """
 
     id: PlainText

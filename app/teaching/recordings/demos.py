@@ -80,7 +80,7 @@ class _Recorder:
 
     def _step(self, text: Translations) -> RecordedStep:
         demo, empty = self._demo, translations("")
-        look = Look([], panel="map" if demo.needs_map else "tasks" if demo.topic == "pods" else "log")
+        look = Look([], panel="tasks" if demo.topic == "pods" else "log")
         at_us, seq = max(0, self._runner.now_us - 1), self._entries - 1
         return RecordedStep(at_us, seq, text, look, question=None, title=empty, watch=text, exercise=empty)
 

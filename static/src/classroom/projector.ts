@@ -1,8 +1,7 @@
 /** The run that the class is watching: the lecturer's, or a sandbox on the projector. */
 import type { ClassStatus } from '../contract/rest.gen';
 import type { AppState } from '../page/app.svelte';
-import { setPresenterMode } from '../page/present';
-import { showView } from '../page/views.svelte';
+import { presentStage } from '../page/present';
 import { visit } from '../page/visit';
 import { getJson, postJson } from '../wire/rest';
 
@@ -19,11 +18,6 @@ async function showScreen(app: AppState, status: Promise<ClassStatus>): Promise<
   } catch (error) {
     app.toasts.failed(error);
   }
-}
-
-function presentStage(app: AppState): void {
-  setPresenterMode(app, true);
-  showView(app, 'panel', 'map');
 }
 
 /** Put a sandbox on the projector, in presenter mode, or with "" return to the lecturer's run. */

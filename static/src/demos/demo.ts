@@ -14,7 +14,6 @@ export interface Demo {
   then?: string;
   subject?: Subject;
   order?: number;
-  needs_map?: boolean;
 }
 
 const SUBJECTS = ['consensus', 'kubernetes', 'incidents', 'other'] as const;

@@ -431,12 +431,12 @@ class Course {
   #showExperiment(app: AppState, lesson: LessonModel): void {
     const layers = this.step?.check ? this.step.look : { panel: '', view: '' };
     app.look = { ...layers, ...NO_HIGHLIGHTS, messages: lesson.steps.flatMap(({ look }) => look.messages) };
-    app.panel = layers.view || 'map';
+    app.panel = layers.view;
   }
 
   #show(app: AppState, look: LessonLook): void {
     app.look = look;
-    if (this.isShown(app)) app.panel = look.view || 'map';
+    if (this.isShown(app)) app.panel = look.view;
     // The inspector and the Why view show the selection.
     if (look.slot) app.select('slot', String(look.slot));
     else if (look.pod !== '') app.select('Pod', look.pod);

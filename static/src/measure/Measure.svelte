@@ -19,7 +19,7 @@ scalability curve of a protocol.
   import { openNewRun } from '../page/new_run';
   import Navigation from '../panels/header/Navigation.svelte';
   import { getJson } from '../wire/rest';
-  import { fieldsOf, newDraft, requestOf, scalabilityRequest } from './draft';
+  import { EXAMPLES, fieldsOf, newDraft, requestOf, scalabilityRequest } from './draft';
   import { Measurement } from './measurement.svelte';
   import QuestionForm from './QuestionForm.svelte';
   import Result from './Result.svelte';
@@ -104,7 +104,7 @@ scalability curve of a protocol.
   <Navigation current="measure">
     <!-- No run is shown, so there are no controls for one. --><span></span>
   </Navigation>
-  <main data-own-keys>
+  <main class:empty={status === undefined} data-own-keys>
     <form onsubmit={submit}>
       <h2>{ui('measure-cluster')}</h2>
       <ClusterForm bind:design bind:valid bind:report />
@@ -147,6 +147,14 @@ scalability curve of a protocol.
           </div>
         {:else}
           <h2>{ui('measure-title')}</h2>
+          <div class="examples">
+            {#each Object.entries(EXAMPLES) as [name, request] (name)}
+              <button disabled={busy || !mayMeasure} onclick={() => show(measurement.begin(request))}>
+                <b>{ui(`measure-example-${name}`)}</b>
+                {ui(`measure-example-${name}-about`)}
+              </button>
+            {/each}
+          </div>
           <p>{ui('measure-introduction')}</p>
         {/if}
       </div>
@@ -228,6 +236,31 @@ scalability curve of a protocol.
     max-width: 60em;
     overflow-wrap: anywhere;
   }
+  .examples {
+    display: grid;
+    grid-template-columns: repeat(auto-fit, minmax(min(100%, 17em), 1fr));
+    gap: var(--s-3);
+  }
+  .examples button {
+    display: flex;
+    flex-direction: column;
+    align-items: start;
+    gap: var(--s-2);
+    padding: var(--s-4);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-3);
+    color: var(--ink-2);
+    text-align: left;
+  }
+  .examples button:hover:enabled {
+    background: var(--surface-2);
+  }
+  .examples :enabled b {
+    color: var(--ink);
+  }
+  .examples b {
+    font-size: var(--t-16);
+  }
   .problem {
     color: var(--bad);
     font-weight: 600;
@@ -266,6 +299,10 @@ scalability curve of a protocol.
     }
     main {
       display: block;
+    }
+    .empty {
+      display: flex;
+      flex-direction: column-reverse;
     }
     form,
     section {

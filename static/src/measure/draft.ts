@@ -1,6 +1,6 @@
 /** The question's form fields, and their conversion to and from a request. Pure. */
 import type { MeasurementRequest, MeasureQuestion, NewMeasurement } from '../contract/rest.gen';
-import { withSetting, type Design } from '../design/design';
+import { DEFAULT_DESIGN, withSetting, type Design } from '../design/design';
 
 export interface Varied {
   /** "" if nothing is varied. */
@@ -109,3 +109,10 @@ export const scalabilityRequest = (protocol: string): NewMeasurement => ({
   settings: { protocol },
   vary: { replicas: ['3', '5', '7', '9'] },
 });
+
+/** The questions that the empty page offers. */
+export const EXAMPLES: Readonly<Record<string, NewMeasurement>> = {
+  failover: requestOf(DEFAULT_DESIGN, newDraft('failover')),
+  latency: requestOf({ scenario: 'three-regions', settings: {} }, newDraft('latency')),
+  throughput: scalabilityRequest('multipaxos'),
+};

@@ -20,9 +20,15 @@ export interface OpenPanels {
   side: string;
 }
 
+/** Replace the IDs of former panels: the map is now the stage, and the tasks are listed with the workloads. */
+export function withCurrentIds({ panel, side }: OpenPanels): OpenPanels {
+  const wide = panel === 'map' ? '' : panel;
+  return side === 'tasks' ? { panel: wide || 'workloads', side: '' } : { panel: wide, side };
+}
+
 const PAGES: Readonly<Record<string, PageView>> = { '/runs': 'runs', '/measure': 'measure' };
 
-/** Parse the URL: `/r/<run>?at=<seq>` or `?at_us=<us>`, and `view=overview`, `view=panels` or `view=present`. */
+/** Parse the URL: `/r/<run>?at=<seq>` or `?at_us=<us>`, and `view=overview`, `view=panels`, `view=present` or `view=demos`. */
 export function parseRoute(url: Pick<Location, 'pathname' | 'search'>): Route {
   const run = /^\/r\/([^/]+)/.exec(url.pathname)?.[1];
   const query = new URLSearchParams(url.search);
@@ -31,7 +37,7 @@ export function parseRoute(url: Pick<Location, 'pathname' | 'search'>): Route {
   return {
     run: run === undefined ? undefined : decodeURIComponent(run),
     at: seq !== undefined ? { seq } : us !== undefined ? { us } : undefined,
-    view: PAGES[url.pathname] ?? (query.get('view') === 'present' ? 'present' : 'dash'),
+    view: PAGES[url.pathname] ?? (['present', 'demos'] as const).find((view) => view === query.get('view')) ?? 'dash',
     layout: layoutOf(query),
     panel: query.get('panel') ?? undefined,
     side: query.get('side')?.replace(/^breakit$/, 'bugs'),
@@ -152,8 +158,9 @@ export const preferences = {
     localStore.set(LAYOUT_KEY, layout);
   },
   panels(): OpenPanels | undefined {
-    const [, panel, side] = /^(\w*),(\w*)$/.exec(localStore.get(PANELS_KEY) ?? '') ?? [];
-    return panel || side ? { panel: panel!, side: side! } : undefined;
+    const [, panel = '', side = ''] = /^(\w*),(\w*)$/.exec(localStore.get(PANELS_KEY) ?? '') ?? [];
+    const panels = withCurrentIds({ panel, side });
+    return panels.panel || panels.side ? panels : undefined;
   },
   savePanels({ panel, side }: OpenPanels): void {
     localStore.set(PANELS_KEY, `${panel},${side}`);

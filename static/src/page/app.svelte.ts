@@ -27,7 +27,7 @@ export interface Selection {
 }
 
 export type Theme = 'dark' | 'light';
-export type PageView = 'dash' | 'present' | 'runs' | 'measure';
+export type PageView = 'dash' | 'present' | 'demos' | 'runs' | 'measure';
 /** Whether Details is closed or open. The names are the values of `?view=`. */
 export type Layout = 'overview' | 'panels';
 

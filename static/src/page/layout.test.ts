@@ -3,7 +3,7 @@ import '../panels';
 import { localStore } from '../wire/storage';
 import { AppState } from './app.svelte';
 import { chooseLayout, restoreLayout } from './layout';
-import { closeView, openView, showView } from './views.svelte';
+import { availablePanels, closeView, openView, showView, viewOnStage, viewKeys } from './views.svelte';
 
 /** Load the page at a URL. */
 function visit(search: string, run: Partial<AppState> = {}): AppState {
@@ -21,11 +21,28 @@ beforeEach(() => ['synod-layout', 'synod-panels'].forEach((key) => localStore.se
 describe('Details', () => {
   it.each([
     ['', '', '', ''],
-    ['', 'panels', '', 'map events'],
+    ['', 'panels', '', 'events'],
     ['', 'panels', 'nodes,', 'nodes'],
-    ['', 'panels', 'not a choice', 'map events'],
-    ['?view=panels', '', '', 'map events'],
+    ['', 'panels', 'not a choice', 'events'],
+    ['?view=panels', '', '', 'events'],
     ['?view=panels&panel=spacetime&side=breakit', '', 'nodes,', 'spacetime bugs'],
+    ['', 'panels', 'map,', 'events'],
+    ['', 'panels', 'map,tasks', 'workloads'],
+    ['?panel=map&side=events', '', '', 'events'],
+    ['?side=tasks', '', '', 'workloads'],
+    ['?panel=log&side=tasks', '', '', 'log'],
+    ...['spacetime', 'operations', 'nodes', 'workloads', 'why', 'log'].map((id) => [
+      `?panel=${id}`,
+      '',
+      '',
+      id,
+    ]),
+    ...['events', 'checks', 'bugs', 'faults', 'clients', 'inspector'].map((id) => [
+      `?side=${id}`,
+      '',
+      '',
+      id,
+    ]),
     ['?side=faults', '', 'nodes,', 'faults'],
     ['?view=overview&panel=nodes', 'panels', '', ''],
     ['?view=present', 'panels', 'nodes,', ''],
@@ -46,6 +63,32 @@ describe('Details', () => {
     expect(shown(visit(''))).toBe('');
     chooseLayout(app, 'panels');
     expect(shown(app)).toBe('log events');
+  });
+
+  it('has at most seven tabs', () => expect(availablePanels(visit('')).length).toBeLessThanOrEqual(7));
+
+  it.each([
+    ['1', 'faults'],
+    ...['spacetime', 'operations', 'nodes', 'workloads', 'why', 'log'].map((id, at) => [
+      `${at + 2}`,
+      `${id} faults`,
+    ]),
+    ...['events', 'checks', 'bugs', 'faults', 'clients'].map((id, at) => [`Shift+${at + 1}`, `log ${id}`]),
+    ['Shift+6', 'workloads faults'],
+    ['Shift+7', 'log inspector'],
+  ])('the key %s shows "%s"', (key, expected) => {
+    const app = visit('?panel=log&side=faults');
+    viewKeys(app)
+      .find((binding) => binding.key === key)!
+      .run(new KeyboardEvent('keydown'));
+    expect(shown(app)).toBe(expected);
+  });
+
+  it.each([
+    ...['', 'overview', 'map', 'nonsense'].map((id) => [id, undefined]),
+    ...['spacetime', 'operations', 'nodes', 'workloads', 'why', 'log'].map((id) => [id, id]),
+  ])('a lesson or an embed that names "%s" replaces the stage with %s', (panel, expected) => {
+    expect(viewOnStage(Object.assign(new AppState(), { panel }))?.id).toBe(expected);
   });
 
   it('closes with its last panel', () => {

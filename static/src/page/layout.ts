@@ -1,20 +1,19 @@
 /** Opens and closes Details, the panels beside the stage, and keeps the URL and the user's preference in step. */
-import { parseRoute, preferences, pushView, storeViews, type OpenPanels } from './address';
+import { parseRoute, preferences, pushView, storeViews, withCurrentIds, type OpenPanels } from './address';
 import type { AppState, Layout } from './app.svelte';
 
 const NO_PANELS: OpenPanels = { panel: '', side: '' };
-/** What the Details button opens the first time. One narrow panel leaves the stage most of its width. */
+/** What Details opens with the first time. One narrow panel leaves the stage most of its width. */
 const FIRST_PANELS: OpenPanels = { panel: '', side: 'events' };
-/** What `?view=panels` opens if the user has never chosen a panel. */
-const LINKED_PANELS: OpenPanels = { panel: 'map', side: 'events' };
 const TEST_PANELS: OpenPanels = { panel: 'log', side: 'inspector' };
 
 /** Show the layout and the panels that the URL names, or else the ones that the user last chose. */
 export function restoreLayout(app: AppState): void {
   const { layout, view, panel, side } = parseRoute(location);
   app.layout = layout ?? (app.isTest ? 'panels' : preferences.layout());
-  const usual = app.isTest ? TEST_PANELS : (preferences.panels() ?? LINKED_PANELS);
-  if (panel !== undefined || side !== undefined) Object.assign(app, { panel: panel ?? '', side: side ?? '' });
+  const usual = app.isTest ? TEST_PANELS : (preferences.panels() ?? FIRST_PANELS);
+  if (panel !== undefined || side !== undefined)
+    Object.assign(app, withCurrentIds({ panel: panel ?? '', side: side ?? '' }));
   else if (app.layout === 'overview') Object.assign(app, NO_PANELS);
   // Presenter mode shows the wide panel in place of the stage, so only the URL may choose one.
   else Object.assign(app, usual, view === 'present' ? { panel: '' } : {});

@@ -1,4 +1,4 @@
-/** Navigates to the pages that show no run, Runs and Measure, and back. The open run stays connected meanwhile. */
+/** Navigates to the pages that show no run, Demos, Runs and Measure, and back. The open run stays connected meanwhile. */
 import { parseRoute, setUrl } from './address';
 import type { AppState, PageView } from './app.svelte';
 
@@ -7,10 +7,14 @@ let previous: URL | undefined;
 
 export const showsRun = (view: PageView): boolean => view === 'dash' || view === 'present';
 
-export function showPage(app: AppState, page: 'runs' | 'measure', query = ''): void {
+const runPath = ({ meta }: AppState): string => (meta === null ? '/' : `/r/${encodeURIComponent(meta.run)}`);
+
+export function showPage(app: AppState, page: 'demos' | 'runs' | 'measure', query = ''): void {
   if (app.view === page) return;
   if (showsRun(app.view)) previous = new URL(location.href);
-  setUrl(new URL(`/${page}${query}`, location.href), 'pushState');
+  // A demo plays on the open run, so the gallery's address names it.
+  const path = page === 'demos' ? `${runPath(app)}?view=demos` : `/${page}${query}`;
+  setUrl(new URL(path, location.href), 'pushState');
   app.view = page;
 }
 
@@ -19,9 +23,7 @@ export function leavePage(app: AppState): void {
   if (showsRun(app.view)) return;
   const run = app.meta?.run;
   const isSameRun = previous !== undefined && [undefined, run].includes(parseRoute(previous).run);
-  const url = isSameRun
-    ? previous!
-    : new URL(run === undefined ? '/' : `/r/${encodeURIComponent(run)}`, location.href);
+  const url = isSameRun ? previous! : new URL(runPath(app), location.href);
   setUrl(url, 'pushState');
   app.view = parseRoute(url).view;
 }

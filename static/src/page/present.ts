@@ -2,6 +2,7 @@ import type { AppState } from './app.svelte';
 import type { KeyBinding } from './keys.svelte';
 import { preferences, pushView } from './address';
 import { leavePage, showPage } from './pages';
+import { closeView } from './views.svelte';
 import { curves } from './curves.svelte';
 
 export function toggleTheme(app: AppState): void {
@@ -15,6 +16,12 @@ export function setPresenterMode(app: AppState, on: boolean): void {
   app.view = on ? 'present' : 'dash';
   if (on) pushView(app.layout, 'present');
   else pushView('present', app.layout);
+}
+
+/** Enter presenter mode on the stage, not on whichever panel was open before. */
+export function presentStage(app: AppState): void {
+  setPresenterMode(app, true);
+  closeView(app, 'panel');
 }
 
 /** Return the global shortcuts. Panels register their own. */

@@ -6,80 +6,110 @@ import { openPanels, showPanels } from './layout';
 import type { KeyBinding } from './keys.svelte';
 import { ui } from '../i18n';
 
-/** One of several panels that share a region of Details. Only the visible one is mounted. */
+/** The content of a panel. Only the visible one is mounted. */
 export interface View {
   /** The ID used in the URL. */
   id: string;
   label: string;
   component: Component | Lazy;
-  /** The view's shortcut also moves the focus into it. */
-  takesFocus?: boolean;
   /** The view says nothing about consensus or Kubernetes, so every run has it. */
   neutral?: boolean;
   /** The component that replaces this view in a test of node programs. */
   inTests?: Component | Lazy;
 }
 
+/** The wide or the narrow place beside the stage. Each shows one panel at a time. */
 export type Region = 'panel' | 'side';
 
-const registry: Record<Region, readonly View[]> = { panel: [], side: [] };
-
-/** Register a region's views. */
-export function registerViews(region: Region, views: readonly View[]): void {
-  registry[region] = views;
+/** A tab of Details. It answers one question, with one or more views. */
+export interface Panel {
+  id: string;
+  region: Region;
+  views: readonly View[];
 }
 
-export const viewsOf = (region: Region): readonly View[] => registry[region];
+let registry: readonly Panel[] = [];
+
+export function registerPanels(panels: readonly Panel[]): void {
+  registry = panels;
+}
+
+export const viewsOf = (region: Region): readonly View[] => registry.flatMap((panel) => (panel.region === region ? panel.views : []));
 
 const hasView = (app: AppState, view: View): boolean => !app.isNeutral || view.neutral === true || (app.isTest && view.inTests !== undefined);
 
-/** Return the views that the open run has. */
-export const availableViews = (app: AppState, region: Region): readonly View[] => viewsOf(region).filter((view) => hasView(app, view));
+/** Return the panels that the open run has, each with only the views that it has. */
+export const availablePanels = (app: AppState): readonly Panel[] =>
+  registry.map((panel) => ({ ...panel, views: panel.views.filter((view) => hasView(app, view)) })).filter(({ views }) => views.length > 0);
 
 export const componentOf = (app: AppState, view: View): Component | Lazy => (app.isTest && view.inTests) || view.component;
 
-/** Return the panel that is open in a region, if the run has it. */
-export const openView = (app: AppState, region: Region): View | undefined => availableViews(app, region).find((view) => view.id === openPanels(app)[region]);
+const findView = (app: AppState, region: Region, id: string): View | undefined => viewsOf(region).find((view) => view.id === id && hasView(app, view));
 
-/** Return the view that a lesson, an embed or presenter mode shows in place of the stage. The default is the map. */
-export function currentView(app: AppState, region: Region): View {
-  return availableViews(app, region).find((view) => view.id === app[region]) ?? viewsOf(region)[0]!;
-}
+/** Return the view that is open in a region, if the run has it. */
+export const openView = (app: AppState, region: Region): View | undefined => findView(app, region, openPanels(app)[region]);
 
-/** Show a panel, opening Details if necessary. In presenter mode, the map's ID stands for the stage. */
+/** Return the view that a lesson, an embed or presenter mode shows in place of the stage, if any. */
+export const viewOnStage = (app: AppState): View | undefined => findView(app, 'panel', app.panel);
+
+/** Show a view, opening Details if necessary. */
 export function showView(app: AppState, region: Region, id: string): void {
-  showPanels(app, { ...openPanels(app), [region]: app.view === 'present' && id === 'map' ? '' : id });
+  showPanels(app, { ...openPanels(app), [region]: id });
 }
 
 /** Close a panel. Closing the last one closes Details. */
 export function closeView(app: AppState, region: Region): void {
   const remaining = (of: Region) => (of === region ? '' : (openView(app, of)?.id ?? ''));
   showPanels(app, { panel: remaining('panel'), side: remaining('side') });
-  if (app.layout === 'overview') preferences.saveLayout('overview');
+  if (app.layout === 'overview' && app.view === 'dash') preferences.saveLayout('overview');
 }
 
-/** Return the view shortcuts, in tab order: 1, 2, 3, ... for the main region, and with Shift for the side region. */
+const SHORTCUTS: readonly { key: string; id: string; takesFocus?: boolean }[] = [
+  { key: '2', id: 'spacetime' },
+  { key: '3', id: 'operations' },
+  { key: '4', id: 'nodes' },
+  { key: '5', id: 'workloads' },
+  { key: '6', id: 'why' },
+  { key: '7', id: 'log' },
+  { key: 'Shift+1', id: 'events' },
+  { key: 'Shift+2', id: 'checks' },
+  { key: 'Shift+3', id: 'bugs' },
+  { key: 'Shift+4', id: 'faults' },
+  { key: 'Shift+5', id: 'clients' },
+  { key: 'Shift+6', id: 'workloads', takesFocus: true },
+  { key: 'Shift+7', id: 'inspector', takesFocus: true },
+];
+
+/** Return the view shortcuts. 1 gives the wide panel's place back to the stage. */
 export function viewKeys(app: AppState): KeyBinding[] {
-  return (['panel', 'side'] as const).flatMap((region) =>
-    viewsOf(region).map((view, at) => ({
-      key: (region === 'side' ? 'Shift+' : '') + (at + 1),
-      shown: viewShortcut(region, view),
+  const bindings = SHORTCUTS.map(({ key, id, takesFocus }): KeyBinding => {
+    const { region, views } = registry.find((panel) => panel.views.some((view) => view.id === id))!;
+    const view = views.find((one) => one.id === id)!;
+    return {
+      key,
+      shown: key.replace('+', ' '),
       get label() {
         return ui('key-view', { view: view.label });
       },
       get notInNeutral() {
         return !hasView(app, view);
       },
-      group: 'view' as const,
+      group: 'view',
       run: () => {
-        showView(app, region, view.id);
-        if (view.takesFocus) void tick().then(() => document.querySelector<HTMLElement>(`#region-${region} :is([tabindex="0"], button:enabled)`)?.focus());
+        showView(app, region, id);
+        if (takesFocus) void focusView(region, componentOf(app, view));
       },
-    })),
-  );
+    };
+  });
+  return [{ key: '1', label: 'key-stage', group: 'view', run: () => closeView(app, 'panel') }, ...bindings];
+}
+
+async function focusView(region: Region, component: Component | Lazy): Promise<void> {
+  // LazyView reports a failure to load.
+  if ('ensureLoaded' in component) await component.ensureLoaded().catch(() => undefined);
+  await tick();
+  document.querySelector<HTMLElement>(`#region-${region} :is([tabindex="0"], button:enabled):not(.views *)`)?.focus();
 }
 
 /** Return the display name of a view's shortcut. */
-export function viewShortcut(region: Region, view: View): string {
-  return (region === 'side' ? 'Shift ' : '') + (viewsOf(region).indexOf(view) + 1);
-}
+export const viewShortcut = (view: View): string => SHORTCUTS.find(({ id }) => id === view.id)?.key.replace('+', ' ') ?? '';

@@ -1,6 +1,6 @@
 <!--
 @component
-The toolbar of Details: the run's key figures, the tabs that choose its two panels, and buttons for work, charts and shortcuts.
+The toolbar of Details: the run's key figures, the tabs, and buttons for work, charts and shortcuts.
 -->
 <script lang="ts">
   import { ui } from '../i18n';
@@ -9,8 +9,8 @@ The toolbar of Details: the run's key figures, the tabs that choose its two pane
   import { dialogs } from '../page/dialogs.svelte';
   import Summary from '../panels/header/Summary.svelte';
   import Icon from '../widgets/Icon.svelte';
-  import ViewTabs from '../widgets/ViewTabs.svelte';
   import Connection from './Connection.svelte';
+  import PanelTabs from './PanelTabs.svelte';
 
   const app = useApp();
 </script>
@@ -19,8 +19,7 @@ The toolbar of Details: the run's key figures, the tabs that choose its two pane
   <div class="figures">
     {#if app.loaded && !app.isNeutral}<Summary />{/if}
   </div>
-  <ViewTabs region="panel" />
-  <ViewTabs region="side" />
+  <PanelTabs />
   <div class="tools">
     <Connection />
     {#if !app.isNeutral}
@@ -71,24 +70,13 @@ The toolbar of Details: the run's key figures, the tabs that choose its two pane
   .ib[aria-pressed='true'] {
     background: var(--surface-3);
   }
-  @media (max-width: 1279px) {
+  @media (max-width: 1023px) {
     .bar {
       flex-wrap: wrap;
-    }
-    .figures {
-      flex-basis: calc(100% - 240px);
+      border-top: 1px solid var(--line);
     }
     .bar > :global(.tabs) {
       order: 1;
-      min-height: 36px;
-      max-width: 100%;
-    }
-  }
-  @media (max-width: 1023px) {
-    .bar {
-      border-top: 1px solid var(--line);
-    }
-    .figures {
       flex-basis: 100%;
     }
   }

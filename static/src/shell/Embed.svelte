@@ -4,7 +4,7 @@ A read-only view of one run with its caption and a time bar, for embedding in an
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { CURVES, MAIN_VIEWS } from '../panels';
+  import { CURVES } from '../panels';
   import Caption from '../panels/caption/Caption.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Playback from '../panels/playback/Playback.svelte';
@@ -17,7 +17,7 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   import { SeekQueue } from '../page/lockstep';
   import { startAnimationLoop } from '../page/animation_loop';
   import { playOrPause } from '../page/steps';
-  import { componentOf, currentView } from '../page/views.svelte';
+  import { componentOf, viewOnStage, viewsOf } from '../page/views.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
@@ -29,10 +29,10 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   let { app }: Props = $props();
   // svelte-ignore state_referenced_locally
   provideApp(app);
-  const parsed = parseEmbedUrl(location, ['overview', ...MAIN_VIEWS.map(({ id }) => id)]);
+  const parsed = parseEmbedUrl(location, ['overview', 'map', ...viewsOf('panel').map(({ id }) => id)]);
   const params = typeof parsed === 'string' ? undefined : parsed;
   const fromUs = params?.fromUs ?? 0;
-  const view = $derived(currentView(app, 'panel'));
+  const view = $derived(viewOnStage(app));
   const headUs = $derived((void app.tick, void app.beat, app.timeline.headUs));
   const toUs = $derived(Math.min(params?.toUs ?? Infinity, Math.max(headUs, app.nowUs)));
   const playing = $derived((void app.tick, app.live ? app.playing : app.timeline.replaying));
@@ -112,9 +112,9 @@ A read-only view of one run with its caption and a time bar, for embedding in an
 <svelte:window onmessage={onMessage} />
 
 <main class="embed">
-  <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view.id === 'map' ? ui('keys-cluster') : view.label} data-stage>
+  <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view?.label ?? ui('keys-cluster')} data-stage>
     {#if app.loaded && app.failure === null}
-      <LazyView of={params?.view === 'overview' && !app.isNeutral ? Cluster : componentOf(app, view)} />
+      <LazyView of={view ? componentOf(app, view) : Cluster} />
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
       {#if behind}<div class="loading"><Waiting /></div>{/if}

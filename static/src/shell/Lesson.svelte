@@ -12,7 +12,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import LessonText from '../lessons/LessonText.svelte';
   import { useApp } from '../page/app.svelte';
   import { keys } from '../page/keys.svelte';
-  import { currentView } from '../page/views.svelte';
+  import { viewOnStage } from '../page/views.svelte';
   import Cluster from '../panels/cluster/Cluster.svelte';
   import Events from '../panels/events/Events.svelte';
   import Inspector from '../panels/inspector/Inspector.svelte';
@@ -32,7 +32,7 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   const onBranch = $derived(course.phase(app) === 'branch');
   // An exercise may be about the properties, so a branch keeps the step's additional panel.
   const panel = $derived(course.step?.look.panel);
-  const namesView = $derived(app.look !== null && (app.look.view !== '' || app.look.panel === 'map'));
+  const view = $derived(app.look?.view ? viewOnStage(app) : undefined);
   const isPodDemo = $derived(isDemo(course.lesson?.id) && panel === 'tasks');
   let buttons = $state<LessonButtons>();
   const check = $derived(course.step?.check);
@@ -46,14 +46,14 @@ The lesson view: the drawing, or the view that the step names, beside the step's
 </script>
 
 <GuidedLayout
-  label={namesView ? currentView(app, 'panel').label : ui('keys-cluster')}
-  view={namesView}
+  label={view?.label ?? ui('keys-cluster')}
+  view={view !== undefined}
   page={[course.lesson?.id, course.at, course.moving, onBranch && !check, course.view?.solution].join()}
 >
   {#snippet header()}<Navigation current="learn"><Autoplay /></Navigation>{/snippet}
   {#snippet stage()}
     {#if !app.loaded}{#if course.failed === null}<Waiting />{/if}
-    {:else if namesView}<LazyView of={currentView(app, 'panel').component} />
+    {:else if view}<LazyView of={view.component} />
     {:else}<Cluster topic={isPodDemo ? 'pods' : undefined} />{/if}
   {/snippet}
   {#snippet below()}

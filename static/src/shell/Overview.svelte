@@ -137,10 +137,10 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
       var(--panel) var(--side);
   }
   .has-panel {
-    --panel: minmax(calc(600px * var(--zoom)), 1.1fr);
+    --panel: minmax(calc(600px * var(--zoom)), 1fr);
   }
   .has-side {
-    --side: calc(380px * var(--zoom));
+    --side: calc(350px * var(--zoom));
   }
   .stage {
     grid-area: stage;

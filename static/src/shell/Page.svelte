@@ -87,6 +87,7 @@ The root component. It opens the run in the URL, runs the animation loop and han
   }
 
   const presenter = new Lazy(() => import('../panels/presenter/Presenter.svelte'));
+  const gallery = new Lazy(() => import('../panels/presenter/Gallery.svelte'));
   const runs = new Lazy(() => import('../panels/runs/Runs.svelte'));
   const measure = new Lazy(() => import('../measure/Measure.svelte'));
   $effect(() => {
@@ -121,6 +122,8 @@ The root component. It opens the run in the URL, runs the animation loop and han
 
 {#if app.view === 'runs'}
   <LazyView of={runs}><Toasts /></LazyView>
+{:else if app.view === 'demos'}
+  <LazyView of={gallery}><Toasts /></LazyView>
 {:else if app.view === 'measure'}
   <LazyView of={measure}><Toasts /></LazyView>
 {:else if app.view === 'present' && !app.isNeutral}

@@ -1,10 +1,18 @@
 <!--
 @component
-One of the two panels of Details. It renders nothing while its region is closed.
+The open panel of a region, with a switch if it has several views. It renders nothing while its region is closed.
 -->
 <script lang="ts">
+  import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
-  import { componentOf, openView, type Region } from '../page/views.svelte';
+  import {
+    availablePanels,
+    componentOf,
+    openView,
+    showView,
+    viewShortcut,
+    type Region,
+  } from '../page/views.svelte';
   import LazyView from '../widgets/LazyView.svelte';
 
   interface Props {
@@ -14,10 +22,31 @@ One of the two panels of Details. It renders nothing while its region is closed.
   let { region }: Props = $props();
   const app = useApp();
   const view = $derived(openView(app, region));
+  const views = $derived(availablePanels(app).find((panel) => panel.views.includes(view!))?.views ?? []);
+  let switchWidth = $state(0);
 </script>
 
 {#if view !== undefined}
-  <section id="region-{region}" style:grid-area={region} aria-label={view.label} data-panel={view.id}>
+  <section
+    id="region-{region}"
+    style:grid-area={region}
+    aria-label={view.label}
+    data-panel={view.id}
+    style:--switch="{switchWidth}px"
+  >
+    {#if views.length > 1}
+      <div class="views" role="group" aria-label={ui('views-panel')} bind:offsetWidth={switchWidth}>
+        {#each views as one (one.id)}
+          <button
+            aria-pressed={one === view}
+            title="{one.label} ({viewShortcut(one)})"
+            onclick={() => showView(app, region, one.id)}
+          >
+            {one.label}
+          </button>
+        {/each}
+      </div>
+    {/if}
     {#if app.loaded}<LazyView of={componentOf(app, view)} />{/if}
   </section>
 {/if}
@@ -33,6 +62,41 @@ One of the two panels of Details. It renders nothing while its region is closed.
     border: solid var(--line);
     border-width: 0 0 1px 1px;
     font-size: var(--t-13);
+  }
+  .views {
+    flex: none;
+    align-self: start;
+    display: flex;
+    margin: 4px var(--s-4);
+    border-radius: var(--r-2);
+    background: var(--surface-2);
+  }
+  .views button {
+    min-height: var(--hit);
+    padding: 0 10px;
+    border-radius: inherit;
+    color: var(--ink-2);
+    font-weight: 600;
+  }
+  .views [aria-pressed='true'] {
+    background: var(--ink);
+    color: var(--surface);
+  }
+  /* The switch names the view, so the heading is only for screen readers. */
+  .views ~ :global(.ph h2) {
+    position: absolute;
+    width: 1px;
+    clip-path: inset(50%);
+    overflow: hidden;
+  }
+  @media (min-width: 701px) {
+    .views:has(~ :global(.ph)) {
+      position: absolute;
+    }
+    .views ~ :global(.ph) {
+      justify-content: end;
+      margin-left: calc(var(--switch) + var(--s-3));
+    }
   }
   @media (max-width: 1023px) {
     section {

@@ -33,9 +33,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   const runs = location.pathname.split('/').slice(2, 4).map(decodeURIComponent);
   const theme = preferences.theme();
   const curveQuery = curves.selected.map((curve) => `&curve=${encodeURIComponent(curve)}`).join('');
-  const showsMaps = new URLSearchParams(location.search).get('view') === 'panels';
-  const viewQuery = showsMaps ? '&view=map' : '';
-  const link = location.origin + sideBySideLink(runs[0]!, runs[1]!) + (showsMaps ? '?view=panels' : '');
+  const link = location.origin + sideBySideLink(runs[0]!, runs[1]!);
   // svelte-ignore state_referenced_locally
   app.theme = theme;
   $effect(() => {
@@ -159,7 +157,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
     {#each runs as run, side (side)}
       <section aria-label={names[side]}>
         <h2><span class="number">{side + 1}</span> <a href="/r/{encodeURIComponent(run)}">{names[side]}</a> <small>{metas[side]?.origin || run}</small></h2>
-        <iframe bind:this={frames[side]} title={names[side]} src="/embed/{encodeURIComponent(run)}?follows&theme={theme}{viewQuery}{curveQuery}"></iframe>
+        <iframe bind:this={frames[side]} title={names[side]} src="/embed/{encodeURIComponent(run)}?follows&theme={theme}{curveQuery}"></iframe>
       </section>
     {/each}
   </main>

@@ -9,7 +9,6 @@ import { FAULTS } from '../contract/faults.gen';
 import { faultTitle } from '../i18n/faults';
 import '../panels';
 import { inverseOf, countDrops } from '../page/undo';
-import { viewShortcut, currentView, viewKeys, viewsOf } from '../page/views.svelte';
 
 function toyTimeline(script: (run: ToyRun) => void) {
   const run = new ToyRun();
@@ -28,30 +27,13 @@ describe('URLs', () => {
     ['/r/x', '?at_us=12540000&view=present', { run: 'x', at: { us: 12540000 }, view: 'present' }],
     ['/r/x', '?panel=spacetime&side=breakit', { run: 'x', at: undefined, view: 'dash', layout: 'panels', panel: 'spacetime', side: 'bugs' }],
     ['/r/x', '?view=overview&panel=nodes', { run: 'x', view: 'dash', layout: 'overview', panel: 'nodes' }],
+    ['/r/x', '?view=demos', { run: 'x', view: 'demos' }],
     ['/r/x', '?at=-3', { run: 'x', at: undefined, view: 'dash' }],
   ])('%s%s', (pathname, search, expected) => expect(parseRoute({ pathname, search })).toEqual(expected));
 
   it('a shared link leads back to its moment', () => {
     const link = new URL(momentLink('http://127.0.0.1:5000', 'a/b', 42));
     expect(parseRoute(link)).toMatchObject({ run: 'a/b', at: { seq: 42 } });
-  });
-});
-
-describe('views of a region', () => {
-  it('an unknown view falls back to the first one', () => {
-    const app = new AppState();
-    app.panel = 'nonsense';
-    expect(currentView(app, 'panel')).toBe(viewsOf('panel')[0]);
-  });
-
-  it('each has a digit shortcut in tab order, with Shift for side views', () => {
-    const app = new AppState();
-    const bindings = viewKeys(app);
-    const digits = (region: 'panel' | 'side') => viewsOf(region).map((_, at) => at + 1);
-    expect(bindings.map((binding) => binding.key)).toEqual([...digits('panel').map(String), ...digits('side').map((digit) => `Shift+${digit}`)]);
-    bindings.at(-1)!.run(new KeyboardEvent('keydown'));
-    expect(currentView(app, 'side').id).toBe(viewsOf('side').at(-1)!.id);
-    expect(viewShortcut('side', viewsOf('side')[1]!)).toBe('Shift 2');
   });
 });
 

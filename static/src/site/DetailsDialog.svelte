@@ -14,7 +14,7 @@ Shows a panel that the stage has opened, such as a node's details, above the les
 
   function close(): void {
     setLayout(app, 'overview');
-    app.panel = app.look?.view || 'map';
+    app.panel = app.look?.view ?? '';
   }
 </script>
 

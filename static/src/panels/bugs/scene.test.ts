@@ -168,12 +168,12 @@ describe("a what-if run's description", () => {
 
   it('names the fault and the outcome', () =>
     expect(outcomeText(outcome, 'stalled')).toBe(
-      'What-if run 56: s1 and s2 lost power. Nothing was decided for 14 s.',
+      'Trial 56: s1 and s2 lost power. Nothing was decided for 14 s.',
     ));
 
   it('handles an older server that does not report the fault', () =>
     expect(outcomeText({ ...outcome, mishap: undefined }, 'unsafe')).toBe(
-      'What-if run 56. An invariant was violated.',
+      'Trial 56. An invariant was violated.',
     ));
 });
 

@@ -4,6 +4,7 @@ The header of every view: the destinations, the current run, and the switches fo
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { attempt } from '../../challenges/attempt.svelte';
   import { openClass } from '../../classroom/open';
   import Ownership from '../../classroom/Ownership.svelte';
   import { formatMessage, LANGUAGES, ui } from '../../i18n';
@@ -36,6 +37,12 @@ The header of every view: the destinations, the current run, and the switches fo
     else if (current !== 'explore') setPresenterMode(app, false);
     else app.select(null);
   }
+
+  /** Open the demos, unless a lesson, a challenge or an exported run is what the user wants to show. */
+  function present(): void {
+    if (offline || course.lesson !== null || attempt.challenge !== null) setPresenterMode(app, true);
+    else showPage(app, 'demos');
+  }
 </script>
 
 <header>
@@ -47,7 +54,7 @@ The header of every view: the destinations, the current run, and the switches fo
       {#if current === 'learn'}<button onclick={explore}>{formatMessage('site', 'contents')}</button>{/if}
     {:else if home !== undefined}
       <a href={home}>{ui('nav-explore')}</a><a href="{home}#learn">{ui('nav-learn')}</a><a
-        href="{home}?view=present"
+        href="{home}?view=demos"
       >
         {ui('present')}
       </a>
@@ -62,10 +69,7 @@ The header of every view: the destinations, the current run, and the switches fo
       >
         {ui('nav-learn')}
       </button>
-      {#if !app.isNeutral}<button
-          aria-current={current === 'present' && 'page'}
-          onclick={() => setPresenterMode(app, true)}
-        >
+      {#if !app.isNeutral}<button aria-current={current === 'present' && 'page'} onclick={present}>
           {ui('present')}
         </button>{/if}
       <button

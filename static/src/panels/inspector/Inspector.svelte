@@ -4,12 +4,10 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
 -->
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
-  import { singleClick } from '../../page/single_click';
   import { dialogs } from '../../page/dialogs.svelte';
   import { spanText, ui } from '../../i18n';
   import MessageActions from '../faults/MessageActions.svelte';
   import InputDetails from '../program/InputDetails.svelte';
-  import { otherSide } from '../../model/test_run';
   import Cross from '../../widgets/Cross.svelte';
   import { Throttle } from '../../model/throttle.svelte';
   import { at, leaderOf, list, text } from '../../model/state';
@@ -22,7 +20,6 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   import EventList from './EventList.svelte';
   import NetworkConditions from './NetworkConditions.svelte';
   import NodeThumbnail from './NodeThumbnail.svelte';
-  import { membershipActions } from './membership';
   import { lastContactTimes, peersOf, subjectOf } from './scene';
 
   const app = useApp();
@@ -58,26 +55,12 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
     const lastContact = lastContactTimes(selection.id, cursorSeq, (seq) => app.timeline.entry(seq));
     return peersOf(cluster, selection.id, lastContact, nowUs);
   });
-  const memberActions = $derived((void throttle.stamp, selection?.kind === 'node' && !app.isNeutral ? membershipActions(app.timeline.state, selection.id) : []));
   const pods = $derived.by(() => {
     if (selection?.kind !== 'node' || role !== 'compute') return [];
     void app.kind('Pod');
     return podsOf(app.timeline.state).filter((pod) => pod.node === selection.id && pod.phase !== 'Succeeded' && pod.phase !== 'Failed');
   });
   const runningPods = $derived(selection === null ? [] : list(app.entity('memory', selection.id)?.running).map((row) => String(list(row)[0])));
-  const cordoned = $derived(selection !== null && at(app.entity('Node', selection.id), 'spec', 'unschedulable') === true);
-  const isolatingPartition = $derived.by(() => {
-    if (selection?.kind !== 'node') return undefined;
-    return [...app.kind('partition')].find(([, fields]) => list(fields.groups).some((group) => list(group).length === 1 && list(group)[0] === selection.id))?.[0];
-  });
-
-  const others = $derived(selection?.kind === 'node' ? otherSide(app.kind('node'), [selection.id]) : []);
-
-  function isolate(): void {
-    if (selection === null) return;
-    if (isolatingPartition !== undefined) return void app.send({ type: 'heal-partition', partition: isolatingPartition });
-    void app.send({ type: 'partition', groups: [[selection.id], others], label: selection.id });
-  }
 </script>
 
 <h2 class="sr">{ui('view-inspector')}</h2>
@@ -123,22 +106,9 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
         </tbody>
       </table>
     {/if}
-    {#if memberActions.length > 0}<div class="more">{#each memberActions as action (action.label)}<button class="link" disabled={!app.canAct} onclick={singleClick(() => app.send(action.command))}>{action.label}</button>{/each}</div>{/if}
     {#if role === 'client' && !app.isTest}<Rate client={selection.id} />{/if}
-    {#if role === 'compute'}<div class="more"><button class="link" disabled={!app.canAct} onclick={singleClick(() => app.send({ type: cordoned ? 'uncordon-node' : 'cordon-node', node: selection.id }))}>{ui(cordoned ? 'action-uncordon' : 'action-cordon')}</button></div><EventList of="Node/{selection.id}" />{/if}
+    {#if role === 'compute'}<EventList of="Node/{selection.id}" />{/if}
     {#if !app.isNeutral}<KeyValue />{/if}
-    {#if machine !== undefined}
-      <div class="acts">
-        {#if !app.isTest || role === 'storage'}
-          {#if subject.state === 'down'}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'restart-node', node: selection.id }))}>{ui('action-restart')} <kbd>R</kbd></button>
-          {:else}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'kill-node', node: selection.id }))}>{ui('action-kill')} <kbd>K</kbd></button>{/if}
-          {#if subject.state === 'paused'}<button disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'resume-node', node: selection.id }))}>{ui('action-resume')} <kbd>P</kbd></button>
-          {:else}<button disabled={!app.canAct || subject.state === 'down'} onclick={singleClick(() => app.send({ type: 'pause-node', node: selection.id }))}>{ui('action-pause')} <kbd>P</kbd></button>{/if}
-        {/if}
-        <button disabled={!app.canAct || others.length === 0} onclick={singleClick(isolate)}>{ui(isolatingPartition === undefined ? 'action-isolate' : 'action-rejoin')} <kbd>I</kbd></button>
-      </div>
-      {#if app.disabledReason !== ''}<p class="past">{app.disabledReason}</p>{/if}
-    {/if}
   </div>
 {/if}
 
@@ -170,10 +140,5 @@ Shows the selected entity's state at the cursor. Changed fields are highlighted,
   .peers .bad { color: var(--bad); font-weight: 600; }
   .more { display: flex; flex-wrap: wrap; gap: 4px 14px; margin-top: 6px; font-size: var(--t-12); }
   .link { text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; color: var(--ink-2); }
-  .acts { display: flex; gap: 6px; margin-top: auto; padding: 8px 0 12px; position: sticky; bottom: 0; background: var(--surface); }
-  .acts button { flex: 1; height: var(--hit); border: 1px solid var(--line-strong); border-radius: var(--r-2); font-weight: 600; font-size: var(--t-12); white-space: nowrap; }
-  .acts button:hover:not(:disabled) { background: var(--surface-3); }
-  .acts button:disabled { color: var(--ink-3); border-color: var(--line); }
-  .past { color: var(--ink-3); font-size: var(--t-12); padding-bottom: 8px; }
-  .insp { padding-top: var(--s-2); }
+  .insp { padding-block: var(--s-2); }
 </style>

@@ -9,10 +9,8 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   import { useApp } from '../../page/app.svelte';
   import { branchHere } from '../../page/branch';
   import { keys } from '../../page/keys.svelte';
-  import { singleClick } from '../../page/single_click';
   import { isRecorded, paceLock, playOrPause } from '../../page/steps';
   import { showView } from '../../page/views.svelte';
-  import Icon from '../../widgets/Icon.svelte';
   import { bugs } from '../bugs/state.svelte';
   import { transportKeys } from './keys';
   import More from './More.svelte';
@@ -22,7 +20,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   import type { Window } from './window';
 
   interface Props {
-    /** Show the menu's commands as buttons, the faults on the bar, and the time in milliseconds. */
+    /** Show the steps and the speed as controls, the faults on the bar, and the time in milliseconds. */
     detailed?: boolean;
     /** For an embed: the part of the run that can be played, and its own way to play or pause. */
     excerpt?: Window & { onplay: () => void };
@@ -48,13 +46,14 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     const { loading, headUs, nowUs } = (void [app.tick, app.beat], app.timeline);
     return loading ? ui('loading') : ui('ago', { span: duration(Math.max(0, headUs - nowUs)) });
   });
+  let whole = $state(false);
+  const fit = $derived({
+    label: ui(whole ? 'time-show-recent' : 'time-show-whole'),
+    run: () => (whole = !whole),
+  });
   const branchCommands = $derived([
-    ...(app.isTest
-      ? []
-      : [{ label: ui('branch-here'), icon: 'branch' as const, run: () => void branchHere(app) }]),
-    ...(app.isNeutral || app.view === 'present'
-      ? []
-      : [{ label: ui('what-if-open'), icon: 'fork' as const, run: openWhatIf }]),
+    ...(app.isTest ? [] : [{ label: ui('branch-here'), run: () => void branchHere(app) }]),
+    ...(app.isNeutral || app.view === 'present' ? [] : [{ label: ui('what-if-open'), run: openWhatIf }]),
   ]);
   onMount(() => keys.add(transportKeys(app)));
 
@@ -73,24 +72,11 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   >
     {ui(playing ? 'pause' : 'play')}
   </button>
-  {#if excerpt === undefined}<More extraItems={app.connection === 'none' ? [] : branchCommands} />{/if}
+  {#if excerpt === undefined}<More
+      extraItems={[fit, ...(app.connection === 'none' ? [] : branchCommands)]}
+    />{/if}
   {#if detailed}<div class="extra"><Steps /><SpeedSlider /></div>{/if}
-  <TimeBar faults={detailed} range={excerpt} overview={excerpt === undefined} />
-  {#if detailed}
-    <div class="extra branches">
-      {#each branchCommands as { label, icon, run } (icon)}
-        <button
-          class="ib"
-          title={label}
-          aria-label={label}
-          disabled={app.connection === 'none'}
-          onclick={singleClick(run)}
-        >
-          <Icon name={icon} size={14} />
-        </button>
-      {/each}
-    </div>
-  {/if}
+  <TimeBar faults={detailed} range={excerpt} {whole} />
   <div class="now">
     <b><span class="clock">{seconds(app.nowUs, detailed ? 3 : 1)}</span> s</b>
     {#if detailed}<small class="extra">{position}</small>{/if}
@@ -117,10 +103,6 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     align-items: center;
     gap: var(--s-4);
   }
-  .branches {
-    flex-direction: column;
-    gap: 0;
-  }
   .now {
     contain: layout style;
     flex: none;
@@ -140,9 +122,6 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     text-underline-offset: 3px;
   }
   @media (min-width: 1024px) {
-    .detailed :global(.more) {
-      display: none;
-    }
     .detailed .now {
       width: 7.4em;
     }
@@ -160,9 +139,6 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     .play {
       min-width: 0;
       padding: 0 8px;
-    }
-    .playback :global(.strip) {
-      display: none;
     }
   }
 </style>

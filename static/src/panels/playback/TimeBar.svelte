@@ -1,6 +1,6 @@
 <!--
 @component
-The time bar. Drag to seek into the past while the run continues, and use the wheel to zoom. The strip below shows the whole run. It
+The time bar. Drag to seek into the past while the run continues, and use the wheel to zoom. It
 acts as a slider for keyboards and screen readers.
 -->
 <script lang="ts">
@@ -15,27 +15,27 @@ acts as a slider for keyboards and screen readers.
   import { story } from '../bugs/story.svelte';
   import { faultTitle } from '../../i18n/faults';
   import { bandsOf, FaultSpanCache } from './bands';
-  import { barFont, paintBar, paintOverview } from './paint';
-  import { barScene, spansOf } from './scene';
+  import { barFont, paintBar } from './paint';
+  import { barScene } from './scene';
   import { step } from '../../page/steps';
   import { stableWindow, liveWindow, spanUs, zoomWindow, type Window } from './window';
 
   interface Props {
     /** The scale relative to 12 px text. Defaults to the page's zoom. */
     unit?: number;
-    overview?: boolean;
+    /** Fit the whole run into the bar. */
+    whole?: boolean;
     /** Underline the time during which each fault was active. */
     faults?: boolean;
     /** Show exactly this part of the run, and keep the cursor inside it. */
     range?: Window;
   }
 
-  let { unit: unitOverride, overview = true, faults = true, range }: Props = $props();
+  let { unit: unitOverride, whole = false, faults = true, range }: Props = $props();
   const app = useApp();
 
   let root = $state<HTMLDivElement>();
   let bar = $state<HTMLCanvasElement>();
-  let strip = $state<HTMLCanvasElement>();
   let width = $state(0);
   let zoom = $state(1);
   let hover = $state<number | null>(null);
@@ -45,7 +45,7 @@ acts as a slider for keyboards and screen readers.
   );
   const unit = $derived(unitOverride ?? theme.unit);
   let window: Window = { fromUs: 0, toUs: 40_000_000 };
-  let dragging = $state<'bar' | 'strip' | null>(null);
+  let dragging = $state(false);
   let valueText = $state('');
   let valueMs = $state(0);
   let headMs = $state(0);
@@ -77,6 +77,7 @@ acts as a slider for keyboards and screen readers.
     const state = [
       live,
       zoom,
+      whole,
       width,
       unit,
       app.branchBeforeCommand === null,
@@ -98,7 +99,7 @@ acts as a slider for keyboards and screen readers.
   const spans = new FaultSpanCache();
 
   const isStoryShown = () => story.open && story.run === app.meta?.run;
-  const fitsRun = () => isStoryShown() || app.testEnded;
+  const fitsRun = () => whole || isStoryShown() || app.testEnded;
   const showsWholeRun = () => fitsRun() && zoom === 1;
 
   /** Return the bar's time span. The whole of a story or a finished test fits the bar, however short it is. */
@@ -136,9 +137,9 @@ acts as a slider for keyboards and screen readers.
     const span = spanOf();
     if (!needsRepaint(span)) return;
     if (range !== undefined) window = { fromUs: range.fromUs, toUs: range.fromUs + span };
-    else if (app.testEnded && zoom === 1) window = { fromUs: 0, toUs: span };
+    else if ((whole || app.testEnded) && zoom === 1) window = { fromUs: 0, toUs: span };
     else if (timeline.live) window = liveWindow(timeline.nowUs, span);
-    else if (dragging === null)
+    else if (!dragging)
       window = showsWholeRun() ? { fromUs: 0, toUs: span } : stableWindow(window, timeline.nowUs, span);
     const scale = new TimeScale(window.fromUs, window.toUs, width);
     g.font = barFont(colours, unit, 600);
@@ -159,43 +160,28 @@ acts as a slider for keyboards and screen readers.
           scale,
           timeline.live ? timeline.nowUs : visibleUntilUs(),
         );
-    paintBar(g, colours, scene, { width, unit, hover: dragging === null ? hover : null, bands });
+    paintBar(g, colours, scene, { width, unit, hover: dragging ? null : hover, bands });
   });
 
   $effect(() => {
-    if (dragging === null && app.live) void app.beat;
-    else void app.tick;
-    const { colours } = theme;
-    if (!strip || colours === null || width === 0) return;
-    const g = fitCanvas(strip, width, 16 * unit, unit);
-    if (g === null) return;
-    const { timeline } = app;
-    const { headUs, nowUs } = timeline;
-    paintOverview(
-      g,
-      colours,
-      spansOf(visibleLeaderChanges(), visibleUntilUs()),
-      visibleOnly(timeline.landmarks),
-      { width: width / unit, headUs, nowUs, ...window },
-    );
+    if (whole) zoom = 1;
   });
 
-  function usAt(event: PointerEvent | WheelEvent, on: 'bar' | 'strip'): number {
-    const box = (on === 'bar' ? bar! : strip!).getBoundingClientRect();
+  function usAt(event: PointerEvent | WheelEvent): number {
+    const box = bar!.getBoundingClientRect();
     const x = ((event.clientX - box.left) / box.width) * width;
-    if (on === 'strip') return (x / width) * app.timeline.headUs;
     return new TimeScale(window.fromUs, window.toUs, width).usAt(x);
   }
 
-  function start(event: PointerEvent, on: 'bar' | 'strip'): void {
+  function start(event: PointerEvent): void {
     if (event.button !== 0) return;
-    dragging = on;
+    dragging = true;
     (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
     seek(event);
   }
 
   function move(event: PointerEvent): void {
-    if (dragging !== null) return seek(event);
+    if (dragging) return seek(event);
     const box = bar?.getBoundingClientRect();
     hover = box ? ((event.clientX - box.left) / box.width) * width : null;
     app.tick++;
@@ -203,27 +189,26 @@ acts as a slider for keyboards and screen readers.
 
   /** Seek to the pointer. The window is fixed during a drag, so that the cursor stays under the pointer. */
   function seek(event: PointerEvent): void {
-    if (dragging === null) return;
-    seekTo(usAt(event, dragging));
+    seekTo(usAt(event));
   }
 
   function seekTo(us: number): void {
     const clamped = Math.min(range?.toUs ?? Infinity, Math.max(range?.fromUs ?? 0, us));
     void app.seek(
       () => app.timeline.seekUs(clamped),
-      () => dragging !== null,
+      () => dragging,
     );
   }
 
   function drop(): void {
-    if (dragging !== null) app.jumps++;
-    dragging = null;
+    if (dragging) app.jumps++;
+    dragging = false;
   }
 
   function onWheel(event: WheelEvent): void {
     if (range !== undefined) return;
     event.preventDefault();
-    const about = app.timeline.live ? app.timeline.nowUs : usAt(event, 'bar');
+    const about = app.timeline.live ? app.timeline.nowUs : usAt(event);
     zoom = Math.min(200, Math.max(0.02, zoom * 1.0015 ** -event.deltaY));
     window = zoomWindow(window, about, spanOf());
     app.tick++;
@@ -266,7 +251,7 @@ acts as a slider for keyboards and screen readers.
     aria-valuenow={valueMs}
     aria-valuetext={valueText}
     onkeydown={onKey}
-    onpointerdown={(event) => start(event, 'bar')}
+    onpointerdown={start}
     onpointermove={move}
     onpointerup={drop}
     onpointercancel={drop}
@@ -275,18 +260,6 @@ acts as a slider for keyboards and screen readers.
   >
     <canvas bind:this={bar} style:height="{64 * unit}px" aria-hidden="true"></canvas>
   </div>
-  {#if overview}
-    <div
-      class="strip"
-      aria-hidden="true"
-      onpointerdown={(event) => start(event, 'strip')}
-      onpointermove={(event) => dragging === 'strip' && seek(event)}
-      onpointerup={drop}
-      onpointercancel={drop}
-    >
-      <canvas bind:this={strip} style:height="{16 * unit}px"></canvas>
-    </div>
-  {/if}
 </div>
 
 <style>
@@ -299,13 +272,9 @@ acts as a slider for keyboards and screen readers.
     touch-action: none;
   }
   .slider {
-    margin-top: -5px;
-    outline-offset: -7px;
+    outline-offset: -2px;
     cursor: pointer;
     border-radius: var(--r-1);
-  }
-  .strip {
-    cursor: pointer;
   }
   canvas {
     display: block;

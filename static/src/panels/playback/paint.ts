@@ -1,7 +1,6 @@
-import type { Landmark } from '../../history/types';
 import type { Colours } from '../../widgets/colours';
 import type { Band } from './bands';
-import { isStartup, spanColour, type BarScene, type Block, type Span, type Tone, type Label } from './scene';
+import type { BarScene, Block, Tone, Label } from './scene';
 
 const TONE_COLOURS: Readonly<Record<Tone, keyof Colours>> = {
   bad: 'bad',
@@ -111,52 +110,5 @@ function paintCursor(g: CanvasRenderingContext2D, colours: Colours, scene: BarSc
   g.fillStyle = scene.live ? colours.accent : colours.surface;
   g.fill();
   g.lineWidth = 2.2 * u;
-  g.stroke();
-}
-
-export interface OverviewOptions {
-  width: number;
-  headUs: number;
-  fromUs: number;
-  toUs: number;
-  nowUs: number;
-}
-
-/** Paint the 6 px overview of the whole run: leadership periods and gaps, ticks, and a frame around the visible range. */
-export function paintOverview(
-  g: CanvasRenderingContext2D,
-  colours: Colours,
-  spans: readonly Span[],
-  landmarks: readonly Landmark[],
-  options: OverviewOptions,
-): void {
-  const { width, headUs } = options;
-  const toX = (us: number) => (headUs === 0 ? 0 : (us / headUs) * width);
-  g.clearRect(0, 0, width, 16);
-  g.fillStyle = colours['surface-3'];
-  g.globalAlpha = 0.55;
-  g.fillRect(0, 5, width, 6);
-  for (const span of spans) {
-    if (isStartup(span)) continue;
-    g.globalAlpha = span.leader === '' ? 1 : 0.8;
-    g.fillStyle = colours[span.leader === '' ? 'bad' : (spanColour(span, landmarks) as keyof Colours)];
-    const x = toX(span.fromUs);
-    g.fillRect(x, 5, Math.max(span.leader === '' ? 1.5 : 0, toX(span.toUs) - x - 1), 6);
-  }
-  g.globalAlpha = 1;
-  g.fillStyle = colours['ink-3'];
-  let last = -9;
-  for (const mark of landmarks) {
-    const x = toX(mark.atUs);
-    if (x - last < 3) continue;
-    g.fillRect((last = x) - 0.7, 1, 1.4, 3);
-  }
-  g.fillStyle = colours.ink;
-  g.fillRect(toX(options.nowUs) - 1, 3, 2, 10);
-  const from = Math.max(0.9, toX(options.fromUs));
-  g.strokeStyle = colours.ink;
-  g.lineWidth = 1.8;
-  g.beginPath();
-  g.roundRect(from, 0.9, Math.max(12, Math.min(width - 0.9, toX(options.toUs)) - from), 14.2, 3);
   g.stroke();
 }

@@ -4,7 +4,7 @@ Presenter mode: the header, stage and timeline of Explore, scaled for a projecto
 the stage. No text is under 18 px at 1920 x 1080.
 -->
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount } from 'svelte';
   import { innerHeight, innerWidth } from 'svelte/reactivity/window';
   import AudienceBoard from '../../audience/Board.svelte';
   import { host } from '../../audience/host.svelte';
@@ -14,19 +14,20 @@ the stage. No text is under 18 px at 1920 x 1080.
   import Ownership from '../../classroom/Ownership.svelte';
   import type { Demo } from '../../demos/demo';
   import { canPresent, demoPlayer } from '../../demos/player.svelte';
+  import FollowStrip from '../../follow/FollowStrip.svelte';
   import { formatMessage, ui } from '../../i18n';
   import { course } from '../../lessons/course.svelte';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
   import { keys } from '../../page/keys.svelte';
-  import { currentView, showView } from '../../page/views.svelte';
+  import { showPage } from '../../page/pages';
+  import { viewOnStage } from '../../page/views.svelte';
   import LazyView from '../../widgets/LazyView.svelte';
   import Cluster from '../cluster/Cluster.svelte';
   import Navigation from '../header/Navigation.svelte';
   import { machineKeys } from '../actions/keys';
   import Playback from '../playback/Playback.svelte';
   import Properties from '../properties/Properties.svelte';
-  import DemoPicker from './DemoPicker.svelte';
   import Narration from './Narration.svelte';
   import WorkloadFacts from './WorkloadFacts.svelte';
 
@@ -38,7 +39,6 @@ the stage. No text is under 18 px at 1920 x 1080.
   const app = useApp();
   let idle = $state(false);
   let idleTimer: ReturnType<typeof setTimeout> | undefined;
-  let picking = $state(false);
   const zoom = $derived(
     Math.max(
       1,
@@ -54,31 +54,11 @@ the stage. No text is under 18 px at 1920 x 1080.
   });
   const topic = $derived(chosen.run === app.meta?.run ? chosen.topic : attempt.topic);
 
-  const view = $derived(currentView(app, 'panel'));
-  let mapChosen = $state(false);
-  const showsPanel = $derived(
-    view.id !== 'map' || mapChosen || demo?.needs_map || [app.look?.view, app.look?.panel].includes('map'),
-  );
+  const view = $derived(viewOnStage(app));
   const polling = $derived(Boolean(host.session?.asked));
 
   function nextTopic(): void {
     chosen = { run: app.meta?.run, topic: TOPICS[(TOPICS.indexOf(topic) + 1) % TOPICS.length] };
-  }
-
-  /** Return from any panel to the stage, or go from the stage to the zone map. */
-  function toggleMap(): void {
-    mapChosen = !showsPanel;
-    showView(app, 'panel', 'map');
-  }
-
-  async function playDemo(id: string): Promise<void> {
-    picking = mapChosen = false;
-    await tick();
-    // The dialog has returned the focus to its button, where Space would reopen it instead of advancing the demo.
-    (document.activeElement as HTMLElement | null)?.blur();
-    // A demo's captions describe the stage, not whichever panel was open before.
-    showView(app, 'panel', 'map');
-    await demoPlayer.play(app, id);
   }
 
   function wake(): void {
@@ -91,7 +71,6 @@ the stage. No text is under 18 px at 1920 x 1080.
     wake();
     const removeKeys = keys.add([
       ...machineKeys(app).filter(({ key }) => key !== 'Escape'),
-      { key: '1', label: 'key-stage', group: 'view', first: true, run: toggleMap },
       { key: 'v', label: 'key-topic', group: 'view', run: nextTopic },
     ]);
     return () => {
@@ -110,7 +89,7 @@ the stage. No text is under 18 px at 1920 x 1080.
         {#if !polling}{#if app.access?.in_class}<AudienceBoard />{/if}<LessonPoll />{/if}
         {#if (follower.active && course.lesson === null) || app.access?.whose === 'student' || app.access?.projected}<Ownership
           />{/if}
-        {#if canPresent(app) && !app.stored}<button class="big-button" onclick={() => (picking = true)}>
+        {#if canPresent(app) && !app.stored}<button class="big-button" onclick={() => showPage(app, 'demos')}>
             {ui('demos')}
           </button>{/if}
         {#if app.operator && !(app.access?.in_class && course.isOnRecording(app))}<button
@@ -125,12 +104,13 @@ the stage. No text is under 18 px at 1920 x 1080.
   </div>
   <main class:columns={follower.active && course.lesson !== null}>
     <div class="figure">
-      <section class="stage" aria-label={showsPanel ? view.label : ui('keys-cluster')} data-stage>
-        {#if showsPanel}<div class="enlarged" style:zoom><LazyView of={view.component} /></div>
+      <section class="stage" aria-label={view?.label ?? ui('keys-cluster')} data-stage>
+        {#if view}<div class="enlarged" style:zoom><LazyView of={view.component} /></div>
         {:else}<Cluster {topic} minFontPx={12 * zoom} />{/if}
       </section>
       {#if polling}<aside><AudienceBoard /><LessonPoll /></aside>{/if}
     </div>
+    <FollowStrip padded />
     {#if course.step?.look.panel === 'properties'}<Properties />{/if}
     <div class="text" class:asked={host.poll?.state === 'open'}>
       {#if topic === 'pods'}<WorkloadFacts />{/if}
@@ -140,7 +120,6 @@ the stage. No text is under 18 px at 1920 x 1080.
   </main>
   <!-- A lesson's timeline would let a student seek ahead of the lecturer. -->
   {#if !follower.active || course.lesson === null}<footer><Playback /></footer>{/if}
-  {#if picking}<DemoPicker onplay={playDemo} onclose={() => (picking = false)} />{/if}
 </div>
 
 <style>

@@ -8,7 +8,7 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
   import { singleClick } from '../../page/single_click';
   import { plural, ui } from '../../i18n';
   import { coresText } from '../../model/node_text';
-  import PodList from '../tasks/PodList.svelte';
+  import PodList from './PodList.svelte';
   import type { Pod } from '../../model/objects';
   import Delete from './Delete.svelte';
   import EventTable from '../../widgets/EventTable.svelte';

@@ -1,7 +1,7 @@
 <!--
 @component
 Lists Deployments, StatefulSets, DaemonSets, ReplicaSets, Jobs and other workloads, with their desired, ready and up-to-date counts and
-their Events.
+their Events, followed by the pods that belong to none.
 -->
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';
@@ -13,6 +13,9 @@ their Events.
   import { storedObjects } from '../../model/stored_objects';
   import { limitsOf } from '../../model/limits';
   import Detail from './Detail.svelte';
+  import PodList from './PodList.svelte';
+  import { tasksScene, type JobRow } from './jobs';
+  import { currentLoad } from '../../model/shared.svelte';
   import StoredObjects from './StoredObjects.svelte';
   import Limits from './Limits.svelte';
   import EventTable from '../../widgets/EventTable.svelte';
@@ -27,7 +30,16 @@ their Events.
   const throttle = new Throttle(app, 250);
   const rowCache = new RowCache<Workload>();
   const toggled = new SvelteSet<string>();
-  const all = $derived((void throttle.stamp, workloads(app.timeline.state)));
+  const tasks = $derived((void throttle.stamp, tasksScene(app.timeline.state)));
+  /** A Job's status lags behind its pods, so its summary comes from the pods, and ends with its result. */
+  const all = $derived.by(() => {
+    const jobs = new Map(tasks.jobs.map((job) => [job.id, job.summary]));
+    return workloads(app.timeline.state).map((row) => (row.kind === 'Job' ? { ...row, summary: jobs.get(`${row.namespace}/${row.name}`) || row.summary } : row));
+  });
+  /** Pods without a listed owner, such as a trace's, grouped by name. */
+  const families = $derived(tasks.jobs.filter((job) => job.kind !== 'Job' && !all.some(({ kind, name }) => kind === job.kind && name === job.name)));
+  const podsIn = (family: JobRow) => tasks.pods.filter((pod) => tasks.belongs(pod, family));
+  const counts = $derived(ui('tasks-count', { running: currentLoad(app).tasks, waiting: tasks.waiting, unrecorded: tasks.unrecorded || '', unheard: tasks.unreported || '' }));
   const rows = $derived(rowCache.reuse(all.slice(0, ROWS_MAX), (row) => row.id));
   /** Return whether a row is expanded. A single workload is expanded by default. */
   const isExpanded = (row: Workload): boolean => toggled.has(row.id) !== (all.length === 1);
@@ -52,30 +64,44 @@ their Events.
   }
 </script>
 
-<div class="ph"><h2>{ui('view-workloads')}</h2><button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit', 'manifest')}>{ui('workload-apply')}</button></div>
-{#if rows.length === 0 && !showEvents && objects.length === 0 && limits.length === 0}
-  <div class="blank"><p>{ui('workload-none')}</p>{#if app.disabledReason !== ''}<p class="rest">{app.disabledReason}</p>{/if}<button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit', 'manifest')}>{ui('workload-apply')}</button>
+{#snippet line(row: Pick<Workload, 'id' | 'name' | 'ready' | 'desired' | 'summary'> & Partial<Omit<Workload, 'kind'>>, kind: string, open: boolean, label?: string)}
+  <button class="row" aria-expanded={open} aria-label={label} data-workload={row.name} onclick={() => toggle(row.id)}>
+    <span class="turn" class:down={open}><Icon name="chevron" size={10} /></span>
+    <span class="kind" title={kind}>{kind}</span>
+    <span class="name" title={row.name}>{#if row.namespace && row.namespace !== 'default'}{row.namespace}/{/if}{row.name}</span>
+    <span class="bar" aria-hidden="true"><i style:width="{row.desired === 0 ? 0 : Math.min(100, (row.ready / row.desired) * 100)}%"></i></span>
+    <span class="m">{row.ready}/{row.desired}</span>
+    <span class="up">{#if row.updated !== undefined}{ui('workload-updated', { count: row.updated })}{/if}</span>
+    <span class="says" class:wide={row.updated === undefined} title={row.summary} class:bad={row.settled === false && row.summary.includes(':')}>{row.summary}</span>
+  </button>
+{/snippet}
+
+<div class="ph"><h2>{ui('view-workloads')}</h2>
+  <button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit')}>{ui('submit-work')} <kbd>N</kbd></button>
+  <button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit', 'manifest')}>{ui('workload-apply')}</button></div>
+{#if rows.length === 0 && tasks.pods.length === 0 && !showEvents && objects.length === 0 && limits.length === 0}
+  <div class="blank"><p>{ui('workload-none')}</p>{#if app.disabledReason !== ''}<p class="rest">{app.disabledReason}</p>{/if}
     {#if eventCount > 0}<button class="link" onclick={() => (showEvents = true)}>{ui('events-all', { count: eventCount })}</button>{/if}</div>
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll" tabindex="0" role="group" aria-label={ui('workloads')}>
+    <p class="counts">{counts}</p>
     <ul>
       {#each rows as row (row.id)}
         {@const open = isExpanded(row)}
         <li class:open>
-          <button class="row" aria-expanded={open} aria-label={screenReaderText(row)} onclick={() => toggle(row.id)}>
-            <span class="turn" class:down={open}><Icon name="chevron" size={10} /></span>
-            <span class="kind" title={row.kind}>{row.kind}</span>
-            <span class="name" title="{row.namespace}/{row.name}">{#if row.namespace !== 'default'}{row.namespace}/{/if}{row.name}</span>
-            <span class="bar" aria-hidden="true"><i style:width="{row.desired === 0 ? 0 : Math.min(100, (row.ready / row.desired) * 100)}%"></i></span>
-            <span class="m">{row.ready}/{row.desired}</span>
-            <span class="up">{#if row.updated !== undefined}{ui('workload-updated', { count: row.updated })}{/if}</span>
-            <span class="says" title={row.summary} class:bad={!row.settled && row.summary.includes(':')}>{row.summary}</span>
-          </button>
+          {@render line(row, row.kind, open, screenReaderText(row))}
           {#if open}{@const { pods, events } = detailsOf(row)}<Detail workload={row} {pods} {events} />{/if}
         </li>
       {/each}
+      {#each families as family (family.id)}
+        <li>
+          {@render line({ id: family.id, name: family.name, ready: family.succeeded, desired: family.completions, summary: family.summary }, family.kind || 'Pod', toggled.has(family.id))}
+          {#if toggled.has(family.id)}<PodList pods={podsIn(family)} />{/if}
+        </li>
+      {/each}
     </ul>
+    {#if tasks.singles.length > 0}<p class="counts">{ui('single-pods')}</p><PodList pods={tasks.singles} />{/if}
     {#if limits.length > 0}<Limits {limits} />{/if}
     {#if objects.length > 0}
       <button class="row all" aria-expanded={showObjects} onclick={() => (showObjects = !showObjects)}><span class="turn" class:down={showObjects}><Icon name="chevron" size={10} /></span>{ui('objects-kept', { count: objects.length })}</button>
@@ -90,7 +116,11 @@ their Events.
 {/if}
 
 <style>
-  .ph .btn { margin-left: auto; flex: none; }
+  .ph h2 + .btn { margin-left: auto; }
+  .ph .btn { flex: none; }
+  .counts { padding: 4px 8px; color: var(--ink-3); }
+  .up:has(+ .wide) { display: none; }
+  .wide { grid-column: span 2; }
   .scroll { padding: 0 8px 40px; }
   li { border-bottom: 1px solid var(--line); }
   .row { display: grid; grid-template-columns: 12px 142px minmax(70px, 1.3fr) minmax(40px, 96px) 52px 74px minmax(90px, 1.2fr); gap: 8px; align-items: center; width: 100%; min-height: 30px; padding: 0 8px; text-align: left; border-radius: var(--r-1); }
@@ -104,6 +134,7 @@ their Events.
   .bar i { background: var(--ink-2); }
   .m { text-align: right; font-weight: 600; }
   .up, .says { color: var(--ink-3); font-size: var(--t-12); overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+  .says.wide { white-space: normal; overflow-wrap: anywhere; }
   .bad { color: var(--bad); }
   .row.all { display: flex; color: var(--ink-2); }
   .events { padding: 2px 8px 12px 28px; }

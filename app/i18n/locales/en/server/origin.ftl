@@ -1,5 +1,5 @@
 origin-challenge = Attempt at the challenge { $title }
-origin-future = What-if run { $seed } of { $count }, from { $run } at { $at_us }
+origin-future = Trial { $seed } of { $count }, from { $run } at { $at_us }
 origin-side = Comparison run with scheduler profile { $profile }
 origin-finding = Counterexample: { $sentence }
 origin-measurement = One trial of the { $question } measurement (seed { $seed })

@@ -1,5 +1,5 @@
 origin-challenge = 挑战“{ $title }”的一次尝试
-origin-future = 推演 { $seed }（共 { $count } 次），始于 { $run } 的 { $at_us }
+origin-future = 试验 { $seed }（共 { $count } 次），始于 { $run } 的 { $at_us }
 origin-side = 使用调度配置 { $profile } 的对比运行
 origin-finding = 反例：{ $sentence }
 origin-measurement = { $question } 测量中的一次试验（种子 { $seed }）

@@ -1,2 +1,2 @@
-search-futures = 共 { $count } 次推演：{ $unsafe } 次不安全，{ $stalled } 次停滞超过 { $after } s{ OPTIONAL($worst, before: "；最差的是推演 ") }
-search-futures-none = { $count } 次推演均未结束
+search-futures = 共 { $count } 次试验：{ $unsafe } 次不安全，{ $stalled } 次停滞超过 { $after } s{ OPTIONAL($worst, before: "；最差的是试验 ") }
+search-futures-none = { $count } 次试验均未结束

@@ -4,7 +4,7 @@ import type { Fields } from '../../model/state';
 import { cpuMilli, memoryMib, podOf, podStatus } from '../../model/objects';
 import { loadOf } from '../../model/load';
 import { headerMetrics } from '../header/metrics';
-import { tasksScene } from './scene';
+import { tasksScene } from './jobs';
 
 function pod(name: string, job: string, phase: string, node = '', extra: Fields = {}): Fields {
   return {
@@ -68,8 +68,6 @@ describe('jobs', () => {
   it('counts running and pending from the pods, and completions from the status', () => {
     const words = scene.jobs[1]!;
     expect([words.succeeded, words.running, words.waiting]).toEqual([5, 2, 1]);
-    expect(words.doneShare).toBeCloseTo(5 / 8);
-    expect(words.runningShare).toBeCloseTo(2 / 8);
     expect(words.summary).toBe('2 running, 1 pending');
   });
 
@@ -77,12 +75,6 @@ describe('jobs', () => {
     [0, '2 not created yet, 1 failed attempt'],
     [2, 'π ≈ 3.141592'],
   ])('describes the state of job %i', (at, expected) => expect(scene.jobs[at]!.summary).toBe(expected));
-
-  it('never draws more than the whole bar', () => {
-    const pods = Object.fromEntries([0, 1, 2].map((at) => [`p${at}`, pod(`p${at}`, 'j', 'Running', 'c1')]));
-    const row = tasksScene(stateOf({ Job: { j: job('j', 2, { succeeded: 1 }) }, Pod: pods })).jobs[0]!;
-    expect(row.doneShare + row.runningShare).toBe(1);
-  });
 });
 
 describe('pending pods', () => {
@@ -95,13 +87,6 @@ describe('pending pods', () => {
     node: { c1: compute(1000), c2: compute(700) },
     Pod: { a: waits('late', 9), b: waits('early', 3), c: pod('bound', 'w', 'Pending', 'c1'), d: pod('x', 'w', 'Running', 'c1'), e: pod('y', 'w', 'Running', 'c2') },
   };
-
-  it('lists those without a node, the longest waiting first, with the standard message', () => {
-    const { pending } = tasksScene(stateOf(kinds));
-    expect(pending.map((waiting) => waiting.name)).toEqual(['early', 'late']);
-    expect(pending[0]!.message).toBe(message);
-    expect(pending[0]!.reason).toBe('Unschedulable');
-  });
 
   it('counts the pods of a trace together, and leaves others alone', () => {
     const names = ['openb-pod-0000', 'openb-pod-0001', 'openb-pod-0002', 'web', 'db-1'];

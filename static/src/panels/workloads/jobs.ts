@@ -5,9 +5,6 @@ import { startedUncommittedPods, unreportedPods, stoppedUncommittedPods, pending
 import { familiesOf, jobsOf, podsOf, TERMINATING, type Job, type Pod } from '../../model/objects';
 
 export interface JobRow extends Job {
-  /** Fractions of the progress bar, 0..1. */
-  doneShare: number;
-  runningShare: number;
   /** "2 running, 1 waits", or the result. */
   summary: string;
 }
@@ -24,8 +21,6 @@ export interface TasksScene {
   unrecorded: number;
   /** Pods recorded as pending that may have finished. See `unreportedPods`. */
   unreported: number;
-  /** Unscheduled pods, longest waiting first. */
-  pending: Pod[];
 }
 
 function jobSummary(job: Job, unrecorded: number, unreported: number): string {
@@ -52,10 +47,7 @@ function jobSummary(job: Job, unrecorded: number, unreported: number): string {
  */
 export function jobRow(recorded: Job, unrecorded = 0, started = 0, unreported = 0): JobRow {
   const job = { ...recorded, running: recorded.running + started, waiting: recorded.waiting - started - unreported };
-  const whole = Math.max(1, job.completions);
-  const doneShare = Math.min(1, job.succeeded / whole);
-  const running = job.serving ? job.running - job.succeeded : job.running;
-  return { ...job, doneShare, runningShare: Math.max(0, Math.min(1 - doneShare, running / whole)), summary: jobSummary(job, unrecorded, unreported) };
+  return { ...job, summary: jobSummary(job, unrecorded, unreported) };
 }
 
 export function tasksScene(state: Entities): TasksScene {
@@ -63,7 +55,6 @@ export function tasksScene(state: Entities): TasksScene {
   const { families, members } = familiesOf(state, pods);
   const jobs = jobsOf(state, pods);
   const open = jobs.filter((job) => job.state === 'open');
-  const pending = pods.filter((pod) => pod.phase === 'Pending' && pod.node === '');
   const uncommitted = [stoppedUncommittedPods(state), startedUncommittedPods(state), unreportedPods(state)] as const;
   const belongs = (pod: Pod, row: Job): boolean => (row.kind === 'Job' ? pod.job === row.name : members.get(pod.id) === row.id);
   const rowOf = (job: Job): JobRow => {
@@ -78,6 +69,5 @@ export function tasksScene(state: Entities): TasksScene {
     waiting: pendingCount(state),
     unrecorded: uncommitted[0].length,
     unreported: uncommitted[2].length,
-    pending: pending.sort((a, b) => a.sinceUs - b.sinceUs),
   };
 }

@@ -5,6 +5,7 @@ A job's pods, each with its node, its phase and any reason why it is pending.
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
   import { ui } from '../../i18n';
+  import { taskName } from '../../model/task_names';
   import { topK } from '../../model/top_k';
   import { byName } from '../../model/state';
   import { isFailing } from '../../model/diagnosis';
@@ -31,6 +32,7 @@ A job's pods, each with its node, its phase and any reason why it is pending.
 <ul>
   {#each shown as pod (pod.id)}
     <li class:lit={app.selection?.kind === 'Pod' && app.selection.id === pod.id}>
+      <b>{taskName(app.timeline.state, pod.id)}</b>
       <button class="name" onclick={() => app.select('Pod', pod.id)}>{pod.name}</button>
       <span class="node" class:lit={app.hover === pod.node && pod.node !== ''}>{pod.node === '' ? '–' : pod.node}</span>
       <span class="phase {pod.phase.toLowerCase()}" class:failed={isFailing(app.timeline.state, pod)} title={pod.waitingMessage || undefined}>{pod.status}{#if pod.status === 'Running' && !pod.ready}, {ui('task-state-unready')}{/if}{#if pod.restarts > 0}, {ui('pod-restarts', { count: pod.restarts })}{/if}</span>
@@ -42,7 +44,7 @@ A job's pods, each with its node, its phase and any reason why it is pending.
 
 <style>
   ul { padding: 0 0 4px 14px; font-size: var(--t-12); line-height: 18px; }
-  li { display: grid; grid-template-columns: minmax(70px, 1fr) minmax(30px, auto) minmax(70px, 1fr) auto; gap: 10px; color: var(--ink-2); border-radius: 2px; }
+  li { display: grid; grid-template-columns: 2.2em minmax(70px, 1fr) minmax(30px, auto) minmax(70px, 1fr) auto; gap: 10px; color: var(--ink-2); border-radius: 2px; }
   .name { text-align: left; overflow-wrap: anywhere; font-weight: 500; color: var(--ink); }
   .name:hover, .why:hover { text-decoration: underline; }
   .node { font-family: var(--font-data); overflow-wrap: anywhere; }

@@ -1,0 +1,13 @@
+/** The gallery's pictures: a moment of each built-in demo, saved by `python -m tests.demo_pictures`. */
+import type { Theme } from '../page/app.svelte';
+
+// An exported run is one file without a gallery, so the pictures must not be inlined into it.
+const PICTURES = import.meta.glob<string>('./pictures/*.webp', {
+  eager: true,
+  query: '?no-inline',
+  import: 'default',
+});
+
+/** Return the URL of a demo's picture. A user's own demo has none. */
+export const pictureOf = (demo: string, theme: Theme): string | undefined =>
+  PICTURES[`./pictures/${demo}-${theme}.webp`];

@@ -1,0 +1,175 @@
+<!--
+@component
+The page that Present opens: every demo with a picture and one sentence, by subject. Each can be played now or queued.
+-->
+<script lang="ts">
+  import { tick, type Snippet } from 'svelte';
+  import { groupBySubject } from '../../demos/demo';
+  import { pictureOf } from '../../demos/pictures';
+  import { canPresent, demoPlayer } from '../../demos/player.svelte';
+  import { ui } from '../../i18n';
+  import { useApp } from '../../page/app.svelte';
+  import { leavePage } from '../../page/pages';
+  import { presentStage, setPresenterMode } from '../../page/present';
+  import Navigation from '../header/Navigation.svelte';
+
+  /** `children` are the page's notices. */
+  let { children }: { children?: Snippet } = $props();
+  const app = useApp();
+  const id = $props.id();
+  const first = $derived(demoPlayer.queue[0]);
+  const mayPlay = $derived(app.loaded && canPresent(app) && !app.stored);
+  const queued = $derived(
+    demoPlayer.queue.map((demo, index) => `${index + 1}. ${demoPlayer.find(demo)?.title}`),
+  );
+  void demoPlayer.load();
+
+  async function play(demo: string): Promise<void> {
+    presentStage(app);
+    await tick();
+    await demoPlayer.play(app, demo);
+  }
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key === 'Escape' && document.querySelector('dialog[open]') === null) leavePage(app);
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+<div class="gallery">
+  <Navigation current="present">
+    <!-- No run is shown, so there are no controls for one. --><span></span>
+  </Navigation>
+  <main aria-labelledby={id} data-own-keys>
+    <div class="head">
+      <h2 {id}>{ui('demos')}</h2>
+      <p aria-live="polite">
+        {queued.join('  ') ||
+          (mayPlay || !app.loaded ? ui('picker-hint') : app.disabledReason || ui('watching-only'))}
+      </p>
+      {#if first !== undefined}<button class="big-button" disabled={!mayPlay} onclick={() => play(first)}>
+          {ui('picker-start')}
+        </button>{/if}
+      <button class="big-button" onclick={() => setPresenterMode(app, true)}>{ui('picker-live')}</button>
+    </div>
+    {#each groupBySubject(demoPlayer.demos) as { subject, demos } (subject)}
+      <h3>{ui(`picker-subject-${subject}`)}</h3>
+      <ul>
+        {#each demos as demo (demo.id)}
+          {@const position = demoPlayer.queue.indexOf(demo.id) + 1}
+          {@const picture = pictureOf(demo.id, app.theme)}
+          <li>
+            <button
+              class="play"
+              disabled={!mayPlay}
+              aria-label={ui('picker-play-demo', { title: demo.title })}
+              aria-describedby="{id}-{demo.id}"
+              onclick={() => play(demo.id)}
+            >
+              {#if picture}<img src={picture} alt="" loading="lazy" />{/if}
+              <b>{demo.title}</b>
+              <span id="{id}-{demo.id}">{demo.about}</span>
+            </button>
+            {#if mayPlay}
+              <button
+                class="queue"
+                aria-label={ui('picker-queue-demo', { title: demo.title })}
+                aria-pressed={position > 0}
+                onclick={() => demoPlayer.toggleQueued(demo.id)}
+              >
+                {ui('picker-queue')}{position > 0 ? ` ${position}` : ''}
+              </button>
+            {/if}
+          </li>
+        {/each}
+      </ul>
+    {/each}
+  </main>
+  {@render children?.()}
+</div>
+
+<style>
+  .gallery {
+    min-height: 100dvh;
+    background: var(--surface);
+    font-size: max(14px, 0.94vw);
+  }
+  main {
+    padding: 0 1.4em 2em;
+  }
+  .head {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0.5em 1em;
+    padding-block: 0.7em;
+    background: var(--surface);
+  }
+  h2 {
+    font-size: 1.45em;
+  }
+  .head p {
+    flex: 1 1 14em;
+    color: var(--ink-2);
+    white-space: pre-wrap;
+  }
+  .big-button {
+    font-size: inherit;
+  }
+  h3 {
+    padding-block: 0.4em;
+    font-size: 1.15em;
+  }
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(min(100%, 20em), 1fr));
+    gap: 1em;
+    margin-bottom: 1em;
+  }
+  li {
+    display: flex;
+    flex-direction: column;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-3);
+  }
+  .play {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    align-items: stretch;
+    gap: 0.3em;
+    padding: 0.7em;
+    border-radius: inherit;
+    color: var(--ink);
+    line-height: 1.35;
+    text-align: left;
+  }
+  li:has(.play:hover:enabled) {
+    border-color: var(--ink);
+    box-shadow: 0 0 0 1px var(--ink);
+  }
+  img {
+    width: 100%;
+    aspect-ratio: 2;
+    object-fit: contain;
+  }
+  span {
+    color: var(--ink-2);
+  }
+  .queue {
+    align-self: start;
+    min-height: var(--hit);
+    margin: 0 0.7em 0.7em;
+    padding: 0 0.7em;
+    border-radius: var(--r-2);
+    background: var(--surface-2);
+  }
+  .queue[aria-pressed='true'] {
+    background: var(--ink);
+    color: var(--surface);
+  }
+</style>
