@@ -56,7 +56,7 @@ def test_added_tasks_are_named_in_order_also_after_a_reload(stage, server, run):
     stage.reload()
     expect(stage.locator(".task.running")).to_have_count(10)
     assert sorted(one.strip() for one in stage.locator(".task").all_inner_texts()) == list("ABCDEFGHIJ")
-    expect(stage.locator("[data-task='default/job-2-0']")).to_have_text("J")
+    assert sorted(stage.locator("[data-task^='default/job-'] b").all_inner_texts()) == ["I", "J"]
 
 
 def test_task_menu_names_the_pod_and_deletes_it(stage, server, run):

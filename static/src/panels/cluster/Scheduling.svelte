@@ -170,7 +170,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     <p>{@render swatches(key.shapes)}</p>
     {#if !asking}<PodProblem {followed} />{/if}
   </div>
-  {#if continued && app.view === 'dash' && app.look === null && !app.embedded}
+  {#if continued && app.view === 'dash' && app.layout === 'overview' && app.look === null && !app.embedded}
     <p class="hint">{ui(app.canCreate ? 'cluster-hint' : 'cluster-hint-read-only')}</p>
   {/if}
 </section>

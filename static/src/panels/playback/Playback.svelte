@@ -9,6 +9,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   import { useApp } from '../../page/app.svelte';
   import { branchHere } from '../../page/branch';
   import { keys } from '../../page/keys.svelte';
+  import { restart } from '../../page/new_run';
   import { isRecorded, paceLock, playOrPause } from '../../page/steps';
   import { showView } from '../../page/views.svelte';
   import { bugs } from '../bugs/state.svelte';
@@ -52,7 +53,12 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
     run: () => (whole = !whole),
   });
   const branchCommands = $derived([
-    ...(app.isTest ? [] : [{ label: ui('branch-here'), run: () => void branchHere(app) }]),
+    ...(app.isTest
+      ? []
+      : [
+          { label: ui('branch-here'), run: () => void branchHere(app) },
+          { label: ui('restart-same-seed'), run: () => void restart(app) },
+        ]),
     ...(app.isNeutral || app.view === 'present' ? [] : [{ label: ui('what-if-open'), run: openWhatIf }]),
   ]);
   onMount(() => keys.add(transportKeys(app)));
