@@ -28,7 +28,8 @@ MEMORY_HOURS = float(os.environ.get("HOURS", "0.5"))
 """Virtual hours, played at full speed, before memory is measured again. Set HOURS=24 for a day."""
 FULL_S = 1_000
 """The dashboard keeps the last 200,000 entries, which cover about 800 s."""
-MEMORY_VIEWS = [text(f"ui-view-{view}") for view in ("spacetime", "nodes", "operations", "map")]
+MEMORY_KEYS = "2431"
+"""The shortcuts of Space-time, Nodes, Operations and the stage alone."""
 
 VIEWS = {"nodes": "heat map", "map": "map", "workloads": "workloads"}
 SPEED = 5
@@ -84,14 +85,14 @@ def memory_use(browser: Browser, server: ServerProcess) -> list[Row]:
     context = browser.new_context(viewport={"width": 1440, "height": 900})
     page = context.new_page()
     page.goto(f"{server.url}/r/{name}?view=panels")
-    page.wait_for_selector("#region-panel canvas")
+    page.wait_for_selector("[data-replica]")
     devtools = context.new_cdp_session(page)
     server.request("POST", f"/api/v1/runs/{name}/pace", {"playing": True, "speed": 100})
     heap_mb = []
     for until_s in (FULL_S, 3_600 * MEMORY_HOURS):
         while displayed_time_s(page) < until_s:
-            for view in MEMORY_VIEWS:
-                page.get_by_role("tab", name=view, exact=True).first.click()
+            for key in MEMORY_KEYS:
+                page.keyboard.press(key)
                 page.wait_for_timeout(2_000)
         devtools.send("HeapProfiler.collectGarbage")
         heap_mb.append(devtools.send("Runtime.getHeapUsage")["usedSize"] / 1e6)

@@ -176,6 +176,15 @@ class Dashboard:
             if self.page.locator(".menu").count() > 0:
                 self.node(node).click()
 
+    def menu_item(self, node: str, label: str) -> Locator:
+        """Open a node's menu, with all its items, and locate one of them."""
+        self.node(node).click(button="right")
+        menu = self.page.locator(".menu")
+        expect(menu).to_be_visible()
+        for more in menu.get_by_role("menuitem", name=text("stage-more"), exact=True).all():
+            more.click()
+        return menu.get_by_role("menuitem", name=label, exact=True)
+
     def open_list(self) -> None:
         """Show the node list instead of the drawing."""
         expect(self.clock).to_be_visible()

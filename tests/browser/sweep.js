@@ -27,10 +27,6 @@
         .map((one) => one.dataset.replica)
         .join();
     }
-    if (all('[data-node]').length > 0) {
-      const crowned = all('[data-node]').filter((one) => one.ariaLabel.split(', ')[1] === role);
-      claims.map = crowned.map((one) => one.dataset.node).join();
-    }
     for (const summary of all('[data-stat=leader]')) {
       const name = /\b[a-z]\d+\b/.exec(summary.querySelector('dd').textContent)?.[0];
       claims.summary = summary.matches('.idle') ? '' : (name ?? '');

@@ -47,9 +47,7 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     load = workloads.get_by_role("slider", name=text("ui-load"))
     load.press("ArrowRight")
     load.press("4")
-    expect(dashboard.get_by_role("tab", name=text("ui-view-nodes"), exact=True)).to_have_attribute(
-        "aria-selected", "true"
-    )
+    expect(ui.panel("nodes")).to_be_visible()
     nodes = open_view(ui, text("ui-view-nodes"))
 
     busy_node = nodes.locator("li[data-node]").filter(has=dashboard.locator(".seg.running")).first

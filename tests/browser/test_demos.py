@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import re
+
 import pytest
 from playwright.sync_api import Page, expect
 
+from app.teaching.demos.library import known_demos
+from app.teaching.script.schema import localize
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
@@ -81,3 +85,27 @@ def test_clicker_plays_the_queued_demos_in_presenter_mode(dashboard: Page, shot:
     expect(caption).to_contain_text("Release 1")
     page.keyboard.press("PageDown")
     expect(page.locator("[data-facts]")).to_contain_text("Rolling out shop:2")
+
+
+def test_gallery_shows_every_demo_and_presents_the_current_cluster(
+    dashboard: Page, run: str, shot: Shot
+) -> None:
+    page, demos = dashboard, known_demos()
+    page.get_by_role("button", name=text("ui-present")).click()
+    page.reload()
+    cards = page.get_by_role("main").get_by_role("listitem")
+    expect(cards).to_have_count(len(demos))
+    expect(cards.locator("img")).to_have_count(len(demos))
+    expect(cards.first).to_contain_text(localize(demos["kill-the-leader"].demo.about, "en"))
+    expect(cards.first.locator("img")).to_have_js_property("naturalWidth", 560)
+    shot(page, "gallery")
+    page.get_by_role("button", name=text("ui-picker-live")).click()
+    expect(page.locator(".present [data-replica]")).to_have_count(5)
+    expect(page).to_have_url(re.compile(f"/r/{run}.*view=present"))
+
+
+def test_cluster_button_opens_only_the_form(dashboard: Page) -> None:
+    dashboard.get_by_title(text("ui-design-title")).click()
+    dialog = dashboard.get_by_role("dialog", name=text("ui-design-title"))
+    expect(dialog.get_by_role("button", name=text("ui-design-run"))).to_be_visible()
+    expect(dialog.locator("button:not(form *)")).to_have_count(0)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import FloatRect, Locator, Page, expect
 
+from tests.browser.boxes import PAINTED
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 from tests.support.server import ServerProcess
@@ -33,15 +34,31 @@ def test_two_panels_fit_beside_the_stage_on_a_small_laptop(explore: Page) -> Non
     assert box(stage)["height"] >= 395
     ui.header.get_by_role("button", name=text("ui-nav-details")).click()
     for view in ("nodes", "faults"):
-        explore.get_by_role("tab", name=text(f"ui-view-{view}")).click()
+        ui.open(view)
     expect(ui.panel("faults").locator("button.row").nth(4)).to_be_in_viewport(ratio=1)
     for heading in ("ui-field-cpu", "ui-field-memory", "ui-tasks-title"):
         expect(ui.panel("nodes").get_by_text(text(heading), exact=True).first).to_be_in_viewport(ratio=1)
     assert box(stage)["width"] >= 380
     assert explore.evaluate("document.documentElement.scrollHeight") == 650
-    for view in ("nodes", "faults"):
-        explore.get_by_role("button", name=text("ui-close-panel", view=text(f"ui-view-{view}"))).click()
+    assert explore.get_by_role("tab").count() <= 7
+    assert len({box(tab)["y"] for tab in explore.get_by_role("tab").all()}) == 1
+    explore.get_by_title(text("ui-close-panel", view=text("ui-panel-kubernetes"))).click()
+    explore.get_by_role("tab", selected=True).press("Delete")
     expect(explore.get_by_role("tab")).to_have_count(0)
+
+
+def test_one_bar_can_show_the_whole_of_a_long_run(explore: Page, server: ServerProcess, run: str) -> None:
+    ui = Dashboard(explore)
+    server.play_to(run, 100)
+    expect(ui.clock).to_have_text("100.0")
+    expect(ui.playback.locator("canvas")).to_have_count(1)
+    bar = box(ui.time)
+    assert bar["y"] + bar["height"] <= 650 - 4
+    explore.get_by_role("button", name=text("ui-transport-more")).click()
+    explore.get_by_role("menuitem", name=text("ui-time-show-whole")).click()
+    explore.evaluate(PAINTED)
+    ui.time.click(position={"x": bar["width"] / 10, "y": 36})
+    expect(ui.clock).to_have_text("10.6")
 
 
 def test_shortcuts_open_the_panel_that_handles_them(explore: Page) -> None:

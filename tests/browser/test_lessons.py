@@ -61,7 +61,7 @@ def node(page: Page, name: str) -> Locator:
 @pytest.mark.quick
 def test_lesson_is_taken_by_keyboard_alone(page: Page, server: ServerProcess) -> None:
     page.goto(f"{server.url}/?view=panels")
-    expect(page.locator("[data-panel=map] [data-node=s1]")).to_be_visible()
+    expect(page.locator("[data-stage] [data-node=s1]")).to_be_visible()
     page.keyboard.press("e")
     page.get_by_role("dialog").get_by_role("button", name="Test quorums").press("Enter")
     expect(at_step(page, 1).locator(".say b")).to_have_text("chosen")

@@ -152,8 +152,7 @@ def test_opening_a_challenge(delayed: DelayedPage, server: ServerProcess, settle
     page = delayed.page
     page.goto(f"{server.url}/r/{settled}")
     delayed.expect_only_true_values()
-    page.get_by_title(text("ui-design-title")).click()
-    page.get_by_role("button", name=text("ui-challenges")).click()
+    page.get_by_role("button", name=text("ui-nav-learn")).click()
     delayed.hold("ack")
     page.get_by_role("button", name="Silence the cluster with two faults").click()
     expect(page).not_to_have_url(re.compile(settled))

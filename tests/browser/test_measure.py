@@ -35,6 +35,14 @@ def test_measure_failover_and_watch_the_slowest(dashboard, shot):
     expect(page.get_by_label(text("ui-measure-seeds"))).to_have_value("12")
 
 
+@pytest.mark.parametrize(("question", "rows"), [("failover", 3), ("latency", 3), ("throughput", 4)])
+def test_one_click_answers_an_example_question(page, server, question, rows):
+    page.goto(f"{server.url}/measure")
+    page.get_by_role("button", name=text(f"ui-measure-example-{question}")).click()
+    expect(page.get_by_role("row")).to_have_count(1 + rows)
+    expect(page.locator("footer code")).to_contain_text(f"synod measure {question}")
+
+
 @pytest.mark.console_errors("422")
 def test_invalid_value_is_named_and_a_long_measurement_can_be_cancelled(page, server):
     page.goto(f"{server.url}/measure")

@@ -1,4 +1,4 @@
-"""Membership changes in the inspector, the shortcut to what-if runs, and fault descriptions."""
+"""Membership changes in a node's menu, the search from the current moment, and fault descriptions."""
 
 from __future__ import annotations
 
@@ -16,12 +16,11 @@ def test_spare_node_can_be_added_and_removed_as_a_voter(dashboard: Page) -> None
     ui.wait_leader()
     head = ui.log.locator("thead th.spare button").first
     spare = head.evaluate("(button) => button.firstChild.textContent")
-    ui.select(spare)
-    ui.inspector.get_by_role("button", name=text("ui-action-add-replica")).click()
+    ui.menu_item(spare, text("ui-action-add-replica")).click()
     ui.wait_event(keywords("event-configuration-in-force", number=1, members=spare, q1=..., q2=...))
     # The log now shows the node as a voter, and it can be removed again.
     expect(ui.log.locator("thead th.spare").filter(has_text=spare)).to_have_count(0)
-    ui.inspector.get_by_role("button", name=text("ui-action-remove-replica")).click()
+    ui.menu_item(spare, text("ui-action-remove-replica")).click()
     ui.wait_event(keywords("event-configuration-in-force", number=2, members=..., q1=..., q2=...))
     expect(ui.log.locator("thead th.spare").filter(has_text=spare)).to_have_count(1)
 
@@ -29,18 +28,17 @@ def test_spare_node_can_be_added_and_removed_as_a_voter(dashboard: Page) -> None
 def test_compute_node_has_no_membership_actions(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.select("c1")
-    expect(ui.inspector.get_by_role("button", name=text("ui-action-kill"))).to_be_visible()
+    expect(ui.menu_item("c1", text("ui-action-kill"))).to_be_visible()
     for action in ("ui-action-add-replica", "ui-action-remove-replica"):
-        expect(ui.inspector.get_by_role("button", name=text(action))).to_have_count(0)
+        expect(dashboard.get_by_role("menuitem", name=text(action))).to_have_count(0)
 
 
 @pytest.mark.quick
-def test_playback_bar_opens_what_if_runs(dashboard: Page) -> None:
+def test_playback_bar_opens_a_search_from_the_current_moment(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    ui.playback.get_by_role("button", name=text("ui-what-if-open")).click()
-    expect(dashboard.get_by_role("tab", name=text("ui-view-bugs"))).to_have_attribute("aria-selected", "true")
+    ui.playback.get_by_role("button", name=text("ui-transport-more")).click()
+    dashboard.get_by_role("menuitem", name=text("ui-what-if-open")).click()
     futures = dashboard.get_by_role("region", name=text("ui-what-if"))
     expect(futures.get_by_label(text("ui-what-if-count"))).to_be_focused()
 

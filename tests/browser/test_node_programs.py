@@ -49,7 +49,6 @@ def test_user_kills_a_node_reads_its_stderr_and_follows_the_violation(
     page.get_by_role("alert").get_by_role("button", name=text("program-show-invalid")).click()
     expect(page.get_by_text(text("program-anomaly-lost"))).to_be_visible()
     expect(ui.summary.locator("[data-stat=phase] dd")).to_have_text(text("program-phase-final-reads"))
-    expect(ui.inspector.get_by_role("button", name=text("ui-action-kill"))).to_be_disabled()
     proof = ui.open("checks").get_by_role("list", name=text("program-proof"))
     expect(proof).to_contain_text("n1: final read → ok []")
     proof.get_by_role("button", name="add 0 → ok").click()

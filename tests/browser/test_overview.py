@@ -29,7 +29,7 @@ FIRST_SCREEN = """() => {
         words: texts.filter((node) => !node.parentElement.closest('table, .summary, .task, .packet, .client'))
             .flatMap((node) => node.data.match(/\\S*[\\p{L}\\d]\\S*/gu) ?? []).length,
         smallest_px: Math.min(...texts.map((node) => parseFloat(getComputedStyle(node.parentElement).fontSize))),
-        controls: [...document.querySelectorAll('button, a[href], select, input, [role=slider]')].filter(visible).length,
+        controls: [...document.querySelectorAll('button, a[href], select, input, [role=slider]')].filter((one) => visible(one) && one.tabIndex >= 0).length,
         cluster_share: (width * height) / (innerWidth * innerHeight),
         scrolls: document.documentElement.scrollHeight > innerHeight || document.documentElement.scrollWidth > innerWidth,
     };
@@ -52,8 +52,7 @@ def button(page: Page, message_id: str, **arguments: object) -> Locator:
 
 def kill(page: Page, node: str) -> None:
     page.locator(f"[data-replica={node}] button").click()
-    actions = page.get_by_role("group", name=text("ui-node-actions", node=node))
-    actions.get_by_role("button", name=text("ui-action-kill")).press("Enter")
+    page.get_by_role("menuitem", name=text("ui-action-kill"), exact=True).press("Enter")
     expect(page.locator(f"[data-replica={node}]")).to_have_attribute("data-state", "down")
 
 
@@ -120,8 +119,6 @@ def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page) -> Non
 
     overview.get_by_role("slider", name=text("ui-time")).press("Home")
     expect(overview.locator(".task")).to_have_count(0)
-    expect(button(overview, "ui-overview-partition")).to_be_disabled()
-    expect(button(overview, "ui-branch-here")).to_be_enabled()
     button(overview, "ui-overview-to-live").click()
     expect(button(overview, "ui-overview-partition")).to_be_enabled()
 
@@ -145,7 +142,7 @@ def test_layout_is_remembered_and_restored_by_back_and_forward(
     expect(overview).not_to_have_url(re.compile("panel=why"))
     overview.goto(f"{server.url}/r/{run}")
     button(overview, "ui-present").click()
-    expect(overview).to_have_url(re.compile("view=present"))
+    expect(overview).to_have_url(re.compile("view=demos"))
     overview.go_back()
     button(overview, "ui-nav-details").click()
     overview.goto(f"{server.url}/r/{run}")

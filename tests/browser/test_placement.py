@@ -59,8 +59,8 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
         memory_mib=64,
         duration_ms=600_000,
     )
-    pending = ui.tasks.get_by_role("button", name="big-0").last
-    pending.click()
+    ui.pods("big")
+    ui.tasks.get_by_role("button", name=text("ui-why-short")).click()
     explanation_panel = dashboard.locator("section").and_(
         dashboard.get_by_role("region", name=text("ui-view-why"), exact=True)
     )
@@ -125,17 +125,11 @@ def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Sh
     nodes.get_by_role("button", name="c7", exact=True).click()
     dashboard.keyboard.press("k")
     expect(ui.toast(text("ui-toast-kill-node", node="c7"))).to_be_visible()
-    for key, selected in (
-        ("Shift+3", text("ui-view-bugs")),
-        ("5", text("ui-view-workloads")),
-        ("Shift+1", text("ui-view-events")),
-    ):
+    for key, view in (("Shift+3", "bugs"), ("6", "why"), ("Shift+1", "events")):
         dashboard.keyboard.press(key)
-        expect(dashboard.get_by_role("tab", name=selected, exact=True)).to_have_attribute(
-            "aria-selected", "true"
-        )
+        expect(ui.panel(view)).to_be_visible()
     dashboard.keyboard.press("Shift+6")
-    expect(ui.panel("tasks").locator(":focus")).to_have_count(1)
+    expect(ui.panel("workloads").locator(":focus")).to_have_count(1)
 
 
 @pytest.mark.run(speed=10)

@@ -15,9 +15,7 @@ from tests.support.server import ServerProcess
 def test_raft_terminology(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_event(keywords("event-leader-ready", protocol="raft", node=..., ballot=...))
-    expect(ui.map.get_by_role("list", name=text("ui-message-kinds"))).to_contain_text(
-        text("name-prepare", protocol="raft")
-    )
+    expect(ui.map).to_contain_text(text("name-ballot", protocol="raft"))
     expect(ui.log.locator("thead")).to_contain_text(text("ui-log-slot", protocol="raft"))
     expect(ui.log).to_contain_text(text("ui-state-chosen", protocol="raft"))
     expect(ui.log).not_to_contain_text(text("name-ballot"))

@@ -65,7 +65,7 @@ def test_exported_replay_plays_offline_and_is_read_only(replay: Page, shot: Shot
     ui.wait_until(FROM_S + 1)
     shot(replay, "replay")
 
-    replay.get_by_role("tab", name=text("ui-view-spacetime")).click()
+    ui.open("spacetime")
     expect(replay.get_by_role("img", name=DIAGRAM)).to_be_visible()
     replay.keyboard.press("End")
     ui.wait_until(TO_S)

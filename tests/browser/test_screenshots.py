@@ -47,11 +47,11 @@ def run(server: ServerProcess) -> str:
     return run
 
 
-@pytest.mark.parametrize("view", ["ui-view-map", "ui-view-spacetime"])
+@pytest.mark.parametrize("view", ["ui-keys-cluster", "ui-view-spacetime"])
 def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str, tmp_path: Path) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    dashboard.get_by_role("tab", name=text(view)).click()
+    ui.open("spacetime")
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
     dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text(view))
     with dashboard.expect_download() as saved:
@@ -61,7 +61,9 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str,
     data = (tmp_path / "slide.png").read_bytes()
     assert data.startswith(b"\x89PNG")
     width, height = struct.unpack(">II", data[16:24])
-    drawn = dashboard.locator("[data-drawn]").bounding_box()
+    drawn = (
+        ui.map if view == "ui-keys-cluster" else ui.panel("spacetime").locator("[data-drawn]")
+    ).bounding_box()
     assert drawn is not None
     assert width == round(2 * drawn["width"])
     assert height > 2 * drawn["height"] + 20
@@ -70,14 +72,14 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str,
 @pytest.mark.parametrize(
     ("part", "words"),
     [
-        ("map", {text("name-accept"), *text("ui-overview-leader", node="s1").split()}),
-        ("log", {text("ui-log-slot"), text("ui-log-command"), text("ui-state-applied")}),
+        ("ui-keys-cluster", {text("ui-cluster-queue"), *text("ui-overview-leader", node="s1").split()}),
+        ("ui-view-log", {text("ui-log-slot"), text("ui-log-command"), text("ui-state-applied")}),
     ],
 )
 def test_svg_contains_text_and_paths(dashboard: Page, part: str, words: set[str], tmp_path: Path) -> None:
-    expect(Dashboard(dashboard).open(part)).to_be_visible()
+    expect(Dashboard(dashboard).log).to_be_visible()
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
-    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text(f"ui-view-{part}"))
+    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text(part))
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-svg-save")).click()
     saved.value.save_as(tmp_path / "slide.svg")

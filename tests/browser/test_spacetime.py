@@ -56,21 +56,21 @@ def hover_until(ui: Dashboard, words: re.Pattern[str]) -> Locator:
 def test_selected_views_are_stored_in_the_url(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    dashboard.get_by_role("tab", name=text("ui-view-spacetime")).click()
+    history = dashboard.get_by_role("tab", name=text("ui-panel-history"))
+    history.click()
     expect(region(ui, text("ui-view-spacetime"))).to_be_visible()
-    expect(ui.panel("map")).to_have_count(0)
-    assert "panel=spacetime" in dashboard.url
+    dashboard.get_by_role("button", name=text("ui-view-operations"), exact=True).click()
+    assert "panel=operations" in dashboard.url
     dashboard.reload()
-    expect(dashboard.get_by_role("tab", name=text("ui-view-spacetime"))).to_have_attribute(
-        "aria-selected", "true"
-    )
-    dashboard.get_by_role("tab", name=text("ui-view-spacetime")).focus()
+    expect(history).to_have_attribute("aria-selected", "true")
+    history.press("ArrowLeft")
+    expect(region(ui, text("ui-view-workloads")).first).to_be_visible()
+    expect(dashboard.get_by_role("tab", name=text("ui-panel-kubernetes"))).to_be_focused()
     dashboard.keyboard.press("ArrowRight")
-    expect(region(ui, text("ui-view-operations"))).to_be_visible()
-    expect(dashboard.get_by_role("tab", name=text("ui-view-operations"))).to_be_focused()
+    expect(ui.panel("operations")).to_be_visible()
     dashboard.keyboard.press("1")
-    expect(ui.panel("map")).to_be_visible()
-    assert "panel=map" in dashboard.url
+    expect(dashboard.locator("#region-panel")).to_have_count(0)
+    assert "panel=" not in dashboard.url
     dashboard.keyboard.press("Shift+4")
     expect(ui.panel("events")).to_have_count(0)
     assert "side=" in dashboard.url

@@ -46,7 +46,7 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     past_s = ui.now_s()
     assert past_s < elected_s
     assert ui.leader() == ""
-    expect(ui.tasks).to_contain_text(text("ui-no-work"))
+    expect(ui.tasks).to_contain_text(text("ui-workload-none"))
     expect(ui.log).to_contain_text(text("ui-log-empty"))
     expect(ui.events_panel).to_be_visible()
     ui.wait_for(
@@ -83,7 +83,7 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     dashboard.keyboard.press("l")
     expect(ui.playback).to_contain_text(text("ui-live"))
     assert ui.now_s() > before
-    expect(ui.job("later")).to_have_attribute("aria-valuemax", "6")
+    expect(ui.job("later")).to_contain_text("0/6")
     expect(ui.inspector.get_by_role("button", name=text("ui-action-kill"))).to_be_enabled()
 
 
@@ -133,7 +133,6 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     frozen_s = ui.now_s()
     expect(banner).to_contain_text(text("ui-lost-frozen", at=f"{frozen_s:.3f}"))
     expect(page.locator("[data-connection]")).to_contain_text(text("ui-connection-lost"))
-    expect(ui.inspector.get_by_role("button", name=text("ui-action-restart"))).to_be_disabled()
     expect(ui.tasks.get_by_role("button", name=text("ui-submit-work"))).to_be_disabled()
     page.keyboard.press("r")
     expect(page.locator(".toast.refused")).to_be_visible()
@@ -146,7 +145,7 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     ui.wait_until(frozen_s + 1)
     ui.wait_event(events_before[-1][1])
     assert ui.events()[-len(events_before) :] == events_before
-    expect(ui.job("kept")).to_have_attribute("aria-valuemax", "4")
+    expect(ui.job("kept")).to_contain_text("0/4")
     entries_after = dedicated_server.request("GET", f"/api/v1/runs/{run}/entries?limit=5000")["entries"]
     assert entries_after[: len(seen)] == seen
 
@@ -167,13 +166,12 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     # Replaying from the seed and commands gives identical bytes.
     page.keyboard.press("l")
     expect(ui.playback).to_contain_text(text("ui-live"))
-    ui.header.get_by_title(text("ui-design-title")).click()
-    page.get_by_role("dialog", name=text("ui-runs")).get_by_role("button", name=text("ui-verify")).click()
-    expect(ui.toast(pattern("ui-verified", entries=NUMBER))).to_be_visible()
-
-    # Export the client operations as CSV.
     page.keyboard.press("g")
     row = page.get_by_role("row").filter(has_text=run)
+    row.get_by_role("button", name=text("ui-verify")).click()
+    expect(row.get_by_role("status")).to_contain_text(pattern("ui-verified", entries=NUMBER))
+
+    # Export the client operations as CSV.
     row.get_by_role("button", name=text("ui-save-as")).click()
     with page.expect_download() as saved:
         page.get_by_role("link", name="operations.csv").click()

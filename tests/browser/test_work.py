@@ -68,9 +68,7 @@ def test_a_pasted_manifest_completes_while_nodes_die(dashboard: Page, shot: Shot
     shot(dashboard, "job-and-dead-nodes")
 
     ui.set_speed(50)
-    expect(ui.job("harvest")).to_have_attribute(
-        "aria-valuetext", text("ui-job-label", done=12, all=12, says=text("ui-job-done"))
-    )
+    expect(ui.job("harvest")).to_contain_text(f"12/12 {text('ui-job-done')}")
     outcome = {"job": "harvest", "condition": "Complete", "succeeded": 12, "failed": ...}
     assert pattern("event-job-finished", **outcome).search(
         ui.event(keywords("event-job-finished", **outcome))[1]
@@ -91,7 +89,7 @@ def test_computation_returns_its_result(dashboard: Page) -> None:
     dialog.get_by_role("button", name=text("ui-compute")).click()
     expect(dialog).to_be_hidden()
     # There are 9,592 primes up to 100,000.
-    expect(ui.tasks.get_by_role("progressbar")).to_have_attribute("aria-valuetext", re.compile("9,?592"))
+    expect(ui.tasks.locator(".says")).to_have_text(re.compile("9,?592"))
     assert re.search("9,?592", ui.event(keywords("event-result-returned", job=..., answer=...))[1])
 
 
@@ -125,7 +123,5 @@ def test_the_production_trace_replays_on_all_its_nodes(dashboard: Page, shared_d
     ui.set_speed(20)
     ui.wait_event(text("event-trace-replay-started", pods=300, compress=60))
     # All 300 pods are submitted, scheduled and completed.
-    expect(ui.job("openb-pod")).to_have_attribute(
-        "aria-valuetext", starting("ui-job-label", done=300, all=300, says=...)
-    )
+    expect(ui.job("openb-pod")).to_contain_text("300/300")
     shot(dashboard, "trace-on-1523-nodes")

@@ -6,7 +6,6 @@ about:
   en: "Three voters tolerate one failure. Two more join through configuration changes in the log, and the cluster then tolerates two."
   zh: "三个投票成员可容忍一个故障。通过日志中的配置变更再加入两个后，集群可容忍两个故障。"
 scenario: spares
-from: classroom
 shows: votes
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}

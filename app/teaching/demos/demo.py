@@ -36,14 +36,14 @@ class Demo(Struct, frozen=True):
 
     scenario: the scenario that it needs, with no earlier commands. If empty, any cluster with a leader and logged
     leases will do.
-    offered_from: another scenario in which the dashboard offers it.
+    offered_from: has no effect, because the gallery offers every demo.
     compute: the number of idle compute nodes that it needs.
     shows: what presenter mode displays next to the captions.
     speed: the playback speed.
     cluster: a dedicated cluster. The demo then always starts a new run.
     source: the publication that it is based on, shown with the captions.
     then: the ID of the demo that continues it.
-    subject, order: its group in the demo picker, and its position there.
+    subject, order: its group in the gallery, and its position there.
     needs_map: has no effect, because the stage shows everything that the former zone map did.
     """
 

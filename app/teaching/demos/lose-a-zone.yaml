@@ -6,7 +6,6 @@ about:
   en: "When one zone fails, its pods are replaced in the others. When every node is unreachable, no pod is evicted."
   zh: "一个可用区故障时，其中的 Pod 会在其他可用区重建；所有节点都不可达时，则不驱逐任何 Pod。"
 scenario: classroom
-from: intro
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}

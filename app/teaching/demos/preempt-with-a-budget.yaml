@@ -6,7 +6,6 @@ about:
   en: "A high-priority pod arrives in a full cluster. The scheduler preempts a pod that no disruption budget protects."
   zh: "高优先级 Pod 进入已满的集群，调度器选择抢占不受干扰预算保护的 Pod。"
 scenario: classroom
-from: intro
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}

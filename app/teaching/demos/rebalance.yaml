@@ -6,7 +6,6 @@ about:
   en: "Two nodes return empty from maintenance. The scheduler never moves running pods, so the descheduler restores the balance."
   zh: "两个节点维护后空着回到集群。调度器不会迁移运行中的 Pod，需要由重调度器恢复均衡。"
 scenario: classroom
-from: intro
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}

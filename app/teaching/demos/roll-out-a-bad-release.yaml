@@ -6,7 +6,6 @@ about:
   en: "A rolling update stalls because the new image cannot be pulled. The old pods keep serving until a rollback restores the rest."
   zh: "新镜像无法拉取，滚动更新因此停滞。旧 Pod 继续提供服务，回滚后全部恢复。"
 scenario: classroom
-from: intro
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}

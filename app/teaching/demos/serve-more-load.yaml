@@ -6,7 +6,6 @@ about:
   en: "The load on a Deployment rises and falls. A HorizontalPodAutoscaler measures CPU usage and adjusts the number of pods."
   zh: "Deployment 的负载先升后降。HorizontalPodAutoscaler 根据 CPU 用量调整 Pod 数量。"
 scenario: classroom
-from: intro
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}

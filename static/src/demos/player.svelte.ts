@@ -7,16 +7,7 @@ import { hasNavigatedAway, visit } from '../page/visit';
 import { retryWithBackoff } from '../wire/retry';
 import { getJson, postJson, runPath } from '../wire/rest';
 import type { CaptionMessage } from '../wire/socket';
-import { sessionStore } from '../wire/storage';
-import { isOffered, type Demo } from './demo';
-
-/** A run that was created for a demo keeps offering the demos of the run before it. */
-const INHERITED_KEY = 'synod-demo-guests';
-
-interface Inherited {
-  run: string;
-  demos: readonly string[];
-}
+import type { Demo } from './demo';
 
 /** The available demos, and the one that the server is playing on the open run. Its caption replaces the status line. */
 class DemoPlayer {
@@ -34,7 +25,6 @@ class DemoPlayer {
   #parts = $state.raw<readonly [string, string] | null>(null);
   /** The presenter has turned autoplay off. This carries over to the demos that follow in the queue. */
   #manual = false;
-  #inherited = $state.raw<Inherited | null>(JSON.parse(sessionStore.get(INHERITED_KEY) ?? 'null') as Inherited | null);
   #requested = false;
 
   get running(): boolean {
@@ -105,12 +95,6 @@ class DemoPlayer {
     }
   }
 
-  availableDemos(app: AppState): Demo[] {
-    if (app.stored || app.meta === null) return [];
-    const inherited = this.#inherited?.run === app.meta.run ? this.#inherited.demos : [];
-    return this.demos.filter((demo) => isOffered(demo, app.timeline.state) || inherited.includes(demo.id));
-  }
-
   /** Ask the server to play a demo, and follow it if that takes a new run. */
   async play(app: AppState, demo: string, manual = false): Promise<void> {
     if (this.starting) return;
@@ -129,7 +113,6 @@ class DemoPlayer {
     const { requested, meta } = app;
     if (meta === null) return;
     if (!app.live) app.timeline.goLive();
-    const demos = this.availableDemos(app).map(({ id }) => id);
     const { run, demo: status } = await postJson<RunDemo>(`${runPath(meta.run)}/demo`, { demo });
     const { then } = this.find(demo) ?? {};
     this.#parts = this.#continuationOn(meta.run) === demo && run !== meta.run ? [meta.run, run] : null;
@@ -137,8 +120,6 @@ class DemoPlayer {
     this.queue = this.queue.filter((queued) => queued !== demo);
     if (manual) await postJson(`${runPath(run)}/demo/control`, { action: 'manual' });
     if (run === meta.run || hasNavigatedAway(app, requested, run)) return;
-    this.#inherited = { run, demos };
-    sessionStore.set(INHERITED_KEY, JSON.stringify(this.#inherited));
     await visit(app, run);
     if (app.meta?.run === run) app.inviteViewers(meta.run, inLanguage(status?.title ?? ''));
   }
