@@ -29,7 +29,8 @@ FIRST_SCREEN = """() => {
         words: texts.filter((node) => !node.parentElement.closest('table, .summary, .task, .packet, .client'))
             .flatMap((node) => node.data.match(/\\S*[\\p{L}\\d]\\S*/gu) ?? []).length,
         smallest_px: Math.min(...texts.map((node) => parseFloat(getComputedStyle(node.parentElement).fontSize))),
-        controls: [...document.querySelectorAll('button, a[href], select, input, [role=slider]')].filter((one) => visible(one) && one.tabIndex >= 0).length,
+        controls: [...document.querySelectorAll('button, a[href], select, input, [role=slider]')]
+            .filter((one) => visible(one) && one.tabIndex >= 0).length,
         cluster_share: (width * height) / (innerWidth * innerHeight),
         scrolls: document.documentElement.scrollHeight > innerHeight || document.documentElement.scrollWidth > innerWidth,
     };
