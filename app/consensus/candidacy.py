@@ -17,6 +17,7 @@ from app.vocabulary.base import Message, Moment
 from app.vocabulary.effects import Effect, Emit, Send, SetTimer
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import RandomSource
+from app.vocabulary.rules import rule
 
 TIMER = "election"
 
@@ -173,6 +174,24 @@ class Candidacy:
         self.timeout_us = self.draw_timeout_us()
         return [Emit(PrevoteStarted(self.node, ballot.round), asked), SetTimer(TIMER, self.timeout_us)]
 
+    @rule(
+        "paxos-prevote",
+        1,
+        "Ongaro's dissertation, 9.6",
+        silent_us="at.now_us - self.heard_us",
+        timeout_us="self.settings.election_us_min",
+        leads="leads",
+        ballot="ballot",
+        promised="promised",
+    )
+    @rule(
+        "raft-prevote",
+        2,
+        "Ongaro's dissertation, 9.6",
+        silent_us="at.now_us - self.heard_us",
+        timeout_us="self.settings.election_us_min",
+        leads="leads",
+    )
     def grants_prevote(self, at: Moment, ballot: Ballot, promised: Ballot, leads: bool) -> bool:
         """Return whether to grant a pre-vote for `ballot`. `leads` is whether this replica is the leader."""
         silent = at.now_us - self.heard_us >= self.settings.election_us_min and not leads

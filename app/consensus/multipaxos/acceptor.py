@@ -14,6 +14,7 @@ from app.consensus.multipaxos.messages import Accept, Accepted, Nack, Prepare, P
 from app.vocabulary.effects import Effect, Emit, Persist, Send
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import label_of
+from app.vocabulary.rules import rule
 
 PROMISED = "promised"
 """Disk key of the promised ballot. Votes are stored under `vote_key(slot)`."""
@@ -53,7 +54,7 @@ class Acceptor:
         never looks empty.
         """
         ballot = message.ballot
-        if ballot < self.promised:
+        if not self.may_promise(ballot):
             return [Send(sender, Nack(ballot, self.promised))]
 
         votes = self.report(max(message.first_slot, chosen_to + 1))
@@ -68,10 +69,24 @@ class Acceptor:
         )
         return [Persist(((PROMISED, ballot),), then)]
 
+    @rule("paxos-promise", 1, "Paxos Made Simple, 2.2", ballot="ballot", promised="self.promised")
+    def may_promise(self, ballot: Ballot) -> bool:
+        """Return whether no higher ballot has been promised."""
+        return ballot >= self.promised
+
     def report(self, first: int) -> tuple[Vote, ...]:
         """Return the votes to report in a promise, from slot `first` on."""
         return tuple([self.votes[slot] for slot in sorted(self.votes) if slot >= first])
 
+    @rule(
+        "paxos-accept",
+        1,
+        "Paxos Made Simple, P1a",
+        negated=True,
+        slot="slot",
+        ballot="ballot",
+        promised="self.promised",
+    )
     def refuses(self, ballot: Ballot, slot: int) -> bool:
         """Return whether voting in this ballot would break the promise. (P1a)"""
         return ballot < self.promised

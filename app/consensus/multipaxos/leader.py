@@ -25,6 +25,7 @@ from app.consensus.values import mark_of
 from app.vocabulary.effects import Effect, Emit, Send
 from app.vocabulary.ids import Ballot, NodeId
 from app.vocabulary.replicated import Value
+from app.vocabulary.rules import rule
 
 
 class OpenProposal:
@@ -149,6 +150,13 @@ class Leader(Leadership):
         self.promises[sender] = message
         return all(self.has_promises(configuration) for configuration in self.electorate)
 
+    @rule(
+        "paxos-elect",
+        1,
+        "Paxos Made Simple, 2.2",
+        promises="configuration.count_members(self.promised)",
+        quorum="configuration.q1",
+    )
     def has_promises(self, configuration: Configuration) -> bool:
         """Return whether a phase-1 quorum of this configuration has promised this ballot."""
         return configuration.promised_by(self.promised)
@@ -162,6 +170,15 @@ class Leader(Leadership):
             if vote.slot >= self.next_slot and self.prefers(vote, self.late.get(vote.slot)):
                 self.late[vote.slot] = vote
 
+    @rule(
+        "paxos-adopt",
+        1,
+        "Paxos Made Simple, P2c",
+        slot="vote.slot",
+        ballot="vote.ballot",
+        value="vote.value",
+        highest="known and known.ballot",
+    )
     def prefers(self, vote: Vote, known: Vote | None) -> bool:
         """Return whether `vote` takes precedence over the best vote known so far in its slot. (P2c)"""
         return known is None or vote.ballot > known.ballot
@@ -263,6 +280,13 @@ class Leader(Leadership):
             return None
         return self.open.pop(message.slot)
 
+    @rule(
+        "paxos-decide",
+        1,
+        "Paxos Made Simple, 2.3",
+        votes="len(proposal.voters)",
+        quorum="proposal.configuration.q2",
+    )
     def has_votes(self, proposal: OpenProposal) -> bool:
         """Return whether a phase-2 quorum of the slot's configuration has voted."""
         return len(proposal.voters) >= proposal.configuration.q2

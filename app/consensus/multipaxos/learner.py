@@ -9,6 +9,7 @@ from app.consensus.configuration import Configurations
 from app.consensus.multipaxos.messages import Vote
 from app.vocabulary.ids import ZERO, Ballot
 from app.vocabulary.replicated import StateMachine, Value
+from app.vocabulary.rules import rule
 
 
 class Learner(Chosen):
@@ -43,8 +44,15 @@ class Learner(Chosen):
             self.known_to = up_to
         for slot in range(start, up_to + 1):
             vote = votes.get(slot)
-            if vote is not None and vote.ballot == ballot:
+            if vote is not None and self.is_chosen(vote, ballot):
                 self.choose(slot, vote.value)
+
+    @rule(
+        "paxos-learn", 1, "Paxos Made Simple, 2.3", slot="vote.slot", accepted="vote.ballot", ballot="ballot"
+    )
+    def is_chosen(self, vote: Vote, ballot: Ballot) -> bool:
+        """Return whether a commit notice from the leader of `ballot` refers to the value of this vote."""
+        return vote.ballot == ballot
 
     def on_vote(self, ballot: Ballot, slot: int, value: Value) -> None:
         """Mark a vote as chosen if the commit notice of its ballot arrived first."""

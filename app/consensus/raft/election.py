@@ -10,6 +10,7 @@ from app.vocabulary.base import Moment
 from app.vocabulary.effects import Effect, SetTimer
 from app.vocabulary.ids import Ballot, NodeId
 from app.vocabulary.replicated import RandomSource
+from app.vocabulary.rules import rule
 
 
 class Election(Candidacy):
@@ -53,6 +54,21 @@ class Election(Candidacy):
     ) -> PreVoteReply:
         """Grant a pre-vote unless this server recently heard from a leader or would deny the real vote."""
         self.observe_ballot(promised)
-        would_vote = message.ballot.round > promised.round and message.last >= last
+        would_vote = self.would_vote(message, promised, last)
         granted = would_vote and self.grants_prevote(at, message.ballot, promised, leads)
         return PreVoteReply(message.ballot, granted, promised, message.asked_us, committed)
+
+    @rule(
+        "raft-prevote",
+        1,
+        "Ongaro's dissertation, 9.6",
+        term="message.ballot.round",
+        currentTerm="promised.round",
+        lastLogTerm="message.last.term",
+        lastLogIndex="message.last.index",
+        ownTerm="last.term",
+        ownIndex="last.index",
+    )
+    def would_vote(self, message: PreVote, promised: Ballot, last: LogEnd) -> bool:
+        """Return whether the term is new and the candidate's log is at least as up to date as `last`."""
+        return message.ballot.round > promised.round and message.last >= last

@@ -27,6 +27,7 @@ from app.consensus.values import mark_of
 from app.vocabulary.effects import Effect, Send
 from app.vocabulary.ids import Ballot, NodeId
 from app.vocabulary.replicated import Value
+from app.vocabulary.rules import rule
 
 
 class Follower:
@@ -107,6 +108,13 @@ class Leader(Leadership):
             self.contact.setdefault(sender, self.began_us)
         return self.has_votes()
 
+    @rule(
+        "raft-elect",
+        1,
+        "Raft, 5.2",
+        votes="self.configurations.current.count_members(self.votes)",
+        majority="self.configurations.current.q1",
+    )
     def has_votes(self) -> bool:
         """Return whether a majority has voted for this candidate."""
         return self.configurations.current.promised_by(self.votes)
@@ -254,10 +262,22 @@ class Leader(Leadership):
         matches.sort(reverse=True)
         return matches[current.q2 - 1]
 
+    @rule("raft-commit", 1, "Raft, 5.3", N="agreed", commitIndex="chosen_to")
+    def advances(self, agreed: int, chosen_to: int) -> bool:
+        """Return whether `agreed`, the highest index that a majority has, is beyond the commit index."""
+        return agreed > chosen_to
+
     def _match(self, node: NodeId, incarnation: int) -> int:
         follower = self.followers.get(node)
         return 0 if follower is None or follower.incarnation != incarnation else follower.match
 
+    @rule(
+        "raft-commit",
+        2,
+        "Raft, 5.4.2",
+        entryTerm="self.log.place(index).term",
+        currentTerm="self.ballot.round",
+    )
     def may_commit(self, index: int) -> bool:
         """Return whether the entry is from this term. Earlier ones are committed only indirectly. (5.4.2, figure 8)"""
         return self.log.ballot_at(index) == self.ballot

@@ -16,6 +16,7 @@ from app.consensus.raft.messages import Entry, LogEnd, RaftSnapshot
 from app.vocabulary.effects import Effect, Emit, Persist
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import label_of
+from app.vocabulary.rules import rule
 
 SNAPSHOT = "snapshot"
 """Disk key of the latest snapshot, a `RaftSnapshot`. Entries are stored under `entry_key(index)`."""
@@ -104,6 +105,14 @@ class Log:
 
     # Following a leader
 
+    @rule(
+        "raft-append",
+        2,
+        "Raft, 5.3",
+        prevLogIndex="index",
+        prevLogTerm="term",
+        ownTerm="ballot.round if (ballot := self.ballot_at(index)) else None",
+    )
     def matches(self, index: int, term: int) -> bool:
         """Return whether the entry at `index` has this term, which implies that the logs match up to it. (5.3)"""
         if index <= self.base_index:

@@ -50,6 +50,7 @@ from app.vocabulary.base import Message, Moment, Refused
 from app.vocabulary.effects import CancelTimer, Effect, Emit, Persist, Send, SetTimer
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import ClientRequest, RandomSource, Request, StateMachine, label_of
+from app.vocabulary.rules import rule
 
 
 class Server(Member[Leader]):
@@ -200,7 +201,7 @@ class Server(Member[Leader]):
         learner = self.learner
         while self.leader is leader:
             agreed = leader.agreed_to()
-            if agreed <= learner.chosen_to or not leader.may_commit(agreed):
+            if not leader.advances(agreed, learner.chosen_to) or not leader.may_commit(agreed):
                 break
             effects += self._commit_up_to(at, leader, self.log.next_change(learner.chosen_to, agreed), latest)
         return effects
@@ -391,6 +392,7 @@ class Server(Member[Leader]):
         effects.append(log.write(cut, fresh, self.counted_by(ballot), committed, (answer,)))
         return effects + self.commit_to(at, self.committed(message.commit, up_to))
 
+    @rule("raft-learn", 1, "Raft, 5.3", leaderCommit="by_leader", lastMatch="shared", commitIndex="result")
     def committed(self, by_leader: int, shared: int) -> int:
         """Return the leader's commit index, capped at the last entry known to match. (Figure 2, AppendEntries 5)"""
         return min(by_leader, shared)

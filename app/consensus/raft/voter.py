@@ -15,6 +15,7 @@ from app.consensus.raft.log import Log
 from app.consensus.raft.messages import RequestVote, VoteReply
 from app.vocabulary.effects import Effect, Emit, Persist, Send
 from app.vocabulary.ids import ZERO, Ballot, NodeId
+from app.vocabulary.rules import rule
 
 TERM = "term"
 """Disk key of `Voter.promised`."""
@@ -46,6 +47,7 @@ class Voter:
         kind = BallotPromised if self.incarnation >= 0 else TermFollowed
         return Persist(((TERM, ballot),), (Emit(kind(self.node, ballot), then),))
 
+    @rule("raft-append", 1, "Raft, 5.1", negated=True, term="ballot.round", currentTerm="self.promised.round")
     def is_late(self, ballot: Ballot) -> bool:
         """Return whether `ballot` is from an earlier term. (5.1)"""
         return ballot.round < self.promised.round
@@ -68,6 +70,14 @@ class Voter:
             return [self.enter(term, (Send(sender, VoteReply(ballot, False, term, self.incarnation)),))]
         return [Send(sender, VoteReply(ballot, False, self.promised, self.incarnation))]
 
+    @rule(
+        "raft-vote",
+        1,
+        "Raft, 5.2",
+        term="ballot.round",
+        currentTerm="self.promised.round",
+        votedFor="self.promised.node",
+    )
     def may_vote(self, ballot: Ballot) -> bool:
         """Return whether this server has not yet voted in that term, or voted for the same candidate."""
         promised = self.promised
@@ -75,6 +85,15 @@ class Voter:
             return promised.node in ("", ballot.node)
         return ballot.round > promised.round
 
+    @rule(
+        "raft-vote",
+        2,
+        "Raft, 5.4.1",
+        lastLogTerm="message.last.term",
+        lastLogIndex="message.last.index",
+        ownTerm="self.log.end.term",
+        ownIndex="self.log.last",
+    )
     def is_up_to_date(self, message: RequestVote) -> bool:
         """Return whether the candidate's log is at least as up to date as this server's. (5.4.1)"""
         return message.last >= self.log.end

@@ -14,6 +14,7 @@ from app.consensus.singledecree.messages import Accept, Accepted, Nack, Prepare,
 from app.vocabulary.effects import Effect, Emit, Persist, Send
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import label_of
+from app.vocabulary.rules import rule
 
 PROMISED, VOTE = "promised", "vote/1"
 
@@ -31,7 +32,7 @@ class Acceptor:
     def on_prepare(self, sender: NodeId, message: Prepare) -> list[Effect]:
         """Phase 1b: promise and report the vote, or send a nack if a higher ballot was promised. (P1a)"""
         ballot = message.ballot
-        if ballot < self.promised:
+        if not self.may_promise(ballot):
             return [Send(sender, Nack(ballot, self.promised))]
         answer = Send(sender, Promise(ballot, self.vote))
         known = ballot == self.promised
@@ -39,10 +40,28 @@ class Acceptor:
         emitted: Effect = answer if known else Emit(BallotPromised(self.node, ballot), (answer,))
         return [Persist(((PROMISED, ballot),), (emitted,))]
 
+    @rule("paxos-promise", 1, "Paxos Made Simple, 2.2", ballot="ballot", promised="self.promised")
+    def may_promise(self, ballot: Ballot) -> bool:
+        """Return whether no higher ballot has been promised."""
+        return ballot >= self.promised
+
+    @rule(
+        "paxos-accept",
+        1,
+        "Paxos Made Simple, P1a",
+        negated=True,
+        slot="1",
+        ballot="ballot",
+        promised="self.promised",
+    )
+    def refuses(self, ballot: Ballot) -> bool:
+        """Return whether voting in this ballot would break the promise."""
+        return ballot < self.promised
+
     def on_accept(self, sender: NodeId, message: Accept) -> list[Effect]:
         """Phase 2b: vote, unless a higher ballot was promised."""
         ballot, earlier = message.ballot, self.vote
-        if ballot < self.promised:
+        if self.refuses(ballot):
             return [Send(sender, Nack(ballot, self.promised))]
         vote = Vote(ballot, message.value, message.mark)
         answer = Send(sender, Accepted(ballot))

@@ -34,6 +34,7 @@ from app.vocabulary.base import Message, Moment
 from app.vocabulary.effects import CancelTimer, Effect, Emit, Persist, Send, SetTimer
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import RandomSource, Request, Value, label_of
+from app.vocabulary.rules import rule
 
 TRIED = "tried"
 """Disk key of the highest ballot that this proposer has tried. (Section 2.5)"""
@@ -108,21 +109,52 @@ class Proposer:
         if not self._counts(sender, message.ballot, PREPARE):
             return []
         vote = message.vote
-        if vote is not None and (self.highest is None or vote.ballot > self.highest.ballot):
+        if vote is not None and self.prefers(vote, self.highest):
             self.highest = vote
         counted = Emit(self._counted(PREPARE))
-        if len(self.heard) < self.settings.majority:
+        if not self.has_promises():
             return [counted]
         self.phase, self.heard = ACCEPT, []
         value = self.requested_value if self.highest is None else self.highest.value
         return [counted, Emit(self._counted(ACCEPT), self._ask(Accept(self.ballot, value, mark_of(value))))]
+
+    @rule(
+        "paxos-elect",
+        1,
+        "Paxos Made Simple, 2.2",
+        promises="len(self.heard)",
+        quorum="self.settings.majority",
+    )
+    def has_promises(self) -> bool:
+        """Return whether a majority has promised this ballot."""
+        return len(self.heard) >= self.settings.majority
+
+    @rule(
+        "paxos-adopt",
+        1,
+        "Paxos Made Simple, P2c",
+        slot="1",
+        ballot="vote.ballot",
+        value="vote.value",
+        highest="known and known.ballot",
+    )
+    def prefers(self, vote: Vote, known: Vote | None) -> bool:
+        """Return whether `vote` takes precedence over the best vote reported so far."""
+        return known is None or vote.ballot > known.ballot
+
+    @rule(
+        "paxos-decide", 1, "Paxos Made Simple, 2.3", votes="len(self.heard)", quorum="self.settings.majority"
+    )
+    def has_votes(self) -> bool:
+        """Return whether a majority has voted in this ballot."""
+        return len(self.heard) >= self.settings.majority
 
     def on_accepted(self, at: Moment, sender: NodeId, message: Accepted) -> list[Effect]:
         """Count a vote. With a majority the value is chosen, and the learners are notified."""
         if not self._counts(sender, message.ballot, ACCEPT):
             return []
         counted = Emit(self._counted(ACCEPT))
-        if len(self.heard) < self.settings.majority:
+        if not self.has_votes():
             return [counted]
         accept = self.sent
         assert isinstance(accept, Accept), "it was voted on"

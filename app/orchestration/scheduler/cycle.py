@@ -23,6 +23,7 @@ from app.orchestration.scheduler.profile import Nominator, Profile, Runner, left
 from app.orchestration.scheduler.sampling import nodes_to_find, select
 from app.orchestration.scheduler.snapshot import Snapshot
 from app.vocabulary.replicated import RandomSource
+from app.vocabulary.rules import rule
 
 
 class Scheduler:
@@ -48,6 +49,17 @@ class Scheduler:
         self.rng = rng
         self.start = 0
 
+    @rule(
+        "schedule",
+        1,
+        "kube-scheduler, schedulePod",
+        pod="pod.key",
+        node="result.node",
+        rows="result.rows",
+        counts="result.counts",
+        requests="pod.requests",
+        free="self.free(pod, result)",
+    )
     def choose(self, pod: PodInfo) -> Decision:
         """Run one scheduling cycle on the current snapshot."""
         snapshot = self.cache.snapshot()
@@ -69,6 +81,11 @@ class Scheduler:
         if not feasible:
             return self._unschedulable(snapshot, pod, state, statuses, None)
         return self._best(runner, state, pod, feasible, statuses)
+
+    def free(self, pod: PodInfo, decision: Decision) -> dict[str, dict[str, int]]:
+        """Return how much of each requested resource is free on the nodes that a decision lists as rejected."""
+        rejected = [self.cache.nodes[row[0]] for row in decision.rows if row[1]]
+        return {node.name: {name: node.free(name) for name in pod.requests} for node in rejected}
 
     def _feasible(
         self, runner: Runner, state: CycleState, pod: PodInfo, names: frozenset[str] | None
