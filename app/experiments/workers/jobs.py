@@ -16,6 +16,7 @@ import msgspec
 from app.experiments import comparison, what_if
 from app.experiments.disruption.jobs import import_job, predict_job, targets_job
 from app.experiments.execute import execute
+from app.experiments.follow.jobs import follow_job, message_job
 from app.experiments.measure import engine
 from app.experiments.measure.scalability import measure_point
 from app.experiments.node_search import trials_job
@@ -211,6 +212,8 @@ JOBS: dict[str, Callable[..., Any]] = {
     "continuation": continuation,
     "why": explain_pod,
     "suggest_pod": suggest_pod,
+    "follow": follow_job,
+    "message": message_job,
     "balance": balance,
     "operations": check_operations,
     "side": side,

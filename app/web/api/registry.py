@@ -17,6 +17,7 @@ from app.web.api.designs import designs_api
 from app.web.api.difference import difference_api
 from app.web.api.embed import embed_api
 from app.web.api.exports import exports_api
+from app.web.api.follow import follow_api
 from app.web.api.history import history_api, marks_api
 from app.web.api.imports import openings_api
 from app.web.api.kubeconfig import kubeconfig_api
@@ -61,6 +62,7 @@ APIS: tuple[Callable[[Synod], Any], ...] = (
     embed_api,
     objects_api,
     placement_api,
+    follow_api,
     comparison_api,
     profiles_api,
     measurements_api,

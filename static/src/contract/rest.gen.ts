@@ -25,6 +25,22 @@ export interface AppliedObject {
 }
 
 /**
+ * A rule as one node applied it.
+ *
+ * applies: all of its lines hold.
+ * modified: a planted bug's code ran in the same handler.
+ * sources: the IDs of the functions that ran.
+ */
+export interface AppliedRuleModel {
+  applies: boolean;
+  lines: readonly RuleLineModel[];
+  modified: boolean;
+  name: string;
+  node: string;
+  sources: readonly string[];
+}
+
+/**
  * A scheduling attempt. node: the selected node, or "" (then `message` has the Kubernetes message).
  *
  * rows: all nodes, or the best ten in a large cluster; then `counts` has the number of nodes rejected for each
@@ -444,6 +460,49 @@ export interface FirstDifference {
 }
 
 /**
+ * The steps of a subject. Those beyond the run's last entry will happen unless another command is given.
+ *
+ * state: "replaying" (request it again), "finished", "open" (more may happen after `until_us`) or "cut" (too long).
+ * replayed: the number of entries that have been re-executed.
+ * algorithm: "paxos", "raft" or "kubernetes".
+ * messages: the IDs of the messages that concern the subject.
+ */
+export interface FollowedModel {
+  algorithm: string;
+  last_command: number;
+  messages: readonly number[];
+  replayed: number;
+  sources: readonly SourceModel[];
+  state: string;
+  steps: readonly FollowedStep[];
+  subject: Readonly<Record<string, unknown>>;
+  until_us: number;
+}
+
+/**
+ * One instant at which something happened to the subject.
+ *
+ * seq: the instant's last entry.
+ * code, fields: select the message `follow-CODE`. For the code "event", `fields` has an event's `tag` and fields.
+ * phase: which of the algorithm's steps it belongs to, from 0, or None for a fault.
+ * nodes, slots, pod: the machines that act in it, and the log positions and pod of the subject so far.
+ * settled: the outcome is known, although more steps may follow.
+ */
+export interface FollowedStep {
+  at_us: number;
+  code: string;
+  fields: Readonly<Record<string, unknown>>;
+  nodes: readonly string[];
+  phase: number | null;
+  pod: string;
+  progress: readonly PhaseModel[];
+  rule: AppliedRuleModel | null;
+  seq: number;
+  settled: boolean;
+  slots: readonly number[];
+}
+
+/**
  * unsafe: the violated check, or "". stalled_us: the longest time without a decision. decided: the number of
  * slots.
  *
@@ -820,6 +879,12 @@ export interface MeasurementSummary {
   trials: number;
 }
 
+/** A message's fields, under the names in the papers. While the state is "replaying", request them again. */
+export interface MessageFieldsModel {
+  fields?: readonly (readonly [string, unknown])[];
+  state: 'replaying' | 'finished';
+}
+
 /**
  * id: an idempotency key; a retry with the same ID is applied only once. command: an object with a `type`.
  *
@@ -1084,6 +1149,13 @@ export interface PaceWish {
   until?: string | null;
 }
 
+/** The state of one of the algorithm's steps. `code` selects the message `follow-note-CODE`, or is "". */
+export interface PhaseModel {
+  code: string;
+  done: boolean;
+  fields: Readonly<Record<string, unknown>>;
+}
+
 /** A pod that is replaced on another node. preempted: it had to make room for a pod of higher priority. */
 export interface PodMove {
   node: string;
@@ -1253,6 +1325,20 @@ export interface Roster {
   number: number;
   questions: readonly QuestionRow[];
   students: readonly StudentRow[];
+}
+
+/**
+ * One condition of a rule.
+ *
+ * source: the paper and section.
+ * holds: its outcome, or None if it computes a value or was not evaluated.
+ * values: what the node compared, or None if it was not evaluated.
+ */
+export interface RuleLineModel {
+  holds: boolean | null;
+  line: number;
+  source: string;
+  values: Readonly<Record<string, unknown>> | null;
 }
 
 /** demo: null if the run has none. */
@@ -1465,6 +1551,14 @@ export interface SideWish {
 export interface SlowestTrial {
   seed: number;
   value: number | null;
+}
+
+/** A function's source text. Its ID is `file:line`. */
+export interface SourceModel {
+  id: string;
+  name: string;
+  planted: boolean;
+  text: string;
 }
 
 /** demo: the ID of the demo. */

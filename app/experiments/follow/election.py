@@ -1,0 +1,204 @@
+"""The steps of an election: phase 1 of Paxos, or Raft's RequestVote."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from app.consensus.configuration import node_of
+from app.consensus.events import ConfigurationInForce
+from app.consensus.log_events import (
+    CampaignFailed,
+    CampaignStarted,
+    LeaderBelieved,
+    LeaderElected,
+    LeaderSteppedDown,
+    PrepareDeferred,
+    PrevoteStarted,
+)
+from app.consensus.multipaxos import messages as paxos
+from app.consensus.raft import messages as raft
+from app.consensus.singledecree import messages as decree
+from app.consensus.singledecree.events import VoteAbandoned, VoteOpened
+from app.experiments.follow.messages import plain
+from app.experiments.follow.story import Progress, RuleQuery, Sent, Story
+from app.vocabulary.base import Entry
+from app.vocabulary.ids import ZERO, Ballot
+from app.world.world import World
+
+PREPARE, PROMISE, ACCEPT, DECIDE, LEARN = range(5)
+
+_REQUESTS = paxos.Prepare, decree.Prepare, raft.RequestVote
+_REPLIES = paxos.Promise, decree.Promise, raft.VoteReply, paxos.Nack, decree.Nack
+_PREVOTES = paxos.PreVote, raft.PreVote
+_PREVOTE_REPLIES = paxos.PreVoteReply, raft.PreVoteReply
+
+
+class ElectionStory(Story):
+    """Follows the election of `candidate` or, without one, every election until the subject is settled.
+
+    family: "raft" or "paxos", the prefix of the protocol's rules.
+    ballot: the ballot of the latest election that was followed.
+    grants: ballot -> voter -> whether it granted its vote, for the elections in progress.
+    """
+
+    def __init__(self, world: World, candidate: str = "") -> None:
+        super().__init__(world)
+        self.candidate = candidate
+        self.family = "raft" if world.scenario.protocol == "raft" else "paxos"
+        self.ballot = ZERO
+        self.grants: dict[Ballot, dict[str, bool]] = {}
+        self._refusals: dict[Ballot, set[str]] = {}
+        self._prevote_refusals: set[str] = set()
+        configuration = world.view()["configuration"]["current"]
+        self.members, self.q1, self.q2 = (
+            tuple(configuration["members"]),
+            configuration["q1"],
+            configuration["q2"],
+        )
+        self.handlers |= {
+            ConfigurationInForce: self._on_configuration,
+            PrevoteStarted: self._on_prevote,
+            CampaignStarted: self._on_campaign,
+            VoteOpened: self._on_campaign,
+            PrepareDeferred: self._on_deferred,
+            LeaderElected: self._on_elected,
+            CampaignFailed: self._on_failed,
+            VoteAbandoned: self._on_failed,
+            LeaderSteppedDown: self._on_stepped_down,
+            LeaderBelieved: self._on_leader_believed,
+        }
+
+    def depends_on(self, node: str) -> bool:
+        return not self.settled and node in self.world.scenario.of_role("storage")
+
+    def _follows(self, node: str) -> bool:
+        return not self.settled and (node == self.candidate or (not self.candidate and bool(self.steps)))
+
+    def _on_configuration(self, entry: Entry, event: ConfigurationInForce) -> None:
+        self.members, self.q1, self.q2 = event.members, event.q1, event.q2
+
+    def _on_prevote(self, entry: Entry, event: PrevoteStarted) -> None:
+        if event.node == self.candidate and not self.settled:
+            self._prevote_refusals.clear()
+            self.tell("prevote", PREPARE, event.node)
+
+    def _on_campaign(self, entry: Entry, event: CampaignStarted | VoteOpened) -> None:
+        if self._follows(event.node):
+            self.ballot = event.ballot
+            self.grants[event.ballot] = {}
+            self.progress[:ACCEPT] = Progress(), Progress()
+            self.tell("campaign", PREPARE, event.node, weight=3, ballot=plain(event.ballot))
+        elif self.steps and not self.settled:
+            self.tell_event(entry, event.node)
+
+    def on_sent(self, entry: Entry, sent: Sent) -> bool:
+        message: Any = sent.message
+        if isinstance(message, _PREVOTES):
+            return sent.src == self.candidate and not self.settled
+        if isinstance(message, _PREVOTE_REPLIES) and self.request_before(entry):
+            code = "prevote-granted" if message.granted else "prevote-refused"
+            query = self.rule_before(f"{self.family}-prevote", sent.src, entry)
+            self.tell(code, PREPARE, sent.src, query, to=sent.dst)
+            return True
+        if isinstance(message, _REQUESTS) and message.ballot in self.grants:
+            self._on_request_sent(sent, message.ballot)
+            return True
+        request = self.request_before(entry)
+        if not (isinstance(message, _REPLIES) and request and isinstance(request.message, _REQUESTS)):
+            return False
+        granted = _is_granted(message)
+        self._count(message.ballot, sent.src, granted)
+        query = self.rule_before("raft-vote" if self.family == "raft" else "paxos-promise", sent.src, entry)
+        code, ballot = "granted" if granted else "refused", plain(message.ballot)
+        self.tell(code, PROMISE, sent.src, query, weight=2, to=sent.dst, ballot=ballot)
+        return True
+
+    def _on_request_sent(self, sent: Sent, ballot: Ballot) -> None:
+        is_first = not any(one.message == sent.message for one in self.messages.values())
+        self.progress[PREPARE] = Progress(True)
+        # In the log protocols, a candidate's own vote is on its disk before it asks the others.
+        if not isinstance(sent.message, decree.Prepare):
+            self._count(ballot, sent.src, True)
+        code = "asked" if is_first else "asked-again"
+        if is_first or not self.has_description:
+            self.tell(code, PREPARE, sent.src, ballot=plain(ballot))
+
+    def _count(self, ballot: Ballot, voter: str, granted: bool) -> None:
+        grants = self.grants.get(ballot)
+        if grants is not None:
+            grants[voter] = granted or grants.get(voter, False)
+            self.progress[PROMISE] = Progress(
+                False, "votes", {"count": sum(grants.values()), "needed": self.q1}
+            )
+
+    def on_delivered(self, entry: Entry, sent: Sent) -> None:
+        message: Any = sent.message
+        if isinstance(message, _PREVOTE_REPLIES) and not message.granted:
+            self._prevote_refusals.add(sent.src)
+            if len(self._prevote_refusals) > len(self.members) - self.q1 and not self.grants:
+                self._lose("prevote-lost", PREPARE, sent.dst)
+                self.finished = True
+        elif isinstance(message, _REPLIES) and message.ballot in self.grants:
+            self._on_reply(entry, sent, message.ballot)
+
+    def _on_reply(self, entry: Entry, sent: Sent, ballot: Ballot) -> None:
+        if _is_granted(sent.message):
+            query = self.rule_before(f"{self.family}-elect", sent.dst, entry)
+            self.tell("vote-arrived", PROMISE, sent.dst, query, sender=sent.src, ballot=plain(ballot))
+            return
+        refusals = self._refusals.setdefault(ballot, set())
+        refusals.add(sent.src)
+        if self.family == "raft" and len(refusals) > len(self.members) - self.q1:
+            del self.grants[ballot]
+            self._lose("cannot-win", PROMISE, sent.dst, refusers=sorted(refusals), ballot=plain(ballot))
+            self.finished = self.settled
+        else:
+            self.tell("refusal-arrived", PROMISE, sent.dst, sender=sent.src, ballot=plain(ballot))
+
+    def _lose(self, code: str, phase: int, node: str, **fields: Any) -> None:
+        self.progress[phase] = Progress(False, "failed")
+        self.settled = node == self.candidate
+        self.tell(code, phase, node, weight=4, **fields)
+
+    def _on_deferred(self, entry: Entry, event: PrepareDeferred) -> None:
+        if self._follows(node_of(event.ballot)):
+            self.tell_event(entry, event.node, phase=PROMISE, weight=2)
+
+    def _on_elected(self, entry: Entry, event: LeaderElected) -> None:
+        if event.ballot in self.grants:
+            self.elect(entry, event.node, event.ballot)
+        elif self.steps and not self.settled:
+            self.tell_event(entry, event.node)
+
+    def elect(self, entry: Entry, node: str, ballot: Ballot) -> None:
+        """Record that a candidate has a quorum."""
+        del self.grants[ballot]
+        self.ballot = ballot
+        self.progress[:ACCEPT] = Progress(True), Progress(True)
+        query = RuleQuery(f"{self.family}-elect", node, entry.at_us, where={"holds": True})
+        self.tell("elected", PROMISE, node, query, weight=3, ballot=plain(ballot))
+
+    def _on_failed(self, entry: Entry, event: CampaignFailed | VoteAbandoned) -> None:
+        is_followed = self.grants.pop(event.ballot, None) is not None
+        if type(event) is CampaignFailed and is_followed:
+            self._lose(f"failed-{event.reason}", PROMISE, event.node, ballot=plain(event.ballot))
+            self.finished = self.settled
+        elif self.steps and not self.settled:
+            self.tell_event(entry, event.node, weight=2)
+
+    def _on_stepped_down(self, entry: Entry, event: LeaderSteppedDown) -> None:
+        if self.steps and not self.settled:
+            self.tell_event(entry, event.node)
+
+    def _on_leader_believed(self, entry: Entry, event: LeaderBelieved) -> None:
+        # During a pre-vote, nothing but the leader's next message tells the replica to stop.
+        if event.node == self.candidate and self.steps and self.ballot == ZERO:
+            self.tell("prevote-ended", PREPARE, event.node, leader=event.leader)
+
+
+def _is_granted(reply: Any) -> bool:
+    return (
+        reply.granted
+        if isinstance(reply, raft.VoteReply)
+        else not isinstance(reply, paxos.Nack | decree.Nack)
+    )

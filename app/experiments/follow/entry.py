@@ -1,0 +1,352 @@
+"""The steps of one value: from its request, through the votes for it, until it is learned or lost."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from msgspec.structs import replace
+
+from app.consensus.client import OperationEnded, OperationInvoked
+from app.consensus.events import ValueApplied, ValueChosen, VoteCast
+from app.consensus.log_events import ReadAsIs, ReadServed, StateReceived
+from app.consensus.multipaxos import messages as paxos
+from app.consensus.raft import messages as raft
+from app.consensus.raft.events import EntryStored, LogCut
+from app.consensus.singledecree import messages as decree
+from app.consensus.singledecree.events import ValueProposed
+from app.consensus.state import LeaderStarted
+from app.experiments.follow.election import ACCEPT, DECIDE, LEARN, ElectionStory
+from app.experiments.follow.messages import plain
+from app.experiments.follow.story import Progress, RuleQuery, Sent
+from app.vocabulary.base import Entry, Message
+from app.vocabulary.ids import ZERO, Ballot
+from app.vocabulary.replicated import ClientReply, ClientRequest, Value, label_of
+from app.world.world import World
+
+
+def proposals_in(message: Message) -> Iterator[tuple[int, Value, int]]:
+    """Yield (slot, value, checksum) for each value that a message asks its receiver to store."""
+    if isinstance(message, paxos.Accept):
+        yield message.slot, message.value, message.mark
+    elif isinstance(message, decree.Accept):
+        yield 1, message.value, message.mark
+    elif isinstance(message, raft.AppendEntries):
+        for one in message.entries:
+            yield one.index, one.value, one.mark
+
+
+class Placement:
+    """The subject in one slot. A retried request can be in several.
+
+    holders: replica -> the ballot of its copy.
+    ballot, replies: the latest ballot that proposed it, and the replicas whose replies its leader has received.
+    """
+
+    def __init__(self, mark: int) -> None:
+        self.mark = mark
+        self.holders: dict[str, Ballot] = {}
+        self.ballot = ZERO
+        self.replies: set[str] = set()
+        self.lost = False
+
+
+class EntryStory(ElectionStory):
+    """Follows a client's request, the value in a slot, or an election and the winner's first entry.
+
+    command: the position of the command that started the request.
+    entry: (slot, checksum) of the value.
+    """
+
+    def __init__(
+        self, world: World, command: int = -1, entry: tuple[int, int] = (0, 0), candidate: str = ""
+    ) -> None:
+        super().__init__(world, candidate)
+        self.subject = {"kind": "election", "node": candidate} if candidate else {"kind": "entry"}
+        self._command, self._entry = command, entry
+        self._request: OperationInvoked | None = None
+        self._waiting = False
+        self._placements: dict[int, Placement] = {}
+        self._chosen = 0
+        self._removed = (-1, "", 0)
+        memories = world.view().get("memory", {})
+        self._applied: dict[str, int] = {node: one.get("applied", 0) for node, one in memories.items()}
+        self._is_single = world.scenario.protocol == "singledecree"
+        self.handlers |= {
+            OperationInvoked: self._on_invoked,
+            OperationEnded: self._on_ended,
+            ReadServed: self._on_read,
+            ReadAsIs: self._on_read,
+            ValueProposed: self._on_value_proposed,
+            VoteCast: self._on_stored,
+            EntryStored: self._on_stored,
+            LogCut: self._on_cut,
+            ValueChosen: self._on_chosen,
+            ValueApplied: self._on_applied,
+            StateReceived: self._on_applied,
+        }
+
+    # The client
+
+    def _on_invoked(self, entry: Entry, event: OperationInvoked) -> None:
+        if entry.cause == self._command:
+            self._request, self._waiting = event, True
+            self.subject["value"] = {"commands": [list(event.op)]}
+            self.tell("requested", None, event.client)
+
+    def _is_request(self, session: str, number: int) -> bool:
+        return self._request is not None and (session, number) == (
+            self._request.session,
+            self._request.number,
+        )
+
+    def _on_client_message(self, sent: Sent, message: ClientRequest | ClientReply) -> bool:
+        if isinstance(message, ClientRequest):
+            if not self._is_request(message.request.client, message.request.number):
+                return False
+            is_first = not any(isinstance(one.message, ClientRequest) for one in self.messages.values())
+            self.tell("sent" if is_first else "retried", None, sent.src, weight=2, to=sent.dst)
+        elif not self._is_request(message.client, message.number):
+            return False
+        elif message.status in ("redirect", "busy"):
+            self.tell(message.status, None, sent.src, leader=message.leader, to=sent.dst)
+        return True
+
+    def _on_read(self, entry: Entry, event: ReadServed | ReadAsIs) -> None:
+        if self._is_request(event.client, event.number):
+            self.tell_event(entry, event.node)
+
+    def _on_ended(self, entry: Entry, event: OperationEnded) -> None:
+        if self._is_request(event.session, event.number):
+            self._waiting = False
+            self.tell(
+                "gave-up" if event.status == "unknown" else "answered",
+                None,
+                event.client,
+                status=event.status,
+            )
+            if not self._placements and event.status != "unknown":
+                self.settled = self.finished = True
+            self._update_finished()
+
+    def _on_value_proposed(self, entry: Entry, event: ValueProposed) -> None:
+        if event.node == self.candidate:
+            self.subject["value"] = {"commands": event.value}
+
+    # Proposing and storing
+
+    def _is_subject(self, slot: int, value: Value, mark: int, ballot: Ballot) -> bool:
+        if self._is_single:
+            return ballot.node == self.candidate
+        return (slot, mark) == self._entry or any(
+            self._is_request(one.client, one.number)
+            or (bool(self.candidate) and one.op == LeaderStarted(self.ballot))
+            for one in value
+        )
+
+    def _place(self, slot: int, mark: int, labels: list[Any]) -> Placement:
+        if slot not in self._placements or self._placements[slot].mark != mark:
+            self._placements[slot] = Placement(mark)
+        self.slots[slot] = None
+        if not self.candidate:
+            self.subject.setdefault("value", {"commands": labels})
+        return self._placements[slot]
+
+    def _propose(self, placement: Placement, ballot: Ballot) -> None:
+        placement.ballot, placement.replies = ballot, set()
+        if ballot != self.ballot:
+            self.progress[:ACCEPT] = [Progress(True, "at-election", {"ballot": plain(ballot)})] * ACCEPT
+
+    def on_sent(self, entry: Entry, sent: Sent) -> bool:
+        message: Any = sent.message
+        if isinstance(message, ClientRequest | ClientReply):
+            return self._on_client_message(sent, message)
+        for slot, value, mark in proposals_in(message):
+            if self._is_subject(slot, value, mark, message.ballot):
+                self._on_proposal_sent(entry, sent, slot, self._place(slot, mark, label_of(value)), value)
+                return True
+        if isinstance(message, paxos.Commit | decree.Decision):
+            return bool(self._chosen) and sent.dst not in self._learned
+        request = self.request_before(entry)
+        if request is None or not any(proposals_in(request.message)):
+            return super().on_sent(entry, sent)
+        if not _is_acknowledgement(message):
+            if not isinstance(message, paxos.Nack | decree.Nack | raft.Outdated | raft.AppendReply):
+                return False
+            self.tell("rejected", ACCEPT, sent.src, self._store_rule(sent.src, entry), to=sent.dst)
+        return True
+
+    def _on_proposal_sent(
+        self, entry: Entry, sent: Sent, slot: int, placement: Placement, value: Value
+    ) -> None:
+        ballot: Ballot = getattr(sent.message, "ballot", ZERO)
+        fields: dict[str, Any] = {"slot": slot, "ballot": plain(ballot)}
+        if ballot <= placement.ballot:
+            if not self.has_description:
+                self.tell("resent", ACCEPT, sent.src, to=sent.dst, **fields)
+            return
+        is_first = placement.ballot == ZERO and not placement.holders
+        self._propose(placement, ballot)
+        adoption = RuleQuery(
+            "paxos-adopt", sent.src, entry.at_us, where={"slot": slot, "holds": True}, last=True
+        )
+        if self._is_single:
+            self.elect(entry, sent.src, ballot)
+            if plain(value) != self.subject.get("value", plain(value)):
+                query = adoption._replace(from_us=self.steps[0].at_us)
+                self.tell("adopted-other", ACCEPT, sent.src, query, weight=4, other=plain(value))
+        elif is_first:
+            self.tell("proposed", ACCEPT, sent.src, weight=2, **fields)
+        else:
+            query_or_none = adoption if self.family == "paxos" else None
+            self.tell("adopted", ACCEPT, sent.src, query_or_none, weight=4 if query_or_none else 2, **fields)
+
+    def _store_rule(self, node: str, entry: Entry, **where: Any) -> RuleQuery | None:
+        if self.family == "paxos":
+            return self.rule_before("paxos-accept", node, entry, **where)
+        delivery = self.delivery_before(entry)
+        is_append = delivery is not None and getattr(delivery.event, "kind", "") == raft.AppendEntries.KIND
+        return self.rule_before("raft-append", node, entry) if is_append else None
+
+    def _is_first_copy(self, entry: Entry, event: VoteCast | EntryStored) -> bool:
+        """Return whether a leader stored the subject without sending it to anyone, as a single replica does."""
+        if self._request is not None:
+            request = self.request_before(entry)
+            return request is not None and list(self._request.op) in event.value
+        first_entry = list(LeaderStarted(self.ballot).label())
+        return (event.slot, event.mark) == self._entry or (
+            bool(self.candidate) and first_entry in event.value
+        )
+
+    def _on_stored(self, entry: Entry, event: VoteCast | EntryStored) -> None:
+        placement = self._placements.get(event.slot)
+        if placement is None and self._is_first_copy(entry, event):
+            placement = self._place(event.slot, event.mark, event.value)
+            self._propose(placement, event.ballot)
+        if placement is None:
+            return
+        if placement.mark != event.mark:
+            self._remove(entry, "overwritten", event.node, event.slot, other={"commands": event.value})
+            return
+        placement.holders[event.node] = event.ballot
+        self._count_copies(placement)
+        query = self._store_rule(event.node, entry, slot=event.slot)
+        self.tell("stored", ACCEPT, event.node, query, slot=event.slot, ballot=plain(event.ballot))
+
+    def _count_copies(self, placement: Placement) -> None:
+        if not self._chosen:
+            # In Paxos, votes count only together with those of the same ballot.
+            ballots = list(placement.holders.values())
+            count = ballots.count(max(ballots, default=ZERO))
+            self.progress[ACCEPT] = Progress(count >= self.q2, "copies", {"count": count, "needed": self.q2})
+
+    def _on_cut(self, entry: Entry, event: LogCut) -> None:
+        for slot in self._placements:
+            if event.first <= slot <= event.last:
+                self._remove(entry, "removed", event.node, slot)
+
+    def _remove(self, entry: Entry, code: str, node: str, slot: int, **fields: Any) -> None:
+        placement = self._placements[slot]
+        # Raft removes a conflicting entry and stores the leader's in one write.
+        if placement.holders.pop(node, None) is not None or self._removed == (entry.at_us, node, slot):
+            self._removed = entry.at_us, node, slot
+            self._count_copies(placement)
+            self.tell(
+                code, ACCEPT, node, self._store_rule(node, entry), weight=3 + len(fields), slot=slot, **fields
+            )
+            self._update_finished()
+
+    # Deciding and learning
+
+    def on_delivered(self, entry: Entry, sent: Sent) -> None:
+        message: Any = sent.message
+        if not _is_acknowledgement(message):
+            super().on_delivered(entry, sent)
+            return
+        for placement in self._placements.values():
+            if not self.settled and placement.ballot == message.ballot and sent.src in placement.holders:
+                placement.replies.add(sent.src)
+                count = len(placement.replies | ({sent.dst} & placement.holders.keys()))
+                self.progress[DECIDE] = Progress(False, "replies", {"count": count, "needed": self.q2})
+                query = self.rule_before(self._commit_rule, sent.dst, entry)
+                self.tell(
+                    "reply-arrived", DECIDE, sent.dst, query, sender=sent.src, ballot=plain(message.ballot)
+                )
+
+    @property
+    def _commit_rule(self) -> str:
+        return "raft-commit" if self.family == "raft" else "paxos-decide"
+
+    def _on_chosen(self, entry: Entry, event: ValueChosen) -> None:
+        placement = self._placements.get(event.slot)
+        if placement is None:
+            return
+        query = RuleQuery(self._commit_rule, event.node, entry.at_us, entry.cause or 0)
+        if placement.mark == event.mark and not self._chosen:
+            self._chosen, self.settled = event.slot, True
+            self.progress[ACCEPT:LEARN] = Progress(True), Progress(True)
+            self.tell(
+                "chosen", DECIDE, event.node, query, weight=5, slot=event.slot, voters=list(event.voters)
+            )
+            self._count_learners()
+        elif placement.mark != event.mark and not placement.lost:
+            placement.lost = True
+            code = "contradicted" if self._chosen == event.slot else "lost"
+            if self._chosen in (0, event.slot):
+                self.progress[ACCEPT] = replace(self.progress[ACCEPT], done=False)
+                self.progress[DECIDE] = Progress(False, "lost")
+            self.tell(
+                code, DECIDE, event.node, query, weight=5, slot=event.slot, other={"commands": event.value}
+            )
+            self._update_finished()
+
+    def _on_applied(self, entry: Entry, event: ValueApplied | StateReceived) -> None:
+        applied = event.slot_to if isinstance(event, ValueApplied) else event.slot
+        for slot, placement in self._placements.items():
+            if (
+                placement.lost
+                and slot <= applied
+                and event.node in placement.holders
+                and slot != self._chosen
+            ):
+                self._remove(entry, "superseded", event.node, slot)
+        knew = event.node in self._learned
+        self._applied[event.node] = max(applied, self._applied.get(event.node, 0))
+        if knew or event.node not in self._learned or self._placements[self._chosen].lost:
+            return
+        self._count_learners()
+        if delivery := self.delivery_before(entry):
+            self.also_related.append(getattr(delivery.event, "id", 0))
+        where = {} if self.family == "raft" else {"slot": self._chosen}
+        query = self.rule_before(f"{self.family}-learn", event.node, entry, **where)
+        code = "learned" if isinstance(event, ValueApplied) else "learned-snapshot"
+        self.tell(code, LEARN, event.node, query, slot=self._chosen)
+
+    @property
+    def _learned(self) -> set[str]:
+        """The nodes that have applied the slot in which the subject was chosen."""
+        return {node for node, applied in self._applied.items() if 0 < self._chosen <= applied}
+
+    def _count_learners(self) -> None:
+        count, of = len(self._learned.intersection(self._learners())), len(self._learners())
+        self.progress[LEARN] = Progress(count >= of, "learned", {"count": count, "of": of})
+        self._update_finished()
+
+    def _learners(self) -> tuple[str, ...]:
+        return (
+            tuple(getattr(self.world.scenario.consensus, "learners", ())) if self._is_single else self.members
+        )
+
+    def _update_finished(self) -> None:
+        if self._waiting or not self._placements or (self._is_single and not self._chosen):
+            return
+        placements = self._placements.values()
+        is_lost, is_stored = all(one.lost for one in placements), any(one.holders for one in placements)
+        self.settled |= is_lost or not is_stored
+        self.finished = not is_stored if is_lost else self._learned.issuperset(self._learners())
+
+
+def _is_acknowledgement(message: Message) -> bool:
+    return isinstance(message, paxos.Accepted | decree.Accepted) or (
+        isinstance(message, raft.AppendReply) and message.matches
+    )

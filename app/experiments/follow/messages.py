@@ -1,0 +1,102 @@
+"""Describe a message's fields under the names that the papers use."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+import msgspec
+
+from app.consensus.multipaxos import messages as paxos
+from app.consensus.raft import messages as raft
+from app.consensus.singledecree import messages as decree
+from app.vocabulary.base import Message, Operation
+from app.vocabulary.ids import Ballot
+from app.vocabulary.replicated import ClientReply, ClientRequest, Request, label_of
+
+TEXT_MAX = 200
+HIDDEN = frozenset({"mark", "incarnation", "sent_us", "asked_us", "all_applied", "opened"})
+"""Fields that the papers do not have."""
+
+_NAMES = {"chosen_to": "chosenUpTo", "first_slot": "fromSlot", "votes": "accepted", "vote": "accepted"}
+
+
+def _append(message: raft.AppendEntries | raft.Heartbeat) -> dict[str, Any]:
+    entries = message.entries if isinstance(message, raft.AppendEntries) else ()
+    return {
+        "term": message.ballot.round,
+        "leaderId": message.ballot.node,
+        "prevLogIndex": message.prev_index,
+        "prevLogTerm": message.prev_term,
+        "entries": [{"index": one.index, "term": one.ballot.round, "value": one.value} for one in entries],
+        "leaderCommit": message.commit,
+    }
+
+
+def _request_vote(message: raft.RequestVote | raft.PreVote) -> dict[str, Any]:
+    return {
+        "term": message.ballot.round,
+        "candidateId": message.ballot.node,
+        "lastLogIndex": message.last.index,
+        "lastLogTerm": message.last.term,
+    }
+
+
+def _vote(message: raft.VoteReply | raft.PreVoteReply) -> dict[str, Any]:
+    return {"term": message.promised.round, "voteGranted": message.granted}
+
+
+_FIELDS: dict[type[Message], Callable[[Any], dict[str, Any]]] = {
+    raft.AppendEntries: _append,
+    raft.Heartbeat: _append,
+    raft.RequestVote: _request_vote,
+    raft.PreVote: _request_vote,
+    raft.VoteReply: _vote,
+    raft.PreVoteReply: _vote,
+    raft.AppendReply: lambda m: {
+        "term": m.ballot.round,
+        "success": m.matches,
+        "matchIndex" if m.matches else "retryAfterIndex": m.index,
+    },
+    raft.HeartbeatReply: lambda m: {"term": m.ballot.round, "success": m.matches},
+    raft.Outdated: lambda m: {"term": m.promised.round, "success": False},
+    raft.TimeoutNow: lambda m: {"term": m.ballot.round},
+    raft.InstallSnapshot: lambda m: {
+        "term": m.ballot.round,
+        "leaderId": m.ballot.node,
+        "lastIncludedIndex": m.snapshot.slot,
+        "lastIncludedTerm": m.snapshot.ballot.round,
+    },
+    paxos.State: lambda m: {"snapshotUpTo": m.snapshot.slot},
+    decree.Decision: lambda m: {"ballot": m.ballot, "value": m.value},
+    ClientRequest: lambda m: {
+        "clientId": m.request.client,
+        "sequenceNum": m.request.number,
+        "command": (m.request,),
+    },
+    ClientReply: lambda m: {"status": m.status, "response": m.result, "leaderHint": m.leader},
+}
+
+
+def fields_of(message: Message) -> dict[str, Any]:
+    """Return a message's fields as plain data."""
+    describe = _FIELDS.get(type(message))
+    fields: dict[str, Any] = plain(describe(message) if describe else message)
+    return fields
+
+
+def plain(value: Any) -> Any:
+    """Convert a value for display. A ballot becomes `[round, node]`, and a batch of requests `{"commands": labels}`."""
+    if isinstance(value, Ballot):
+        return [value.round, value.node]
+    if isinstance(value, Operation):
+        return {"commands": [list(value.label())]}
+    if isinstance(value, msgspec.Struct):
+        names = [name for name in value.__struct_fields__ if name not in HIDDEN]
+        return {_NAMES.get(name, name): plain(getattr(value, name)) for name in names}
+    if isinstance(value, dict):
+        return {str(name): plain(item) for name, item in value.items()}
+    if isinstance(value, tuple | list):
+        is_batch = bool(value) and isinstance(value[0], Request)
+        return {"commands": label_of(tuple(value))} if is_batch else [plain(item) for item in value]
+    return value if value is None or isinstance(value, int) else str(value)[:TEXT_MAX]

@@ -1,0 +1,294 @@
+"""The steps of a followed subject, and what all kinds of subject have in common."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any, NamedTuple, cast
+
+import msgspec
+from msgspec import Struct
+
+from app.faults.events import MessageEdited, MessageMoved, MessageReleased, MessageStopped
+from app.vocabulary.base import Entry, Event, Message
+from app.vocabulary.events import (
+    CommandTaken,
+    MessageDelivered,
+    MessageDropped,
+    MessageHeld,
+    MessageRefused,
+    MessageSent,
+)
+from app.world.host import Host
+from app.world.world import World
+
+FAULT_TAGS = frozenset({"network-partitioned", "partition-healed", "link-cut", "link-healed"})
+NODE_TAGS = frozenset({"node-killed", "node-restarted", "node-paused", "node-resumed"})
+_INTERFERENCE = (
+    MessageDropped,
+    MessageHeld,
+    MessageRefused,
+    MessageStopped,
+    MessageReleased,
+    MessageMoved,
+    MessageEdited,
+)
+
+
+class RuleLine(Struct):
+    """One condition of a rule.
+
+    source: the paper and section.
+    holds: its outcome, or None if it computes a value or was not evaluated.
+    values: what the node compared, or None if it was not evaluated.
+    """
+
+    line: int
+    source: str
+    holds: bool | None = None
+    values: dict[str, Any] | None = None
+
+
+class AppliedRule(Struct):
+    """A rule as one node applied it.
+
+    applies: all of its lines hold.
+    modified: a planted bug's code ran in the same handler.
+    sources: the IDs of the functions that ran.
+    """
+
+    name: str
+    node: str
+    lines: list[RuleLine]
+    applies: bool
+    modified: bool
+    sources: list[str]
+
+
+class Source(Struct):
+    """A function's source text. Its ID is `file:line`."""
+
+    id: str
+    name: str
+    text: str
+    planted: bool
+
+
+class Progress(Struct, frozen=True):
+    """The state of one of the algorithm's steps. `code` selects the message `follow-note-CODE`, or is ""."""
+
+    done: bool = False
+    code: str = ""
+    fields: dict[str, Any] = {}
+
+
+class Step(Struct):
+    """One instant at which something happened to the subject.
+
+    seq: the instant's last entry.
+    code, fields: select the message `follow-CODE`. For the code "event", `fields` has an event's `tag` and fields.
+    phase: which of the algorithm's steps it belongs to, from 0, or None for a fault.
+    nodes, slots, pod: the machines that act in it, and the log positions and pod of the subject so far.
+    settled: the outcome is known, although more steps may follow.
+    """
+
+    seq: int
+    at_us: int
+    code: str
+    fields: dict[str, Any]
+    phase: int | None
+    progress: list[Progress]
+    nodes: list[str]
+    slots: list[int]
+    pod: str
+    settled: bool
+    rule: AppliedRule | None = None
+
+
+class RuleQuery(NamedTuple):
+    """Selects the first evaluation of a rule by `node` ("" for any) after an entry, or the `last` one.
+
+    where: required values, and `holds`.
+    """
+
+    rule: str
+    node: str
+    from_us: int
+    after_seq: int = -1
+    where: Mapping[str, Any] = {}
+    last: bool = False
+
+
+class Sent(NamedTuple):
+    """A message that concerns the subject."""
+
+    src: str
+    dst: str
+    message: Message
+
+
+class _Note(NamedTuple):
+    code: str
+    fields: dict[str, Any]
+    phase: int | None
+    nodes: tuple[str, ...]
+    query: RuleQuery | None
+    weight: int
+
+
+class Story:
+    """Derives a subject's steps from entries, one instant at a time.
+
+    A subclass adds handlers for event types, and decides which messages concern the subject.
+    finished: nothing more can happen to the subject.
+    messages: ID -> the messages that concern it.
+    also_related: the IDs of messages that turned out to matter on delivery, such as a heartbeat with the commit index.
+    queries: step index -> the rule to show.
+    """
+
+    PHASES = 5
+
+    def __init__(self, world: World) -> None:
+        self.world = world
+        self.steps: list[Step] = []
+        self.queries: dict[int, RuleQuery] = {}
+        self.messages: dict[int, Sent] = {}
+        self.also_related: list[int] = []
+        self.progress = [Progress()] * self.PHASES
+        self.slots: dict[int, None] = {}
+        self.pod = ""
+        self.subject: dict[str, Any] = {}
+        self.settled = self.finished = False
+        self.handlers: dict[type[Event], Callable[[Entry, Any], None]] = {}
+        self._entries: dict[int, Entry] = {}
+        self._note: _Note | None = None
+        self._told: set[bytes] = set()
+
+    def add_instant(self, entries: Sequence[Entry]) -> None:
+        """Read the entries of one instant or command, after which `world` has not advanced. Adds at most one step."""
+        for entry in entries:
+            self._entries[entry.seq] = entry
+            self._dispatch(entry)
+        note, self._note = self._note, None
+        if note is None:
+            return
+        if note.query is not None:
+            self.queries[len(self.steps)] = note.query
+        seq, at_us = entries[-1].seq, entries[-1].at_us
+        state = list(self.progress), list(note.nodes), list(self.slots), self.pod, self.settled
+        self.steps.append(Step(seq, at_us, note.code, note.fields, note.phase, *state))
+
+    def _dispatch(self, entry: Entry) -> None:
+        event = entry.event
+        tag = event.__struct_config__.tag
+        if type(event) is MessageSent:
+            self._on_sent(entry, event)
+        elif type(event) is MessageDelivered and event.id in self.messages:
+            self.on_delivered(entry, self.messages[event.id])
+        elif isinstance(event, _INTERFERENCE) and event.id in self.messages:
+            self.tell_event(entry, event.src, event.dst)
+        elif type(event) is CommandTaken:
+            self._told.clear()
+        elif self.steps and tag in FAULT_TAGS and not self.settled:
+            self.tell_event(entry)
+        elif self.steps and tag in NODE_TAGS and self.depends_on(node := getattr(event, "node", "")):
+            self.tell_event(entry, node)
+        if handler := self.handlers.get(type(event)):
+            handler(entry, event)
+
+    def _on_sent(self, entry: Entry, event: MessageSent) -> None:
+        message = message_in(self.world, event.id)
+        if message is None:
+            return
+        sent = Sent(event.src, event.dst, message)
+        cause = self.cause_of(entry)
+        is_copy = cause is not None and type(cause.event) in (CommandTaken, MessageSent)
+        if is_copy and any(one.message is message and one.dst == sent.dst for one in self.messages.values()):
+            self.messages[event.id] = sent
+            self.tell("duplicated", None, sent.src, kind=event.kind, to=sent.dst)
+        elif self.on_sent(entry, sent):
+            self.messages[event.id] = sent
+
+    def on_sent(self, entry: Entry, sent: Sent) -> bool:
+        """Handle a message that was sent, and return whether it concerns the subject."""
+        raise NotImplementedError
+
+    def on_delivered(self, entry: Entry, sent: Sent) -> None:
+        """Handle the delivery of a message that concerns the subject."""
+
+    def depends_on(self, node: str) -> bool:
+        """Return whether a fault of this machine affects what happens next."""
+        raise NotImplementedError
+
+    def tell(
+        self,
+        code: str,
+        phase: int | None,
+        node: str,
+        query: RuleQuery | None = None,
+        weight: int = 1,
+        **fields: Any,
+    ) -> None:
+        """Describe this instant, unless it has a description with at least this weight.
+
+        A description is not repeated until the next command, so that retransmissions do not add steps for ever.
+        """
+        self._offer(_Note(code, {"node": node, **fields}, phase, (node,), query, weight))
+
+    def tell_event(self, entry: Entry, *nodes: str, phase: int | None = None, weight: int = 1) -> None:
+        """Describe this instant by an event's own message."""
+        event = entry.event
+        fields = {name: getattr(event, name) for name in event.__struct_fields__ if name not in _VARYING}
+        plain = {"tag": event.__struct_config__.tag, **msgspec.to_builtins(fields)}
+        self._offer(_Note("event", plain, phase, nodes, None, weight))
+
+    @property
+    def has_description(self) -> bool:
+        """Whether the current instant is already a step."""
+        return self._note is not None
+
+    def _offer(self, note: _Note) -> None:
+        key = msgspec.json.encode((note.code, note.fields))
+        if key not in self._told and (self._note is None or note.weight > self._note.weight):
+            self._note = note
+        self._told.add(key)
+
+    def cause_of(self, entry: Entry) -> Entry | None:
+        """Return an entry's cause, unless that precedes the story."""
+        return None if entry.cause is None else self._entries.get(entry.cause)
+
+    def delivery_before(self, entry: Entry) -> Entry | None:
+        """Return the delivery whose handler led to an entry, unless a timer or a command did."""
+        cause: Entry | None = entry
+        while cause is not None and type(cause.event) is not MessageDelivered:
+            is_boundary = cause is not entry and cause.event.__struct_config__.tag in (
+                "timer-fired",
+                "message-sent",
+            )
+            cause = None if is_boundary else self.cause_of(cause)
+        return cause
+
+    def request_before(self, entry: Entry) -> Sent | None:
+        """Return the message of the subject whose handler led to an entry."""
+        delivery = self.delivery_before(entry)
+        return None if delivery is None else self.messages.get(getattr(delivery.event, "id", -1))
+
+    def rule_before(self, rule: str, node: str, entry: Entry, **where: Any) -> RuleQuery | None:
+        """Select a rule that `node` applied in the handler that led to an entry."""
+        delivery = self.delivery_before(entry)
+        return None if delivery is None else RuleQuery(rule, node, delivery.at_us, delivery.seq, where)
+
+
+_VARYING = frozenset({"id", "sent_us", "arrives_us", "at_us", "fields", "running", "attempt", "until_us"})
+"""Event fields that messages do not show. Without them, repeated events are equal."""
+
+
+def host_of(world: World) -> Host:
+    """Return the simulation's host, for reading only."""
+    return cast(Host, world.fault_context())
+
+
+def message_in(world: World, message_id: int) -> Message | None:
+    """Return the contents of a message that is in flight or held."""
+    network = host_of(world).network
+    flight = network.flights.get(message_id) or network.held.get(message_id, (None,))[0]
+    return None if flight is None else flight.message

@@ -1,0 +1,218 @@
+"""The steps of one task: submit, schedule, run and report."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
+
+from app.consensus.events import ValueChosen, VoteCast
+from app.consensus.log_events import LeaderReady, LeaderSteppedDown
+from app.experiments.follow.entry import proposals_in
+from app.experiments.follow.story import Progress, RuleQuery, Sent, Story, host_of
+from app.orchestration.protocol.api_events import SubmissionFailed
+from app.orchestration.protocol.events import (
+    ContainerFinished,
+    ContainerKilled,
+    ContainerLost,
+    ContainerStarted,
+    NodeUnreachable,
+    ObjectDeleted,
+    ObjectStored,
+    PodBound,
+    PodEvicted,
+    PodRejected,
+    PodUnschedulable,
+    ReportIgnored,
+)
+from app.vocabulary.base import Entry
+from app.vocabulary.events import CommandTaken
+from app.vocabulary.replicated import ClientRequest
+from app.world.dispatch import api_process
+from app.world.world import World
+
+SUBMIT, SCHEDULE, RUN, REPORT = range(4)
+INDEX = "batch.kubernetes.io/job-completion-index"
+_POD_LABELS = frozenset({"bind", "status", "unschedulable", "release"})
+
+
+class TaskStory(Story):
+    """Follows a pod, or the first pod that a command leads to. After its end, it follows the pod that replaces it.
+
+    command: the position of the command.
+    uid: the pod's UID.
+    _role: the pod's owner and completion index, which its replacement shares. `_replaces` is the same once it has ended.
+    """
+
+    PHASES = 4
+
+    def __init__(self, world: World, command: int = -1, uid: str | None = None) -> None:
+        super().__init__(world)
+        self.subject = {"kind": "task"}
+        self._command, self._uid = command, uid
+        self._owners: set[str | None] = set()
+        self._role: tuple[Any, Any] | None = None
+        self._replaces: tuple[Any, Any] | None = None
+        self._node = self._phase = ""
+        self._picked: set[int] = set()
+        self._queued_us = 0
+        self.handlers |= {
+            CommandTaken: self._on_command,
+            SubmissionFailed: self._on_failed,
+            ObjectStored: self._on_stored,
+            ObjectDeleted: self._on_deleted,
+            VoteCast: self._on_vote,
+            ValueChosen: self._on_vote,
+            PodBound: self._on_bound,
+            PodUnschedulable: self._on_unschedulable,
+            ContainerStarted: self._on_started,
+            NodeUnreachable: self._on_cluster_event,
+            LeaderReady: self._on_cluster_event,
+            LeaderSteppedDown: self._on_cluster_event,
+        }
+        for kind in (
+            ContainerFinished,
+            ContainerKilled,
+            ContainerLost,
+            PodRejected,
+            PodEvicted,
+            ReportIgnored,
+        ):
+            self.handlers[kind] = self._on_pod_event
+
+    def depends_on(self, node: str) -> bool:
+        return node == self._node or (not self.settled and node not in self.world.scenario.of_role("compute"))
+
+    def _on_command(self, entry: Entry, event: CommandTaken) -> None:
+        api = api_process(host_of(self.world))
+        if entry.seq == self._command and api is not None:
+            self._owners = {_uid_in(op) for op, seq in api.open_operations() if seq == entry.seq} - {None}
+            self.tell("submitted", SUBMIT, api.node)
+
+    def _on_failed(self, entry: Entry, event: SubmissionFailed) -> None:
+        if event.command == self._command:
+            self.progress[SUBMIT] = Progress(False, "failed")
+            self.settled = self.finished = True
+            self.tell_event(entry, event.node, phase=SUBMIT)
+
+    def _names_pod(self, labels: Iterable[Any]) -> bool:
+        names = (self.pod, self.pod.removeprefix("default/"))
+        return bool(self.pod) and any(label[0] in _POD_LABELS and label[1] in names for label in labels)
+
+    def _concerns(self, op: Any) -> bool:
+        owners = getattr(getattr(getattr(op, "object", None), "metadata", None), "owner_references", ())
+        creates_it = not self.pod and not self._owners.isdisjoint([_uid_in(op), *[one.uid for one in owners]])
+        return creates_it or self._names_pod([op.label()])
+
+    def on_sent(self, entry: Entry, sent: Sent) -> bool:
+        message = sent.message
+        if isinstance(message, ClientRequest):
+            if not self._concerns(message.request.op):
+                return False
+            label = message.request.op.label()
+            if label[0] == "status":
+                self.tell("reporting", REPORT, sent.src, state=label[2], to=sent.dst)
+            elif not self.has_description:
+                self.tell("submission-retried", SUBMIT, sent.src, to=sent.dst)
+            return True
+        for slot, value, _ in proposals_in(message):
+            if any(self._concerns(request.op) for request in value):
+                self.slots[slot] = None
+                return True
+        request = self.request_before(entry)
+        is_vote = (
+            request is not None
+            and any(proposals_in(request.message))
+            and message.KIND in ("accepted", "appended")
+        )
+        # The list of its pods that the leader sends to the kubelet.
+        return is_vote or (sent.dst == self._node and message.KIND == "kube" and not self.progress[RUN].done)
+
+    def _on_vote(self, entry: Entry, event: VoteCast | ValueChosen) -> None:
+        for label in event.value:
+            if self._names_pod([label]):
+                self.slots[event.slot] = None
+                if label[0] == "bind" and event.mark not in self._picked:
+                    self._picked.add(event.mark)
+                    target, leader = str(label[2]), event.ballot.node
+                    self.tell(
+                        "picked", SCHEDULE, leader, self._scheduling(target), target=target, slot=event.slot
+                    )
+
+    def _scheduling(self, node: str) -> RuleQuery:
+        return RuleQuery("schedule", "", self._queued_us, where={"pod": self.pod, "node": node}, last=True)
+
+    def _on_stored(self, entry: Entry, event: ObjectStored) -> None:
+        metadata = event.object["metadata"]
+        uid, owners = metadata.get("uid"), [one.get("uid") for one in metadata.get("ownerReferences", ())]
+        if event.kind != "Pod":
+            if not self.pod and uid in self._owners:
+                self.tell("object-stored", SUBMIT, "", kind=event.kind)
+            elif not self.pod and not self._owners.isdisjoint(owners):
+                self._owners.add(uid)
+            return
+        role = (owners[0], metadata.get("annotations", {}).get(INDEX)) if owners else None
+        is_new = not event.object["spec"].get("nodeName") and "conditions" not in event.object.get(
+            "status", {}
+        )
+        is_first = not self.pod and (uid == self._uid or not self._owners.isdisjoint([uid, *owners]))
+        if is_first or (is_new and role is not None and role == self._replaces and uid != self._uid):
+            self._begin(entry, event, "queued" if is_first else "replaced")
+            self._role = role
+        elif self.pod and uid == self._uid:
+            self._on_status(event.object.get("status", {}).get("phase", ""))
+
+    def _begin(self, entry: Entry, event: ObjectStored, code: str) -> None:
+        self.pod, self._uid = f"{event.namespace}/{event.name}", event.object["metadata"].get("uid")
+        self._node, self._phase = event.object["spec"].get("nodeName", ""), "Pending"
+        self._replaces, self._queued_us, self.settled = None, entry.at_us, False
+        self.progress[:] = Progress(True), Progress(bool(self._node)), Progress(), Progress()
+        self.tell("pinned" if self._node else code, SUBMIT, self._node, weight=2)
+
+    def _on_status(self, phase: str) -> None:
+        if phase == self._phase:
+            return
+        self._phase, self.settled = phase, True
+        self.progress[REPORT] = Progress(True, "state", {"state": phase})
+        self.tell("reported", REPORT, self._node, state=phase)
+        if phase == "Failed":
+            self._replaces = self._role
+        self.finished = phase == "Succeeded" or (phase == "Failed" and self._role is None)
+
+    def _on_deleted(self, entry: Entry, event: ObjectDeleted) -> None:
+        if event.kind == "Pod" and f"{event.namespace}/{event.name}" == self.pod:
+            self._replaces, self.settled, self.finished = self._role, True, self._role is None
+            self.tell("deleted", None, self._node)
+
+    def _on_bound(self, entry: Entry, event: PodBound) -> None:
+        if event.pod == self.pod:
+            self._node, self.slots[event.slot] = event.node, None
+            self.progress[SCHEDULE] = Progress(True, "node", {"node": event.node})
+            self.tell("bound", SCHEDULE, event.node, self._scheduling(event.node), weight=2, slot=event.slot)
+
+    def _on_unschedulable(self, entry: Entry, event: PodUnschedulable) -> None:
+        if event.pod == self.pod:
+            self.settled = True
+            self.progress[SCHEDULE] = Progress(False, "unschedulable")
+            self.tell("unschedulable", SCHEDULE, "", self._scheduling(""), message=event.message)
+
+    def _on_started(self, entry: Entry, event: ContainerStarted) -> None:
+        if event.pod == self.pod:
+            self.progress[RUN] = Progress(True)
+            self.tell("restarted" if event.restarts else "started", RUN, event.node, weight=2)
+
+    def _on_pod_event(self, entry: Entry, event: Any) -> None:
+        if event.pod == self.pod:
+            if type(event) is PodEvicted:
+                self._replaces = self._role
+            self.tell_event(entry, event.node, phase=RUN, weight=2)
+
+    def _on_cluster_event(
+        self, entry: Entry, event: NodeUnreachable | LeaderReady | LeaderSteppedDown
+    ) -> None:
+        if self.steps and self.depends_on(event.node):
+            self.tell_event(entry, event.node)
+
+
+def _uid_in(op: Any) -> str | None:
+    """Return the UID of the object that an operation writes."""
+    return getattr(getattr(getattr(op, "object", None), "metadata", None), "uid", None) or None

@@ -1,0 +1,103 @@
+"""REST routes that follow one write, election or task, and read a message's fields."""
+
+from __future__ import annotations
+
+from typing import Any, Literal
+
+from flask import Response, jsonify
+from pydantic import BaseModel, Field
+
+from app.experiments.follow.jobs import Followed
+from app.experiments.follow.story import AppliedRule, Progress, RuleLine, Source, Step
+from app.server import explanations
+from app.server.service import Synod
+from app.web.access import run_readers
+from app.web.api import blueprint
+from app.web.api.models import Query, RunPath, Seq
+from app.web.api.structs import fields_of
+
+
+class FollowQuery(Query):
+    """Select one subject.
+
+    command: the seq of a client operation, `time-out-node`, `propose-value` or `submit-tasks`.
+    slot, round, node: the value in this slot, with the ballot or term `round` of the leader `node`.
+    node: without a slot, an election of this replica, by default its last.
+    pod: `namespace/name`.
+    at_us: of several elections or pods, take the last that had begun by this time.
+    """
+
+    command: Seq | None = None
+    slot: Seq | None = None
+    round: Seq | None = None
+    node: str = Field("", max_length=253)
+    pod: str = Field("", max_length=507)
+    at_us: Seq | None = None
+
+
+class RuleLineModel(fields_of(RuleLine)):  # type: ignore[misc]
+    __doc__ = RuleLine.__doc__
+
+
+class AppliedRuleModel(fields_of(AppliedRule, "lines")):  # type: ignore[misc]
+    __doc__ = AppliedRule.__doc__
+    lines: list[RuleLineModel]
+
+
+class SourceModel(fields_of(Source)):  # type: ignore[misc]
+    __doc__ = Source.__doc__
+
+
+class PhaseModel(fields_of(Progress)):  # type: ignore[misc]
+    __doc__ = Progress.__doc__
+
+
+class FollowedStep(fields_of(Step, "progress", "rule")):  # type: ignore[misc]
+    __doc__ = Step.__doc__
+    progress: list[PhaseModel]
+    rule: AppliedRuleModel | None
+
+
+class FollowedModel(fields_of(Followed, "steps", "sources")):  # type: ignore[misc]
+    __doc__ = Followed.__doc__
+    steps: list[FollowedStep]
+    sources: list[SourceModel]
+    last_command: int = Field(
+        description="the seq of the last command that the steps take into account, or -1"
+    )
+
+
+class MessagePath(RunPath):
+    message: Seq = Field(description="the message's ID")
+
+
+class MessageQuery(Query):
+    """at_us: a time at which the message is in flight or held."""
+
+    at_us: Seq
+
+
+class MessageFieldsModel(BaseModel):
+    """A message's fields, under the names in the papers. While the state is "replaying", request them again."""
+
+    state: Literal["replaying", "finished"]
+    fields: list[tuple[str, Any]] = []
+
+
+def follow_api(synod: Synod) -> Any:
+    """Create the blueprint."""
+    api = blueprint("follow", "The steps of a write, election or task, and the rules that the nodes applied.")
+
+    @api.get("/runs/<run>/follow", responses={200: FollowedModel})
+    @run_readers
+    def follow(path: RunPath, query: FollowQuery) -> Response:
+        """Get the steps of one write, election or task, each with the rule that the node applied."""
+        return jsonify(explanations.follow(synod, path.run, query.model_dump()))
+
+    @api.get("/runs/<run>/messages/<message>", responses={200: MessageFieldsModel})
+    @run_readers
+    def get_message(path: MessagePath, query: MessageQuery) -> Response:
+        """Get the fields of a message."""
+        return jsonify(explanations.message_fields(synod, path.run, path.message, query.at_us))
+
+    return api

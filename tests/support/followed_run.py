@@ -1,0 +1,77 @@
+"""A simulation that a test drives by hand, and whose subjects it follows as the dashboard does."""
+
+import itertools
+
+import msgspec
+
+from app.experiments.follow.jobs import Followed, follow_job, message_job
+from app.scenarios import load_scenario, to_plain, with_settings
+from app.vocabulary.base import Refused
+from app.world.registry import decode_command
+from app.world.world import World
+
+SECOND = 1_000_000
+_names = itertools.count()
+
+
+class FollowedRun:
+    def __init__(self, scenario, seed=42, settings=None, start_s=15):
+        self.scenario = with_settings(load_scenario(scenario), settings or {})
+        self.name, self.seed = f"run-{next(_names)}", seed
+        self.world = World(self.scenario, seed)
+        self.entries, self.commands = self.world.start(), []
+        self.wait(start_s)
+
+    def wait(self, seconds):
+        self.entries += self.world.advance(self.world.now_us + int(seconds * SECOND))
+
+    def do(self, kind, **fields):
+        """Give a command, and return its seq."""
+        command = {"type": kind, **fields}
+        taken = self.world.take(decode_command(command))
+        assert not isinstance(taken, Refused), taken
+        self.commands.append({"at_us": self.world.now_us, "seq": taken[0].seq, "command": command})
+        self.entries += taken
+        return taken[0].seq
+
+    def step_to(self, step):
+        """Advance as the Next button does."""
+        self.entries += self.world.advance(step.at_us + 1)
+        assert self.entries[-1].seq == step.seq
+
+    @property
+    def leader(self):
+        return next(node for node, memory in self.world.view()["memory"].items() if memory.get("leading"))
+
+    @property
+    def followers(self):
+        return [node for node in self.scenario.of_role("storage") if node != self.leader]
+
+    def in_flight(self, kind):
+        """Return the IDs of the messages of this kind."""
+        return [int(id) for id, one in self.world.view().get("message", {}).items() if one["kind"] == kind]
+
+    def source(self):
+        text = msgspec.json.encode(to_plain(self.scenario)).decode()
+        head_us = self.world.now_us
+        return {
+            "run": self.name,
+            "scenario": text,
+            "seed": self.seed,
+            "commands": self.commands,
+            "head_us": head_us,
+        }
+
+    def _finish(self, job, argument):
+        while (result := job(self.source(), argument)).get("state") == "replaying":
+            pass
+        # The result passes through a pipe.
+        return msgspec.msgpack.decode(msgspec.msgpack.encode(result))
+
+    def follow(self, **subject):
+        result = self._finish(follow_job, subject)
+        return result["problem"] if "problem" in result else msgspec.convert(result, Followed)
+
+    def fields(self, message):
+        result = self._finish(message_job, message)
+        return result.get("problem") or dict(result["fields"])
