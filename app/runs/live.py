@@ -271,9 +271,9 @@ class LiveRun:
             raise SimulationFailedError(self.run_state.world.failure)
 
     def set_pace(
-        self, playing: bool | None = None, speed: float | None = None, step: str | Until | None = None
+        self, playing: bool | None = None, speed: float | None = None, step: str | int | Until | None = None
     ) -> None:
-        """Play, pause, change the speed, or advance by one step or until a condition and then pause."""
+        """Play, pause, change the speed, or advance by one step, to a seq or until a condition and then pause."""
         self.lane.wait()
         if self.error:
             return
@@ -286,7 +286,9 @@ class LiveRun:
             pace.playing = playing
             self._step.end()
             self.paused_unwatched = False
-        if step is not None:
+        if isinstance(step, int) and step <= self.run_state.tail.head_seq:
+            pace.playing = False
+        elif step is not None:
             pace.playing = self._step.begin(step, now_us)
         pace.rebase(now_us, self._clock())
         self.frames.make_due()

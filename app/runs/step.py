@@ -39,9 +39,15 @@ class Step:
     def __bool__(self) -> bool:
         return self._matches_entry is not None
 
-    def begin(self, condition: str | Until, now_us: int) -> bool:
-        """Start looking for one of `STEPS` or an `Until` condition. Return whether to advance at playback speed."""
+    def begin(self, condition: str | int | Until, now_us: int) -> bool:
+        """Start looking for one of `STEPS`, a seq or an `Until` condition. Return whether to advance at playback speed."""
         self.found, self._at_us, self._matches_verdict = False, None, None
+        if isinstance(condition, int):
+            self._matches_entry, self._until_us = (
+                lambda entry: entry.seq >= condition,
+                now_us + 2 * STEP_US_MAX,
+            )
+            return False
         if isinstance(condition, Until):
             self._matches_entry, self._matches_verdict = condition.matches_entry, condition.matches_verdict
             self._at_us, self._until_us = condition.at_us, now_us + UNTIL_US_MAX

@@ -447,7 +447,12 @@ class Synod:
 
     @writes
     def set_pace(
-        self, run: str, playing: bool | None, speed: float | None, step: str | None, until: str | None = None
+        self,
+        run: str,
+        playing: bool | None,
+        speed: float | None,
+        step: str | int | None,
+        until: str | None = None,
     ) -> Response:
         """Change playback. until: a stop condition; see `app.runs.until`. Raises RefusedError or UntilError."""
         stop_condition = step if until is None else parse_until(until)

@@ -165,7 +165,9 @@ class ViewerService:
 
         return self._respond(submit, in_loop=False)
 
-    def set_pace(self, run: str, playing: bool | None, speed: float | None, step: str | None) -> Response:
+    def set_pace(
+        self, run: str, playing: bool | None, speed: float | None, step: str | int | None
+    ) -> Response:
         """Change playback and return the acknowledgement."""
         return self._respond(lambda: {"run": self._synod.set_pace(run, playing, speed, step)}, in_loop=False)
 

@@ -44,12 +44,12 @@ class SubmitCommand(msgspec.Struct):
 
 
 class SetPace(msgspec.Struct):
-    """Play, pause, change the speed or advance one step."""
+    """Play, pause, change the speed or advance one step. A number as `step` advances to that entry."""
 
     run: str
     playing: bool | None = None
     speed: float | None = None
-    step: Literal["entry", "message", "landmark"] | None = None
+    step: Literal["entry", "message", "landmark"] | int | None = None
 
 
 class Say(msgspec.Struct):
@@ -112,7 +112,9 @@ class Backend(Protocol):
 
     def submit_command(self, run: str, id: str, command: dict[str, Any]) -> Response: ...
 
-    def set_pace(self, run: str, playing: bool | None, speed: float | None, step: str | None) -> Response: ...
+    def set_pace(
+        self, run: str, playing: bool | None, speed: float | None, step: str | int | None
+    ) -> Response: ...
 
     def send_caption(self, viewer: Viewer, title: str, text: str, holds: bool) -> Response: ...
 

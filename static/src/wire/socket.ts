@@ -17,7 +17,7 @@ export interface Refusal {
   sentence?: string;
 }
 export type CommandResponse = { ok: true; seq: number; at_us: number; status?: 'ok' | 'pending' | 'submitted' } | { ok: false; refused: Refusal };
-export type Pace = { playing?: boolean; speed?: number; step?: 'entry' | 'message' | 'landmark' };
+export type Pace = { playing?: boolean; speed?: number; step?: 'entry' | 'message' | 'landmark' | number };
 export type Reset = Keyframe & { run: string; meta?: RunMeta; gap?: [number, number] | null; head_seq?: number };
 /** A presenter's caption, shown to all viewers of a run. Empty text clears it. */
 export interface CaptionMessage {
