@@ -1,7 +1,7 @@
 import type { ExerciseResult, LessonList, LessonLook, LessonModel, LessonQuestion, LessonStep } from '../contract/rest.gen';
 import type { AppState } from '../page/app.svelte';
 import { restoreLayout } from '../page/layout';
-import { branchHere } from '../page/branch';
+import { continueInBranch } from '../page/branch';
 import { dialogs } from '../page/dialogs.svelte';
 import { pollRun } from '../page/run_poller';
 import { retryWithBackoff } from '../wire/retry';
@@ -412,17 +412,12 @@ class Course {
     // An attempt starts at the exercise, even if the cursor is still on its way there.
     const seq = this.step?.check && this.phase(app) === 'step' ? this.step.seq : undefined;
     this.moving = false;
-    app.timeline.replay(false);
-    await branchHere(app, false, () => this.branchOff(app), seq);
-    if (lesson === null || app.meta === null || app.meta.run === lesson.run) return false;
-    this.onRunChanged(app);
-    // The lesson's text says where the reader is, so the toast about the new branch is not needed.
-    for (const { id, link } of app.toasts.list) if (link !== undefined) app.toasts.dismiss(id);
-    // The branch is paused at this instant, so the command applies here however long it takes to load.
-    const branch = app.meta.run;
-    const isLoading = () => app.meta?.run === branch && !app.loaded && app.failure === null && app.connection !== 'refused';
-    while (isLoading()) await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-    if (app.meta?.run !== branch || !app.canAct) return false;
+    const onOpened = (): void => {
+      this.onRunChanged(app);
+      // The lesson's text says where the reader is, so the toast about the new branch is not needed.
+      for (const { id, link } of app.toasts.list) if (link !== undefined) app.toasts.dismiss(id);
+    };
+    if (lesson === null || !(await continueInBranch(app, () => this.branchOff(app), seq, onOpened))) return false;
     await app.pace({ speed: Math.max(BRANCH_SPEED_MIN, lesson.speed) });
     return true;
   }

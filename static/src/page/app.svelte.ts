@@ -18,12 +18,20 @@ import { isNeutral, termsOf } from '../model/neutral';
 import { hasEnded, isTest } from '../model/test_run';
 import { useProtocolTerms, ui, formatMessage } from '../i18n';
 import { parseRoute } from './address';
+import { continueInBranch } from './branch';
 export { appContext, provideApp, useApp } from './context';
 
 export interface Selection {
   /** An entity kind: "node", "message", "Pod", "slot", "partition", ... */
   kind: string;
   id: string;
+}
+
+/** A command that a run has accepted from this viewer. */
+export interface Accepted {
+  run: string;
+  type: string;
+  seq: number;
 }
 
 export type Theme = 'dark' | 'light';
@@ -101,8 +109,12 @@ export class AppState {
   side = $state('');
   /** What the current lesson step shows and highlights, or null outside a lesson. */
   look = $state.raw<LessonLook | null>(null);
-  /** Machines that a lesson highlights without selecting them. */
-  highlighted: ReadonlySet<string> = $derived(new Set(this.look?.machine));
+  /** The machines that act in the selected step of what the viewer follows, or null unless they are stepping through it. */
+  spotlight = $state.raw<readonly string[] | null>(null);
+  /** Machines that a step or a lesson highlights without selecting them. */
+  highlighted: ReadonlySet<string> = $derived(new Set(this.spotlight ?? this.look?.machine));
+  /** This viewer's latest command. */
+  accepted = $state.raw<Accepted | null>(null);
   /** Set while the displayed run must not change. It starts a separate run for this viewer's command and returns whether that succeeded. */
   branchBeforeCommand = $state.raw<(() => Promise<boolean>) | null>(null);
   stepUnit = $state<StepUnit>('message');
@@ -140,9 +152,9 @@ export class AppState {
   /** Why the run is stalled although it is not paused, or "". */
   stallReason = $derived(stallText(this.condition));
 
-  /** Whether commands can be sent: the viewer is a connected driver at the live end. */
+  /** Whether commands can be sent: the viewer is a connected driver at the live end, or can continue in a branch. */
   canAct = $derived(
-    this.connection === 'connected' && this.canCreate && this.failure === null && !this.embedded && !this.testEnded && (this.branchBeforeCommand !== null || (this.driver && this.live && !this.stored && this.stallReason === '')),
+    this.connection === 'connected' && this.canCreate && this.failure === null && !this.embedded && !this.testEnded && (this.branchBeforeCommand !== null || (!this.live && !this.isTest) || (this.driver && this.live && !this.stored && this.stallReason === '')),
   );
 
   /** Why commands are disabled, or "". */
@@ -151,7 +163,7 @@ export class AppState {
     if (this.isStudent && !this.driver && this.loaded && this.connection === 'connected') return ui('actions-disabled-not-yours');
     if (this.testEnded) return formatMessage('refused', 'test-ended');
     if (this.stored) return ui('actions-disabled-in-recording');
-    if (!this.live) return ui('actions-disabled-in-past');
+    if (!this.live && this.isTest) return ui('actions-disabled-in-past');
     if (this.stallReason !== '') return this.stallReason;
     return ui(this.failure !== null ? 'actions-disabled-failed' : this.connection === 'lost' ? 'actions-disabled-disconnected' : this.loaded ? 'watching-only' : 'run-loading');
   });
@@ -244,8 +256,11 @@ export class AppState {
   async #send(command: Command, options: SendOptions): Promise<CommandResponse> {
     if (unbatch(command).some(({ type }) => this.allowedCommands?.includes(type) === false && !FREE_READS.includes(type)))
       return this.#refuse({ code: 'not-in-challenge', fields: {}, sentence: ui('challenge-not-allowed') });
-    const branches = this.branchBeforeCommand !== null;
-    if (this.branchBeforeCommand !== null && !(await this.branchBeforeCommand())) {
+    // At the last entry of a paused run, nothing would be left behind.
+    if (!this.live && this.driver && !this.stored && !this.playing && this.timeline.cursorSeq === this.timeline.headSeq) await this.seek(() => this.timeline.goLive());
+    const branch = this.branchBeforeCommand ?? (!this.live && this.canAct ? () => continueInBranch(this) : null);
+    const resumes = branch !== null && this.spotlight === null;
+    if (branch !== null && !(await branch())) {
       // While connected, the attempt to branch has already shown its own error.
       return this.connection === 'connected' ? { ok: false, refused: { code: 'no-branch', fields: {}, sentence: ui('command-not-sent') } } : this.#refuse({ code: 'not-connected', fields: {} });
     }
@@ -259,7 +274,8 @@ export class AppState {
       // The viewer has switched runs, so there is nothing to show or undo.
       if (timeline !== this.timeline) return response;
       if (!options.quiet) this.toasts.accepted(this, command, response, options);
-      if (branches) void this.pace({ playing: true });
+      this.accepted = { run: this.meta!.run, type: command.type, seq: response.seq };
+      if (resumes) void this.pace({ playing: true });
       return response;
     } catch {
       return this.#refuse({ code: 'no-answer', fields: {} });

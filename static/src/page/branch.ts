@@ -7,6 +7,8 @@ import { dialogs } from './dialogs.svelte';
 import { rememberOwnRun } from './own_runs';
 import { hasNavigatedAway } from './visit';
 
+const POLL_INTERVAL_MS = 20;
+
 let inFlight: Promise<void> | undefined;
 
 /**
@@ -16,6 +18,20 @@ let inFlight: Promise<void> | undefined;
 export function branchHere(app: AppState, playing = false, retry = (): unknown => branchHere(app, playing), seq = app.timeline.cursorSeq): Promise<void> {
   inFlight ??= createBranch(app, playing, retry, seq).finally(() => (inFlight = undefined));
   return inFlight;
+}
+
+/** Open a paused branch at the cursor, or at `seq`, and wait until it takes commands. Return whether it does. */
+export async function continueInBranch(app: AppState, retry?: () => unknown, seq?: number, onOpened?: () => void): Promise<boolean> {
+  const parent = app.meta?.run;
+  app.timeline.replay(false);
+  await branchHere(app, false, retry, seq);
+  const branch = app.meta?.run;
+  if (branch === undefined || branch === parent) return false;
+  onOpened?.();
+  // The branch is paused at this instant, so the command applies here however long it takes to load.
+  const isLoading = () => app.meta?.run === branch && (!app.loaded || app.stallReason !== '') && app.failure === null && app.connection !== 'refused';
+  while (isLoading()) await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+  return app.meta?.run === branch && app.canAct;
 }
 
 async function createBranch(app: AppState, playing: boolean, retry: () => unknown, seq: number): Promise<void> {
