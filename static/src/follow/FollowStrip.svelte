@@ -1,7 +1,246 @@
+<!--
+@component
+The steps of the followed write, election or task. It is one line while the user watches. While they step, it has the step's sentence,
+Next and Back.
+-->
 <script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import { formatMessage, type FieldsOf } from '../i18n';
+  import { useApp } from '../page/app.svelte';
+  import { keys } from '../page/keys.svelte';
+  import Icon from '../widgets/Icon.svelte';
   import { following } from './following.svelte';
+  import RuleCard from './RuleCard.svelte';
+  import { phasesOf, reasonOf, sentenceOf, titleOf } from './scene';
 
+  /** The strip has a band of its own. */
   let { padded = false }: { padded?: boolean } = $props();
+  const app = useApp();
+  const text = (code: string, fields: FieldsOf = {}): string => formatMessage('follow', code, fields);
+  const { story, step, stepping, index } = $derived(following);
+  const title = $derived((app.kind('task-number'), story ? titleOf(app.timeline.state, story, step) : ''));
+  const phases = $derived(story ? phasesOf(story, step) : []);
+  const hasNext = $derived((void app.tick, following.hasNext(app)));
+  const sentence = $derived((void title, story && step ? sentenceOf(app.timeline.state, story, step) : ''));
+  const ending = $derived(
+    story === null || hasNext
+      ? ''
+      : text(index < story.steps.length - 1 ? 'end-waiting' : `end-${story.state}`),
+  );
+
+  $effect(() => {
+    void [app.tick, app.accepted];
+    untrack(() => following.sync(app));
+  });
+
+  onMount(() => {
+    const options = { group: 'time', first: true, when: () => following.stepping } as const;
+    return keys.add([
+      { key: 'ArrowRight', label: text('key-next'), run: () => void following.move(app, 1), ...options },
+      { key: 'ArrowLeft', label: text('key-back'), run: () => void following.move(app, -1), ...options },
+    ]);
+  });
+
+  async function close(): Promise<void> {
+    if (stepping) await following.play(app);
+    following.close(app);
+  }
 </script>
 
-{#if following.subject !== null}<section class:padded data-follow></section>{/if}
+{#if following.active}
+  <section
+    class="follow"
+    class:padded
+    class:stepping
+    aria-label={text('label')}
+    data-follow={stepping ? 'stepping' : 'watching'}
+  >
+    {#if story === null}
+      <p class="title" role="status">
+        {following.problem || text('loading', { done_ppm: Math.floor(following.replayed * 100) * 10_000 })}
+      </p>
+    {:else}
+      <h2 class="title" {title}>{stepping ? text('title', { subject: title }) : title}</h2>
+      <ol>
+        {#each phases as { name, note, done, current, failed, election }, at (at)}
+          <li class:current class:done class:failed aria-current={current ? 'step' : undefined} title={note}>
+            <b>{at + 1} {name}{failed ? ' ✗' : done ? ' ✓' : ''}</b>
+            {#if stepping && election}
+              <button onclick={() => following.start(app, { kind: 'election', ...election })}>{note}</button>
+            {:else if stepping}<span>{note}</span>{/if}
+          </li>
+        {/each}
+      </ol>
+    {/if}
+    <div class="buttons">
+      {#if stepping}
+        <button class="big-button" disabled={index <= 0} onclick={() => following.move(app, -1)}>
+          ‹ {text('back')}
+        </button>
+        <button class="big-button next" disabled={!hasNext} onclick={() => following.move(app, 1)}>
+          {text('next')} ›
+        </button>
+        <button class="big-button" onclick={() => following.play(app)}>{text('play')}</button>
+      {:else if story?.steps.length}
+        <button class="big-button next" onclick={() => following.goTo(app, 0)}>{text('step-through')}</button>
+      {/if}
+      <button class="ib" aria-label={text('close')} onclick={close}><Icon name="cross" size={14} /></button>
+    </div>
+    {#if stepping}
+      <p class="sentence" aria-live="polite" data-step={step?.code ?? ''}>
+        {#if step}<b>{sentence}</b> {reasonOf(app.timeline.state, step.rule)}
+        {:else if story}{text('not-begun')}{/if}
+        <span>{ending}</span>
+      </p>
+      {#if following.cards === 0}<div class="card"><RuleCard inStrip /></div>{/if}
+    {/if}
+  </section>
+{/if}
+
+<style>
+  .follow {
+    display: grid;
+    grid-template-columns: auto auto auto;
+    align-items: center;
+    justify-content: end;
+    gap: 0 0.8em;
+    min-width: 0;
+    font-size: calc(14px * var(--zoom));
+  }
+  .stepping {
+    flex: 1 1 100%;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+  }
+  .padded {
+    flex: none;
+    padding: 0.3em 1.4em;
+    border-top: 1px solid var(--line);
+  }
+  h2.title {
+    max-width: 13em;
+    overflow: hidden;
+    font-size: 1em;
+    font-weight: 600;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  p.title {
+    grid-column: span 2;
+    color: var(--ink-2);
+  }
+  ol,
+  .buttons {
+    display: flex;
+    align-items: center;
+    gap: 0.4em;
+  }
+  li {
+    padding: 0.1em 0.4em;
+    border: 1px solid transparent;
+    border-radius: var(--r-2);
+    color: var(--ink-3);
+    line-height: 1.25;
+    white-space: nowrap;
+  }
+  li b {
+    font-weight: 600;
+  }
+  .stepping li {
+    flex: 1 1 0;
+    display: grid;
+    align-content: center;
+    min-width: min-content;
+    max-width: 13em;
+    height: 2.9em;
+    padding-inline: 0.6em;
+    border-color: var(--line);
+  }
+  li :is(span, button) {
+    color: var(--ink-2);
+    text-align: left;
+  }
+  li button {
+    text-decoration: underline;
+  }
+  .done,
+  .current {
+    color: var(--ink);
+  }
+  .follow .current {
+    border-color: var(--highlight);
+    background: var(--highlight-soft);
+  }
+  .failed b {
+    color: var(--bad);
+  }
+  .big-button {
+    height: 2.2em;
+  }
+  .next:enabled,
+  .next:hover:enabled {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--surface);
+  }
+  .sentence,
+  .card {
+    grid-column: 1 / -1;
+  }
+  .sentence {
+    align-content: center;
+    min-height: 2.15em;
+    font-size: 1.07em;
+    line-height: 1.075;
+  }
+  .sentence b {
+    font-weight: 600;
+  }
+  .sentence span {
+    color: var(--ink-2);
+  }
+  /* Beside a lesson's text and on small screens, the phases have a row of their own. */
+  .padded.stepping ol {
+    grid-area: 2 / 1 / auto / -1;
+    margin-top: 0.2em;
+  }
+  .padded.stepping .buttons {
+    grid-column: 3;
+  }
+  @media (max-width: 1023px) {
+    .follow {
+      flex: 1 1 100%;
+      grid-template-columns: minmax(0, 1fr) auto;
+      row-gap: 0.2em;
+      padding-block: 0.3em;
+    }
+    .padded {
+      flex: none;
+      padding-inline: 0.7em;
+    }
+    .follow ol {
+      grid-area: 2 / 1 / auto / -1;
+      flex-wrap: wrap;
+      gap: 0.1em;
+    }
+    .follow.follow :is(.buttons, p.title) {
+      grid-column: auto;
+    }
+    .follow li {
+      flex: 1 1 auto;
+      height: auto;
+      padding-inline: 0.15em;
+      text-align: center;
+    }
+    li :is(span, button) {
+      display: none;
+    }
+    .big-button {
+      padding-inline: 0.6em;
+    }
+    .sentence {
+      min-height: 3.6em;
+      font-size: 1em;
+      line-height: 1.2;
+    }
+  }
+</style>

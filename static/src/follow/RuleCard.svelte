@@ -1,5 +1,165 @@
+<!--
+@component
+The rule that a node applied in the selected step, as pseudocode with the actual values. Source shows the Python that ran.
+-->
 <script lang="ts">
+  import { onMount } from 'svelte';
+  import { formatMessage } from '../i18n';
+  import { useApp } from '../page/app.svelte';
+  import Dialog from '../widgets/Dialog.svelte';
   import { following } from './following.svelte';
+  import { codeOf } from './scene';
+
+  /** The card is part of the strip, because the stage has no place for it. */
+  let { inStrip = false }: { inStrip?: boolean } = $props();
+  const MARKS: Readonly<Record<string, string>> = { holds: '✓', fails: '✗' };
+  const app = useApp();
+  const applied = $derived(following.step?.rule);
+  const sources = $derived(
+    (applied?.sources ?? []).flatMap((id) => following.story?.sources.filter((one) => one.id === id) ?? []),
+  );
+  let showsSource = $state(false);
+
+  onMount(() => {
+    if (inStrip) return;
+    following.cards++;
+    return () => following.cards--;
+  });
 </script>
 
-{#if following.stepping}<section class="rule"></section>{/if}
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<section
+  class="rule"
+  tabindex="0"
+  aria-label={formatMessage('rule', 'label')}
+  data-rule={applied?.name ?? ''}
+>
+  {#if applied}
+    <header>
+      <h3>{formatMessage('rule', 'title', { node: applied.node })}</h3>
+      <span class:modified={applied.modified}>
+        {applied.modified
+          ? formatMessage('rule', 'planted')
+          : applied.lines.findLast(({ values }) => values)?.source}
+      </span>
+      <button onclick={() => (showsSource = true)}>{formatMessage('rule', 'source')}</button>
+    </header>
+    {#each codeOf(app.timeline.state, applied) as { text, values, indented, state } (text)}
+      <p class={state} class:indented data-state={state}>
+        <span>{text}</span>{#if values}<b>{values} {MARKS[state] ?? ''}</b>{/if}
+      </p>
+    {/each}
+  {:else}<p class="skipped">{formatMessage('rule', 'no-rule')}</p>{/if}
+</section>
+
+{#if showsSource && applied}
+  <Dialog
+    wide
+    title={formatMessage('rule', 'source-title', { node: applied.node })}
+    onclose={() => (showsSource = false)}
+  >
+    {#each sources as { id, name, text, planted } (id)}
+      <h3 class="function">
+        {name} <span>{id}</span>
+        {#if planted}<span class="modified">{formatMessage('rule', 'planted')}</span>{/if}
+      </h3>
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <pre tabindex="0">{text}</pre>
+    {/each}
+  </Dialog>
+{/if}
+
+<style>
+  .rule {
+    flex: none;
+    height: 9.3em;
+    margin-block: 0.3em;
+    padding: 0.25em 0.4em;
+    border: 1px solid var(--line);
+    border-radius: var(--r-3);
+    overflow-y: auto;
+    line-height: 1.36;
+  }
+  header,
+  p {
+    display: flex;
+    column-gap: 0.8em;
+    padding-inline: 0.4em;
+  }
+  h3 {
+    font-size: 1em;
+    font-weight: 600;
+  }
+  header h3,
+  header button {
+    flex: none;
+  }
+  header span {
+    flex: 1;
+    overflow: hidden;
+    text-align: right;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  header span,
+  .function span {
+    color: var(--ink-3);
+    font-weight: 400;
+  }
+  header button {
+    color: var(--p2);
+    text-decoration: underline;
+  }
+  p {
+    flex-wrap: wrap;
+    border-radius: var(--r-1);
+  }
+  p b {
+    margin-left: auto;
+    font-weight: 600;
+    text-align: right;
+  }
+  .indented {
+    padding-left: 1.8em;
+  }
+  .skipped {
+    color: var(--ink-3);
+  }
+  .taken {
+    background: var(--highlight-soft);
+    font-weight: 600;
+  }
+  .taken span::before {
+    content: '▸ ';
+  }
+  .fails b,
+  :is(header, .function) .modified {
+    color: var(--bad);
+  }
+  .function {
+    margin-block: var(--s-3) var(--s-1);
+    overflow-wrap: anywhere;
+  }
+  pre {
+    flex: none;
+    margin: 0;
+    padding: var(--s-2);
+    border-radius: var(--r-2);
+    background: var(--surface-2);
+    font: var(--t-13) / 1.45 var(--font-data);
+    overflow-x: auto;
+  }
+  @media (max-width: 700px) {
+    .rule {
+      height: auto;
+    }
+  }
+  @media (pointer: coarse) {
+    header {
+      align-items: center;
+    }
+    header button {
+      min-height: var(--hit);
+    }
+  }
+</style>

@@ -1,25 +1,229 @@
 /** The write, task or election that this viewer follows. */
-import type { AppState } from '../page/app.svelte';
+import type { FollowedModel, FollowedStep } from '../contract/rest.gen';
+import { isBallot } from '../i18n';
+import { nodesOf } from '../model/state';
+import type { Accepted, AppState } from '../page/app.svelte';
+import { isRecorded } from '../page/steps';
+import { getReplayed } from './requests';
 
 export type Subject =
-  | { kind: 'slot'; slot: number; node?: string }
+  | { kind: 'slot'; slot: number; node: string }
   | { kind: 'pod'; id: string }
-  | { kind: 'election'; node: string };
+  | { kind: 'election'; node: string; round?: number };
+
+type Query = Readonly<Record<string, string | number>>;
+
+const ELECTIONS = ['time-out-node', 'propose-value'];
+const WRITES = ['put-key', 'delete-key', 'append-key', 'compare-and-set', 'submit-tasks'];
+/** In a longer run, the strip opens only on request, because the first re-execution takes seconds. */
+const OFFERED_ENTRIES_MAX = 500_000;
+/** An unfinished story is requested again when the run comes this close to its end. */
+const MARGIN_US = 1_000_000;
+
+function queryOf({ timeline }: AppState, subject: Subject): Query {
+  const at = { at_us: timeline.nowUs };
+  if (subject.kind === 'pod') return { pod: subject.id, ...at };
+  if (subject.kind === 'election')
+    return { node: subject.node, ...(subject.round ? { round: subject.round } : at) };
+  const votes = [...timeline.state.kind('vote').values()].filter(({ slot }) => slot === subject.slot);
+  const { ballot } = votes.find(({ node }) => node === subject.node) ?? votes[0] ?? {};
+  return { slot: subject.slot, ...(isBallot(ballot) ? { round: ballot[0], node: ballot[1] } : {}) };
+}
 
 class Following {
-  subject = $state.raw<Subject | null>(null);
-  /** Whether a step is selected. */
+  /** Whether anything is followed. */
+  active = $state(false);
+  story = $state.raw<FollowedModel | null>(null);
+  /** Why there is no story, or "". */
+  problem = $state('');
+  /** The share of the run that the server has re-executed, while it is catching up. */
+  replayed = $state(0);
+  /** The user moves by Next and Back. Otherwise they watch, and nothing is dimmed. */
   stepping = $state(false);
-  #related = $state.raw<ReadonlySet<string> | null>(null);
+  /** The last step at or before the cursor, or -1. */
+  index = $state(-1);
+  /** The number of rule cards on the stage. Without one, the strip shows the rule. */
+  cards = $state(0);
+  step: FollowedStep | undefined = $derived(this.story?.steps[this.index]);
 
-  start(_app: AppState, subject: Subject): void {
-    this.subject = subject;
-  }
+  #query: Query = {};
+  #run = '';
+  #request: Promise<void> | undefined;
+  /** The position up to which the log has been searched for commands. */
+  #scannedSeq = -1;
+  /** The first command that the story does not take into account. */
+  #staleSeq = Infinity;
+  /** The step to which the run was asked to advance. The picture takes a moment to get there. */
+  #targetSeq = -1;
+  /** Where a recording was when the user began to step. */
+  #homeUs = 0;
+  #offered: Accepted | null = null;
+  #machines: ReadonlySet<string> = new Set();
+  #related = $derived.by(() => {
+    const { story, step } = this;
+    if (!this.stepping || story === null || step === undefined) return null;
+    const actors = story.steps.slice(0, this.index + 1).flatMap(({ nodes }) => nodes);
+    return {
+      node: new Set([...this.#machines, ...actors]),
+      message: new Set(story.messages.map(String)),
+      slot: new Set(step.slots.map(String)),
+      pod: new Set([step.pod]),
+    };
+  });
 
   /** Return whether something on the stage is unrelated to the selected step. */
   dims(kind: 'node' | 'message' | 'slot' | 'pod', id: string | number): boolean {
-    return this.#related !== null && !this.#related.has(`${kind} ${id}`);
+    const related = this.#related?.[kind];
+    // An election compares whole logs.
+    if (kind === 'slot' && related?.size === 0 && this.story?.subject.kind === 'election') return false;
+    return related !== undefined && !related.has(String(id));
+  }
+
+  /** Follow something on the stage, from its first step. */
+  start(app: AppState, subject: Subject): void {
+    const query = queryOf(app, subject);
+    void this.#open(app, query).then(() => this.#query === query && this.goTo(app, 0));
+  }
+
+  #open(app: AppState, query: Query): Promise<void> {
+    this.#query = query;
+    this.#run = app.meta?.run ?? '';
+    this.#machines = new Set(nodesOf(app.timeline.state, 'storage'));
+    this.active = true;
+    this.story = null;
+    this.index = this.#targetSeq = -1;
+    this.replayed = 0;
+    return this.#refresh(app);
+  }
+
+  close(app: AppState): void {
+    this.active = this.stepping = false;
+    this.story = app.spotlight = null;
+    this.#query = {};
+    this.#request = undefined;
+  }
+
+  #refresh(app: AppState): Promise<void> {
+    this.#scannedSeq = app.timeline.headSeq;
+    const isWanted = ({ replayed }: FollowedModel): boolean => {
+      if (this.#request === request) this.replayed = replayed / Math.max(replayed, app.timeline.headSeq, 1);
+      return this.#request === request;
+    };
+    const request: Promise<void> = getReplayed(this.#run, 'follow', this.#query, isWanted)
+      .then((story) => {
+        if (story === undefined) return;
+        [this.story, this.problem, this.#staleSeq, this.#request] = [story, '', Infinity, undefined];
+        this.sync(app);
+      })
+      .catch((error: unknown) => {
+        if (this.#request !== request) return;
+        [this.story, this.#request] = [null, undefined];
+        this.problem = error instanceof Error ? error.message : String(error);
+      });
+    this.problem = '';
+    return (this.#request = request);
+  }
+
+  /** Keep up with the cursor, the run and its commands. Called whenever the page has changed. */
+  sync(app: AppState): void {
+    if (!app.loaded || app.meta === null) return;
+    if (this.active && app.meta.run !== this.#run) this.#changeRun(app, app.meta.run, app.meta.parent);
+    if (app.accepted !== this.#offered) this.#onAccepted(app, (this.#offered = app.accepted));
+    const { story } = this;
+    if (story === null) return;
+    const { live, playing, cursorSeq, headSeq, headUs } = app.timeline;
+    const command = this.#nextCommand(app, story.last_command);
+    if (command !== undefined) this.#invalidate(app, command);
+    else if (
+      story.state === 'open' &&
+      headUs > story.until_us - MARGIN_US &&
+      this.#request === undefined &&
+      playing
+    )
+      void this.#refresh(app);
+    if (!live || cursorSeq >= this.#targetSeq) this.#targetSeq = -1;
+    const position = this.#targetSeq <= headSeq ? Math.max(cursorSeq, this.#targetSeq) : cursorSeq;
+    this.index = story.steps.findLastIndex(({ seq }) => seq <= position && seq < this.#staleSeq);
+    if (live && playing) this.stepping = false;
+    const nodes = this.stepping ? (this.step?.nodes ?? []) : null;
+    if (nodes?.join() !== app.spotlight?.join()) app.spotlight = nodes;
+  }
+
+  /** A branch shares the subject if it starts after the subject's first step. */
+  #changeRun(app: AppState, run: string, parent: string | undefined): void {
+    if (parent !== this.#run || this.index < 0) return this.close(app);
+    this.#run = run;
+    this.#targetSeq = -1;
+    this.#invalidate(app, app.timeline.headSeq + 1);
+  }
+
+  #invalidate(app: AppState, seq: number): void {
+    this.#staleSeq = Math.min(this.#staleSeq, seq);
+    void this.#refresh(app);
+  }
+
+  /** Return the position of a command that has arrived since the last call, if it is later than `known`. */
+  #nextCommand({ timeline }: AppState, known: number): number | undefined {
+    while (this.#scannedSeq < timeline.headSeq) {
+      const seq = ++this.#scannedSeq;
+      // An entry that was not streamed may have been a command.
+      if (seq > known && (timeline.entry(seq)?.[3][0] ?? 'command-taken') === 'command-taken') return seq;
+    }
+    return undefined;
+  }
+
+  /** Follow this viewer's command, unless it interferes with a subject whose outcome is still open. */
+  #onAccepted(app: AppState, accepted: Accepted | null): void {
+    if (accepted === null || accepted.run !== app.meta?.run) return;
+    const { type, seq } = accepted;
+    const isOpen = this.story !== null && this.step?.settled === false;
+    const starts = WRITES.includes(type) ? !(isOpen && this.stepping) : ELECTIONS.includes(type) && !isOpen;
+    if (starts && !app.isNeutral && seq < OFFERED_ENTRIES_MAX) {
+      void this.#open(app, { command: seq });
+    } else if (this.story !== null && seq > this.story.last_command) this.#invalidate(app, seq);
+  }
+
+  /** Return whether there is a next step, and this viewer can get there. */
+  hasNext(app: AppState): boolean {
+    const next = this.story?.steps[this.index + 1];
+    return next !== undefined && (next.seq <= app.timeline.headSeq || mayAdvance(app));
+  }
+
+  /** Move by one step. A command may have changed what follows, so wait for the steps that take it into account. */
+  async move(app: AppState, by: 1 | -1): Promise<void> {
+    while (this.#request !== undefined && this.#staleSeq < Infinity) await this.#request;
+    const requested = this.story?.steps.findIndex(({ seq }) => seq === this.#targetSeq) ?? -1;
+    await this.goTo(app, Math.max(this.index, requested) + by);
+  }
+
+  /** Pause, and show a step. If it has not happened yet, advance the run to it. */
+  async goTo(app: AppState, index: number): Promise<void> {
+    const step = this.story?.steps[index];
+    const { timeline } = app;
+    if (step === undefined) return;
+    if (!this.stepping) this.#homeUs = timeline.nowUs;
+    timeline.replay(false);
+    if (step.seq <= timeline.headSeq) {
+      if (timeline.playing && mayAdvance(app)) void app.pace({ playing: false });
+      await app.seek(() => timeline.seekSeq(step.seq));
+    } else if (mayAdvance(app)) {
+      this.#targetSeq = step.seq;
+      timeline.goLive();
+      void app.pace({ playing: false, step: step.seq });
+    }
+    this.stepping = true;
+    this.sync(app);
+  }
+
+  /** Stop stepping. A live run plays on from its end, and a recording returns to where it was. */
+  async play(app: AppState): Promise<void> {
+    this.stepping = false;
+    app.spotlight = null;
+    await app.seek(() => (isRecorded(app) ? app.timeline.seekUs(this.#homeUs) : app.timeline.goLive()));
+    if (mayAdvance(app)) await app.pace({ playing: true });
   }
 }
+
+const mayAdvance = (app: AppState): boolean => app.driver && !isRecorded(app);
 
 export const following = new Following();

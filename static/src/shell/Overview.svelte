@@ -84,14 +84,16 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
     </section>
     {#if app.loaded && attempt.challenge !== null}<div class="goal"><AttemptBand /></div>{/if}
     {#if details}<DetailsBar /><Panel region="panel" /><Panel region="side" />{/if}
-    <div class="controls">
-      {#if app.loaded && following.subject !== null}<FollowStrip />
-      {:else if app.loaded}
+    <div class="controls" class:following={following.active} class:stepping={following.stepping}>
+      {#if app.loaded}
         {#if app.isTest}<div class="verdict"><Verdict /></div>{/if}
         <div class="narration" data-narration>
-          {#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status />{/if}
+          {#if !following.stepping}
+            {#if app.isNeutral || guideOf(app) !== undefined}<Caption />{:else}<Status />{/if}
+          {/if}
+          <FollowStrip />
         </div>
-        {#if app.isNeutral}<Summary />{:else}<QuickActions />{/if}
+        {#if app.isNeutral}<Summary />{:else if !following.stepping}<QuickActions />{/if}
       {/if}
       <Toasts />
     </div>
@@ -182,6 +184,24 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   .controls :global(.toasts) {
     bottom: 7px;
     max-width: calc(100% - 640px * var(--zoom));
+  }
+  .following > .narration {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: var(--s-4);
+  }
+  .following > .narration > :global(:not(.follow)) {
+    flex: 1 1 22em;
+    min-width: 0;
+  }
+  .stepping.controls {
+    padding-bottom: 0;
+  }
+  @media (min-width: 1024px) {
+    /* Notices must not cover Next and Back. */
+    .stepping.controls :global(.toasts) {
+      bottom: -43px;
+    }
   }
   .properties {
     grid-area: properties;

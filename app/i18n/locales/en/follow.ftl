@@ -1,0 +1,149 @@
+follow-label = Steps
+follow-title = Following { $subject }
+follow-loading = Replaying the run ({ $done_ppm })…
+follow-step-through = Step through
+follow-next = Next
+follow-back = Back
+follow-play = Just play
+follow-close = Stop following
+follow-key-next = Next step of what you follow
+follow-key-back = Previous step of what you follow
+follow-not-begun = It has not begun at this moment.
+follow-end-finished = That was the last step.
+follow-end-open = Nothing else will happen to it soon, unless you act.
+follow-end-cut = Later steps are not shown, because there are too many events.
+follow-end-waiting = The next step has not happened yet.
+follow-task = task { $name }
+follow-new-task = the new task
+follow-election-of = { $node }'s election
+follow-paxos-first-entry = the new leader's no-op
+follow-raft-first-entry = the new leader's no-op
+
+## The algorithms' phases
+
+follow-paxos-phase-1 = Prepare
+follow-paxos-phase-2 = Promise
+follow-paxos-phase-3 = Accept
+follow-paxos-phase-4 = Decide
+follow-paxos-phase-5 = Learn
+follow-raft-phase-1 = Campaign
+follow-raft-phase-2 = Vote
+follow-raft-phase-3 = Append
+follow-raft-phase-4 = Commit
+follow-raft-phase-5 = Apply
+follow-kubernetes-phase-1 = Submit
+follow-kubernetes-phase-2 = Schedule
+follow-kubernetes-phase-3 = Run
+follow-kubernetes-phase-4 = Report
+follow-note-at-election = done at election
+follow-paxos-note-votes = { $count } given, { $needed } needed
+follow-raft-note-votes = { $count } given, { $needed } needed
+follow-note-copies = { $count } stored, { $needed } needed
+follow-note-replies = { $count } of { $needed } replies
+follow-note-learned = { $count } of { $of }
+follow-note-failed = failed
+follow-note-lost = lost
+follow-note-node = on { $node }
+follow-note-unschedulable = no node fits
+follow-note-state = { NAME($state) }
+
+## Faults
+
+follow-event = { $text }.
+follow-duplicated = A copy of { $node }'s message to { $to } is on its way.
+follow-message-dropped = The { $kind } message from { $src } to { $dst } was lost{ $reason ->
+    [cut] {" "}at a cut link
+    [down] , because { $dst } is down
+    [crash] {" "}when { $dst } crashed
+   *[other] {""}
+  }.
+follow-message-moved = The { $kind } message from { $src } to { $dst } will arrive at another time.
+follow-message-stopped = The { $kind } message from { $src } to { $dst } is held until you release it.
+
+## The client
+
+follow-requested = Client { $node } is asked for { $value }.
+follow-sent = Client { $node } sends { $value } to { $to }.
+follow-retried = Client { $node } sends { $value } again, to { $to }.
+follow-redirect = { $node } is not the leader, so it turns { $to } away{ OPTIONAL($leader, before: " and refers it to ") }.
+follow-busy = { $node } cannot take { $value } yet, and tells { $to } to try again.
+follow-answered = Client { $node } receives the response to { $value }: { NAME($status) }.
+follow-gave-up = Client { $node } stops waiting. It cannot know whether { $value } will take effect.
+
+## Elections
+
+follow-prevote = { $node } timed out. Pre-vote is on, so it first asks whether the others would vote for it.
+follow-prevote-granted = { $node } would vote for { $to }.
+follow-prevote-refused = { $node } would not vote for { $to }.
+follow-prevote-lost = Too many replicas refused { $node }'s pre-vote, so it starts no election.
+follow-prevote-ended = { $node } hears from the leader { $leader }, and abandons its pre-vote.
+follow-paxos-campaign = { $node } starts phase 1 with ballot { ROUND($ballot) }.
+follow-raft-campaign = { $node } becomes a candidate in term { ROUND($ballot) }.
+follow-paxos-asked = { $node } has saved ballot { ROUND($ballot) }, and sends prepare to the acceptors.
+follow-raft-asked = { $node } has voted for itself, and sends RequestVote to the others.
+follow-paxos-asked-again = { $node } sends prepare again to those that have not promised.
+follow-raft-asked-again = { $node } sends RequestVote again to those that have not voted for it.
+follow-paxos-granted = { $node } promises ballot { ROUND($ballot) } to { $to }.
+follow-raft-granted = { $node } votes for { $to } in term { ROUND($ballot) }.
+follow-paxos-refused = { $node } rejects ballot { ROUND($ballot) } of { $to }.
+follow-raft-refused = { $node } refuses to vote for { $to }.
+follow-paxos-vote-arrived = { $node } receives { $sender }'s promise.
+follow-raft-vote-arrived = { $node } receives { $sender }'s vote.
+follow-refusal-arrived = { $node } receives { $sender }'s refusal.
+follow-cannot-win = { $node } has lost the election in term { ROUND($ballot) }: { $refusers } refused it. Go back to see why.
+follow-paxos-failed-outbid = { $node } learns of a higher ballot, and gives up ballot { ROUND($ballot) }.
+follow-raft-failed-outbid = { $node } learns of a later term or another leader, and gives up its election.
+follow-paxos-failed-no-quorum = { $node } did not get enough promises for ballot { ROUND($ballot) } in time.
+follow-raft-failed-no-quorum = { $node } did not get enough votes in term { ROUND($ballot) } in time.
+follow-paxos-elected = { $log ->
+    [yes] { $node } becomes the leader of ballot { ROUND($ballot) }.
+   *[no] { $node } has enough promises, and asks the acceptors to accept { $value }.
+  }
+follow-raft-elected = { $node } becomes the leader of term { ROUND($ballot) }.
+
+## Replication
+
+follow-paxos-proposed = { $node } puts { $value } in slot { $slot }, and sends accept to the others.
+follow-raft-proposed = { $node } appends { $value } at index { $slot }, and sends AppendEntries to the others.
+follow-paxos-adopted = The new leader { $node } finds { $value } in slot { $slot }, and proposes it again with ballot { ROUND($ballot) }.
+follow-raft-adopted = { $node }, the leader of term { ROUND($ballot) }, has { $value } in its log and sends it on.
+follow-adopted-other = { $node } has enough promises, but must propose { $other } instead of { $value }.
+follow-resent = { $node } has no confirmation from { $to }, and sends { $value } again.
+follow-paxos-stored = { $node } accepts the value{ OPTIONAL($slot, before: " in slot ") }, and stores it on disk.
+follow-raft-stored = { $node } stores { $value } at index { $slot }.
+follow-rejected = { $node } rejects { $to }'s request to store { $value }.
+follow-reply-arrived = { $node } learns that { $sender } has stored it.
+follow-paxos-chosen = { $log ->
+    [yes] { $value } is chosen in slot { $slot }: { $node } has the votes of { $voters }.
+   *[no] The value is chosen: { $node } has the votes of { $voters }.
+  }
+follow-raft-chosen = { $node } commits { $value }: it is on { $voters }.
+follow-paxos-lost = { $other } is chosen in slot { $slot } instead, so { $value } is lost there.
+follow-raft-lost = { $other } is committed at index { $slot } instead, so { $value } is lost there.
+follow-contradicted = { $node } decides on { $other } where { $value } was already decided. That breaks the protocol's guarantee.
+follow-overwritten = { $node } overwrites { $value } with { $other }.
+follow-removed = { $node } removes { $value }, because its log conflicts with the leader's.
+follow-superseded = { $node } learns of the value that was decided instead, and ignores its copy of { $value }.
+follow-paxos-learned = { $log ->
+    [yes] { $node } learns that { $value } is chosen, and applies it.
+   *[no] { $node } learns the chosen value, and saves it.
+  }
+follow-raft-learned = { $node } learns that { $value } is committed, and applies it.
+follow-learned-snapshot = { $node } receives a snapshot that includes { $value }.
+
+## Tasks
+
+follow-submitted = The API server receives the task, and passes it to the storage nodes.
+follow-submission-retried = The API server sends the task to { $to }.
+follow-object-stored = The storage nodes have committed the task's { $kind }. Its controller creates a pod next.
+follow-queued = { $value } is committed to the log, and joins the scheduler's queue.
+follow-pinned = { $value } is committed to the log. It names { $node }, so it skips the scheduler.
+follow-replaced = { $value } replaces the lost pod, and joins the scheduler's queue.
+follow-picked = The scheduler on { $node } picks { $target }, and proposes the binding as entry { $slot }.
+follow-bound = The binding is committed: { $value } belongs to { $node }.
+follow-unschedulable = { $value } fits on no node, so it waits in the queue.
+follow-started = The kubelet on { $node } starts { $value }.
+follow-restarted = The kubelet on { $node } restarts a container of { $value }.
+follow-reporting = The kubelet on { $node } reports the state of { $value } to { $to }.
+follow-reported = The state of { $value } is committed to the log: { NAME($state) }.
+follow-deleted = { $value } is deleted.

@@ -1,0 +1,122 @@
+rule-label = Rule
+rule-title = The rule that { $node } applied
+rule-no-rule = No node applies a rule in this step.
+rule-source = Source
+rule-source-title = The Python that { $node } ran
+rule-planted = planted bug
+rule-modified = A planted bug's code ran here, so the rule may not have been followed. See Source.
+rule-none = none
+
+## Paxos. Each rule has a heading (on), numbered conditions with their values, two branches, and reasons (yes, no).
+
+rule-paxos-promise-on = on prepare(ballot):
+rule-paxos-promise-1 = if ballot ≥ promised:
+rule-paxos-promise-1-values = { $ballot } ≥ { $promised }
+rule-paxos-promise-then = promised = ballot; reply with accepted values
+rule-paxos-promise-else = else: reply rejected
+rule-paxos-promise-yes = It had promised no higher ballot.
+rule-paxos-promise-1-no = It has already promised the higher ballot { $promised }.
+rule-paxos-elect-on = on promise:
+rule-paxos-elect-1 = if promises ≥ quorum:
+rule-paxos-elect-1-values = { $promises } ≥ { $quorum }
+rule-paxos-elect-then = start phase 2
+rule-paxos-elect-else = else: wait
+rule-paxos-elect-yes = It has { $promises } promises, a quorum.
+rule-paxos-elect-1-no = It has { $promises } of the { $quorum } that it needs.
+rule-paxos-adopt-on = for each accepted value in the promises:
+rule-paxos-adopt-1 = if its ballot > the highest so far:
+rule-paxos-adopt-1-values = { $value }: { $ballot } > { $highest }
+rule-paxos-adopt-then = propose this value, not a new one
+rule-paxos-adopt-else = else: ignore it
+rule-paxos-adopt-yes = An acceptor had accepted { $value }, so it might already be chosen.
+rule-paxos-accept-on = on accept(ballot, value):
+rule-paxos-accept-1 = if ballot ≥ promised:
+rule-paxos-accept-1-values = { $ballot } ≥ { $promised }
+rule-paxos-accept-then = store the value; reply accepted
+rule-paxos-accept-else = else: reply rejected
+rule-paxos-accept-yes = It had promised no higher ballot.
+rule-paxos-accept-1-no = It has promised the higher ballot { $promised }.
+rule-paxos-decide-on = on accepted(ballot):
+rule-paxos-decide-1 = if votes in this ballot ≥ quorum:
+rule-paxos-decide-1-values = { $votes } ≥ { $quorum }
+rule-paxos-decide-then = the value is chosen
+rule-paxos-decide-else = else: wait
+rule-paxos-decide-1-no = It has { $votes } of the { $quorum } votes that it needs.
+rule-paxos-learn-on = when the leader says that a slot is chosen:
+rule-paxos-learn-1 = if my vote is from the leader's ballot:
+rule-paxos-learn-1-values = { $accepted } = { $ballot }
+rule-paxos-learn-then = my value is the chosen one
+rule-paxos-learn-else = else: fetch the chosen value
+rule-paxos-prevote-on = on pre-vote(ballot):
+rule-paxos-prevote-1 = if no recent leader, and ballot > promised:
+rule-paxos-prevote-1-values = { $leads ->
+    [yes] it is the leader
+   *[no] last contact { $silent_us } ago, timeout { $timeout_us }; { $ballot } > { $promised }
+  }
+rule-paxos-prevote-then = reply yes
+rule-paxos-prevote-else = else: reply no
+rule-paxos-prevote-1-no = A replica refuses while it has a working leader, or if the ballot is too low.
+
+## Raft
+
+rule-raft-vote-on = on RequestVote(term, lastLogTerm, lastLogIndex):
+rule-raft-vote-1 = if I may still vote in this term
+rule-raft-vote-1-values = term { $term }; mine { $currentTerm }, votedFor { $votedFor }
+rule-raft-vote-2 = and its log is as up to date (term, index):
+rule-raft-vote-2-values = ({ $lastLogTerm }, { $lastLogIndex }) ≥ ({ $ownTerm }, { $ownIndex })
+rule-raft-vote-then = save the vote; reply granted
+rule-raft-vote-else = else: reply refused
+rule-raft-vote-yes = It had voted for nobody else in this term, and the candidate's log is up to date.
+rule-raft-vote-1-no = It is already in term { $currentTerm }, with its vote for { $votedFor }.
+rule-raft-vote-2-no = The candidate's log is behind: it ends at index { $lastLogIndex } in term { $lastLogTerm }, and the voter's at index { $ownIndex } in term { $ownTerm }.
+rule-raft-elect-on = on a granted vote:
+rule-raft-elect-1 = if votes ≥ majority:
+rule-raft-elect-1-values = { $votes } ≥ { $majority }
+rule-raft-elect-then = become leader; append a no-op
+rule-raft-elect-else = else: wait
+rule-raft-elect-yes = It has { $votes } votes, a majority.
+rule-raft-elect-1-no = It has { $votes } of the { $majority } that it needs.
+rule-raft-append-on = on AppendEntries(term, prevLogIndex, prevLogTerm):
+rule-raft-append-1 = if term ≥ currentTerm
+rule-raft-append-1-values = { $term } ≥ { $currentTerm }
+rule-raft-append-2 = and log[prevLogIndex].term = prevLogTerm:
+rule-raft-append-2-values = at { $prevLogIndex }: { $ownTerm } = { $prevLogTerm }
+rule-raft-append-then = remove conflicting entries; append; reply success
+rule-raft-append-else = else: reply failure
+rule-raft-append-yes = Its log matches the leader's up to index { $prevLogIndex }.
+rule-raft-append-1-no = The sender's term { $term } is over: this replica is in term { $currentTerm }.
+rule-raft-append-2-no = It has no entry of term { $prevLogTerm } at the preceding index, { $prevLogIndex }.
+rule-raft-commit-on = on a reply, with N = the highest index on a majority:
+rule-raft-commit-1 = if N > commitIndex
+rule-raft-commit-1-values = { $N } > { $commitIndex }
+rule-raft-commit-2 = and log[N].term = currentTerm:
+rule-raft-commit-2-values = { $entryTerm } = { $currentTerm }
+rule-raft-commit-then = commitIndex = N
+rule-raft-commit-else = else: wait
+rule-raft-commit-1-no = As far as it knows, a majority has only the entries up to index { $N }.
+rule-raft-commit-2-no = A majority has the entry, but it is from term { $entryTerm }. A leader counts copies only for entries of its own term.
+rule-raft-learn-on = on AppendEntries(leaderCommit):
+rule-raft-learn-1 = commitIndex = min(leaderCommit, last match)
+rule-raft-learn-1-values = min({ $leaderCommit }, { $lastMatch }) = { $commitIndex }
+rule-raft-learn-then = apply the entries up to commitIndex
+rule-raft-prevote-on = on PreVote(term, lastLogTerm, lastLogIndex):
+rule-raft-prevote-1 = if term is new and its log up to date
+rule-raft-prevote-1-values = { $term } > { $currentTerm }, ({ $lastLogTerm }, { $lastLogIndex }) ≥ ({ $ownTerm }, { $ownIndex })
+rule-raft-prevote-2 = and no leader is known to work:
+rule-raft-prevote-2-values = { $leads ->
+    [yes] it is the leader
+   *[no] last contact { $silent_us } ago, timeout { $timeout_us }
+  }
+rule-raft-prevote-then = reply yes
+rule-raft-prevote-else = else: reply no
+rule-raft-prevote-1-no = The candidate's term or log is behind its own.
+rule-raft-prevote-2-no = A replica refuses while it has a working leader.
+
+## Kubernetes
+
+rule-schedule-on = for each node:
+rule-schedule-filter = if a filter rejects it: skip it
+rule-schedule-score = else: score it
+rule-schedule-then = bind to a node with the highest score
+rule-schedule-else = no node is left: the pod waits
+rule-insufficient = { $reason } (needs { $needed }, { $free } free)

@@ -1,0 +1,149 @@
+follow-label = 步骤
+follow-title = 跟踪 { $subject }
+follow-loading = 正在重放运行（{ $done_ppm }）…
+follow-step-through = 逐步查看
+follow-next = 下一步
+follow-back = 上一步
+follow-play = 直接播放
+follow-close = 停止跟踪
+follow-key-next = 跟踪对象的下一步
+follow-key-back = 跟踪对象的上一步
+follow-not-begun = 此刻它还没有开始。
+follow-end-finished = 这是最后一步。
+follow-end-open = 除非你采取操作，它短时间内不会再有变化。
+follow-end-cut = 事件太多，之后的步骤不再显示。
+follow-end-waiting = 下一步还没有发生。
+follow-task = 任务 { $name }
+follow-new-task = 新任务
+follow-election-of = { $node } 的选举
+follow-paxos-first-entry = 新领导者的 no-op
+follow-raft-first-entry = 新领导者的 no-op
+
+## The algorithms' phases
+
+follow-paxos-phase-1 = 准备
+follow-paxos-phase-2 = 承诺
+follow-paxos-phase-3 = 接受
+follow-paxos-phase-4 = 决议
+follow-paxos-phase-5 = 学习
+follow-raft-phase-1 = 竞选
+follow-raft-phase-2 = 投票
+follow-raft-phase-3 = 追加
+follow-raft-phase-4 = 提交
+follow-raft-phase-5 = 应用
+follow-kubernetes-phase-1 = 提交
+follow-kubernetes-phase-2 = 调度
+follow-kubernetes-phase-3 = 运行
+follow-kubernetes-phase-4 = 上报
+follow-note-at-election = 选举时已完成
+follow-paxos-note-votes = 已有 { $count } 个，需 { $needed } 个
+follow-raft-note-votes = 已有 { $count } 票，需 { $needed } 票
+follow-note-copies = 已存 { $count } 份，需 { $needed } 份
+follow-note-replies = 响应 { $count }/{ $needed }
+follow-note-learned = { $count }/{ $of }
+follow-note-failed = 失败
+follow-note-lost = 已丢失
+follow-note-node = 在 { $node } 上
+follow-note-unschedulable = 没有合适的节点
+follow-note-state = { NAME($state) }
+
+## Faults
+
+follow-event = { $text }。
+follow-duplicated = { $node } 发给 { $to } 的消息多了一份，正在传输。
+follow-message-dropped = { $src } 发给 { $dst } 的“{ $kind }”消息已丢失{ $reason ->
+    [cut] ，因为链路已切断
+    [down] ，因为 { $dst } 已宕机
+    [crash] ，因为 { $dst } 在处理前宕机
+   *[other] {""}
+  }。
+follow-message-moved = { $src } 发给 { $dst } 的“{ $kind }”消息改变了到达时间。
+follow-message-stopped = { $src } 发给 { $dst } 的“{ $kind }”消息已被拦截，直到你放行。
+
+## The client
+
+follow-requested = 客户端 { $node } 收到操作 { $value }。
+follow-sent = 客户端 { $node } 把 { $value } 发给 { $to }。
+follow-retried = 客户端 { $node } 再次发送 { $value }，这次发给 { $to }。
+follow-redirect = { $node } 不是领导者，因此拒绝了 { $to }{ OPTIONAL($leader, before: "，并让它去找 ") }。
+follow-busy = { $node } 暂时无法处理 { $value }，让 { $to } 稍后重试。
+follow-answered = 客户端 { $node } 收到 { $value } 的响应：{ NAME($status) }。
+follow-gave-up = 客户端 { $node } 不再等待。它无法知道 { $value } 是否会生效。
+
+## Elections
+
+follow-prevote = { $node } 选举超时。预投票已开启，所以它先询问其他副本是否愿意投票给它。
+follow-prevote-granted = { $node } 愿意投票给 { $to }。
+follow-prevote-refused = { $node } 不愿投票给 { $to }。
+follow-prevote-lost = 太多副本拒绝了 { $node } 的预投票，所以它不会发起选举。
+follow-prevote-ended = { $node } 收到领导者 { $leader } 的消息，放弃了预投票。
+follow-paxos-campaign = { $node } 以提案编号 { ROUND($ballot) } 开始第一阶段。
+follow-raft-campaign = { $node } 成为任期 { ROUND($ballot) } 的候选人。
+follow-paxos-asked = { $node } 已保存提案编号 { ROUND($ballot) }，向接受者发送准备请求。
+follow-raft-asked = { $node } 已投票给自己，向其他副本发送 RequestVote。
+follow-paxos-asked-again = { $node } 向尚未承诺的接受者重发准备请求。
+follow-raft-asked-again = { $node } 向尚未投票给它的副本重发 RequestVote。
+follow-paxos-granted = { $node } 向 { $to } 承诺提案编号 { ROUND($ballot) }。
+follow-raft-granted = { $node } 在任期 { ROUND($ballot) } 投票给 { $to }。
+follow-paxos-refused = { $node } 拒绝了 { $to } 的提案编号 { ROUND($ballot) }。
+follow-raft-refused = { $node } 拒绝投票给 { $to }。
+follow-paxos-vote-arrived = { $node } 收到 { $sender } 的承诺。
+follow-raft-vote-arrived = { $node } 收到 { $sender } 的选票。
+follow-refusal-arrived = { $node } 收到 { $sender } 的拒绝。
+follow-cannot-win = { $node } 在任期 { ROUND($ballot) } 落选：{ $refusers } 拒绝了它。返回上一步可以查看原因。
+follow-paxos-failed-outbid = { $node } 得知有更高的提案编号，放弃了编号 { ROUND($ballot) }。
+follow-raft-failed-outbid = { $node } 得知有更新的任期或其他领导者，放弃了选举。
+follow-paxos-failed-no-quorum = { $node } 的提案编号 { ROUND($ballot) } 没有及时得到足够的承诺。
+follow-raft-failed-no-quorum = { $node } 在任期 { ROUND($ballot) } 没有及时得到足够的选票。
+follow-paxos-elected = { $log ->
+    [yes] { $node } 成为提案编号 { ROUND($ballot) } 的领导者。
+   *[no] { $node } 得到了足够的承诺，请求接受者接受 { $value }。
+  }
+follow-raft-elected = { $node } 成为任期 { ROUND($ballot) } 的领导者。
+
+## Replication
+
+follow-paxos-proposed = { $node } 把 { $value } 放入槽位 { $slot }，向其他副本发送接受请求。
+follow-raft-proposed = { $node } 把 { $value } 追加到索引 { $slot }，向其他副本发送 AppendEntries。
+follow-paxos-adopted = 新领导者 { $node } 在槽位 { $slot } 发现 { $value }，以提案编号 { ROUND($ballot) } 再次提议它。
+follow-raft-adopted = 任期 { ROUND($ballot) } 的领导者 { $node } 的日志中有 { $value }，于是继续复制它。
+follow-adopted-other = { $node } 得到了足够的承诺，但必须提议 { $other }，而不是 { $value }。
+follow-resent = { $node } 没有得到 { $to } 的确认，再次发送 { $value }。
+follow-paxos-stored = { $node } { OPTIONAL($slot, before: "在槽位 ", after: " ") }接受该值，并写入磁盘。
+follow-raft-stored = { $node } 把 { $value } 保存在索引 { $slot }。
+follow-rejected = { $node } 拒绝了 { $to } 让它保存 { $value } 的请求。
+follow-reply-arrived = { $node } 得知 { $sender } 已保存该值。
+follow-paxos-chosen = { $log ->
+    [yes] { $value } 在槽位 { $slot } 被选定：{ $node } 得到了 { $voters } 的投票。
+   *[no] 该值被选定：{ $node } 得到了 { $voters } 的投票。
+  }
+follow-raft-chosen = { $node } 提交了 { $value }：它已保存在 { $voters } 上。
+follow-paxos-lost = 槽位 { $slot } 选定的是 { $other }，该槽位中的 { $value } 已丢失。
+follow-raft-lost = 索引 { $slot } 提交的是 { $other }，该位置的 { $value } 已丢失。
+follow-contradicted = { $node } 在已经确定为 { $value } 的位置又确定了 { $other }。这违反了协议的保证。
+follow-overwritten = { $node } 用 { $other } 覆盖了 { $value }。
+follow-removed = { $node } 的日志与领导者冲突，于是删除了 { $value }。
+follow-superseded = { $node } 得知最终确定的是另一个值，不再理会自己保存的 { $value }。
+follow-paxos-learned = { $log ->
+    [yes] { $node } 得知 { $value } 已被选定，并应用它。
+   *[no] { $node } 得知被选定的值，并保存它。
+  }
+follow-raft-learned = { $node } 得知 { $value } 已提交，并应用它。
+follow-learned-snapshot = { $node } 收到包含 { $value } 的快照。
+
+## Tasks
+
+follow-submitted = API 服务器收到任务，把它交给存储节点。
+follow-submission-retried = API 服务器把任务发给 { $to }。
+follow-object-stored = 存储节点已提交该任务的 { $kind }。接下来由它的控制器创建 Pod。
+follow-queued = { $value } 已提交到日志，进入调度队列。
+follow-pinned = { $value } 已提交到日志。它指定了 { $node }，因此不经过调度器。
+follow-replaced = { $value } 替代了丢失的 Pod，进入调度队列。
+follow-picked = { $node } 上的调度器选中 { $target }，把绑定作为条目 { $slot } 提议。
+follow-bound = 绑定已提交：{ $value } 属于 { $node }。
+follow-unschedulable = 没有节点能容纳{ $value }，它在队列中等待。
+follow-started = { $node } 上的 kubelet 启动了{ $value }。
+follow-restarted = { $node } 上的 kubelet 重启了{ $value } 的一个容器。
+follow-reporting = { $node } 上的 kubelet 向 { $to } 上报{ $value } 的状态。
+follow-reported = { $value } 的状态已提交到日志：{ NAME($state) }。
+follow-deleted = { $value } 已被删除。

@@ -1,0 +1,122 @@
+rule-label = 规则
+rule-title = { $node } 应用的规则
+rule-no-rule = 这一步没有节点应用规则。
+rule-source = 源码
+rule-source-title = { $node } 执行的 Python 代码
+rule-planted = 植入的缺陷
+rule-modified = 这里执行了植入缺陷的代码，规则可能没有被遵守。请查看源码。
+rule-none = 无
+
+## Paxos. Each rule has a heading (on), numbered conditions with their values, two branches, and reasons (yes, no).
+
+rule-paxos-promise-on = 收到 prepare(ballot)：
+rule-paxos-promise-1 = 如果 ballot ≥ 已承诺的编号：
+rule-paxos-promise-1-values = { $ballot } ≥ { $promised }
+rule-paxos-promise-then = 承诺 ballot；回复已接受的值
+rule-paxos-promise-else = 否则：回复拒绝
+rule-paxos-promise-yes = 它没有承诺过更高的提案编号。
+rule-paxos-promise-1-no = 它已经承诺了更高的提案编号 { $promised }。
+rule-paxos-elect-on = 收到承诺：
+rule-paxos-elect-1 = 如果承诺数 ≥ 法定人数：
+rule-paxos-elect-1-values = { $promises } ≥ { $quorum }
+rule-paxos-elect-then = 开始第二阶段
+rule-paxos-elect-else = 否则：等待
+rule-paxos-elect-yes = 它有 { $promises } 个承诺，达到了法定人数。
+rule-paxos-elect-1-no = 它有 { $promises } 个承诺，需要 { $quorum } 个。
+rule-paxos-adopt-on = 对承诺中每个已接受的值：
+rule-paxos-adopt-1 = 如果其编号 > 目前最高的编号：
+rule-paxos-adopt-1-values = { $value }：{ $ballot } > { $highest }
+rule-paxos-adopt-then = 提议这个值，而不是新值
+rule-paxos-adopt-else = 否则：忽略它
+rule-paxos-adopt-yes = 有接受者接受过 { $value }，它可能已被选定。
+rule-paxos-accept-on = 收到 accept(ballot, value)：
+rule-paxos-accept-1 = 如果 ballot ≥ 已承诺的编号：
+rule-paxos-accept-1-values = { $ballot } ≥ { $promised }
+rule-paxos-accept-then = 保存该值；回复已接受
+rule-paxos-accept-else = 否则：回复拒绝
+rule-paxos-accept-yes = 它没有承诺过更高的提案编号。
+rule-paxos-accept-1-no = 它已经承诺了更高的提案编号 { $promised }。
+rule-paxos-decide-on = 收到 accepted(ballot)：
+rule-paxos-decide-1 = 如果该编号的票数 ≥ 法定人数：
+rule-paxos-decide-1-values = { $votes } ≥ { $quorum }
+rule-paxos-decide-then = 该值被选定
+rule-paxos-decide-else = 否则：等待
+rule-paxos-decide-1-no = 它有 { $votes } 票，需要 { $quorum } 票。
+rule-paxos-learn-on = 领导者通知某个槽位已选定时：
+rule-paxos-learn-1 = 如果我的投票属于领导者的编号：
+rule-paxos-learn-1-values = { $accepted } = { $ballot }
+rule-paxos-learn-then = 我保存的值就是被选定的值
+rule-paxos-learn-else = 否则：获取被选定的值
+rule-paxos-prevote-on = 收到 pre-vote(ballot)：
+rule-paxos-prevote-1 = 如果近期没有领导者，且 ballot > 已承诺的编号：
+rule-paxos-prevote-1-values = { $leads ->
+    [yes] 它自己就是领导者
+   *[no] { $silent_us } 前有联系，超时为 { $timeout_us }；{ $ballot } > { $promised }
+  }
+rule-paxos-prevote-then = 回复同意
+rule-paxos-prevote-else = 否则：回复拒绝
+rule-paxos-prevote-1-no = 领导者仍在工作或提案编号太低时，副本会拒绝。
+
+## Raft
+
+rule-raft-vote-on = 收到 RequestVote(term, lastLogTerm, lastLogIndex)：
+rule-raft-vote-1 = 如果我在该任期还能投票
+rule-raft-vote-1-values = 任期 { $term }；我的任期 { $currentTerm }，votedFor { $votedFor }
+rule-raft-vote-2 = 且它的日志至少一样新（任期，索引）：
+rule-raft-vote-2-values = ({ $lastLogTerm }, { $lastLogIndex }) ≥ ({ $ownTerm }, { $ownIndex })
+rule-raft-vote-then = 保存投票；回复同意
+rule-raft-vote-else = 否则：回复拒绝
+rule-raft-vote-yes = 它在该任期没有投给别人，而且候选人的日志足够新。
+rule-raft-vote-1-no = 它已进入任期 { $currentTerm }，投票对象：{ $votedFor }。
+rule-raft-vote-2-no = 候选人的日志落后：它止于任期 { $lastLogTerm } 的索引 { $lastLogIndex }，而投票者止于任期 { $ownTerm } 的索引 { $ownIndex }。
+rule-raft-elect-on = 收到赞成票：
+rule-raft-elect-1 = 如果票数 ≥ 多数派：
+rule-raft-elect-1-values = { $votes } ≥ { $majority }
+rule-raft-elect-then = 成为领导者；追加一个 no-op
+rule-raft-elect-else = 否则：等待
+rule-raft-elect-yes = 它有 { $votes } 票，达到了多数派。
+rule-raft-elect-1-no = 它有 { $votes } 票，需要 { $majority } 票。
+rule-raft-append-on = 收到 AppendEntries(term, prevLogIndex, prevLogTerm)：
+rule-raft-append-1 = 如果 term ≥ currentTerm
+rule-raft-append-1-values = { $term } ≥ { $currentTerm }
+rule-raft-append-2 = 且 log[prevLogIndex].term = prevLogTerm：
+rule-raft-append-2-values = 索引 { $prevLogIndex }：{ $ownTerm } = { $prevLogTerm }
+rule-raft-append-then = 删除冲突的条目；追加；回复成功
+rule-raft-append-else = 否则：回复失败
+rule-raft-append-yes = 它的日志直到索引 { $prevLogIndex } 都与领导者一致。
+rule-raft-append-1-no = 发送者的任期 { $term } 已结束：该副本处于任期 { $currentTerm }。
+rule-raft-append-2-no = 它在前一个索引 { $prevLogIndex } 处没有任期 { $prevLogTerm } 的条目。
+rule-raft-commit-on = 收到响应，N 为多数派都有的最高索引：
+rule-raft-commit-1 = 如果 N > commitIndex
+rule-raft-commit-1-values = { $N } > { $commitIndex }
+rule-raft-commit-2 = 且 log[N].term = currentTerm：
+rule-raft-commit-2-values = { $entryTerm } = { $currentTerm }
+rule-raft-commit-then = commitIndex = N
+rule-raft-commit-else = 否则：等待
+rule-raft-commit-1-no = 据它所知，多数派只有到索引 { $N } 为止的条目。
+rule-raft-commit-2-no = 多数派已有该条目，但它来自任期 { $entryTerm }。领导者只对本任期的条目按份数提交。
+rule-raft-learn-on = 收到 AppendEntries(leaderCommit)：
+rule-raft-learn-1 = commitIndex = min(leaderCommit, 最后匹配的索引)
+rule-raft-learn-1-values = min({ $leaderCommit }, { $lastMatch }) = { $commitIndex }
+rule-raft-learn-then = 应用到 commitIndex 为止的条目
+rule-raft-prevote-on = 收到 PreVote(term, lastLogTerm, lastLogIndex)：
+rule-raft-prevote-1 = 如果任期更新且日志足够新
+rule-raft-prevote-1-values = { $term } > { $currentTerm }，({ $lastLogTerm }, { $lastLogIndex }) ≥ ({ $ownTerm }, { $ownIndex })
+rule-raft-prevote-2 = 且没有仍在工作的领导者：
+rule-raft-prevote-2-values = { $leads ->
+    [yes] 它自己就是领导者
+   *[no] { $silent_us } 前有联系，超时为 { $timeout_us }
+  }
+rule-raft-prevote-then = 回复同意
+rule-raft-prevote-else = 否则：回复拒绝
+rule-raft-prevote-1-no = 候选人的任期或日志落后于它。
+rule-raft-prevote-2-no = 领导者仍在工作时，副本会拒绝。
+
+## Kubernetes
+
+rule-schedule-on = 对每个节点：
+rule-schedule-filter = 如果被过滤器排除：跳过
+rule-schedule-score = 否则：打分
+rule-schedule-then = 绑定到得分最高的节点
+rule-schedule-else = 没有节点剩下：Pod 继续等待
+rule-insufficient = { $reason }（需要 { $needed }，剩余 { $free }）

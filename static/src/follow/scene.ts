@@ -1,0 +1,207 @@
+/** Words the steps of a followed subject and the rules that the nodes applied. Pure. */
+import type { AppliedRuleModel, FollowedModel, FollowedStep, RuleLineModel } from '../contract/rest.gen';
+import { formatMessage, formatValue, has, isBallot, termName, type FieldsOf } from '../i18n';
+import { eventText } from '../i18n/faults';
+import { entryLabel, entryText } from '../model/entry_label';
+import { valueText } from '../model/roles';
+import { hasLeaders, list, type Entities } from '../model/state';
+import { taskName } from '../model/task_names';
+
+export interface Phase {
+  name: string;
+  note: string;
+  done: boolean;
+  current: boolean;
+  failed: boolean;
+  /** The earlier election in which this phase took place. */
+  election?: { node: string; round: number };
+}
+
+export interface CodeLine {
+  text: string;
+  values: string;
+  indented: boolean;
+  /** A condition holds or fails, and a branch is taken. Anything that did not run is skipped. */
+  state: 'plain' | 'holds' | 'fails' | 'taken' | 'skipped';
+}
+
+const PHASES = { paxos: 5, raft: 5, kubernetes: 4 } as Readonly<Record<string, number>>;
+/** The most nodes that the scheduling rule lists. */
+const NODES_MAX = 6;
+
+const follow = (code: string, fields: FieldsOf = {}): string => formatMessage('follow', code, fields);
+const rule = (code: string, fields: FieldsOf = {}): string => formatMessage('rule', code, fields);
+
+/** Format a message in the algorithm's own terms, if it has any. */
+const worded = (algorithm: string, code: string, fields: FieldsOf): string =>
+  follow(has('follow', `${algorithm}-${code}`) ? `${algorithm}-${code}` : code, fields);
+
+const isValue = (value: unknown): value is { commands: readonly unknown[] } =>
+  typeof value === 'object' && value !== null && 'commands' in value;
+
+/** Name a value as the log grid does. */
+function valueName(state: Entities, commands: readonly unknown[]): string {
+  const [code, key, value] = list(commands[0]);
+  if (code === 'propose') return valueText(commands);
+  return code === 'put' && commands.length === 1
+    ? `${String(key)}=${String(value)}`
+    : entryLabel(state, commands);
+}
+
+/** Format a message's field or a rule's value. */
+export function fieldText(state: Entities, value: unknown): string {
+  if (isBallot(value)) return value[0] === 0 ? rule('none') : `${value[0]} (${value[1]})`;
+  if (isValue(value))
+    return value.commands.length > 1 ? entryText(value.commands) : valueName(state, value.commands);
+  if (value === null || value === '' || (Array.isArray(value) && value.length === 0)) return rule('none');
+  if (Array.isArray(value)) return value.map((item) => fieldText(state, item)).join('; ');
+  if (typeof value !== 'object') return String(value);
+  const pairs = Object.entries(value).map(([name, item]) => `${name} ${fieldText(state, item)}`);
+  return pairs.join(', ');
+}
+
+function subjectName(state: Entities, { subject, algorithm }: FollowedModel, step?: FollowedStep): string {
+  if (subject.kind === 'task')
+    return step?.pod ? follow('task', { name: taskName(state, step.pod) }) : follow('new-task');
+  return isValue(subject.value)
+    ? valueName(state, subject.value.commands)
+    : worded(algorithm, 'first-entry', {});
+}
+
+/** Name what is followed. */
+export function titleOf(state: Entities, story: FollowedModel, step?: FollowedStep): string {
+  const isElection = story.subject.kind === 'election' && story.subject.value === undefined;
+  return isElection ? follow('election-of', { node: story.subject.node }) : subjectName(state, story, step);
+}
+
+/** Return the algorithm's phases as of a step. */
+export function phasesOf({ algorithm }: FollowedModel, step?: FollowedStep): Phase[] {
+  return Array.from({ length: PHASES[algorithm] ?? 0 }, (_, index) => {
+    const { done = false, code = '', fields = {} } = step?.progress[index] ?? {};
+    const { ballot } = fields as FieldsOf;
+    return {
+      name: follow(`${algorithm}-phase-${index + 1}`),
+      note: code === '' ? '' : worded(algorithm, `note-${code}`, fields),
+      done,
+      current: step?.phase === index,
+      failed: ['failed', 'lost', 'unschedulable'].includes(code),
+      ...(isBallot(ballot) ? { election: { node: ballot[1].replace(/\W.*/, ''), round: ballot[0] } } : {}),
+    };
+  });
+}
+
+/** Describe a step in one sentence. */
+export function sentenceOf(
+  state: Entities,
+  story: FollowedModel,
+  { code, fields, ...step }: FollowedStep,
+): string {
+  const value = subjectName(state, story, { code, fields, ...step });
+  const capitalize = (text: string): string =>
+    story.subject.kind === 'task' && text.startsWith(value)
+      ? text.charAt(0).toUpperCase() + text.slice(1)
+      : text;
+  if (code === 'event') {
+    const kind = typeof fields.kind === 'string' ? { kind: termName(fields.kind) } : {};
+    const tag = String(fields.tag);
+    const all = { ...fields, ...kind, pod: value };
+    return capitalize(has('follow', tag) ? follow(tag, all) : follow('event', { text: eventText(tag, all) }));
+  }
+  const other = isValue(fields.other)
+    ? valueName(state, fields.other.commands)
+    : fieldText(state, fields.other ?? '');
+  // Single-decree Paxos has neither slots nor a leader.
+  const log = hasLeaders(state) ? { log: true } : { log: false, slot: '' };
+  return capitalize(worded(story.algorithm, code, { ...fields, ...log, value, other }));
+}
+
+function valuesOf(state: Entities, { values }: RuleLineModel): FieldsOf {
+  const entries = Object.entries(values ?? {}).map(([name, value]) => [
+    name,
+    typeof value === 'number' || typeof value === 'boolean' ? value : fieldText(state, value),
+  ]);
+  return Object.fromEntries(entries) as FieldsOf;
+}
+
+/** Say why a rule did or did not apply. A planted bug's reasons are only in its source. */
+export function reasonOf(state: Entities, applied: AppliedRuleModel | null | undefined): string {
+  if (!applied) return '';
+  if (applied.modified) return rule('modified');
+  const line = applied.lines.find(({ holds }) => holds === false) ?? applied.lines.at(-1)!;
+  const code = applied.applies ? `${applied.name}-yes` : `${applied.name}-${line.line}-no`;
+  return has('rule', code) ? rule(code, valuesOf(state, line)) : '';
+}
+
+/** Return a rule's pseudocode, with the values that the node compared and the branch that it took. */
+export function codeOf(state: Entities, { name, lines, applies }: AppliedRuleModel): CodeLine[] {
+  const line = (code: string, state: CodeLine['state'], values = '', indented = false): CodeLine[] =>
+    has('rule', `${name}-${code}`) ? [{ text: rule(`${name}-${code}`), values, indented, state }] : [];
+  if (name === 'schedule') {
+    const { rejected, scores, node } = schedulingOf(lines[0]!.values ?? {});
+    return [
+      ...line('on', 'plain'),
+      ...line('filter', rejected === '' ? 'skipped' : 'fails', rejected, true),
+      ...line('score', scores === '' ? 'skipped' : 'plain', scores, true),
+      ...(node === '' ? line('else', 'taken') : line('then', 'taken', node)),
+    ];
+  }
+  const conditions = lines.flatMap((one) => {
+    if (one.values === null) return line(String(one.line), 'skipped');
+    const values = rule(`${name}-${one.line}-values`, valuesOf(state, one));
+    return line(String(one.line), one.holds === null ? 'plain' : one.holds ? 'holds' : 'fails', values);
+  });
+  return [
+    ...line('on', 'plain'),
+    ...conditions,
+    ...line('then', applies ? 'taken' : 'skipped', '', true),
+    ...line('else', applies ? 'skipped' : 'taken'),
+  ];
+}
+
+type Row = readonly [
+  node: string,
+  rejections: Record<string, string[]> | null,
+  scores: unknown,
+  total: number,
+];
+type Amounts = Readonly<Record<string, number>>;
+
+function amountText(resource: string, amount: number): string {
+  if (resource === 'cpu') return `${Math.max(0, amount)}m`;
+  return resource === 'memory' ? `${Math.max(0, Math.round(amount / 2 ** 20))}Mi` : formatValue(amount);
+}
+
+/** Summarise a scheduling cycle. Nodes that were rejected for the same reason are listed together. */
+function schedulingOf(values: FieldsOf): { rejected: string; scores: string; node: string } {
+  const [rows, requests] = [values.rows as readonly Row[], values.requests as Amounts];
+  const groups = new Map<string, string[]>();
+  for (const [node, rejections] of rows) {
+    const reasons = Object.values(rejections ?? {}).flatMap((texts) =>
+      texts.map((reason) => {
+        const resource = /^Insufficient (.+)/.exec(reason)?.[1] ?? '';
+        const [needed, free] = [
+          requests[resource],
+          (values.free as Record<string, Amounts>)[node]?.[resource],
+        ];
+        if (needed === undefined || free === undefined) return reason;
+        return rule('insufficient', {
+          reason,
+          needed: amountText(resource, needed),
+          free: amountText(resource, free),
+        });
+      }),
+    );
+    if (reasons.length > 0) groups.set(reasons.join(', '), [...(groups.get(reasons.join(', ')) ?? []), node]);
+  }
+  const rejected = [
+    ...[...groups].map(([reason, nodes]) => `${nodes.join(', ')}: ${reason}`),
+    ...Object.entries(values.counts as Amounts).map(([reason, count]) => `${count} × ${reason}`),
+  ];
+  const scored = rows.filter(([, rejections]) => rejections === null).toSorted((a, b) => b[3] - a[3]);
+  const scores = scored.slice(0, NODES_MAX).map(([node, , , total]) => `${node} ${total}`);
+  return {
+    rejected: rejected.join('; '),
+    scores: scores.join(', ') + (scored.length > NODES_MAX ? ' …' : ''),
+    node: String(values.node),
+  };
+}
