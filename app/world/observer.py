@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from app.checking.health import TRACKED_TAGS, StateTracker, can_commit
 from app.consensus.client import OperationEnded, OperationInvoked
 from app.consensus.configuration import Configurations, Reconfigure
+from app.consensus.events import ValueChosen
 from app.consensus.keys import KeyValueStore
 from app.consensus.state import SessionTable
 from app.orchestration.api.application import steps_of
@@ -35,7 +36,7 @@ from app.vocabulary.effects import Announce
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import Completion, Outcome, Request
 from app.vocabulary.state import fold
-from app.world import fleet, task_numbers
+from app.world import commits, fleet, task_numbers
 from app.world.events import LeadershipTallied, OperationsTallied
 from app.world.host import Host
 from app.world.registry import EVENTS
@@ -45,6 +46,7 @@ _TRACKED = frozenset(EVENTS[tag] for tag in TRACKED_TAGS) - {LeadershipTallied}
 _WATCHED: frozenset[type[Event]] = _TRACKED | {
     OperationInvoked,
     OperationEnded,
+    ValueChosen,
     *(event for spec in PROTOCOLS.values() for event in spec.leadership),
 }
 
@@ -89,6 +91,7 @@ class Observer:
         self.leadership: LeadershipTallied | None = None
         self._invoked = 0
         self._task_numbers = task_numbers.TaskNumbers()
+        self._commits = commits.Commits()
         self._tracker = StateTracker()
         self._lost_us: int | None = None
         self.pending_seq: int | None = None
@@ -154,7 +157,10 @@ class Observer:
 
     def observe(self, host: Host, event: Event, seq: int) -> None:
         """Handle a watched event, which may change a counter."""
-        if type(event) is OperationInvoked:
+        if type(event) is ValueChosen:
+            if not host.terse:
+                self._commits.publish(host, event, seq)
+        elif type(event) is OperationInvoked:
             self._invoked += 1
         elif type(event) is OperationEnded:
             self._tally_operation(host, event, seq)
@@ -216,6 +222,7 @@ class Observer:
             **self._learners(),
             **objects.view(),
             task_numbers.KIND: self._task_numbers.view(),
+            commits.KIND: self._commits.view(),
             **tallies,
         }
 

@@ -19,12 +19,12 @@ from msgspec.structs import replace
 
 from app.orchestration.protocol.api_events import WORDING
 from app.vocabulary.base import AnnotatedEntry, Changes, Entry, Event
-from app.world import task_numbers
+from app.world import commits, task_numbers
 
 _encode = msgspec.msgpack.Encoder().encode
 _parts = msgspec.msgpack.Decoder(tuple[int, int, int | None, msgspec.Raw, msgspec.Raw])
 _split = msgspec.msgpack.Decoder(list[msgspec.Raw])
-_TASK_NUMBER = msgspec.Raw(_encode(task_numbers.KIND))
+_ADDED_KINDS = tuple(msgspec.Raw(_encode(kind)) for kind in (task_numbers.KIND, commits.KIND))
 
 MARK_INTERVAL = 1_024
 """A digest is kept for every seq that is a multiple of this."""
@@ -113,18 +113,20 @@ def _unworded_raw(event: msgspec.Raw) -> Any:
     return event
 
 
-def _unnumbered(changes: msgspec.Raw) -> list[bytes]:
-    """Remove task numbers from encoded changes. Older recordings have none."""
-    return [bytes(change) for change in _split.decode(changes) if _split.decode(change)[0] != _TASK_NUMBER]
+def _without_added_kinds(changes: msgspec.Raw) -> list[bytes]:
+    """Remove task numbers and commit records from encoded changes. Older recordings have none."""
+    return [
+        bytes(change) for change in _split.decode(changes) if _split.decode(change)[0] not in _ADDED_KINDS
+    ]
 
 
 def is_same_entry(one: bytes, other: bytes) -> bool:
-    """Check whether two encoded entries are equal, apart from the wording of a response and task numbers."""
+    """Check whether two encoded entries are equal, apart from the wording of a response and display-only entities."""
     if one == other:
         return True
     try:
         left, right = (
-            (*parts[:3], _unworded_raw(parts[3]), _unnumbered(parts[4]))
+            (*parts[:3], _unworded_raw(parts[3]), _without_added_kinds(parts[4]))
             for parts in map(_parts.decode, (one, other))
         )
     except msgspec.DecodeError:

@@ -94,12 +94,15 @@ SCRIPTS: dict[str, Script] = {
     "own toleration": tolerate(9),
     "unlimited toleration": tolerate(None),
     "return in time": return_in_time,
+    "unlogged leases": lambda run: kill(run, "c1"),
+    "unlogged leases and a new leader": kill_leader_during_grace_period,
 }
 
 
 def main() -> None:
     for seed, (name, script) in enumerate(SCRIPTS.items()):
-        run = Run("intro:raft" if seed % 2 else "intro", seed)
+        scenario = "explore" if name.startswith("unlogged") else "intro"
+        run = Run(f"{scenario}:raft" if seed % 2 else scenario, seed)
         run.advance(SETTLE_S + seed / 7)
         script(run)
         run.advance(25)

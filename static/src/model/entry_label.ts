@@ -1,16 +1,21 @@
 /** Names a log entry in a few characters, such as `x=2` or `A→c1`. Pure. */
-import { formatLabel, has, ui } from '../i18n';
-import { list, number, type Entities } from './state';
+import { formatLabel, formatMessage, has, type FieldsOf } from '../i18n';
+import { at, list, number, type Entities } from './state';
 import { podId, taskName } from './task_names';
 
-/** The width of a cell, in Latin characters. */
-const WIDTH = 8;
-const WIDE = /\p{Script=Han}/gu;
+/** The room for a cell's label, in widths of an average letter. */
+const WIDTH = 7;
+const [NARROW, WIDE, DOUBLE] = [/[ fijlrt1:./-]/g, /[A-Zmw]/g, /[\p{Script=Han}→…]/gu];
 
-const fits = (text: string): boolean => text.length + (text.match(WIDE)?.length ?? 0) <= WIDTH;
-/** Lease renewals and periodic status reports. */
-const ROUTINE: ReadonlySet<unknown> = new Set(['lease', 'set-status', 'report-node']);
+const countOf = (text: string, pattern: RegExp): number => text.match(pattern)?.length ?? 0;
+const fits = (text: string): boolean =>
+  text.length - 0.45 * countOf(text, NARROW) + 0.3 * countOf(text, WIDE) + 0.85 * countOf(text, DOUBLE) <=
+  WIDTH;
+
+/** Lease renewals and status reports about nodes and workloads. */
+const ROUTINE: ReadonlySet<unknown> = new Set(['lease', 'set-status', 'report-node', 'job']);
 const isRoutineCommand = (label: unknown): boolean => ROUTINE.has(list(label)[0]);
+const WORKLOADS: ReadonlySet<string> = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet']);
 
 /** Return whether an entry is known to hold only routine commands. A long batch does not list all of its commands. */
 export const isRoutine = (value: readonly unknown[]): boolean =>
@@ -20,47 +25,67 @@ export const isRoutine = (value: readonly unknown[]): boolean =>
 export const bindsPod = (value: readonly unknown[], pod: string): boolean =>
   value.some((label) => list(label)[0] === 'bind' && podId(String(list(label)[1])) === podId(pod));
 
+/** Return whether a pod's containers have never failed. A crash-looping pod is in the phase Running too. */
+function runsWell(state: Entities, pod: string): boolean {
+  const object = state.get('Pod', podId(pod));
+  return (
+    object !== undefined &&
+    list(at(object, 'status', 'containerStatuses')).every(
+      (status) => number(at(status, 'restartCount')) === 0 && !at(status, 'state', 'waiting'),
+    )
+  );
+}
+
 /** Return the names of a command, most specific first. */
 function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: readonly string[]): string[] {
-  const word = (id: string, task = ''): string =>
-    has('ui', `entry-${id}`) ? ui(`entry-${id}`, { task }).trim() : id;
-  const ofTask = (id: string, pod: string): string[] => [word(id, taskName(state, podId(pod))), word(id)];
+  const word = (id: string, fields: FieldsOf = { name: '' }): string =>
+    has('grid', `entry-${id}`) ? formatMessage('grid', `entry-${id}`, fields).trim() : id;
+  const named = (id: string, name: string): string[] => [word(id, { name }), word(id)];
+  const ofTask = (id: string, pod: string): string[] => named(id, taskName(state, podId(pod)));
   switch (code) {
     case 'put':
-      return [`${a}=${b}`, `${a}=…${b.slice(a.length + 3 - WIDTH)}`, code];
+      return [`${a}=${b}`, `${a}=…${b.slice(-3)}`, `${a}=…${b.slice(-2)}`, ...named(code, a)];
     case 'cas':
-      return [`${a}:${b}→${c}`, `cas ${a}`, code];
+      return [`${a}:${b}→${c}`, ...named(code, a)];
     case 'get':
     case 'del':
     case 'append':
-      return [`${code} ${a}`, code];
+    case 'register':
+      return named(code, a);
     case 'bind':
       return [`${taskName(state, podId(a))}→${b}`, ...ofTask(code, a)];
-    case 'status':
-      return has('ui', `entry-${b.toLowerCase()}`) ? ofTask(b.toLowerCase(), a) : [word('set-status')];
+    case 'status': {
+      const phase = b.toLowerCase();
+      const isPlain = phase === 'running' ? runsWell(state, a) : has('grid', `entry-${phase}`);
+      return ofTask(isPlain ? phase : code, a);
+    }
     case 'unschedulable':
     case 'release':
       return ofTask(code, a);
     case 'evict':
     case 'delete':
-      return a === 'Pod' ? [ofTask(code, b)[0]!, `−${taskName(state, podId(b))}`] : [`−${a}`, word(code)];
+      return a === 'Pod' ? ofTask(code, b) : [word('del')];
     case 'create':
-    case 'register':
-      return [`+${a}`, word(code)];
+    case 'apply':
+      if (a === 'Pod') return ofTask('new', b);
+      return [word(a === 'Job' ? 'submit' : WORKLOADS.has(a) ? 'deploy' : code)];
     case 'node':
+      return named(b === 'KubeletReady' ? 'ready' : 'lost', a);
+    case 'job':
+    case 'set-status':
     case 'report-node':
-      return [word('node', a), word('node')];
+      return [word('status')];
     case 'reconfigure':
-      return [`${b === 'remove' ? '−' : '+'}${c}`, word(code)];
+      return named(b === 'remove' ? 'forget-node' : 'add', c);
     default:
       return [word(code)];
   }
 }
 
-/** Name an entry after its first command that is not routine. */
+/** Name an entry after the pod that it binds, or else after its first command that is not routine. */
 export function entryLabel(state: Entities, value: readonly unknown[]): string {
-  const command = list(value.find((label) => !isRoutineCommand(label)) ?? value[0]);
-  if (command[0] === 'more') return ui('entry-more', { count: number(command[1]) + value.length - 1 });
+  const notable = value.filter((label) => !isRoutineCommand(label));
+  const command = list(notable.find((label) => list(label)[0] === 'bind') ?? notable[0] ?? value[0]);
   const names = namesOf(state, command.map(String));
   return names.find(fits) ?? names.at(-1)!;
 }

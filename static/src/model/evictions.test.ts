@@ -75,6 +75,8 @@ describe.each<[name: string, node: string, stages: string | RegExp, exact: Stage
   ['own toleration', 'c7', EVICTED, ['unnoticed', 'evicting']],
   ['unlimited toleration', 'c7', 'unnoticed tolerated', ['unnoticed']],
   ['return in time', 'c1', 'unnoticed evicting returning', ['unnoticed']],
+  ['unlogged leases', 'c1', EVICTED, ['unnoticed', 'evicting']],
+  ['unlogged leases and a new leader', 'c1', `unnoticed no-leader ${EVICTED}`, ['evicting']],
 ])('%s', (name, node, stages, exact) => {
   it.each([true, false])('is predicted (entries in memory: %s)', (inMemory) => {
     const line = runs.find((run) => run.startsWith(`{"name":"${name}"`))!;

@@ -134,23 +134,34 @@ class Lifecycle {
     const [state, startUs] = [this.#state, this.#startUs];
     const lease = state.get('Lease', node);
     if (startUs === undefined || lease === undefined || !this.#isSilent(node)) return undefined;
-    const committedUs = this.#commitTime(node, lease);
+    const unlogged = at(state.get('run', 'run'), 'constants', 'unlogged_leases') === true;
+    const committedUs = unlogged ? this.#renewalTime(node) : this.#commitTime(node, lease);
     const sentUs = hasChangedClock(state, node) ? 0 : number(at(lease, 'spec', 'renewTime'));
     const expiresUs = Math.max(this.#graceFromUs, committedUs ?? sentUs) + setting(state, 'grace_us');
     // A pause shifts the leader's checks by an unknown amount.
     if (number(state.get('node', this.leader)?.since_us) > startUs) return { atUs: expiresUs, exact: false };
     const periodUs = setting(state, 'monitor_us');
     const atUs = startUs + (Math.floor((expiresUs - startUs) / periodUs) + 1) * periodUs;
-    return { atUs, exact: committedUs !== undefined && !this.#mayRenew(node) };
+    return { atUs, exact: committedUs !== undefined && !this.#mayRenew(node, unlogged) };
+  }
+
+  #recentEntries(): readonly WireEntry[] {
+    const { nowUs } = this.history;
+    return (this.#recent ??= this.history.between(nowUs - 2 * setting(this.#state, 'grace_us'), nowUs));
+  }
+
+  /** Return when the leader last renewed a lease in its memory, or undefined if that is not among the recent entries. */
+  #renewalTime(node: string): number | undefined {
+    return this.#recentEntries().findLast(
+      ([, , , event]) => event[0] === 'lease-renewed' && event[1] === node && event[2] === this.leader,
+    )?.[1];
   }
 
   /** Return when a lease was committed, or undefined if that part of the log is not in memory. */
   #commitTime(node: string, lease: Fields): number | undefined {
     if (!commitTimes.has(lease)) {
-      const { nowUs } = this.history;
-      this.#recent ??= this.history.between(nowUs - 2 * setting(this.#state, 'grace_us'), nowUs);
       const version = at(lease, 'metadata', 'resourceVersion');
-      const entry = this.#recent.findLast(([, , , , changes]) =>
+      const entry = this.#recentEntries().findLast(([, , , , changes]) =>
         changes.some(
           ([kind, id, fields]) =>
             kind === 'Lease' && id === node && at(fields, 'metadata', 'resourceVersion') === version,
@@ -162,8 +173,9 @@ class Lifecycle {
   }
 
   /** Return whether a renewal that the node sent before it failed may still commit. */
-  #mayRenew(node: string): boolean {
+  #mayRenew(node: string, unlogged: boolean): boolean {
     for (const { src } of this.#state.kind('message').values()) if (src === node) return true;
+    if (unlogged) return false;
     // A message that arrived after the last commit may be a renewal that is still being replicated.
     const { state, nowUs } = this.history;
     const arrived = this.history.between(nowUs - setting(state, 'lease_us'), nowUs);

@@ -1,5 +1,6 @@
 /** Reads the replicas' logs from the cluster state, and decides which entries are committed and which are lost. Pure. */
 import { compareBallots, isBallot, type Ballot } from '../i18n';
+import { isRoutine } from './entry_label';
 import { configurationForSlot, configurationsOf } from './quorums';
 import { at, list, memoizeByKinds, nodesOf, number, text, type Entities } from './state';
 
@@ -22,6 +23,31 @@ const slotsOf = memoizeByKinds(['vote'], (state): Slots => {
   }
   return new Map([...slots].sort(([a], [b]) => a - b));
 });
+
+/** Return whether the grid hides routine entries. A run that does not log lease renewals has few, and shows every slot. */
+export const hidesRoutine = (state: Entities): boolean =>
+  at(state.get('run', 'run'), 'constants', 'unlogged_leases') !== true;
+
+/** Return whether every replica that stores a slot has a routine entry there, or undefined if none stores it. */
+export function isRoutineSlot(state: Entities, slot: number): boolean | undefined {
+  const copies = slotsOf(state).get(slot);
+  return copies && [...copies.values()].every(({ value }) => isRoutine(value));
+}
+
+/** How a slot was committed. The state has this for the latest slots (app/world/commits.py). */
+export interface Commit {
+  node: string;
+  voters: readonly string[];
+  value: readonly unknown[];
+  at_us: number;
+  seq: number;
+}
+
+export const commitOf = (state: Entities, slot: number): Commit | undefined =>
+  state.get('commit', String(slot)) as Commit | undefined;
+
+export const isSameValue = (a: { value: unknown }, b: { value: unknown }): boolean =>
+  JSON.stringify(a.value) === JSON.stringify(b.value);
 
 export class ReplicatedLog {
   readonly nodes: readonly string[];
@@ -68,16 +94,20 @@ export class ReplicatedLog {
     return { members, needed: q2 };
   }
 
-  /** Count the voters that store this copy in the same ballot. */
-  count(slot: number, { ballot }: Copy): number {
+  count(slot: number, copy: Copy): number {
+    return this.holders(slot, copy).length;
+  }
+
+  /** Return the voters that store this copy in the same ballot. */
+  holders(slot: number, { ballot }: Copy): string[] {
     return this.quorumOf(slot).members.filter((node) => {
       const copy = this.copyOf(node, slot);
       return copy !== undefined && compareBallots(copy.ballot, ballot) === 0;
-    }).length;
+    });
   }
 
   isSame(a: Copy, b: Copy): boolean {
-    return this.hasTerms ? a.ballot[0] === b.ballot[0] : JSON.stringify(a.value) === JSON.stringify(b.value);
+    return this.hasTerms ? a.ballot[0] === b.ballot[0] : isSameValue(a, b);
   }
 
   /** Return the copy with the highest ballot. */
@@ -88,8 +118,19 @@ export class ReplicatedLog {
   /** Return the entry that is committed in a slot, if the state shows which one it is. */
   decided(slot: number): Copy | undefined {
     if (!this.#decided.has(slot))
-      this.#decided.set(slot, this.hasTerms ? this.#committed(slot) : this.#chosen(slot));
+      this.#decided.set(
+        slot,
+        (this.hasTerms ? this.#committed(slot) : this.#chosen(slot)) ?? this.#recorded(slot),
+      );
     return this.#decided.get(slot);
+  }
+
+  /** A commit is permanent, even if the only replica that knew of it has crashed. */
+  #recorded(slot: number): Copy | undefined {
+    const commit = commitOf(this.state, slot);
+    return commit?.voters
+      .flatMap((node) => this.copyOf(node, slot) ?? [])
+      .find((copy) => isSameValue(copy, commit));
   }
 
   /** In Raft, a majority of copies proves nothing (figure 8), so a replica's commit index must have reached the slot. */
@@ -146,13 +187,14 @@ export class ReplicatedLog {
     return decided !== undefined && !this.isSame(copy, decided);
   }
 
-  /** Count the committed slots that a replica lacks. */
-  lagOf(node: string, lost: readonly number[]): number {
+  /** Count the committed slots that a replica lacks, apart from the `hidden` ones. */
+  lagOf(node: string, lost: readonly number[], hidden: readonly number[] = []): number {
     const stored = [...this.slots].filter(([, copies]) => copies.has(node)).map(([slot]) => slot);
     const held = stored.filter((slot) => slot <= this.commitIndex && !lost.includes(slot));
     // A crashed replica has no commit index, so only what follows the end of its disk is known to be missing.
     const from =
       this.commitIndexOf(node) ?? Math.max(this.snapshotOf(node), held.at(-1) ?? (stored[0] ?? 1) - 1);
-    return Math.max(0, this.commitIndex - from - held.filter((slot) => slot > from).length);
+    const uncounted = new Set([...held, ...hidden].filter((slot) => slot > from && slot <= this.commitIndex));
+    return Math.max(0, this.commitIndex - from - uncounted.size);
   }
 }

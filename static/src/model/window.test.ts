@@ -5,7 +5,8 @@ import { fieldAt, SlidingWindow } from './window';
 it('reads a paused run as soon as its entries arrive, and older entries later', () => {
   const entries = new Map<number, WireEntry>();
   const log = { cursorSeq: 4, nowUs: 50, entry: (seq: number) => entries.get(seq) };
-  const receive = (...seqs: number[]): void => seqs.forEach((seq) => entries.set(seq, [seq, seq * 10, null, ['operation-ended', 'w1', 1, 'ok'], []]));
+  const receive = (...seqs: number[]): void =>
+    seqs.forEach((seq) => entries.set(seq, [seq, seq * 10, null, ['operation-ended', 'w1', 1, 'ok'], []]));
   const recent = new SlidingWindow(1_000, 99);
   const read = (): number[] => recent.read(log).entries.map(([seq]) => seq);
   expect(read()).toEqual([]);
@@ -18,10 +19,15 @@ it('reads a paused run as soon as its entries arrive, and older entries later', 
 it('counts the replication messages of the commits in the window', () => {
   const sent = (kind: string) => Object.assign(['message-sent'], { [fieldAt('message-sent', 'kind')]: kind });
   const round = [...['accept', 'accept', 'heartbeat', 'accepted', 'accepted'].map(sent), ['value-chosen']];
-  const entries = [...round, ...round, ...round].map((event, seq) => [seq, seq, null, event as unknown as WireEntry[3], []] as WireEntry);
+  const entries = [...round, ...round, ...round].map(
+    (event, seq) => [seq, seq, null, event as unknown as WireEntry[3], []] as WireEntry,
+  );
   const log = { cursorSeq: 0, nowUs: 0, entry: (seq: number) => entries[seq] };
   const recent = new SlidingWindow(10, 99);
-  const at = (seq: number): number => recent.read(Object.assign(log, { cursorSeq: seq, nowUs: seq })).replicationMessages;
+  const at = (seq: number): number => (
+    recent.read(Object.assign(log, { cursorSeq: seq, nowUs: seq })),
+    recent.costs().messages
+  );
   // The first commit has left the window at 17. The last position is a rewind.
   expect([4, 5, 11, 17, 5].map(at)).toEqual([0, 4, 8, 8, 4]);
 });

@@ -6,6 +6,7 @@
 import type { WireEntry } from '../history/types';
 import { FIELDS } from '../contract/events.gen';
 import { stepOf } from './message_styles';
+import { list } from './state';
 
 export interface Bins {
   served: number[];
@@ -29,11 +30,21 @@ export interface WindowStats {
   differences: number[];
   /** The highest message ID. IDs are sequential, so this is the number of messages sent. */
   messages: number;
-  /** The requests to store an entry, and their responses, that led to these commits. A `SlidingWindow` counts them. */
-  replicationMessages: number;
 }
 
-const names: Readonly<Record<string, readonly string[]>> = FIELDS as Readonly<Record<string, readonly string[]>>;
+/** What the window's requests and commits cost. Unlike a rate, this does not depend on the clients' pace. */
+export interface Costs {
+  /** How long clients waited for a response (the median), or undefined if there was none. */
+  writeUs: number | undefined;
+  readUs: number | undefined;
+  commits: number;
+  /** The requests to store an entry, and their responses, that led to these commits. */
+  messages: number;
+}
+
+const names: Readonly<Record<string, readonly string[]>> = FIELDS as Readonly<
+  Record<string, readonly string[]>
+>;
 
 /** Return a field's index in a wire event, or -1 if the field is unknown. */
 export function fieldAt(tag: string, field: string): number {
@@ -50,6 +61,10 @@ const AT = {
   digest: fieldAt('value-applied', 'digest'),
   id: fieldAt('message-sent', 'id'),
   kind: fieldAt('message-sent', 'kind'),
+  op: fieldAt('operation-invoked', 'op'),
+  invokedBy: fieldAt('operation-invoked', 'session'),
+  endedBy: fieldAt('operation-ended', 'session'),
+  latencyUs: fieldAt('operation-ended', 'latency_us'),
 };
 
 function valueAt(event: WireEntry[3], at: number): unknown {
@@ -89,7 +104,6 @@ class StatsCollector {
       equalAt: undefined,
       differences: [],
       messages: 0,
-      replicationMessages: 0,
     };
   }
 
@@ -155,10 +169,15 @@ class StatsCollector {
   }
 }
 
-export function windowStats(entries: readonly WireEntry[], fromUs: number, toUs: number, bins: number, replicationMessages = 0): WindowStats {
+export function windowStats(
+  entries: readonly WireEntry[],
+  fromUs: number,
+  toUs: number,
+  bins: number,
+): WindowStats {
   const collector = new StatsCollector(fromUs, toUs, bins);
   for (const entry of entries) collector.add(entry);
-  return { ...collector.finish(), replicationMessages };
+  return collector.finish();
 }
 
 /** Return the nearest-rank percentile of an ascending list, or undefined if it is empty. */
@@ -191,7 +210,6 @@ export interface WindowEntries {
   firstUs: number;
   /** The entry limit excluded older entries that are in memory. */
   truncated: boolean;
-  replicationMessages: number;
 }
 
 interface Log {
@@ -202,6 +220,7 @@ interface Log {
 
 /** How many slots behind the newest one to keep, so that lagging replicas can be compared. */
 const SLOTS_BEHIND = 300;
+const READS: ReadonlySet<unknown> = new Set(['get', 'get-as-is', 'range']);
 
 /** A sliding window that follows the cursor and examines each entry only once. */
 export class SlidingWindow {
@@ -212,6 +231,9 @@ export class SlidingWindow {
   /** For each commit, the replication messages since the one before. The messages themselves are too many to keep. */
   #messagesBefore = new WeakMap<WireEntry, number>();
   #messagesSinceCommit = 0;
+  /** Whether each session's operation in progress is a read, and the same for each ended one whose start was seen. */
+  #reading = new Map<unknown, boolean>();
+  #wasRead = new WeakMap<WireEntry, boolean>();
   #first: WireEntry | undefined;
   #lastSeq = -1;
   #truncated = false;
@@ -229,12 +251,37 @@ export class SlidingWindow {
     this.#evict(fromUs);
     const applied = [...this.#applied.values()].flat();
     const entries = [...this.#counted, ...applied, ...(this.#sent === undefined ? [] : [this.#sent])];
-    const replicationMessages = this.#counted.reduce((sum, entry) => sum + (this.#messagesBefore.get(entry) ?? 0), 0);
-    return { entries, replicationMessages, firstSeq: this.#first?.[0] ?? log.cursorSeq + 1, firstUs: this.#first?.[1] ?? log.nowUs, truncated: this.#truncated };
+    return {
+      entries,
+      firstSeq: this.#first?.[0] ?? log.cursorSeq + 1,
+      firstUs: this.#first?.[1] ?? log.nowUs,
+      truncated: this.#truncated,
+    };
+  }
+
+  /** Return the costs in the window that was last read. */
+  costs(): Costs {
+    const [writes, reads, slots] = [[] as number[], [] as number[], new Set<unknown>()];
+    let messages = 0;
+    for (const entry of this.#counted) {
+      const [event, wasRead] = [entry[3], this.#wasRead.get(entry)];
+      if (event[0] === 'value-chosen') slots.add(valueAt(event, AT.slot));
+      messages += this.#messagesBefore.get(entry) ?? 0;
+      if (wasRead !== undefined && valueAt(event, AT.status) !== 'unknown')
+        (wasRead ? reads : writes).push(numberAt(event, AT.latencyUs) ?? 0);
+    }
+    const [writeUs, readUs] = [writes, reads].map((latencies) =>
+      percentile(
+        latencies.sort((a, b) => a - b),
+        0.5,
+      ),
+    );
+    return { writeUs, readUs, commits: slots.size, messages };
   }
 
   #resume(log: Log): boolean {
-    if (log !== this.#log || log.cursorSeq < this.#lastSeq || log.cursorSeq - this.#lastSeq > this.scanLimit) return false;
+    if (log !== this.#log || log.cursorSeq < this.#lastSeq || log.cursorSeq - this.#lastSeq > this.scanLimit)
+      return false;
     for (let seq = this.#lastSeq + 1; seq <= log.cursorSeq; seq++) {
       const entry = log.entry(seq);
       if (entry === undefined) return false;
@@ -254,6 +301,7 @@ export class SlidingWindow {
   #rebuild(log: Log, fromUs: number): void {
     [this.#log, this.#counted, this.#sent, this.#first] = [log, [], undefined, undefined];
     this.#applied.clear();
+    this.#reading.clear();
     this.#messagesSinceCommit = 0;
     this.#lastSeq = log.cursorSeq;
     const entries = lastEntries(log.cursorSeq, fromUs, (seq) => log.entry(seq), this.scanLimit);
@@ -268,8 +316,18 @@ export class SlidingWindow {
     const tag = entry[3][0];
     if (tag === 'message-sent') this.#send(entry);
     else if (tag === 'value-chosen') this.#commit(entry);
-    else if (tag === 'operation-ended') this.#counted.push(entry);
+    else if (tag === 'operation-invoked')
+      this.#reading.set(valueAt(entry[3], AT.invokedBy), READS.has(list(valueAt(entry[3], AT.op))[0]));
+    else if (tag === 'operation-ended') this.#end(entry);
     else if (tag === 'value-applied') this.#apply(entry);
+  }
+
+  #end(entry: WireEntry): void {
+    const session = valueAt(entry[3], AT.endedBy);
+    const wasRead = this.#reading.get(session);
+    this.#reading.delete(session);
+    if (wasRead !== undefined) this.#wasRead.set(entry, wasRead);
+    this.#counted.push(entry);
   }
 
   #send(entry: WireEntry): void {

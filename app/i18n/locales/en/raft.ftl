@@ -193,11 +193,16 @@ raft-ui-chart-behind = Entries behind
 raft-ui-election-has = elected; committing earlier entries in term
 raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
 raft-ui-grid-is-committed = Entry { $slot } is committed
-raft-ui-grid-is-unannounced = Entry { $slot } is committed, but not applied anywhere yet
+raft-grid-is-unannounced = Entry { $slot } is committed, but no running replica knows it yet
+raft-grid-menu-title = Entry { $slot } on { $node }
+raft-grid-fact-proposed = Appended by
+raft-grid-proposer = { PROPOSER($ballot) }, in term { ROUND($ballot) }
+raft-grid-fact-votes = Stored by
+raft-grid-fact-committed = Committed
 raft-ui-grid-needs-votes = Entry { $slot } has { $votes } of the { $needed } { $needed ->
     [one] copy
    *[other] copies
   } it needs
 raft-ui-grid-will-be-lost = { $entry } on { $nodes } will be overwritten: entry { $slot } of term { $ballot } is committed instead
 raft-ui-grid-committed-lost = { $entry } was committed as entry { $slot }, and is lost: { $winner } of term { $ballot } replaced it
-raft-ui-entry-leader-started = no-op
+raft-grid-entry-leader-started = no-op

@@ -3,8 +3,9 @@
 The key to every shape and colour of the replicas, their messages and the log.
 -->
 <script lang="ts">
-  import { ballotText, termName, ui, type Ballot } from '../../i18n';
+  import { ballotText, formatMessage, termName, ui, type Ballot } from '../../i18n';
   import { familiesOf, LEGEND } from '../../model/message_styles';
+  import { hidesRoutine } from '../../model/replicated_log';
   import { ballotName, termColour } from '../../model/terms';
   import { useApp } from '../../page/app.svelte';
   import MessageGlyph from '../../widgets/MessageGlyph.svelte';
@@ -32,7 +33,7 @@ The key to every shape and colour of the replicas, their messages and the log.
   {/each}
   <li><MessageGlyph dropped />{ui('cluster-key-dropped')}</li>
   <li>{ui('cluster-key-hollow')}</li>
-  <li>{ui('cluster-key-routine')}</li>
+  {#if hidesRoutine(app.timeline.state)}<li>{formatMessage('grid', 'key-routine')}</li>{/if}
 </ul>
 
 <style>

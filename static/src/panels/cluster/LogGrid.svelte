@@ -1,20 +1,22 @@
 <!--
 @component
-The replicated log as an aligned grid: one row per replica, one column per slot, and one colour per term or ballot.
+The replicated log as an aligned grid: one row per replica, one column per slot, and one colour per term or ballot. A cell opens a
+menu with its history. The grid is one tab stop, within which arrow keys move.
 -->
 <script lang="ts">
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
-  import { ballotText, ui } from '../../i18n';
+  import { ballotText, formatMessage, ui } from '../../i18n';
   import { healthOf } from '../../model/health';
   import { ballotName, termColour } from '../../model/terms';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
+  import ContextMenu from '../../widgets/ContextMenu.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import Legend from './Legend.svelte';
   import { followedPod, isAsking } from './lesson.svelte';
-  import { logGrid, receivedSnapshots } from './log_grid';
-  import { lossOf, progressOf } from './log_summary';
+  import { logGrid, nextCell, receivedSnapshots } from './log_grid';
+  import { factsOf, lossOf, progressOf } from './log_summary';
   import Pips from './Pips.svelte';
   import type { Violations } from './violations.svelte';
 
@@ -30,21 +32,34 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
 
   let { unit, violations, continues, wideCells = false }: Props = $props();
   /** Widths and heights at a scale of 1. */
-  const [NAME, CELL, NOTE, HEADER, ROW_MAX, TWO_LINES] = [28, 64, 78, 22, 56, 40];
-  const COLUMNS_MAX = 10;
+  const [NAME, CELL, NOTE, HEADER, ROW_MAX, TWO_LINES] = [28, 57, 78, 22, 56, 37];
+  const COLUMNS_MAX = 16;
+  /** Beyond the scale of presenter mode, the grid grows more slowly than the stage, and gains columns instead. */
+  const [UNIT_MAX, GROWTH] = [18 / 14, 0.8];
 
   const app = useApp();
   const throttle = new Throttle(app, 200);
   let width = $state(0);
   let height = $state(0);
+  let menu = $state.raw<{ node: string; slot: number; anchor: Element }>();
+  /** The row and column of the cell that last had the focus. */
+  let focused = $state.raw<readonly [number, number]>([0, Infinity]);
 
+  const inLesson = $derived(app.look !== null);
+  const scale = $derived(inLesson ? unit : Math.min(unit, Math.max(UNIT_MAX, GROWTH * unit)));
+  /** A lesson has a column for notes. Elsewhere a note takes the place of the entries that its replica lacks. */
+  const noteWidth = $derived(inLesson ? NOTE : 0);
   const count = $derived(
     Math.max(
       2,
-      Math.min(COLUMNS_MAX, Math.floor((width / unit - NAME - NOTE) / (wideCells ? 1.3 * CELL : CELL))),
+      Math.min(
+        COLUMNS_MAX,
+        Math.floor((width / scale - NAME - noteWidth) / (CELL * (wideCells ? 1.45 : inLesson ? 1.12 : 1))),
+      ),
     ),
   );
   const slot = $derived(Number(app.look?.slot) || 0);
+  const followedSlot = $derived(following.subject?.kind === 'slot' ? following.subject.slot : 0);
   const pod = $derived(followedPod(app));
   const asking = $derived(isAsking(app));
   const scene = $derived.by(() => {
@@ -53,7 +68,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
     const snapshots = receivedSnapshots(landmarks, cursorSeq);
     const grid = logGrid(state, {
       columns: count,
-      slot,
+      slot: slot || menu?.slot || followedSlot,
       pod,
       snapshots,
       disputed: violations.slots,
@@ -68,7 +83,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
     };
   });
   const rowHeight = $derived(
-    Math.min(ROW_MAX * unit, (height - HEADER * unit) / Math.max(1, scene.rows.length)),
+    Math.min(ROW_MAX * unit, (height - HEADER * scale) / Math.max(1, scene.rows.length)),
   );
   /** A log that has no entry yet shows its first slots. */
   const unused = $derived(
@@ -77,6 +92,30 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
       : [],
   );
   const isMarked = (column: number): boolean => column === slot || column === scene.podSlot;
+  const tall = $derived(rowHeight >= TWO_LINES * scale);
+  const tabStop = $derived(nextCell(scene.rows, focused));
+  const facts = $derived.by(() => {
+    const column = scene.columns.findIndex((one) => one.slot === menu?.slot);
+    const cell = scene.rows.find(({ node }) => node === menu?.node)?.cells[column];
+    return (
+      menu &&
+      cell && { rows: factsOf(app.timeline.state, scene, menu.slot, cell), hasEntry: cell.copy !== undefined }
+    );
+  });
+
+  function toggleMenu(anchor: Element, node: string, slot: number): void {
+    menu = facts && menu?.anchor === anchor ? undefined : { node, slot, anchor };
+  }
+
+  function moveFocus(
+    event: KeyboardEvent & { currentTarget: HTMLElement },
+    from: readonly [number, number],
+  ): void {
+    if (!/^(Arrow|Home|End)/.test(event.key) || event.shiftKey || event.altKey) return;
+    event.preventDefault();
+    const [row, column] = nextCell(scene.rows, from, event.key) ?? from;
+    event.currentTarget.closest('tbody')?.rows[row]?.cells[column + 1]?.querySelector('button')?.focus();
+  }
 </script>
 
 <section class="layer log" aria-labelledby="cluster-log">
@@ -88,12 +127,13 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
     bind:clientHeight={height}
   >
     <table
-      class:tall={rowHeight >= TWO_LINES * unit}
+      class:tall
+      style:font-size="{14 * scale}px"
       style:--row="{rowHeight}px"
       aria-labelledby="cluster-log"
     >
       <colgroup>
-        <col style:width="{NAME * unit}px" /><col span={count} /><col style:width="{NOTE * unit}px" />
+        <col style:width="{NAME * scale}px" /><col span={count} /><col style:width="{noteWidth * scale}px" />
       </colgroup>
       <thead>
         <tr>
@@ -113,7 +153,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
         </tr>
       </thead>
       <tbody>
-        {#each scene.rows as { node, down, cells, committed, note, cutFromPrevious } (node)}
+        {#each scene.rows as { node, down, cells, committed, note, cutFromPrevious }, row (node)}
           <tr class:down class:cut={cutFromPrevious} data-log={node}>
             <th scope="row" class:leader={node === scene.leader} class:marker={committed === 0} title={node}>
               {node}
@@ -126,23 +166,27 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
                 data-slot={column.slot}
                 data-cell={state}
               >
-                <div
+                <button
                   class="entry {state}"
                   class:dimmed={following.dims('slot', column.slot)}
                   class:slot={isMarked(column.slot)}
                   class:violated={violations.slots.includes(column.slot)}
                   style:--term="var(--{termColour(ballot)})"
                   title="{label} {ballot ? ballotText(ballot) : ''} · {description}"
-                  role="img"
-                  aria-label={description}
+                  tabindex={tabStop?.[0] === row && tabStop[1] === index ? 0 : -1}
+                  aria-haspopup="dialog"
+                  onclick={(event) => toggleMenu(event.currentTarget, node, column.slot)}
+                  onfocus={() => (focused = [row, index])}
+                  onkeydown={(event) => moveFocus(event, [row, index])}
+                  aria-label="{node}, {description}"
                 >
                   <b>{label}</b>
                   {#if ballot && (startsBallot || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
-                      {rowHeight >= TWO_LINES * unit
-                        ? ui('stat-ballot', { ballot: ballotText(ballot) })
+                      {tall
+                        ? ui('stat-ballot', { ballot: inLesson ? ballotText(ballot) : ballot[0] })
                         : ballot[0]}
                     </small>{/if}
-                </div>
+                </button>
               </td>
             {/each}
             {#each unused as number (number)}<td><div class="entry unused"></div></td>{/each}
@@ -165,7 +209,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
         {#each scene.ballots.slice(count < 5 ? -2 : -4) as ballot (ballotText(ballot))}
           <li><i style:--term="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
         {/each}
-        <li><i class="stored"></i>{ui('grid-key-stored')}</li>
+        <li><i class="stored"></i>{formatMessage('grid', 'key-stored')}</li>
         {#if scene.foldsRoutine && count > 5}<li>{ui('grid-routine-hidden')}</li>{/if}
       </ul>
       <Popover label={ui('cluster-key')} placement="above">
@@ -173,6 +217,24 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
         <Legend ballots={scene.ballots} />
       </Popover>
     </div>
+  {/if}
+  {#if menu && facts}
+    {@const subject = { kind: 'slot', slot: menu.slot, node: menu.node } as const}
+    {#key menu}
+      <ContextMenu
+        title={formatMessage('grid', 'menu-title', subject)}
+        anchor={menu.anchor}
+        items={facts.hasEntry
+          ? [{ label: formatMessage('grid', 'follow'), run: following.start.bind(following, app, subject) }]
+          : []}
+        onclose={() => (menu = undefined)}
+      >
+        <dl>
+          {#each facts.rows as [name, value] (name)}<dt>{name}</dt>
+            <dd>{value}</dd>{/each}
+        </dl>
+      </ContextMenu>
+    {/key}
   {/if}
 </section>
 
@@ -243,7 +305,9 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   }
   .entry {
     position: absolute;
-    inset: 1px 2px;
+    inset: 1px;
+    padding: 0;
+    line-height: 1.1;
     display: flex;
     flex-direction: row-reverse;
     align-items: center;
@@ -255,7 +319,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
     color: var(--term);
   }
   .tall .entry {
-    inset-block: 3px;
+    inset-block: 2px;
     flex-direction: column;
   }
   .gap .entry {
@@ -279,7 +343,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   .tall small {
     max-width: 100%;
     font-size: 1em;
-    letter-spacing: -0.03em;
+    letter-spacing: -0.04em;
     overflow: hidden;
     text-overflow: ellipsis;
   }
@@ -327,8 +391,17 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
   .entry.violated {
     outline: 2px solid var(--bad);
   }
+  dl {
+    display: grid;
+    grid-template-columns: max-content 1fr;
+    gap: 0.1em 1em;
+  }
+  dt {
+    color: var(--ink-2);
+  }
   .note {
-    padding-left: 0.4em;
+    padding-left: 0.3em;
+    letter-spacing: -0.03em;
     color: var(--ink-2);
     overflow: hidden;
     text-overflow: ellipsis;

@@ -1,11 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { useProtocolTerms } from '../../i18n';
 import { stateOf } from '../../model/fixture';
+import { stageStyle } from '../../model/routine_messages';
 import type { Entities, Fields } from '../../model/state';
 import { logScene } from '../log/scene';
 import { entryLabel } from '../../model/entry_label';
-import { logGrid, type GridOptions } from './log_grid';
-import { lossOf, progressOf } from './log_summary';
+import { logGrid, nextCell, type GridOptions } from './log_grid';
+import { factsOf, lossOf, progressOf } from './log_summary';
 
 const MARKS = { committed: '', stored: '?', lost: '!', learned: '*', snapshot: '', hole: '_', empty: '' };
 
@@ -24,6 +25,7 @@ function cluster(
   protocol: 'raft' | 'multipaxos',
   lines: string[],
   leader: [number, string] = [1, 's1'],
+  more: Record<string, Record<string, Fields>> = {},
 ): Entities {
   useProtocolTerms(protocol);
   const kinds: Record<string, Record<string, Fields>> = { node: {}, memory: {}, vote: {} };
@@ -45,7 +47,12 @@ function cluster(
     }
   }
   const constants = { heartbeat_us: 1, terms: protocol === 'raft' };
-  return stateOf({ ...kinds, run: { run: { constants } }, tally: { leadership: { leader: leader[1] } } });
+  return stateOf({
+    ...kinds,
+    run: { run: { constants } },
+    tally: { leadership: { leader: leader[1] } },
+    ...more,
+  });
 }
 
 /** Return the column numbers, and one line per replica with its cells, its commit marker and its note. */
@@ -64,7 +71,65 @@ afterEach(() => useProtocolTerms(''));
 describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
   it('gives each replica its own commit marker, and folds lease renewals away', () => {
     const state = cluster(protocol, ['a=1 lease b=2 | c=3', 'a=1 lease | b=2', 'a=1 |']);
-    expect(drawn(state)).toEqual(['1 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (2 behind)']);
+    expect(drawn(state)).toEqual(['1 3 4', 'a=1 b=2 | c=3?', 'a=1 | b=2?', 'a=1 | (1 behind)']);
+  });
+
+  it('shows consecutive slots if leases are not logged', () => {
+    const run = {
+      run: { constants: { heartbeat_us: 1, terms: protocol === 'raft', unlogged_leases: true } },
+    };
+    const full = 'a=1 b=2 c=3 lease e=5 f=6 |';
+    expect(drawn(cluster(protocol, [full, full, 'a=1 |'], [1, 's1'], { run }))).toEqual([
+      '3 4 5 6',
+      'c=3 lease e=5 f=6 |',
+      'c=3 lease e=5 f=6 |',
+      '| (5 behind)',
+    ]);
+  });
+
+  it('remembers a commit that only a crashed leader knew of', () => {
+    const commit = {
+      1: { node: 's1', voters: ['s1', 's2'], value: [['put', 'x', '1']], at_us: 7_250_000, seq: 9 },
+    };
+    const state = cluster(protocol, ['x=1', '| x=1', '|'], [2, 's2'], { commit });
+    const grid = logGrid(state, { columns: 4 });
+    expect(progressOf(state, grid)?.text).toMatch(
+      /1 is (committed|chosen), but no running replica knows it yet/,
+    );
+    expect(
+      factsOf(state, grid, 1, grid.rows[1]!.cells[0]!)
+        .map(([, value]) => value)
+        .slice(1),
+    ).toEqual([
+      protocol === 'raft' ? 's1, in term 1' : 's1, in ballot 1',
+      's1 and s2 (2 needed)',
+      'at 7.250 s, when s1 had heard from s1 and s2',
+      'committed, but no running replica knows it yet',
+    ]);
+  });
+
+  it("does not give an overwritten entry its successor's commit", () => {
+    const commit = { 1: { node: 's2', voters: ['s2', 's3'], value: [['put', 'y', '2']], at_us: 1, seq: 9 } };
+    const state = cluster(protocol, ['| x=7', 'y=2@2 |', 'y=2@2 |'], [2, 's2'], { commit });
+    const grid = logGrid(state, { columns: 4 });
+    expect(
+      factsOf(state, grid, 1, grid.rows[0]!.cells[0]!)
+        .map(([, value]) => value)
+        .slice(2),
+    ).toEqual(['s1 (2 needed)', 'will be overwritten']);
+  });
+
+  it('mutes the messages of hidden entries only', () => {
+    const state = cluster(protocol, ['| lease x=7', '|', '|']);
+    const isFaint = (slot: number, moving = false): boolean => {
+      const label = protocol === 'raft' ? ['append', 1, slot] : ['accept', slot];
+      return stageStyle(
+        state,
+        { kind: String(label[0]), src: 's1', dst: 's2', sent_us: 0, arrives_us: 1, label },
+        moving,
+      ).faint;
+    };
+    expect([isFaint(1), isFaint(2), isFaint(2, true), isFaint(3)]).toEqual([true, false, false, false]);
   });
 
   it("keeps the end of a crashed replica's disk in view", () => {
@@ -169,7 +234,7 @@ describe('Multi-Paxos', () => {
   it('says that a slot is chosen before any replica has learned that', () => {
     const state = cluster('multipaxos', ['| x=1', '| x=1', '|']);
     expect(progressOf(state, logGrid(state, { columns: 4 }))?.text).toBe(
-      'Slot 1 is chosen, but not applied anywhere yet',
+      'Slot 1 is chosen, but no running replica knows it yet',
     );
   });
 
@@ -180,8 +245,8 @@ describe('Multi-Paxos', () => {
 
 it.each([
   [[['put', 'x', '2']], 'x=2'],
-  [[['put', 'k6', 'w1-1234']], 'k6=…234'],
-  [[['put', 'customers/4711', 'a']], 'put'],
+  [[['put', 'k6', 'w1-1234']], 'k6=…34'],
+  [[['put', 'customers/4711', 'a']], 'write'],
   [[['cas', 'x', '1', '2']], 'x:1→2'],
   [
     [
@@ -190,10 +255,10 @@ it.each([
     ],
     'A→c2',
   ],
-  [[['bind', 'job-1-3', 'gpu-worker-42']], 'bind A'],
+  [[['bind', 'job-1-3', 'gpu-worker-42']], 'place A'],
   [[['status', 'job-1-3', 'Succeeded']], 'A done'],
-  [[['create', 'Job', 'job-']], '+Job'],
-  [[['reconfigure', 1, 'remove', 's2']], '−s2'],
+  [[['create', 'Job', 'job-']], 'submit'],
+  [[['reconfigure', 1, 'remove', 's2']], 'drop s2'],
   [
     [
       ['lease', 'c1'],
@@ -201,9 +266,35 @@ it.each([
       ['lease', 'c3'],
       ['more', 5],
     ],
-    '8 ops',
+    'batch',
   ],
+  [[['create', 'Pod', 'job-1-3']], 'new A'],
+  [[['register', 'c1']], 'c1 joins'],
+  [[['node', 'c1', 'NodeStatusUnknown']], 'c1 lost'],
+  [[['open-session']], 'connect'],
   [[], 'no-op'],
 ])('labels %j as %s', (value, expected) => {
   expect(entryLabel(stateOf({ 'task-number': { 'default/job-1-3': { number: 0 } } }), value)).toBe(expected);
+});
+
+it.each([
+  [{ restartCount: 0, state: { running: {} } }, 'A runs'],
+  [{ restartCount: 0, state: { waiting: { reason: 'CrashLoopBackOff' } } }, 'A status'],
+  [{ restartCount: 3, state: { running: {} } }, 'A status'],
+])('labels the report of a pod with the container %j as %s', (container, expected) => {
+  const Pod = { 'default/web-1': { status: { containerStatuses: [container] } } };
+  const state = stateOf({ Pod, 'task-number': { 'default/web-1': { number: 0 } } });
+  expect(entryLabel(state, [['status', 'web-1', 'Running']])).toBe(expected);
+});
+
+it.each([
+  [[0, 1], 'ArrowRight', [0, 2]],
+  [[0, 2], 'ArrowRight', [0, 2]],
+  [[0, 2], 'ArrowDown', [2, 0]],
+  [[0, 2], 'ArrowUp', [0, 2]],
+  [[0, 2], 'Home', [0, 0]],
+  [[1, 5], '', [0, 2]],
+] as const)('moves the focus from %j with "%s" to %j', (from, key, expected) => {
+  const { rows } = logGrid(cluster('raft', ['a=1 b=2 c=3 |', '|', 'a=1 |']), { columns: 4 });
+  expect(nextCell(rows, from, key)).toEqual(expected);
 });

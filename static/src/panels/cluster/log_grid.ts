@@ -1,11 +1,11 @@
 /** The log grid: one row per replica, and the few slots that matter as columns. Pure. */
 import type { Landmark } from '../../history/types';
-import { ballotText, compareBallots, ui, type Ballot } from '../../i18n';
+import { ballotText, compareBallots, formatMessage, ui, type Ballot } from '../../i18n';
 import { replicaMarksOf } from '../../model/health';
 import { canReach, number, text, type Entities } from '../../model/state';
 import { ballotName } from '../../model/terms';
 import { bindsPod, entryLabel, entryText, isRoutine } from '../../model/entry_label';
-import { ReplicatedLog, type Copy } from '../../model/replicated_log';
+import { hidesRoutine, isRoutineSlot, ReplicatedLog, type Copy } from '../../model/replicated_log';
 
 /**
  * committed: the replica knows that its entry is committed or, if it is down, the others know it.
@@ -21,6 +21,7 @@ export interface Cell {
   state: CellState;
   label: string;
   description: string;
+  copy?: Copy;
   ballot?: Ballot;
   /** The ballot differs from that of the cell before it. */
   startsBallot?: boolean;
@@ -96,9 +97,16 @@ function chooseColumns(slots: readonly number[], pinned: readonly number[], coun
     }));
 }
 
-function describe(slot: number, state: CellState, copy?: Copy): string {
+/** Describe a cell's state. An entry that is committed is said to be, even if its replica does not know that. */
+export function stateText(log: ReplicatedLog, slot: number, state: CellState, copy?: Copy): string {
+  const decided = state === 'stored' ? log.decided(slot) : undefined;
+  if (copy === undefined || decided === undefined || !log.isSame(copy, decided)) return ui(`grid-${state}`);
+  return formatMessage('grid', slot <= log.commitIndex ? 'known-elsewhere' : 'known-nowhere');
+}
+
+function describe(log: ReplicatedLog, slot: number, state: CellState, copy?: Copy): string {
   const entry = copy === undefined ? '' : `${entryText(copy.value)}, ${ballotName(copy.ballot)}: `;
-  return `${ui('slot-title', { slot })}: ${entry}${ui(`grid-${state}`)}`;
+  return `${ui('slot-title', { slot })}: ${entry}${stateText(log, slot, state, copy)}`;
 }
 
 /** Return a cell's state and the entry that it shows. */
@@ -130,15 +138,20 @@ function cellsOf(
     const [kind, copy] = lost.includes(slot)
       ? (['lost', log.copyOf(node, slot)] as const)
       : contentOf(log, node, slot, options);
-    const description = describe(slot, kind, copy);
+    const description = describe(log, slot, kind, copy);
     if (copy === undefined)
-      return { state: kind, label: kind === 'snapshot' ? ui('entry-snapshot') : '', description };
+      return {
+        state: kind,
+        label: kind === 'snapshot' ? formatMessage('grid', 'entry-snapshot') : '',
+        description,
+      };
     const startsBallot = previous === undefined || compareBallots(previous, copy.ballot) !== 0;
     previous = copy.ballot;
     return {
       state: kind,
       label: entryLabel(state, copy.value),
       description,
+      copy,
       ballot: copy.ballot,
       startsBallot,
     };
@@ -171,9 +184,10 @@ function pinnedSlots(
 
 export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const log = new ReplicatedLog(state, options.snapshots);
-  const all = [...log.slots];
-  const notable = all.filter(([, copies]) => [...copies.values()].some(({ value }) => !isRoutine(value)));
-  const slots = (notable.length > 0 ? notable : all).map(([slot]) => slot);
+  const all = [...log.slots.keys()];
+  const routine = new Set(hidesRoutine(state) ? all.filter((slot) => isRoutineSlot(state, slot)) : []);
+  const hidden = routine.size < all.length ? [...routine] : [];
+  const slots = hidden.length > 0 ? all.filter((slot) => !routine.has(slot)) : all;
   const lostSlots = new Map(log.nodes.map((node) => [node, log.lostSlots(node, options.disputed)]));
   const lost = new Map<string, number>();
   for (const [node, own] of lostSlots) {
@@ -188,7 +202,9 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const requested = [options.slot ?? 0, ...(options.disputed ?? []), podSlot].filter((slot) =>
     log.slots.has(slot),
   );
-  const columns = chooseColumns(slots, [...requested, ...pinnedSlots(log, slots, lost)], options.columns);
+  // A run that shows every slot keeps them consecutive, unless an entry is about to be lost.
+  const pinned = hidesRoutine(state) ? pinnedSlots(log, slots, lost) : [...lost.values()];
+  const columns = chooseColumns(slots, [...requested, ...pinned], options.columns);
   const rows = log.nodes.map((node, index): GridRow => {
     const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
     return {
@@ -197,7 +213,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
       cells: cellsOf(state, log, node, columns, options.hideLosses ? [] : lostSlots.get(node)!, options),
       committed:
         commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
-      note: noteOf(state, log, node, log.lagOf(node, lostSlots.get(node)!)),
+      note: noteOf(state, log, node, log.lagOf(node, lostSlots.get(node)!, hidden)),
       cutFromPrevious: state.kind('partition').size > 0 && !canReach(state, node, above),
     };
   });
@@ -213,6 +229,25 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
     lost,
     podSlot,
     ballots: [...ballots.values()].sort(compareBallots),
-    foldsRoutine: slots.length < all.length,
+    foldsRoutine: hidden.length > 0,
   };
+}
+
+/** Return the row and column to which a key moves the focus. Without a key, return the nearest cell that exists. */
+export function nextCell(
+  rows: readonly GridRow[],
+  [row, column]: readonly [number, number],
+  key = '',
+): [number, number] | undefined {
+  const filled = rows.flatMap(({ cells }, index) => (cells.length > 0 ? index : []));
+  const to =
+    key === 'ArrowUp'
+      ? filled.findLast((index) => index < row)
+      : key === 'ArrowDown'
+        ? filled.find((index) => index > row)
+        : undefined;
+  const target = to ?? (filled.includes(row) ? row : filled[0]);
+  if (target === undefined) return undefined;
+  const wanted = { ArrowLeft: column - 1, ArrowRight: column + 1, Home: 0, End: Infinity }[key] ?? column;
+  return [target, Math.max(0, Math.min(wanted, rows[target]!.cells.length - 1))];
 }

@@ -1,9 +1,10 @@
-/** The sentences below the log grid: how far an entry is from its quorum, and which entry is lost and why. Pure. */
-import { ballotText, firstNames, ui } from '../../i18n';
+/** The log grid's text: how far an entry is from its quorum, which entry is lost and why, and the facts of a cell. Pure. */
+import { ballotText, firstNames, formatMessage, instantText, listText, ui } from '../../i18n';
 import { healthOf } from '../../model/health';
 import { leaderOf, type Entities } from '../../model/state';
-import { entryLabel, isRoutine } from '../../model/entry_label';
-import type { LogGrid } from './log_grid';
+import { entryLabel, entryText, isRoutine } from '../../model/entry_label';
+import { commitOf, isSameValue } from '../../model/replicated_log';
+import { stateText, type Cell, type LogGrid } from './log_grid';
 
 export interface Progress {
   text: string;
@@ -38,16 +39,17 @@ export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0)
   const votes = log.count(slot, copy);
   const isOld = leader === undefined || leader.ballot[0] !== copy.ballot[0];
   const message = isCommitted
-    ? slot <= log.commitIndex
-      ? 'is-committed'
-      : 'is-unannounced'
+    ? 'is-committed'
     : votes < needed
       ? 'needs-votes'
       : isOld
         ? 'needs-term'
         : 'needs-responses';
   return {
-    text: ui(`grid-${message}`, { slot, votes, needed }),
+    text:
+      isCommitted && slot > log.commitIndex
+        ? formatMessage('grid', 'is-unannounced', { slot })
+        : ui(`grid-${message}`, { slot, votes, needed }),
     votes,
     needed,
     members: members.length,
@@ -60,7 +62,7 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
   for (const claim of claims) {
     const decided = log.decided(claim.slot);
     // The evidence has the ballot of the leader that committed the entry, which may not be the entry's own.
-    if (decided === undefined || JSON.stringify(claim.value) === JSON.stringify(decided.value)) continue;
+    if (decided === undefined || isSameValue(claim, decided)) continue;
     const [entry, winner] = [entryLabel(state, claim.value), entryLabel(state, decided.value)];
     return ui('grid-committed-lost', { slot: claim.slot, entry, winner, ballot: ballotText(decided.ballot) });
   }
@@ -82,4 +84,26 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
     slot: conflict,
     ballot: ballotText(log.decided(conflict)!.ballot),
   });
+}
+
+/** Return what a cell's menu says: its entry, who proposed it, who stores it, and when it was committed. */
+export function factsOf(
+  state: Entities,
+  { log }: LogGrid,
+  slot: number,
+  { state: kind, copy }: Cell,
+): [name: string, value: string][] {
+  const facts: Record<string, string> = {};
+  if (copy !== undefined) {
+    const [commit, decided] = [commitOf(state, slot), log.decided(slot)];
+    facts.entry = entryText(copy.value);
+    facts.proposed = formatMessage('grid', 'proposer', { ballot: copy.ballot });
+    const nodes = listText(log.holders(slot, copy));
+    if (nodes !== '')
+      facts.votes = formatMessage('grid', 'votes', { nodes, needed: log.quorumOf(slot).needed });
+    if (commit !== undefined && isSameValue(copy, commit) && log.isSame(copy, decided ?? copy))
+      facts.committed = formatMessage('grid', 'commit', { ...commit, time: instantText(commit.at_us) });
+  }
+  if (kind !== 'committed' || facts.committed === undefined) facts.state = stateText(log, slot, kind, copy);
+  return Object.entries(facts).map(([name, value]) => [formatMessage('grid', `fact-${name}`), value]);
 }

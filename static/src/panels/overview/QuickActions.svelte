@@ -9,6 +9,7 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
   import { useApp } from '../../page/app.svelte';
   import { showView } from '../../page/views.svelte';
   import { allowedActions, quickActions, type QuickAction } from './actions';
+  import TrafficSwitch from './TrafficSwitch.svelte';
 
   const app = useApp();
   const actions = $derived.by(() => {
@@ -21,21 +22,55 @@ The buttons below the overview's drawing: kill the leader, partition or heal the
     void app.send(command);
     // On a phone the stage is taller than the screen, so show the part that will change.
     const result = document.querySelector('[data-stage] [data-replica]');
-    if (matchMedia('(max-width: 1023px)').matches) (result?.closest('.layer') ?? result)?.scrollIntoView({ block: 'start' });
+    if (matchMedia('(max-width: 1023px)').matches)
+      (result?.closest('.layer') ?? result)?.scrollIntoView({ block: 'start' });
   }
 </script>
 
 <div class="actions">
   {#each actions as action (action.id)}
-    <button class="big-button" class:unusable={!app.canAct} disabled={!app.canAct || action.command === undefined} onclick={() => perform(action)}>{action.label}</button>
+    <button
+      class="big-button"
+      class:unusable={!app.canAct}
+      disabled={!app.canAct || action.command === undefined}
+      onclick={() => perform(action)}
+    >
+      {action.label}
+    </button>
   {/each}
-  {#if attempt.topic === 'pods'}<button class="big-button" onclick={() => showView(app, 'panel', 'nodes')}>{ui('challenge-node-actions')}</button>
-  {:else if attempt.topic === 'votes'}<button class="big-button" onclick={() => showView(app, 'side', 'faults')}>{ui('challenge-faults')}</button>{/if}
+  <TrafficSwitch />
+  {#if attempt.topic === 'pods'}<button class="big-button" onclick={() => showView(app, 'panel', 'nodes')}>
+      {ui('challenge-node-actions')}
+    </button>
+  {:else if attempt.topic === 'votes'}<button
+      class="big-button"
+      onclick={() => showView(app, 'side', 'faults')}
+    >
+      {ui('challenge-faults')}
+    </button>{/if}
   {#if app.disabledReason}<p>{app.disabledReason}</p>{/if}
 </div>
 
 <style>
-  .actions { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s-2) var(--s-3); }
-  p { color: var(--ink-2); }
-  @media (max-width: 700px) { .actions { gap: 6px; } button { flex: auto; padding: 0 8px; } .unusable { display: none; } }
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s-2) var(--s-3);
+  }
+  p {
+    color: var(--ink-2);
+  }
+  @media (max-width: 700px) {
+    .actions {
+      gap: 6px;
+    }
+    button {
+      flex: auto;
+      padding: 0 8px;
+    }
+    .unusable {
+      display: none;
+    }
+  }
 </style>

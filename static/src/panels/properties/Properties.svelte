@@ -13,6 +13,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
   import { currentLoad, currentRates, currentStatus } from '../../model/shared.svelte';
   import Popover from '../../widgets/Popover.svelte';
   import Chart from './Chart.svelte';
+  import { EarlierCosts } from './earlier_costs.svelte';
   import { polledDataOf } from './polled_data.svelte';
   import { tileAriaLabel, tiles, violations } from './scene';
   import { LastValidStats } from '../../model/last_valid_stats';
@@ -36,10 +37,11 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
   });
 
   const lookback = $derived(new Lookback(app.timeline));
+  const earlier = $derived(new EarlierCosts(app.timeline, WINDOW_US));
   const input = $derived.by(() => {
     void throttle.stamp;
     const { state: cluster, nowUs, cursorSeq, leaderChanges } = app.timeline;
-    const { entries, firstSeq, firstUs, truncated, replicationMessages } = recent.read(app.timeline);
+    const { entries, firstSeq, firstUs, truncated } = recent.read(app.timeline);
     // Start the window at the oldest entry in memory.
     const covers = firstSeq === 0 || (!truncated && firstUs <= nowUs - WINDOW_US);
     const whole = covers || truncated || app.timeline.entry(firstSeq - 1) !== undefined;
@@ -51,18 +53,20 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
       whole,
       state: cluster,
       nowUs,
-      stats: lastValid.update(app.timeline, windowStats(entries, fromUs, nowUs, bins, replicationMessages)),
+      stats: lastValid.update(app.timeline, windowStats(entries, fromUs, nowUs, bins)),
+      costs: recent.costs(),
       verdicts,
       leaderChanges,
       load: currentLoad(app),
     };
   });
   const outage = $derived(currentStatus(app).outage);
-  const shown = $derived(tiles({ ...input, rates: currentRates(app), outage }));
+  const shown = $derived(tiles({ ...input, earlierCosts: earlier.costs, rates: currentRates(app), outage }));
   const violationSeqs = $derived(violations(input));
 
   $effect(() => {
     if (!input.whole) lookback.request(input.firstSeq);
+    if (input.costs.writeUs === undefined) void earlier.refresh();
   });
 
   // Stop once at each new violation. Nothing else interrupts playback.

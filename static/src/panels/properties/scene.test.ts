@@ -24,6 +24,7 @@ const { lastEntries, percentile, windowStats } = await import('../../model/windo
 let seq = 0;
 const entry = (atUs: number, ...event: [string, ...unknown[]]): WireEntry => [seq++, atUs, null, event, []];
 const S = 1_000_000;
+const NO_COSTS = { writeUs: undefined, readUs: undefined, commits: 0, messages: 0 };
 
 function read(kinds: Record<string, Record<string, Fields>>, log: WireEntry[] = [], more = {}) {
   const all = tiles({
@@ -32,12 +33,19 @@ function read(kinds: Record<string, Record<string, Fields>>, log: WireEntry[] = 
     stats: windowStats(log, 0, 60 * S, 30),
     rates: ratesOf(windowStats(log, 0, 60 * S, 30)),
     verdicts: [],
+    costs: NO_COSTS,
     ...more,
   });
   return Object.fromEntries(all.map((tile) => [tile.code, tile]));
 }
 
-const verdict = (found: string, seq: number) => ({ check: 'agreement', seq, verdict: found, sentence: 'Two values.', proof: [] });
+const verdict = (found: string, seq: number) => ({
+  check: 'agreement',
+  seq,
+  verdict: found,
+  sentence: 'Two values.',
+  proof: [],
+});
 
 describe('window statistics', () => {
   const log = [
@@ -64,13 +72,66 @@ describe('window statistics', () => {
 
   it('counts messages by their ids', () => expect(stats.messages).toBe(812));
 
-  it.each<[name: string, digests: [node: string, slot: number, digest: number][], slot: number, equal: boolean, bad: number]>([
-    ['two alike', [['s1', 5, 1], ['s2', 5, 1]], 5, true, 0],
-    ['one differs', [['s1', 5, 1], ['s2', 5, 2]], 5, false, 1],
-    ['different slots are not compared', [['s1', 5, 1], ['s2', 5, 1], ['s1', 6, 9], ['s2', 7, 3]], 5, true, 0],
-    ['a later difference wins over an earlier likeness', [['s1', 5, 1], ['s2', 5, 1], ['s1', 6, 1], ['s2', 6, 2]], 6, false, 1],
+  it.each<
+    [
+      name: string,
+      digests: [node: string, slot: number, digest: number][],
+      slot: number,
+      equal: boolean,
+      bad: number,
+    ]
+  >([
+    [
+      'two alike',
+      [
+        ['s1', 5, 1],
+        ['s2', 5, 1],
+      ],
+      5,
+      true,
+      0,
+    ],
+    [
+      'one differs',
+      [
+        ['s1', 5, 1],
+        ['s2', 5, 2],
+      ],
+      5,
+      false,
+      1,
+    ],
+    [
+      'different slots are not compared',
+      [
+        ['s1', 5, 1],
+        ['s2', 5, 1],
+        ['s1', 6, 9],
+        ['s2', 7, 3],
+      ],
+      5,
+      true,
+      0,
+    ],
+    [
+      'a later difference wins over an earlier likeness',
+      [
+        ['s1', 5, 1],
+        ['s2', 5, 1],
+        ['s1', 6, 1],
+        ['s2', 6, 2],
+      ],
+      6,
+      false,
+      1,
+    ],
   ])('compares replicas at one slot: %s', (_name, digests, slot, equal, bad) => {
-    const stats = windowStats(digests.map(([node, at, digest]) => entry(1, 'value-applied', node, at, at, digest)), 0, S, 1);
+    const stats = windowStats(
+      digests.map(([node, at, digest]) => entry(1, 'value-applied', node, at, at, digest)),
+      0,
+      S,
+      1,
+    );
     expect(stats.equalAt).toMatchObject({ slot, equal });
     expect(stats.differences).toHaveLength(bad);
   });
@@ -95,14 +156,33 @@ const FIRST = { seq: 0, atUs: 0, leader: 's1' };
 describe('tiles', () => {
   const five = storage(['s1'], ['s2'], ['s3'], ['s4'], ['s5']);
   const led = { leader: 's1', led_us: 0, since_us: 6 * S, changes: 1, recovered_us: 212_000 };
-  const shown = (tile?: { value: string; unit: string; line: string; sign: string }) => [tile?.value, tile?.unit, tile?.line, tile?.sign];
+  const shown = (tile?: { value: string; unit: string; line: string; sign: string }) => [
+    tile?.value,
+    tile?.unit,
+    tile?.line,
+    tile?.sign,
+  ];
 
   it('availability: the current state, then labelled averages', () => {
-    const kinds = { node: five, tally: { ops: { invoked: 120, ok: 80, failed: 5, unknown: 15 }, leadership: led } };
+    const kinds = {
+      node: five,
+      tally: { ops: { invoked: 120, ok: 80, failed: 5, unknown: 15 }, leadership: led },
+    };
     const timedOut = [entry(30 * S, 'operation-ended', 'w1', 'unknown')];
-    expect(shown(read(kinds, timedOut, { leaderChanges: [FIRST] }).availability)).toEqual(['Up', '90.0 % uptime', '85.0 % of requests answered', 'ok']);
-    const loading = [{ ...FIRST, leader: UNKNOWN_LEADER }, { ...FIRST, atUs: 5 * S }];
-    expect(read(kinds, [], { leaderChanges: loading }).availability!.unit, 'the first election has not loaded yet').toBe('');
+    expect(shown(read(kinds, timedOut, { leaderChanges: [FIRST] }).availability)).toEqual([
+      'Up',
+      '90.0 % uptime',
+      '85.0 % of requests answered',
+      'ok',
+    ]);
+    const loading = [
+      { ...FIRST, leader: UNKNOWN_LEADER },
+      { ...FIRST, atUs: 5 * S },
+    ];
+    expect(
+      read(kinds, [], { leaderChanges: loading }).availability!.unit,
+      'the first election has not loaded yet',
+    ).toBe('');
   });
 
   it.each([
@@ -110,7 +190,9 @@ describe('tiles', () => {
     [{ ok: 10, failed: 0, unknown: 0 }, '100 % of requests answered'],
     [{ ok: 0, failed: 0, unknown: 0 }, 'no requests completed yet'],
   ])('for operation results %j it shows %s', (ops, line) => {
-    expect(read({ node: five, tally: { ops: { invoked: 1, ...ops }, leadership: led } }).availability!.line).toBe(line);
+    expect(
+      read({ node: five, tally: { ops: { invoked: 1, ...ops }, leadership: led } }).availability!.line,
+    ).toBe(line);
   });
 
   it.each([
@@ -119,11 +201,20 @@ describe('tiles', () => {
   ])('availability: an outage is the headline: %s', (state, node) => {
     const tally = { leadership: { ...led, leader: '', led_us: 45 * S, since_us: null } };
     const leaderChanges = [FIRST, { seq: 9, atUs: 45 * S, leader: '' }];
-    expect(shown(read({ node, tally }, [], { leaderChanges }).availability)).toEqual([state, 'for 15 s', '75.0 % uptime', 'bad']);
+    expect(shown(read({ node, tally }, [], { leaderChanges }).availability)).toEqual([
+      state,
+      'for 15 s',
+      '75.0 % uptime',
+      'bad',
+    ]);
   });
 
   it('availability: a protocol without leaders is up while it has a quorum', () => {
-    const { availability } = read({ node: five, run: { run: { constants: {} } }, tally: { ops: { ok: 3, failed: 0, unknown: 1 } } });
+    const { availability } = read({
+      node: five,
+      run: { run: { constants: {} } },
+      tally: { ops: { ok: 3, failed: 0, unknown: 1 } },
+    });
     expect(shown(availability)).toEqual(['Up', '', '75.0 % of requests answered', 'ok']);
   });
 
@@ -133,52 +224,145 @@ describe('tiles', () => {
 
   it.each<[name: string, kinds: Record<string, Record<string, Fields>>, value: string, line: string]>([
     ['loss on all links', { network: { network: { loss_ppm: 100_000 } } }, '≤2', 'degraded: message loss'],
-    ['one slow disk', { fault: { one: { fault: 'slow-disk', nodes: ['s2'] } } }, '1–2', 'degraded: slow disks'],
+    [
+      'one slow disk',
+      { fault: { one: { fault: 'slow-disk', nodes: ['s2'] } } },
+      '1–2',
+      'degraded: slow disks',
+    ],
   ])('fault tolerance is a range with %s', (_name, kinds, value, line) => {
-    expect(shown(read({ node: five, tally: { leadership: led }, ...kinds })['fault-tolerance'])).toEqual([value, 'more may fail', line, 'warn']);
+    expect(shown(read({ node: five, tally: { leadership: led }, ...kinds })['fault-tolerance'])).toEqual([
+      value,
+      'more may fail',
+      line,
+      'warn',
+    ]);
   });
 
   it.each<[name: string, leaderChanges: [atS: number, leader: string][], shares: number[]]>([
     ['nobody yet', [], [0, 0, 0, 0]],
-    ['from 2 to 5 s, and from 6 s on', [[2, 's1'], [5, ''], [6, 's2']], [0, 1, 0.5, 1]],
-    ['since before', [[-9, 's1'], [1, '']], [0.5, 0, 0, 0]],
+    [
+      'from 2 to 5 s, and from 6 s on',
+      [
+        [2, 's1'],
+        [5, ''],
+        [6, 's2'],
+      ],
+      [0, 1, 0.5, 1],
+    ],
+    [
+      'since before',
+      [
+        [-9, 's1'],
+        [1, ''],
+      ],
+      [0.5, 0, 0, 0],
+    ],
   ])('leader share of 8 s in four parts: %s', (_name, leaderChanges, shares) => {
-    expect(ledShares(leaderChanges.map(([atS, leader], seq) => ({ seq, atUs: atS * S, leader })), 0, 8 * S, 4)).toEqual(shares);
+    expect(
+      ledShares(
+        leaderChanges.map(([atS, leader], seq) => ({ seq, atUs: atS * S, leader })),
+        0,
+        8 * S,
+        4,
+      ),
+    ).toEqual(shares);
   });
 
-  it('performance: the last three seconds, and commit times', () => {
-    const log = [...Array.from({ length: 16 }, () => entry(59 * S, 'operation-ended', 'w1', 'ok')), entry(59 * S, 'value-chosen', 1, 540_000)];
-    const { performance } = read({ tally: { ops: { invoked: 16, ok: 16, failed: 0, unknown: 0 } } }, log);
-    // 16 in the last two bins of two seconds.
-    expect([performance!.value, performance!.line, performance!.sign]).toEqual(['4.0', 'p50 / p99: 540 / 540 ms', 'ok']);
-  });
+  describe('performance', () => {
+    const leading = {
+      node: five,
+      tally: { leadership: { leader: 's1', since_us: 0, led_us: 0 } },
+      memory: { s1: { role: 'leader', leading: true } },
+    };
+    const costs = { ...NO_COSTS, writeUs: 1_400_000, readUs: 500_000 };
 
-  it('performance: a gap in light traffic is not an outage', () => {
-    const log = [50, 52, 54].map((second) => entry(second * S, 'operation-ended', 'w1', 'ok'));
-    const tally = { ops: { invoked: 4, ok: 3, failed: 0, unknown: 0 } };
-    const leading = { node: five, tally: { ...tally, leadership: { leader: 's1', since_us: 0, led_us: 0 } }, memory: { s1: { role: 'leader', leading: true } } };
-    expect(read(leading, log).performance).toMatchObject({ value: '0.3', sign: 'ok' });
-    expect(read({ node: five, tally }, log).performance!.value).toBe('0');
+    it('is the time for a write, with the throughput and commit times below it', () => {
+      const log = [
+        ...Array.from({ length: 16 }, () => entry(59 * S, 'operation-ended', 'w1', 'ok')),
+        entry(59 * S, 'value-chosen', 1, 540_000),
+      ];
+      // 16 in the last two bins of two seconds.
+      expect(read(leading, log, { costs }).performance).toMatchObject({
+        value: '1.4 s',
+        unit: 'per write',
+        line: '4.0 requests/s; p50 / p99: 540 / 540 ms',
+        sign: 'ok',
+      });
+    });
+
+    it.each([
+      ['keeps the last write while idle', leading, { earlierCosts: costs }, '1.4 s per write'],
+      [
+        'uses reads if there are no writes',
+        leading,
+        { costs: { ...costs, writeUs: undefined } },
+        '500 ms per read',
+      ],
+      ['has no value without a leader', { node: five }, { costs }, '– '],
+    ])('%s', (_name, kinds, more, expected) => {
+      const { value, unit } = read(kinds, [], more).performance!;
+      expect(`${value} ${unit}`).toBe(expected);
+    });
   });
 
   it('consistency: says what a checker skipped, and shows no tick', () => {
     const skipped = { ...verdict('unknown', 7), sentence: 'k1: some operations were not checked' };
-    expect(read({}, [], { verdicts: [skipped] }).consistency).toMatchObject({ value: '0', unit: 'found, partly checked', sign: 'warn', line: skipped.sentence, chart: { kind: 'none' } });
-    expect(read({}, [], { verdicts: [skipped, verdict('invalid', 9)] }).consistency).toMatchObject({ sign: 'bad', line: 'Two values.' });
+    expect(read({}, [], { verdicts: [skipped] }).consistency).toMatchObject({
+      value: '0',
+      unit: 'found, partly checked',
+      sign: 'warn',
+      line: skipped.sentence,
+      chart: { kind: 'none' },
+    });
+    expect(read({}, [], { verdicts: [skipped, verdict('invalid', 9)] }).consistency).toMatchObject({
+      sign: 'bad',
+      line: 'Two values.',
+    });
   });
 
   it('consistency: a difference between replicas is a violation without any checker', () => {
     const log = [entry(1, 'value-applied', 's1', 5, 5, 1), entry(1, 'value-applied', 's2', 5, 5, 2)];
     const { consistency } = read({}, log);
-    expect([consistency!.value, consistency!.sign, consistency!.line]).toEqual(['1', 'bad', 'replicas differ at slot 5']);
-    expect(read({}, [], { verdicts: [verdict('invalid', 7), verdict('invalid', 9), verdict('valid', 11)] }).consistency!.value).toBe('2');
+    expect([consistency!.value, consistency!.sign, consistency!.line]).toEqual([
+      '1',
+      'bad',
+      'replicas differ at slot 5',
+    ]);
+    expect(
+      read({}, [], { verdicts: [verdict('invalid', 7), verdict('invalid', 9), verdict('valid', 11)] })
+        .consistency!.value,
+    ).toBe('2');
   });
 
-  it.each<[name: string, node: Record<string, Fields>, partition: Record<string, Fields>, value: string, sign: string, line: string]>([
+  it.each<
+    [
+      name: string,
+      node: Record<string, Fields>,
+      partition: Record<string, Fields>,
+      value: string,
+      sign: string,
+      line: string,
+    ]
+  >([
     ['all well', five, {}, '2', 'ok', 'recovered in 212 ms'],
     ['one down', { ...five, ...storage(['s2', 'down']) }, {}, '1', 'warn', 's2 down'],
-    ['one down, one cut', { ...five, ...storage(['s2', 'down']) }, { p1: { groups: [['s3'], ['s1', 's2', 's4', 's5']] } }, '0', 'warn', 's2 down; s3 cut off'],
-    ['three down', { ...five, ...storage(['s1', 'down'], ['s2', 'down'], ['s3', 'down']) }, {}, 'No quorum', 'bad', 's1, s2 and s3 down'],
+    [
+      'one down, one cut',
+      { ...five, ...storage(['s2', 'down']) },
+      { p1: { groups: [['s3'], ['s1', 's2', 's4', 's5']] } },
+      '0',
+      'warn',
+      's2 down; s3 cut off',
+    ],
+    [
+      'three down',
+      { ...five, ...storage(['s1', 'down'], ['s2', 'down'], ['s3', 'down']) },
+      {},
+      'No quorum',
+      'bad',
+      's1, s2 and s3 down',
+    ],
     ['paused counts as failed', { ...five, ...storage(['s2', 'paused']) }, {}, '1', 'warn', 's2 paused'],
   ])('fault tolerance: %s', (_name, node, partition, value, sign, line) => {
     const tile = read({ node, partition, tally: { leadership: led } })['fault-tolerance']!;
@@ -187,7 +371,10 @@ describe('tiles', () => {
 
   it('security: rejected messages out of all messages', () => {
     const log = [entry(1, 'message-sent', 18204, 'accept')];
-    const { security } = read({ node: { s1: { ...five.s1, refused: 2 }, s2: { ...five.s2, refused: 1 } } }, log);
+    const { security } = read(
+      { node: { s1: { ...five.s1, refused: 2 }, s2: { ...five.s2, refused: 1 } } },
+      log,
+    );
     expect([security!.value, security!.line]).toEqual(['3', 'of 18,204 messages']);
   });
 
@@ -196,22 +383,39 @@ describe('tiles', () => {
     const led = { node: five, tally: { leadership: { leader: 's1' } } };
 
     it('counts the replication messages for each committed entry', () => {
-      const { scalability } = read(led, log, { stats: windowStats(log, 0, 60 * S, 30, 5) });
+      const { scalability } = read(led, log, { earlierCosts: { ...NO_COSTS, commits: 2, messages: 5 } });
       expect([scalability!.value, scalability!.unit]).toEqual(['2.5', 'messages/entry']);
     });
 
     it.each([
       ['before the first commit', led, []],
-      ['without a quorum', { ...led, node: { ...five, ...Object.fromEntries(['s2', 's3', 's4'].map((node) => [node, { role: 'storage', state: 'down' }])) } }, log],
+      [
+        'without a quorum',
+        {
+          ...led,
+          node: {
+            ...five,
+            ...Object.fromEntries(
+              ['s2', 's3', 's4'].map((node) => [node, { role: 'storage', state: 'down' }]),
+            ),
+          },
+        },
+        log,
+      ],
       ['for a leaderless protocol', { node: five, run: { run: { constants: { replicas: 5 } } } }, log],
     ])('has no value %s', (_name, kinds, entries) => {
-      expect(read(kinds, entries, { stats: windowStats(entries, 0, 60 * S, 30, 5) }).scalability!.value).toBe('–');
+      expect(
+        read(kinds, entries, { costs: { ...NO_COSTS, commits: entries.length, messages: 5 } }).scalability!
+          .value,
+      ).toBe('–');
     });
   });
 
   it('load balance: the busiest over the mean', () => {
     const node = Object.fromEntries(['c1', 'c2'].map((name) => [name, { role: 'compute', state: 'up' }]));
-    const tile = read({ node, memory: { c1: { running: [1, 2, 3] }, c2: { running: [1] } } })['load-balance']!;
+    const tile = read({ node, memory: { c1: { running: [1, 2, 3] }, c2: { running: [1] } } })[
+      'load-balance'
+    ]!;
     expect([tile.value, tile.line]).toEqual(['1.50', 'Jain 0.80, 4 on 2 nodes']);
     expect(tileAriaLabel(tile)).toBe('Load balance: 1.50 max / mean, Jain 0.80, 4 on 2 nodes');
   });

@@ -1,7 +1,7 @@
 /** The seven properties, each with a value, a status and a one-line description. Pure. */
 import type { LeaderChange } from '../../history/types';
 import type { RunVerdict } from '../../contract/rest.gen';
-import { countText, listText, spanText, ui } from '../../i18n';
+import { countText, formatMessage, listText, spanText, ui } from '../../i18n';
 import { hasLeaders, nodesOf, number, type Entities } from '../../model/state';
 import { healthOf, replicaMarksOf, type Health, type ReplicaMark, type Status } from '../../model/health';
 import { degradationText, outageText, problemsText } from '../../model/health/text';
@@ -11,7 +11,7 @@ import { loadOf, type Load } from '../../model/load';
 import { hasEnoughData } from '../../model/last_valid_stats';
 import { UNKNOWN_LEADER } from '../../history/marks';
 import { leaderUptimeShares } from './leader_uptime';
-import type { WindowStats } from '../../model/window';
+import type { Costs, WindowStats } from '../../model/window';
 
 export type Sign = 'ok' | 'warn' | 'bad' | 'idle';
 
@@ -32,12 +32,16 @@ export interface Tile {
 }
 
 /** A row of `GET /api/v1/runs/{run}/verdicts`. */
-export type VerdictRow = Pick<RunVerdict, 'check' | 'seq' | 'verdict' | 'sentence' | 'proof'> & Partial<RunVerdict>;
+export type VerdictRow = Pick<RunVerdict, 'check' | 'seq' | 'verdict' | 'sentence' | 'proof'> &
+  Partial<RunVerdict>;
 
 export interface TileInput {
   state: Entities;
   nowUs: number;
   stats: WindowStats;
+  costs: Costs;
+  /** The costs around the last write, for those that the window does not have. */
+  earlierCosts?: Costs | undefined;
   verdicts: readonly VerdictRow[];
   /** The leadership changes. */
   leaderChanges?: readonly LeaderChange[];
@@ -58,7 +62,7 @@ function percentText(share: number): string {
   const percent = share * 100;
   if (percent === 100 || percent === 0) return String(percent);
   // Never round 99.96 up to 100, because that would hide failures.
-  return (Math.min(99.9, Math.max(0.1, percent))).toFixed(1);
+  return Math.min(99.9, Math.max(0.1, percent)).toFixed(1);
 }
 
 function rateText(perSecond: number): string {
@@ -67,11 +71,16 @@ function rateText(perSecond: number): string {
 }
 
 /** Return the fraction of time with a leader that could commit, measured from the first one. The first election is not an outage. */
-export function leaderShare(state: Entities, nowUs: number, leaderChanges: readonly LeaderChange[]): number | undefined {
+export function leaderShare(
+  state: Entities,
+  nowUs: number,
+  leaderChanges: readonly LeaderChange[],
+): number | undefined {
   const tally = state.get('tally', 'leadership');
   const first = leaderChanges.find(({ leader }) => leader !== '');
   // The leadership history loads shortly after the cluster state.
-  if (tally === undefined || first === undefined || first.leader === UNKNOWN_LEADER || nowUs <= first.atUs) return undefined;
+  if (tally === undefined || first === undefined || first.leader === UNKNOWN_LEADER || nowUs <= first.atUs)
+    return undefined;
   const since = tally.since_us;
   const led = number(tally.led_us) + (typeof since === 'number' ? Math.max(0, nowUs - since) : 0);
   return Math.min(1, led / (nowUs - first.atUs));
@@ -90,41 +99,82 @@ function waitingOps(state: Entities): number {
   return nodesOf(state, 'client').reduce((sum, client) => sum + number(state.get('memory', client)?.busy), 0);
 }
 
-const SIGNS: Readonly<Record<Status, Sign>> = { down: 'bad', 'no-proposer': 'bad', 'no-leader': 'bad', unreachable: 'bad', degraded: 'warn', reduced: 'ok', healthy: 'ok' };
+const SIGNS: Readonly<Record<Status, Sign>> = {
+  down: 'bad',
+  'no-proposer': 'bad',
+  'no-leader': 'bad',
+  unreachable: 'bad',
+  degraded: 'warn',
+  reduced: 'ok',
+  healthy: 'ok',
+};
 
 /** The current state first, then the averages over the run. */
-function availability({ state, nowUs, stats, leaderChanges = [], outage: span = outageText(leaderChanges, nowUs) }: TileInput): Tile {
+function availability({
+  state,
+  nowUs,
+  stats,
+  leaderChanges = [],
+  outage: span = outageText(leaderChanges, nowUs),
+}: TileInput): Tile {
   const { status, members } = healthOf(state);
-  const chart: Chart = { kind: 'line', values: leaderUptimeShares(leaderChanges, stats.fromUs, nowUs, stats.bins.served.length), low: 0, high: 1 };
-  if (members.length === 0) return { code: 'availability', sign: 'idle', value: UNKNOWN, unit: '', line: ui('loading'), chart: NONE };
+  const chart: Chart = {
+    kind: 'line',
+    values: leaderUptimeShares(leaderChanges, stats.fromUs, nowUs, stats.bins.served.length),
+    low: 0,
+    high: 1,
+  };
+  if (members.length === 0)
+    return { code: 'availability', sign: 'idle', value: UNKNOWN, unit: '', line: ui('loading'), chart: NONE };
   if (status === 'no-leader' && state.get('tally', 'leadership') === undefined) {
-    return { code: 'availability', sign: 'idle', value: ui('status-starting'), unit: '', line: ui('no-leader-yet'), chart };
+    return {
+      code: 'availability',
+      sign: 'idle',
+      value: ui('status-starting'),
+      unit: '',
+      line: ui('no-leader-yet'),
+      chart,
+    };
   }
   const [uptime, answered] = [leaderShare(state, nowUs, leaderChanges), responseShare(state)];
   const average = uptime === undefined ? '' : ui('uptime', { share: percentText(uptime) });
   const tile = { code: 'availability', sign: SIGNS[status], value: ui(`status-${status}`), chart };
-  if (status === 'down' || status === 'no-leader') return { ...tile, unit: span && ui('outage-for', { span }), line: average };
-  const line = answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
+  if (status === 'down' || status === 'no-leader')
+    return { ...tile, unit: span && ui('outage-for', { span }), line: average };
+  const line =
+    answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
   return { ...tile, unit: tile.sign === 'ok' ? average : '', line };
 }
 
-function performance({ state, stats, rates }: TileInput): Tile {
+/** The time that a client waits. Throughput is only in the description, because it is the clients' pace unless they saturate the cluster. */
+function performance({ state, stats, rates, costs, earlierCosts }: TileInput): Tile {
   const seconds = Math.max(0.001, (stats.toUs - stats.fromUs) / 1_000_000);
   const binSeconds = seconds / Math.max(1, stats.bins.served.length);
   // Use the newest complete bins, for the current rate rather than the minute's average.
   const rateOver = (windowS: number): number => {
-    const recent = stats.bins.served.slice(-Math.max(1, Math.min(stats.bins.served.length, Math.ceil(windowS / binSeconds))));
+    const recent = stats.bins.served.slice(
+      -Math.max(1, Math.min(stats.bins.served.length, Math.ceil(windowS / binSeconds))),
+    );
     return recent.reduce((sum, count) => sum + count, 0) / (recent.length * binSeconds);
   };
-  const rate = rateOver(RECENT_S) || (SIGNS[healthOf(state).status] === 'bad' ? 0 : rateOver(LIGHT_TRAFFIC_S));
-  const known = number(state.get('tally', 'ops')?.invoked) > 0 && seconds >= RECENT_S;
+  const stalled = SIGNS[healthOf(state).status] === 'bad';
+  const rate = rateOver(RECENT_S) || (stalled ? 0 : rateOver(LIGHT_TRAFFIC_S));
+  const writeUs = costs.writeUs ?? (costs.readUs === undefined ? earlierCosts?.writeUs : undefined);
+  const waitUs = stalled ? undefined : (writeUs ?? costs.readUs);
+  const commits =
+    rates.p50 === UNKNOWN
+      ? ui(rates.perSecond === UNKNOWN ? 'metric-loading' : 'no-commits')
+      : ui('commit-times', { ...rates });
   return {
     code: 'performance',
-    // Zero throughput is not a failure if there are no requests.
-    sign: !known || (rate === 0 && waitingOps(state) === 0) ? 'idle' : rate === 0 ? 'bad' : 'ok',
-    value: known ? rateText(rate) : UNKNOWN,
-    unit: known ? ui('unit-ops') : '',
-    line: rates.p50 === UNKNOWN ? ui(rates.perSecond === UNKNOWN ? 'metric-loading' : 'no-commits') : ui('commit-times', { ...rates }),
+    // An outage is not a failure of performance if there are no requests.
+    sign: waitUs !== undefined ? 'ok' : stalled && waitingOps(state) > 0 ? 'bad' : 'idle',
+    value: waitUs === undefined ? UNKNOWN : spanText(waitUs),
+    unit: waitUs === undefined ? '' : formatMessage('grid', writeUs === undefined ? 'per-read' : 'per-write'),
+    line:
+      rate > 0 && seconds >= RECENT_S
+        ? formatMessage('grid', 'throughput', { rate: rateText(rate), commits })
+        : commits,
     chart: { kind: 'line', values: stats.bins.served, low: 0, high: Math.max(1, ...stats.bins.served) },
   };
 }
@@ -145,12 +195,20 @@ function consistency({ stats, verdicts }: TileInput): Tile {
       ? worst.sentence
       : equal === undefined
         ? ui(hasEnoughData(stats) ? 'nothing-applied' : 'metric-loading')
-        : ui(equal.equal ? 'replicas-equal' : 'replicas-differ', { slot: equal.slot, replicas: equal.replicas });
+        : ui(equal.equal ? 'replicas-equal' : 'replicas-differ', {
+            slot: equal.slot,
+            replicas: equal.replicas,
+          });
   return {
     code: 'consistency',
     sign: broken > 0 ? 'bad' : skipped ? 'warn' : 'ok',
     value: countText(broken),
-    unit: broken === 1 ? ui('unit-violation') : broken === 0 && skipped ? ui('unit-violations-incomplete') : ui('unit-violations'),
+    unit:
+      broken === 1
+        ? ui('unit-violation')
+        : broken === 0 && skipped
+          ? ui('unit-violations-incomplete')
+          : ui('unit-violations'),
     line,
     chart: broken > 0 || skipped ? NONE : { kind: 'tick' },
   };
@@ -159,7 +217,8 @@ function consistency({ stats, verdicts }: TileInput): Tile {
 function toleranceLine(state: Entities, health: Health): string {
   const { status, degradedBy, fatal, voters, needed } = health;
   if (degradedBy.length > 0) return ui('tolerance-degraded', { faults: degradationText(health) });
-  if (status !== 'down' && fatal.length <= voters.length - needed) return ui('without-these', { nodes: listText(fatal) });
+  if (status !== 'down' && fatal.length <= voters.length - needed)
+    return ui('without-these', { nodes: listText(fatal) });
   if (Object.keys(health.problems).length > 0) return problemsText(health);
   const recovered = number(state.get('tally', 'leadership')?.recovered_us);
   return recovered > 0 ? ui('recovered-in', { span: spanText(recovered) }) : ui('all-replicas-voting');
@@ -168,13 +227,25 @@ function toleranceLine(state: Entities, health: Health): string {
 /** Format the fault tolerance: an exact number, a range, or only an upper bound if commits are already uncertain. */
 function toleranceText({ tolerates, toleratesAtMost }: Health): string {
   if (tolerates === toleratesAtMost) return countText(tolerates);
-  return tolerates < 0 && toleratesAtMost === 0 ? '0' : tolerates < 0 ? `≤${toleratesAtMost}` : `${tolerates}–${toleratesAtMost}`;
+  return tolerates < 0 && toleratesAtMost === 0
+    ? '0'
+    : tolerates < 0
+      ? `≤${toleratesAtMost}`
+      : `${tolerates}–${toleratesAtMost}`;
 }
 
 function faultTolerance({ state }: TileInput): Tile {
   const health = healthOf(state);
   const { status, members, needed, tolerates, degradedBy } = health;
-  if (members.length === 0) return { code: 'fault-tolerance', sign: 'idle', value: UNKNOWN, unit: '', line: ui('loading'), chart: NONE };
+  if (members.length === 0)
+    return {
+      code: 'fault-tolerance',
+      sign: 'idle',
+      value: UNKNOWN,
+      unit: '',
+      line: ui('loading'),
+      chart: NONE,
+    };
   const markOf = replicaMarksOf(state);
   const chart: Chart = { kind: 'dots', dots: members.map((node) => ({ node, mark: markOf(node) })) };
   const tile = { code: 'fault-tolerance', line: toleranceLine(state, health), chart };
@@ -184,18 +255,26 @@ function faultTolerance({ state }: TileInput): Tile {
 }
 
 /** Return the scalability tile: the replication messages for each committed entry, which grow with the number of replicas. */
-function scalability({ state, stats }: TileInput): Tile {
-  const unknown = (line: string): Tile => ({ code: 'scalability', sign: 'idle', value: UNKNOWN, unit: '', line: ui(line), chart: NONE });
+function scalability({ state, costs, earlierCosts = costs }: TileInput): Tile {
+  const { commits, messages } = costs.commits > 0 ? costs : earlierCosts;
+  const unknown = (line: string): Tile => ({
+    code: 'scalability',
+    sign: 'idle',
+    value: UNKNOWN,
+    unit: '',
+    line: ui(line),
+    chart: NONE,
+  });
   if (!hasLeaders(state)) return unknown('not-measured');
-  if (healthOf(state).leader === '' || stats.commits === 0) return unknown('scalability-no-commits');
+  if (healthOf(state).leader === '' || commits === 0) return unknown('scalability-no-commits');
   // A protocol from a plugin has its own message types.
-  if (stats.replicationMessages === 0 && healthOf(state).members.length > 1) return unknown('not-measured');
+  if (messages === 0 && healthOf(state).members.length > 1) return unknown('not-measured');
   return {
     code: 'scalability',
     sign: 'ok',
-    value: (stats.replicationMessages / stats.commits).toFixed(1),
+    value: (messages / commits).toFixed(1),
     unit: ui('unit-messages-per-entry'),
-    line: ui('scalability-counts', { messages: countText(stats.replicationMessages), entries: countText(stats.commits) }),
+    line: ui('scalability-counts', { messages: countText(messages), entries: countText(commits) }),
     chart: NONE,
   };
 }
@@ -208,7 +287,10 @@ function security({ state, stats }: TileInput): Tile {
     sign: 'ok',
     value: countText(refused),
     unit: ui('unit-refused'),
-    line: stats.messages === 0 ? ui(hasEnoughData(stats) ? 'no-messages' : 'metric-loading') : ui('of-messages', { count: countText(stats.messages) }),
+    line:
+      stats.messages === 0
+        ? ui(hasEnoughData(stats) ? 'no-messages' : 'metric-loading')
+        : ui('of-messages', { count: countText(stats.messages) }),
     chart: { kind: 'tick' },
   };
 }
@@ -220,13 +302,22 @@ function loadBalance({ state, load = loadOf(state) }: TileInput): Tile {
     sign: load.imbalance === undefined ? 'idle' : uneven ? 'warn' : 'ok',
     value: formatMetric(load.imbalance),
     unit: load.imbalance === undefined ? '' : ui('unit-max-mean'),
-    line: load.tasks === 0 ? ui('no-tasks-run') : ui('tasks-on-nodes', { tasks: countText(load.tasks), nodes: load.up, jain: formatMetric(load.jain) }),
+    line:
+      load.tasks === 0
+        ? ui('no-tasks-run')
+        : ui('tasks-on-nodes', {
+            tasks: countText(load.tasks),
+            nodes: load.up,
+            jain: formatMetric(load.jain),
+          }),
     chart: load.nodes.length === 0 ? NONE : { kind: 'bars', values: load.nodes.map((node) => node.tasks) },
   };
 }
 
 export function tiles(input: TileInput): Tile[] {
-  return [availability, performance, consistency, faultTolerance, scalability, security, loadBalance].map((tile) => tile(input));
+  return [availability, performance, consistency, faultTolerance, scalability, security, loadBalance].map(
+    (tile) => tile(input),
+  );
 }
 
 /** Return a tile's screen reader text. */
@@ -234,4 +325,3 @@ export function tileAriaLabel(tile: Tile): string {
   const sign = tile.sign === 'warn' || tile.sign === 'bad' ? `, ${ui(`sign-${tile.sign}`)}` : '';
   return `${ui(`property-${tile.code}`)}: ${tile.value} ${tile.unit}, ${tile.line}${sign}`;
 }
-

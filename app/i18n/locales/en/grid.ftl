@@ -1,0 +1,61 @@
+# The log grid and the figures below the stage.
+
+grid-known-elsewhere = committed, but this replica does not know it yet
+grid-known-nowhere = committed, but no running replica knows it yet
+grid-key-stored = commit not yet known here
+grid-key-routine = Routine entries are hidden, and their messages are grey: lease renewals and status reports.
+grid-is-unannounced = Slot { $slot } is chosen, but no running replica knows it yet
+grid-menu-title = Slot { $slot } on { $node }
+grid-fact-entry = Entry
+grid-fact-proposed = Proposed by
+grid-proposer = { PROPOSER($ballot) }, in ballot { ROUND($ballot) }
+grid-fact-votes = Accepted by
+grid-votes = { $nodes } ({ $needed } needed)
+grid-fact-committed = Chosen
+grid-commit = at { $time } s, when { $node } had heard from { $voters }
+grid-fact-state = State
+grid-follow = Follow this entry
+grid-traffic = Background traffic
+grid-per-write = per write
+grid-per-read = per read
+grid-throughput = { $rate } requests/s; { $commits }
+
+## Cell labels, of at most seven letters. `name` is empty if it does not fit.
+
+grid-entry-no-op = no-op
+grid-entry-leader-started = leader
+grid-entry-open-session = connect
+grid-entry-lease = lease
+grid-entry-snapshot = snapshot
+grid-entry-more = batch
+grid-entry-put = write { $name }
+grid-entry-get = read { $name }
+grid-entry-cas = swap { $name }
+grid-entry-del = delete { $name }
+grid-entry-append = append
+grid-entry-range = read
+grid-entry-txn = write
+grid-entry-submit = submit
+grid-entry-deploy = deploy
+grid-entry-new = new { $name }
+grid-entry-bind = place { $name }
+grid-entry-pending = { $name } waits
+grid-entry-unschedulable = { $name } waits
+grid-entry-running = { $name } runs
+grid-entry-succeeded = { $name } done
+grid-entry-failed = { $name } fails
+grid-entry-status = { $name } status
+grid-entry-release = { $name } gone
+grid-entry-evict = evict { $name }
+grid-entry-delete = stop { $name }
+grid-entry-create = create
+grid-entry-update = update
+grid-entry-patch = update
+grid-entry-apply = apply
+grid-entry-restore = import
+grid-entry-rollback = undo
+grid-entry-register = { $name } joins
+grid-entry-ready = { $name } ready
+grid-entry-lost = { $name } lost
+grid-entry-add = add { $name }
+grid-entry-forget-node = drop { $name }

@@ -1,0 +1,61 @@
+# The log grid and the figures below the stage.
+
+grid-known-elsewhere = 已提交，但此副本还不知道
+grid-known-nowhere = 已提交，但运行中的副本都还不知道
+grid-key-stored = 此副本尚不知已提交
+grid-key-routine = 例行条目（续租约和状态报告）已隐藏，其消息显示为灰色。
+grid-is-unannounced = 槽位 { $slot } 已选定，但运行中的副本都还不知道
+grid-menu-title = { $node } 上的槽位 { $slot }
+grid-fact-entry = 条目
+grid-fact-proposed = 提议者
+grid-proposer = { PROPOSER($ballot) }（提案编号 { ROUND($ballot) }）
+grid-fact-votes = 接受者
+grid-votes = { $nodes }（需要 { $needed } 个）
+grid-fact-committed = 选定
+grid-commit = { $time } s，{ $node } 收到 { $voters } 的确认时
+grid-fact-state = 状态
+grid-follow = 跟踪此条目
+grid-traffic = 后台流量
+grid-per-write = / 次写入
+grid-per-read = / 次读取
+grid-throughput = 每秒 { $rate } 个请求；{ $commits }
+
+## Cell labels, of at most seven letters. `name` is empty if it does not fit.
+
+grid-entry-no-op = 空操作
+grid-entry-leader-started = 就任
+grid-entry-open-session = 连接
+grid-entry-lease = 租约
+grid-entry-snapshot = 快照
+grid-entry-more = 批量
+grid-entry-put = 写入{ $name }
+grid-entry-get = 读取{ $name }
+grid-entry-cas = 交换{ $name }
+grid-entry-del = 删除{ $name }
+grid-entry-append = 追加
+grid-entry-range = 读取
+grid-entry-txn = 写入
+grid-entry-submit = 提交
+grid-entry-deploy = 部署
+grid-entry-new = 新建{ $name }
+grid-entry-bind = 绑定{ $name }
+grid-entry-pending = { $name }等待
+grid-entry-unschedulable = { $name }等待
+grid-entry-running = { $name }运行
+grid-entry-succeeded = { $name }完成
+grid-entry-failed = { $name }失败
+grid-entry-status = { $name }状态
+grid-entry-release = { $name }移除
+grid-entry-evict = 驱逐{ $name }
+grid-entry-delete = 删除{ $name }
+grid-entry-create = 创建
+grid-entry-update = 更新
+grid-entry-patch = 修改
+grid-entry-apply = 应用
+grid-entry-restore = 导入
+grid-entry-rollback = 回滚
+grid-entry-register = { $name }加入
+grid-entry-ready = { $name }就绪
+grid-entry-lost = { $name }失联
+grid-entry-add = 添加{ $name }
+grid-entry-forget-node = 移除{ $name }
