@@ -14,9 +14,7 @@ export function placeMenu(anchor: Rect, menu: Size, window: Size, preferAbove = 
   });
   const above = { x: anchor.x, y: anchor.y - GAP - menu.h };
   if (preferAbove) return clamp(above);
-  const beside = [anchor.x + anchor.w + GAP, anchor.x - GAP - menu.w].find(
-    (x) => clamp({ x, y: 0 }).x === x,
-  );
+  const beside = [anchor.x + anchor.w + GAP, anchor.x - GAP - menu.w].find((x) => clamp({ x, y: 0 }).x === x);
   if (beside !== undefined) return clamp({ x: beside, y: anchor.y });
   const below = { x: anchor.x, y: anchor.y + anchor.h + GAP };
   return clamp(clamp(below).y === below.y || anchor.y < window.h - below.y ? below : above);

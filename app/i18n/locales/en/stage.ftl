@@ -32,7 +32,7 @@ stage-request = Key and value, such as x=7
 stage-write = Write
 stage-read = Read
 stage-via = Send to
-stage-via-any = the leader
+stage-via-any = any replica, with retries
 
 ## Messages
 

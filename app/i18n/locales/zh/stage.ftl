@@ -32,7 +32,7 @@ stage-request = 键和值，例如 x=7
 stage-write = 写入
 stage-read = 读取
 stage-via = 发送给
-stage-via-any = 领导者
+stage-via-any = 任一副本，失败时重试
 
 ## Messages
 

@@ -55,7 +55,8 @@ The network's menu: the equivalents of the gestures, the messages in flight, and
   <ActionMenu
     {...menu}
     title={ui('messages-flying', { count: app.kind('message').size })}
-    itemsOf={() => messages.map(({ value, label }) => ({ label, keepsOpen: true, run: () => onmessage(value) }))}
+    itemsOf={() =>
+      messages.map(({ value, label }) => ({ label, keepsOpen: true, run: () => onmessage(value) }))}
   />
 {:else}
   <ActionMenu {...menu} title={ui('message-kinds')} itemsOf={() => []}>

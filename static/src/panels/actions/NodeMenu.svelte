@@ -26,7 +26,9 @@ A machine's menu: a replica's state or a client's request form, and its actions.
     const view = nodeViews(state, [node]).get(node);
     return { view, facts: replicaFacts(state, node), obstacle: electionObstacle(state, node) };
   });
-  const summary = $derived(view && (facts.length > 0 && view.health === 'up' ? roleOf(view) : describeNode(view)));
+  const summary = $derived(
+    view && (facts.length > 0 && view.health === 'up' ? roleOf(view) : describeNode(view)),
+  );
   const requests = $derived(view?.role === 'client' && view.health === 'up' && !app.isNeutral);
 </script>
 
@@ -34,7 +36,8 @@ A machine's menu: a replica's state or a client's request form, and its actions.
   {#if requests}<RequestForm client={node} onsent={() => menu.onclose('done')} />
   {:else}
     <dl>
-      {#each facts as [name, value] (name)}<dt>{name}</dt><dd>{value}</dd>{/each}
+      {#each facts as [name, value] (name)}<dt>{name}</dt>
+        <dd>{value}</dd>{/each}
     </dl>
     {#if obstacle}<p>{obstacle}</p>{/if}
   {/if}

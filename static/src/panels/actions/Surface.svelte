@@ -8,7 +8,14 @@ machines. The Network button's menu does the same without gestures.
 <script lang="ts">
   import type { MessageEntity } from '../../contract/entities.gen';
   import MessageFields from '../../follow/MessageFields.svelte';
-  import { distance, distanceToSegment, inRect, interpolate, rectAround, type Point } from '../../geometry/plane';
+  import {
+    distance,
+    distanceToSegment,
+    inRect,
+    interpolate,
+    rectAround,
+    type Point,
+  } from '../../geometry/plane';
   import { firstNames, formatMessage, plural, ui } from '../../i18n';
   import { isTopologyFault, text } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
@@ -62,7 +69,11 @@ machines. The Network button's menu does the same without gestures.
   let width = $state(0);
   let hover = $state.raw<{ hit: Hit; at: Point }>();
   let drag = $state.raw<{ from: Point; to: Point; lasso: boolean }>();
-  let menu = $state.raw<{ hit: Hit; caught: Catch; position: { anchor?: Element | undefined; x?: number; y?: number } }>();
+  let menu = $state.raw<{
+    hit: Hit;
+    caught: Catch;
+    position: { anchor?: Element | undefined; x?: number; y?: number };
+  }>();
   let pressed: { hit: Hit; at: Point; caught: Promise<Catch> } | undefined;
 
   const mayCut = $derived(app.canAct && (allows(app, 'partition') || allows(app, 'cut-link')));
@@ -72,7 +83,9 @@ machines. The Network button's menu does the same without gestures.
   const ringed = $derived(
     messages.filter(
       ({ id, message }) =>
-        typeof message.held_us === 'number' || id === aimed || (menu?.hit.kind === 'message' && id === menu.hit.id),
+        typeof message.held_us === 'number' ||
+        id === aimed ||
+        (menu?.hit.kind === 'message' && id === menu.hit.id),
     ),
   );
   const isDrawn = ([a, b]: Link): boolean => places.has(a) && places.has(b);
@@ -95,12 +108,17 @@ machines. The Network button's menu does the same without gestures.
   );
   const marked = $derived(stroke?.links ?? (hover?.hit.kind === 'link' ? [hover.hit.link] : []));
   const hint = $derived.by(() => {
-    if (stroke?.side.length) return formatMessage('stage', 'line-separates', { nodes: firstNames(stroke.side) });
+    if (stroke?.side.length)
+      return formatMessage('stage', 'line-separates', { nodes: firstNames(stroke.side) });
     if (stroke?.links.length) return ui('line-cuts-links', { count: plural(stroke.links.length, 'link') });
     if (drag) return drag.lasso ? '' : ui('line-cuts-nothing');
     const hit = menu ? undefined : hover?.hit;
     if (hit?.kind === 'message') return messageName({ ...hit.message });
-    return hit?.kind === 'heal' ? formatMessage('stage', 'click-to-heal') : hit?.kind === 'node' ? hit.node : '';
+    return hit?.kind === 'heal'
+      ? formatMessage('stage', 'click-to-heal')
+      : hit?.kind === 'node'
+        ? hit.node
+        : '';
   });
 
   $effect(() => {
@@ -142,7 +160,11 @@ machines. The Network button's menu does the same without gestures.
   const catchHit = async (hit: Hit): Promise<Catch> =>
     hit.kind === 'message' ? catchMessage(app, hit.id, hit.message) : NOT_CAUGHT;
 
-  async function open(hit: Hit, position: NonNullable<typeof menu>['position'], caught = catchHit(hit)): Promise<void> {
+  async function open(
+    hit: Hit,
+    position: NonNullable<typeof menu>['position'],
+    caught = catchHit(hit),
+  ): Promise<void> {
     menu = { hit, position, caught: await caught };
     if (hit.kind === 'message') app.select('message', hit.id);
     if (hit.kind === 'node' && !app.group.has(hit.node)) app.select('node', hit.node);
@@ -177,7 +199,8 @@ machines. The Network button's menu does the same without gestures.
 
   function onPointerDown(event: PointerEvent): void {
     if (event.button !== 0 || !event.isPrimary) return;
-    const hit = event.shiftKey && nodeAt?.(local(event)) === undefined ? { kind: 'network' as const } : hitAt(event);
+    const hit =
+      event.shiftKey && nodeAt?.(local(event)) === undefined ? { kind: 'network' as const } : hitAt(event);
     // Catch a message now: it might arrive before the button is released.
     pressed = { hit, at: local(event), caught: catchHit(hit) };
     root!.setPointerCapture(event.pointerId);
@@ -201,11 +224,16 @@ machines. The Network button's menu does the same without gestures.
   }
 
   function finishDrag({ from, to, lasso }: NonNullable<typeof drag>): void {
-    if (lasso) return app.selectAll([...places].flatMap(([id, at]) => (inRect(at, rectAround(from, to)) ? id : [])));
+    if (lasso)
+      return app.selectAll([...places].flatMap(([id, at]) => (inRect(at, rectAround(from, to)) ? id : [])));
     const { side, links: crossed } = strokeOf(places, links, from, to);
     if (crossed.length === 0) return app.toasts.info(ui('line-crossed-nothing'));
-    if (side.length > 0 && allows(app, 'partition')) return void app.send(isolation(app.timeline.state, side));
-    const toast = { text: ui('toast-cut-links', { count: plural(crossed.length, 'link') }), icon: 'cut-link' };
+    if (side.length > 0 && allows(app, 'partition'))
+      return void app.send(isolation(app.timeline.state, side));
+    const toast = {
+      text: ui('toast-cut-links', { count: plural(crossed.length, 'link') }),
+      icon: 'cut-link',
+    };
     const commands = crossed.map(([src, dst]) => ({ type: 'cut-link', src, dst, both: true }));
     void app.sendAll(commands, crossed.length > 1 ? toast : {});
   }
@@ -278,7 +306,9 @@ machines. The Network button's menu does the same without gestures.
   {/each}
   {#if hint}
     {@const { x, y } = drag?.to ?? hover!.at}
-    <p class="hint" class:cutting={drag} style:left="{x}px" style:top="{y}px" style:--share={x / width}>{hint}</p>
+    <p class="hint" class:cutting={drag} style:left="{x}px" style:top="{y}px" style:--share={x / width}>
+      {hint}
+    </p>
   {/if}
 </div>
 {#if !app.embedded}

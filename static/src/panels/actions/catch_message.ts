@@ -27,7 +27,10 @@ async function stopCursor(app: AppState, us: number): Promise<Catch> {
     timeline.replay(false);
     await timeline.seekUs(us);
   });
-  return { held: false, undo: () => void app.seek(() => (wasLive ? timeline.goLive() : timeline.replay(true))) };
+  return {
+    held: false,
+    undo: () => void app.seek(() => (wasLive ? timeline.goLive() : timeline.replay(true))),
+  };
 }
 
 /**
@@ -39,7 +42,8 @@ export async function catchMessage(app: AppState, id: string, message: MessageEn
   if (!isMoving(timeline) || typeof message.held_us === 'number') return NOT_CAUGHT;
   const inFlightUs = Math.max(message.sent_us, Math.min(timeline.nowUs, message.arrives_us - 1));
   if (controlsRun(app) && allows(app, 'hold-message')) {
-    const send = (type: string) => app.send({ type, message: Number(id) }, { quiet: true, quietRefusal: true });
+    const send = (type: string) =>
+      app.send({ type, message: Number(id) }, { quiet: true, quietRefusal: true });
     const undo = (): void => void (app.timeline === timeline && controlsRun(app) && send('release-message'));
     if ((await send('hold-message')).ok) return { held: true, undo };
   }

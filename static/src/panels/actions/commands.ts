@@ -54,7 +54,8 @@ export async function perform(
   if (nodes.length === 0) return app.toasts.info(ui('select-first'));
   if (code === 'isolate') return void (await app.send(isolation(app.timeline.state, nodes)));
   const { type } = ACTIONS[code];
-  const toast = nodes.length > 1 ? { text: ui(`toast-many-${code}`, { count: nodes.length }), icon: type } : {};
+  const toast =
+    nodes.length > 1 ? { text: ui(`toast-many-${code}`, { count: nodes.length }), icon: type } : {};
   await app.sendAll(
     nodes.map((node) => ({ type, node })),
     toast,
@@ -64,7 +65,9 @@ export async function perform(
 /** Return the machines in the same zone as `node`. */
 export function zoneMates(state: Entities, node: string): string[] {
   const zone = text(state.get('node', node)?.zone);
-  return zone === '' ? [] : [...state.kind('node')].flatMap(([id, fields]) => (fields.zone === zone ? id : []));
+  return zone === ''
+    ? []
+    : [...state.kind('node')].flatMap(([id, fields]) => (fields.zone === zone ? id : []));
 }
 
 /** Return the command that partitions these nodes from all others. */

@@ -24,7 +24,12 @@ export function near<T extends Point>(things: readonly T[], point: Point, reach:
     .sort((a, b) => distance(a, point) - distance(b, point));
 }
 
-export function linkAt(places: Places, links: readonly Link[], point: Point, reach: number): Link | undefined {
+export function linkAt(
+  places: Places,
+  links: readonly Link[],
+  point: Point,
+  reach: number,
+): Link | undefined {
   const away = ([a, b]: Link): number => distanceToSegment(point, places.get(a)!, places.get(b)!);
   return links.filter((link) => away(link) <= reach).sort((one, other) => away(one) - away(other))[0];
 }
@@ -43,7 +48,9 @@ export function strokeOf(places: Places, links: readonly Link[], from: Point, to
   const ends = [...new Set(crossed.flat())];
   const group = [ends.filter(isLeft), ends.filter((node) => !isLeft(node))]
     .sort((a, b) => a.length - b.length)
-    .find((side) => links.every((link) => side.includes(link[0]) === side.includes(link[1]) || crosses(link)));
+    .find((side) =>
+      links.every((link) => side.includes(link[0]) === side.includes(link[1]) || crosses(link)),
+    );
   if (group === undefined || crossed.length < 2) return { links: crossed, side: [] };
   const linked = new Set(links.flat());
   const rest = [...linked].filter((node) => !group.includes(node));

@@ -24,6 +24,7 @@ import { activeFaults, type ActiveFault } from '../faults/scene';
 import { membershipActions } from '../inspector/membership';
 import { roleCommandsOf, roleCommandTitle } from '../inspector/role_commands';
 import { allows, forge, nodeActions, perform, zoneMates } from './commands';
+import { electionObstacle } from './replica_facts';
 
 /** Replaces the menu's items with a fault's form. */
 export type OpenForm = (fault: FaultInfo) => void;
@@ -32,8 +33,8 @@ export type OpenForm = (fault: FaultInfo) => void;
 const DEDICATED = ['kill-node', 'pause-node', 'cut-link', 'forge-prepare', 'hold-message'];
 /** A message's main actions, in order. They apply at once, with their default values. */
 const MESSAGE_ACTIONS = ['deliver-message', 'drop-message', 'delay-message', 'duplicate-message'];
-/** The engine accepts these only for a message that is not held. */
-const NEEDS_RELEASE = ['delay-message', 'duplicate-message', 'reorder-message'];
+/** After these, a message is no longer in flight. */
+const FINAL = ['deliver-message', 'drop-message'];
 
 const stage = (code: string, fields?: FieldsOf): string => formatMessage('stage', code, fields);
 const secondary = (items: MenuItem[]): MenuItem[] => items.map((item) => ({ ...item, secondary: true }));
@@ -81,7 +82,10 @@ function healItems(app: AppState, isWanted: (groups: (readonly unknown[])[]) => 
   return [...app.timeline.state.kind('partition')]
     .filter(([, { groups }]) => isWanted(list(groups).map(list)))
     .flatMap(([partition, { label }]) =>
-      sending(app, ui('action-heal', { label: text(label) || partition }), { type: 'heal-partition', partition }),
+      sending(app, ui('action-heal', { label: text(label) || partition }), {
+        type: 'heal-partition',
+        partition,
+      }),
     );
 }
 
@@ -97,6 +101,12 @@ function roleItems(app: AppState, node: string): MenuItem[] {
       },
     }),
   );
+}
+
+/** Expire a replica's election timer. If that will start no election, the confirmation says why. */
+function timeOut(app: AppState, node: string): void {
+  const obstacle = electionObstacle(app.timeline.state, node);
+  void app.send({ type: 'time-out-node', node }, obstacle === '' ? {} : { text: obstacle, icon: 'warning' });
 }
 
 /** Return the machines that a node's menu acts on: the whole selection, if the node is part of it. */
@@ -121,16 +131,32 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
   const leads = state.get('memory', node)?.role === 'leader';
   const mates = zoneMates(state, node);
   const hasDetails = app.view === 'dash';
-  const follow = { label: stage('follow-election'), run: () => following.start(app, { kind: 'election', node }) };
-  const isolateZone = { label: stage('isolate-zone', { zone }), run: () => void perform(app, 'isolate', mates) };
+  const follow = {
+    label: stage('follow-election'),
+    run: () => following.start(app, { kind: 'election', node }),
+  };
+  const isolateZone = {
+    label: stage('isolate-zone', { zone }),
+    run: () => void perform(app, 'isolate', mates),
+  };
   const details = { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') };
   return [
     ...(canPropose(state, node) ? PROPOSED_VALUES : []).flatMap((value) =>
       sending(app, ui('decree-propose', { value: valueName(value) }), { type: 'propose-value', node, value }),
     ),
-    ...(elects && !leads ? sending(app, stage('time-out'), { type: 'time-out-node', node }, !isUp) : []),
+    ...(elects && !leads
+      ? acting(app, 'time-out-node', {
+          label: stage('time-out'),
+          disabled: !isUp,
+          run: () => timeOut(app, node),
+        })
+      : []),
     ...(role === 'intruder'
-      ? acting(app, 'forge-prepare', { label: ui('action-forge'), disabled: !isUp, run: () => void forge(app) })
+      ? acting(app, 'forge-prepare', {
+          label: ui('action-forge'),
+          disabled: !isUp,
+          run: () => void forge(app),
+        })
       : []),
     ...(role === 'client' && !app.isNeutral && isUp ? secondary(power) : power),
     ...healItems(app, (groups) => groups.some((group) => group.includes(node))),
@@ -145,7 +171,9 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
         : []),
       ...(hasDetails ? roleItems(app, node) : []),
       ...membershipActions(state, node).flatMap(({ label, command }) => sending(app, label, command)),
-      ...(['cordon-node', 'drain-node', 'taint-node'].some((type) => allows(app, type)) ? nodeItems(app, node) : []),
+      ...(['cordon-node', 'drain-node', 'taint-node'].some((type) => allows(app, type))
+        ? nodeItems(app, node)
+        : []),
       ...faultItems(app, { kind: 'node', node, role }, openForm),
     ]),
   ];
@@ -160,16 +188,20 @@ export function linkMenu(app: AppState, a: string, b: string, openForm: OpenForm
       : sending(app, ui('action-cut-one', { src, dst }), { type: 'cut-link', src, dst, both: false });
   const both = { src: a, dst: b, both: true };
   const isOpen = canReach(state, a, b) && canReach(state, b, a);
-  const sideOf = (groups: (readonly unknown[])[], node: string) => groups.findIndex((group) => group.includes(node));
+  const sideOf = (groups: (readonly unknown[])[], node: string) =>
+    groups.findIndex((group) => group.includes(node));
   return [
     ...healItems(app, (groups) => sideOf(groups, a) !== sideOf(groups, b)),
     ...(isOpen ? sending(app, ui('action-cut-both'), { type: 'cut-link', ...both }) : []),
-    ...(isCut(a, b) && isCut(b, a) ? sending(app, ui('action-heal-both'), { type: 'heal-link', ...both }) : []),
+    ...(isCut(a, b) && isCut(b, a)
+      ? sending(app, ui('action-heal-both'), { type: 'heal-link', ...both })
+      : []),
     ...oneWay(a, b),
     ...oneWay(b, a),
     ...endItems(
       app,
-      ({ end, links }) => end.type === 'end-fault' && links.some((link) => link.includes(a) && link.includes(b)),
+      ({ end, links }) =>
+        end.type === 'end-fault' && links.some((link) => link.includes(a) && link.includes(b)),
     ),
     ...secondary(faultItems(app, { kind: 'link', src: a, dst: b }, openForm)),
   ];
@@ -187,11 +219,15 @@ export function messageMenu(app: AppState, id: string, caught: boolean, openForm
     const label = isMain ? stage(fault.begin) : faultTitle(fault.name);
     if (isEdit(fault)) return formItem(app, fault.name, openForm);
     const command = commandOf(fault, initialValues(fault, state, target));
-    const commands = held && NEEDS_RELEASE.includes(fault.begin) ? [release, command] : [command];
+    // Only a moving message can overtake another.
+    const moves = caught ? !FINAL.includes(fault.begin) : fault.begin === 'reorder-message';
+    const commands = held && moves ? [release, command] : [command];
     const toast = commands.length > 1 ? { text: stage('message-done', { action: label }) } : {};
     return acting(app, fault.begin, { label, run: () => void app.sendAll(commands, toast) });
   };
-  const faults = faultsOf(state).filter((fault) => appliesTo(fault, target) && !DEDICATED.includes(fault.begin));
+  const faults = faultsOf(state).filter(
+    (fault) => appliesTo(fault, target) && !DEDICATED.includes(fault.begin),
+  );
   const releases = held && !caught;
   return [
     ...MESSAGE_ACTIONS.flatMap((type) => faults.filter(({ begin }) => begin === type).flatMap(itemOf)),
@@ -223,7 +259,9 @@ export function networkMenu(app: AppState, openForm: OpenForm): MenuItem[] {
         ? acting(app, 'forge-prepare', { label: ui('action-forge'), run: () => void forge(app) })
         : []),
       ...sending(app, ui('heal-everything'), { type: 'heal-everything' }, activeFaults(state).length === 0),
-      ...(app.view === 'dash' ? [{ label: ui('fault-palette'), run: () => showView(app, 'side', 'faults') }] : []),
+      ...(app.view === 'dash'
+        ? [{ label: ui('fault-palette'), run: () => showView(app, 'side', 'faults') }]
+        : []),
     ]),
   ];
 }

@@ -7,7 +7,7 @@ import { at, hasLeaders, number, type Entities } from '../../model/state';
 const stage = (code: string, fields?: FieldsOf): string => formatMessage('stage', code, fields);
 const constant = (state: Entities, name: string): unknown => at(state.get('run', 'run'), 'constants', name);
 
-export const usesTerms = (state: Entities): boolean => constant(state, 'terms') === true;
+const usesTerms = (state: Entities): boolean => constant(state, 'terms') === true;
 
 const isReplica = (state: Entities, node: string): boolean =>
   state.get('node', node)?.role === 'storage' && hasLeaders(state) && !isNeutral(state);
@@ -27,7 +27,9 @@ export function replicaFacts(state: Entities, node: string): [name: string, valu
   const committed = Math.max(number(memory.chosen), number(memory.applied));
   const last = Math.max(number(memory.last), committed);
   const ballot = state.get('vote', `${last}/${node}`)?.ballot;
-  const lastText = isBallot(ballot) ? stage(`fact-${unit}-entry`, { slot: last, round: ballot[0] }) : String(last);
+  const lastText = isBallot(ballot)
+    ? stage(`fact-${unit}-entry`, { slot: last, round: ballot[0] })
+    : String(last);
   return [
     ...facts,
     [stage(`fact-${unit}-committed`), committed === 0 ? none : String(committed)],

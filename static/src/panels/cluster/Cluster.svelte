@@ -85,13 +85,12 @@ the list.
   );
   const widthOf = (layers: number): number => widths.slice(0, layers).reduce((sum, one) => sum + one, 0);
   /** In Explore, half of any extra width goes to more log columns rather than to larger text. */
-  const fit = $derived((width / widthOf(widths.length)) ** (app.view === 'dash' && app.look === null && log && !decree ? 0.5 : 1));
+  const fit = $derived(
+    (width / widthOf(widths.length)) **
+      (app.view === 'dash' && app.look === null && log && !decree ? 0.5 : 1),
+  );
   const unit = $derived(
-    Math.max(
-      1,
-      minFontPx / 14,
-      Math.min(fit, height / (BASE.height + (strip ? BASE.strip : 0))),
-    ),
+    Math.max(1, minFontPx / 14, Math.min(fit, height / (BASE.height + (strip ? BASE.strip : 0)))),
   );
   const columns = $derived(
     [3, 2].find((count) => !compact && count <= widths.length && width >= SHRINK * unit * widthOf(count)) ??
@@ -118,47 +117,55 @@ the list.
   class:compact
   class:crowded
   class:with-strip={strip !== undefined}
-  class:wide={!decree && !app.isNeutral && stageView.mode === 'drawing' && !wraps && width >= BANNER_WIDTH * unit}
+  class:wide={!decree &&
+    !app.isNeutral &&
+    stageView.mode === 'drawing' &&
+    !wraps &&
+    width >= BANNER_WIDTH * unit}
   style:font-size="{14 * unit}px"
   bind:offsetWidth={width}
   bind:offsetHeight={height}
 >
   {#if stageView.mode !== 'drawing'}
-    <button class="btn back" onclick={() => (stageView.mode = 'drawing')} data-off-slides>{formatMessage('stage', 'back')}</button>
+    <button class="btn back" onclick={() => (stageView.mode = 'drawing')} data-off-slides>
+      {formatMessage('stage', 'back')}
+    </button>
   {/if}
   {#if stageView.mode === 'list'}<NodeList />
   {:else if app.isNeutral || stageView.mode === 'machines'}<Machines />
   {:else}
-  <div
-    class="layers"
-    class:decree
-    class:wraps={wraps && !compact}
-    class:stacked={columns === 1 && width < STACKED_WIDTH && !compact}
-    style:--replicas={replicas}
-    style:grid-template-columns={widths
-      .slice(0, columns)
-      .map((one) => `minmax(0, ${one}fr)`)
-      .join(' ')}
-    bind:this={root}
-  >
-    {#if decree}<Decree {unit} />
-    {:else}
-      {#if consensus}<Replicas {unit} continued={log && columns > 1} />{/if}
-      {#if log}<LogGrid
-          {unit}
-          {violations}
-          wideCells={app.look !== null && kubernetes && !consensus}
-          continues={consensus && columns > 1}
-        />{/if}
-      {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
-      {#if kubernetes}<Scheduling {unit} named={topic === 'pods'} continued={log && columns === 3} />{/if}
-      {#if app.look !== null}<Key
-          drawn={['storage', ...(consensus ? ['client'] : []), ...(hasTiles ? ['compute'] : [])]}
-        />{/if}
-    {/if}
-  </div>
-  {#if decree && app.look?.chart}<div class="strip"><Chart chart={app.look.chart} compact /></div>
-  {:else if strip === 'operations'}<Requests {unit} />{:else if strip === 'pod'}<PodProgress {compact} />{/if}
+    <div
+      class="layers"
+      class:decree
+      class:wraps={wraps && !compact}
+      class:stacked={columns === 1 && width < STACKED_WIDTH && !compact}
+      style:--replicas={replicas}
+      style:grid-template-columns={widths
+        .slice(0, columns)
+        .map((one) => `minmax(0, ${one}fr)`)
+        .join(' ')}
+      bind:this={root}
+    >
+      {#if decree}<Decree {unit} />
+      {:else}
+        {#if consensus}<Replicas {unit} continued={log && columns > 1} />{/if}
+        {#if log}<LogGrid
+            {unit}
+            {violations}
+            wideCells={app.look !== null && kubernetes && !consensus}
+            continues={consensus && columns > 1}
+          />{/if}
+        {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
+        {#if kubernetes}<Scheduling {unit} named={topic === 'pods'} continued={log && columns === 3} />{/if}
+        {#if app.look !== null}<Key
+            drawn={['storage', ...(consensus ? ['client'] : []), ...(hasTiles ? ['compute'] : [])]}
+          />{/if}
+      {/if}
+    </div>
+    {#if decree && app.look?.chart}<div class="strip"><Chart chart={app.look.chart} compact /></div>
+    {:else if strip === 'operations'}<Requests {unit} />{:else if strip === 'pod'}<PodProgress
+        {compact}
+      />{/if}
   {/if}
   {#if !app.isTest}<Violation />{/if}
 </div>

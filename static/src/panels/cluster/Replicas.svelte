@@ -55,7 +55,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const detailed = $derived(nodes.length <= DETAILED_MAX);
   const radius = $derived(radiusOf(nodes.length) * unit);
   const replicas = $derived((void throttle.stamp, replicasOf(app.timeline.state, !asking)));
-  const apiMark = $derived((void throttle.stamp, apiServer === undefined ? '' : marksOf(app.timeline.state)(apiServer)));
+  const apiMark = $derived(
+    (void throttle.stamp, apiServer === undefined ? '' : marksOf(app.timeline.state)(apiServer)),
+  );
   const protocol = $derived((app.kind('run'), protocolOf(app.timeline.state)));
 
   /** The clients are along the top edge. If they do not all fit, the last box counts the rest. */
@@ -110,7 +112,12 @@ The consensus layer: the storage nodes with their roles, terms and election time
     });
     return placed;
   });
-  const apiBox = $derived({ x: width - API_SERVER.width * unit, y: height - API_SERVER.height * unit, w: API_SERVER.width * unit, h: API_SERVER.height * unit });
+  const apiBox = $derived({
+    x: width - API_SERVER.width * unit,
+    y: height - API_SERVER.height * unit,
+    w: API_SERVER.width * unit,
+    h: API_SERVER.height * unit,
+  });
   const ports = $derived({
     client(node: string) {
       const { x = 0, w = 0, h = 0 } = boxes[clientNodes.indexOf(node)] ?? boxes.at(-1) ?? {};
@@ -124,11 +131,16 @@ The consensus layer: the storage nodes with their roles, terms and election time
       ...ring.places,
       ...clientNodes
         .slice(0, boxes.length - Number(boxes.length < clientNodes.length))
-        .map((node, index) => [node, { x: boxes[index]!.x + boxes[index]!.w / 2, y: boxes[index]!.h / 2 }] as const),
+        .map(
+          (node, index) =>
+            [node, { x: boxes[index]!.x + boxes[index]!.w / 2, y: boxes[index]!.h / 2 }] as const,
+        ),
     ]),
   );
   /** A lesson's picture invites nothing until the reader tries it. */
-  const invites = $derived(app.canAct && allows(app, 'put-key') && (app.look === null || app.branchBeforeCommand === null));
+  const invites = $derived(
+    app.canAct && allows(app, 'put-key') && (app.look === null || app.branchBeforeCommand === null),
+  );
 
   /** Each replica's disc with its timer, and below that its role. */
   const extents = $derived(
@@ -214,7 +226,19 @@ The consensus layer: the storage nodes with their roles, terms and election time
     {#if height > 0}
       {#if regions.length > 0}<Regions {regions} />{/if}
       <Outlines {outlines} />
-      <Traffic corner="bottom" {large} {places} {ring} {ports} {pairs} {space} {unit} {throttle} bands={apart.bands} inset={1.3 * radius} />
+      <Traffic
+        corner="bottom"
+        {large}
+        {places}
+        {ring}
+        {ports}
+        {pairs}
+        {space}
+        {unit}
+        {throttle}
+        bands={apart.bands}
+        inset={1.3 * radius}
+      />
       {#each clients as { node, state, text, problem }, index (node)}
         {@const region = regionOf(app.timeline.state, node)}
         <div class="box" style={place(boxes[index]!)}>
@@ -245,8 +269,13 @@ The consensus layer: the storage nodes with their roles, terms and election time
       {/if}
       {#if apiServer !== undefined}
         <div class="box" style={place(apiBox)}>
-          <NodeButton node={apiServer} description="{ui('cluster-api-server')} {apiMark && markText(apiMark)}">
-            <span class="port" class:impaired={apiMark !== ''} title={apiMark && markText(apiMark)}>{ui('cluster-api-server')}</span>
+          <NodeButton
+            node={apiServer}
+            description="{ui('cluster-api-server')} {apiMark && markText(apiMark)}"
+          >
+            <span class="port" class:impaired={apiMark !== ''} title={apiMark && markText(apiMark)}>
+              {ui('cluster-api-server')}
+            </span>
           </NodeButton>
         </div>
       {/if}

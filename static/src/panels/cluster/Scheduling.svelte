@@ -137,10 +137,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
             </button>
           {:else}
             {@const count = ui('cluster-tasks-on', { count: tile.tasks.length })}
-            <NodeButton
-              node={tile.id}
-              description="{tile.label} {count} {tile.note?.description ?? ''}"
-            >
+            <NodeButton node={tile.id} description="{tile.label} {count} {tile.note?.description ?? ''}">
               {@render face()}
             </NodeButton>
           {/if}

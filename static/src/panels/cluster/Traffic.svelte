@@ -90,7 +90,8 @@ Its `Surface` makes them respond to the pointer.
   }
 
   const moving = $derived((void app.tick, isMoving(app.timeline)));
-  const animated = $derived(!moving || (!reducedMotion.current && (app.speed <= SPEED_MAX || !app.live)));
+  const speed = $derived((void app.tick, app.live ? app.speed : app.timeline.replaySpeed));
+  const animated = $derived(!moving || (!reducedMotion.current && speed <= SPEED_MAX));
   const frame = $derived.by(() => {
     void (animated ? app.tick : throttle.stamp);
     const { state, nowUs } = app.timeline;
@@ -98,7 +99,10 @@ Its `Surface` makes them respond to the pointer.
     const packets = moving ? exact : spread(exact, GLYPH_GAP * unit);
     // A log has many entries in flight, so only the oldest message of each type gets a label.
     const oldest = new Map(
-      exact.filter((packet) => !isMuted(packet)).reverse().map((packet) => [packet.message.kind, packet.message.label.join()]),
+      exact
+        .filter((packet) => !isMuted(packet))
+        .reverse()
+        .map((packet) => [packet.message.kind, packet.message.label.join()]),
     );
     const isLabelled = ({ message }: Packet): boolean =>
       app.look !== null ||
@@ -143,7 +147,15 @@ Its `Surface` makes them respond to the pointer.
       style:stroke={animated ? undefined : `var(--${hue})`}
     />{/each}
 </svg>
-<Surface places={places ?? ring.places} links={pairs} barriers={ring.barriers} messages={frame.drawn} {unit} {corner} {large} />
+<Surface
+  places={places ?? ring.places}
+  links={pairs}
+  barriers={ring.barriers}
+  messages={frame.drawn}
+  {unit}
+  {corner}
+  {large}
+/>
 <svg class="links messages" width={space.width} height={space.height} aria-hidden="true">
   {#each frame.drops as { id, x, y } (id)}<path
       class="drop"
@@ -152,7 +164,13 @@ Its `Surface` makes them respond to the pointer.
     />{/each}
   <g stroke-width={GLYPH_STROKE * GLYPH_SCALE * unit} stroke-linejoin="round">
     {#each glyphs as [key, { hue, hollow, muted, path }] (key)}
-      <path class="packet" class:dimmed={muted} d={path} style:stroke={hue} style:fill={hollow ? undefined : hue} />
+      <path
+        class="packet"
+        class:dimmed={muted}
+        d={path}
+        style:stroke={hue}
+        style:fill={hollow ? undefined : hue}
+      />
     {/each}
   </g>
   {#each moving ? [] : frame.drawn as { id, x, y, message } (id)}

@@ -106,7 +106,8 @@ export function spread(packets: readonly Packet[], gap: number): Packet[] {
   for (const packet of packets.toSorted((a, b) => Number(a.style.faint) - Number(b.style.faint))) {
     const step = ((packet.share < 0.5 ? 0.25 : -0.25) * gap) / (distance(...packet.link) || 1);
     const shares = Array.from({ length: 25 }, (_, index) => packet.share + index * step).filter((share) => share >= 0 && share <= 1);
-    const share = shares.find((one) => placed.every((other) => distance(other, pointAlong(packet.link, one)) >= gap)) ?? packet.share;
+    const room = shares.map((one) => Math.min(gap, ...placed.map((other) => distance(other, pointAlong(packet.link, one)))));
+    const share = shares[room.indexOf(Math.max(...room))] ?? packet.share;
     placed.push({ ...packet, share, ...pointAlong(packet.link, share) });
   }
   return placed;

@@ -5,7 +5,7 @@ The nemesis: injects a chosen mix of random faults, from a seed and at a chosen 
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
   import { COMMANDS } from '../../contract/events.gen';
-  import { FAULTS } from '../../contract/faults.gen';
+  import { FAULTS, NEMESIS_FAULTS } from '../../contract/faults.gen';
   import { ui } from '../../i18n';
   import { list, number } from '../../model/state';
   import { faultTitle } from '../../i18n/faults';
@@ -27,7 +27,8 @@ The nemesis: injects a chosen mix of random faults, from a seed and at a chosen 
 
   function set(on: boolean): void {
     const per1000 = on ? Math.max(1, Math.round((perMinute * 1000) / 60)) : 0;
-    void app.send({ type: 'set-nemesis', per_1000_s: per1000, faults: [...chosen] }, { text: ui(on ? 'toast-nemesis-on' : 'toast-nemesis-off') });
+    const faults = chosen.size > 0 ? { faults: [...chosen] } : { faults: NEMESIS_FAULTS, only_inside: true };
+    void app.send({ type: 'set-nemesis', per_1000_s: per1000, ...faults }, { text: ui(on ? 'toast-nemesis-on' : 'toast-nemesis-off') });
   }
 </script>
 

@@ -52,13 +52,20 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
   const layout = $derived.by(() => {
     void [names, app.kind('partition')];
     const { state } = app.timeline;
-    const machines = [...state.kind('node')].map(([id, { role, zone }]) => ({ id, role: text(role), zone: text(zone) }));
+    const machines = [...state.kind('node')].map(([id, { role, zone }]) => ({
+      id,
+      role: text(role),
+      zone: text(zone),
+    }));
     return layoutOf(machines, width, height, partitionSides(state));
   });
+  const kinds = $derived((void names, familiesOf(app.timeline.state)));
   const paths = $derived(new Paths(layout));
   const places = $derived([...layout.places.values()]);
   const pairs = $derived((void layout, pairsOf(nodesOf(app.timeline.state, 'storage'))));
-  const links = $derived((app.kind('cut'), app.kind('fault'), linksOf(app.timeline.state, layout.ring, pairs)));
+  const links = $derived(
+    (app.kind('cut'), app.kind('fault'), linksOf(app.timeline.state, layout.ring, pairs)),
+  );
   const views = $derived.by(() => {
     if (app.isTest) for (const kind of TEST_KINDS) app.kind(kind);
     else void [throttle.stamp, layout];
@@ -94,7 +101,8 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
 
   const squareAt = (point: Point): string | undefined =>
     places.find(
-      ({ shape, x, y, w }) => shape === 'square' && Math.max(Math.abs(point.x - x), Math.abs(point.y - y)) <= 0.625 * w,
+      ({ shape, x, y, w }) =>
+        shape === 'square' && Math.max(Math.abs(point.x - x), Math.abs(point.y - y)) <= 0.625 * w,
     )?.id;
 </script>
 
@@ -109,7 +117,9 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
   data-drawn
 >
   {#each layout.zones as { zone, x, y, w, h } (zone)}
-    <p class="zone" style="left: {x}px; top: {y}px; width: {w}px; height: {h}px">{zone && ui('board-zone', { zone })}</p>
+    <p class="zone" style="left: {x}px; top: {y}px; width: {w}px; height: {h}px">
+      {zone && ui('board-zone', { zone })}
+    </p>
   {/each}
   <canvas bind:this={staticCanvas} aria-hidden="true"></canvas>
   <svg {width} {height} aria-hidden="true"><Barriers barriers={layout.ring.barriers} {links} /></svg>
@@ -127,13 +137,20 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
     {@const view = views.get(id)}
     {#if view}
       {@const mark = view.health === 'up' ? (view.cutOff ? 'cut-off' : '') : view.health}
-      <div class="place {shape} {role} {mark}" class:leader={view.leader} style:left="{x}px" style:top="{y}px">
+      <div
+        class="place {shape} {role} {mark}"
+        class:leader={view.leader}
+        style:left="{x}px"
+        style:top="{y}px"
+      >
         <NodeButton node={id} description={describeNode(view)}>
           <b
             class:highlighted={app.highlighted.has(id)}
             style="width: {w}px; height: {h}px; font-size: min(1em, {(1.6 * w) / Math.max(3, id.length)}px)"
-            title="{id}, {describeNode(view)}">{id}</b
+            title="{id}, {describeNode(view)}"
           >
+            {id}
+          </b>
         </NodeButton>
         {#if mark && w >= LABELLED_MIN}<span aria-hidden="true">{termName(mark)}</span>{/if}
       </div>
@@ -141,11 +158,7 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
   {/each}
 </div>
 <div class="legend-slot">
-  <MessageLegend
-    kinds={(void names, familiesOf(app.timeline.state))}
-    hidden={stageView.hidden}
-    ontoggle={(family) => stageView.toggleFamily(family)}
-  />
+  <MessageLegend {kinds} hidden={stageView.hidden} ontoggle={(family) => stageView.toggleFamily(family)} />
 </div>
 
 <style>

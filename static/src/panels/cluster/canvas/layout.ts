@@ -69,7 +69,9 @@ export function layoutOf(
 ): Layout {
   const unit = Math.max(1, Math.min(width / 900, height / 440));
   const machines = unsorted.toSorted((a, b) => byName(a.id, b.id));
-  const [nodes, compute] = ['storage', 'compute'].map((wanted) => machines.filter(({ role }) => role === wanted)) as [Machine[], Machine[]];
+  const [nodes, compute] = ['storage', 'compute'].map((wanted) =>
+    machines.filter(({ role }) => role === wanted),
+  ) as [Machine[], Machine[]];
   const others = machines.filter(({ role }) => role !== 'storage' && role !== 'compute');
   const margin = MARGIN * unit;
   const all = { x: margin, y: margin, w: width - 2 * margin, h: height - 2 * margin };
@@ -85,7 +87,10 @@ export function layoutOf(
     h: area.h - LINE * unit - (below && others.length > 0 ? PILL.h * unit : 0),
   };
   const spacing = Math.sin(Math.PI / Math.max(2, nodes.length));
-  const size = Math.max(0, Math.min(DISC * unit, (0.95 * Math.min(free.w, free.h) * spacing) / (1 + spacing)));
+  const size = Math.max(
+    0,
+    Math.min(DISC * unit, (0.95 * Math.min(free.w, free.h) * spacing) / (1 + spacing)),
+  );
   const [rx, ry] = [(Math.min(free.w, 1.8 * free.h) - size) / 2, (Math.min(free.h, 1.3 * free.w) - size) / 2];
   const ids = nodes.map(({ id }) => id);
   const ring = ringOf(ids, sideOf, { x: area.x + area.w / 2, y: area.y + free.h / 2, rx, ry });
@@ -101,9 +106,21 @@ export function layoutOf(
     h: rest.h / rows - margin / 2,
   }));
   const places = [
-    ...nodes.map((node): NodePlace => ({ ...node, ...ring.places.get(node.id)!, shape: 'disc', w: size, h: size })),
+    ...nodes.map((node): NodePlace => ({
+      ...node,
+      ...ring.places.get(node.id)!,
+      shape: 'disc',
+      w: size,
+      h: size,
+    })),
     ...placePills(area, others, below, unit),
-    ...zones.flatMap((zone) => placeZone(zone, compute.filter((node) => node.zone === zone.zone), unit)),
+    ...zones.flatMap((zone) =>
+      placeZone(
+        zone,
+        compute.filter((node) => node.zone === zone.zone),
+        unit,
+      ),
+    ),
   ];
   return { width, height, unit, ring, zones, places: new Map(places.map((place) => [place.id, place])) };
 }

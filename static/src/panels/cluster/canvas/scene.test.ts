@@ -1,18 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { Timeline } from '../../history/timeline';
-import { ToyRun } from '../../history/testing';
-import { ClusterState } from '../../history/state';
-import { cutViews, describeNode, nodeViews } from './cluster';
-import { messageStyle } from '../../model/message_styles';
+import { Timeline } from '../../../history/timeline';
+import { ToyRun } from '../../../history/testing';
+import { ClusterState } from '../../../history/state';
+import { describeNode, nodeViews } from '../../actions/node_view';
+import { messageStyle } from '../../../model/message_styles';
 import { layoutOf } from './layout';
-import { CLASSROOM } from './fixture';
-import { boundaryOf, Paths } from './paths';
-import { renderModeOf, movingScene, progressOf, type FrameOptions } from './scene';
+import { distanceToSegment } from '../../../geometry/plane';
+import { progressOf } from '../traffic';
+import { Paths } from './paths';
+import { renderModeOf, movingScene, type FrameOptions } from './scene';
 
-const paths = new Paths(layoutOf(CLASSROOM, 820, 448));
+const named = (role: string, ...ids: string[]) => ids.map((id, index) => ({ id, role, zone: 'abc'[index % 3]! }));
+const MACHINES = [...named('storage', 's1', 's2', 's3', 's4', 's5'), ...named('compute', 'c1', 'c2', 'c3', 'c4', 'c5', 'c6'), ...named('client', 'w1', 'w2')];
+const paths = new Paths(layoutOf(MACHINES, 820, 448, (node) => Number(node === 's4')));
 const OPTIONS: FrameOptions = {
-  nowUs: 100_000, speed: 1, pace: 1, hidden: new Set(), reducedMotion: false, labels: false, keepClear: [],
-  labelText: (label) => label.join(' '), hover: null,
+  nowUs: 100_000, speed: 1, pace: 1, hidden: new Set(), reducedMotion: false, labels: false,
+  labelText: (label) => label.join(' '), blocks: () => false,
 };
 const message = (over = {}) => ({ kind: 'accept', src: 's4', dst: 's1', sent_us: 0, arrives_us: 200_000, label: ['accept', 488], ...over });
 const scene = (messages: Record<string, object>, over: Partial<FrameOptions> = {}, drops: never[] = []) =>
@@ -30,12 +33,11 @@ function toy(script: (run: ToyRun) => void) {
 
 describe('position', () => {
   it('a blocked message stops at the partition line, in both directions', () => {
-    const outline = boundaryOf(paths.layout, ['s4', 's5', 'c5', 'c6'])!.polygon;
-    const barriers = { outlines: [outline], blocks: () => true };
     for (const ends of [{ src: 's4', dst: 's1' }, { src: 's1', dst: 's4' }]) {
-      for (const nowUs of [100_000, 150_000]) expect(scene({ 1: message(ends) }, { nowUs, barriers }).flights[0]!.at.x).toBeCloseTo(outline[0]!.x);
+      const [flight] = scene({ 1: message(ends) }, { nowUs: 150_000, blocks: () => true }).flights;
+      expect(Math.min(...paths.layout.ring.barriers.map((line) => distanceToSegment(flight!, ...line)))).toBeCloseTo(0);
     }
-    expect(scene({ 1: message() }, { nowUs: 150_000, barriers: { ...barriers, blocks: () => false } }).flights[0]!.progress).toBe(0.75);
+    expect(scene({ 1: message() }, { nowUs: 150_000 }).flights[0]!.progress).toBe(0.75);
   });
 
   it.each([
@@ -49,14 +51,14 @@ describe('position', () => {
   });
 
   it('opposite directions keep to their right', () => {
-    const [out, back] = [paths.of('s1', 's5')!, paths.of('s5', 's1')!];
+    const [out, back] = [paths.of('s4', 's3')!, paths.of('s3', 's4')!];
     expect(out.from.y).toBeGreaterThan(back.from.y);
     expect(out.from.y - back.to.y).toBeCloseTo(18 * paths.layout.unit, 5);
   });
 
   it('a path starts and ends at the nodes\' edges', () => {
-    const path = paths.of('s1', 's5')!;
-    const [a, b] = [paths.layout.places.get('s1')!, paths.layout.places.get('s5')!];
+    const path = paths.of('s4', 's3')!;
+    const [a, b] = [paths.layout.places.get('s4')!, paths.layout.places.get('s3')!];
     expect(path.from.x).toBeGreaterThan(a.x + a.w / 2);
     expect(path.to.x).toBeLessThan(b.x - b.w / 2);
   });
@@ -86,13 +88,20 @@ describe('drawing mode', () => {
     expect(glow.get('s1 s4')).toBe(200);
   });
 
+  it.each<[string, Partial<FrameOptions>]>([
+    ['its kind is hidden', { hidden: new Set(['accept'] as const) }],
+    ['the run is too fast for glyphs', { speed: 90 }],
+    ['motion is reduced', { reducedMotion: true }],
+  ])('a held message is drawn where it stopped, even if %s', (_, over) =>
+    expect(scene({ 1: message({ held_us: 50_000 }) }, over).flights).toMatchObject([{ id: '1', held: true, progress: 0.25 }]));
+
   it('hidden kinds are not drawn', () => expect(scene({ 1: message() }, { hidden: new Set(['accept']) }).flights).toEqual([]));
 });
 
 describe('labels', () => {
-  it('none at speed, unless hovered', () => {
+  it('none at speed, unless the message is held', () => {
     expect(scene({ 1: message() }).plates).toEqual([]);
-    expect(scene({ 1: message() }, { hover: 's4' }).plates).toHaveLength(1);
+    expect(scene({ 1: message({ held_us: 100_000 }) }).plates).toHaveLength(1);
   });
 
   it('one per kind and link, clear of nodes and of each other', () => {
@@ -150,7 +159,6 @@ describe('nodes', () => {
     const { timeline } = toy((run) => (run.until(3_000_000), run.cutZone('b')));
     const views = nodeViews(timeline.state);
     expect([...views.values()].filter((view) => view.cutOff).map((view) => view.id).sort()).toEqual(['c3', 'c4', 's3']);
-    expect(cutViews(timeline.state)).toMatchObject([{ id: 'p1', title: 'Zone b cut off' }]);
   });
 
   it.each([
@@ -161,7 +169,7 @@ describe('nodes', () => {
     const node = Object.fromEntries(['s1', 's2', 's3'].map((id) => [id, { role: 'storage', zone: 'a', state: id === 's1' ? 'up' : others, promised: [1, 's1'] }]));
     const memory = { s1: { role: 'leader', ballot: [1, 's1'], leading }, s2: { role: 'follower' }, s3: { role: 'follower' } };
     const view = nodeViews(ClusterState.of({ node, memory, tally: { leadership: { leader } } })).get('s1')!;
-    expect([describeNode(view).split(', ')[1], view.leader]).toEqual([role, crowned]);
+    expect([describeNode(view).split(', ')[0], view.leader]).toEqual([role, crowned]);
   });
 
   it('a non-member storage machine is a spare, labelled as non-voting', () => {
@@ -169,14 +177,14 @@ describe('nodes', () => {
     const state = ClusterState.of({ node, configuration: { 0: { number: 0, members: ['s1', 's2', 's3'], q1: 2, q2: 2, from_slot: 0 } } });
     const views = nodeViews(state);
     expect([...views.values()].filter((view) => view.spare).map((view) => view.id)).toEqual(['s4']);
-    expect(describeNode(views.get('s4')!)).toMatch(/^s4, spare, has no vote/);
+    expect(describeNode(views.get('s4')!)).toMatch(/^spare, has no vote/);
   });
 
   it('a learner is non-voting too, and shows its log position', () => {
     const node = Object.fromEntries(['s1', 's4'].map((id) => [id, { role: 'storage', zone: 'a', state: 'up', promised: [0, ''] }]));
     const configuration = { 0: { number: 0, members: ['s1'], q1: 1, q2: 1, from_slot: 0 } };
     const views = nodeViews(ClusterState.of({ node, configuration, learner: { s4: { node: 's4' } }, memory: { s4: { chosen: 7, last: 7 } } }));
-    expect(describeNode(views.get('s4')!)).toMatch(/^s4, learner, .*7/);
+    expect(describeNode(views.get('s4')!)).toMatch(/^learner, .*7/);
   });
 
   it('a killed leader stops leading, and another leads after its election', () => {
@@ -184,6 +192,6 @@ describe('nodes', () => {
     const views = nodeViews(timeline.state);
     expect(views.get('s2')).toMatchObject({ health: 'down', leader: false, cutOff: false });
     expect(views.get('s4')).toMatchObject({ leader: true });
-    expect(describeNode(views.get('s2')!)).toBe('s2, storage, down, promised 6.s2');
+    expect(describeNode(views.get('s2')!)).toBe('storage, down, promised 6.s2');
   });
 });

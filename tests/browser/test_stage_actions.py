@@ -1,0 +1,325 @@
+"""Whatever the stage draws can be acted on by mouse, touch and keyboard, without Details."""
+
+from __future__ import annotations
+
+import uuid
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from playwright.sync_api import Browser, Locator, Page, expect
+
+from tests.browser.conftest import Shot
+from tests.browser.messages import pattern, starting, text
+from tests.support.accessibility import axe_violations
+from tests.support.server import ServerProcess
+
+pytestmark = pytest.mark.look(width=1366, height=650)
+PROTOCOLS = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
+Point = tuple[float, float]
+
+
+class Stage:
+    """A paused run on the stage."""
+
+    def __init__(self, page: Page, server: ServerProcess, scenario: str, **settings: int) -> None:
+        self.page, self.server = page, server
+        body = {"scenario": scenario, "seed": 42, "settings": settings}
+        self.run = server.request("POST", "/api/v1/runs", body)["run"]
+        server.play_to(self.run, 12)
+        page.goto(f"{server.url}/r/{self.run}?view=overview")
+        self.menu = page.locator(".menu")
+        self.network = page.get_by_role("button", name=text("stage-network"), exact=True)
+        expect(self.network).to_be_visible()
+
+    def replicas(self, state: str) -> list[str]:
+        found = self.page.locator(f"[data-replica][data-state={state}]")
+        expect(found.first).to_be_attached()
+        return list(found.evaluate_all("(all) => all.map((one) => one.dataset.replica)"))
+
+    def node(self, node: str) -> Locator:
+        return self.page.locator(f"[data-stage] button[data-node={node}]")
+
+    def item(self, message_id: str, **arguments: Any) -> Locator:
+        return self.menu.get_by_role("menuitem", name=text(message_id, **arguments), exact=True)
+
+    def send(self, kind: str, **fields: Any) -> None:
+        body = {"id": uuid.uuid4().hex, "command": {"type": kind, **fields}}
+        self.server.request("POST", f"/api/v1/runs/{self.run}/commands", body)
+
+    def play(self, speed: float = 5) -> None:
+        self.server.set_playback(self.run, playing=True, speed=speed)
+
+    def between(self, one: str, other: str, share: float = 0.5) -> Point:
+        (x0, y0), (x1, y1) = centre(self.node(one)), centre(self.node(other))
+        return x0 + (x1 - x0) * share, y0 + (y1 - y0) * share
+
+    def line_under_s1(self) -> tuple[Point, Point]:
+        y = self.between("s1", "s2", 0.6)[1]
+        return (centre(self.node("s5"))[0] + 20, y), (centre(self.node("s2"))[0] - 20, y)
+
+    def drag(self, start: Point, end: Point) -> None:
+        self.page.mouse.move(*start)
+        self.page.mouse.down()
+        self.page.mouse.move(*end, steps=4)
+        self.page.mouse.up()
+
+    def request_in_flight(self) -> Locator:
+        """Send a write, and locate its message, which is still at the client."""
+        self.send("put-key", client="w1", key="x", value="7")
+        request = self.page.locator("[data-packet^='client-request w1']")
+        expect(request).to_be_attached()
+        return request
+
+
+OpenStage = Callable[..., Stage]
+
+
+def centre(shape: Locator) -> Point:
+    box = shape.bounding_box()
+    assert box is not None
+    return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
+
+
+@pytest.fixture
+def open_stage(page: Page, server: ServerProcess) -> OpenStage:
+    return lambda scenario="explore", **settings: Stage(page, server, scenario, **settings)
+
+
+@pytest.fixture
+def phone(browser: Browser, server: ServerProcess) -> Iterator[Stage]:
+    context = browser.new_context(viewport={"width": 390, "height": 750}, has_touch=True, is_mobile=True)
+    yield Stage(context.new_page(), server, "explore")
+    context.close()
+
+
+@pytest.mark.parametrize(("scenario", "replicas"), [("explore", 1), ("explore:raft", 5), ("explore", 15)])
+def test_client_writes_and_reads(page: Page, open_stage: OpenStage, shot: Shot, scenario: str, replicas: int) -> None:
+    stage = open_stage(scenario, replicas=replicas)
+    expect(stage.node("w2")).to_contain_text(text("stage-invitation"))
+    stage.node("w1").click()
+    expect(stage.menu.get_by_role("combobox")).to_have_value(stage.replicas("leader")[0])
+    page.keyboard.type("k=5")
+    shot(page, f"actions-client-{replicas}")
+    page.keyboard.press("Enter")
+    expect(stage.menu).to_be_hidden()
+    stage.play()
+    expect(stage.node("w1")).to_contain_text(text("ui-cluster-response-ok", operation="k=5"))
+    stage.node("w2").click()
+    stage.menu.get_by_role("button", name=text("stage-read")).click()
+    stage.play()
+    expect(stage.node("w2")).to_contain_text(text("ui-cluster-response-read", key="k", value="5"))
+
+
+@PROTOCOLS
+def test_timeout_makes_a_chosen_replica_the_leader(page: Page, open_stage: OpenStage, shot: Shot, scenario: str) -> None:
+    stage = open_stage(scenario)
+    leader, follower = stage.replicas("leader")[0], stage.replicas("follower")[0]
+    stage.node(follower).click()
+    expect(stage.menu).to_contain_text(text("stage-fact-last"))
+    expect(stage.menu).not_to_contain_text(text("stage-pre-vote", leader=leader))
+    shot(page, f"actions-replica-{scenario}")
+    assert axe_violations(page) == []
+    stage.item("stage-time-out").click()
+    stage.play()
+    expect(page.locator(f"[data-replica={follower}]")).to_have_attribute("data-state", "leader")
+
+
+def test_stage_says_that_pre_vote_prevents_an_election(open_stage: OpenStage) -> None:
+    stage = open_stage("intro")
+    stage.node(stage.replicas("follower")[0]).click()
+    expect(stage.menu).to_contain_text(text("stage-pre-vote", leader=stage.replicas("leader")[0]))
+
+
+def test_message_that_was_just_sent_can_be_held_duplicated_and_dropped(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+    stage = open_stage()
+    requests, held = stage.request_in_flight(), page.locator("[data-held]")
+    page.mouse.click(*centre(requests))
+    expect(stage.menu).to_contain_text("x=7")
+    shot(page, "actions-message")
+    stage.item("ui-action-hold").click()
+    page.mouse.click(*centre(held))
+    stage.item("stage-duplicate-message").click()
+    expect(requests).to_have_count(2)
+    page.mouse.click(*centre(held))
+    stage.item("ui-action-release").click()
+    expect(held).to_have_count(0)
+    page.mouse.click(*centre(requests.last))
+    stage.item("stage-drop-message").click()
+    expect(requests).to_have_count(1)
+    page.mouse.click(*centre(requests))
+    stage.item("stage-deliver-message").click()
+    expect(requests).to_have_count(0)
+
+
+def test_moving_message_is_held_while_its_menu_is_open(page: Page, open_stage: OpenStage) -> None:
+    stage = open_stage()
+    page.mouse.move(*centre(stage.request_in_flight()))
+    stage.play(speed=0.05)
+    expect(page.locator("[data-packet]")).to_have_count(0)
+    page.mouse.down()
+    page.mouse.up()
+    expect(page.locator("[data-held]")).to_have_count(1)
+    expect(stage.menu).to_contain_text("x=7")
+    page.keyboard.press("Escape")
+    expect(page.locator("[data-held]")).to_have_count(0)
+
+
+def test_dragged_line_partitions_and_a_click_heals(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+    stage = open_stage()
+    stage.drag(*stage.line_under_s1())
+    expect(page.locator(".replica.apart")).to_have_attribute("data-replica", "s1")
+    shot(page, "actions-partition")
+    page.mouse.click(
+        *page.locator("path.barrier").evaluate(
+            """(line) => {
+                const { x, y } = line.getPointAtLength(line.getTotalLength()).matrixTransform(line.getScreenCTM());
+                return [x, y];
+            }"""
+        )
+    )
+    expect(page.locator(".replica.apart")).to_have_count(0)
+
+
+def test_link_is_cut_in_one_or_both_directions(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+    stage = open_stage()
+    stage.send("kill-node", node=stage.replicas("leader")[0])
+    x, y = stage.between("s3", "s4")
+    cut = page.locator("[data-cut]")
+    stage.drag((x, y - 15), (x, y + 25))
+    expect(cut).to_have_attribute("data-cut", "s3 s4")
+    page.mouse.click(*centre(cut))
+    expect(cut).to_have_count(0)
+    page.mouse.click(x, y)
+    stage.item("ui-action-cut-one", src="s4", dst="s3").click()
+    expect(cut).to_have_text("s4→s3")
+    shot(page, "actions-cut")
+
+
+def test_several_machines_are_selected_and_isolated(page: Page, open_stage: OpenStage) -> None:
+    stage = open_stage()
+    for node in ("s2", "s3", "w2"):
+        stage.node(node).click(modifiers=["Shift"])
+    stage.node("s3").click()
+    stage.item("ui-action-on-many", act=text("ui-action-isolate"), count=3).click()
+    expect(page.locator(".apart")).to_have_count(3)
+
+
+def test_other_faults_are_injected_and_ended_in_the_menu(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+    stage = open_stage()
+    stage.node("s2").click()
+    stage.item("stage-more").click()
+    stage.item("ui-fault-form", title=text("fault-slow-disk")).click()
+    shot(page, "actions-form")
+    stage.menu.get_by_role("button", name=text("ui-fault-begin")).click()
+    expect(stage.node("s2").locator("[data-fault]")).to_be_visible()
+    stage.node("s2").click()
+    stage.menu.get_by_role("menuitem", name=starting("ui-end-of", title=...)).click()
+    expect(page.locator("[data-fault]")).to_have_count(0)
+
+
+def test_everything_works_by_keyboard(page: Page, open_stage: OpenStage) -> None:
+    stage, keys = open_stage(), page.keyboard
+    stage.network.focus()
+    keys.press("Tab")
+    expect(stage.node("w1")).to_be_focused()
+    keys.press("ArrowRight")
+    keys.press("Enter")
+    keys.press("Escape")
+    expect(stage.node("w2")).to_be_focused()
+
+    request = stage.request_in_flight()
+    stage.network.press("Enter")
+    expect(stage.item("stage-messages")).to_be_focused()
+    keys.press("Enter")
+    stage.menu.get_by_role("menuitem", name="x=7").press("Enter")
+    stage.item("stage-drop-message").press("Enter")
+    expect(request).to_have_count(0)
+    expect(stage.network).to_be_focused()
+
+    keys.press("Enter")
+    stage.item("ui-fault-form", title=text("fault-partition")).press("Enter")
+    stage.menu.get_by_role("checkbox", name="s3").press("Space")
+    stage.menu.get_by_role("button", name=text("ui-fault-begin")).press("Enter")
+    expect(page.locator(".replica.apart")).to_have_attribute("data-replica", "s3")
+
+
+def test_finger_taps_draws_sideways_and_scrolls_upwards(phone: Stage, shot: Shot) -> None:
+    page = phone.page
+    session = page.context.new_cdp_session(page)
+
+    def swipe(start: Point, end: Point) -> None:
+        for step in range(11):
+            x, y = (a + (b - a) * step / 10 for a, b in zip(start, end, strict=True))
+            kind = "touchMove" if step else "touchStart"
+            session.send("Input.dispatchTouchEvent", {"type": kind, "touchPoints": [{"x": x, "y": y}]})
+        session.send("Input.dispatchTouchEvent", {"type": "touchEnd", "touchPoints": []})
+
+    request = phone.request_in_flight()
+    page.touchscreen.tap(*centre(request))
+    drop = phone.item("stage-drop-message")
+    assert drop.evaluate("(item) => item.offsetHeight") >= 44
+    expect(phone.menu).to_be_in_viewport(ratio=1)
+    shot(page, "actions-phone")
+    drop.tap()
+    expect(request).to_have_count(0)
+
+    swipe(*phone.line_under_s1())
+    expect(page.locator(".replica.apart")).to_have_attribute("data-replica", "s1")
+    top = centre(phone.node("s1"))[1]
+    x, y = phone.between("s3", "s4")
+    swipe((x, y + 20), (x, y - 150))
+    page.wait_for_function(
+        "(top) => document.querySelector('[data-node=s1]').getBoundingClientRect().bottom < top", arg=top
+    )
+    expect(page.locator("[data-cut]")).to_have_count(0)
+
+
+def test_single_decree_messages_and_links_have_the_same_menus(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+    stage = open_stage("single-decree")
+    stage.node("p1").click()
+    stage.item("ui-decree-propose", value="blue").click()
+    stage.server.set_playback(stage.run, step="message")
+    prepare = page.locator("[data-packet='prepare p1 a1']")
+    page.mouse.click(*centre(prepare))
+    shot(page, "actions-decree")
+    stage.item("stage-drop-message").click()
+    expect(prepare).to_have_count(0)
+    page.mouse.click(*stage.between("p2", "a5", 0.7))
+    stage.item("ui-action-cut-both").click()
+    expect(page.locator("[data-cut]")).to_have_attribute("data-cut", "a5 p2")
+
+
+def test_large_cluster_shows_every_machine_on_the_canvas(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+    stage = open_stage(compute_nodes=60)
+    stage.network.click()
+    stage.item("stage-all-machines").click()
+    zone = page.locator(".machines .zone").first.bounding_box()
+    assert zone is not None
+    page.mouse.click(zone["x"] + 25, zone["y"] + 37)
+    expect(stage.menu).to_contain_text("c1, ")
+    stage.item("ui-action-kill").click()
+    expect(page.get_by_text(text("ui-toast-kill-node", node="c1"))).to_be_visible()
+    shot(page, "actions-large")
+    page.get_by_role("button", name=text("stage-back")).click()
+    expect(page.locator("[data-replica]")).to_have_count(5)
+
+
+def test_viewer_inspects_but_cannot_act(page: Page, tmp_path: Path) -> None:
+    server = ServerProcess(tmp_path, {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token"})
+    server.start()
+    try:
+        page.goto(f"{server.url}/?token=watch-token&view=overview")
+        page.locator("button[data-node=s2]").click()
+        menu = page.locator(".menu")
+        expect(menu).to_contain_text(text("stage-fact-last"))
+        expect(menu.get_by_role("menuitem", name=text("ui-action-kill"))).to_be_disabled()
+        expect(page.get_by_text(text("stage-invitation"))).to_have_count(0)
+        page.keyboard.press("Escape")
+        page.get_by_role("button", name=text("stage-network"), exact=True).click()
+        menu.get_by_role("menuitem", name=text("stage-messages")).click()
+        expect(menu).to_contain_text(pattern("ui-messages-flying", count=...))
+        page.goto("about:blank")
+    finally:
+        server.kill()
