@@ -54,6 +54,7 @@ def test_node_menu_offers_only_applicable_faults(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
     ui.node("s2").click(button="right")
+    dashboard.get_by_role("menuitem", name=text("stage-more")).click()
     offered = dashboard.get_by_role("menu").get_by_role("menuitem").all_inner_texts()
     disk_faults = {
         text("fault-full-disk"),
@@ -63,44 +64,26 @@ def test_node_menu_offers_only_applicable_faults(dashboard: Page) -> None:
     assert disk_faults <= {item.split("\n")[0] for item in offered}
     dashboard.keyboard.press("Escape")
     ui.node("c1").click(button="right")
+    dashboard.get_by_role("menuitem", name=text("stage-more")).click()
     offered = dashboard.get_by_role("menu").get_by_role("menuitem").all_inner_texts()
     assert not any(text("ui-mark-disk") in item for item in offered)
 
 
-def hover_over_a_message(ui: Dashboard) -> bool:
-    """Move the pointer along the leader's links. Return whether it found a message that can be grabbed."""
-    box = ui.map.locator(".map").bounding_box()
-    leader = ui.node(ui.leader()).bounding_box()
-    assert box is not None
-    assert leader is not None
-    x0, y0 = leader["x"] + leader["width"] / 2, leader["y"] + leader["height"] / 2
-    for other in ("s1", "s2", "s3", "s4", "s5"):
-        target = ui.node(other).bounding_box()
-        assert target is not None
-        x1, y1 = target["x"] + target["width"] / 2, target["y"] + target["height"] / 2
-        for step in range(6, 35):
-            fraction = step / 40
-            ui.page.mouse.move(x0 + (x1 - x0) * fraction, y0 + (y1 - y0) * fraction)
-            cursor = ui.page.evaluate("getComputedStyle(document.querySelector('.map')).cursor")
-            if cursor == "grab":
-                return True
-    return False
-
-
-def test_message_can_be_held_edited_and_released_on_the_map(dashboard: Page, shot: Shot) -> None:
+def test_message_can_be_held_edited_and_released(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
-    while not hover_over_a_message(ui):
+    messages = ui.map.locator("[data-packet]")
+    while messages.count() == 0:
         dashboard.keyboard.press("ArrowRight")
-    dashboard.mouse.down()
-    dashboard.mouse.up()
+    messages.first.click(force=True)
+    dashboard.get_by_role("menuitem", name=text("stage-more")).click()
     # A message's contents are only available while it is held, so editing holds it first.
     dashboard.get_by_role("menuitem", name=text("fault-edit-message")).click()
-    form = ui.panel("inspector").get_by_role("form", name=text("fault-edit-message"))
+    form = dashboard.locator(".menu").get_by_role("form", name=text("fault-edit-message"))
     expect(form.get_by_role("combobox").locator("option")).not_to_have_count(0)
     expect(active_faults(ui.open("faults"))).to_contain_text([starting("ui-active-fault-held", message=...)])
     actions = ui.inspector.get_by_role("group", name=text("ui-message-actions"))
-    expect(ui.inspector).to_contain_text(text("ui-edit-refused"))
+    expect(dashboard.locator(".menu")).to_contain_text(text("ui-edit-refused"))
     shot(dashboard, "message-held")
     actions.get_by_role("button", name=text("ui-action-release")).click()
     expect(active_faults(ui.open("faults"))).to_have_text([text("ui-nothing-broken")])

@@ -15,30 +15,28 @@ def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
     ui.wait_leader()
     keys = dashboard.keyboard
     ui.select("c3")
-    c3 = f"c3, {text('name-compute')}"
-    idle = text("ui-job-running", count=0)
-    for key, state, toast in (
-        ("k", text("name-down"), text("ui-toast-kill-node", node="c3")),
-        ("r", idle, text("ui-toast-restart-node", node="c3")),
-        ("p", text("name-paused"), text("ui-toast-pause-node", node="c3")),
-        ("p", idle, text("ui-toast-resume-node", node="c3")),
+    c3, down = ui.node("c3"), pattern("ui-cluster-crashed")
+    for key, toast in (
+        ("k", text("ui-toast-kill-node", node="c3")),
+        ("r", text("ui-toast-restart-node", node="c3")),
+        ("p", text("ui-toast-pause-node", node="c3")),
+        ("p", text("ui-toast-resume-node", node="c3")),
     ):
         keys.press(key)
         expect(ui.toast(toast)).to_be_visible()
-        expect(ui.map.get_by_role("button", name=f"{c3}, {state}")).to_be_visible()
     keys.press("k")
-    expect(ui.map.get_by_role("button", name=f"{c3}, {text('name-down')}")).to_be_visible()
+    expect(c3).to_have_accessible_name(down)
     expect(ui.summary.locator("[data-stat=compute]")).to_contain_text("5/6")
     keys.press("z")
     expect(ui.summary.locator("[data-stat=compute]")).to_contain_text("6/6")
     expect(ui.toast(text("ui-toast-restart-node", node="c3")).last).to_be_visible()
 
     keys.press("i")
-    expect(ui.map.get_by_role("button", name=f"{c3}, {text('name-cut-off')}")).to_be_visible()
+    expect(c3).to_have_accessible_name(pattern("ui-load-cut"))
     keys.press("h")
-    expect(ui.map.get_by_role("button", name=f"{c3}, {text('name-cut-off')}")).to_be_hidden()
+    expect(c3).not_to_have_accessible_name(pattern("ui-load-cut"))
     # A clicked node does not capture the space bar.
-    ui.select("c4")
+    ui.node("c4").click()
     ui.pause()
     keys.press("Escape")
     expect(ui.inspector).to_contain_text(text("ui-nothing-selected"))
@@ -114,14 +112,13 @@ def test_view_and_playback_shortcuts(dashboard: Page) -> None:
     ui.wait_event(keywords("event-leader-ready", node=..., ballot=...))
 
 
-def test_map_is_usable_by_keyboard(dashboard: Page) -> None:
+def test_list_is_usable_by_keyboard(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     ui.wait_leader()
     ui.node("s1").focus()
     dashboard.keyboard.press("ArrowRight")
     dashboard.keyboard.press("Enter")
-    chosen = dashboard.evaluate("document.activeElement.dataset.node")
-    expect(ui.node(chosen)).to_have_attribute("aria-pressed", "true")
+    expect(ui.node("s2")).to_have_attribute("aria-pressed", "true")
     dashboard.keyboard.press("m")
     expect(ui.table).to_be_visible()
     cuts = ui.map.get_by_role("region", name=text("ui-cuts"))

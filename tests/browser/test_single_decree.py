@@ -17,11 +17,6 @@ def test_a_value_is_proposed_and_followed(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     expect(ui.summary.locator("[data-stat=decision]")).to_contain_text(text("ui-stat-undecided"))
     expect(ui.summary.locator("[data-stat=leader]")).to_have_count(0)
-    expect(ui.tasks).to_contain_text(text("ui-no-work-here"))
-    ui.header.locator("[aria-haspopup=dialog]").click()
-    demos = dashboard.get_by_role("dialog")
-    expect(demos.get_by_role("button", name="Duelling proposers")).to_be_visible()
-    dashboard.keyboard.press("Escape")
     ui.select("a1")
     expect(ui.inspector.get_by_role("form", name=text("ui-ask-propose-value"))).to_have_count(0)
     ui.select("p1")
@@ -32,9 +27,7 @@ def test_a_value_is_proposed_and_followed(dashboard: Page, shot: Shot) -> None:
     expect(ui.summary.locator("[data-stat=attempt-p1]")).to_contain_text(text("ui-phase-done", count="2/2"))
     expect(ui.log.locator("tbody tr")).to_have_count(1)
     expect(ui.log.locator("tbody tr")).to_contain_text("blue")
-    expect(ui.node("l1")).to_have_attribute(
-        "aria-label", f"l1, {text('name-learner')}, {text('ui-part-learned', value='blue')}"
-    )
+    expect(dashboard.locator("[data-replica=l1]")).to_have_attribute("data-value", "blue")
     for step in (
         keywords("event-vote-opened", node="p1", ballot=..., of=5),
         keywords("event-answers-counted", phase="prepare", node="p1", count=3, of=5, ballot=...),

@@ -99,9 +99,7 @@ def test_selected_task_is_marked_in_the_log(page, scene):
     name = task.inner_text()
     task.click()
     expect(page.locator(".entry.slot")).to_have_count(5)
-    expect(page.locator(".entry.slot").first).to_have_attribute(
-        "aria-label", re.compile(f"bind demo-.*-{name}")
-    )
+    expect(page.locator(".entry.slot").first).to_contain_text(f"{name}→")
 
 
 def test_figure_8_ends_with_the_lost_entry_and_the_broken_rule(page, server, run):

@@ -95,7 +95,9 @@ def phone(browser: Browser, server: ServerProcess) -> Iterator[Stage]:
 
 
 @pytest.mark.parametrize(("scenario", "replicas"), [("explore", 1), ("explore:raft", 5), ("explore", 15)])
-def test_client_writes_and_reads(page: Page, open_stage: OpenStage, shot: Shot, scenario: str, replicas: int) -> None:
+def test_client_writes_and_reads(
+    page: Page, open_stage: OpenStage, shot: Shot, scenario: str, replicas: int
+) -> None:
     stage = open_stage(scenario, replicas=replicas)
     expect(stage.node("w2")).to_contain_text(text("stage-invitation"))
     stage.node("w1").click()
@@ -113,7 +115,9 @@ def test_client_writes_and_reads(page: Page, open_stage: OpenStage, shot: Shot, 
 
 
 @PROTOCOLS
-def test_timeout_makes_a_chosen_replica_the_leader(page: Page, open_stage: OpenStage, shot: Shot, scenario: str) -> None:
+def test_timeout_makes_a_chosen_replica_the_leader(
+    page: Page, open_stage: OpenStage, shot: Shot, scenario: str
+) -> None:
     stage = open_stage(scenario)
     leader, follower = stage.replicas("leader")[0], stage.replicas("follower")[0]
     stage.node(follower).click()
@@ -132,7 +136,9 @@ def test_stage_says_that_pre_vote_prevents_an_election(open_stage: OpenStage) ->
     expect(stage.menu).to_contain_text(text("stage-pre-vote", leader=stage.replicas("leader")[0]))
 
 
-def test_message_that_was_just_sent_can_be_held_duplicated_and_dropped(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+def test_message_that_was_just_sent_can_be_held_duplicated_and_dropped(
+    page: Page, open_stage: OpenStage, shot: Shot
+) -> None:
     stage = open_stage()
     requests, held = stage.request_in_flight(), page.locator("[data-held]")
     page.mouse.click(*centre(requests))
@@ -174,7 +180,7 @@ def test_dragged_line_partitions_and_a_click_heals(page: Page, open_stage: OpenS
     page.mouse.click(
         *page.locator("path.barrier").evaluate(
             """(line) => {
-                const { x, y } = line.getPointAtLength(line.getTotalLength()).matrixTransform(line.getScreenCTM());
+                const { x, y } = line.getPointAtLength(50).matrixTransform(line.getScreenCTM());
                 return [x, y];
             }"""
         )
@@ -184,7 +190,6 @@ def test_dragged_line_partitions_and_a_click_heals(page: Page, open_stage: OpenS
 
 def test_link_is_cut_in_one_or_both_directions(page: Page, open_stage: OpenStage, shot: Shot) -> None:
     stage = open_stage()
-    stage.send("kill-node", node=stage.replicas("leader")[0])
     x, y = stage.between("s3", "s4")
     cut = page.locator("[data-cut]")
     stage.drag((x, y - 15), (x, y + 25))
@@ -206,7 +211,9 @@ def test_several_machines_are_selected_and_isolated(page: Page, open_stage: Open
     expect(page.locator(".apart")).to_have_count(3)
 
 
-def test_other_faults_are_injected_and_ended_in_the_menu(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+def test_other_faults_are_injected_and_ended_in_the_menu(
+    page: Page, open_stage: OpenStage, shot: Shot
+) -> None:
     stage = open_stage()
     stage.node("s2").click()
     stage.item("stage-more").click()
@@ -276,7 +283,9 @@ def test_finger_taps_draws_sideways_and_scrolls_upwards(phone: Stage, shot: Shot
     expect(page.locator("[data-cut]")).to_have_count(0)
 
 
-def test_single_decree_messages_and_links_have_the_same_menus(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+def test_single_decree_messages_and_links_have_the_same_menus(
+    page: Page, open_stage: OpenStage, shot: Shot
+) -> None:
     stage = open_stage("single-decree")
     stage.node("p1").click()
     stage.item("ui-decree-propose", value="blue").click()
@@ -291,7 +300,9 @@ def test_single_decree_messages_and_links_have_the_same_menus(page: Page, open_s
     expect(page.locator("[data-cut]")).to_have_attribute("data-cut", "a5 p2")
 
 
-def test_large_cluster_shows_every_machine_on_the_canvas(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+def test_large_cluster_shows_every_machine_on_the_canvas(
+    page: Page, open_stage: OpenStage, shot: Shot
+) -> None:
     stage = open_stage(compute_nodes=60)
     stage.network.click()
     stage.item("stage-all-machines").click()

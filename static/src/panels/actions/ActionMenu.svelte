@@ -49,6 +49,9 @@ A menu on the stage. An item that needs more input replaces the menu's contents 
   div :global(:is(select, input:not([type='checkbox']), .btn, label:has(input))) {
     min-height: var(--hit);
   }
+  div :global(.btn) {
+    border: 1px solid var(--line-strong);
+  }
   div :global(p) {
     line-height: inherit;
   }

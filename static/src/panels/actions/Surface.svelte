@@ -25,7 +25,7 @@ machines. The Network button's menu does the same without gestures.
   import { messageName } from '../faults/catalogue';
   import { activeFaults } from '../faults/scene';
   import ActionMenu from './ActionMenu.svelte';
-  import { catchMessage, NOT_CAUGHT, type Catch } from './catch_message';
+  import { catchMessage, isMoving, NOT_CAUGHT, type Catch } from './catch_message';
   import { allows, isolation } from './commands';
   import { linkAt, near, strokeOf, type DrawnMessage, type Link, type Places } from './gestures';
   import { linkMenu, messageMenu } from './menus';
@@ -58,6 +58,7 @@ machines. The Network button's menu does the same without gestures.
 
   let { places, links, barriers, messages, unit, corner, large = false, nodeAt }: Props = $props();
   const DRAG_MIN_PX = 8;
+  const TARGETS_MAX = 100;
   /** How near the pointer must be to a message and to a line. */
   const REACH = { mouse: { message: 16, line: 8 }, touch: { message: 22, line: 14 } };
   /** A message that was pointed at stays the target until the pointer moves this far, or this long after it arrived. */
@@ -87,6 +88,12 @@ machines. The Network button's menu does the same without gestures.
         id === aimed ||
         (menu?.hit.kind === 'message' && id === menu.hit.id),
     ),
+  );
+  /** A message that stands still can be clicked even where it lies over a machine. */
+  const still = $derived(
+    messages.length <= TARGETS_MAX && !isMoving(app.timeline)
+      ? messages
+      : ringed.filter(({ message }) => typeof message.held_us === 'number'),
   );
   const isDrawn = ([a, b]: Link): boolean => places.has(a) && places.has(b);
   /** One mark for each link that is cut in one or both directions. It is off centre, where fewer links cross. */
@@ -298,6 +305,13 @@ machines. The Network button's menu does the same without gestures.
       <Icon name="scissors" size={16 * unit} />{both ? '' : `${src}→${dst}`}
     </span>
   {/each}
+  {#each still as { id, x, y, message } (id)}
+    <span
+      class="target"
+      style:translate="{x}px {y}px"
+      data-packet="{message.kind} {message.src} {message.dst}"
+    ></span>
+  {/each}
   {#each ringed as { id, x, y, message } (id)}
     {@const held = typeof message.held_us === 'number'}
     <span class="ring" class:held style:translate="{x}px {y}px" data-ring={id} data-held={held || undefined}>
@@ -416,6 +430,15 @@ machines. The Network button's menu does the same without gestures.
     color: var(--bad);
     line-height: 1;
     translate: -50% -50%;
+  }
+  .surface > .target {
+    position: absolute;
+    inset: -0.6em auto auto -0.6em;
+    z-index: 3;
+    width: 1.2em;
+    height: 1.2em;
+    border-radius: 50%;
+    pointer-events: auto;
   }
   .ring {
     inset: -0.9em auto auto -0.9em;

@@ -32,9 +32,7 @@ export type OpenForm = (fault: FaultInfo) => void;
 /** Faults that have their own items. */
 const DEDICATED = ['kill-node', 'pause-node', 'cut-link', 'forge-prepare', 'hold-message'];
 /** A message's main actions, in order. They apply at once, with their default values. */
-const MESSAGE_ACTIONS = ['deliver-message', 'drop-message', 'delay-message', 'duplicate-message'];
-/** After these, a message is no longer in flight. */
-const FINAL = ['deliver-message', 'drop-message'];
+const MESSAGE_ACTIONS = ['drop-message', 'delay-message', 'duplicate-message'];
 
 const stage = (code: string, fields?: FieldsOf): string => formatMessage('stage', code, fields);
 const secondary = (items: MenuItem[]): MenuItem[] => items.map((item) => ({ ...item, secondary: true }));
@@ -220,7 +218,7 @@ export function messageMenu(app: AppState, id: string, caught: boolean, openForm
     if (isEdit(fault)) return formItem(app, fault.name, openForm);
     const command = commandOf(fault, initialValues(fault, state, target));
     // Only a moving message can overtake another.
-    const moves = caught ? !FINAL.includes(fault.begin) : fault.begin === 'reorder-message';
+    const moves = caught ? fault.begin !== 'drop-message' : fault.begin === 'reorder-message';
     const commands = held && moves ? [release, command] : [command];
     const toast = commands.length > 1 ? { text: stage('message-done', { action: label }) } : {};
     return acting(app, fault.begin, { label, run: () => void app.sendAll(commands, toast) });
@@ -230,6 +228,7 @@ export function messageMenu(app: AppState, id: string, caught: boolean, openForm
   );
   const releases = held && !caught;
   return [
+    ...sending(app, stage('deliver-message'), { type: 'deliver-message', message: Number(id) }),
     ...MESSAGE_ACTIONS.flatMap((type) => faults.filter(({ begin }) => begin === type).flatMap(itemOf)),
     ...acting(app, releases ? 'release-message' : 'hold-message', {
       label: ui(releases ? 'action-release' : 'action-hold'),

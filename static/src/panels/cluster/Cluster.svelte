@@ -37,9 +37,9 @@ the list.
   let { topic, focused = false, minFontPx = 14 }: Props = $props();
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
   const BASE = {
-    replicas: 400,
-    log: 580,
-    tasks: 340,
+    replicas: 380,
+    log: 575,
+    tasks: 375,
     /** The replicas or the tasks, where they have more room because a layer is left out. */
     roomy: 520,
     namedTasks: 800,

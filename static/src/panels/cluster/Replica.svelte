@@ -90,6 +90,9 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     text-align: center;
     white-space: nowrap;
   }
+  .replica:not(.compact) .disc:has(small) {
+    padding-bottom: 0.4em;
+  }
   .disc > * {
     overflow: hidden;
     text-overflow: ellipsis;

@@ -120,8 +120,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
   });
   const ports = $derived({
     client(node: string) {
+      // An intruder has no box. It sends from the Network button.
+      if (!clientNodes.includes(node)) return { x: 40 * unit, y: apiBox.y };
       const { x = 0, w = 0, h = 0 } = boxes[clientNodes.indexOf(node)] ?? boxes.at(-1) ?? {};
-      return { x: x + w / 2, y: h };
+      return { x: x + w / 2, y: h + 10 * unit };
     },
     kubernetes: { x: width - 20 * unit, y: apiBox.y },
   });
@@ -253,7 +255,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
             >
               <b>{region ? `${node} · ${region}` : ui('cluster-client', { node })}</b>{#if text}<span>
                   {text}
-                </span>{:else if invites}<span class="invitation">
+                </span>{/if}{#if invites && problem === '' && (state === 'idle' || state === 'answered')}<span
+                  class="invitation"
+                >
                   {formatMessage('stage', 'invitation')}
                 </span>{/if}{#if problem && !asking}<em>
                   {problem}
@@ -361,8 +365,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   }
   .client .invitation {
     justify-self: center;
-    margin-top: 0.1em;
-    padding: 0.1em 0.45em;
+    padding: 0 0.45em;
     border-radius: var(--r-2);
     background: var(--client);
     color: var(--surface);

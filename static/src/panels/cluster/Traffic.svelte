@@ -11,6 +11,7 @@ Its `Surface` makes them respond to the pointer.
   import { shortMessageLabel } from '../../i18n/message_labels';
   import { GLYPH_STROKE, glyphPath } from '../../model/message_shapes';
   import { stepOf } from '../../model/message_styles';
+  import { stageStyle } from '../../model/routine_messages';
   import type { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { isMoving } from '../actions/catch_message';
@@ -95,12 +96,16 @@ Its `Surface` makes them respond to the pointer.
   const frame = $derived.by(() => {
     void (animated ? app.tick : throttle.stamp);
     const { state, nowUs } = app.timeline;
-    const exact = packetsOf(state, ring, ports, nowUs, inset, stageView.hidden);
+    const exact = packetsOf(state, ring, ports, nowUs, inset, {
+      hidden: stageView.hidden,
+      // A lesson's text refers to routine messages, too.
+      ...(app.look === null ? { styleOf: (message) => stageStyle(state, message, moving) } : {}),
+    });
     const packets = moving ? exact : spread(exact, GLYPH_GAP * unit);
     // A log has many entries in flight, so only the oldest message of each type gets a label.
     const oldest = new Map(
       exact
-        .filter((packet) => !isMuted(packet))
+        .filter((packet) => !packet.style.faint && !isMuted(packet))
         .reverse()
         .map((packet) => [packet.message.kind, packet.message.label.join()]),
     );
@@ -120,9 +125,10 @@ Its `Surface` makes them respond to the pointer.
     const paths = new Map<string, { hue: string; hollow: boolean; muted: boolean; path: string }>();
     for (const packet of frame.drawn) {
       const [{ style, x, y, angle }, muted] = [packet, isMuted(packet)];
+      const scale = GLYPH_SCALE * unit * (style.faint && style.shape === 'square' ? style.size : 1);
       const key = `${!muted} ${style.hue} ${style.hollow}`;
       const own = paths.get(key) ?? { hue: `var(--${style.hue})`, hollow: style.hollow, muted, path: '' };
-      own.path += glyphPath(style, Math.round(x), Math.round(y), angle, GLYPH_SCALE * unit);
+      own.path += glyphPath(style, Math.round(x), Math.round(y), angle, scale);
       paths.set(key, own);
     }
     return [...paths].sort(([a], [b]) => a.localeCompare(b));
@@ -173,9 +179,6 @@ Its `Surface` makes them respond to the pointer.
       />
     {/each}
   </g>
-  {#each moving ? [] : frame.drawn as { id, x, y, message } (id)}
-    <circle cx={x} cy={y} r="1" data-packet="{message.kind} {message.src} {message.dst}" />
-  {/each}
   {#each frame.labels as { text, x, y, w, h, packet } (text)}
     <g
       class="message-label"
@@ -199,7 +202,6 @@ Its `Surface` makes them respond to the pointer.
   .messages {
     z-index: 2;
   }
-  circle,
   path {
     fill: none;
   }

@@ -25,6 +25,11 @@ export interface Ports {
   kubernetes: Point;
 }
 
+interface PacketOptions {
+  hidden?: ReadonlySet<Family>;
+  styleOf?: (message: MessageEntity) => MessageStyle;
+}
+
 const PACKETS_MAX = 60;
 /** The distances of a route's bend from the straight line, in multiples of the clearance. */
 const DETOURS = [1, -1, 1.5, -1.5, 2, -2, 3, -3];
@@ -79,14 +84,14 @@ function travelled(share: number, link: Segment, ring: Ring, blocked: boolean): 
 }
 
 /** Position the messages in flight. They start and end `inset` from a node's centre, so that the node does not hide them. Held ones are never left out. */
-export function packetsOf(state: Entities, ring: Ring, ports: Ports, nowUs: number, inset = 0, hidden?: ReadonlySet<Family>): Packet[] {
+export function packetsOf(state: Entities, ring: Ring, ports: Ports, nowUs: number, inset = 0, { hidden, styleOf }: PacketOptions = {}): Packet[] {
   const packets: Packet[] = [];
   for (const [id, fields] of state.kind('message')) {
     const message = fields as unknown as MessageEntity;
     const { kind, src, dst } = message;
     const held = typeof message.held_us === 'number';
     if (packets.length >= PACKETS_MAX && !held) continue;
-    const style = messageStyle(kind, roleOf(state, src), roleOf(state, dst), message.label);
+    const style = styleOf?.(message) ?? messageStyle(kind, roleOf(state, src), roleOf(state, dst), message.label);
     // Leave out routine kubelet traffic, which would hide everything else.
     const route = !held && ((style.family === 'kube' && style.faint) || hidden?.has(style.family)) ? undefined : routeOf(state, ring, ports, src, dst, inset);
     if (route === undefined) continue;

@@ -16,6 +16,8 @@ function paintSquare(g: CanvasRenderingContext2D, colours: Colours, place: NodeP
   const isHealthy = view.health === 'up' && !view.cutOff;
   g.fillStyle = isHealthy ? colours['surface-3'] : colours['bad-soft'];
   g.fillRect(x, y, w, h);
+  g.strokeStyle = isHealthy ? colours['line-strong'] : colours.bad;
+  g.strokeRect(x, y, w, h);
   if (isHealthy) {
     const filled = h * Math.max(view.cpu, view.running > 0 ? LOAD_MIN : 0);
     g.fillStyle = colours['ink-3'];
@@ -27,7 +29,6 @@ function paintSquare(g: CanvasRenderingContext2D, colours: Colours, place: NodeP
     g.moveTo(x, place.y - side * rise);
     g.lineTo(x + w, place.y + side * rise);
   }
-  g.strokeStyle = colours.bad;
   g.stroke();
 }
 
@@ -48,12 +49,14 @@ export function paintStatic(
   g.strokeStyle = colours.link;
   g.lineWidth = (links.length > THIN_LINKS_ABOVE ? 0.4 : 1.4) * unit;
   g.stroke();
-  g.lineWidth = 1.5 * unit;
+  g.lineWidth = unit;
   for (const [id, place] of places) {
     const view = views.get(id);
     if (place.shape !== 'square' || view === undefined) continue;
     paintSquare(g, colours, place, view);
+    if (!selected.has(id)) continue;
     g.strokeStyle = colours.ink;
-    if (selected.has(id)) g.strokeRect(place.x - place.w / 2, place.y - place.h / 2, place.w, place.h);
+    for (const half of [place.w / 2, place.w / 2 + unit])
+      g.strokeRect(place.x - half, place.y - half, 2 * half, 2 * half);
   }
 }
