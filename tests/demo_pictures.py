@@ -24,12 +24,14 @@ from tests.support.server import ROOT
 
 FOLDER = ROOT / "static" / "src" / "demos" / "pictures"
 THEMES = ("light", "dark")
+DIFFER_AT_THE_END = ("raft-figure-8-bug", "raft-figure-8-rule")
 SIZE = (560, 280)
 STAGE_STYLE = """
     [data-stage] { position: fixed !important; inset: 0; z-index: 99; background: var(--surface); }
-    [data-stage] :is(h2, .key, .task-key) { display: none !important; }
+    [data-stage] :is(h2, .key, .task-key, .log:has(+ .compute)) { display: none !important; }
+    [data-stage] .compute { position: absolute; inset: 8px; height: auto !important; }
 """
-"""Give the stage the whole window, without the text that would be too small to read."""
+"""Give the stage the whole window, without its keys. A Kubernetes demo shows only the compute nodes."""
 
 
 class QuietHandler(SimpleHTTPRequestHandler):
@@ -68,7 +70,8 @@ def main() -> int:
         )
         for name, file in demos.items():
             # Most demos have caused their failure halfway through, and not yet repaired it.
-            step = len(record_demo(file).recording.steps) // 2 + 1
+            steps = len(record_demo(file).recording.steps)
+            step = steps if name in DIFFER_AT_THE_END else steps // 2 + 1
             for theme in THEMES:
                 url = f"http://127.0.0.1:{host.server_port}/?demo={name}&step={step}&theme={theme}"
                 save_picture(page, url, FOLDER / f"{name}-{theme}.webp")
