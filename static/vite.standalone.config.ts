@@ -1,11 +1,17 @@
 import { svelte } from '@sveltejs/vite-plugin-svelte';
-import { defineConfig } from 'vite';
+import { defineConfig, type Plugin } from 'vite';
 import { scaleOnLargeScreens } from './large_screens.ts';
+
+/** An exported run has no gallery, so the demos' pictures would only enlarge it. */
+const withoutPictures: Plugin = {
+  name: 'without-pictures',
+  load: (id) => (id.endsWith('/demos/pictures.ts') ? 'export const pictureOf = () => undefined;' : null),
+};
 
 // Builds the dashboard as one script and one style sheet with inlined fonts, which `synod export --html` embeds
 // (app/history/exports/replay.py). It must run after the main build, which empties dist.
 export default defineConfig({
-  plugins: [svelte()],
+  plugins: [svelte(), withoutPictures],
   publicDir: false,
   css: { postcss: { plugins: [scaleOnLargeScreens] } },
   build: {

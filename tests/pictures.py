@@ -169,7 +169,7 @@ def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
     page = browser.new_page(viewport=OVERVIEW_SIZE, color_scheme="dark")
     page.set_default_timeout(1_000 * PATIENCE_S)
     page.goto(f"{server.url}/r/{run}")
-    clicks = {22_000: text("ui-overview-kill-leader"), 23_000: text("ui-overview-submit", count=6)}
+    clicks = {22_000: text("ui-overview-kill-leader"), 23_000: text("ui-cluster-add-task")}
     frames = []
     # The run is paused for every frame, so the animation does not depend on this machine's speed.
     for at_ms in range(20_000, 35_000, FRAME_MS):

@@ -1,10 +1,8 @@
 /** The gallery's pictures: a moment of each built-in demo, saved by `python -m tests.demo_pictures`. */
 import type { Theme } from '../page/app.svelte';
 
-// An exported run is one file without a gallery, so the pictures must not be inlined into it.
 const PICTURES = import.meta.glob<string>('./pictures/*.webp', {
   eager: true,
-  query: '?no-inline',
   import: 'default',
 });
 

@@ -494,11 +494,6 @@ ui-job-failures = { $count } failed { $count ->
    *[other] attempts
   }
 ui-job-pod-status = { $count } { $status }
-ui-first-advice = Suggestion: { $sentence }.
-ui-more-advice = { $count } more { $count ->
-    [one] suggestion
-   *[other] suggestions
-  }
 ui-cell-none = no vote
 ui-cell-accepted = accepted with ballot { $ballot }
 ui-cell-chosen = chosen with ballot { $ballot }
@@ -633,21 +628,13 @@ ui-close = Close
 ui-tasks-title = Tasks
 ui-tasks-count = { $running } running, { $waiting } pending{ OPTIONAL($unrecorded, before: ", ", after: " stopped but not recorded yet") }{ OPTIONAL($unheard, before: ", ", after: " finished or not started but not recorded yet") }
 ui-submit-work = Submit work
-ui-no-work = No work yet.
 ui-jobs = Jobs
-ui-job-label = { $done } of { $all } done, { $says }
-ui-serving-label = { $done } of { $all } ready, { $says }
 ui-single-pods = Standalone pods
 ui-pod-restarts = { $count } { $count ->
     [one] restart
    *[other] restarts
   }
-ui-nothing-pending = Nothing pending.
-ui-all-placed = All tasks are scheduled{ OPTIONAL($starting, before: "; ", after: " not started yet") }.
-ui-for-span = for { $span }
 ui-not-tried = No scheduling attempt yet.
-ui-more-pending = and { $count } more pending
-ui-tasks-per-node = Tasks per node
 ui-load-down = down
 ui-load-paused = paused
 ui-load-cut = cut off
@@ -929,7 +916,6 @@ ui-op-against = conflicts with
 ui-op-answer = response
 ui-op-took = latency
 ui-operations-key = Key
-ui-load-rest = and { $count } more
 ui-operations-all = all keys
 ui-operations-choose = Choose a key to see the order in which its operations took effect.
 ui-operations-checking = Checking linearizability
@@ -1004,6 +990,7 @@ ui-seed = Seed
 ui-begin = Start
 ui-restart-same-seed = Restart with same seed
 ui-verify = Verify this run
+ui-all-runs = All runs
 ui-save-as = Save as
 ui-save-synod = Run file that any Synod server can open
 ui-verified = Replay verified: identical, { $entries } { $entries ->
@@ -1043,7 +1030,6 @@ ui-requested-run-ready = The run you requested is ready.
 ui-moved-there = Open
 ui-demos = Demos
 ui-demos-try = Try:
-ui-demos-hide = Hide the demos; they remain in the run menu
 ui-run = run
 ui-lasted = duration
 ui-entries = entries
@@ -1194,7 +1180,6 @@ ui-side-by-side-of = { $elsewhere } of { $placed }
 ui-embed-time = Invalid { $name }={ $value }: expected a time in seconds, such as 42.5.
 ui-embed-span = Invalid from={ $from }&to={ $to }: "to" must be later than "from".
 ui-embed-view = Invalid view={ $value }. Available views: { $views }.
-ui-all-runs = All runs
 ui-toast-partition-many = { $label } are cut off.
 ui-rate-of = Operations per second for { $client }
 ui-rate-label = Operations per second
@@ -1867,7 +1852,6 @@ ui-node-paused = { $node } paused
 ui-node-last-promised = was { $ballot }
 ui-node-queued = { $count } queued
 ui-partition-cut-off = { $label } cut off
-ui-pod-pending = Pending
 ui-time-live = { $at } seconds, live
 ui-time-past = { $at } seconds, { $span } ago
 ui-unit-balance = max/mean
