@@ -63,6 +63,7 @@ def test_raft_messages_have_no_paxos_words(language: str) -> None:
         message_id: text
         for message_id, text in raft_messages(language).items()
         if re.search(PAXOS_WORDS[language], text, re.IGNORECASE)
+        and "-paxos-" not in message_id
         and message_id not in SINGLE_DECREE_ONLY | SINGLE_DECREE_ROLES
     }
     assert found == {}, "add a `raft-` override to raft.ftl"

@@ -5,6 +5,7 @@ import itertools
 import msgspec
 
 from app.experiments.follow.jobs import Followed, follow_job, message_job
+from app.experiments.search.finding import plant_bug
 from app.scenarios import load_scenario, to_plain, with_settings
 from app.vocabulary.base import Refused
 from app.world.registry import decode_command
@@ -15,8 +16,10 @@ _names = itertools.count()
 
 
 class FollowedRun:
-    def __init__(self, scenario, seed=42, settings=None, start_s=15):
+    def __init__(self, scenario, seed=42, settings=None, start_s=10, bug=""):
         self.scenario = with_settings(load_scenario(scenario), settings or {})
+        if bug:
+            self.scenario = plant_bug(self.scenario, bug)
         self.name, self.seed = f"run-{next(_names)}", seed
         self.world = World(self.scenario, seed)
         self.entries, self.commands = self.world.start(), []
@@ -27,9 +30,15 @@ class FollowedRun:
 
     def do(self, kind, **fields):
         """Give a command, and return its seq."""
-        command = {"type": kind, **fields}
+        seq = self.try_command({"type": kind, **fields})
+        assert seq is not None, f"{kind} was rejected"
+        return seq
+
+    def try_command(self, command):
+        """Give a command, and return its seq, or None if it is rejected."""
         taken = self.world.take(decode_command(command))
-        assert not isinstance(taken, Refused), taken
+        if isinstance(taken, Refused):
+            return None
         self.commands.append({"at_us": self.world.now_us, "seq": taken[0].seq, "command": command})
         self.entries += taken
         return taken[0].seq
@@ -75,3 +84,26 @@ class FollowedRun:
     def fields(self, message):
         result = self._finish(message_job, message)
         return result.get("problem") or dict(result["fields"])
+
+
+def write(run, **options):
+    return run.do("put-key", client="w1", key="x", value="7", **options)
+
+
+def partition(run, *side):
+    rest = [node for node in run.scenario.of_role("storage") if node not in side]
+    run.do("partition", groups=[list(side), rest])
+
+
+def find(followed, code, **fields):
+    """Return the first step with this code and these fields."""
+    matching = (one for one in followed.steps if one.code == code and fields.items() <= one.fields.items())
+    step = next(matching, None)
+    assert step is not None, [(one.code, one.fields) for one in followed.steps]
+    return step
+
+
+def codes(followed):
+    """Return the steps' codes, or the tags of their events, without consecutive repeats."""
+    names = [step.fields["tag"] if step.code == "event" else step.code for step in followed.steps]
+    return [name for name, _ in itertools.groupby(names)]

@@ -302,7 +302,9 @@ class EntryStory(ElectionStory):
 
     def _on_applied(self, entry: Entry, event: ValueApplied | StateReceived) -> None:
         applied = event.slot_to if isinstance(event, ValueApplied) else event.slot
-        for slot, placement in self._placements.items():
+        # A Raft server applies the leader's entry while it is still writing it over its own.
+        keeps_copy = self.family == "paxos" or isinstance(event, StateReceived)
+        for slot, placement in self._placements.items() if keeps_copy else ():
             if (
                 placement.lost
                 and slot <= applied

@@ -107,6 +107,8 @@ def _with_replay(
 
 def follow(replay: Replay, subject: Subject, head_us: int) -> Followed | None:
     """Derive a subject's steps and their rules. Return None if the run, indexed up to `head_us`, has no such subject."""
+    if subject == Subject():
+        return Followed("finished", replay.entries)
     found = _locate(replay, subject)
     if found is None:
         return None

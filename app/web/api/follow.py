@@ -18,7 +18,7 @@ from app.web.api.structs import fields_of
 
 
 class FollowQuery(Query):
-    """Select one subject.
+    """Select one subject. Without one, the run is only re-executed, which makes later requests quick.
 
     command: the seq of a client operation, `time-out-node`, `propose-value` or `submit-tasks`.
     slot, round, node: the value in this slot, with the ballot or term `round` of the leader `node`.

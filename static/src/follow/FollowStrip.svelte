@@ -33,6 +33,10 @@ Next and Back.
     untrack(() => following.sync(app));
   });
 
+  $effect(() => {
+    if (app.selection !== null) untrack(() => following.prepare(app));
+  });
+
   onMount(() => {
     const options = { group: 'time', first: true, when: () => following.stepping } as const;
     return keys.add([

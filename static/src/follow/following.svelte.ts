@@ -57,6 +57,7 @@ class Following {
   #targetSeq = -1;
   /** Where a recording was when the user began to step. */
   #homeUs = 0;
+  #preparedRun = '';
   #offered: Accepted | null = null;
   #machines: ReadonlySet<string> = new Set();
   #related = $derived.by(() => {
@@ -147,6 +148,16 @@ class Following {
     if (live && playing) this.stepping = false;
     const nodes = this.stepping ? (this.step?.nodes ?? []) : null;
     if (nodes?.join() !== app.spotlight?.join()) app.spotlight = nodes;
+  }
+
+  /** Have the server start its worker and catch up with the run, because the user is about to act. */
+  prepare(app: AppState): void {
+    const run = app.meta?.run ?? '';
+    if (run === this.#preparedRun || !app.canAct || app.isNeutral || app.stored) return;
+    if (app.timeline.headSeq >= OFFERED_ENTRIES_MAX) return;
+    this.#preparedRun = run;
+    // A failure is reported when something is followed.
+    getReplayed(run, 'follow', {}, () => run === app.meta?.run).catch(() => undefined);
   }
 
   /** A branch shares the subject if it starts after the subject's first step. */

@@ -111,8 +111,8 @@ export function sentenceOf(
     ? valueName(state, fields.other.commands)
     : fieldText(state, fields.other ?? '');
   // Single-decree Paxos has neither slots nor a leader.
-  const log = hasLeaders(state) ? { log: true } : { log: false, slot: '' };
-  return capitalize(worded(story.algorithm, code, { ...fields, ...log, value, other }));
+  const log = hasLeaders(state);
+  return capitalize(worded(story.algorithm, code, { ...fields, log, value, other }));
 }
 
 function valuesOf(state: Entities, { values }: RuleLineModel): FieldsOf {

@@ -109,7 +109,10 @@ follow-paxos-adopted = The new leader { $node } finds { $value } in slot { $slot
 follow-raft-adopted = { $node }, the leader of term { ROUND($ballot) }, has { $value } in its log and sends it on.
 follow-adopted-other = { $node } has enough promises, but must propose { $other } instead of { $value }.
 follow-resent = { $node } has no confirmation from { $to }, and sends { $value } again.
-follow-paxos-stored = { $node } accepts the value{ OPTIONAL($slot, before: " in slot ") }, and stores it on disk.
+follow-paxos-stored = { $log ->
+    [yes] { $node } accepts { $value } in slot { $slot }, and stores it on disk.
+   *[no] { $node } accepts the proposal, and stores it on disk.
+  }
 follow-raft-stored = { $node } stores { $value } at index { $slot }.
 follow-rejected = { $node } rejects { $to }'s request to store { $value }.
 follow-reply-arrived = { $node } learns that { $sender } has stored it.

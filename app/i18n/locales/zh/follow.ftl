@@ -109,7 +109,10 @@ follow-paxos-adopted = 新领导者 { $node } 在槽位 { $slot } 发现 { $valu
 follow-raft-adopted = 任期 { ROUND($ballot) } 的领导者 { $node } 的日志中有 { $value }，于是继续复制它。
 follow-adopted-other = { $node } 得到了足够的承诺，但必须提议 { $other }，而不是 { $value }。
 follow-resent = { $node } 没有得到 { $to } 的确认，再次发送 { $value }。
-follow-paxos-stored = { $node } { OPTIONAL($slot, before: "在槽位 ", after: " ") }接受该值，并写入磁盘。
+follow-paxos-stored = { $log ->
+    [yes] { $node } 在槽位 { $slot } 接受 { $value }，并写入磁盘。
+   *[no] { $node } 接受该提案，并写入磁盘。
+  }
 follow-raft-stored = { $node } 把 { $value } 保存在索引 { $slot }。
 follow-rejected = { $node } 拒绝了 { $to } 让它保存 { $value } 的请求。
 follow-reply-arrived = { $node } 得知 { $sender } 已保存该值。

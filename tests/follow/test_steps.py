@@ -1,0 +1,226 @@
+"""The steps of a write, an election and a task, with and without interference."""
+
+import pytest
+
+from app.experiments.follow import jobs, replay
+from tests.support.followed_run import FollowedRun, codes, find, partition, write
+
+BOTH = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
+
+
+def in_order(followed, *expected):
+    found = iter(codes(followed))
+    return all(code in found for code in expected)
+
+
+@BOTH
+def test_a_write_passes_through_all_five_phases(scenario):
+    run = FollowedRun(scenario)
+    followed = run.follow(command=write(run))
+    assert followed.state == "finished"
+    assert in_order(followed, "sent", "proposed", "stored", "reply-arrived", "chosen", "learned")
+    assert sorted(step.fields["node"] for step in followed.steps if step.code == "stored") == [
+        "s1",
+        "s2",
+        "s3",
+        "s4",
+        "s5",
+    ]
+    assert [phase.code for phase in followed.steps[-1].progress[:2]] == ["at-election"] * 2
+    assert all(phase.done for phase in followed.steps[-1].progress)
+
+
+@BOTH
+def test_the_run_then_takes_the_predicted_steps(scenario):
+    run = FollowedRun(scenario)
+    command = write(run)
+    predicted = run.follow(command=command).steps
+    for step in predicted:
+        run.step_to(step)
+    assert run.follow(command=command).steps == predicted
+
+
+@BOTH
+def test_dropped_requests_are_sent_again(scenario):
+    run = FollowedRun(scenario)
+    command = write(run)
+    run.step_to(find(run.follow(command=command), "proposed"))
+    for message in run.in_flight("append" if "raft" in scenario else "accept"):
+        run.do("drop-message", message=message)
+    assert in_order(run.follow(command=command), "proposed", "message-dropped", "resent", "chosen")
+
+
+def test_a_copy_of_a_message_is_not_described_as_a_retransmission():
+    run = FollowedRun("explore")
+    command = write(run)
+    run.step_to(find(run.follow(command=command), "proposed"))
+    run.do("duplicate-message", message=run.in_flight("accept")[0])
+    found = codes(run.follow(command=command))
+    assert "duplicated" in found
+    assert "resent" not in found
+
+
+@BOTH
+def test_a_write_on_a_minority_is_lost(scenario):
+    run = FollowedRun(scenario)
+    partition(run, "s1", "s2")
+    command = write(run, via="s1")
+    run.wait(14)
+    run.do("heal-network")
+    followed = run.follow(command=command)
+    assert in_order(followed, "stored", "campaign", "elected", "lost")
+    assert "chosen" not in codes(followed)
+    assert {"gave-up", "overwritten" if "raft" in scenario else "superseded"} <= set(codes(followed))
+    assert followed.state == "finished"
+
+
+@BOTH
+def test_a_new_leader_completes_a_write_that_a_majority_stored(scenario):
+    run = FollowedRun(scenario)
+    command = write(run, via="s1")
+    run.step_to([step for step in run.follow(command=command).steps if step.code == "stored"][3])
+    run.do("kill-node", node="s1")
+    followed = run.follow(command=command)
+    assert in_order(followed, "node-killed", "campaign", "chosen")
+    assert find(followed, "chosen").fields["node"] != "s1"
+
+
+@BOTH
+@pytest.mark.parametrize("replicas", [1, 2, pytest.param(15, marks=pytest.mark.slow)])
+def test_any_number_of_replicas(scenario, replicas):
+    run = FollowedRun(scenario, settings={"replicas": replicas})
+    followed = run.follow(command=write(run))
+    assert len(find(followed, "chosen").fields["voters"]) == replicas // 2 + 1
+    assert followed.steps[-1].progress[4].fields == {"count": replicas, "of": replicas}
+    assert "chosen" in codes(run.follow(node="s1"))
+
+
+@BOTH
+def test_an_election_continues_with_the_winners_first_entry(scenario):
+    run = FollowedRun(scenario)
+    followed = run.follow(command=run.do("time-out-node", node="s3"))
+    assert in_order(followed, "campaign", "asked", "granted", "vote-arrived", "elected", "chosen", "learned")
+    run.wait(5)
+    assert run.follow(node="s3").steps == followed.steps
+
+
+def test_a_raft_candidate_with_an_old_log_is_refused_for_that_reason():
+    run = FollowedRun("explore:raft")
+    run.do("kill-node", node="s5")
+    write(run)
+    run.wait(3)
+    run.do("restart-node", node="s5")
+    followed = run.follow(command=run.do("time-out-node", node="s5"))
+    may_vote, up_to_date = find(followed, "refused").rule.lines
+    assert (may_vote.holds, up_to_date.holds) == (True, False)
+    assert up_to_date.values["lastLogIndex"] == up_to_date.values["ownIndex"] - 1
+    assert followed.steps[-1].code == "cannot-win"
+
+
+@pytest.mark.parametrize("scenario", ["intro", "intro:raft"])
+def test_pre_vote_prevents_the_election(scenario):
+    run = FollowedRun(scenario, start_s=15)
+    followed = run.follow(command=run.do("time-out-node", node=run.followers[0]))
+    assert in_order(followed, "prevote", "prevote-refused", "prevote-lost")
+
+
+def test_a_second_proposer_adopts_the_chosen_value():
+    run = FollowedRun("single-decree")
+    first = run.follow(command=run.do("propose-value", node="p1", value="blue"))
+    assert [step.phase for step in first.steps] == sorted(step.phase for step in first.steps)
+    assert {step.phase for step in first.steps} == {0, 1, 2, 3, 4}
+    run.wait(5)
+    second = run.follow(command=run.do("propose-value", node="p2", value="red"))
+    assert find(second, "adopted-other").rule.lines[0].values["value"] == {"commands": [["propose", "blue"]]}
+    assert second.state == "finished"
+
+
+@BOTH
+def test_a_cell_has_the_steps_of_its_write(scenario):
+    run = FollowedRun(scenario)
+    by_command = run.follow(command=write(run))
+    run.wait(5)
+    slot = find(by_command, "chosen").fields["slot"]
+    by_cell = run.follow(slot=slot, round=1, node="s1")
+    assert by_cell.subject["value"] == {"commands": [["put", "x", "7"]]}
+    assert [step.seq for step in by_cell.steps] == [
+        step.seq for step in by_command.steps if step.phase is not None
+    ]
+
+
+@BOTH
+def test_a_task_is_submitted_scheduled_run_and_reported(scenario):
+    run = FollowedRun(scenario)
+    followed = run.follow(command=run.do("submit-tasks", count=1, cpu_milli=3500))
+    assert in_order(followed, "submitted", "queued", "picked", "bound", "started", "reported")
+    assert all(phase.done for phase in followed.steps[-1].progress)
+    values = find(followed, "picked").rule.lines[0].values
+    assert values["node"] == find(followed, "started").fields["node"]
+    # Two nodes already run a task.
+    assert [free["cpu"] for free in values["free"].values()] == [3000, 3000]
+    assert "NodeResourcesFit.insufficient" in [source.name for source in followed.sources]
+
+
+def test_a_task_that_fits_nowhere_has_a_reason_for_every_node():
+    run = FollowedRun("explore")
+    followed = run.follow(command=run.do("submit-tasks", count=1, cpu_milli=9000))
+    rows = find(followed, "unschedulable").rule.lines[0].values["rows"]
+    assert [row[1] for row in rows] == [{"NodeResourcesFit": ["Insufficient cpu"]}] * 6
+
+
+@pytest.mark.parametrize("kind", ["job", "replica set"])
+def test_a_task_on_a_crashed_node_is_followed_to_its_replacement(kind):
+    run = FollowedRun("explore")
+    if kind == "job":
+        subject = {"command": run.do("submit-tasks", count=1, duration_ms=30_000)}
+    else:
+        subject = {"pod": min(run.world.view()["Pod"])}
+    run.wait(5)
+    before = find(run.follow(**subject), "started")
+    run.do("kill-node", node=before.fields["node"])
+    followed = run.follow(**subject)
+    assert in_order(followed, "node-killed", "node-unreachable", "replaced", "bound", "started")
+    assert followed.steps[-1].pod != before.pod
+
+
+@pytest.mark.parametrize(
+    "subject",
+    [{"command": 3}, {"slot": 99, "round": 1, "node": "s1"}, {"node": "s4"}, {"pod": "default/none"}],
+)
+def test_an_unknown_subject_is_rejected(subject):
+    assert FollowedRun("explore").follow(**subject) == "subject-unknown"
+
+
+def test_a_run_that_this_code_does_not_reproduce_is_rejected():
+    run = FollowedRun("explore")
+    command = write(run)
+    run.commands[0]["seq"] += 1
+    assert run.follow(command=command + 1) == "run-other-code"
+
+
+def test_a_long_replay_returns_early_and_a_branch_reuses_it(monkeypatch):
+    monkeypatch.setattr(jobs, "BUDGET_S", -1)
+    monkeypatch.setattr(replay, "CHECKPOINT_ENTRIES", 1_500)
+    run = FollowedRun("explore", seed=7, start_s=100)
+    assert jobs.follow_job(run.source(), {})["state"] == "replaying"
+    expected = run.follow(command=write(run))
+    run.name += "-branch"
+    first = jobs.follow_job(run.source(), {"command": run.commands[0]["seq"]})
+    assert [step["seq"] for step in first["steps"]] == [step.seq for step in expected.steps]
+
+
+def test_messages_have_the_papers_field_names():
+    run = FollowedRun("explore:raft")
+    followed = run.follow(command=write(run))
+    run.step_to(step := find(followed, "proposed"))
+    index = step.fields["slot"]
+    assert run.fields(message := run.in_flight("append")[0]) == {
+        "term": 1,
+        "leaderId": "s1",
+        "prevLogIndex": index - 1,
+        "prevLogTerm": 1,
+        "entries": [{"index": index, "term": 1, "value": {"commands": [["put", "x", "7"]]}}],
+        "leaderCommit": index - 1,
+    }
+    run.wait(2)
+    assert run.fields(message) == "message-not-in-flight"
