@@ -141,6 +141,17 @@ def figure_8():
     return run.follow(command=command)
 
 
+def lagging_follower():
+    """Return the story of a new Raft leader's first entry, which a follower rejects because it lacks the one before."""
+    run = FollowedRun("explore:raft")
+    run.do("kill-node", node="s5")
+    write(run)
+    run.wait(3)
+    run.do("kill-node", node="s1")
+    run.do("restart-node", node="s5")
+    return run.follow(command=run.do("time-out-node", node="s2"))
+
+
 @pytest.mark.slow
 def test_every_condition_is_shown_with_each_outcome_and_agrees_with_the_log():
     stories = [
@@ -148,7 +159,7 @@ def test_every_condition_is_shown_with_each_outcome_and_agrees_with_the_log():
     ]
     shown = {
         (step.rule.name, line.line, line.holds)
-        for followed in (*stories, figure_8())
+        for followed in (*stories, figure_8(), lagging_follower())
         for step in followed.steps
         for line in (step.rule.lines if step.rule else ())
         if line.values is not None
@@ -174,6 +185,12 @@ def test_every_condition_has_pseudocode_and_shows_only_its_own_values():
                 f"rule-{one.rule}-{one.line}-no", ""
             )
             assert set(re.findall(r"\$(\w+)", text)) <= set(one.values), one.method
+
+
+def test_raft_rejects_an_entry_whose_predecessor_is_missing():
+    followed = lagging_follower()
+    check_rules(followed)
+    assert find(followed, "rejected", node="s5").rule.lines[1].values["ownTerm"] is None
 
 
 def test_raft_does_not_commit_an_entry_of_an_earlier_term_by_counting():
