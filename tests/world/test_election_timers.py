@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from app.consensus.log_events import PrevoteStarted
 from app.scenarios import load_scenario, to_plain
-from app.vocabulary.base import AnnotatedEntry, ClusterState, Entry, Refused
+from app.vocabulary.base import ClusterState, Entry, Refused
 from app.vocabulary.events import MessageDelivered
 from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
@@ -137,7 +137,9 @@ def test_timers_do_not_change_the_digest_and_are_off_by_default():
     for scenario in (shown, hidden):
         world, digest, log = World(scenario, 1), Digest(), Follower()
         entries = world.start() + world.advance(15 * SECOND)
-        assert any(type(entry) is AnnotatedEntry for entry in entries) == scenario.show_election_timers
+        assert (
+            any("timer_due_us" in str(entry.changes()) for entry in entries) == scenario.show_election_timers
+        )
         digest.extend(entries)
         log.follow(entries)
         digests |= {digest.hex, log.digest.hex}

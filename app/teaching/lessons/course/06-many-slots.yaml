@@ -52,8 +52,8 @@ steps:
     until: {served: 1}
     let: {place: $slot_of(y)}
     say:
-      en: "Clients send their commands to the leader. It put y = 0 in slot {place}. The earlier slots hold internal commands: “leader” records the election, and “session” registers w1."
-      zh: "客户端把命令发给领导者。领导者把 y = 0 放入了槽位 {place}。之前的槽位保存的是内部命令：“就任”记录选举结果，“会话”用于登记 w1。"
+      en: "Clients send their commands to the leader. It put y = 0 in slot {place}. The earlier slots hold internal commands: “leader” records the election, and “connect” registers w1."
+      zh: "客户端把命令发给领导者。领导者把 y = 0 放入了槽位 {place}。之前的槽位保存的是内部命令：“就任”记录选举结果，“连接”用于登记 w1。"
     claim: {key: y, value: "0", leader: $head}
     look: {panel: log, slot: $place, messages: [client-request, client-reply]}
     ask:

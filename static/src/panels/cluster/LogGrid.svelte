@@ -6,7 +6,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 <script lang="ts">
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
-  import { ballotText, formatMessage, ui } from '../../i18n';
+  import { ballotText, formatMessage, ui, type Ballot } from '../../i18n';
   import { healthOf } from '../../model/health';
   import { ballotName, termColour } from '../../model/terms';
   import { Throttle } from '../../model/throttle.svelte';
@@ -32,7 +32,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
   let { unit, violations, continues, wideCells = false }: Props = $props();
   /** Widths and heights at a scale of 1. */
-  const [NAME, CELL, NOTE, HEADER, ROW_MAX, TWO_LINES] = [28, 57, 78, 22, 56, 37];
+  const [NAME, CELL, NOTE, HEADER, TWO_LINES] = [28, 57, 78, 22, 37];
   const COLUMNS_MAX = 16;
   /** Beyond the scale of presenter mode, the grid grows more slowly than the stage, and gains columns instead. */
   const [UNIT_MAX, GROWTH] = [18 / 14, 0.8];
@@ -49,6 +49,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const scale = $derived(inLesson ? unit : Math.min(unit, Math.max(UNIT_MAX, GROWTH * unit)));
   /** A lesson has a column for notes. Elsewhere a note takes the place of the entries that its replica lacks. */
   const noteWidth = $derived(inLesson ? NOTE : 0);
+  const rowMax = $derived((inLesson ? 56 : 72) * unit);
   const count = $derived(
     Math.max(
       2,
@@ -59,7 +60,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     ),
   );
   const slot = $derived(Number(app.look?.slot) || 0);
-  const followedSlot = $derived(following.subject?.kind === 'slot' ? following.subject.slot : 0);
+  const followedSlot = $derived(following.stepping ? (following.step?.slots.at(-1) ?? 0) : 0);
   const pod = $derived(followedPod(app));
   const asking = $derived(isAsking(app));
   const scene = $derived.by(() => {
@@ -82,9 +83,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       leader: healthOf(state).leader,
     };
   });
-  const rowHeight = $derived(
-    Math.min(ROW_MAX * unit, (height - HEADER * scale) / Math.max(1, scene.rows.length)),
-  );
+  const rowHeight = $derived(Math.min(rowMax, (height - HEADER * scale) / Math.max(1, scene.rows.length)));
   /** A log that has no entry yet shows its first slots. */
   const unused = $derived(
     scene.columns.length === 0 && scene.rows.every(({ note }) => note === '') && scene.log.commitIndex === 0
@@ -93,6 +92,11 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   );
   const isMarked = (column: number): boolean => column === slot || column === scene.podSlot;
   const tall = $derived(rowHeight >= TWO_LINES * scale);
+  /** A lesson's text refers to whole ballots, such as 2.s4. */
+  const ballotLabel = (ballot: Ballot): string =>
+    inLesson
+      ? ui('stat-ballot', { ballot: ballotText(ballot) })
+      : formatMessage('stage', 'ballot', { round: ballot[0] });
   const tabStop = $derived(nextCell(scene.rows, focused));
   const facts = $derived.by(() => {
     const column = scene.columns.findIndex((one) => one.slot === menu?.slot);
@@ -122,7 +126,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   <h2 id="cluster-log">{ui(continues ? 'cluster-log-continued' : 'cluster-log')}</h2>
   <div
     class="drawing"
-    style:max-height="{(HEADER + ROW_MAX * scene.rows.length) * unit}px"
+    style:max-height="{HEADER * scale + rowMax * scene.rows.length}px"
     bind:clientWidth={width}
     bind:clientHeight={height}
   >
@@ -182,9 +186,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
                 >
                   <b>{label}</b>
                   {#if ballot && (startsBallot || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
-                      {tall
-                        ? ui('stat-ballot', { ballot: inLesson ? ballotText(ballot) : ballot[0] })
-                        : ballot[0]}
+                      {tall ? ballotLabel(ballot) : ballot[0]}
                     </small>{/if}
                 </button>
               </td>
@@ -207,7 +209,11 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     <div class="key">
       <ul>
         {#each scene.ballots.slice(count < 5 ? -2 : -4) as ballot (ballotText(ballot))}
-          <li><i style:--term="var(--{termColour(ballot)})"></i>{ballotName(ballot)}</li>
+          <li>
+            <i style:--term="var(--{termColour(ballot)})"></i>{inLesson
+              ? ballotName(ballot)
+              : ballotLabel(ballot)}
+          </li>
         {/each}
         <li><i class="stored"></i>{formatMessage('grid', 'key-stored')}</li>
         {#if scene.foldsRoutine && count > 5}<li>{ui('grid-routine-hidden')}</li>{/if}

@@ -1,0 +1,69 @@
+"""The default scenario's log is readable, its cells open a menu, and its figures stay meaningful while nothing happens."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.messages import text
+
+pytestmark = pytest.mark.look(width=1366, height=650)
+CLIPPED = (
+    "labels => labels.filter(label => label.scrollWidth > label.clientWidth).map(label => label.textContent)"
+)
+
+
+@pytest.fixture(params=["explore", "explore:raft"])
+def idle(request, page, server, new_run):
+    """The ID of a run that has been idle for minutes, and is open in the page."""
+    run = new_run(request.param)
+    server.set_playback(run, speed=100)
+    server.play_to(run, 200)
+    page.goto(f"{server.url}/r/{run}?view=overview")
+    expect(page.locator("[data-log=s1] b").last).to_have_text("y=4")
+    return run
+
+
+def slots(page) -> list[int]:
+    return [int(slot) for slot in page.locator(".log thead th").all_inner_texts()]
+
+
+def test_slots_are_consecutive_and_fill_the_width(page, idle):
+    shown = slots(page)
+    assert len(shown) >= 8
+    assert shown == list(range(shown[0], shown[-1] + 1))
+    assert page.locator(".entry b, .entry small").evaluate_all(CLIPPED) == []
+    page.set_viewport_size({"width": 1920, "height": 1080})
+    expect(page.locator(".log thead th").nth(len(shown))).to_be_visible()
+
+
+def test_idle_cluster_shows_the_cost_of_its_last_writes(page, idle):
+    expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
+    expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")
+
+
+def test_cell_opens_its_history_by_keyboard(page, idle):
+    stop = page.locator(".entry[tabindex='0']")
+    expect(stop).to_have_count(1)
+    stop.focus()
+    for key in ("ArrowDown", "ArrowLeft", "Enter"):
+        page.keyboard.press(key)
+    menu = page.get_by_role("dialog", name=re.compile("on s2"))
+    expect(menu).to_contain_text(
+        re.compile(r"put x = 1.*s1, in \w+ 1.*s4 and s5 \(3 needed\).*at 7\.\d+ s, when s1", re.S)
+    )
+    page.keyboard.press("Escape")
+    expect(page.locator("[data-log=s2] .entry", has_text="x=1")).to_be_focused()
+
+
+def test_switch_adds_background_traffic(page, server, idle):
+    last = slots(page)[-1]
+    switch = page.get_by_role("switch", name=text("grid-traffic"))
+    switch.click()
+    expect(switch).to_be_checked()
+    server.play_to(idle, 220)
+    expect(page.locator(f"[data-log=s1] [data-slot='{last + 3}']")).to_be_visible()
+    switch.click()
+    expect(switch).not_to_be_checked()
