@@ -144,7 +144,9 @@ def test_forged_prepare_is_rejected_and_counted(dashboard: Page) -> None:
     leader = ui.wait_leader()
     ballot = ui.summary.locator("[data-stat=leader]").inner_text()
     expect(ui.property("security", f"0 {text('ui-unit-refused')}")).to_be_visible()
-    ui.menu_item("x1", text("ui-action-forge")).click()
+    ui.map.get_by_role("button", name=text("stage-network"), exact=True).click()
+    for item in ("stage-more", "ui-action-forge"):
+        dashboard.get_by_role("menuitem", name=text(item)).click()
     expect(ui.toast(pattern("ui-toast-forge-prepare", target=leader, claims=...))).to_be_visible()
     expect(ui.property("security", f"1 {text('ui-unit-refused')}")).to_be_visible()
     rejected = keywords("event-message-refused", dst=..., reason="forged", kind="prepare", claims=...)

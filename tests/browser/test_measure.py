@@ -39,7 +39,7 @@ def test_measure_failover_and_watch_the_slowest(dashboard, shot):
 def test_one_click_answers_an_example_question(page, server, question, rows):
     page.goto(f"{server.url}/measure")
     page.get_by_role("button", name=text(f"ui-measure-example-{question}")).click()
-    expect(page.get_by_role("row")).to_have_count(1 + rows)
+    expect(button(page, "ui-measure-watch")).to_have_count(rows)
     expect(page.locator("footer code")).to_contain_text(f"synod measure {question}")
 
 

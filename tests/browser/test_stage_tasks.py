@@ -22,6 +22,7 @@ def send(server: ServerProcess, run: str, **command: Any) -> None:
 @pytest.fixture
 def stage(page: Page, server: ServerProcess, run: str) -> Page:
     """Open the run, paused at 20 s, when its eight tasks are running."""
+    server.set_playback(run, speed=10)
     server.play_to(run, 20)
     page.goto(f"{server.url}/r/{run}?view=overview")
     expect(page.locator(".task.running")).to_have_count(8)
@@ -67,7 +68,7 @@ def test_task_menu_names_the_pod_and_deletes_it(stage, server, run):
     expect(menu.get_by_role("menuitem", name=text("ui-task-follow"))).to_be_focused()
     menu.get_by_role("menuitem", name=text("ui-task-delete")).click()
     expect(stage.locator(".toast")).to_be_visible()
-    server.play_to(run, 60)
+    server.set_playback(run, playing=True, speed=10)
     expect(stage.locator(f"[data-task='{pod}']")).to_have_count(0)
 
 

@@ -65,19 +65,19 @@ export function closeView(app: AppState, region: Region): void {
 }
 
 const SHORTCUTS: readonly { key: string; id: string; takesFocus?: boolean }[] = [
-  { key: '2', id: 'spacetime' },
-  { key: '3', id: 'operations' },
-  { key: '4', id: 'nodes' },
-  { key: '5', id: 'workloads' },
-  { key: '6', id: 'why' },
-  { key: '7', id: 'log' },
-  { key: 'Shift+1', id: 'events' },
-  { key: 'Shift+2', id: 'checks' },
-  { key: 'Shift+3', id: 'bugs' },
-  { key: 'Shift+4', id: 'faults' },
-  { key: 'Shift+5', id: 'clients' },
-  { key: 'Shift+6', id: 'workloads', takesFocus: true },
-  { key: 'Shift+7', id: 'inspector', takesFocus: true },
+  { id: 'spacetime', key: '2' },
+  { id: 'operations', key: '3' },
+  { id: 'nodes', key: '4' },
+  { id: 'workloads', key: '5' },
+  { id: 'why', key: '6' },
+  { id: 'log', key: '7' },
+  { id: 'events', key: 'Shift+1' },
+  { id: 'checks', key: 'Shift+2' },
+  { id: 'bugs', key: 'Shift+3' },
+  { id: 'faults', key: 'Shift+4' },
+  { id: 'clients', key: 'Shift+5' },
+  { id: 'workloads', key: 'Shift+6', takesFocus: true },
+  { id: 'inspector', key: 'Shift+7', takesFocus: true },
 ];
 
 /** Return the view shortcuts. 1 gives the wide panel's place back to the stage. */

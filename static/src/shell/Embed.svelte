@@ -18,6 +18,7 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   import { startAnimationLoop } from '../page/animation_loop';
   import { playOrPause } from '../page/steps';
   import { componentOf, viewOnStage, viewsOf } from '../page/views.svelte';
+  import Icon from '../widgets/Icon.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
@@ -117,6 +118,9 @@ A read-only view of one run with its caption and a time bar, for embedding in an
       <LazyView of={view ? componentOf(app, view) : Cluster} />
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
+      {#if params?.follows && !app.isNeutral}
+        <button class="ib charts" aria-label={ui('charts-choose')} title={ui('charts-choose')} aria-pressed={curves.pickerOpen} onclick={() => (curves.pickerOpen = !curves.pickerOpen)}><Icon name="curve" /></button>
+      {/if}
       {#if behind}<div class="loading"><Waiting /></div>{/if}
     {:else}
       <Waiting />
@@ -129,6 +133,7 @@ A read-only view of one run with its caption and a time bar, for embedding in an
 <style>
   .embed { height: 100dvh; display: flex; flex-direction: column; }
   .r-map { flex: 1; min-height: 0; position: relative; display: flex; flex-direction: column; background: var(--surface); }
+  .charts { position: absolute; right: 4px; bottom: 4px; background: var(--surface); }
   .timeline { flex: none; border-top: 1px solid var(--line); background: var(--surface); font-size: var(--t-14); }
   /* Hidden rather than unmounted, so that the view keeps its layout between seeks. */
   .behind > :global(:not(.loading)) { visibility: hidden; }
