@@ -50,7 +50,7 @@ def test_cluster_scales_with_the_load_and_shows_why(
         expect(actions.get_by_role("listitem").filter(has_text=reason).first).to_be_visible()
     ended_s = ui.now_s()
     actions.get_by_role("button").filter(has_text="ScaledUpGroup").first.click()
-    expect(pools.get_by_role("button", name=text("ui-pool-add"))).to_be_disabled()
+    expect(ui.playback.get_by_role("button", name=text("ui-overview-to-live"))).to_be_visible()
     assert ui.now_s() < ended_s - 10
     expect(dashboard.locator(".toast.refused")).to_have_count(0)
 

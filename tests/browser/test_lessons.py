@@ -15,6 +15,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.boxes import MEASURE, PAINTED
 from tests.browser.conftest import Shot
+from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, text
 from tests.support.accessibility import REDUCED_MOTION, axe_violations
 from tests.support.server import ServerProcess
@@ -23,7 +24,7 @@ from tests.support.valid_lesson import VALID_LESSON
 RECORD_PLAYING_TEXT = """() => new MutationObserver(() => {
     window.playingText ??= document.querySelector('.lesson[data-phase=playing]')?.textContent;
 }).observe(document.body, { subtree: true, childList: true })"""
-CONTROLS = ":is(button, select, a, input):visible:not(header *, .node)"
+CONTROLS = ":is(button, select, a, input):visible:not(header *, [data-stage] *)"
 
 
 @pytest.fixture(scope="module")
@@ -105,7 +106,7 @@ def test_exercise_runs_on_a_branch_that_history_restores(page: Page, server: Ser
     expect(lesson(page)).to_contain_text(text("ui-lesson-own-copy"))
     expect(lesson(page)).to_contain_text("Make p2 propose red.")
     node(page, "p2").get_by_role("button").click()
-    button(page, "ui-decree-propose", value="red").click()
+    page.get_by_role("menuitem", name=text("ui-decree-propose", value="red")).click()
     expect(node(page, "p2")).to_contain_text(re.compile("wants red.*sent blue"))
     button(page, "ui-lesson-return", step=1).click()
     at_step(page, 1)
@@ -127,8 +128,7 @@ def test_shortcut_branches_and_the_reader_can_leave_and_return(page: Page, serve
     expect(node(page, "s3")).to_have_attribute("data-state", "down")
     page.keyboard.press("PageUp")
     at_step(page, 1)
-    node(page, "s3").get_by_role("button").click()
-    button(page, "ui-cluster-details").click()
+    Dashboard(page).menu_item("s3", text("ui-cluster-details")).click()
     button(page, "ui-lesson-show").click()
     at_step(page, 1)
     button(page, "ui-nav-explore").click()
@@ -151,7 +151,7 @@ def test_each_step_shows_the_panel_or_view_that_it_names(page: Page, server: Ser
         page.get_by_role("region", name=text("ui-properties-title")),
         page.get_by_role("region", name=text("ui-view-events")),
         page.get_by_role("region", name=text("ui-inspector-title")),
-        page.locator("[data-node=s1]"),
+        page.locator("body:not(:has(.insp)) [data-node=s1]"),
         page.locator("main:has([role=slider])").get_by_role("region", name=text("ui-view-nodes"), exact=True),
     ]
     for step, expected in enumerate(shown, start=2):

@@ -85,9 +85,8 @@ The open panel of a region, with a switch if it has several views. It renders no
   /* The switch names the view, so the heading is only for screen readers. */
   .views ~ :global(.ph h2) {
     position: absolute;
-    width: 1px;
-    clip-path: inset(50%);
-    overflow: hidden;
+    opacity: 0;
+    pointer-events: none;
   }
   @media (min-width: 701px) {
     .views:has(~ :global(.ph)) {

@@ -49,7 +49,7 @@ the list.
     strip: 120,
   };
   /** A layer can be this much narrower before it wraps to the next row. */
-  const SHRINK = 0.72;
+  const SHRINK = 0.71;
   /** From this width, a violation fits on one line. */
   const BANNER_WIDTH = 1000;
   const STACKED_WIDTH = 700;

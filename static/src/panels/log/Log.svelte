@@ -159,9 +159,10 @@ The replicated log at the cursor, as an HTML table with one row per slot and one
 </div>
 
 <style>
-  .ph { min-width: 0; }
+  .ph { min-width: 0; container-type: inline-size; }
+  @container (max-width: 36em) { ul.ckey { display: none; } }
   .scroll { display: flex; flex-direction: column-reverse; }
-  .ckey { display: flex; flex-wrap: wrap; justify-content: end; height: 18px; overflow: hidden; line-height: 18px; gap: 12px; color: var(--ink-2); font-size: var(--t-12); margin-left: auto; white-space: nowrap; }
+  .ckey { display: flex; gap: 12px; color: var(--ink-2); font-size: var(--t-12); margin-left: auto; white-space: nowrap; }
   .ckey li { display: flex; align-items: center; gap: 4px; }
   .ckey .c { width: 18px; height: 12px; }
   .leases { display: flex; align-items: center; gap: 4px; color: var(--ink-3); font-size: var(--t-12); white-space: nowrap; cursor: pointer; }
