@@ -121,7 +121,7 @@ def test_demo_plays_rewinds_and_changes_language(reader: Page, site: str) -> Non
     click(reader, "Back to step 3")
     reader.get_by_role("button", name=re.compile("^s1 ")).click()
     expect(reader.locator("button:disabled:visible")).to_have_count(0)
-    click(reader, "Details")
+    reader.get_by_role("menuitem", name="Details").click()
     expect(reader.get_by_role("dialog")).to_contain_text("s1")
     reader.keyboard.press("Escape")
     click(reader, "中文")

@@ -33,7 +33,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
         { label: ui('why-here'), run: () => explainPlacement(app, id) },
         { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') },
       );
-    if (app.allowedCommands?.includes('delete-pod') ?? true)
+    if (app.canCreate && (app.allowedCommands?.includes('delete-pod') ?? true))
       items.push({
         label: ui('task-delete'),
         disabled: !app.canAct,
