@@ -39,6 +39,17 @@ def test_slots_are_consecutive_and_fill_the_width(page, idle):
     expect(page.locator(".log thead th").nth(len(shown))).to_be_visible()
 
 
+def test_a_lagging_replica_has_room_for_its_note(page, server, idle):
+    for number, command in enumerate(
+        ({"type": "kill-node", "node": "s5"}, {"type": "put-key", "client": "w1", "key": "x", "value": "7"})
+    ):
+        server.request("POST", f"/api/v1/runs/{idle}/commands", {"id": f"lag-{number}", "command": command})
+    server.play_to(idle, 205)
+    note = page.locator("[data-log=s5] .note")
+    expect(note).to_have_text(text("ui-grid-behind", count=1))
+    expect(note).to_have_css("overflow-x", "visible")
+
+
 def test_idle_cluster_shows_the_cost_of_its_last_writes(page, idle):
     expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
     expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")

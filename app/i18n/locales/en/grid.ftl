@@ -7,6 +7,7 @@ grid-key-routine = Routine entries are hidden, and their messages are grey: leas
 grid-is-unannounced = Slot { $slot } is chosen, but no running replica knows it yet
 grid-menu-title = Slot { $slot } on { $node }
 grid-fact-entry = Entry
+grid-ballot = ballot { $round }
 grid-fact-proposed = Proposed by
 grid-proposer = { PROPOSER($ballot) }, in ballot { ROUND($ballot) }
 grid-fact-votes = Accepted by

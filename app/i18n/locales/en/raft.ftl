@@ -195,6 +195,7 @@ raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
 raft-ui-grid-is-committed = Entry { $slot } is committed
 raft-grid-is-unannounced = Entry { $slot } is committed, but no running replica knows it yet
 raft-grid-menu-title = Entry { $slot } on { $node }
+raft-grid-ballot = term { $round }
 raft-grid-fact-proposed = Appended by
 raft-grid-proposer = { PROPOSER($ballot) }, in term { ROUND($ballot) }
 raft-grid-fact-votes = Stored by

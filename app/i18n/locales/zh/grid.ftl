@@ -7,6 +7,7 @@ grid-key-routine = 例行条目（续租约和状态报告）已隐藏，其消�
 grid-is-unannounced = 槽位 { $slot } 已选定，但运行中的副本都还不知道
 grid-menu-title = { $node } 上的槽位 { $slot }
 grid-fact-entry = 条目
+grid-ballot = 编号 { $round }
 grid-fact-proposed = 提议者
 grid-proposer = { PROPOSER($ballot) }（提案编号 { ROUND($ballot) }）
 grid-fact-votes = 接受者

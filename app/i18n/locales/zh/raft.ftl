@@ -175,6 +175,7 @@ raft-ui-nothing-selected = 请选中一台机器、一个条目、一条消息�
 raft-ui-grid-is-committed = 条目 { $slot } 已提交
 raft-grid-is-unannounced = 条目 { $slot } 已提交，但运行中的副本都还不知道
 raft-grid-menu-title = { $node } 上的条目 { $slot }
+raft-grid-ballot = 任期 { $round }
 raft-grid-fact-proposed = 追加者
 raft-grid-proposer = { PROPOSER($ballot) }（任期 { ROUND($ballot) }）
 raft-grid-fact-votes = 已保存于

@@ -32,7 +32,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
   let { unit, violations, continues, wideCells = false }: Props = $props();
   /** Widths and heights at a scale of 1. */
-  const [NAME, CELL, NOTE, HEADER, TWO_LINES] = [28, 57, 78, 22, 37];
+  const [NAME, CELL, NOTE, HEADER, ROW_MIN, TWO_LINES] = [28, 57, 78, 22, 17, 37];
   const COLUMNS_MAX = 16;
   /** Beyond the scale of presenter mode, the grid grows more slowly than the stage, and gains columns instead. */
   const [UNIT_MAX, GROWTH] = [18 / 14, 0.8];
@@ -96,7 +96,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const ballotLabel = (ballot: Ballot): string =>
     inLesson
       ? ui('stat-ballot', { ballot: ballotText(ballot) })
-      : formatMessage('stage', 'ballot', { round: ballot[0] });
+      : formatMessage('grid', 'ballot', { round: ballot[0] });
   const tabStop = $derived(nextCell(scene.rows, focused));
   const facts = $derived.by(() => {
     const column = scene.columns.findIndex((one) => one.slot === menu?.slot);
@@ -122,10 +122,16 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   }
 </script>
 
-<section class="layer log" aria-labelledby="cluster-log">
+<section
+  class="layer log"
+  class:with-rule={following.stepping}
+  style:--rows-min="{1.6 * (scene.rows.length + 1)}em"
+  aria-labelledby="cluster-log"
+>
   <h2 id="cluster-log">{ui(continues ? 'cluster-log-continued' : 'cluster-log')}</h2>
   <div
     class="drawing"
+    class:squeezed={following.stepping && rowHeight < ROW_MIN * scale}
     style:max-height="{HEADER * scale + rowMax * scene.rows.length}px"
     bind:clientWidth={width}
     bind:clientHeight={height}
@@ -133,7 +139,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     <table
       class:tall
       style:font-size="{14 * scale}px"
-      style:--row="{rowHeight}px"
+      style:--row="{Math.max(rowHeight, following.stepping ? ROW_MIN * scale : 0)}px"
       aria-labelledby="cluster-log"
     >
       <colgroup>
@@ -185,14 +191,21 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
                   aria-label="{node}, {description}"
                 >
                   <b>{label}</b>
-                  {#if ballot && (startsBallot || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
+                  {#if ballot && (tall || inLesson || scene.ballots.length > 1) && (startsBallot || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
                       {tall ? ballotLabel(ballot) : ballot[0]}
                     </small>{/if}
                 </button>
               </td>
             {/each}
             {#each unused as number (number)}<td><div class="entry unused"></div></td>{/each}
-            <td class="note" colspan={count - cells.length - unused.length + 1} title={note}>{note}</td>
+            <td
+              class="note"
+              class:roomy={!inLesson && cells.length < count}
+              colspan={count - cells.length - unused.length + 1}
+              title={note}
+            >
+              {note}
+            </td>
           </tr>
         {/each}
       </tbody>
@@ -411,6 +424,17 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     color: var(--ink-2);
     overflow: hidden;
     text-overflow: ellipsis;
+  }
+  .roomy {
+    overflow: visible;
+  }
+  .squeezed {
+    overflow: hidden auto;
+  }
+  @media (max-width: 700px) {
+    .layer.log.with-rule {
+      min-height: calc(11.5em + var(--rows-min));
+    }
   }
   .summary {
     display: flex;
