@@ -56,8 +56,8 @@ class Stage:
         return x0 + (x1 - x0) * share, y0 + (y1 - y0) * share
 
     def line_under_s1(self) -> tuple[Point, Point]:
-        y = self.between("s1", "s2", 0.6)[1]
-        return (centre(self.node("s5"))[0] + 20, y), (centre(self.node("s2"))[0] - 20, y)
+        y = self.between("s1", "s2")[1]
+        return (self.between("s1", "s5", 0.7)[0], y), (self.between("s1", "s2", 0.7)[0], y)
 
     def drag(self, start: Point, end: Point) -> None:
         self.page.mouse.move(*start)
@@ -298,6 +298,18 @@ def test_single_decree_messages_and_links_have_the_same_menus(
     page.mouse.click(*stage.between("p2", "a5", 0.7))
     stage.item("ui-action-cut-both").click()
     expect(page.locator("[data-cut]")).to_have_attribute("data-cut", "a5 p2")
+
+
+def test_reader_of_a_lesson_writes_when_trying_it(page: Page, server: ServerProcess, shot: Shot) -> None:
+    page.goto(f"{server.url}/?lesson=raft-replication&step=2")
+    page.get_by_role("button", name=text("ui-lesson-try")).click()
+    client = page.locator("button[data-node=w1]")
+    expect(client).to_contain_text(text("stage-invitation"))
+    shot(page, "actions-lesson")
+    client.click()
+    page.keyboard.type("k=5")
+    page.keyboard.press("Enter")
+    expect(client).to_contain_text("k=5")
 
 
 def test_large_cluster_shows_every_machine_on_the_canvas(

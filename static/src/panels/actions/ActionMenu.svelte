@@ -26,10 +26,12 @@ A menu on the stage. An item that needs more input replaces the menu's contents 
   const throttle = new Throttle(app, 100);
   let form = $state.raw<FaultInfo>();
   const items = $derived((void throttle.stamp, itemsOf(openForm)));
+  /** A message's fields are known once it is held, so its form starts again then. */
+  const held = $derived((app.kind('message'), target?.kind === 'message' && isHeld(app.timeline.state, target.id)));
 
   function openForm(fault: FaultInfo): void {
     form = fault;
-    if (target?.kind === 'message' && !isHeld(app.timeline.state, target.id)) void hold(app, target.id, true);
+    if (target?.kind === 'message' && !held) void hold(app, target.id, true);
   }
 </script>
 
@@ -38,7 +40,7 @@ A menu on the stage. An item that needs more input replaces the menu's contents 
 {:else}
   <ContextMenu {...menu} title={faultTitle(form.name)}>
     {#if isEdit(form)}<p>{ui(isAuthenticated(app.timeline.state) ? 'edit-refused' : 'edit-accepted')}</p>{/if}
-    <div><FaultForm fault={form} {target} ondone={() => menu.onclose('done')} /></div>
+    <div>{#key held}<FaultForm fault={form} {target} ondone={() => menu.onclose('done')} />{/key}</div>
   </ContextMenu>
 {/if}
 

@@ -92,7 +92,7 @@ The consensus layer of a single-decree run: proposers, acceptors and learners in
 
 <style>
   h3, .place, p, .label { position: absolute; }
-  h3, .label { pointer-events: none; }
+  h3, .place, .label { pointer-events: none; }
   h3 { display: flex; align-items: center; color: var(--ink-3); white-space: nowrap; }
   .disc { display: grid; place-items: center; width: calc(2 * var(--radius)); aspect-ratio: 1; border: 2px solid var(--line-strong); border-radius: 50%; background: var(--node); font-size: max(1em, .6 * var(--radius)); font-weight: 700; overflow: hidden; transition: background var(--d-calm); }
   .filled { border-color: var(--value); background: var(--value); color: var(--surface); }

@@ -69,6 +69,10 @@ a fault that its drawing does not show, such as a slow disk.
   .node {
     position: relative;
   }
+  /* A line can be drawn from the corners around a disc. */
+  .anchor {
+    pointer-events: none;
+  }
   .node {
     display: block;
     border-radius: 50%;

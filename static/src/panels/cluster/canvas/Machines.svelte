@@ -189,6 +189,7 @@ cluster. Links, compute nodes and messages are on canvases, because there may be
   .place {
     position: absolute;
     translate: -50% -50%;
+    pointer-events: none;
   }
   b {
     display: grid;
