@@ -433,7 +433,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   }
   @media (max-width: 700px) {
     .layer.log.with-rule {
-      min-height: calc(11.5em + var(--rows-min));
+      min-height: calc(16em + var(--rows-min));
     }
   }
   .summary {
