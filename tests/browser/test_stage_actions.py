@@ -303,7 +303,7 @@ def test_single_decree_messages_and_links_have_the_same_menus(
 def test_reader_of_a_lesson_writes_when_trying_it(page: Page, server: ServerProcess, shot: Shot) -> None:
     page.goto(f"{server.url}/?lesson=raft-replication&step=2")
     page.get_by_role("button", name=text("ui-lesson-try")).click()
-    client = page.locator("button[data-node=w1]")
+    client = page.locator("button[data-node=w2]")
     expect(client).to_contain_text(text("stage-invitation"))
     shot(page, "actions-lesson")
     client.click()

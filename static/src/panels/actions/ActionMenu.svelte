@@ -27,7 +27,9 @@ A menu on the stage. An item that needs more input replaces the menu's contents 
   let form = $state.raw<FaultInfo>();
   const items = $derived((void throttle.stamp, itemsOf(openForm)));
   /** A message's fields are known once it is held, so its form starts again then. */
-  const held = $derived((app.kind('message'), target?.kind === 'message' && isHeld(app.timeline.state, target.id)));
+  const held = $derived(
+    (app.kind('message'), target?.kind === 'message' && isHeld(app.timeline.state, target.id)),
+  );
 
   function openForm(fault: FaultInfo): void {
     form = fault;
@@ -40,7 +42,9 @@ A menu on the stage. An item that needs more input replaces the menu's contents 
 {:else}
   <ContextMenu {...menu} title={faultTitle(form.name)}>
     {#if isEdit(form)}<p>{ui(isAuthenticated(app.timeline.state) ? 'edit-refused' : 'edit-accepted')}</p>{/if}
-    <div>{#key held}<FaultForm fault={form} {target} ondone={() => menu.onclose('done')} />{/key}</div>
+    <div>
+      {#key held}<FaultForm fault={form} {target} ondone={() => menu.onclose('done')} />{/key}
+    </div>
   </ContextMenu>
 {/if}
 

@@ -26,7 +26,7 @@ machines. The Network button's menu does the same without gestures.
   import { activeFaults } from '../faults/scene';
   import ActionMenu from './ActionMenu.svelte';
   import { catchMessage, isMoving, NOT_CAUGHT, type Catch } from './catch_message';
-  import { allows, isolation } from './commands';
+  import { allows, isolation, isPicture } from './commands';
   import { linkAt, near, strokeOf, type DrawnMessage, type Link, type Places } from './gestures';
   import { linkMenu, messageMenu } from './menus';
   import NetworkMenu from './NetworkMenu.svelte';
@@ -329,7 +329,7 @@ machines. The Network button's menu does the same without gestures.
   <button
     class="network {corner}"
     class:faulty={faults.some(({ nodes }) => nodes.length === 0)}
-    class:unobtrusive={app.look !== null && menu === undefined}
+    class:unobtrusive={isPicture(app) && menu === undefined}
     aria-haspopup="menu"
     aria-expanded={menu?.hit.kind === 'network'}
     bind:this={button}
@@ -384,7 +384,9 @@ machines. The Network button's menu does the same without gestures.
   .surface > * {
     pointer-events: none;
   }
-  .cuts {
+  /* Without an :active style, a browser gives a touch near a button to that button. */
+  .cuts,
+  .cuts:not(.pointing):active {
     cursor: crosshair;
   }
   .pointing {

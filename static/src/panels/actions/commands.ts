@@ -1,5 +1,6 @@
 /** Commands on machines and messages, shared by the menus, the shortcuts, the list and the inspector. */
 import { ui } from '../../i18n';
+import { course } from '../../lessons/course.svelte';
 import { leaderOf, nodesOf, text, type Entities } from '../../model/state';
 import { isTest, otherSide } from '../../model/test_run';
 import type { AppState } from '../../page/app.svelte';
@@ -25,6 +26,9 @@ export interface NodeAction {
 
 /** Return whether the open challenge, if there is one, allows a command type. */
 export const allows = (app: AppState, type: string): boolean => app.allowedCommands?.includes(type) ?? true;
+
+/** Return whether the stage is a lesson's picture, which invites no action until the reader tries it. */
+export const isPicture = (app: AppState): boolean => app.look !== null && course.phase(app) !== 'branch';
 
 /** Return a machine's actions. In a test, only the programs' nodes can fail, and a single node cannot be isolated. */
 export function nodeActions(state: Entities, node: string): NodeAction[] {

@@ -10,7 +10,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { nodesOf, protocolOf } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
-  import { allows } from '../actions/commands';
+  import { allows, isPicture } from '../actions/commands';
   import { clientOf } from './client';
   import { isAsking, loadRecentEntries } from './lesson.svelte';
   import NodeButton from './NodeButton.svelte';
@@ -139,10 +139,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
         ),
     ]),
   );
-  /** A lesson's picture invites nothing until the reader tries it. */
-  const invites = $derived(
-    app.canAct && allows(app, 'put-key') && (app.look === null || app.branchBeforeCommand === null),
-  );
+  const invites = $derived(app.canAct && allows(app, 'put-key') && !isPicture(app));
 
   /** Each replica's disc with its timer, and below that its role. */
   const extents = $derived(
