@@ -20,7 +20,7 @@
   }
 
   /** Return the leader that each visible part of the screen names, or "" if it says that there is none. */
-  function leaders({ leads, leaderless, role }) {
+  function leaders({ leads, leaderless }) {
     const claims = {};
     if (all('[data-replica]:not([data-value])').length > 0) {
       claims.stage = all('[data-replica][data-state=leader]')
