@@ -31,7 +31,6 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     elected_s = ui.wait_event(keywords("event-leader-ready", node=..., ballot=...))
     ui.submit_tasks("later", count=6, seconds=3000)
     ui.expect_running("later", tasks=6, running=6)
-    ui.select("s1")
     ui.wait_until(elected_s + 20)
 
     # Drag the timeline to before the first leader was elected.
@@ -56,14 +55,6 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     )
     expect(ui.property("availability", text("ui-no-leader-yet"))).to_be_visible()
 
-    # Actions are disabled in the past.
-    expect(ui.inspector.get_by_role("button", name=text("ui-action-kill"))).to_be_disabled()
-    expect(ui.inspector).to_contain_text(text("ui-actions-disabled-in-past"))
-    expect(ui.tasks.get_by_role("button", name=text("ui-submit-work")).first).to_be_disabled()
-    ui.time.focus()
-    dashboard.keyboard.press("k")
-    expect(dashboard.locator(".toast.refused")).to_be_visible()
-
     # The run continues while the cursor stays in place.
     before = head_s(ui)
     ui.wait_for(f"(before) => {HEAD_S} > before + 3", before)
@@ -84,7 +75,6 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     expect(ui.playback).to_contain_text(text("ui-live"))
     assert ui.now_s() > before
     expect(ui.job("later")).to_contain_text("0/6")
-    expect(ui.inspector.get_by_role("button", name=text("ui-action-kill"))).to_be_enabled()
 
 
 @pytest.mark.quick

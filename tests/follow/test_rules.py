@@ -25,6 +25,7 @@ APPLIES = {
     "vote-arrived": False,
     "elected": True,
     "stored": True,
+    "rival-stored": True,
     "overwritten": True,
     "rejected": False,
     "reply-arrived": False,

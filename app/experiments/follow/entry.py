@@ -226,6 +226,9 @@ class EntryStory(ElectionStory):
         if placement is None:
             return
         if placement.mark != event.mark:
+            if not self.settled and not placement.lost:
+                query = self._store_rule(event.node, entry, slot=event.slot)
+                self.tell("rival-stored", ACCEPT, event.node, query, other={"commands": event.value})
             self._remove(entry, "overwritten", event.node, event.slot, other={"commands": event.value})
             return
         placement.holders[event.node] = event.ballot
@@ -252,7 +255,13 @@ class EntryStory(ElectionStory):
             self._removed = entry.at_us, node, slot
             self._count_copies(placement)
             self.tell(
-                code, ACCEPT, node, self._store_rule(node, entry), weight=3 + len(fields), slot=slot, **fields
+                code,
+                ACCEPT,
+                node,
+                self._store_rule(node, entry, slot=slot) if code != "superseded" else None,
+                weight=3 + len(fields),
+                slot=slot,
+                **fields,
             )
             self._update_finished()
 

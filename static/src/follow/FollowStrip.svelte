@@ -91,7 +91,7 @@ Next and Back.
       <button class="ib" aria-label={text('close')} onclick={close}><Icon name="cross" size={14} /></button>
     </div>
     {#if stepping}
-      <p class="sentence" aria-live="polite" data-step={step?.code ?? ''}>
+      <p class="sentence" aria-live="polite" data-step={step?.code ?? ''} data-step-number={index + 1}>
         {#if step}<b>{sentence}</b> {reasonOf(app.timeline.state, step.rule)}
         {:else if story}{text('not-begun')}{/if}
         <span>{ending}</span>

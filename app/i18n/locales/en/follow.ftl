@@ -124,6 +124,7 @@ follow-raft-chosen = { $node } commits { $value }: it is on { $voters }.
 follow-paxos-lost = { $other } is chosen in slot { $slot } instead, so { $value } is lost there.
 follow-raft-lost = { $other } is committed at index { $slot } instead, so { $value } is lost there.
 follow-contradicted = { $node } decides on { $other } where { $value } was already decided. That breaks the protocol's guarantee.
+follow-rival-stored = { $node } stores { $other } in the position of { $value }.
 follow-overwritten = { $node } overwrites { $value } with { $other }.
 follow-removed = { $node } removes { $value }, because its log conflicts with the leader's.
 follow-superseded = { $node } learns of the value that was decided instead, and ignores its copy of { $value }.

@@ -124,6 +124,7 @@ follow-raft-chosen = { $node } 提交了 { $value }：它已保存在 { $voters 
 follow-paxos-lost = 槽位 { $slot } 选定的是 { $other }，该槽位中的 { $value } 已丢失。
 follow-raft-lost = 索引 { $slot } 提交的是 { $other }，该位置的 { $value } 已丢失。
 follow-contradicted = { $node } 在已经确定为 { $value } 的位置又确定了 { $other }。这违反了协议的保证。
+follow-rival-stored = { $node } 在 { $value } 的位置上保存了 { $other }。
 follow-overwritten = { $node } 用 { $other } 覆盖了 { $value }。
 follow-removed = { $node } 的日志与领导者冲突，于是删除了 { $value }。
 follow-superseded = { $node } 得知最终确定的是另一个值，不再理会自己保存的 { $value }。

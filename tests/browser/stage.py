@@ -1,0 +1,72 @@
+"""A page object for a paused run on the stage."""
+
+from __future__ import annotations
+
+import uuid
+from typing import Any
+
+from playwright.sync_api import Locator, Page, expect
+
+from tests.browser.messages import text
+from tests.support.server import ServerProcess
+
+Point = tuple[float, float]
+
+
+class Stage:
+    """A paused run on the stage."""
+
+    def __init__(self, page: Page, server: ServerProcess, scenario: str, **settings: int) -> None:
+        self.page, self.server = page, server
+        body = {"scenario": scenario, "seed": 42, "settings": settings}
+        self.run = server.request("POST", "/api/v1/runs", body)["run"]
+        server.play_to(self.run, 12)
+        page.goto(f"{server.url}/r/{self.run}?view=overview")
+        self.menu = page.locator(".menu")
+        self.network = page.get_by_role("button", name=text("stage-network"), exact=True)
+        expect(self.network).to_be_visible()
+
+    def replicas(self, state: str) -> list[str]:
+        found = self.page.locator(f"[data-replica][data-state={state}]")
+        expect(found.first).to_be_attached()
+        return list(found.evaluate_all("(all) => all.map((one) => one.dataset.replica)"))
+
+    def node(self, node: str) -> Locator:
+        return self.page.locator(f"[data-stage] button[data-node={node}]")
+
+    def item(self, message_id: str, **arguments: Any) -> Locator:
+        return self.menu.get_by_role("menuitem", name=text(message_id, **arguments), exact=True)
+
+    def send(self, kind: str, **fields: Any) -> None:
+        body = {"id": uuid.uuid4().hex, "command": {"type": kind, **fields}}
+        self.server.request("POST", f"/api/v1/runs/{self.run}/commands", body)
+
+    def play(self, speed: float = 5) -> None:
+        self.server.set_playback(self.run, playing=True, speed=speed)
+
+    def between(self, one: str, other: str, share: float = 0.5) -> Point:
+        (x0, y0), (x1, y1) = centre(self.node(one)), centre(self.node(other))
+        return x0 + (x1 - x0) * share, y0 + (y1 - y0) * share
+
+    def line_under_s1(self) -> tuple[Point, Point]:
+        y = self.between("s1", "s2")[1]
+        return (self.between("s1", "s5", 0.7)[0], y), (self.between("s1", "s2", 0.7)[0], y)
+
+    def drag(self, start: Point, end: Point) -> None:
+        self.page.mouse.move(*start)
+        self.page.mouse.down()
+        self.page.mouse.move(*end, steps=4)
+        self.page.mouse.up()
+
+    def request_in_flight(self) -> Locator:
+        """Send a write, and locate its message, which is still at the client."""
+        self.send("put-key", client="w1", key="x", value="7")
+        request = self.page.locator("[data-packet^='client-request w1']")
+        expect(request).to_be_attached()
+        return request
+
+
+def centre(shape: Locator) -> Point:
+    box = shape.bounding_box()
+    assert box is not None
+    return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
