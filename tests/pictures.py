@@ -21,13 +21,14 @@ from playwright.sync_api import Browser, Page, ViewportSize, expect, sync_playwr
 from app.consensus.multipaxos.broken import forgets_promise
 from tests.browser.conftest import FLAGS, INSTALL_HINT, find_chromium
 from tests.browser.messages import text
+from tests.browser.stage import Stage, centre
 from tests.patience import PATIENCE_S, eventually
 from tests.support.server import ROOT, ServerProcess
 
 FOLDER = ROOT / "static" / "pictures"
 SIZE: ViewportSize = {"width": 1440, "height": 900}
 OVERVIEW_SIZE: ViewportSize = {"width": 1366, "height": 650}
-FRAME_MS = 100
+FRAME_MS, COAST_MS = 1_500, 400
 
 
 @dataclass
@@ -164,22 +165,36 @@ def save_measurement(server: ServerProcess, browser: Browser, path: Path) -> Non
 
 
 def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
-    """Save a GIF of the overview: the leader is killed, new tasks wait, and the next leader schedules them."""
-    run = server.request("POST", "/api/v1/runs", {"scenario": "intro", "seed": 42})["run"]
+    """Save a GIF of the overview: a write is followed step by step, and one of its messages is dropped."""
     page = browser.new_page(viewport=OVERVIEW_SIZE, color_scheme="dark")
     page.set_default_timeout(1_000 * PATIENCE_S)
-    page.goto(f"{server.url}/r/{run}")
-    clicks = {22_000: text("ui-overview-kill-leader"), 23_000: text("ui-cluster-add-task")}
-    frames = []
-    # The run is paused for every frame, so the animation does not depend on this machine's speed.
-    for at_ms in range(20_000, 35_000, FRAME_MS):
-        server.set_playback(run, playing=True, speed=10, until=f"{at_ms}ms")
-        expect(page.locator("footer b")).to_have_text(f"{at_ms / 1000:.1f} s", timeout=1_000 * PATIENCE_S)
-        if at_ms in clicks:
-            page.get_by_role("button", name=clicks[at_ms]).click()
-        server.set_playback(run, speed=1)
-        expect(page.get_by_role("button", name=text("ui-transport-more"))).to_have_text("1×")
-        frames.append(Image.open(io.BytesIO(page.screenshot())).convert("RGB"))
+    stage, frames = Stage(page, server, "explore"), []
+    sentence = page.locator("[data-step]")
+
+    def add_frame() -> None:
+        """Wait until the picture stops moving, so that the animation does not depend on this machine's speed."""
+        previous, current = b"", page.screenshot()
+        while previous != current:
+            page.wait_for_timeout(COAST_MS)
+            previous, current = current, page.screenshot()
+        frames.append(Image.open(io.BytesIO(current)).convert("RGB"))
+
+    add_frame()
+    stage.node("w1").click()
+    add_frame()
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name=text("follow-step-through")).click()
+    while True:
+        add_frame()
+        if sentence.get_attribute("data-step") == "proposed":
+            page.mouse.click(*centre(page.locator("[data-packet='accept s1 s3']")))
+            expect(page.locator("[data-message-fields]")).to_be_visible()
+            add_frame()
+            stage.item("stage-drop-message").click()
+            add_frame()
+        if not (button := page.get_by_role("button", name=text("follow-next"))).is_enabled():
+            break
+        button.click()
     page.close()
     samples = frames[:: len(frames) // 8]
     sheet = Image.new("RGB", (samples[0].width, samples[0].height * len(samples)))

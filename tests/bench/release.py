@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from app import ROOT
 
-RELEASE = "f6273660"
+RELEASE = "6693ce3b"
 ROUNDS = 3
 RATIO_MAX = 1.2
 

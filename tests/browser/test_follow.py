@@ -44,23 +44,44 @@ class User(Stage):
     def write(self, request: str = "x=7") -> None:
         self.node("w1").click()
         self.menu.get_by_role("textbox").fill(request)
+        self.menu.get_by_role("combobox").select_option("s1")
         self.menu.get_by_role("button", name=text("stage-write")).click()
 
     def step_through(self) -> None:
         self.button("follow-step-through").click()
         expect(self.sentence).to_have_attribute("data-step-number", "1")
 
+    def next(self) -> None:
+        """Press Next, and wait for the next sentence."""
+        number = self.sentence.get_attribute("data-step-number") or ""
+        self.button("follow-next").click()
+        expect(self.sentence).not_to_have_attribute("data-step-number", number)
+
     def next_until(self, code: str, node: str = "") -> None:
         """Press Next until the step has this code, and starts with this node's name."""
         for _ in range(STEPS_MAX):
-            number = self.sentence.get_attribute("data-step-number") or ""
-            self.button("follow-next").click()
-            expect(self.sentence).not_to_have_attribute("data-step-number", number)
+            self.next()
             if self.sentence.get_attribute("data-step") == code and self.sentence.inner_text().startswith(
                 node
             ):
                 return
         raise AssertionError(f"no step {code} of {node}")
+
+    def store_on_a_minority(self) -> None:
+        """Separate s1 and s2 from the others, write x=7, and crash both once they have stored it."""
+        (x, y), (right, _) = self.between("s1", "s5"), centre(self.node("s2"))
+        self.drag((x - 15, y - 15), (right, self.between("s2", "s3")[1] + 10))
+        expect(self.page.locator(".replica.apart")).to_have_count(2)
+        self.write()
+        self.step_through()
+        self.next_until("stored", "s2")
+        self.expect_holders("x=7", "s1", "s2")
+        self.act("ui-action-kill", "s1", "s2")
+
+    def heal(self) -> None:
+        self.network.click()
+        self.item("stage-heal-network").click()
+        expect(self.page.locator(".replica.apart")).to_have_count(0)
 
     def expect_holders(self, label: str, *nodes: str) -> None:
         rows = self.page.locator("[data-log]", has=self.page.locator("[data-slot]", has_text=label))
@@ -77,7 +98,7 @@ def test_write_is_followed_through_the_five_steps(page: Page, server: ServerProc
     user.next_until("stored")
     expect(phases.nth(2)).to_have_attribute("aria-current", "step")
     expect(user.rule.locator("[data-state=taken]")).to_have_text(text("rule-paxos-accept-then"))
-    expect(page.locator("[data-slot].dimmed").first).to_be_visible()
+    expect(page.locator("[data-slot] .dimmed").first).to_be_visible()
     shot(page, "follow-write")
     assert page.evaluate("document.scrollingElement.scrollHeight <= innerHeight")
     user.rule.get_by_role("button", name=text("rule-source")).click()
@@ -121,18 +142,13 @@ def test_write_on_a_minority_is_overwritten(
     page: Page, server: ServerProcess, scenario: str, algorithm: str
 ) -> None:
     user = User(page, server, scenario)
-    user.act("ui-action-kill", "s3", "s4", "s5")
-    user.write()
-    user.step_through()
-    user.next_until("stored", "s2")
-    user.expect_holders("x=7", "s1", "s2")
-    user.act("ui-action-kill", "s1", "s2")
-    user.act("ui-action-restart", "s3", "s4", "s5")
+    user.store_on_a_minority()
     user.act("stage-time-out", "s4")
     user.next_until("lost")
     expect(user.sentence).to_contain_text(
         pattern(f"follow-{algorithm}-lost", other=..., slot=..., value="x=7")
     )
+    user.heal()
     user.act("ui-action-restart", "s2")
     user.next_until("overwritten" if algorithm == "raft" else "superseded", "s2")
     user.expect_holders("x=7", "s1")
@@ -176,13 +192,8 @@ def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: S
 def test_figure_8_is_built_with_clicks(page: Page, server: ServerProcess, shot: Shot) -> None:
     user = User(page, server, "explore:raft")
     # (a) The entry reaches only s2.
-    user.act("ui-action-kill", "s3", "s4", "s5")
-    user.write()
-    user.step_through()
-    user.next_until("stored", "s2")
+    user.store_on_a_minority()
     # (b) s5 is elected, and stores another entry at that index.
-    user.act("ui-action-kill", "s1", "s2")
-    user.act("ui-action-restart", "s3", "s4", "s5")
     user.act("stage-time-out", "s5")
     user.next_until("elected", "s5")
     user.act("ui-action-kill", "s3", "s4")

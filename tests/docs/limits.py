@@ -13,7 +13,7 @@ from app.orchestration.custom import patterns, validation
 from app.orchestration.manifests import DOCUMENTS_MAX, MANIFEST_MAX, config_data, incoming, schemas
 from app.orchestration.store import events, objects
 from app.scenarios import document, production_trace, yaml_text
-from app.server import imports
+from app.server import explanations, imports
 from app.simulation import cpu
 from app.teaching.audience import people, session
 from app.vocabulary.ids import SECOND
@@ -58,6 +58,7 @@ LIMITS = {
     "Run file, bytes": run_file.FILE_BYTES_MAX,
     "Run file, virtual days": run_file.UNTIL_US_MAX // (86_400 * SECOND),
     "Uploaded database, decompressed bytes": imports.DATABASE_BYTES_MAX,
+    "Entries in a run that is followed step by step": explanations.REPLAYED_ENTRIES_MAX,
     "Participants in an audience session": session.PEOPLE_MAX,
     "Length of a participant's name": people.NAME_MAX,
 }

@@ -296,7 +296,20 @@ def limits() -> str:
     return table(("limit", "maximum"), [(name, f"{value:,}") for name, value in LIMITS.items()])
 
 
+def rules() -> str:
+    import app.world.world  # noqa: F401 - it imports every marked module
+    from app.vocabulary.rules import CONDITIONS
+
+    methods: dict[tuple[str, str], list[str]] = {}
+    for one in sorted(CONDITIONS, key=lambda one: (one.rule, one.line, one.method.__module__)):
+        package = one.method.__module__.split(".")[2].replace("candidacy", "consensus")
+        methods.setdefault((one.rule, one.source), []).append(f"`{one.method.__qualname__}` ({package})")
+    rows = ((f"`{rule}`", source, ", ".join(names)) for (rule, source), names in methods.items())
+    return table(("rule", "source", "methods"), rows)
+
+
 PARTS = {
+    "rules": rules,
     "commands": commands,
     "faults": faults,
     "settings": settings,

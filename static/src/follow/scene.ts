@@ -42,6 +42,7 @@ const isValue = (value: unknown): value is { commands: readonly unknown[] } =>
 /** Name a value as the log grid does. */
 function valueName(state: Entities, commands: readonly unknown[]): string {
   const [code, key, value] = list(commands[0]);
+  if (code === 'leader-started') return formatMessage('follow', 'rival-entry');
   if (code === 'propose') return valueText(commands);
   return code === 'put' && commands.length === 1
     ? `${String(key)}=${String(value)}`
@@ -97,10 +98,9 @@ export function sentenceOf(
   { code, fields, ...step }: FollowedStep,
 ): string {
   const value = subjectName(state, story, { code, fields, ...step });
+  // Names such as `s1` and `x=7` keep their case.
   const capitalize = (text: string): string =>
-    story.subject.kind === 'task' && text.startsWith(value)
-      ? text.charAt(0).toUpperCase() + text.slice(1)
-      : text;
+    text.replace(/^(a|the|task) /, (word) => word[0]!.toUpperCase() + word.slice(1));
   if (code === 'event') {
     const kind = typeof fields.kind === 'string' ? { kind: termName(fields.kind) } : {};
     const tag = String(fields.tag);

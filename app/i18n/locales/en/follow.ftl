@@ -16,7 +16,8 @@ follow-end-waiting = The next step has not happened yet.
 follow-task = task { $name }
 follow-new-task = the new task
 follow-election-of = { $node }'s election
-follow-paxos-first-entry = the new leader's no-op
+follow-rival-entry = a new leader's first entry
+follow-paxos-first-entry = the leader's first entry
 follow-raft-first-entry = the new leader's no-op
 
 ## The algorithms' phases

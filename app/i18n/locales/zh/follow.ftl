@@ -16,7 +16,8 @@ follow-end-waiting = 下一步还没有发生。
 follow-task = 任务 { $name }
 follow-new-task = 新任务
 follow-election-of = { $node } 的选举
-follow-paxos-first-entry = 新领导者的 no-op
+follow-rival-entry = 新领导者的首个条目
+follow-paxos-first-entry = 领导者的首个条目
 follow-raft-first-entry = 新领导者的 no-op
 
 ## The algorithms' phases

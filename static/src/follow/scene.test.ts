@@ -1,0 +1,72 @@
+import { describe, expect, it } from 'vitest';
+import type { AppliedRuleModel } from '../contract/rest.gen';
+import { ClusterState } from '../history/state';
+import { codeOf, fieldText, reasonOf } from './scene';
+
+const state = ClusterState.of({});
+const free = { term: 3, currentTerm: 2, votedFor: 's1' };
+const behind = { lastLogTerm: 1, lastLogIndex: 5, ownTerm: 2, ownIndex: 4 };
+
+function vote(first: boolean, second: boolean | null, modified = false): AppliedRuleModel {
+  const lines = [
+    { line: 1, source: '', holds: first, values: free },
+    { line: 2, source: '', holds: second, values: second === null ? null : behind },
+  ];
+  return { name: 'raft-vote', node: 's2', lines, applies: second === true, modified, sources: [] };
+}
+
+describe('a rule', () => {
+  it.each([
+    [vote(true, true), ['plain', 'holds', 'holds', 'taken', 'skipped']],
+    [vote(true, false), ['plain', 'holds', 'fails', 'skipped', 'taken']],
+    [vote(false, null), ['plain', 'fails', 'skipped', 'skipped', 'taken']],
+  ])('marks the conditions and the branch that the node reported (%#)', (applied, states) => {
+    expect(codeOf(state, applied).map((line) => line.state)).toEqual(states);
+  });
+
+  it('is explained by the condition that failed', () => {
+    expect(reasonOf(state, vote(true, false))).toContain(
+      "index 5 in term 1, and the voter's at index 4 in term 2",
+    );
+  });
+
+  it('gives no reason of its own when a planted bug ran', () => {
+    expect(reasonOf(state, vote(true, true, true))).toContain('planted bug');
+  });
+
+  it('lists the nodes that a filter rejected for the same reason together', () => {
+    const rejected = { NodeResourcesFit: ['Insufficient cpu'] };
+    const values = {
+      node: 'c3',
+      rows: [
+        ['c1', rejected, {}, 0],
+        ['c2', rejected, {}, 0],
+        ['c3', null, {}, 440],
+      ],
+      counts: {},
+      requests: { cpu: 3500 },
+      free: { c1: { cpu: 3000 }, c2: { cpu: 3000 } },
+    };
+    const applied = {
+      ...vote(true, true),
+      name: 'schedule',
+      lines: [{ line: 1, source: '', holds: null, values }],
+    };
+    expect(codeOf(state, applied).map((line) => line.values)).toEqual([
+      '',
+      'c1, c2: Insufficient cpu (needs 3500m, 3000m free)',
+      'c3 440',
+      'c3',
+    ]);
+  });
+});
+
+it.each([
+  [[2, 's4'], '2 (s4)'],
+  [[0, ''], 'none'],
+  [[], 'none'],
+  [false, 'false'],
+  [[{ index: 9, term: 2, value: { commands: [['put', 'x', '<b>']] } }], 'index 9, term 2, value x=<b>'],
+])('the field %j reads %s', (value, text) => {
+  expect(fieldText(state, value)).toBe(text);
+});
