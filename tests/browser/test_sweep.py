@@ -15,8 +15,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Page, expect
 
-from app.i18n import translate_or
-from app.i18n.language import LANGUAGES, use_locale
+from app.i18n.language import LANGUAGES
 from app.scenarios import load_shipped
 from app.teaching.demos.library import known_demos
 from app.teaching.lessons import library
@@ -38,15 +37,13 @@ MOMENTS = 4
 
 def leader_words(language: str) -> dict[str, str]:
     """Return the texts by which sweep.js recognises statements about the leader."""
-    with use_locale(language):
-        role = translate_or("name-leader", "leader")
     leaderless = (
         re.escape(text("ui-overview-starting", locale=language)),
         re.escape(text("ui-health-no-leader", locale=language, span="")),
         pattern("ui-health-down", locale=language, span=..., quorum=...).pattern,
     )
     leads = pattern("ui-overview-leader", locale=language, node=re.compile(r"(\w+)")).pattern
-    return {"role": role, "leads": leads, "leaderless": "|".join(leaderless)}
+    return {"leads": leads, "leaderless": "|".join(leaderless)}
 
 
 class Screens:
