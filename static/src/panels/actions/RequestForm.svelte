@@ -9,10 +9,10 @@ A client's next request. Enter writes "x=7" and reads "x".
 <script lang="ts">
   import { untrack } from 'svelte';
   import { formatMessage } from '../../i18n';
-  import { healthOf } from '../../model/health';
   import { nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import { allows, parseRequest } from './commands';
+  import { reachedLeader } from './replica_facts';
 
   interface Props {
     client: string;
@@ -24,8 +24,7 @@ A client's next request. Enter writes "x=7" and reads "x".
   const stage = (code: string): string => formatMessage('stage', code);
   let typed = $state(lastTyped);
   // A request through one replica is never retried, so that it can be followed to its end.
-  const { leader, cutOffClients } = healthOf(app.timeline.state);
-  let via = $state(untrack(() => (cutOffClients.includes(client) ? '' : leader)));
+  let via = $state(untrack(() => reachedLeader(app.timeline.state, client)));
   const { key, value } = $derived(parseRequest(typed));
   const canRead = $derived(app.canAct && key !== '');
   const canWrite = $derived(canRead && Boolean(value) && allows(app, 'put-key'));

@@ -6,7 +6,7 @@ import { pairsOf, ringOf } from '../cluster/ring';
 import { packetsOf, spread } from '../cluster/traffic';
 import { isolation, parseRequest } from './commands';
 import { linkAt, strokeOf } from './gestures';
-import { electionObstacle, replicaFacts } from './replica_facts';
+import { electionObstacle, reachedLeader, replicaFacts } from './replica_facts';
 
 const names = (count: number): string[] => Array.from({ length: count }, (_, index) => `s${index + 1}`);
 const ringFor = (count: number) => ringOf(names(count), () => 0, { x: 200, y: 200, rx: 100, ry: 100 });
@@ -83,10 +83,11 @@ describe('messages', () => {
   const packets = (count: number, messages: object[]) =>
     packetsOf(stateOf({ message: { ...messages } as never }), ringFor(count), ports, 0, 22);
 
+  // Neighbours in a ring of 15 have room for only one. The menu lists the others.
   it.each([3, 5, 15])('that were just sent to %i replicas can be told apart', (count) => {
     const placed = spread(
       packets(count, [
-        accept('s2'),
+        accept('s3'),
         ...names(count)
           .slice(1)
           .map((dst) => accept(dst)),
@@ -129,6 +130,12 @@ describe('a replica', () => {
       'Ballot: 2',
       'Promised to: s1',
     ]);
+  });
+
+  it('that leads a minority still gets the writes of the clients on its side', () => {
+    const partition = { p1: { groups: ['s1 w1'.split(' '), 's2 s3 s4 s5 w2'.split(' ')] } };
+    const state = cluster({}, { partition, tally: {} });
+    expect(['w1', 'w2'].map((client) => reachedLeader(state, client))).toEqual(['s1', '']);
   });
 
   it('warns of pre-vote only if that is on and there is a leader', () => {

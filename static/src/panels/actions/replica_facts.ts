@@ -1,8 +1,8 @@
 /** A replica's state in plain words. Pure. */
-import { formatMessage, isBallot, type FieldsOf } from '../../i18n';
+import { compareBallots, formatMessage, isBallot, type FieldsOf } from '../../i18n';
 import { healthOf } from '../../model/health';
 import { isNeutral } from '../../model/neutral';
-import { at, hasLeaders, number, type Entities } from '../../model/state';
+import { at, canReach, hasLeaders, nodesOf, number, type Entities } from '../../model/state';
 
 const stage = (code: string, fields?: FieldsOf): string => formatMessage('stage', code, fields);
 const constant = (state: Entities, name: string): unknown => at(state.get('run', 'run'), 'constants', name);
@@ -35,6 +35,16 @@ export function replicaFacts(state: Entities, node: string): [name: string, valu
     [stage(`fact-${unit}-committed`), committed === 0 ? none : String(committed)],
     [stage('fact-last'), last === 0 ? none : lastText],
   ];
+}
+
+/** Return the newest replica that claims to lead and that a client reaches, even if it has lost its majority, or "". */
+export function reachedLeader(state: Entities, client: string): string {
+  const claims = nodesOf(state, 'storage').flatMap((node) => {
+    const { role, ballot } = state.get('memory', node) ?? {};
+    const isReached = state.get('node', node)?.state === 'up' && canReach(state, client, node);
+    return role === 'leader' && isBallot(ballot) && isReached ? { node, ballot } : [];
+  });
+  return claims.sort((a, b) => compareBallots(b.ballot, a.ballot))[0]?.node ?? '';
 }
 
 /** Say why a timeout of this replica is unlikely to start an election, or return "". */

@@ -5,6 +5,8 @@ with it. During a lesson, `app.look` selects its layers and highlights. The canv
 the list.
 -->
 <script lang="ts">
+  import { following } from '../../follow/following.svelte';
+  import RuleCard from '../../follow/RuleCard.svelte';
   import { formatMessage } from '../../i18n';
   import { hasLeaders, nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
@@ -44,6 +46,7 @@ the list.
     roomy: 520,
     namedTasks: 800,
     decree: 840,
+    rule: 440,
     chart: 410,
     height: 390,
     strip: 120,
@@ -74,9 +77,11 @@ the list.
     chart,
     strip,
   } = $derived(layersOf({ look: layoutLook(app), topic, hasCompute, compact, crowded, focused }));
+  /** A single-decree run has no log to hold the rule. In a narrow stage, the strip shows it. */
+  const ruleBeside = $derived(following.stepping && width >= (BASE.decree + BASE.rule) * (minFontPx / 14));
   const widths = $derived(
     decree
-      ? [BASE.decree]
+      ? [BASE.decree, ...(ruleBeside ? [BASE.rule] : [])]
       : [
           ...(consensus ? [log ? BASE.replicas : BASE.roomy] : []),
           ...(log ? [BASE.log] : chart ? [BASE.chart] : []),
@@ -147,6 +152,7 @@ the list.
       bind:this={root}
     >
       {#if decree}<Decree {unit} />
+        {#if ruleBeside}<div class="beside"><RuleCard /></div>{/if}
       {:else}
         {#if consensus}<Replicas {unit} continued={log && columns > 1} />{/if}
         {#if log}<LogGrid
@@ -177,6 +183,10 @@ the list.
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+  }
+  .beside {
+    align-self: center;
+    min-width: 0;
   }
   .back {
     flex: none;

@@ -107,8 +107,8 @@ export function packetsOf(state: Entities, ring: Ring, ports: Ports, nowUs: numb
 /** Move overlapping messages along their links until they are `gap` apart, so that each can be seen and clicked while time stands still. */
 export function spread(packets: readonly Packet[], gap: number): Packet[] {
   const placed: Packet[] = [];
-  // Heartbeats give way to other messages.
-  for (const packet of packets.toSorted((a, b) => Number(a.style.faint) - Number(b.style.faint))) {
+  // Heartbeats give way to other messages, and messages on long links to those with less room.
+  for (const packet of packets.toSorted((a, b) => Number(a.style.faint) - Number(b.style.faint) || distance(...a.link) - distance(...b.link))) {
     const step = ((packet.share < 0.5 ? 0.25 : -0.25) * gap) / (distance(...packet.link) || 1);
     const shares = Array.from({ length: 25 }, (_, index) => packet.share + index * step).filter((share) => share >= 0 && share <= 1);
     const room = shares.map((one) => Math.min(gap, ...placed.map((other) => distance(other, pointAlong(packet.link, one)))));
