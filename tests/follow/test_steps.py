@@ -75,6 +75,15 @@ def test_a_write_on_a_minority_is_lost(scenario):
 
 
 @BOTH
+def test_a_minoritys_futile_elections_are_one_step_each(scenario):
+    run = FollowedRun(scenario)
+    partition(run, "s1", "s2")
+    steps = run.follow(command=write(run, via="s1")).steps
+    assert {step.fields["node"] for step in steps if step.code == "campaign"} <= {"s3", "s4", "s5"}
+    assert len(steps) < 40
+
+
+@BOTH
 def test_a_new_leader_completes_a_write_that_a_majority_stored(scenario):
     run = FollowedRun(scenario)
     command = write(run, via="s1")

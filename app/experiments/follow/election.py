@@ -20,7 +20,8 @@ from app.consensus.raft import messages as raft
 from app.consensus.singledecree import messages as decree
 from app.consensus.singledecree.events import VoteAbandoned, VoteOpened
 from app.experiments.follow.messages import plain
-from app.experiments.follow.story import Progress, RuleQuery, Sent, Story
+from app.experiments.follow.story import Progress, RuleQuery, Sent, Story, host_of
+from app.simulation.machine import UP
 from app.vocabulary.base import Entry
 from app.vocabulary.ids import ZERO, Ballot
 from app.world.world import World
@@ -74,6 +75,16 @@ class ElectionStory(Story):
     def _follows(self, node: str) -> bool:
         return not self.settled and (node == self.candidate or (not self.candidate and bool(self.steps)))
 
+    def _reachable(self, node: str) -> int:
+        """Count the running voters with which a replica can exchange messages, including itself."""
+        host = host_of(self.world)
+        return sum(
+            host.machines[other].state == UP
+            and (other == node or not (host.network.blocks(node, other) or host.network.blocks(other, node)))
+            for other in self.members
+            if other in host.machines
+        )
+
     def _on_configuration(self, entry: Entry, event: ConfigurationInForce) -> None:
         self.members, self.q1, self.q2 = event.members, event.q1, event.q2
 
@@ -83,7 +94,10 @@ class ElectionStory(Story):
             self.tell("prevote", PREPARE, event.node)
 
     def _on_campaign(self, entry: Entry, event: CampaignStarted | VoteOpened) -> None:
-        if self._follows(event.node):
+        if self._follows(event.node) and not self.candidate and self._reachable(event.node) < self.q1:
+            # It will do so again and again.
+            self.tell("cannot-reach", None, event.node)
+        elif self._follows(event.node):
             self.ballot = event.ballot
             self.grants[event.ballot] = {}
             self.progress[:ACCEPT] = Progress(), Progress()
@@ -183,7 +197,7 @@ class ElectionStory(Story):
         if type(event) is CampaignFailed and is_followed:
             self._lose(f"failed-{event.reason}", PROMISE, event.node, ballot=plain(event.ballot))
             self.finished = self.settled
-        elif self.steps and not self.settled:
+        elif type(event) is VoteAbandoned and self.steps and not self.settled:
             self.tell_event(entry, event.node, weight=2)
 
     def _on_stepped_down(self, entry: Entry, event: LeaderSteppedDown) -> None:

@@ -125,8 +125,9 @@ class EntryStory(ElectionStory):
                 event.client,
                 status=event.status,
             )
-            if not self._placements and event.status != "unknown":
-                self.settled = self.finished = True
+            if not self._placements:
+                # A request that timed out may still be held in the network.
+                self.settled, self.finished = True, event.status != "unknown"
             self._update_finished()
 
     def _on_value_proposed(self, entry: Entry, event: ValueProposed) -> None:
@@ -147,6 +148,7 @@ class EntryStory(ElectionStory):
     def _place(self, slot: int, mark: int, labels: list[Any]) -> Placement:
         if slot not in self._placements or self._placements[slot].mark != mark:
             self._placements[slot] = Placement(mark)
+            self.settled = bool(self._chosen)
         self.slots[slot] = None
         if not self.candidate:
             self.subject.setdefault("value", {"commands": labels})

@@ -91,6 +91,7 @@ follow-raft-refused = { $node } refuses to vote for { $to }.
 follow-paxos-vote-arrived = { $node } receives { $sender }'s promise.
 follow-raft-vote-arrived = { $node } receives { $sender }'s vote.
 follow-refusal-arrived = { $node } receives { $sender }'s refusal.
+follow-cannot-reach = { $node } starts an election, but reaches too few replicas to win it.
 follow-cannot-win = { $node } has lost the election in term { ROUND($ballot) }: { $refusers } refused it. Go back to see why.
 follow-paxos-failed-outbid = { $node } learns of a higher ballot, and gives up ballot { ROUND($ballot) }.
 follow-raft-failed-outbid = { $node } learns of a later term or another leader, and gives up its election.
@@ -108,7 +109,7 @@ follow-paxos-proposed = { $node } puts { $value } in slot { $slot }, and sends a
 follow-raft-proposed = { $node } appends { $value } at index { $slot }, and sends AppendEntries to the others.
 follow-paxos-adopted = The new leader { $node } finds { $value } in slot { $slot }, and proposes it again with ballot { ROUND($ballot) }.
 follow-raft-adopted = { $node }, the leader of term { ROUND($ballot) }, has { $value } in its log and sends it on.
-follow-adopted-other = { $node } has enough promises, but must propose { $other } instead of { $value }.
+follow-paxos-adopted-other = { $node } has enough promises, but must propose { $other } instead of { $value }.
 follow-resent = { $node } has no confirmation from { $to }, and sends { $value } again.
 follow-paxos-stored = { $log ->
     [yes] { $node } accepts { $value } in slot { $slot }, and stores it on disk.

@@ -91,6 +91,7 @@ follow-raft-refused = { $node } 拒绝投票给 { $to }。
 follow-paxos-vote-arrived = { $node } 收到 { $sender } 的承诺。
 follow-raft-vote-arrived = { $node } 收到 { $sender } 的选票。
 follow-refusal-arrived = { $node } 收到 { $sender } 的拒绝。
+follow-cannot-reach = { $node } 发起了选举，但能联系到的副本太少，无法当选。
 follow-cannot-win = { $node } 在任期 { ROUND($ballot) } 落选：{ $refusers } 拒绝了它。返回上一步可以查看原因。
 follow-paxos-failed-outbid = { $node } 得知有更高的提案编号，放弃了编号 { ROUND($ballot) }。
 follow-raft-failed-outbid = { $node } 得知有更新的任期或其他领导者，放弃了选举。
@@ -108,7 +109,7 @@ follow-paxos-proposed = { $node } 把 { $value } 放入槽位 { $slot }，向其
 follow-raft-proposed = { $node } 把 { $value } 追加到索引 { $slot }，向其他副本发送 AppendEntries。
 follow-paxos-adopted = 新领导者 { $node } 在槽位 { $slot } 发现 { $value }，以提案编号 { ROUND($ballot) } 再次提议它。
 follow-raft-adopted = 任期 { ROUND($ballot) } 的领导者 { $node } 的日志中有 { $value }，于是继续复制它。
-follow-adopted-other = { $node } 得到了足够的承诺，但必须提议 { $other }，而不是 { $value }。
+follow-paxos-adopted-other = { $node } 得到了足够的承诺，但必须提议 { $other }，而不是 { $value }。
 follow-resent = { $node } 没有得到 { $to } 的确认，再次发送 { $value }。
 follow-paxos-stored = { $log ->
     [yes] { $node } 在槽位 { $slot } 接受 { $value }，并写入磁盘。
