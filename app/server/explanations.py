@@ -70,7 +70,7 @@ def _replay_job(synod: Synod, job: str, run: str, until_us: int | None, **argume
     if stored.core_version != synod.engine.core_version:
         raise RefusedError("run-other-code", 409, run=run)
     if stored.head_seq > REPLAYED_ENTRIES_MAX:
-        raise RefusedError("run-too-long", 409, run=run, most=REPLAYED_ENTRIES_MAX)
+        raise RefusedError("run-too-long", 409, run=run, limit=REPLAYED_ENTRIES_MAX)
     commands: list[Plain] = [
         {"at_us": item.at_us, "seq": item.seq, "command": item.command}
         for item in synod.archive.commands(run)

@@ -11,6 +11,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.messages import pattern, text
 from tests.browser.stage import Stage, centre
+from tests.patience import eventually
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -36,10 +37,16 @@ class User(Stage):
     def act(self, message_id: str, *nodes: str) -> None:
         """Choose an action in each node's menu, and wait for it to take effect."""
         for node in nodes:
-            before = self.node(node).get_attribute("aria-label") or ""
+            commands = self.commands()
             self.node(node).click()
             self.item(message_id).click()
-            expect(self.node(node)).not_to_have_attribute("aria-label", before)
+            eventually(lambda: self.commands() > commands, "the command")  # noqa: B023
+            expect(self.menu).to_be_hidden()
+
+    def commands(self) -> int:
+        return len(
+            self.server.request("GET", f"/api/v1/runs/{self.run}/entries?type=command-taken")["entries"]
+        )
 
     def write(self, request: str = "x=7") -> None:
         self.node("w1").click()
@@ -68,15 +75,15 @@ class User(Stage):
         raise AssertionError(f"no step {code} of {node}")
 
     def store_on_a_minority(self) -> None:
-        """Separate s1 and s2 from the others, write x=7, and crash both once they have stored it."""
-        (x, y), (right, _) = self.between("s1", "s5"), centre(self.node("s2"))
-        self.drag((x - 15, y - 15), (right, self.between("s2", "s3")[1] + 10))
+        """Separate s1 and s5 from the others, write x=7, and crash both once they have stored it."""
+        (x0, y0), (x1, y1) = self.between("s1", "s2"), self.between("s5", "s4")
+        self.drag((x0, y0 - 10), (x1 - 25, y1 + 10))
         expect(self.page.locator(".replica.apart")).to_have_count(2)
         self.write()
         self.step_through()
-        self.next_until("stored", "s2")
-        self.expect_holders("x=7", "s1", "s2")
-        self.act("ui-action-kill", "s1", "s2")
+        self.next_until("stored", "s5")
+        self.expect_holders("x=7", "s1", "s5")
+        self.act("ui-action-kill", "s1", "s5")
 
     def heal(self) -> None:
         self.network.click()
@@ -149,8 +156,8 @@ def test_write_on_a_minority_is_overwritten(
         pattern(f"follow-{algorithm}-lost", other=..., slot=..., value="x=7")
     )
     user.heal()
-    user.act("ui-action-restart", "s2")
-    user.next_until("overwritten" if algorithm == "raft" else "superseded", "s2")
+    user.act("ui-action-restart", "s5")
+    user.next_until("overwritten" if algorithm == "raft" else "superseded", "s5")
     user.expect_holders("x=7", "s1")
 
 
@@ -191,30 +198,29 @@ def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: S
 
 def test_figure_8_is_built_with_clicks(page: Page, server: ServerProcess, shot: Shot) -> None:
     user = User(page, server, "explore:raft")
-    # (a) The entry reaches only s2.
+    # The paper's S2 and S5 are s5 and s2 here. (a) The entry reaches only s5.
     user.store_on_a_minority()
-    # (b) s5 is elected, and stores another entry at that index.
-    user.act("stage-time-out", "s5")
-    user.next_until("elected", "s5")
+    # (b) s2 is elected, and stores another entry at that index.
+    user.act("stage-time-out", "s2")
+    user.next_until("elected", "s2")
     user.act("ui-action-kill", "s3", "s4")
-    user.next_until("rival-stored", "s5")
-    user.act("ui-action-kill", "s5")
-    user.next_until("event")
-    # (c) s1 is elected in term 3, and copies the entry to a majority without committing it.
-    user.act("ui-action-restart", "s1", "s2")
-    user.act("stage-time-out", "s1", "s1")
-    user.next_until("granted", "s2")
-    user.act("ui-action-restart", "s3")
-    user.next_until("elected", "s1")
+    user.next_until("rival-stored", "s2")
     user.act("ui-action-kill", "s2")
+    user.next_until("gave-up")
+    # (c) s1 is elected in term 3, and copies the entry to a majority without committing it.
+    user.heal()
+    user.act("ui-action-restart", "s1", "s3", "s5")
+    user.act("stage-time-out", "s1", "s1")
+    user.next_until("elected", "s1")
+    user.act("ui-action-kill", "s5")
     user.next_until("stored", "s3")
-    user.expect_holders("x=7", "s1", "s2", "s3")
+    user.expect_holders("x=7", "s1", "s3", "s5")
     shot(page, "follow-figure-8")
-    # (d) s5 is elected in term 4, and overwrites it.
+    # (d) s2 is elected in term 4, and overwrites it.
     user.act("ui-action-kill", "s1")
     user.act("ui-action-restart", "s2", "s4", "s5")
-    user.act("stage-time-out", "s5", "s5")
-    user.next_until("elected", "s5")
+    user.act("stage-time-out", "s2", "s2")
+    user.next_until("elected", "s2")
     user.next_until("overwritten")
     user.next_until("overwritten")
     user.expect_holders("x=7", "s1")
@@ -264,7 +270,10 @@ def test_phone_steps_through_a_write(browser: Browser, server: ServerProcess, sh
 
 
 def test_viewer_follows_a_cell_without_pausing_the_run(page: Page, tmp_path: Path) -> None:
-    server = ServerProcess(tmp_path, {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token"})
+    server = ServerProcess(
+        tmp_path,
+        {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token", "SYNOD_SCENARIO": "explore"},
+    )
     server.start()
     try:
         page.goto(f"{server.url}/?token=watch-token&view=overview&lang=zh")

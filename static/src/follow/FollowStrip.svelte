@@ -68,7 +68,7 @@ Next and Back.
       <ol>
         {#each phases as { name, note, done, current, failed, election }, at (at)}
           <li class:current class:done class:failed aria-current={current ? 'step' : undefined} title={note}>
-            <b>{at + 1} {name}{failed ? ' ✗' : done ? ' ✓' : ''}</b>
+            <b><i>{at + 1}</i> {name}{failed ? ' ✗' : done ? ' ✓' : ''}</b>
             {#if stepping && election}
               <button onclick={() => following.start(app, { kind: 'election', ...election })}>{note}</button>
             {:else if stepping}<span>{note}</span>{/if}
@@ -146,7 +146,8 @@ Next and Back.
     line-height: 1.25;
     white-space: nowrap;
   }
-  li b {
+  li :is(b, i) {
+    font-style: normal;
     font-weight: 600;
   }
   .stepping li {
@@ -235,7 +236,7 @@ Next and Back.
       padding-inline: 0.15em;
       text-align: center;
     }
-    li :is(span, button) {
+    li :is(span, button, i) {
       display: none;
     }
     .big-button {

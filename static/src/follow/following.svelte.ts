@@ -83,7 +83,7 @@ class Following {
   /** Follow something on the stage, from its first step. */
   start(app: AppState, subject: Subject): void {
     const query = queryOf(app, subject);
-    void this.#open(app, query).then(() => this.#query === query && this.goTo(app, 0));
+    void this.#open(app, query).then(() => (this.#query === query ? this.goTo(app, 0) : undefined));
   }
 
   #open(app: AppState, query: Query): Promise<void> {

@@ -186,7 +186,6 @@ raft-ui-why-bound = Bound to { $node } at { $at } s by the leader of term { ROUN
 raft-value-leader-started = leader of term { ROUND($arg0) } starts
 raft-ui-stat-ballot = term { $ballot }
 raft-ui-promised-ballot = { ROUND($ballot) }{ OPTIONAL(PROPOSER($ballot), before: ", voted for ") }
-raft-ui-node-last-promised = was term { $ballot }
 raft-ui-replicas-equal = replicas equal at index { $slot }
 raft-ui-replicas-differ = replicas differ at index { $slot }
 raft-ui-chart-behind = Entries behind

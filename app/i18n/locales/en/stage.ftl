@@ -5,8 +5,8 @@ stage-back = Back to the drawing
 
 ## Replicas
 
-stage-ballot = ballot { $round }
-stage-term = term { $round }
+stage-paxos-round = ballot { $round }
+stage-raft-round = term { $round }
 stage-reaches = group of { $count }/{ $all }
 stage-one-way = one-way links
 stage-time-out = Time out now
@@ -15,14 +15,14 @@ stage-isolate-zone = Isolate zone { $zone }
 stage-pre-vote = Pre-vote is on: a timeout starts no election while a majority still hears from { $leader }.
 stage-fact-none = none
 stage-fact-nobody = nobody
-stage-fact-ballot = Ballot
-stage-fact-ballot-vote = Promised to
-stage-fact-ballot-committed = Chosen up to slot
-stage-fact-ballot-entry = { $slot }, in ballot { $round }
-stage-fact-term = Term
-stage-fact-term-vote = Voted for
-stage-fact-term-committed = Commit index
-stage-fact-term-entry = { $slot }, in term { $round }
+stage-fact-paxos-round = Ballot
+stage-fact-paxos-vote = Promised to
+stage-fact-paxos-committed = Chosen up to slot
+stage-fact-paxos-entry = { $slot }, in ballot { $round }
+stage-fact-raft-round = Term
+stage-fact-raft-vote = Voted for
+stage-fact-raft-committed = Commit index
+stage-fact-raft-entry = { $slot }, in term { $round }
 stage-fact-last = Last entry
 
 ## Clients
@@ -36,7 +36,7 @@ stage-via-any = any replica, with retries
 
 ## Messages
 
-stage-message-ballot = { $message }, ballot { $round }
+stage-paxos-message = { $message }, ballot { $round }
 stage-deliver-message = Deliver now
 stage-drop-message = Drop
 stage-delay-message = Delay by 1 s

@@ -166,7 +166,6 @@ raft-ui-why-bound = 在 { $at } s 由任期 { ROUND($ballot) } 的领导者绑�
 raft-value-leader-started = 就任 任期 { ROUND($arg0) } 的领导者
 raft-ui-stat-ballot = 任期 { NAME($ballot) }
 raft-ui-promised-ballot = { ROUND($ballot) }{ OPTIONAL(PROPOSER($ballot), before: "，投票给 ") }
-raft-ui-node-last-promised = 原任期 { NAME($ballot) }
 raft-ui-replicas-equal = 副本在索引 { $slot } 处相同
 raft-ui-replicas-differ = 副本在索引 { $slot } 处不同
 raft-ui-chart-behind = 落后的条目数

@@ -5,8 +5,8 @@ stage-back = 返回图示
 
 ## Replicas
 
-stage-ballot = 编号 { $round }
-stage-term = 任期 { $round }
+stage-paxos-round = 编号 { $round }
+stage-raft-round = 任期 { $round }
 stage-reaches = 连通 { $count }/{ $all }
 stage-one-way = 仅单向连通
 stage-time-out = 立即超时
@@ -15,14 +15,14 @@ stage-isolate-zone = 隔离可用区 { $zone }
 stage-pre-vote = 预投票已开启：只要多数副本仍能收到 { $leader } 的消息，超时就不会发起选举。
 stage-fact-none = 无
 stage-fact-nobody = 无
-stage-fact-ballot = 提案编号
-stage-fact-ballot-vote = 已承诺给
-stage-fact-ballot-committed = 已选定至槽位
-stage-fact-ballot-entry = { $slot }（提案编号 { $round }）
-stage-fact-term = 任期
-stage-fact-term-vote = 已投票给
-stage-fact-term-committed = 提交索引
-stage-fact-term-entry = { $slot }（任期 { $round }）
+stage-fact-paxos-round = 提案编号
+stage-fact-paxos-vote = 已承诺给
+stage-fact-paxos-committed = 已选定至槽位
+stage-fact-paxos-entry = { $slot }（提案编号 { $round }）
+stage-fact-raft-round = 任期
+stage-fact-raft-vote = 已投票给
+stage-fact-raft-committed = 提交索引
+stage-fact-raft-entry = { $slot }（任期 { $round }）
 stage-fact-last = 最后一个条目
 
 ## Clients
@@ -36,7 +36,7 @@ stage-via-any = 任一副本，失败时重试
 
 ## Messages
 
-stage-message-ballot = { $message }，编号 { $round }
+stage-paxos-message = { $message }，编号 { $round }
 stage-deliver-message = 立即送达
 stage-drop-message = 丢弃
 stage-delay-message = 延迟 1 s

@@ -17,9 +17,9 @@ export function replicaFacts(state: Entities, node: string): [name: string, valu
   if (!isReplica(state, node)) return [];
   const promised = state.get('node', node)?.promised;
   const [round, vote] = isBallot(promised) ? promised : [0, ''];
-  const [unit, none] = [usesTerms(state) ? 'term' : 'ballot', stage('fact-none')];
+  const [unit, none] = [usesTerms(state) ? 'raft' : 'paxos', stage('fact-none')];
   const facts: [string, string][] = [
-    [stage(`fact-${unit}`), round === 0 ? none : String(round)],
+    [stage(`fact-${unit}-round`), round === 0 ? none : String(round)],
     [stage(`fact-${unit}-vote`), round === 0 || vote === '' ? stage('fact-nobody') : vote],
   ];
   const memory = state.get('memory', node);

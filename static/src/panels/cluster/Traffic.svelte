@@ -74,7 +74,7 @@ Its `Surface` makes them respond to the pointer.
   function plainLabel({ label }: MessageEntity): string {
     const text = shortMessageLabel(label);
     const [, message, round] = (app.look === null && /^(\S+) (\d+)\.[a-z]\w*$/.exec(text)) || [];
-    return round === undefined ? text : formatMessage('stage', 'message-ballot', { message, round });
+    return round === undefined ? text : formatMessage('stage', 'paxos-message', { message, round });
   }
 
   const isMuted = ({ id }: Packet): boolean => following.dims('message', id);

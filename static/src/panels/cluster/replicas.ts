@@ -90,7 +90,7 @@ export function replicasOf(state: Entities, forecasts = true): Replica[] {
     const ballot = isBallot(promised) && promised[0] > 0 ? promised : undefined;
     const isTied = !usesTerms && ballots.some(([round, proposer]) => round === ballot?.[0] && proposer !== ballot[1]);
     const ballotNumber = ballot === undefined ? '' : isTied ? `${ballot[0]} (${ballot[1]})` : String(ballot[0]);
-    const ballotLabel = ballotNumber && formatMessage('stage', usesTerms ? 'term' : 'ballot', { round: ballotNumber });
+    const ballotLabel = ballotNumber && formatMessage('stage', usesTerms ? 'raft-round' : 'paxos-round', { round: ballotNumber });
     const role = roleOf(state, node, forecasts);
     return { node, ...role, ballot, ballotLabel, ballotNumber, tally: tallyOf(state, node, role.state === 'candidate') };
   });
