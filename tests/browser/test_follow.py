@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import pytest
@@ -11,7 +13,6 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.messages import pattern, text
 from tests.browser.stage import Stage, centre
-from tests.patience import eventually
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -34,19 +35,25 @@ class User(Stage):
     def button(self, message_id: str) -> Locator:
         return self.strip.get_by_role("button", name=text(message_id))
 
-    def act(self, message_id: str, *nodes: str) -> None:
-        """Choose an action in each node's menu, and wait for it to take effect."""
-        for node in nodes:
-            commands = self.commands()
-            self.node(node).click()
-            self.item(message_id).click()
-            eventually(lambda: self.commands() > commands, "the command")  # noqa: B023
-            expect(self.menu).to_be_hidden()
+    def act(self, message_id: str, node: str) -> None:
+        """Choose an action in a node's menu, and wait for its effect on the node."""
+        before = self.node(node).get_attribute("aria-label") or ""
+        self.node(node).click()
+        self.item(message_id).click()
+        expect(self.node(node)).not_to_have_attribute("aria-label", before)
 
-    def commands(self) -> int:
-        return len(
-            self.server.request("GET", f"/api/v1/runs/{self.run}/entries?type=command-taken")["entries"]
-        )
+    @contextmanager
+    def one_step(self) -> Iterator[None]:
+        """Wait until the block's action has led to another step."""
+        number = self.sentence.get_attribute("data-step-number") or ""
+        yield
+        expect(self.sentence).not_to_have_attribute("data-step-number", number)
+
+    def interfere(self, message_id: str, *nodes: str) -> None:
+        for node in nodes:
+            with self.one_step():
+                self.node(node).click()
+                self.item(message_id).click()
 
     def write(self, request: str = "x=7") -> None:
         self.node("w1").click()
@@ -58,16 +65,11 @@ class User(Stage):
         self.button("follow-step-through").click()
         expect(self.sentence).to_have_attribute("data-step-number", "1")
 
-    def next(self) -> None:
-        """Press Next, and wait for the next sentence."""
-        number = self.sentence.get_attribute("data-step-number") or ""
-        self.button("follow-next").click()
-        expect(self.sentence).not_to_have_attribute("data-step-number", number)
-
     def next_until(self, code: str, node: str = "") -> None:
         """Press Next until the step has this code, and starts with this node's name."""
         for _ in range(STEPS_MAX):
-            self.next()
+            with self.one_step():
+                self.button("follow-next").click()
             if self.sentence.get_attribute("data-step") == code and self.sentence.inner_text().startswith(
                 node
             ):
@@ -83,12 +85,12 @@ class User(Stage):
         self.step_through()
         self.next_until("stored", "s5")
         self.expect_holders("x=7", "s1", "s5")
-        self.act("ui-action-kill", "s1", "s5")
+        self.interfere("ui-action-kill", "s1", "s5")
 
     def heal(self) -> None:
-        self.network.click()
-        self.item("stage-heal-network").click()
-        expect(self.page.locator(".replica.apart")).to_have_count(0)
+        with self.one_step():
+            self.network.click()
+            self.item("stage-heal-network").click()
 
     def expect_holders(self, label: str, *nodes: str) -> None:
         rows = self.page.locator("[data-log]", has=self.page.locator("[data-slot]", has_text=label))
@@ -150,13 +152,13 @@ def test_write_on_a_minority_is_overwritten(
 ) -> None:
     user = User(page, server, scenario)
     user.store_on_a_minority()
-    user.act("stage-time-out", "s4")
+    user.interfere("stage-time-out", "s4")
     user.next_until("lost")
     expect(user.sentence).to_contain_text(
         pattern(f"follow-{algorithm}-lost", other=..., slot=..., value="x=7")
     )
     user.heal()
-    user.act("ui-action-restart", "s5")
+    user.interfere("ui-action-restart", "s5")
     user.next_until("overwritten" if algorithm == "raft" else "superseded", "s5")
     user.expect_holders("x=7", "s1")
 
@@ -170,6 +172,7 @@ def test_replica_loses_an_election_because_of_its_log(page: Page, server: Server
     user.act("ui-action-restart", "s5")
     user.act("stage-time-out", "s5")
     expect(user.strip).to_contain_text(text("follow-election-of", node="s5"))
+    expect(user.sentence).to_have_attribute("data-step", "campaign")
     user.next_until("refused")
     values = dict.fromkeys(("lastLogIndex", "lastLogTerm", "ownIndex", "ownTerm"), ...)
     expect(user.sentence).to_contain_text(pattern("rule-raft-vote-2-no", **values))
@@ -201,25 +204,25 @@ def test_figure_8_is_built_with_clicks(page: Page, server: ServerProcess, shot: 
     # The paper's S2 and S5 are s5 and s2 here. (a) The entry reaches only s5.
     user.store_on_a_minority()
     # (b) s2 is elected, and stores another entry at that index.
-    user.act("stage-time-out", "s2")
+    user.interfere("stage-time-out", "s2")
     user.next_until("elected", "s2")
-    user.act("ui-action-kill", "s3", "s4")
+    user.interfere("ui-action-kill", "s3", "s4")
     user.next_until("rival-stored", "s2")
-    user.act("ui-action-kill", "s2")
+    user.interfere("ui-action-kill", "s2")
     user.next_until("gave-up")
     # (c) s1 is elected in term 3, and copies the entry to a majority without committing it.
     user.heal()
-    user.act("ui-action-restart", "s1", "s3", "s5")
-    user.act("stage-time-out", "s1", "s1")
+    user.interfere("ui-action-restart", "s1", "s3", "s5")
+    user.interfere("stage-time-out", "s1", "s1")
     user.next_until("elected", "s1")
-    user.act("ui-action-kill", "s5")
+    user.interfere("ui-action-kill", "s5")
     user.next_until("stored", "s3")
     user.expect_holders("x=7", "s1", "s3", "s5")
     shot(page, "follow-figure-8")
     # (d) s2 is elected in term 4, and overwrites it.
-    user.act("ui-action-kill", "s1")
-    user.act("ui-action-restart", "s2", "s4", "s5")
-    user.act("stage-time-out", "s2", "s2")
+    user.interfere("ui-action-kill", "s1")
+    user.interfere("ui-action-restart", "s2", "s4", "s5")
+    user.interfere("stage-time-out", "s2", "s2")
     user.next_until("elected", "s2")
     user.next_until("overwritten")
     user.next_until("overwritten")

@@ -143,7 +143,7 @@ class Following {
     )
       void this.#refresh(app);
     if (!live || cursorSeq >= this.#targetSeq) this.#targetSeq = -1;
-    const position = this.#targetSeq <= headSeq ? Math.max(cursorSeq, this.#targetSeq) : cursorSeq;
+    const position = Math.max(cursorSeq, Math.min(this.#targetSeq, headSeq));
     this.index = story.steps.findLastIndex(({ seq }) => seq <= position && seq < this.#staleSeq);
     if (live && playing) this.stepping = false;
     const nodes = this.stepping ? (this.step?.nodes ?? []) : null;
