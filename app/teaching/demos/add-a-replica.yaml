@@ -3,8 +3,8 @@ title: {en: Add a replica, zh: 添加副本}
 subject: consensus
 order: 4
 about:
-  en: "Three voters tolerate one failure. Two more join through configuration changes in the log, and the cluster then tolerates two."
-  zh: "三个投票成员可容忍一个故障。通过日志中的配置变更再加入两个后，集群可容忍两个故障。"
+  en: "Two voters join a cluster of three through changes in the log, after which it tolerates two failures."
+  zh: "三个投票成员可容忍一个故障；通过日志中的配置变更再加入两个后，集群可容忍两个故障。"
 scenario: spares
 shows: votes
 steps:

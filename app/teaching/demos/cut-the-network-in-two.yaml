@@ -3,8 +3,8 @@ title: {en: Partition the network, zh: 网络分区}
 subject: consensus
 order: 2
 about:
-  en: "A partition leaves the leader in the minority. The majority side elects a new leader; the minority side cannot commit."
-  zh: "网络分区使领导者落入少数派。多数派一侧选出新的领导者，少数派一侧无法提交。"
+  en: "A partition leaves the leader in a minority that cannot commit, while the majority elects a new one."
+  zh: "网络分区使领导者落入少数派；多数派一侧选出新的领导者，少数派一侧无法提交。"
 steps:
   - until: {leader: true, same_ballot: true, replicas_level: true}
     within_s: 20

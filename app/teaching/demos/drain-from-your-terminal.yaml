@@ -3,7 +3,7 @@ title: {en: Drain from your terminal, zh: 在终端中腾空节点}
 subject: kubernetes
 order: 8
 about:
-  en: "kubectl drains a node, a disruption budget blocks the eviction, and the leader crashes meanwhile. The drain still completes."
+  en: "A kubectl drain completes although a disruption budget blocks it and the leader crashes."
   zh: "用 kubectl 腾空节点，驱逐被干扰预算阻止，其间领导者宕机，但腾空最终仍会完成。"
 scenario: datacenter
 steps:

@@ -3,8 +3,8 @@ title: {en: Duelling proposers, zh: 提案者竞争}
 subject: consensus
 order: 5
 about:
-  en: "Two proposers keep preempting each other. One then completes the five steps of Paxos, and the other adopts the chosen value."
-  zh: "两个提案者不断互相抢占。随后其中一个完成 Paxos 的五个步骤，另一个只能采用已选定的值。"
+  en: "Two proposers preempt each other until one completes the five steps of Paxos and the other adopts its value."
+  zh: "两个提案者不断互相抢占；随后其中一个完成 Paxos 的五个步骤，另一个只能采用已选定的值。"
 scenario: single-decree
 # Slow enough to follow individual messages.
 speed: 0.25

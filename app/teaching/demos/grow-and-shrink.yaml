@@ -3,8 +3,8 @@ title: {en: Grow and shrink, zh: 集群扩缩容}
 subject: kubernetes
 order: 7
 about:
-  en: "As load rises, the autoscalers add pods and then nodes. As it falls, they remove both. Kubernetes Events give the reasons."
-  zh: "负载上升时，自动扩缩器先增加 Pod，再增加节点；负载下降时再依次移除。每一步的原因见 Kubernetes 事件。"
+  en: "The autoscalers add pods and then nodes as load rises, and remove both as it falls."
+  zh: "负载上升时，自动扩缩器先增加 Pod，再增加节点；负载下降时再依次移除；每一步的原因见 Kubernetes 事件。"
 scenario: autoscaling
 steps:
   # Keep unrelated client writes out of the log.

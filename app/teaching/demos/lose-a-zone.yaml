@@ -3,7 +3,7 @@ title: {en: Lose a zone, zh: 可用区故障}
 subject: kubernetes
 order: 6
 about:
-  en: "When one zone fails, its pods are replaced in the others. When every node is unreachable, no pod is evicted."
+  en: "A failed zone's pods are replaced elsewhere, but no pod is evicted when every node is unreachable."
   zh: "一个可用区故障时，其中的 Pod 会在其他可用区重建；所有节点都不可达时，则不驱逐任何 Pod。"
 scenario: classroom
 steps:

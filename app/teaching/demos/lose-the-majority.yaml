@@ -3,8 +3,8 @@ title: {en: Lose the majority, zh: 失去多数派}
 subject: consensus
 order: 3
 about:
-  en: "Three of five replicas crash. Running tasks continue, but nothing new is scheduled until the replicas return."
-  zh: "五个副本中有三个宕机。运行中的任务不受影响，但在副本恢复之前无法调度新任务。"
+  en: "While three of five replicas are down, running tasks continue but nothing new is scheduled."
+  zh: "五个副本中有三个宕机；运行中的任务不受影响，但在副本恢复之前无法调度新任务。"
 compute: 6
 shows: votes
 steps:

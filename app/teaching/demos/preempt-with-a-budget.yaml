@@ -3,7 +3,7 @@ title: {en: Preempt with a budget, zh: 抢占与干扰预算}
 subject: kubernetes
 order: 5
 about:
-  en: "A high-priority pod arrives in a full cluster. The scheduler preempts a pod that no disruption budget protects."
+  en: "A high-priority pod in a full cluster preempts a pod that no disruption budget protects."
   zh: "高优先级 Pod 进入已满的集群，调度器选择抢占不受干扰预算保护的 Pod。"
 scenario: classroom
 steps:

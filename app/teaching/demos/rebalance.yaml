@@ -3,8 +3,8 @@ title: {en: Rebalance, zh: 重新均衡}
 subject: kubernetes
 order: 4
 about:
-  en: "Two nodes return empty from maintenance. The scheduler never moves running pods, so the descheduler restores the balance."
-  zh: "两个节点维护后空着回到集群。调度器不会迁移运行中的 Pod，需要由重调度器恢复均衡。"
+  en: "The scheduler never moves running pods, so the descheduler fills two nodes that return empty."
+  zh: "两个节点维护后空着回到集群；调度器不会迁移运行中的 Pod，需要由重调度器恢复均衡。"
 scenario: classroom
 steps:
   # Keep unrelated client writes out of the log.

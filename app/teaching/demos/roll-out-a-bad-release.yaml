@@ -3,8 +3,8 @@ title: {en: Roll out a bad release, zh: 发布有缺陷的版本}
 subject: kubernetes
 order: 2
 about:
-  en: "A rolling update stalls because the new image cannot be pulled. The old pods keep serving until a rollback restores the rest."
-  zh: "新镜像无法拉取，滚动更新因此停滞。旧 Pod 继续提供服务，回滚后全部恢复。"
+  en: "A rolling update stalls on an image that cannot be pulled, and the old pods serve until a rollback."
+  zh: "新镜像无法拉取，滚动更新因此停滞；旧 Pod 继续提供服务，回滚后全部恢复。"
 scenario: classroom
 steps:
   # Keep unrelated client writes out of the log.

@@ -3,7 +3,7 @@ title: {en: Run a job and kill its node, zh: 运行 Job 并使其节点宕机}
 subject: kubernetes
 order: 1
 about:
-  en: "A node crashes while it runs part of a Job. Its tasks are rerun on other nodes."
+  en: "A node crashes while it runs part of a Job, and its tasks are rerun elsewhere."
   zh: "一个节点在运行 Job 的部分任务时宕机，这些任务在其他节点上重新运行。"
 compute: 2
 steps:

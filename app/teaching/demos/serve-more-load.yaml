@@ -3,8 +3,8 @@ title: {en: Autoscale pods, zh: Pod 自动扩缩}
 subject: kubernetes
 order: 3
 about:
-  en: "The load on a Deployment rises and falls. A HorizontalPodAutoscaler measures CPU usage and adjusts the number of pods."
-  zh: "Deployment 的负载先升后降。HorizontalPodAutoscaler 根据 CPU 用量调整 Pod 数量。"
+  en: "A HorizontalPodAutoscaler adjusts a Deployment's pods as its CPU load rises and falls."
+  zh: "Deployment 的负载先升后降；HorizontalPodAutoscaler 根据 CPU 用量调整 Pod 数量。"
 scenario: classroom
 steps:
   # Keep unrelated client writes out of the log.
