@@ -91,19 +91,19 @@ class ElectionStory(Story):
     def _on_prevote(self, entry: Entry, event: PrevoteStarted) -> None:
         if event.node == self.candidate and not self.settled:
             self._prevote_refusals.clear()
-            self.tell("prevote", PREPARE, event.node)
+            self.describe("prevote", PREPARE, event.node)
 
     def _on_campaign(self, entry: Entry, event: CampaignStarted | VoteOpened) -> None:
         if self._follows(event.node) and not self.candidate and self._reachable(event.node) < self.q1:
             # It will do so again and again.
-            self.tell("cannot-reach", None, event.node)
+            self.describe("cannot-reach", None, event.node)
         elif self._follows(event.node):
             self.ballot = event.ballot
             self.grants[event.ballot] = {}
             self.progress[:ACCEPT] = Progress(), Progress()
-            self.tell("campaign", PREPARE, event.node, weight=3, ballot=plain(event.ballot))
+            self.describe("campaign", PREPARE, event.node, weight=3, ballot=plain(event.ballot))
         elif self.steps and not self.settled:
-            self.tell_event(entry, event.node)
+            self.describe_event(entry, event.node)
 
     def on_sent(self, entry: Entry, sent: Sent) -> bool:
         message: Any = sent.message
@@ -112,7 +112,7 @@ class ElectionStory(Story):
         if isinstance(message, _PREVOTE_REPLIES) and self.request_before(entry):
             code = "prevote-granted" if message.granted else "prevote-refused"
             query = self.rule_before(f"{self.family}-prevote", sent.src, entry)
-            self.tell(code, PREPARE, sent.src, query, to=sent.dst)
+            self.describe(code, PREPARE, sent.src, query, to=sent.dst)
             return True
         if isinstance(message, _REQUESTS) and message.ballot in self.grants:
             self._on_request_sent(sent, message.ballot)
@@ -124,7 +124,7 @@ class ElectionStory(Story):
         self._count(message.ballot, sent.src, granted)
         query = self.rule_before("raft-vote" if self.family == "raft" else "paxos-promise", sent.src, entry)
         code, ballot = "granted" if granted else "refused", plain(message.ballot)
-        self.tell(code, PROMISE, sent.src, query, weight=2, to=sent.dst, ballot=ballot)
+        self.describe(code, PROMISE, sent.src, query, weight=2, to=sent.dst, ballot=ballot)
         return True
 
     def _on_request_sent(self, sent: Sent, ballot: Ballot) -> None:
@@ -135,7 +135,7 @@ class ElectionStory(Story):
             self._count(ballot, sent.src, True)
         code = "asked" if is_first else "asked-again"
         if is_first or not self.has_description:
-            self.tell(code, PREPARE, sent.src, ballot=plain(ballot))
+            self.describe(code, PREPARE, sent.src, ballot=plain(ballot))
 
     def _count(self, ballot: Ballot, voter: str, granted: bool) -> None:
         grants = self.grants.get(ballot)
@@ -158,7 +158,7 @@ class ElectionStory(Story):
     def _on_reply(self, entry: Entry, sent: Sent, ballot: Ballot) -> None:
         if _is_granted(sent.message):
             query = self.rule_before(f"{self.family}-elect", sent.dst, entry)
-            self.tell("vote-arrived", PROMISE, sent.dst, query, sender=sent.src, ballot=plain(ballot))
+            self.describe("vote-arrived", PROMISE, sent.dst, query, sender=sent.src, ballot=plain(ballot))
             return
         refusals = self._refusals.setdefault(ballot, set())
         refusals.add(sent.src)
@@ -167,22 +167,22 @@ class ElectionStory(Story):
             self._lose("cannot-win", PROMISE, sent.dst, refusers=sorted(refusals), ballot=plain(ballot))
             self.finished = self.settled
         else:
-            self.tell("refusal-arrived", PROMISE, sent.dst, sender=sent.src, ballot=plain(ballot))
+            self.describe("refusal-arrived", PROMISE, sent.dst, sender=sent.src, ballot=plain(ballot))
 
     def _lose(self, code: str, phase: int, node: str, **fields: Any) -> None:
         self.progress[phase] = Progress(False, "failed")
         self.settled = node == self.candidate
-        self.tell(code, phase, node, weight=4, **fields)
+        self.describe(code, phase, node, weight=4, **fields)
 
     def _on_deferred(self, entry: Entry, event: PrepareDeferred) -> None:
         if self._follows(node_of(event.ballot)):
-            self.tell_event(entry, event.node, phase=PROMISE, weight=2)
+            self.describe_event(entry, event.node, phase=PROMISE, weight=2)
 
     def _on_elected(self, entry: Entry, event: LeaderElected) -> None:
         if event.ballot in self.grants:
             self.elect(entry, event.node, event.ballot)
         elif self.steps and not self.settled:
-            self.tell_event(entry, event.node)
+            self.describe_event(entry, event.node)
 
     def elect(self, entry: Entry, node: str, ballot: Ballot) -> None:
         """Record that a candidate has a quorum."""
@@ -190,7 +190,7 @@ class ElectionStory(Story):
         self.ballot = ballot
         self.progress[:ACCEPT] = Progress(True), Progress(True)
         query = RuleQuery(f"{self.family}-elect", node, entry.at_us, where={"holds": True})
-        self.tell("elected", PROMISE, node, query, weight=3, ballot=plain(ballot))
+        self.describe("elected", PROMISE, node, query, weight=3, ballot=plain(ballot))
 
     def _on_failed(self, entry: Entry, event: CampaignFailed | VoteAbandoned) -> None:
         is_followed = self.grants.pop(event.ballot, None) is not None
@@ -198,16 +198,16 @@ class ElectionStory(Story):
             self._lose(f"failed-{event.reason}", PROMISE, event.node, ballot=plain(event.ballot))
             self.finished = self.settled
         elif type(event) is VoteAbandoned and self.steps and not self.settled:
-            self.tell_event(entry, event.node, weight=2)
+            self.describe_event(entry, event.node, weight=2)
 
     def _on_stepped_down(self, entry: Entry, event: LeaderSteppedDown) -> None:
         if self.steps and not self.settled:
-            self.tell_event(entry, event.node)
+            self.describe_event(entry, event.node)
 
     def _on_leader_believed(self, entry: Entry, event: LeaderBelieved) -> None:
         # During a pre-vote, nothing but the leader's next message tells the replica to stop.
         if event.node == self.candidate and self.steps and self.ballot == ZERO:
-            self.tell("prevote-ended", PREPARE, event.node, leader=event.leader)
+            self.describe("prevote-ended", PREPARE, event.node, leader=event.leader)
 
 
 def _is_granted(reply: Any) -> bool:

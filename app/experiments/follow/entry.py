@@ -92,7 +92,7 @@ class EntryStory(ElectionStory):
         if entry.cause == self._command:
             self._request, self._waiting = event, True
             self.subject["value"] = {"commands": [list(event.op)]}
-            self.tell("requested", None, event.client)
+            self.describe("requested", None, event.client)
 
     def _is_request(self, session: str, number: int) -> bool:
         return self._request is not None and (session, number) == (
@@ -105,21 +105,21 @@ class EntryStory(ElectionStory):
             if not self._is_request(message.request.client, message.request.number):
                 return False
             is_first = not any(isinstance(one.message, ClientRequest) for one in self.messages.values())
-            self.tell("sent" if is_first else "retried", None, sent.src, weight=2, to=sent.dst)
+            self.describe("sent" if is_first else "retried", None, sent.src, weight=2, to=sent.dst)
         elif not self._is_request(message.client, message.number):
             return False
         elif message.status in ("redirect", "busy"):
-            self.tell(message.status, None, sent.src, leader=message.leader, to=sent.dst)
+            self.describe(message.status, None, sent.src, leader=message.leader, to=sent.dst)
         return True
 
     def _on_read(self, entry: Entry, event: ReadServed | ReadAsIs) -> None:
         if self._is_request(event.client, event.number):
-            self.tell_event(entry, event.node)
+            self.describe_event(entry, event.node)
 
     def _on_ended(self, entry: Entry, event: OperationEnded) -> None:
         if self._is_request(event.session, event.number):
             self._waiting = False
-            self.tell(
+            self.describe(
                 "gave-up" if event.status == "unknown" else "answered",
                 None,
                 event.client,
@@ -175,7 +175,7 @@ class EntryStory(ElectionStory):
         if not _is_acknowledgement(message):
             if not isinstance(message, paxos.Nack | decree.Nack | raft.Outdated | raft.AppendReply):
                 return False
-            self.tell("rejected", ACCEPT, sent.src, self._store_rule(sent.src, entry), to=sent.dst)
+            self.describe("rejected", ACCEPT, sent.src, self._store_rule(sent.src, entry), to=sent.dst)
         return True
 
     def _on_proposal_sent(
@@ -185,7 +185,7 @@ class EntryStory(ElectionStory):
         fields: dict[str, Any] = {"slot": slot, "ballot": plain(ballot)}
         if ballot <= placement.ballot:
             if not self.has_description:
-                self.tell("resent", ACCEPT, sent.src, to=sent.dst, **fields)
+                self.describe("resent", ACCEPT, sent.src, to=sent.dst, **fields)
             return
         is_first = placement.ballot == ZERO and not placement.holders
         self._propose(placement, ballot)
@@ -196,12 +196,14 @@ class EntryStory(ElectionStory):
             self.elect(entry, sent.src, ballot)
             if plain(value) != self.subject.get("value", plain(value)):
                 query = adoption._replace(from_us=self.steps[0].at_us)
-                self.tell("adopted-other", ACCEPT, sent.src, query, weight=4, other=plain(value))
+                self.describe("adopted-other", ACCEPT, sent.src, query, weight=4, other=plain(value))
         elif is_first:
-            self.tell("proposed", ACCEPT, sent.src, weight=2, **fields)
+            self.describe("proposed", ACCEPT, sent.src, weight=2, **fields)
         else:
             query_or_none = adoption if self.family == "paxos" else None
-            self.tell("adopted", ACCEPT, sent.src, query_or_none, weight=4 if query_or_none else 2, **fields)
+            self.describe(
+                "adopted", ACCEPT, sent.src, query_or_none, weight=4 if query_or_none else 2, **fields
+            )
 
     def _store_rule(self, node: str, entry: Entry, **where: Any) -> RuleQuery | None:
         if self.family == "paxos":
@@ -230,13 +232,13 @@ class EntryStory(ElectionStory):
         if placement.mark != event.mark:
             if not self.settled and not placement.lost:
                 query = self._store_rule(event.node, entry, slot=event.slot)
-                self.tell("rival-stored", ACCEPT, event.node, query, other={"commands": event.value})
+                self.describe("rival-stored", ACCEPT, event.node, query, other={"commands": event.value})
             self._remove(entry, "overwritten", event.node, event.slot, other={"commands": event.value})
             return
         placement.holders[event.node] = event.ballot
         self._count_copies(placement)
         query = self._store_rule(event.node, entry, slot=event.slot)
-        self.tell("stored", ACCEPT, event.node, query, slot=event.slot, ballot=plain(event.ballot))
+        self.describe("stored", ACCEPT, event.node, query, slot=event.slot, ballot=plain(event.ballot))
 
     def _count_copies(self, placement: Placement) -> None:
         if not self._chosen:
@@ -256,7 +258,7 @@ class EntryStory(ElectionStory):
         if placement.holders.pop(node, None) is not None or self._removed == (entry.at_us, node, slot):
             self._removed = entry.at_us, node, slot
             self._count_copies(placement)
-            self.tell(
+            self.describe(
                 code,
                 ACCEPT,
                 node,
@@ -280,7 +282,7 @@ class EntryStory(ElectionStory):
                 count = len(placement.replies | ({sent.dst} & placement.holders.keys()))
                 self.progress[DECIDE] = Progress(False, "replies", {"count": count, "needed": self.q2})
                 query = self.rule_before(self._commit_rule, sent.dst, entry)
-                self.tell(
+                self.describe(
                     "reply-arrived", DECIDE, sent.dst, query, sender=sent.src, ballot=plain(message.ballot)
                 )
 
@@ -296,7 +298,7 @@ class EntryStory(ElectionStory):
         if placement.mark == event.mark and not self._chosen:
             self._chosen, self.settled = event.slot, True
             self.progress[ACCEPT:LEARN] = Progress(True), Progress(True)
-            self.tell(
+            self.describe(
                 "chosen", DECIDE, event.node, query, weight=5, slot=event.slot, voters=list(event.voters)
             )
             self._count_learners()
@@ -306,7 +308,7 @@ class EntryStory(ElectionStory):
             if self._chosen in (0, event.slot):
                 self.progress[ACCEPT] = replace(self.progress[ACCEPT], done=False)
                 self.progress[DECIDE] = Progress(False, "lost")
-            self.tell(
+            self.describe(
                 code, DECIDE, event.node, query, weight=5, slot=event.slot, other={"commands": event.value}
             )
             self._update_finished()
@@ -333,7 +335,7 @@ class EntryStory(ElectionStory):
         where = {} if self.family == "raft" else {"slot": self._chosen}
         query = self.rule_before(f"{self.family}-learn", event.node, entry, **where)
         code = "learned" if isinstance(event, ValueApplied) else "learned-snapshot"
-        self.tell(code, LEARN, event.node, query, slot=self._chosen)
+        self.describe(code, LEARN, event.node, query, slot=self._chosen)
 
     @property
     def _learned(self) -> set[str]:

@@ -161,7 +161,7 @@ class Story:
         self.handlers: dict[type[Event], Callable[[Entry, Any], None]] = {}
         self._entries: dict[int, Entry] = {}
         self._note: _Note | None = None
-        self._told: set[bytes] = set()
+        self._described: set[bytes] = set()
 
     def add_instant(self, entries: Sequence[Entry]) -> None:
         """Read the entries of one instant or command, after which `world` has not advanced. Adds at most one step."""
@@ -185,13 +185,13 @@ class Story:
         elif type(event) is MessageDelivered and event.id in self.messages:
             self.on_delivered(entry, self.messages[event.id])
         elif isinstance(event, _INTERFERENCE) and event.id in self.messages:
-            self.tell_event(entry, event.src, event.dst)
+            self.describe_event(entry, event.src, event.dst)
         elif type(event) is CommandTaken:
-            self._told.clear()
+            self._described.clear()
         elif self.steps and tag in FAULT_TAGS and not self.settled:
-            self.tell_event(entry)
+            self.describe_event(entry)
         elif self.steps and tag in NODE_TAGS and self.depends_on(node := getattr(event, "node", "")):
-            self.tell_event(entry, node)
+            self.describe_event(entry, node)
         if handler := self.handlers.get(type(event)):
             handler(entry, event)
 
@@ -204,7 +204,7 @@ class Story:
         is_copy = cause is not None and type(cause.event) in (CommandTaken, MessageSent)
         if is_copy and any(one.message is message and one.dst == sent.dst for one in self.messages.values()):
             self.messages[event.id] = sent
-            self.tell("duplicated", None, sent.src, kind=event.kind, to=sent.dst)
+            self.describe("duplicated", None, sent.src, kind=event.kind, to=sent.dst)
         elif self.on_sent(entry, sent):
             self.messages[event.id] = sent
 
@@ -219,7 +219,7 @@ class Story:
         """Return whether a fault of this machine affects what happens next."""
         raise NotImplementedError
 
-    def tell(
+    def describe(
         self,
         code: str,
         phase: int | None,
@@ -234,7 +234,7 @@ class Story:
         """
         self._offer(_Note(code, {"node": node, **fields}, phase, (node,), query, weight))
 
-    def tell_event(self, entry: Entry, *nodes: str, phase: int | None = None, weight: int = 1) -> None:
+    def describe_event(self, entry: Entry, *nodes: str, phase: int | None = None, weight: int = 1) -> None:
         """Describe this instant by an event's own message."""
         event = entry.event
         fields = {name: getattr(event, name) for name in event.__struct_fields__ if name not in _VARYING}
@@ -248,9 +248,9 @@ class Story:
 
     def _offer(self, note: _Note) -> None:
         key = msgspec.json.encode((note.code, note.fields))
-        if key not in self._told and (self._note is None or note.weight > self._note.weight):
+        if key not in self._described and (self._note is None or note.weight > self._note.weight):
             self._note = note
-        self._told.add(key)
+        self._described.add(key)
 
     def cause_of(self, entry: Entry) -> Entry | None:
         """Return an entry's cause, unless that precedes the story."""

@@ -86,13 +86,13 @@ class TaskStory(Story):
         api = api_process(host_of(self.world))
         if entry.seq == self._command and api is not None:
             self._owners = {_uid_in(op) for op, seq in api.open_operations() if seq == entry.seq} - {None}
-            self.tell("submitted", SUBMIT, api.node)
+            self.describe("submitted", SUBMIT, api.node)
 
     def _on_failed(self, entry: Entry, event: SubmissionFailed) -> None:
         if event.command == self._command:
             self.progress[SUBMIT] = Progress(False, "failed")
             self.settled = self.finished = True
-            self.tell_event(entry, event.node, phase=SUBMIT)
+            self.describe_event(entry, event.node, phase=SUBMIT)
 
     def _names_pod(self, labels: Iterable[Any]) -> bool:
         names = (self.pod, self.pod.removeprefix("default/"))
@@ -110,9 +110,9 @@ class TaskStory(Story):
                 return False
             label = message.request.op.label()
             if label[0] == "status":
-                self.tell("reporting", REPORT, sent.src, state=label[2], to=sent.dst)
+                self.describe("reporting", REPORT, sent.src, state=label[2], to=sent.dst)
             elif not self.has_description:
-                self.tell("submission-retried", SUBMIT, sent.src, to=sent.dst)
+                self.describe("submission-retried", SUBMIT, sent.src, to=sent.dst)
             return True
         for slot, value, _ in proposals_in(message):
             if any(self._concerns(request.op) for request in value):
@@ -134,7 +134,7 @@ class TaskStory(Story):
                 if label[0] == "bind" and event.mark not in self._picked:
                     self._picked.add(event.mark)
                     target, leader = str(label[2]), event.ballot.node
-                    self.tell(
+                    self.describe(
                         "picked", SCHEDULE, leader, self._scheduling(target), target=target, slot=event.slot
                     )
 
@@ -146,7 +146,7 @@ class TaskStory(Story):
         uid, owners = metadata.get("uid"), [one.get("uid") for one in metadata.get("ownerReferences", ())]
         if event.kind != "Pod":
             if not self.pod and uid in self._owners:
-                self.tell("object-stored", SUBMIT, "", kind=event.kind)
+                self.describe("object-stored", SUBMIT, "", kind=event.kind)
             elif not self.pod and not self._owners.isdisjoint(owners):
                 self._owners.add(uid)
             return
@@ -166,14 +166,14 @@ class TaskStory(Story):
         self._node, self._phase = event.object["spec"].get("nodeName", ""), "Pending"
         self._replaces, self._queued_us, self.settled = None, entry.at_us, False
         self.progress[:] = Progress(True), Progress(bool(self._node)), Progress(), Progress()
-        self.tell("pinned" if self._node else code, SUBMIT, self._node, weight=2)
+        self.describe("pinned" if self._node else code, SUBMIT, self._node, weight=2)
 
     def _on_status(self, phase: str) -> None:
         if phase == self._phase:
             return
         self._phase, self.settled = phase, True
         self.progress[REPORT] = Progress(True, "state", {"state": phase})
-        self.tell("reported", REPORT, self._node, state=phase)
+        self.describe("reported", REPORT, self._node, state=phase)
         if phase == "Failed":
             self._replaces = self._role
         self.finished = phase == "Succeeded" or (phase == "Failed" and self._role is None)
@@ -181,36 +181,38 @@ class TaskStory(Story):
     def _on_deleted(self, entry: Entry, event: ObjectDeleted) -> None:
         if event.kind == "Pod" and f"{event.namespace}/{event.name}" == self.pod:
             self._replaces, self.settled, self.finished = self._role, True, self._role is None
-            self.tell("deleted", None, self._node)
+            self.describe("deleted", None, self._node)
 
     def _on_bound(self, entry: Entry, event: PodBound) -> None:
         if event.pod == self.pod:
             self._node, self.slots[event.slot] = event.node, None
             self.progress[SCHEDULE] = Progress(True, "node", {"node": event.node})
-            self.tell("bound", SCHEDULE, event.node, self._scheduling(event.node), weight=2, slot=event.slot)
+            self.describe(
+                "bound", SCHEDULE, event.node, self._scheduling(event.node), weight=2, slot=event.slot
+            )
 
     def _on_unschedulable(self, entry: Entry, event: PodUnschedulable) -> None:
         if event.pod == self.pod:
             self.settled = True
             self.progress[SCHEDULE] = Progress(False, "unschedulable")
-            self.tell("unschedulable", SCHEDULE, "", self._scheduling(""), message=event.message)
+            self.describe("unschedulable", SCHEDULE, "", self._scheduling(""), message=event.message)
 
     def _on_started(self, entry: Entry, event: ContainerStarted) -> None:
         if event.pod == self.pod:
             self.progress[RUN] = Progress(True)
-            self.tell("restarted" if event.restarts else "started", RUN, event.node, weight=2)
+            self.describe("restarted" if event.restarts else "started", RUN, event.node, weight=2)
 
     def _on_pod_event(self, entry: Entry, event: Any) -> None:
         if event.pod == self.pod:
             if type(event) is PodEvicted:
                 self._replaces = self._role
-            self.tell_event(entry, event.node, phase=RUN, weight=2)
+            self.describe_event(entry, event.node, phase=RUN, weight=2)
 
     def _on_cluster_event(
         self, entry: Entry, event: NodeUnreachable | LeaderReady | LeaderSteppedDown
     ) -> None:
         if self.steps and self.depends_on(event.node):
-            self.tell_event(entry, event.node)
+            self.describe_event(entry, event.node)
 
 
 def _uid_in(op: Any) -> str | None:

@@ -13,7 +13,7 @@ Next and Back.
   import RuleCard from './RuleCard.svelte';
   import { phasesOf, reasonOf, sentenceOf, titleOf } from './scene';
 
-  /** The strip has a band of its own. */
+  /** Add padding and a border, for layouts that provide none. */
   let { padded = false }: { padded?: boolean } = $props();
   const app = useApp();
   const text = (code: string, fields: FieldsOf = {}): string => formatMessage('follow', code, fields);
@@ -203,7 +203,7 @@ Next and Back.
   .sentence span {
     color: var(--ink-2);
   }
-  /* Beside a lesson's text and on small screens, the phases have a row of their own. */
+  /* In lessons and on small screens, the phases get a separate row. */
   .padded.stepping ol {
     grid-area: 2 / 1 / auto / -1;
     margin-top: 0.2em;

@@ -49,6 +49,8 @@ class Following {
   #query: Query = {};
   #run = '';
   #request: Promise<void> | undefined;
+  /** The run's time at the last request. */
+  #requestedUs = -1;
   /** The position up to which the log has been searched for commands. */
   #scannedSeq = -1;
   /** The first command that the story does not take into account. */
@@ -106,6 +108,7 @@ class Following {
 
   #refresh(app: AppState): Promise<void> {
     this.#scannedSeq = app.timeline.headSeq;
+    this.#requestedUs = app.timeline.headUs;
     const isWanted = ({ replayed }: FollowedModel): boolean => {
       if (this.#request === request) this.replayed = replayed / Math.max(replayed, app.timeline.headSeq, 1);
       return this.#request === request;
@@ -132,22 +135,23 @@ class Following {
     if (app.accepted !== this.#offered) this.#onAccepted(app, (this.#offered = app.accepted));
     const { story } = this;
     if (story === null) return;
-    const { live, playing, cursorSeq, headSeq, headUs } = app.timeline;
+    const { live, playing, cursorSeq, headSeq } = app.timeline;
     const command = this.#nextCommand(app, story.last_command);
     if (command !== undefined) this.#invalidate(app, command);
-    else if (
-      story.state === 'open' &&
-      headUs > story.until_us - MARGIN_US &&
-      this.#request === undefined &&
-      playing
-    )
-      void this.#refresh(app);
+    else if (this.#needsMore(app, story)) void this.#refresh(app);
     if (!live || cursorSeq >= this.#targetSeq) this.#targetSeq = -1;
     const position = Math.max(cursorSeq, Math.min(this.#targetSeq, headSeq));
     this.index = story.steps.findLastIndex(({ seq }) => seq <= position && seq < this.#staleSeq);
     if (live && playing) this.stepping = false;
     const nodes = this.stepping ? (this.step?.nodes ?? []) : null;
     if (nodes?.join() !== app.spotlight?.join()) app.spotlight = nodes;
+  }
+
+  /** Return whether the run has advanced so far that the server should look ahead again. */
+  #needsMore({ timeline }: AppState, { state, until_us, steps }: FollowedModel): boolean {
+    if (state !== 'open' || this.#request !== undefined || timeline.headUs === this.#requestedUs)
+      return false;
+    return timeline.playing ? timeline.headUs > until_us - MARGIN_US : this.index === steps.length - 1;
   }
 
   /** Have the server start its worker and catch up with the run, because the user is about to act. */
