@@ -83,6 +83,14 @@ def test_a_minoritys_futile_elections_are_one_step_each(scenario):
     assert len(steps) < 40
 
 
+def test_other_elections_complete_no_phase_of_a_write_that_never_arrived():
+    run = FollowedRun("explore")
+    run.do("partition", groups=[["s1"], ["s2", "s3", "s4", "s5", "w1"]])
+    followed = run.follow(command=write(run, via="s1"))
+    assert in_order(followed, "message-dropped", "elected", "gave-up")
+    assert not any(phase.done for step in followed.steps for phase in step.progress)
+
+
 @BOTH
 def test_a_new_leader_completes_a_write_that_a_majority_stored(scenario):
     run = FollowedRun(scenario)

@@ -47,6 +47,8 @@ class ElectionStory(Story):
         self.candidate = candidate
         self.family = "raft" if world.scenario.protocol == "raft" else "paxos"
         self.ballot = ZERO
+        # Another subject's phases do not advance with the elections that happen to it.
+        self._phases = self.progress if candidate else list(self.progress)
         self.grants: dict[Ballot, dict[str, bool]] = {}
         self._refusals: dict[Ballot, set[str]] = {}
         self._prevote_refusals: set[str] = set()
@@ -100,7 +102,7 @@ class ElectionStory(Story):
         elif self._follows(event.node):
             self.ballot = event.ballot
             self.grants[event.ballot] = {}
-            self.progress[:ACCEPT] = Progress(), Progress()
+            self._phases[:ACCEPT] = Progress(), Progress()
             self.describe("campaign", PREPARE, event.node, weight=3, ballot=plain(event.ballot))
         elif self.steps and not self.settled:
             self.describe_event(entry, event.node)
@@ -129,7 +131,7 @@ class ElectionStory(Story):
 
     def _on_request_sent(self, sent: Sent, ballot: Ballot) -> None:
         is_first = not any(one.message == sent.message for one in self.messages.values())
-        self.progress[PREPARE] = Progress(True)
+        self._phases[PREPARE] = Progress(True)
         # In the log protocols, a candidate's own vote is on its disk before it asks the others.
         if not isinstance(sent.message, decree.Prepare):
             self._count(ballot, sent.src, True)
@@ -141,7 +143,7 @@ class ElectionStory(Story):
         grants = self.grants.get(ballot)
         if grants is not None:
             grants[voter] = granted or grants.get(voter, False)
-            self.progress[PROMISE] = Progress(
+            self._phases[PROMISE] = Progress(
                 False, "votes", {"count": sum(grants.values()), "needed": self.q1}
             )
 
@@ -170,7 +172,7 @@ class ElectionStory(Story):
             self.describe("refusal-arrived", PROMISE, sent.dst, sender=sent.src, ballot=plain(ballot))
 
     def _lose(self, code: str, phase: int, node: str, **fields: Any) -> None:
-        self.progress[phase] = Progress(False, "failed")
+        self._phases[phase] = Progress(False, "failed")
         self.settled = node == self.candidate
         self.describe(code, phase, node, weight=4, **fields)
 
@@ -188,7 +190,7 @@ class ElectionStory(Story):
         """Record that a candidate has a quorum."""
         del self.grants[ballot]
         self.ballot = ballot
-        self.progress[:ACCEPT] = Progress(True), Progress(True)
+        self._phases[:ACCEPT] = Progress(True), Progress(True)
         query = RuleQuery(f"{self.family}-elect", node, entry.at_us, where={"holds": True})
         self.describe("elected", PROMISE, node, query, weight=3, ballot=plain(ballot))
 

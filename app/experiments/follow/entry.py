@@ -156,7 +156,7 @@ class EntryStory(ElectionStory):
 
     def _propose(self, placement: Placement, ballot: Ballot) -> None:
         placement.ballot, placement.replies = ballot, set()
-        if ballot != self.ballot:
+        if ballot != self.ballot or not self.candidate:
             self.progress[:ACCEPT] = [Progress(True, "at-election", {"ballot": plain(ballot)})] * ACCEPT
 
     def on_sent(self, entry: Entry, sent: Sent) -> bool:
@@ -335,6 +335,9 @@ class EntryStory(ElectionStory):
         where = {} if self.family == "raft" else {"slot": self._chosen}
         query = self.rule_before(f"{self.family}-learn", event.node, entry, **where)
         code = "learned" if isinstance(event, ValueApplied) else "learned-snapshot"
+        is_stored = event.node in self._placements[self._chosen].holders
+        if code == "learned" and self.family == "raft" and not is_stored:
+            code = "learned-while-writing"
         self.describe(code, LEARN, event.node, query, slot=self._chosen)
 
     @property

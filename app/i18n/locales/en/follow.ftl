@@ -78,8 +78,8 @@ follow-prevote-granted = { $node } would vote for { $to }.
 follow-prevote-refused = { $node } would not vote for { $to }.
 follow-prevote-lost = Too many replicas refused { $node }'s pre-vote, so it starts no election.
 follow-prevote-ended = { $node } hears from the leader { $leader }, and abandons its pre-vote.
-follow-paxos-campaign = { $node } starts phase 1 with ballot { ROUND($ballot) }.
-follow-raft-campaign = { $node } becomes a candidate in term { ROUND($ballot) }.
+follow-paxos-campaign = { $node } chooses the new ballot { ROUND($ballot) }, and starts saving it to its disk.
+follow-raft-campaign = { $node } becomes a candidate, and starts saving the new term { ROUND($ballot) } to its disk.
 follow-paxos-asked = { $node } has saved ballot { ROUND($ballot) }, and sends prepare to the acceptors.
 follow-raft-asked = { $node } has voted for itself, and sends RequestVote to the others.
 follow-paxos-asked-again = { $node } sends prepare again to those that have not promised.
@@ -105,8 +105,8 @@ follow-raft-elected = { $node } becomes the leader of term { ROUND($ballot) }.
 
 ## Replication
 
-follow-paxos-proposed = { $node } puts { $value } in slot { $slot }, and sends accept to the others.
-follow-raft-proposed = { $node } appends { $value } at index { $slot }, and sends AppendEntries to the others.
+follow-paxos-proposed = { $node } proposes { $value } for slot { $slot }, and sends accept to the others.
+follow-raft-proposed = { $node } gives { $value } index { $slot }, and sends AppendEntries to the others.
 follow-paxos-adopted = The new leader { $node } finds { $value } in slot { $slot }, and proposes it again with ballot { ROUND($ballot) }.
 follow-raft-adopted = { $node }, the leader of term { ROUND($ballot) }, has { $value } in its log and sends it on.
 follow-paxos-adopted-other = { $node } has enough promises, but must propose { $other } instead of { $value }.
@@ -135,12 +135,13 @@ follow-paxos-learned = { $log ->
    *[no] { $node } learns the chosen value, and saves it.
   }
 follow-raft-learned = { $node } learns that { $value } is committed, and applies it.
+follow-learned-while-writing = { $node } learns that { $value } is committed, and applies it while its own copy is still being written to disk.
 follow-learned-snapshot = { $node } receives a snapshot that includes { $value }.
 
 ## Tasks
 
 follow-submitted = The API server receives the task, and passes it to the storage nodes.
-follow-submission-retried = The API server sends the task to { $to }.
+follow-submission-retried = The API server has not reached a working leader yet, and tries { $to }.
 follow-object-stored = The storage nodes have committed the task's { $kind }. Its controller creates a pod next.
 follow-queued = { $value } is committed to the log, and joins the scheduler's queue.
 follow-pinned = { $value } is committed to the log. It names { $node }, so it skips the scheduler.

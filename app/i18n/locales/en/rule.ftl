@@ -61,7 +61,7 @@ rule-paxos-prevote-1-no = A replica refuses while it has a working leader, or if
 
 rule-raft-vote-on = on RequestVote(term, lastLogTerm, lastLogIndex):
 rule-raft-vote-1 = if I may still vote in this term
-rule-raft-vote-1-values = term { $term }; mine { $currentTerm }, votedFor { $votedFor }
+rule-raft-vote-1-values = term { $term }; was in term { $currentTerm }, vote { $votedFor }
 rule-raft-vote-2 = and its log is as up to date (term, index):
 rule-raft-vote-2-values = ({ $lastLogTerm }, { $lastLogIndex }) ≥ ({ $ownTerm }, { $ownIndex })
 rule-raft-vote-then = save the vote; reply granted

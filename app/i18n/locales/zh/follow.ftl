@@ -78,8 +78,8 @@ follow-prevote-granted = { $node } 愿意投票给 { $to }。
 follow-prevote-refused = { $node } 不愿投票给 { $to }。
 follow-prevote-lost = 太多副本拒绝了 { $node } 的预投票，所以它不会发起选举。
 follow-prevote-ended = { $node } 收到领导者 { $leader } 的消息，放弃了预投票。
-follow-paxos-campaign = { $node } 以提案编号 { ROUND($ballot) } 开始第一阶段。
-follow-raft-campaign = { $node } 成为任期 { ROUND($ballot) } 的候选人。
+follow-paxos-campaign = { $node } 选择新的提案编号 { ROUND($ballot) }，开始把它写入磁盘。
+follow-raft-campaign = { $node } 成为候选人，开始把新任期 { ROUND($ballot) } 写入磁盘。
 follow-paxos-asked = { $node } 已保存提案编号 { ROUND($ballot) }，向接受者发送准备请求。
 follow-raft-asked = { $node } 已投票给自己，向其他副本发送 RequestVote。
 follow-paxos-asked-again = { $node } 向尚未承诺的接受者重发准备请求。
@@ -105,8 +105,8 @@ follow-raft-elected = { $node } 成为任期 { ROUND($ballot) } 的领导者。
 
 ## Replication
 
-follow-paxos-proposed = { $node } 把 { $value } 放入槽位 { $slot }，向其他副本发送接受请求。
-follow-raft-proposed = { $node } 把 { $value } 追加到索引 { $slot }，向其他副本发送 AppendEntries。
+follow-paxos-proposed = { $node } 为槽位 { $slot } 提议 { $value }，向其他副本发送接受请求。
+follow-raft-proposed = { $node } 为 { $value } 分配索引 { $slot }，向其他副本发送 AppendEntries。
 follow-paxos-adopted = 新领导者 { $node } 在槽位 { $slot } 发现 { $value }，以提案编号 { ROUND($ballot) } 再次提议它。
 follow-raft-adopted = 任期 { ROUND($ballot) } 的领导者 { $node } 的日志中有 { $value }，于是继续复制它。
 follow-paxos-adopted-other = { $node } 得到了足够的承诺，但必须提议 { $other }，而不是 { $value }。
@@ -135,12 +135,13 @@ follow-paxos-learned = { $log ->
    *[no] { $node } 得知被选定的值，并保存它。
   }
 follow-raft-learned = { $node } 得知 { $value } 已提交，并应用它。
+follow-learned-while-writing = { $node } 得知 { $value } 已提交并应用它，此时它自己的那一份还在写入磁盘。
 follow-learned-snapshot = { $node } 收到包含 { $value } 的快照。
 
 ## Tasks
 
 follow-submitted = API 服务器收到任务，把它交给存储节点。
-follow-submission-retried = API 服务器把任务发给 { $to }。
+follow-submission-retried = API 服务器还没有联系到可用的领导者，于是尝试 { $to }。
 follow-object-stored = 存储节点已提交该任务的 { $kind }。接下来由它的控制器创建 Pod。
 follow-queued = { $value } 已提交到日志，进入调度队列。
 follow-pinned = { $value } 已提交到日志。它指定了 { $node }，因此不经过调度器。

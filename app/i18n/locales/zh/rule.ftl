@@ -61,7 +61,7 @@ rule-paxos-prevote-1-no = 领导者仍在工作或提案编号太低时，副本
 
 rule-raft-vote-on = 收到 RequestVote(term, lastLogTerm, lastLogIndex)：
 rule-raft-vote-1 = 如果我在该任期还能投票
-rule-raft-vote-1-values = 任期 { $term }；我的任期 { $currentTerm }，votedFor { $votedFor }
+rule-raft-vote-1-values = 任期 { $term }；原任期 { $currentTerm }，当时投给 { $votedFor }
 rule-raft-vote-2 = 且它的日志至少一样新（任期，索引）：
 rule-raft-vote-2-values = ({ $lastLogTerm }, { $lastLogIndex }) ≥ ({ $ownTerm }, { $ownIndex })
 rule-raft-vote-then = 保存投票；回复同意
