@@ -234,7 +234,7 @@ def test_interfering_at_an_earlier_step_continues_in_a_branch(page: Page, server
     user.write()
     user.step_through()
     user.next_until("proposed")
-    page.keyboard.press("ArrowRight")
+    page.keyboard.press("PageDown")
     expect(user.sentence).to_have_attribute("data-step", "stored")
     page.keyboard.press("ArrowLeft")
     expect(user.sentence).to_have_attribute("data-step", "proposed")

@@ -5,6 +5,7 @@ Next and Back.
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { formatMessage, type FieldsOf } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { keys } from '../page/keys.svelte';
@@ -16,6 +17,7 @@ Next and Back.
   /** Add padding and a border, for layouts that provide none. */
   let { padded = false }: { padded?: boolean } = $props();
   const app = useApp();
+  const narrow = new MediaQuery('max-width: 700px');
   const text = (code: string, fields: FieldsOf = {}): string => formatMessage('follow', code, fields);
   const { story, step, stepping, index } = $derived(following);
   const title = $derived((app.kind('task-number'), story ? titleOf(app.timeline.state, story, step) : ''));
@@ -23,13 +25,13 @@ Next and Back.
   const hasNext = $derived((void app.tick, following.hasNext(app)));
   const sentence = $derived((void title, story && step ? sentenceOf(app.timeline.state, story, step) : ''));
   const ending = $derived(
-    story === null || hasNext
+    story === null || following.stale || hasNext
       ? ''
       : text(index < story.steps.length - 1 ? 'end-waiting' : `end-${story.state}`),
   );
 
   $effect(() => {
-    void [app.tick, app.accepted];
+    void [app.tick, app.accepted, app.stallReason];
     untrack(() => following.sync(app));
   });
 
@@ -39,14 +41,20 @@ Next and Back.
 
   onMount(() => {
     const options = { group: 'time', first: true, when: () => following.stepping } as const;
-    return keys.add([
-      { key: 'ArrowRight', label: text('key-next'), run: () => void following.move(app, 1), ...options },
-      { key: 'ArrowLeft', label: text('key-back'), run: () => void following.move(app, -1), ...options },
-    ]);
+    // A presenter's clicker sends PageDown and PageUp.
+    const moves = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 } as const;
+    return keys.add(
+      Object.entries(moves).map(([key, by]) => ({
+        key,
+        label: text(by > 0 ? 'key-next' : 'key-back'),
+        run: () => void following.move(app, by),
+        ...options,
+      })),
+    );
   });
 
   async function close(): Promise<void> {
-    if (stepping) await following.play(app);
+    if (stepping) await following.play(app, following.wasPlaying);
     following.close(app);
   }
 </script>
@@ -64,7 +72,7 @@ Next and Back.
         {following.problem || text('loading', { done_ppm: Math.floor(following.replayed * 100) * 10_000 })}
       </p>
     {:else}
-      <h2 class="title" {title}>{stepping ? text('title', { subject: title }) : title}</h2>
+      <h2 class="title" {title}>{stepping && !narrow.current ? text('title', { subject: title }) : title}</h2>
       <ol>
         {#each phases as { name, note, done, current, failed, election }, at (at)}
           <li class:current class:done class:failed aria-current={current ? 'step' : undefined} title={note}>
@@ -84,7 +92,7 @@ Next and Back.
         <button class="big-button next" disabled={!hasNext} onclick={() => following.move(app, 1)}>
           {text('next')} ›
         </button>
-        <button class="big-button" onclick={() => following.play(app)}>{text('play')}</button>
+        <button class="big-button" onclick={() => following.play(app, true)}>{text('play')}</button>
       {:else if story?.steps.length}
         <button class="big-button next" onclick={() => following.goTo(app, 0)}>{text('step-through')}</button>
       {/if}
@@ -93,7 +101,7 @@ Next and Back.
     {#if stepping}
       <p class="sentence" aria-live="polite" data-step={step?.code ?? ''} data-step-number={index + 1}>
         {#if step}<b>{sentence}</b> {reasonOf(app.timeline.state, step.rule)}
-        {:else if story}{text('not-begun')}{/if}
+        {:else if story && !following.stale}{text('not-begun')}{/if}
         <span>{ending}</span>
       </p>
       {#if following.cards === 0}<div class="card"><RuleCard inStrip /></div>{/if}

@@ -46,6 +46,9 @@ class Following {
   cards = $state(0);
   step: FollowedStep | undefined = $derived(this.story?.steps[this.index]);
 
+  /** Whether the run was playing when the user began to step. */
+  wasPlaying = false;
+
   #query: Query = {};
   #run = '';
   #request: Promise<void> | undefined;
@@ -54,7 +57,7 @@ class Following {
   /** The position up to which the log has been searched for commands. */
   #scannedSeq = -1;
   /** The first command that the story does not take into account. */
-  #staleSeq = Infinity;
+  #staleSeq = $state(Infinity);
   /** The step to which the run was asked to advance. The picture takes a moment to get there. */
   #targetSeq = -1;
   /** Where a recording was when the user began to step. */
@@ -73,6 +76,11 @@ class Following {
       pod: new Set([step.pod]),
     };
   });
+
+  /** Whether a command or a branch may have changed the steps, which are being requested again. */
+  get stale(): boolean {
+    return this.#staleSeq < Infinity;
+  }
 
   /** Return whether something on the stage is unrelated to the selected step. */
   dims(kind: 'node' | 'message' | 'slot' | 'pod', id: string | number): boolean {
@@ -130,7 +138,8 @@ class Following {
 
   /** Keep up with the cursor, the run and its commands. Called whenever the page has changed. */
   sync(app: AppState): void {
-    if (!app.loaded || app.meta === null) return;
+    // While a branch is being rebuilt, its cursor is still in the distant past.
+    if (!app.loaded || app.meta === null || app.stallReason !== '') return;
     if (this.active && app.meta.run !== this.#run) this.#changeRun(app, app.meta.run, app.meta.parent);
     if (app.accepted !== this.#offered) this.#onAccepted(app, (this.#offered = app.accepted));
     const { story } = this;
@@ -206,7 +215,7 @@ class Following {
 
   /** Move by one step. A command may have changed what follows, so wait for the steps that take it into account. */
   async move(app: AppState, by: 1 | -1): Promise<void> {
-    while (this.#request !== undefined && this.#staleSeq < Infinity) await this.#request;
+    while (this.#request !== undefined && this.stale) await this.#request;
     const requested = this.story?.steps.findIndex(({ seq }) => seq === this.#targetSeq) ?? -1;
     await this.goTo(app, Math.max(this.index, requested) + by);
   }
@@ -216,7 +225,7 @@ class Following {
     const step = this.story?.steps[index];
     const { timeline } = app;
     if (step === undefined) return;
-    if (!this.stepping) this.#homeUs = timeline.nowUs;
+    if (!this.stepping) [this.#homeUs, this.wasPlaying] = [timeline.nowUs, timeline.playing];
     timeline.replay(false);
     if (step.seq <= timeline.headSeq) {
       if (timeline.playing && mayAdvance(app)) void app.pace({ playing: false });
@@ -230,12 +239,12 @@ class Following {
     this.sync(app);
   }
 
-  /** Stop stepping. A live run plays on from its end, and a recording returns to where it was. */
-  async play(app: AppState): Promise<void> {
+  /** Stop stepping. A live run returns to its end, and a recording returns to where it was. */
+  async play(app: AppState, playing: boolean): Promise<void> {
     this.stepping = false;
     app.spotlight = null;
     await app.seek(() => (isRecorded(app) ? app.timeline.seekUs(this.#homeUs) : app.timeline.goLive()));
-    if (mayAdvance(app)) await app.pace({ playing: true });
+    if (playing && mayAdvance(app)) await app.pace({ playing });
   }
 }
 

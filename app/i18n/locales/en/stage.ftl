@@ -9,7 +9,7 @@ stage-paxos-round = ballot { $round }
 stage-raft-round = term { $round }
 stage-reaches = group of { $count }/{ $all }
 stage-one-way = one-way links
-stage-time-out = Time out now
+stage-time-out = Time out now (run for leader)
 stage-follow-election = Follow its election
 stage-isolate-zone = Isolate zone { $zone }
 stage-pre-vote = Pre-vote is on: a timeout starts no election while a majority still hears from { $leader }.
@@ -32,6 +32,7 @@ stage-request = Key and value, such as x=7
 stage-write = Write
 stage-read = Read
 stage-via = Send to
+stage-via-unreachable = { $node } (unreachable)
 stage-via-any = any replica, with retries
 
 ## Messages

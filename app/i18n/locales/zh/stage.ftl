@@ -9,7 +9,7 @@ stage-paxos-round = 编号 { $round }
 stage-raft-round = 任期 { $round }
 stage-reaches = 连通 { $count }/{ $all }
 stage-one-way = 仅单向连通
-stage-time-out = 立即超时
+stage-time-out = 立即超时（竞选领导者）
 stage-follow-election = 跟踪它的选举
 stage-isolate-zone = 隔离可用区 { $zone }
 stage-pre-vote = 预投票已开启：只要多数副本仍能收到 { $leader } 的消息，超时就不会发起选举。
@@ -32,6 +32,7 @@ stage-request = 键和值，例如 x=7
 stage-write = 写入
 stage-read = 读取
 stage-via = 发送给
+stage-via-unreachable = { $node }（不可达）
 stage-via-any = 任一副本，失败时重试
 
 ## Messages

@@ -9,7 +9,7 @@ A client's next request. Enter writes "x=7" and reads "x".
 <script lang="ts">
   import { untrack } from 'svelte';
   import { formatMessage } from '../../i18n';
-  import { nodesOf } from '../../model/state';
+  import { canReach, nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
   import { allows, parseRequest } from './commands';
   import { reachedLeader } from './replica_facts';
@@ -28,6 +28,9 @@ A client's next request. Enter writes "x=7" and reads "x".
   const { key, value } = $derived(parseRequest(typed));
   const canRead = $derived(app.canAct && key !== '');
   const canWrite = $derived(canRead && Boolean(value) && allows(app, 'put-key'));
+
+  const optionOf = (node: string): string =>
+    canReach(app.timeline.state, client, node) ? node : formatMessage('stage', 'via-unreachable', { node });
 
   function send(request: { type: string; value?: string | undefined }): void {
     lastTyped = typed;
@@ -66,7 +69,7 @@ A client's next request. Enter writes "x=7" and reads "x".
     {stage('via')}
     <select bind:value={via} disabled={!app.canAct}>
       <option value="">{stage('via-any')}</option>
-      {#each nodesOf(app.timeline.state, 'storage') as node (node)}<option>{node}</option>{/each}
+      {#each nodesOf(app.timeline.state, 'storage') as node (node)}<option>{optionOf(node)}</option>{/each}
     </select>
   </label>
 </div>

@@ -336,7 +336,7 @@ machines. The Network button's menu does the same without gestures.
     onclick={() => (menu ? close('outside') : open({ kind: 'network' }, { anchor: button }))}
     data-off-slides
   >
-    <Icon name={faults.some(({ nodes }) => nodes.length === 0) ? 'warning' : 'scissors'} size={16 * unit} />
+    {#if faults.some(({ nodes }) => nodes.length === 0)}<Icon name="warning" size={16 * unit} />{/if}
     {formatMessage('stage', 'network')}
   </button>
 {/if}

@@ -120,6 +120,15 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     const [row, column] = nextCell(scene.rows, from, event.key) ?? from;
     event.currentTarget.closest('tbody')?.rows[row]?.cells[column + 1]?.querySelector('button')?.focus();
   }
+
+  // With many replicas the rows scroll, so show the one that acts in the followed step.
+  $effect(() => {
+    const row = app.spotlight?.[0] && document.querySelector(`[data-log="${CSS.escape(app.spotlight[0])}"]`);
+    const box = row ? row.closest('.drawing') : null;
+    if (!row || box === null) return;
+    const [inner, outer] = [row.getBoundingClientRect(), box.getBoundingClientRect()];
+    box.scrollTop += Math.max(0, inner.bottom - outer.bottom) - Math.max(0, outer.top - inner.top);
+  });
 </script>
 
 <section

@@ -14,6 +14,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   import Ownership from '../../classroom/Ownership.svelte';
   import type { Demo } from '../../demos/demo';
   import { canPresent, demoPlayer } from '../../demos/player.svelte';
+  import { following } from '../../follow/following.svelte';
   import FollowStrip from '../../follow/FollowStrip.svelte';
   import { formatMessage, ui } from '../../i18n';
   import { course } from '../../lessons/course.svelte';
@@ -112,7 +113,7 @@ the stage. No text is under 18 px at 1920 x 1080.
     </div>
     <FollowStrip padded />
     {#if course.step?.look.panel === 'properties'}<Properties />{/if}
-    <div class="text" class:asked={host.poll?.state === 'open'}>
+    <div class="text" class:stepping={following.stepping} class:asked={host.poll?.state === 'open'}>
       {#if topic === 'pods'}<WorkloadFacts />{/if}
       <Narration />
       {#if !polling && !app.access?.in_class}<AudienceBoard />{/if}
@@ -179,6 +180,14 @@ the stage. No text is under 18 px at 1920 x 1080.
   }
   .following .top :global(nav > *) {
     display: none;
+  }
+  /* The followed step's sentence takes the place of the caption. */
+  main .text.stepping {
+    display: none;
+  }
+  main :global(.follow .sentence) {
+    min-height: 2.6em;
+    font-size: 1.35em;
   }
   footer {
     padding-bottom: var(--s-1);
