@@ -15,10 +15,6 @@ from app.consensus.log_events import (
     PrepareDeferred,
     PrevoteStarted,
 )
-from app.consensus.multipaxos import messages as paxos
-from app.consensus.raft import messages as raft
-from app.consensus.singledecree import messages as decree
-from app.consensus.singledecree.events import VoteAbandoned, VoteOpened
 from app.experiments.follow.messages import plain
 from app.experiments.follow.story import Progress, RuleQuery, Sent, Story, host_of
 from app.simulation.machine import UP
@@ -28,10 +24,8 @@ from app.world.world import World
 
 PREPARE, PROMISE, ACCEPT, DECIDE, LEARN = range(5)
 
-_REQUESTS = paxos.Prepare, decree.Prepare, raft.RequestVote
-_REPLIES = paxos.Promise, decree.Promise, raft.VoteReply, paxos.Nack, decree.Nack
-_PREVOTES = paxos.PreVote, raft.PreVote
-_PREVOTE_REPLIES = paxos.PreVoteReply, raft.PreVoteReply
+_REQUESTS = "prepare", "request-vote"
+_REPLIES = "promise", "vote", "nack"
 
 
 class ElectionStory(Story):
@@ -46,6 +40,7 @@ class ElectionStory(Story):
         super().__init__(world)
         self.candidate = candidate
         self.family = "raft" if world.scenario.protocol == "raft" else "paxos"
+        self.is_single = world.scenario.protocol == "singledecree"
         self.ballot = ZERO
         # Another subject's phases do not advance with the elections that happen to it.
         self._phases = self.progress if candidate else list(self.progress)
@@ -62,11 +57,11 @@ class ElectionStory(Story):
             ConfigurationInForce: self._on_configuration,
             PrevoteStarted: self._on_prevote,
             CampaignStarted: self._on_campaign,
-            VoteOpened: self._on_campaign,
+            "vote-opened": self._on_campaign,
             PrepareDeferred: self._on_deferred,
             LeaderElected: self._on_elected,
             CampaignFailed: self._on_failed,
-            VoteAbandoned: self._on_failed,
+            "vote-abandoned": self._on_failed,
             LeaderSteppedDown: self._on_stepped_down,
             LeaderBelieved: self._on_leader_believed,
         }
@@ -95,7 +90,7 @@ class ElectionStory(Story):
             self._prevote_refusals.clear()
             self.describe("prevote", PREPARE, event.node)
 
-    def _on_campaign(self, entry: Entry, event: CampaignStarted | VoteOpened) -> None:
+    def _on_campaign(self, entry: Entry, event: CampaignStarted) -> None:
         if self._follows(event.node) and not self.candidate and self._reachable(event.node) < self.q1:
             # It will do so again and again.
             self.describe("cannot-reach", None, event.node)
@@ -109,18 +104,18 @@ class ElectionStory(Story):
 
     def on_sent(self, entry: Entry, sent: Sent) -> bool:
         message: Any = sent.message
-        if isinstance(message, _PREVOTES):
+        if message.KIND == "prevote":
             return sent.src == self.candidate and not self.settled
-        if isinstance(message, _PREVOTE_REPLIES) and self.request_before(entry):
+        if message.KIND == "prevote-reply" and self.request_before(entry):
             code = "prevote-granted" if message.granted else "prevote-refused"
             query = self.rule_before(f"{self.family}-prevote", sent.src, entry)
             self.describe(code, PREPARE, sent.src, query, to=sent.dst)
             return True
-        if isinstance(message, _REQUESTS) and message.ballot in self.grants:
+        if message.KIND in _REQUESTS and message.ballot in self.grants:
             self._on_request_sent(sent, message.ballot)
             return True
         request = self.request_before(entry)
-        if not (isinstance(message, _REPLIES) and request and isinstance(request.message, _REQUESTS)):
+        if not (message.KIND in _REPLIES and request and request.message.KIND in _REQUESTS):
             return False
         granted = _is_granted(message)
         self._count(message.ballot, sent.src, granted)
@@ -133,7 +128,7 @@ class ElectionStory(Story):
         is_first = not any(one.message == sent.message for one in self.messages.values())
         self._phases[PREPARE] = Progress(True)
         # In the log protocols, a candidate's own vote is on its disk before it asks the others.
-        if not isinstance(sent.message, decree.Prepare):
+        if not self.is_single:
             self._count(ballot, sent.src, True)
         code = "asked" if is_first else "asked-again"
         if is_first or not self.has_description:
@@ -149,12 +144,12 @@ class ElectionStory(Story):
 
     def on_delivered(self, entry: Entry, sent: Sent) -> None:
         message: Any = sent.message
-        if isinstance(message, _PREVOTE_REPLIES) and not message.granted:
+        if message.KIND == "prevote-reply" and not message.granted:
             self._prevote_refusals.add(sent.src)
             if len(self._prevote_refusals) > len(self.members) - self.q1 and not self.grants:
                 self._lose("prevote-lost", PREPARE, sent.dst)
                 self.finished = True
-        elif isinstance(message, _REPLIES) and message.ballot in self.grants:
+        elif message.KIND in _REPLIES and message.ballot in self.grants:
             self._on_reply(entry, sent, message.ballot)
 
     def _on_reply(self, entry: Entry, sent: Sent, ballot: Ballot) -> None:
@@ -194,12 +189,12 @@ class ElectionStory(Story):
         query = RuleQuery(f"{self.family}-elect", node, entry.at_us, where={"holds": True})
         self.describe("elected", PROMISE, node, query, weight=3, ballot=plain(ballot))
 
-    def _on_failed(self, entry: Entry, event: CampaignFailed | VoteAbandoned) -> None:
+    def _on_failed(self, entry: Entry, event: CampaignFailed) -> None:
         is_followed = self.grants.pop(event.ballot, None) is not None
-        if type(event) is CampaignFailed and is_followed:
+        if is_followed and not self.is_single:
             self._lose(f"failed-{event.reason}", PROMISE, event.node, ballot=plain(event.ballot))
             self.finished = self.settled
-        elif type(event) is VoteAbandoned and self.steps and not self.settled:
+        elif self.is_single and self.steps and not self.settled:
             self.describe_event(entry, event.node, weight=2)
 
     def _on_stepped_down(self, entry: Entry, event: LeaderSteppedDown) -> None:
@@ -213,8 +208,4 @@ class ElectionStory(Story):
 
 
 def _is_granted(reply: Any) -> bool:
-    return (
-        reply.granted
-        if isinstance(reply, raft.VoteReply)
-        else not isinstance(reply, paxos.Nack | decree.Nack)
-    )
+    return bool(reply.granted if reply.KIND == "vote" else reply.KIND == "promise")

@@ -10,28 +10,21 @@ from msgspec.structs import replace
 from app.consensus.client import OperationEnded, OperationInvoked
 from app.consensus.events import ValueApplied, ValueChosen, VoteCast
 from app.consensus.log_events import ReadAsIs, ReadServed, StateReceived
-from app.consensus.multipaxos import messages as paxos
-from app.consensus.raft import messages as raft
-from app.consensus.raft.events import EntryStored, LogCut
-from app.consensus.singledecree import messages as decree
-from app.consensus.singledecree.events import ValueProposed
 from app.consensus.state import LeaderStarted
 from app.experiments.follow.election import ACCEPT, DECIDE, LEARN, ElectionStory
 from app.experiments.follow.messages import plain
 from app.experiments.follow.story import Progress, RuleQuery, Sent
-from app.vocabulary.base import Entry, Message
+from app.vocabulary.base import Entry
 from app.vocabulary.ids import ZERO, Ballot
 from app.vocabulary.replicated import ClientReply, ClientRequest, Value, label_of
 from app.world.world import World
 
 
-def proposals_in(message: Message) -> Iterator[tuple[int, Value, int]]:
+def proposals_in(message: Any) -> Iterator[tuple[int, Value, int]]:
     """Yield (slot, value, checksum) for each value that a message asks its receiver to store."""
-    if isinstance(message, paxos.Accept):
-        yield message.slot, message.value, message.mark
-    elif isinstance(message, decree.Accept):
-        yield 1, message.value, message.mark
-    elif isinstance(message, raft.AppendEntries):
+    if message.KIND == "accept":
+        yield getattr(message, "slot", 1), message.value, message.mark
+    elif message.KIND == "append":
         for one in message.entries:
             yield one.index, one.value, one.mark
 
@@ -71,16 +64,15 @@ class EntryStory(ElectionStory):
         self._removed = (-1, "", 0)
         memories = world.view().get("memory", {})
         self._applied: dict[str, int] = {node: one.get("applied", 0) for node, one in memories.items()}
-        self._is_single = world.scenario.protocol == "singledecree"
         self.handlers |= {
             OperationInvoked: self._on_invoked,
             OperationEnded: self._on_ended,
             ReadServed: self._on_read,
             ReadAsIs: self._on_read,
-            ValueProposed: self._on_value_proposed,
+            "value-proposed": self._on_value_proposed,
             VoteCast: self._on_stored,
-            EntryStored: self._on_stored,
-            LogCut: self._on_cut,
+            "entry-stored": self._on_stored,
+            "log-cut": self._on_cut,
             ValueChosen: self._on_chosen,
             ValueApplied: self._on_applied,
             StateReceived: self._on_applied,
@@ -130,14 +122,14 @@ class EntryStory(ElectionStory):
                 self.settled, self.finished = True, event.status != "unknown"
             self._update_finished()
 
-    def _on_value_proposed(self, entry: Entry, event: ValueProposed) -> None:
+    def _on_value_proposed(self, entry: Entry, event: Any) -> None:
         if event.node == self.candidate:
             self.subject["value"] = {"commands": event.value}
 
     # Proposing and storing
 
     def _is_subject(self, slot: int, value: Value, mark: int, ballot: Ballot) -> bool:
-        if self._is_single:
+        if self.is_single:
             return ballot.node == self.candidate
         return (slot, mark) == self._entry or any(
             self._is_request(one.client, one.number)
@@ -167,13 +159,13 @@ class EntryStory(ElectionStory):
             if self._is_subject(slot, value, mark, message.ballot):
                 self._on_proposal_sent(entry, sent, slot, self._place(slot, mark, label_of(value)), value)
                 return True
-        if isinstance(message, paxos.Commit | decree.Decision):
+        if message.KIND == "commit":
             return bool(self._chosen) and sent.dst not in self._learned
         request = self.request_before(entry)
         if request is None or not any(proposals_in(request.message)):
             return super().on_sent(entry, sent)
         if not _is_acknowledgement(message):
-            if not isinstance(message, paxos.Nack | decree.Nack | raft.Outdated | raft.AppendReply):
+            if message.KIND not in ("nack", "appended"):
                 return False
             self.describe("rejected", ACCEPT, sent.src, self._store_rule(sent.src, entry), to=sent.dst)
         return True
@@ -192,7 +184,7 @@ class EntryStory(ElectionStory):
         adoption = RuleQuery(
             "paxos-adopt", sent.src, entry.at_us, where={"slot": slot, "holds": True}, last=True
         )
-        if self._is_single:
+        if self.is_single:
             self.elect(entry, sent.src, ballot)
             if plain(value) != self.subject.get("value", plain(value)):
                 query = adoption._replace(from_us=self.steps[0].at_us)
@@ -209,10 +201,10 @@ class EntryStory(ElectionStory):
         if self.family == "paxos":
             return self.rule_before("paxos-accept", node, entry, **where)
         delivery = self.delivery_before(entry)
-        is_append = delivery is not None and getattr(delivery.event, "kind", "") == raft.AppendEntries.KIND
+        is_append = delivery is not None and getattr(delivery.event, "kind", "") == "append"
         return self.rule_before("raft-append", node, entry) if is_append else None
 
-    def _is_first_copy(self, entry: Entry, event: VoteCast | EntryStored) -> bool:
+    def _is_first_copy(self, entry: Entry, event: VoteCast) -> bool:
         """Return whether a leader stored the subject without sending it to anyone, as a single replica does."""
         if self._request is not None:
             request = self.request_before(entry)
@@ -222,7 +214,7 @@ class EntryStory(ElectionStory):
             bool(self.candidate) and first_entry in event.value
         )
 
-    def _on_stored(self, entry: Entry, event: VoteCast | EntryStored) -> None:
+    def _on_stored(self, entry: Entry, event: VoteCast) -> None:
         placement = self._placements.get(event.slot)
         if placement is None and self._is_first_copy(entry, event):
             placement = self._place(event.slot, event.mark, event.value)
@@ -247,7 +239,7 @@ class EntryStory(ElectionStory):
             count = ballots.count(max(ballots, default=ZERO))
             self.progress[ACCEPT] = Progress(count >= self.q2, "copies", {"count": count, "needed": self.q2})
 
-    def _on_cut(self, entry: Entry, event: LogCut) -> None:
+    def _on_cut(self, entry: Entry, event: Any) -> None:
         for slot in self._placements:
             if event.first <= slot <= event.last:
                 self._remove(entry, "removed", event.node, slot)
@@ -352,11 +344,11 @@ class EntryStory(ElectionStory):
 
     def _learners(self) -> tuple[str, ...]:
         return (
-            tuple(getattr(self.world.scenario.consensus, "learners", ())) if self._is_single else self.members
+            tuple(getattr(self.world.scenario.consensus, "learners", ())) if self.is_single else self.members
         )
 
     def _update_finished(self) -> None:
-        if self._waiting or not self._placements or (self._is_single and not self._chosen):
+        if self._waiting or not self._placements or (self.is_single and not self._chosen):
             return
         placements = self._placements.values()
         is_lost, is_stored = all(one.lost for one in placements), any(one.holders for one in placements)
@@ -364,7 +356,5 @@ class EntryStory(ElectionStory):
         self.finished = not is_stored if is_lost else self._learned.issuperset(self._learners())
 
 
-def _is_acknowledgement(message: Message) -> bool:
-    return isinstance(message, paxos.Accepted | decree.Accepted) or (
-        isinstance(message, raft.AppendReply) and message.matches
-    )
+def _is_acknowledgement(message: Any) -> bool:
+    return bool(message.matches if message.KIND == "appended" else message.KIND == "accepted")

@@ -7,12 +7,9 @@ from typing import Any
 
 import msgspec
 
-from app.consensus.multipaxos import messages as paxos
-from app.consensus.raft import messages as raft
-from app.consensus.singledecree import messages as decree
 from app.vocabulary.base import Message, Operation
 from app.vocabulary.ids import Ballot
-from app.vocabulary.replicated import ClientReply, ClientRequest, Request, label_of
+from app.vocabulary.replicated import Request, label_of
 
 TEXT_MAX = 200
 HIDDEN = frozenset({"mark", "incarnation", "sent_us", "asked_us", "all_applied", "opened"})
@@ -21,8 +18,8 @@ HIDDEN = frozenset({"mark", "incarnation", "sent_us", "asked_us", "all_applied",
 _NAMES = {"chosen_to": "chosenUpTo", "first_slot": "fromSlot", "votes": "accepted", "vote": "accepted"}
 
 
-def _append(message: raft.AppendEntries | raft.Heartbeat) -> dict[str, Any]:
-    entries = message.entries if isinstance(message, raft.AppendEntries) else ()
+def _append(message: Any) -> dict[str, Any]:
+    entries = getattr(message, "entries", ())
     return {
         "term": message.ballot.round,
         "leaderId": message.ballot.node,
@@ -33,7 +30,7 @@ def _append(message: raft.AppendEntries | raft.Heartbeat) -> dict[str, Any]:
     }
 
 
-def _request_vote(message: raft.RequestVote | raft.PreVote) -> dict[str, Any]:
+def _request_vote(message: Any) -> dict[str, Any]:
     return {
         "term": message.ballot.round,
         "candidateId": message.ballot.node,
@@ -42,45 +39,44 @@ def _request_vote(message: raft.RequestVote | raft.PreVote) -> dict[str, Any]:
     }
 
 
-def _vote(message: raft.VoteReply | raft.PreVoteReply) -> dict[str, Any]:
+def _vote(message: Any) -> dict[str, Any]:
     return {"term": message.promised.round, "voteGranted": message.granted}
 
 
-_FIELDS: dict[type[Message], Callable[[Any], dict[str, Any]]] = {
-    raft.AppendEntries: _append,
-    raft.Heartbeat: _append,
-    raft.RequestVote: _request_vote,
-    raft.PreVote: _request_vote,
-    raft.VoteReply: _vote,
-    raft.PreVoteReply: _vote,
-    raft.AppendReply: lambda m: {
+_FIELDS: dict[str, Callable[[Any], dict[str, Any]]] = {
+    "append-entries": _append,
+    "raft-heartbeat": _append,
+    "request-vote": _request_vote,
+    "raft-prevote": _request_vote,
+    "request-vote-reply": _vote,
+    "raft-prevote-reply": _vote,
+    "append-entries-reply": lambda m: {
         "term": m.ballot.round,
         "success": m.matches,
         "matchIndex" if m.matches else "retryAfterIndex": m.index,
     },
-    raft.HeartbeatReply: lambda m: {"term": m.ballot.round, "success": m.matches},
-    raft.Outdated: lambda m: {"term": m.promised.round, "success": False},
-    raft.TimeoutNow: lambda m: {"term": m.ballot.round},
-    raft.InstallSnapshot: lambda m: {
+    "raft-heartbeat-reply": lambda m: {"term": m.ballot.round, "success": m.matches},
+    "term-outdated": lambda m: {"term": m.promised.round, "success": False},
+    "timeout-now": lambda m: {"term": m.ballot.round},
+    "install-snapshot": lambda m: {
         "term": m.ballot.round,
         "leaderId": m.ballot.node,
         "lastIncludedIndex": m.snapshot.slot,
         "lastIncludedTerm": m.snapshot.ballot.round,
     },
-    paxos.State: lambda m: {"snapshotUpTo": m.snapshot.slot},
-    decree.Decision: lambda m: {"ballot": m.ballot, "value": m.value},
-    ClientRequest: lambda m: {
+    "state": lambda m: {"snapshotUpTo": m.snapshot.slot},
+    "client-request": lambda m: {
         "clientId": m.request.client,
         "sequenceNum": m.request.number,
         "command": (m.request,),
     },
-    ClientReply: lambda m: {"status": m.status, "response": m.result, "leaderHint": m.leader},
+    "client-reply": lambda m: {"status": m.status, "response": m.result, "leaderHint": m.leader},
 }
 
 
 def fields_of(message: Message) -> dict[str, Any]:
     """Return a message's fields as plain data."""
-    describe = _FIELDS.get(type(message))
+    describe = _FIELDS.get(str(message.__struct_config__.tag))
     fields: dict[str, Any] = plain(describe(message) if describe else message)
     return fields
 

@@ -10,8 +10,6 @@ from typing import Any, NamedTuple
 import msgspec
 
 from app.consensus.events import VoteCast
-from app.consensus.log_events import CampaignStarted
-from app.consensus.singledecree.events import VoteOpened
 from app.orchestration.protocol.events import ObjectStored
 from app.scenarios import scenario_from
 from app.simulation import pickles
@@ -124,11 +122,12 @@ class Replay:
         return entries
 
     def _index(self, entry: Entry) -> None:
-        event, start = entry.event, (entry.at_us, entry.seq)
+        event: Any = entry.event
+        start = entry.at_us, entry.seq
         if type(event) is VoteCast:
             self.marks[event.slot, event.ballot.round, event.ballot.node] = event.mark
             self.starts.setdefault(("entry", event.slot, event.mark), start)
-        elif type(event) is CampaignStarted or type(event) is VoteOpened:
+        elif event.__struct_config__.tag in ("campaign-started", "vote-opened"):
             self.starts.setdefault(("election", event.node, event.ballot.round), start)
         elif type(event) is ObjectStored and event.kind == "Pod":
             key = "pod", f"{event.namespace}/{event.name}", event.object["metadata"].get("uid")

@@ -138,7 +138,8 @@ class _Note(NamedTuple):
 class Story:
     """Derives a subject's steps from entries, one instant at a time.
 
-    A subclass adds handlers for event types, and decides which messages concern the subject.
+    A subclass adds handlers for event types, and decides which messages concern the subject. It knows a protocol's
+    own events by their tags, and its messages by their kinds.
     finished: nothing more can happen to the subject.
     messages: ID -> the messages that concern it.
     also_related: the IDs of messages that turned out to matter on delivery, such as a heartbeat with the commit index.
@@ -158,7 +159,7 @@ class Story:
         self.pod = ""
         self.subject: dict[str, Any] = {}
         self.settled = self.finished = False
-        self.handlers: dict[type[Event], Callable[[Entry, Any], None]] = {}
+        self.handlers: dict[type[Event] | str, Callable[[Entry, Any], None]] = {}
         self._entries: dict[int, Entry] = {}
         self._note: _Note | None = None
         self._described: set[bytes] = set()
@@ -192,7 +193,7 @@ class Story:
             self.describe_event(entry)
         elif self.steps and tag in NODE_TAGS and self.depends_on(node := getattr(event, "node", "")):
             self.describe_event(entry, node)
-        if handler := self.handlers.get(type(event)):
+        if handler := self.handlers.get(type(event)) or self.handlers.get(str(tag)):
             handler(entry, event)
 
     def _on_sent(self, entry: Entry, event: MessageSent) -> None:
