@@ -1,6 +1,6 @@
 rule-label = Rule
 rule-title = The rule that { $node } applied
-rule-no-rule = No node applies a rule in this step.
+rule-no-rule = This step has no rule to show.
 rule-source = Source
 rule-source-title = The Python that { $node } ran
 rule-planted = planted bug

@@ -1,6 +1,6 @@
 rule-label = 规则
 rule-title = { $node } 应用的规则
-rule-no-rule = 这一步没有节点应用规则。
+rule-no-rule = 这一步没有可显示的规则。
 rule-source = 源码
 rule-source-title = { $node } 执行的 Python 代码
 rule-planted = 植入的缺陷

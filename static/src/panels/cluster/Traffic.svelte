@@ -117,7 +117,7 @@ Its `Surface` makes them respond to the pointer.
       packets,
       drawn: animated ? packets : packets.filter(({ message }) => typeof message.held_us === 'number'),
       labels: messageLabels(packets, (packet) => (isLabelled(packet) ? textOf(packet) : ''), space),
-      drops: dropsOf(state, ring, app.timeline.recentDrops(nowUs, DROP_US)),
+      drops: dropsOf(state, ring, app.timeline.recentDrops(nowUs, DROP_US), inset),
     };
   });
   /** The messages, as one path per style. Positions are whole pixels, so that a slow message does not change it in every frame. */

@@ -118,13 +118,15 @@ export function spread(packets: readonly Packet[], gap: number): Packet[] {
   return placed;
 }
 
-/** Return where each `message-dropped` entry ended. Drops outside the ring are left out. */
-export function dropsOf(state: Entities, ring: Ring, drops: readonly WireEntry[]): (Point & { id: number })[] {
+/** Return where each `message-dropped` entry ended, at least `inset` from a node's centre. Drops outside the ring are left out. */
+export function dropsOf(state: Entities, ring: Ring, drops: readonly WireEntry[], inset: number): (Point & { id: number })[] {
   return drops.slice(-PACKETS_MAX).flatMap(([seq, atUs, , event]) => {
     const [, , , src, dst, , sentUs, arrivesUs] = event as [string, number, string, string, string, string, number, number];
     const [from, to] = [ring.places.get(src), ring.places.get(dst)];
     if (from === undefined || to === undefined) return [];
     const share = progressOf({ sent_us: sentUs, arrives_us: arrivesUs }, atUs);
-    return { id: seq, ...pointAlong([from, to], travelled(share, [from, to], ring, !canReach(state, src, dst))) };
+    const margin = Math.min(0.4, inset / (distance(from, to) || 1));
+    const reached = travelled(share, [from, to], ring, !canReach(state, src, dst));
+    return { id: seq, ...pointAlong([from, to], Math.min(1 - margin, Math.max(margin, reached))) };
   });
 }
