@@ -6,8 +6,14 @@ import ContextMenu from './ContextMenu.svelte';
 
 function shown() {
   const [remove, cordon, onclose] = [vi.fn(), vi.fn(), vi.fn()];
-  const items = [{ label: 'Cordon', key: 'C', run: cordon }, { label: 'Remove', run: remove, confirm: () => 'Two pods are lost.' }];
-  render(ContextMenu, { props: { title: 'c1', items, x: 5, y: 5, onclose }, context: appContext(new AppState()) });
+  const items = [
+    { label: 'Cordon', key: 'C', run: cordon },
+    { label: 'Remove', run: remove, confirm: () => 'Two pods are lost.' },
+  ];
+  render(ContextMenu, {
+    props: { title: 'c1', items, x: 5, y: 5, onclose },
+    context: appContext(new AppState()),
+  });
   return { remove, cordon, onclose, item: (name: string | RegExp) => screen.getByRole('menuitem', { name }) };
 }
 
@@ -28,7 +34,7 @@ describe('an irreversible action', () => {
     expect([remove.mock.calls.length, onclose.mock.calls.length]).toEqual([0, 1]);
   });
 
-  it('does not affect the other items\' shortcuts', async () => {
+  it("does not affect the other items' shortcuts", async () => {
     const { cordon, item } = shown();
     await userEvent.click(item('Remove'));
     await userEvent.keyboard('c');

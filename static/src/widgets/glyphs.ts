@@ -2,7 +2,13 @@ import type { Colours } from './colours';
 import type { MessageStyle } from '../model/message_styles';
 
 /** Draw a message glyph. Its dimensions are given for `size` 14 and scaled. */
-export function drawGlyph(g: CanvasRenderingContext2D, colours: Colours, style: MessageStyle, size: number, angle: number): void {
+export function drawGlyph(
+  g: CanvasRenderingContext2D,
+  colours: Colours,
+  style: MessageStyle,
+  size: number,
+  angle: number,
+): void {
   const s = (size / 14) * style.size;
   g.save();
   const line = 2.2 * s;
@@ -11,10 +17,15 @@ export function drawGlyph(g: CanvasRenderingContext2D, colours: Colours, style: 
   g.beginPath();
   if (style.shape === 'triangle') {
     g.rotate(angle);
-    trace(g, [[13 * s * inset, 0], [-7.7 * s * inset, 7.5 * s * inset], [-7.7 * s * inset, -7.5 * s * inset]]);
+    trace(g, [
+      [13 * s * inset, 0],
+      [-7.7 * s * inset, 7.5 * s * inset],
+      [-7.7 * s * inset, -7.5 * s * inset],
+    ]);
   } else if (style.shape === 'square') square(g, 6.2 * s * inset, 1.5 * s);
   else if (style.shape === 'dot') g.arc(0, 0, 4.3 * s * (style.hollow ? 0.8 : 1), 0, 2 * Math.PI);
-  else if (style.shape === 'pill') g.roundRect(-9.6 * s * inset, -4.8 * s * inset, 19.2 * s * inset, 9.6 * s * inset, 4.8 * s);
+  else if (style.shape === 'pill')
+    g.roundRect(-9.6 * s * inset, -4.8 * s * inset, 19.2 * s * inset, 9.6 * s * inset, 4.8 * s);
   else if (style.shape === 'hexagon') hexagon(g, 7.6 * s * inset);
   else g.arc(0, 0, 6.6 * s, 0, 2 * Math.PI);
   paintForm(g, colours, style, line);

@@ -8,7 +8,9 @@ import { describeNode, nodeViews } from './node_view';
 
 /** Return a run in which two of three nodes are down. */
 function runOf(constants: Record<string, unknown>) {
-  const node = Object.fromEntries(['up', 'down', 'down'].map((state, at) => [`p${at}`, { role: 'storage', state }]));
+  const node = Object.fromEntries(
+    ['up', 'down', 'down'].map((state, at) => [`p${at}`, { role: 'storage', state }]),
+  );
   return stateOf({ run: { run: { constants } }, node });
 }
 
@@ -27,11 +29,14 @@ describe('the neutral view', () => {
     expect([isNeutral(state), termsOf(state)]).toEqual([neutral, terms]);
   });
 
-  it.each([{}, { heartbeat_us: 1 }])('a plugin with the settings %o has no quorum, roles or ballots', (settings) => {
-    const state = runOf({ protocol: 'two-phase', ...settings });
-    useProtocolTerms(termsOf(state));
-    expect(statusLine(state, [], 0)).toBeUndefined();
-    expect([...nodeViews(state).values()].map(describeNode)).toEqual(['node', 'node, down', 'node, down']);
-    expect(familiesOf(state).size).toBe(0);
-  });
+  it.each([{}, { heartbeat_us: 1 }])(
+    'a plugin with the settings %o has no quorum, roles or ballots',
+    (settings) => {
+      const state = runOf({ protocol: 'two-phase', ...settings });
+      useProtocolTerms(termsOf(state));
+      expect(statusLine(state, [], 0)).toBeUndefined();
+      expect([...nodeViews(state).values()].map(describeNode)).toEqual(['node', 'node, down', 'node, down']);
+      expect(familiesOf(state).size).toBe(0);
+    },
+  );
 });

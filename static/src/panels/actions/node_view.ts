@@ -44,7 +44,10 @@ export interface NodeView {
 }
 
 /** Return the views of these machines, or of all, unsorted: in a large cluster, sorting would cost more than everything else. */
-export function nodeViews(state: Entities, nodes: Iterable<string> = state.kind('node').keys()): Map<string, NodeView> {
+export function nodeViews(
+  state: Entities,
+  nodes: Iterable<string> = state.kind('node').keys(),
+): Map<string, NodeView> {
   const { leader } = healthOf(state);
   const markOf = marksOf(state);
   const loads = loadsOf(state);
@@ -53,7 +56,11 @@ export function nodeViews(state: Entities, nodes: Iterable<string> = state.kind(
   const views = new Map<string, NodeView>();
   for (const id of nodes) {
     const fields = state.get('node', id);
-    if (fields !== undefined) views.set(id, nodeView(state, id, fields as unknown as NodeEntity, leader, markOf(id), loads, leaderBased, voters));
+    if (fields !== undefined)
+      views.set(
+        id,
+        nodeView(state, id, fields as unknown as NodeEntity, leader, markOf(id), loads, leaderBased, voters),
+      );
   }
   return views;
 }
@@ -66,14 +73,19 @@ export function describeNode(view: NodeView): string {
   if (view.lines.length > 0) parts.push(...view.lines.filter((line) => !view.roles.includes(line)));
   else if (view.spare && !view.learner) parts.push(ui('no-vote'));
   else if (view.role === 'storage' && !view.neutral) parts.push(`${termName('promised')} ${view.promised}`);
-  if (view.role === 'storage' && view.health === 'up' && view.lines.length === 0 && !view.neutral) parts.push(ui('node-log', { chosen: view.chosen, open: view.open || '' }));
-  if (view.role === 'compute' && view.health !== 'down') parts.push(ui('node-runs', { running: view.running, cpu: percent(view.cpu), memory: percent(view.memory) }));
+  if (view.role === 'storage' && view.health === 'up' && view.lines.length === 0 && !view.neutral)
+    parts.push(ui('node-log', { chosen: view.chosen, open: view.open || '' }));
+  if (view.role === 'compute' && view.health !== 'down')
+    parts.push(
+      ui('node-runs', { running: view.running, cpu: percent(view.cpu), memory: percent(view.memory) }),
+    );
   if (view.waiting > 0) parts.push(ui('node-waits', { count: view.waiting }));
   return parts.join(', ');
 }
 
 export function roleOf(view: NodeView): string {
-  if (view.role !== 'storage' || view.health !== 'up' || view.neutral) return view.role === 'api' ? ui('role-api') : termName(view.role);
+  if (view.role !== 'storage' || view.health !== 'up' || view.neutral)
+    return view.role === 'api' ? ui('role-api') : termName(view.role);
   if (view.roles.length > 0) return listText(view.roles.map((part) => termName(part)));
   if (view.spare) return ui(view.learner ? 'mark-learner' : 'mark-spare');
   if (view.claim !== '') return ui(`cluster-${view.claim}`);
@@ -83,7 +95,14 @@ export function roleOf(view: NodeView): string {
 const percent = (share: number): string => `${Math.round(share * 100)} %`;
 
 function nodeView(
-  state: Entities, id: string, node: NodeEntity, leader: string, mark: Mark, loads: Map<string, Load>, leaderBased: boolean, voters: ReadonlySet<string>,
+  state: Entities,
+  id: string,
+  node: NodeEntity,
+  leader: string,
+  mark: Mark,
+  loads: Map<string, Load>,
+  leaderBased: boolean,
+  voters: ReadonlySet<string>,
 ): NodeView {
   const memory = (state.get('memory', id) ?? {}) as Partial<StorageMemory> & Fields;
   const chosen = Math.max(number(memory.chosen), number(memory.applied));
@@ -98,7 +117,12 @@ function nodeView(
     neutral,
     cutOff: mark === 'cut',
     leader: id === leader,
-    claim: neutral || id === leader || memory.role !== 'leader' ? '' : memory.leading === true ? 'stale-leader' : 'elected',
+    claim:
+      neutral || id === leader || memory.role !== 'leader'
+        ? ''
+        : memory.leading === true
+          ? 'stale-leader'
+          : 'elected',
     spare: leaderBased && !neutral && node.role === 'storage' && !voters.has(id),
     learner: state.get('learner', id) !== undefined,
     // Any machine in phase 1 is drawn as a candidate, whatever its protocol calls it.

@@ -24,7 +24,13 @@ A job's pods, each with its node, its phase and any reason why it is pending.
   let { pods, keepOrder = false }: Props = $props();
   const app = useApp();
   const shown = $derived(
-    keepOrder ? pods.slice(0, SHOWN) : topK(pods, SHOWN, (a, b) => ORDER.indexOf(a.phase) - ORDER.indexOf(b.phase) || byName(a.name, b.name)),
+    keepOrder
+      ? pods.slice(0, SHOWN)
+      : topK(
+          pods,
+          SHOWN,
+          (a, b) => ORDER.indexOf(a.phase) - ORDER.indexOf(b.phase) || byName(a.name, b.name),
+        ),
   );
   const placed = $derived(app.kind('placement'));
 </script>
@@ -34,24 +40,73 @@ A job's pods, each with its node, its phase and any reason why it is pending.
     <li class:lit={app.selection?.kind === 'Pod' && app.selection.id === pod.id}>
       <b>{taskName(app.timeline.state, pod.id)}</b>
       <button class="name" onclick={() => app.select('Pod', pod.id)}>{pod.name}</button>
-      <span class="node" class:lit={app.hover === pod.node && pod.node !== ''}>{pod.node === '' ? '–' : pod.node}</span>
-      <span class="phase {pod.phase.toLowerCase()}" class:failed={isFailing(app.timeline.state, pod)} title={pod.waitingMessage || undefined}>{pod.status}{#if pod.status === 'Running' && !pod.ready}, {ui('task-state-unready')}{/if}{#if pod.restarts > 0}, {ui('pod-restarts', { count: pod.restarts })}{/if}</span>
-      {#if placed.has(pod.id)}<button class="why" onclick={() => explainPlacement(app, pod.id)}>{ui('why-short')}</button>{/if}
+      <span class="node" class:lit={app.hover === pod.node && pod.node !== ''}>
+        {pod.node === '' ? '–' : pod.node}
+      </span>
+      <span
+        class="phase {pod.phase.toLowerCase()}"
+        class:failed={isFailing(app.timeline.state, pod)}
+        title={pod.waitingMessage || undefined}
+      >
+        {pod.status}{#if pod.status === 'Running' && !pod.ready}, {ui(
+            'task-state-unready',
+          )}{/if}{#if pod.restarts > 0}, {ui('pod-restarts', { count: pod.restarts })}{/if}
+      </span>
+      {#if placed.has(pod.id)}<button class="why" onclick={() => explainPlacement(app, pod.id)}>
+          {ui('why-short')}
+        </button>{/if}
     </li>
   {/each}
   {#if pods.length > SHOWN}<li class="rest">{ui('more-pods', { count: pods.length - SHOWN })}</li>{/if}
 </ul>
 
 <style>
-  ul { padding: 0 0 4px 14px; font-size: var(--t-12); line-height: 18px; }
-  li { display: grid; grid-template-columns: 2.2em minmax(70px, 1fr) minmax(30px, auto) minmax(70px, 1fr) auto; gap: 10px; color: var(--ink-2); border-radius: 2px; }
-  .name { text-align: left; overflow-wrap: anywhere; font-weight: 500; color: var(--ink); }
-  .name:hover, .why:hover { text-decoration: underline; }
-  .node { font-family: var(--font-data); overflow-wrap: anywhere; }
-  .lit { background: var(--surface-3); }
-  .phase { color: var(--ink-3); }
-  .running { color: var(--ink); }
-  .failed { color: var(--bad); }
-  .why { color: var(--ink-3); text-decoration: underline; text-decoration-color: var(--line-strong); text-underline-offset: 2px; }
-  .rest { color: var(--ink-3); display: block; }
+  ul {
+    padding: 0 0 4px 14px;
+    font-size: var(--t-12);
+    line-height: 18px;
+  }
+  li {
+    display: grid;
+    grid-template-columns: 2.2em minmax(70px, 1fr) minmax(30px, auto) minmax(70px, 1fr) auto;
+    gap: 10px;
+    color: var(--ink-2);
+    border-radius: 2px;
+  }
+  .name {
+    text-align: left;
+    overflow-wrap: anywhere;
+    font-weight: 500;
+    color: var(--ink);
+  }
+  .name:hover,
+  .why:hover {
+    text-decoration: underline;
+  }
+  .node {
+    font-family: var(--font-data);
+    overflow-wrap: anywhere;
+  }
+  .lit {
+    background: var(--surface-3);
+  }
+  .phase {
+    color: var(--ink-3);
+  }
+  .running {
+    color: var(--ink);
+  }
+  .failed {
+    color: var(--bad);
+  }
+  .why {
+    color: var(--ink-3);
+    text-decoration: underline;
+    text-decoration-color: var(--line-strong);
+    text-underline-offset: 2px;
+  }
+  .rest {
+    color: var(--ink-3);
+    display: block;
+  }
 </style>

@@ -8,7 +8,12 @@ import { tasksScene } from './jobs';
 
 function pod(name: string, job: string, phase: string, node = '', extra: Fields = {}): Fields {
   return {
-    metadata: { name, creationTimestamp: 1_000_000, ownerReferences: job === '' ? [] : [{ kind: 'Job', name: job }], ...extra },
+    metadata: {
+      name,
+      creationTimestamp: 1_000_000,
+      ownerReferences: job === '' ? [] : [{ kind: 'Job', name: job }],
+      ...extra,
+    },
     spec: {
       ...(node === '' ? {} : { nodeName: node }),
       containers: [{ resources: { requests: { cpu: '500m', memory: '256Mi' } } }],
@@ -26,7 +31,9 @@ function compute(cpu: number, state = 'up'): Fields {
 }
 
 const leading: Fields = { role: 'leader', ballot: [1, 's1'], leading: true };
-const running = (count: number): Fields => ({ running: Array.from({ length: count }, (_, at) => [`p${at}`, 0, 1, 'j', at]) });
+const running = (count: number): Fields => ({
+  running: Array.from({ length: count }, (_, at) => [`p${at}`, 0, 1, 'j', at]),
+});
 
 describe('quantities', () => {
   it.each([
@@ -48,7 +55,16 @@ describe('quantities', () => {
 describe('jobs', () => {
   const state = stateOf({
     Job: {
-      'default/done': job('done', 4, { succeeded: 4, conditions: [{ type: 'Complete', status: 'True' }], result: { pi: '3.141592', samples: 9 } }, 1),
+      'default/done': job(
+        'done',
+        4,
+        {
+          succeeded: 4,
+          conditions: [{ type: 'Complete', status: 'True' }],
+          result: { pi: '3.141592', samples: 9 },
+        },
+        1,
+      ),
       'default/words': job('words', 8, { succeeded: 5 }, 2),
       'default/first': job('first', 2, { succeeded: 0, failed: 1 }, 1),
     },
@@ -78,72 +94,127 @@ describe('jobs', () => {
 });
 
 describe('pending pods', () => {
-  const message = '0/2 nodes are available: 2 Insufficient cpu.';
-  const waits = (name: string, createdUs: number): Fields => ({
-    ...pod(name, 'words', 'Pending', '', { creationTimestamp: createdUs }),
-    status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }] },
-  });
-  const kinds = {
-    node: { c1: compute(1000), c2: compute(700) },
-    Pod: { a: waits('late', 9), b: waits('early', 3), c: pod('bound', 'w', 'Pending', 'c1'), d: pod('x', 'w', 'Running', 'c1'), e: pod('y', 'w', 'Running', 'c2') },
-  };
-
   it('counts the pods of a trace together, and leaves others alone', () => {
     const names = ['openb-pod-0000', 'openb-pod-0001', 'openb-pod-0002', 'web', 'db-1'];
-    const pods = Object.fromEntries(names.map((name, at) => [name, pod(name, '', at === 0 ? 'Succeeded' : 'Pending')]));
+    const pods = Object.fromEntries(
+      names.map((name, at) => [name, pod(name, '', at === 0 ? 'Succeeded' : 'Pending')]),
+    );
     const scene = tasksScene(stateOf({ Pod: pods }));
-    expect(scene.jobs.map((row) => [row.name, row.succeeded, row.completions, row.summary])).toEqual([['openb-pod', 1, 3, '2 pending']]);
+    expect(scene.jobs.map((row) => [row.name, row.succeeded, row.completions, row.summary])).toEqual([
+      ['openb-pod', 1, 3, '2 pending'],
+    ]);
     expect(scene.singles.map((single) => single.name)).toEqual(['web', 'db-1']);
   });
 
   it('counts the pods of a controller together, a ReplicaSet of a Deployment as the Deployment', () => {
     const owned = (kind: string, name: string, status: Fields): Fields => ({
-      metadata: { name: `${name}-x`, ownerReferences: [{ kind, name, controller: true }] }, spec: {}, status,
+      metadata: { name: `${name}-x`, ownerReferences: [{ kind, name, controller: true }] },
+      spec: {},
+      status,
     });
     const healthy = { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] };
-    const crashLooping = { phase: 'Running', containerStatuses: [{ restartCount: 3, state: { waiting: { reason: 'CrashLoopBackOff' } } }] };
-    const scene = tasksScene(stateOf({
-      Job: { 'default/done': job('done', 1, { succeeded: 1, conditions: [{ type: 'Complete', status: 'True' }] }), 'default/open': job('open', 1) },
-      ReplicaSet: { 'default/web-1': { metadata: { ownerReferences: [{ kind: 'Deployment', name: 'web', controller: true }] } } },
-      Pod: { 'default/a': owned('ReplicaSet', 'web-1', healthy), 'default/b': owned('ReplicaSet', 'web-1', crashLooping), 'default/c': owned('StatefulSet', 'db', healthy) },
-    }));
-    expect(scene.jobs.map((row) => [row.kind, row.name, row.succeeded, row.completions, row.summary])).toEqual([
-      ['Job', 'open', 0, 1, '1 not created yet'], ['StatefulSet', 'db', 1, 1, '1 running'], ['Deployment', 'web', 1, 2, '2 running, 1 CrashLoopBackOff'], ['Job', 'done', 1, 1, 'done'],
+    const crashLooping = {
+      phase: 'Running',
+      containerStatuses: [{ restartCount: 3, state: { waiting: { reason: 'CrashLoopBackOff' } } }],
+    };
+    const scene = tasksScene(
+      stateOf({
+        Job: {
+          'default/done': job('done', 1, {
+            succeeded: 1,
+            conditions: [{ type: 'Complete', status: 'True' }],
+          }),
+          'default/open': job('open', 1),
+        },
+        ReplicaSet: {
+          'default/web-1': {
+            metadata: { ownerReferences: [{ kind: 'Deployment', name: 'web', controller: true }] },
+          },
+        },
+        Pod: {
+          'default/a': owned('ReplicaSet', 'web-1', healthy),
+          'default/b': owned('ReplicaSet', 'web-1', crashLooping),
+          'default/c': owned('StatefulSet', 'db', healthy),
+        },
+      }),
+    );
+    expect(
+      scene.jobs.map((row) => [row.kind, row.name, row.succeeded, row.completions, row.summary]),
+    ).toEqual([
+      ['Job', 'open', 0, 1, '1 not created yet'],
+      ['StatefulSet', 'db', 1, 1, '1 running'],
+      ['Deployment', 'web', 1, 2, '2 running, 1 CrashLoopBackOff'],
+      ['Job', 'done', 1, 1, 'done'],
     ]);
     expect(scene.singles).toEqual([]);
-    expect(scene.pods.filter((one) => scene.belongs(one, scene.jobs[2]!)).map((one) => one.id)).toEqual(['default/a', 'default/b']);
+    expect(scene.pods.filter((one) => scene.belongs(one, scene.jobs[2]!)).map((one) => one.id)).toEqual([
+      'default/a',
+      'default/b',
+    ]);
   });
 
   it('does not count terminating pods of a long-running workload, because they have replacements', () => {
     const of = (name: string, more: Fields = {}): Fields => ({
-      metadata: { name, ...more, ownerReferences: [{ kind: 'ReplicaSet', name: 'web', controller: true }] }, spec: {}, status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
+      metadata: { name, ...more, ownerReferences: [{ kind: 'ReplicaSet', name: 'web', controller: true }] },
+      spec: {},
+      status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
     });
-    const [row] = tasksScene(stateOf({ Pod: { 'default/a': of('a'), 'default/b': of('b', { deletionTimestamp: 5 }) } })).jobs;
+    const [row] = tasksScene(
+      stateOf({ Pod: { 'default/a': of('a'), 'default/b': of('b', { deletionTimestamp: 5 }) } }),
+    ).jobs;
     expect([row?.succeeded, row?.completions, row?.summary]).toEqual([1, 1, '1 running, 1 Terminating']);
   });
 
   it('counts a Job with two running pods and three terminating on a dead node as two, plus three Terminating', () => {
     const leaves = { deletionTimestamp: 5 };
-    const scene = tasksScene(stateOf({
-      Job: { 'default/w': { metadata: { name: 'w' }, spec: { completions: 5 }, status: {} } },
-      Pod: Object.fromEntries([{}, {}, leaves, leaves, leaves].map((more, at) => [`default/w-${at}`, pod(`w-${at}`, 'w', 'Running', 'c1', more)])),
-    }));
-    expect([scene.waiting, scene.jobs[0]?.running, scene.jobs[0]?.summary]).toEqual([0, 2, '2 running, 3 Terminating']);
+    const scene = tasksScene(
+      stateOf({
+        Job: { 'default/w': { metadata: { name: 'w' }, spec: { completions: 5 }, status: {} } },
+        Pod: Object.fromEntries(
+          [{}, {}, leaves, leaves, leaves].map((more, at) => [
+            `default/w-${at}`,
+            pod(`w-${at}`, 'w', 'Running', 'c1', more),
+          ]),
+        ),
+      }),
+    );
+    expect([scene.waiting, scene.jobs[0]?.running, scene.jobs[0]?.summary]).toEqual([
+      0,
+      2,
+      '2 running, 3 Terminating',
+    ]);
   });
 
-  it('reads a pod\'s owner, index and deletion state', () => {
-    const read = podOf('default/w-1', pod('w-1', 'w', 'Running', 'c1', { annotations: { 'batch.kubernetes.io/job-completion-index': '3' }, deletionTimestamp: 5 }));
+  it("reads a pod's owner, index and deletion state", () => {
+    const read = podOf(
+      'default/w-1',
+      pod('w-1', 'w', 'Running', 'c1', {
+        annotations: { 'batch.kubernetes.io/job-completion-index': '3' },
+        deletionTimestamp: 5,
+      }),
+    );
     expect([read.job, read.index, read.deleting, read.cpuMilli]).toEqual(['w', 3, true, 500]);
   });
 });
 
-describe('a pod\'s status matches kubectl\'s', () => {
+describe("a pod's status matches kubectl's", () => {
   const waiting = (reason: string): Fields => ({ state: { waiting: { reason, message: `${reason}!` } } });
   const ended = (fields: Fields): Fields => ({ state: { terminated: fields } });
   const runs: Fields = { ready: true, state: { running: {} } };
   it.each<[string, Fields, Fields]>([
-    ['Pending', {}, { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] }],
-    ['SchedulingGated', {}, { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }] }],
+    [
+      'Pending',
+      {},
+      { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }] },
+    ],
+    [
+      'SchedulingGated',
+      {},
+      {
+        phase: 'Pending',
+        conditions: [{ type: 'PodScheduled', status: 'False', reason: 'SchedulingGated' }],
+      },
+    ],
     ['ContainerCreating', {}, { phase: 'Pending', containerStatuses: [waiting('ContainerCreating')] }],
     ['Running', {}, { phase: 'Running', containerStatuses: [runs] }],
     ['CrashLoopBackOff', {}, { phase: 'Running', containerStatuses: [waiting('CrashLoopBackOff')] }],
@@ -155,27 +226,61 @@ describe('a pod\'s status matches kubectl\'s', () => {
     ['NotReady', {}, { phase: 'Running', containerStatuses: [ended({ reason: 'Completed' }), runs] }],
     ['Evicted', {}, { phase: 'Failed', reason: 'Evicted' }],
     ['Terminating', { metadata: { deletionTimestamp: 0 } }, { phase: 'Running', containerStatuses: [runs] }],
-    ['Init:1/2', { spec: { initContainers: [{}, {}] } }, { phase: 'Pending', initContainerStatuses: [ended({ reason: 'Completed' }), { state: { running: {} } }], containerStatuses: [waiting('PodInitializing')] }],
+    [
+      'Init:1/2',
+      { spec: { initContainers: [{}, {}] } },
+      {
+        phase: 'Pending',
+        initContainerStatuses: [ended({ reason: 'Completed' }), { state: { running: {} } }],
+        containerStatuses: [waiting('PodInitializing')],
+      },
+    ],
     ['Init:CrashLoopBackOff', {}, { phase: 'Pending', initContainerStatuses: [waiting('CrashLoopBackOff')] }],
-    ['Running', { spec: { initContainers: [{ name: 'car', restartPolicy: 'Always' }] } }, { phase: 'Running', initContainerStatuses: [{ name: 'car', started: true, ...runs }], containerStatuses: [runs] }],
+    [
+      'Running',
+      { spec: { initContainers: [{ name: 'car', restartPolicy: 'Always' }] } },
+      {
+        phase: 'Running',
+        initContainerStatuses: [{ name: 'car', started: true, ...runs }],
+        containerStatuses: [runs],
+      },
+    ],
   ])('%s', (expected, object, status) => expect(podStatus({ ...object, status })).toBe(expected));
 
   it('includes its restarts and its waiting message', () => {
-    const looping = podOf('x', { status: { containerStatuses: [{ restartCount: 2, ...runs }, { restartCount: 5, ...waiting('CrashLoopBackOff') }] } });
+    const looping = podOf('x', {
+      status: {
+        containerStatuses: [
+          { restartCount: 2, ...runs },
+          { restartCount: 5, ...waiting('CrashLoopBackOff') },
+        ],
+      },
+    });
     expect([looping.restarts, looping.waitingMessage]).toEqual([7, 'CrashLoopBackOff!']);
   });
 });
 
 describe('tasks per node', () => {
   it('a cordoned node is not called tainted, though Kubernetes taints it', () => {
-    const Node = { c1: { spec: { unschedulable: true, taints: [{ key: 'node.kubernetes.io/unschedulable' }] } }, c2: { spec: { taints: [{ key: 'node.kubernetes.io/not-ready' }] } } };
-    expect(loadOf(stateOf({ node: { c1: compute(1), c2: compute(1) }, Node })).nodes.map((load) => load.state)).toEqual(['cordoned', 'tainted']);
+    const Node = {
+      c1: { spec: { unschedulable: true, taints: [{ key: 'node.kubernetes.io/unschedulable' }] } },
+      c2: { spec: { taints: [{ key: 'node.kubernetes.io/not-ready' }] } },
+    };
+    expect(
+      loadOf(stateOf({ node: { c1: compute(1), c2: compute(1) }, Node })).nodes.map((load) => load.state),
+    ).toEqual(['cordoned', 'tainted']);
   });
 
   it('compares the busiest node with the mean of the nodes that are up, including a partitioned one', () => {
     const load = loadOf(
       stateOf({
-        node: { ...storage(['s1'], ['s2'], ['s3']), c1: compute(1), c2: compute(1), c3: compute(1, 'down'), c10: compute(1) },
+        node: {
+          ...storage(['s1'], ['s2'], ['s3']),
+          c1: compute(1),
+          c2: compute(1),
+          c3: compute(1, 'down'),
+          c10: compute(1),
+        },
         memory: { c1: running(3), c2: running(1), c10: running(2) },
         partition: { p1: { groups: [['c10'], ['s1', 's2', 's3', 'c1', 'c2', 'c3']] } },
       }),
@@ -190,28 +295,61 @@ describe('tasks per node', () => {
   });
 
   it('tasks on a paused node do not count as running', () => {
-    const load = loadOf(stateOf({ node: { c1: compute(1), c2: compute(1, 'paused') }, memory: { c1: running(1), c2: running(4) } }));
+    const load = loadOf(
+      stateOf({
+        node: { c1: compute(1), c2: compute(1, 'paused') },
+        memory: { c1: running(1), c2: running(4) },
+      }),
+    );
     expect(load).toMatchObject({ tasks: 1, up: 1, out: 1, imbalance: 1, jain: 1 });
   });
 
   it.each<[name: string, node: Fields, memory: Fields, expected: string, unrecorded: number]>([
     ['it runs', compute(1), running(1), '1 running', 0],
-    ['it has ended, and nobody leads who could record it', compute(1), running(0), '1 stopped, not recorded yet', 1],
+    [
+      'it has ended, and nobody leads who could record it',
+      compute(1),
+      running(0),
+      '1 stopped, not recorded yet',
+      1,
+    ],
     ['its node is down', compute(1, 'down'), {}, '1 stopped, not recorded yet', 1],
     ['its node has told nothing', compute(1), {}, '1 running', 0],
   ])('a pod recorded as running: %s', (_name, node, memory, expected, unrecorded) => {
-    const scene = tasksScene(stateOf({ node: { c1: node }, memory: { c1: memory }, Job: { w: job('w', 1) }, Pod: { p0: pod('p0', 'w', 'Running', 'c1') } }));
+    const scene = tasksScene(
+      stateOf({
+        node: { c1: node },
+        memory: { c1: memory },
+        Job: { w: job('w', 1) },
+        Pod: { p0: pod('p0', 'w', 'Running', 'c1') },
+      }),
+    );
     expect([scene.jobs[0]?.summary, scene.unrecorded]).toEqual([expected, unrecorded]);
   });
 
   it.each<[name: string, memory: Fields, expected: string, waiting: number]>([
     ['waits, where the leader will soon hear of it', leading, '1 pending', 1],
-    ['has finished or not started, while there is no leader', {}, '1 finished or not started, not recorded yet', 0],
+    [
+      'has finished or not started, while there is no leader',
+      {},
+      '1 finished or not started, not recorded yet',
+      0,
+    ],
   ])('a bound pod that its node is not running %s', (_name, leader, expected, waiting) => {
     const scene = tasksScene(
-      stateOf({ node: { ...storage(['s1']), c1: compute(4) }, memory: { s1: leader, c1: running(0) }, tally: { leadership: { leader: leader.leading ? 's1' : '' } }, Job: { w: job('w', 1) }, Pod: { p0: pod('p0', 'w', 'Pending', 'c1') } }),
+      stateOf({
+        node: { ...storage(['s1']), c1: compute(4) },
+        memory: { s1: leader, c1: running(0) },
+        tally: { leadership: { leader: leader.leading ? 's1' : '' } },
+        Job: { w: job('w', 1) },
+        Pod: { p0: pod('p0', 'w', 'Pending', 'c1') },
+      }),
     );
-    expect([scene.jobs[0]?.summary, scene.waiting, scene.unreported]).toEqual([expected, waiting, 1 - waiting]);
+    expect([scene.jobs[0]?.summary, scene.waiting, scene.unreported]).toEqual([
+      expected,
+      waiting,
+      1 - waiting,
+    ]);
   });
 
   it('a running pod is not also counted as pending before its status commits', () => {
@@ -220,10 +358,19 @@ describe('tasks per node', () => {
       memory: { s1: leading, c1: running(2) },
       tally: { leadership: { leader: 's1' } },
       Job: { w: job('w', 4) },
-      Pod: { p0: pod('p0', 'w', 'Running', 'c1'), p1: pod('p1', 'w', 'Pending', 'c1'), p2: pod('p2', 'w', 'Pending', 'c1'), p3: pod('p3', 'w', 'Pending') },
+      Pod: {
+        p0: pod('p0', 'w', 'Running', 'c1'),
+        p1: pod('p1', 'w', 'Pending', 'c1'),
+        p2: pod('p2', 'w', 'Pending', 'c1'),
+        p3: pod('p3', 'w', 'Pending'),
+      },
     });
     const scene = tasksScene(state);
-    expect([loadOf(state).tasks, scene.waiting, scene.jobs[0]?.summary]).toEqual([2, 2, '2 running, 2 pending']);
+    expect([loadOf(state).tasks, scene.waiting, scene.jobs[0]?.summary]).toEqual([
+      2,
+      2,
+      '2 running, 2 pending',
+    ]);
     expect(headerMetrics(state).tasks).toEqual({ running: 2, waiting: 2 });
   });
 

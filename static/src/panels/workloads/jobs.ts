@@ -1,7 +1,12 @@
 /** Computes the rows of jobs and pods from the cluster state. */
 import { formatValue, ui } from '../../i18n';
 import type { Entities } from '../../model/state';
-import { startedUncommittedPods, unreportedPods, stoppedUncommittedPods, pendingCount } from '../../model/load';
+import {
+  startedUncommittedPods,
+  unreportedPods,
+  stoppedUncommittedPods,
+  pendingCount,
+} from '../../model/load';
 import { familiesOf, jobsOf, podsOf, TERMINATING, type Job, type Pod } from '../../model/objects';
 
 export interface JobRow extends Job {
@@ -28,9 +33,12 @@ function jobSummary(job: Job, unrecorded: number, unreported: number): string {
   if (job.state === 'failed') return ui('job-failed', { failed: job.failed });
   const parts: string[] = [];
   // Terminating pods are not counted as running.
-  const abnormal = job.abnormal.filter(([status]) => status !== TERMINATING).reduce((sum, [, pods]) => sum + pods, 0);
+  const abnormal = job.abnormal
+    .filter(([status]) => status !== TERMINATING)
+    .reduce((sum, [, pods]) => sum + pods, 0);
   const running = job.running - unrecorded;
-  if (running > 0 && (job.running > abnormal || job.waiting > 0)) parts.push(ui('job-running', { count: running }));
+  if (running > 0 && (job.running > abnormal || job.waiting > 0))
+    parts.push(ui('job-running', { count: running }));
   if (unrecorded > 0) parts.push(ui('job-unrecorded', { count: unrecorded }));
   if (unreported > 0) parts.push(ui('job-unreported', { count: unreported }));
   if (job.waiting > 0) parts.push(ui(job.waiting === 1 ? 'job-waits' : 'job-wait', { count: job.waiting }));
@@ -46,7 +54,11 @@ function jobSummary(job: Job, unrecorded: number, unreported: number): string {
  * committed.
  */
 export function jobRow(recorded: Job, unrecorded = 0, started = 0, unreported = 0): JobRow {
-  const job = { ...recorded, running: recorded.running + started, waiting: recorded.waiting - started - unreported };
+  const job = {
+    ...recorded,
+    running: recorded.running + started,
+    waiting: recorded.waiting - started - unreported,
+  };
   return { ...job, summary: jobSummary(job, unrecorded, unreported) };
 }
 
@@ -55,10 +67,17 @@ export function tasksScene(state: Entities): TasksScene {
   const { families, members } = familiesOf(state, pods);
   const jobs = jobsOf(state, pods);
   const open = jobs.filter((job) => job.state === 'open');
-  const uncommitted = [stoppedUncommittedPods(state), startedUncommittedPods(state), unreportedPods(state)] as const;
-  const belongs = (pod: Pod, row: Job): boolean => (row.kind === 'Job' ? pod.job === row.name : members.get(pod.id) === row.id);
+  const uncommitted = [
+    stoppedUncommittedPods(state),
+    startedUncommittedPods(state),
+    unreportedPods(state),
+  ] as const;
+  const belongs = (pod: Pod, row: Job): boolean =>
+    row.kind === 'Job' ? pod.job === row.name : members.get(pod.id) === row.id;
   const rowOf = (job: Job): JobRow => {
-    const [stopped, started, either] = uncommitted.map((some) => some.filter((pod) => belongs(pod, job)).length);
+    const [stopped, started, either] = uncommitted.map(
+      (some) => some.filter((pod) => belongs(pod, job)).length,
+    );
     return jobRow(job, stopped, started, either);
   };
   return {

@@ -18,14 +18,23 @@ interface Brush {
   glyph: number;
 }
 
-export function paintMoving(g: CanvasRenderingContext2D, colours: Colours, paths: Paths, scene: MovingScene): void {
+export function paintMoving(
+  g: CanvasRenderingContext2D,
+  colours: Colours,
+  paths: Paths,
+  scene: MovingScene,
+): void {
   const { layout } = paths;
   g.clearRect(0, 0, layout.width, layout.height);
   const brush = { g, colours, unit: layout.unit, glyph: 14 * layout.unit };
   if (scene.mode === 'counts') paintCounts(brush, paths, scene);
   else paintGlow(brush, paths, scene.glow);
-  if (scene.mode === 'streaks') for (const flight of scene.flights) if (!flight.held) paintStreak(brush, flight);
-  paintFlights(brush, scene.mode === 'glyphs' ? scene.flights : scene.flights.filter((flight) => flight.held));
+  if (scene.mode === 'streaks')
+    for (const flight of scene.flights) if (!flight.held) paintStreak(brush, flight);
+  paintFlights(
+    brush,
+    scene.mode === 'glyphs' ? scene.flights : scene.flights.filter((flight) => flight.held),
+  );
   for (const drop of scene.drops) paintDrop(brush, drop);
   for (const plate of scene.plates) paintPlate(brush, plate);
 }
@@ -34,7 +43,14 @@ function paintFlights(brush: Brush, flights: readonly Flight[]): void {
   const plain = flights.length > PLAIN_ABOVE;
   for (const flight of flights) {
     if (plain && flight.style.faint) continue;
-    paintTrail(brush, flight.style.hue, flight.style.hollow, tailOf(flight.path, flight.progress, TRAIL * brush.unit), flight, plain);
+    paintTrail(
+      brush,
+      flight.style.hue,
+      flight.style.hollow,
+      tailOf(flight.path, flight.progress, TRAIL * brush.unit),
+      flight,
+      plain,
+    );
   }
   // Paint held messages last, so that they are on top.
   for (const flight of [...flights].sort((a, b) => Number(a.held) - Number(b.held))) {
@@ -50,7 +66,13 @@ function tailOf(path: Path, share: number, length: number): Point {
 }
 
 function paintTrail(
-  { g, colours, unit }: Brush, hue: keyof Colours, dotted: boolean, from: Point, to: Point, plain: boolean, width = 2.4,
+  { g, colours, unit }: Brush,
+  hue: keyof Colours,
+  dotted: boolean,
+  from: Point,
+  to: Point,
+  plain: boolean,
+  width = 2.4,
 ): void {
   // In a tiny iframe, a link has zero length and its points are NaN.
   if (!(Math.abs(from.x - to.x) + Math.abs(from.y - to.y) >= 1)) return;
@@ -112,7 +134,9 @@ function paintGlow({ g, colours, unit }: Brush, paths: Paths, glow: ReadonlyMap<
 /** For reduced motion, paint a static arrow and a message count on each link. */
 function paintCounts(brush: Brush, paths: Paths, scene: MovingScene): void {
   const { g, colours, unit } = brush;
-  const styles = new Map(scene.flights.map((flight) => [`${flight.message.src} ${flight.message.dst}`, flight.style]));
+  const styles = new Map(
+    scene.flights.map((flight) => [`${flight.message.src} ${flight.message.dst}`, flight.style]),
+  );
   for (const [key, count] of scene.glow) {
     const [src = '', dst = ''] = key.split(' ');
     const path = paths.of(src, dst);

@@ -64,7 +64,17 @@ const STREAKS_ABOVE = 5;
 const GLOW_ABOVE = 20;
 const PLATES_MAX = 10;
 /** Label priority when space is short. Lower comes first. */
-const RANK: Readonly<Record<Family, number>> = { nack: 0, prepare: 1, promise: 1, accept: 2, program: 2, accepted: 3, client: 4, kube: 5, heartbeat: 6 };
+const RANK: Readonly<Record<Family, number>> = {
+  nack: 0,
+  prepare: 1,
+  promise: 1,
+  accept: 2,
+  program: 2,
+  accepted: 3,
+  client: 4,
+  kube: 5,
+  heartbeat: 6,
+};
 
 export function renderModeOf(speed: number, reducedMotion: boolean): RenderMode {
   if (reducedMotion) return 'counts';
@@ -72,7 +82,10 @@ export function renderModeOf(speed: number, reducedMotion: boolean): RenderMode 
 }
 
 export function movingScene(
-  paths: Paths, messages: ReadonlyMap<string, Fields>, drops: readonly WireEntry[], options: FrameOptions,
+  paths: Paths,
+  messages: ReadonlyMap<string, Fields>,
+  drops: readonly WireEntry[],
+  options: FrameOptions,
 ): MovingScene {
   const mode = renderModeOf(options.speed, options.reducedMotion);
   const scene: MovingScene = { mode, flights: [], drops: [], glow: new Map(), plates: [] };
@@ -86,36 +99,72 @@ export function movingScene(
     const path = paths.of(message.src, message.dst);
     if (path === null) continue;
     if (!held && (mode === 'glow' || mode === 'counts' || (crowded && style.faint))) {
-      brighten(scene.glow, mode === 'counts' ? `${message.src} ${message.dst}` : pairOf(message.src, message.dst));
+      brighten(
+        scene.glow,
+        mode === 'counts' ? `${message.src} ${message.dst}` : pairOf(message.src, message.dst),
+      );
       if (mode !== 'counts') continue;
     }
-    const progress = shareOfPath(progressOf(message, options.nowUs), paths, message.src, message.dst, options);
+    const progress = shareOfPath(
+      progressOf(message, options.nowUs),
+      paths,
+      message.src,
+      message.dst,
+      options,
+    );
     scene.flights.push({ id, style, path, progress, ...pointOn(path, progress), message, held });
   }
   for (const drop of drops) {
     const animation = dropOf(paths, drop, options);
     if (animation !== null) scene.drops.push(animation);
   }
-  if (mode !== 'counts' && (options.labels || scene.flights.some((flight) => flight.held))) scene.plates = platesOf(scene.flights, paths, options);
+  if (mode !== 'counts' && (options.labels || scene.flights.some((flight) => flight.held)))
+    scene.plates = platesOf(scene.flights, paths, options);
   return scene;
 }
 
-function shareOfPath(progress: number, paths: Paths, src: string, dst: string, { blocks }: FrameOptions): number {
+function shareOfPath(
+  progress: number,
+  paths: Paths,
+  src: string,
+  dst: string,
+  { blocks }: FrameOptions,
+): number {
   const { from, to } = paths.of(src, dst)!;
-  return blocks(src, dst) ? blockedShare(progress, firstCrossing([from, to], paths.layout.ring.barriers)) : progress;
+  return blocks(src, dst)
+    ? blockedShare(progress, firstCrossing([from, to], paths.layout.ring.barriers))
+    : progress;
 }
 
 /** Position a dropped message from `message-dropped` [tag, id, kind, src, dst, reason, sent_us, arrives_us]. */
 function dropOf(paths: Paths, drop: WireEntry, options: FrameOptions): Drop | null {
-  const [, id, kind, src, dst, , sentUs, arrivesUs] = drop[3] as [string, number, string, string, string, string, number, number];
+  const [, id, kind, src, dst, , sentUs, arrivesUs] = drop[3] as [
+    string,
+    number,
+    string,
+    string,
+    string,
+    string,
+    number,
+    number,
+  ];
   const path = paths.of(src, dst);
   if (path === null) return null;
   const role = (id: string) => paths.layout.places.get(id)?.role ?? '';
   const ageMs = (options.nowUs - drop[1]) / 1000 / options.pace;
   const durationMs = options.reducedMotion ? 1000 : DROP_MS;
   if (ageMs < 0 || ageMs > durationMs) return null;
-  const at = pointOn(path, shareOfPath(progressOf({ sent_us: sentUs, arrives_us: arrivesUs }, drop[1]), paths, src, dst, options));
-  return { id: String(id), style: messageStyle(kind, role(src), role(dst)), path, at, age: options.reducedMotion ? 0 : ageMs / durationMs };
+  const at = pointOn(
+    path,
+    shareOfPath(progressOf({ sent_us: sentUs, arrives_us: arrivesUs }, drop[1]), paths, src, dst, options),
+  );
+  return {
+    id: String(id),
+    style: messageStyle(kind, role(src), role(dst)),
+    path,
+    at,
+    age: options.reducedMotion ? 0 : ageMs / durationMs,
+  };
 }
 
 export const pairOf = (a: string, b: string): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
@@ -128,7 +177,10 @@ function brighten(glow: Map<string, number>, key: string): void {
 function platesOf(flights: readonly Flight[], paths: Paths, options: FrameOptions): Plate[] {
   const unit = paths.layout.unit;
   const taken: Rect[] = [...paths.layout.places.values()].map((place) => ({
-    x: place.x - place.w / 2 - 2, y: place.y - place.h / 2 - 2, w: place.w + 4, h: place.h + 4,
+    x: place.x - place.w / 2 - 2,
+    y: place.y - place.h / 2 - 2,
+    w: place.w + 4,
+    h: place.h + 4,
   }));
   for (const flight of flights) taken.push(box(flight, 14 * unit, 14 * unit));
   const plates: Plate[] = [];
@@ -152,7 +204,12 @@ function freePlate(flight: Flight, text: string, taken: readonly Rect[], paths: 
   const w = (text.length * 7.3 + 12) * unit;
   const h = 18 * unit;
   const away = 18 * unit;
-  for (const [dx, dy] of [[0, -away], [0, away], [w / 2 + away / 1.4, 0], [-w / 2 - away / 1.4, 0]] as const) {
+  for (const [dx, dy] of [
+    [0, -away],
+    [0, away],
+    [w / 2 + away / 1.4, 0],
+    [-w / 2 - away / 1.4, 0],
+  ] as const) {
     const spot = { ...box({ x: flight.x + dx, y: flight.y + dy }, w, h), text, style: flight.style };
     const inside = spot.x >= 2 && spot.y >= 2 && spot.x + w <= width - 2 && spot.y + h <= height - 2;
     if (inside && !taken.some((other) => overlaps(spot, other))) return spot;
@@ -160,4 +217,9 @@ function freePlate(flight: Flight, text: string, taken: readonly Rect[], paths: 
   return null;
 }
 
-const box = (centre: Point, w: number, h: number): Rect => ({ x: centre.x - w / 2, y: centre.y - h / 2, w, h });
+const box = (centre: Point, w: number, h: number): Rect => ({
+  x: centre.x - w / 2,
+  y: centre.y - h / 2,
+  w,
+  h,
+});
