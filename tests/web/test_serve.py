@@ -83,7 +83,7 @@ def test_second_start_prints_the_url_of_the_running_server(tmp_path: Path) -> No
     assert "Port" not in result.stderr
 
 
-def test_first_run_is_intro_by_default(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_first_run_is_explore_by_default(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     server = ServerProcess(tmp_path)
     environment = {name: value for name, value in server.environment().items() if name != "SYNOD_SCENARIO"}
     monkeypatch.setattr(server, "environment", lambda: environment)
@@ -98,7 +98,7 @@ def test_first_run_is_intro_by_default(tmp_path: Path, monkeypatch: pytest.Monke
             pods = server.request("GET", f"/k8s/{run}/api/v1/pods")["items"]
             return [pod["status"]["phase"] for pod in pods]
 
-        eventually(lambda: phases() == ["Running"] * 8, "the scenario's tasks are running")
+        eventually(lambda: phases() == ["Running"] * 2, "the scenario's tasks are running")
     finally:
         server.stop()
 

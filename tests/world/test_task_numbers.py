@@ -8,7 +8,7 @@ from app.vocabulary.base import Entry
 from app.vocabulary.ids import SECOND
 from app.world import task_numbers
 from app.world.wire import encode_entry, is_same_entry
-from tests.world.test_election_timers import Cluster
+from tests.support.folded_run import Cluster
 
 
 def numbers(cluster: Cluster) -> dict[str, int]:
