@@ -358,3 +358,16 @@ def test_browser_history_leads_from_the_sandbox_back_into_the_lesson(open_page, 
     expect(student).not_to_have_url(re.compile("lesson="))
     student.go_back()
     expect_step(student, 2)
+
+
+def test_student_follows_a_write_in_their_sandbox(open_page: Open, class_server: ServerProcess) -> None:
+    student = join(open_page, links(class_server)[1], "Student")
+    button(student, "ui-class-open-sandbox").click()
+    expect_owner(student, text("ui-owner-you"))
+    student.locator("button[data-node=w1]").click()
+    student.keyboard.press("Enter")
+    button(student, "follow-step-through").click()
+    step = student.locator("[data-step]")
+    expect(step).to_have_attribute("data-step-number", "1")
+    button(student, "follow-next").click()
+    expect(step).to_have_attribute("data-step-number", "2")
