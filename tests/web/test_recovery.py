@@ -39,7 +39,7 @@ COMMANDS_BEFORE = [
     {"at_us": UNTIL_US, "command": {"type": "cordon-node", "node": "c1"}},
 ]
 """The second one is still pending when the run is paused."""
-PARAMETERS = {"namespace": "default", "name": "web", "pod": "web", "file": "pods.csv"}
+PARAMETERS = {"namespace": "default", "name": "web", "pod": "web", "file": "pods.csv", "message": 1}
 BODIES: dict[str, Plain] = {
     "open": {},
     "name": {"name": ""},
