@@ -58,8 +58,8 @@ def follow(synod: Synod, run: str, subject: Plain) -> Plain:
     return _replay_job(synod, "follow", run, None, subject=subject)
 
 
-def message_fields(synod: Synod, run: str, message: int, at_us: int) -> Plain:
-    """Return the fields of a message that is in flight at a time. Raises RefusedError or WorkerError."""
+def message_fields(synod: Synod, run: str, message: int, at_us: int | None) -> Plain:
+    """Return the fields of a message that is in flight at a time (None: now). Raises RefusedError or WorkerError."""
     return _replay_job(synod, "message", run, at_us, message=message)
 
 

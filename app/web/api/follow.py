@@ -72,9 +72,9 @@ class MessagePath(RunPath):
 
 
 class MessageQuery(Query):
-    """at_us: a time at which the message is in flight or held."""
+    """at_us: a time at which the message is in flight or held. The default is the present."""
 
-    at_us: Seq
+    at_us: Seq | None = None
 
 
 class MessageFieldsModel(BaseModel):
