@@ -37,6 +37,8 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const API_SERVER = { width: 92, height: 26 };
   /** Finer steps would be invisible, and each one costs a style recalculation. */
   const TIMER_STEPS = 50;
+  /** The length of "candidate". A longer role needs more room below its replica. */
+  const SHORT_LABEL_MAX = 9;
   const RESPONSE_US = 15_000_000;
 
   const app = useApp();
@@ -151,7 +153,8 @@ The consensus layer: the storage nodes with their roles, terms and election time
         )
           ? 2
           : 1;
-        const side = (lines === 1 ? 38 : 54) * unit;
+        const isLong = replicas.some((one) => one.node === node && one.label.length > SHORT_LABEL_MAX);
+        const side = (lines === 1 && !isLong ? 38 : 54) * unit;
         const role = { x: x - side, y: y + radius, w: 2 * side, h: (9 + 17 * lines) * unit };
         return [
           node,
