@@ -33,7 +33,9 @@ def run() -> list[Row]:
 def measure(server: ServerProcess, scenario: str) -> list[Row]:
     """Write to a paused run, so that each Next has to advance it."""
     name = server.request("POST", "/api/v1/runs", {"scenario": scenario, "seed": 1})["run"]
+    server.set_playback(name, speed=100)
     server.play_to(name, RUN_S)
+    server.set_playback(name, speed=1)
     waits_ms, steps_ms = [], []
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(executable_path=find_chromium(), args=FLAGS)

@@ -10,6 +10,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, keywords, pattern, text
+from tests.patience import eventually
 from tests.support.server import ServerProcess
 
 HEAD_S = f"document.querySelector('[role=slider][aria-label=\"{text('ui-time')}\"]').ariaValueMax / 1000"
@@ -42,9 +43,11 @@ def test_every_panel_shows_the_past_while_the_run_continues(dashboard: Page, sho
     dashboard.mouse.move(box["x"] + 1, box["y"] + box["height"] / 2, steps=4)
     dashboard.mouse.up()
     expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
+    # The drag passed later moments, and its last position may still be loading.
+    expect(ui.summary.locator("[data-stat=leader] dd")).not_to_contain_text(re.compile(r"s\d"))
+    eventually(lambda: ui.now_s() < elected_s, "a moment before the election")
     past_s = ui.now_s()
     assert past_s < elected_s
-    assert ui.leader() == ""
     expect(ui.tasks).to_contain_text(text("ui-workload-none"))
     expect(ui.log).to_contain_text(text("ui-log-empty"))
     expect(ui.events_panel).to_be_visible()
