@@ -55,6 +55,7 @@ class Terms:
       to allow for `drift_ppm_max`. So still leading `election_us_min` after a newer leader became ready is a
       violation. A paused node is exempt until it resumes, and must then step down in the same instant. Pre-votes
       play no part in this argument: a prepare may be delayed, and a voter may hear from its old leader meanwhile.
+      With `periodic_quorum_check` there is no deadline, because any late reply prolongs the leadership.
     - A lease is stronger: while it lasts, no other candidate can get a phase-1 quorum. So a lease read after a
       newer leader is ready is a violation, even if the value happens to be current.
 
@@ -107,7 +108,8 @@ class Terms:
         }
 
     def _on_run_started(self, seq: int, event: Any) -> list[Verdict]:
-        self._step_down_us = int(event.constants.get("election_us_min", NEVER_US))
+        if not event.constants.get("periodic_quorum_check"):
+            self._step_down_us = int(event.constants.get("election_us_min", NEVER_US))
         self.uses_terms = bool(event.constants.get("terms", False))
         return []
 

@@ -124,19 +124,42 @@ def watch_speed(scenario: Scenario) -> float:
 
 
 def timeout_warning(scenario: Scenario) -> str:
-    """Warn if a replica's reply can outlast the election timeout, or return ""."""
-    counts = placement(scenario)
-    times_us = [span_us for pair, span_us in round_trips(scenario).items() if all(map(counts.get, pair))]
-    timeout_us = getattr(scenario.consensus, "election_us_min", None)
-    if timeout_us is None:
+    """Warn if the network or the disk is too slow for the election timeout, or return ""."""
+    consensus, fsync_us = scenario.consensus, scenario.disk.fsync_us
+    timeout_us = getattr(consensus, "election_us_min", None)
+    if timeout_us is None or len(scenario.members()) == 1:
         return ""
-    zones = sum(map(bool, counts.values()))
-    table = scenario.network.between_us if zones > 1 else scenario.network.within_us
-    sync_us = round(median(scenario.disk.fsync_us))
-    longest_us = max(times_us, default=round(2 * median(table))) + sync_us
-    # With slow disks, a leader can wait for a heartbeat interval and two syncs before it hears from a follower.
-    nearby_us = round(2 * median(scenario.network.within_us))
-    longest_us = max(longest_us, getattr(scenario.consensus, "heartbeat_us", 0) + 2 * sync_us + nearby_us)
-    if longest_us < timeout_us or len(scenario.members()) == 1:
-        return ""
-    return translate("design-timeout-short", timeout_us=timeout_us, reply_us=longest_us)
+    sync_us = round(median(fsync_us))
+    reply_us = longest_round_trip_us(scenario) + sync_us
+    if not getattr(consensus, "periodic_quorum_check", None):
+        # A new leader's lease counts from the start of its campaign, and must last until a heartbeat is answered.
+        first_us = getattr(consensus, "heartbeat_us", 0) + 2 * (sync_us + _quorum_round_trip_us(scenario))
+        reply_us = max(reply_us, first_us)
+    if reply_us >= timeout_us:
+        return translate("design-timeout-short", timeout_us=timeout_us, reply_us=reply_us)
+    if getattr(consensus, "blocking_disk", None) and fsync_us[-1] >= timeout_us:
+        return translate("design-disk-stalls", timeout_us=timeout_us, sync_us=fsync_us[-1])
+    return ""
+
+
+def longest_round_trip_us(scenario: Scenario) -> int:
+    """Return the typical round-trip time between the two voters that are farthest apart."""
+    return max(times_us[-1] for times_us in _voter_round_trips_us(scenario))
+
+
+def _quorum_round_trip_us(scenario: Scenario) -> int:
+    """Return the round-trip time from the best-placed voter to a majority."""
+    return min(times_us[len(times_us) // 2] for times_us in _voter_round_trips_us(scenario))
+
+
+def _voter_round_trips_us(scenario: Scenario) -> list[list[int]]:
+    """Return each voter's typical round-trip times to all voters, in increasing order."""
+    network, members = scenario.network, scenario.members()
+    zones = [machine.zone for machine in scenario.machines if machine.node in members]
+    between_regions = {frozenset(pair): span_us for pair, span_us in round_trips(scenario).items()}
+
+    def round_trip_us(one: str, other: str) -> int:
+        table = network.within_us if one == other else network.between_us
+        return between_regions.get(frozenset((one, other)), round(2 * median(table)))
+
+    return [sorted(round_trip_us(one, other) for other in zones) for one in zones]

@@ -8,3 +8,5 @@ reads: read-index
 consensus:
   steady_heartbeat: true
   count_ticks: true
+  periodic_quorum_check: true
+  blocking_disk: true

@@ -521,7 +521,7 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
         (plain["kube"], ("unlogged_leases", "unreported_images")),
         (plain["clients"], ("key_names", "value_max", "closed_loop")),
         (plain["network"], ("regions",)),
-        (plain["consensus"], ("steady_heartbeat", "count_ticks")),
+        (plain["consensus"], ("steady_heartbeat", "count_ticks", "periodic_quorum_check", "blocking_disk")),
         *((machine, ("allocatable", "pressure")) for machine in plain["machines"]),
     ):
         for name in names:

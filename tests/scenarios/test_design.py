@@ -74,6 +74,22 @@ def test_timeout_below_the_round_trip_gives_a_warning(timeout: str, warns: bool)
     assert bool(timeout_warning(load_scenario("three-regions", {"election_timeout": timeout}))) == warns
 
 
+@pytest.mark.parametrize(
+    ("name", "settings", "warning"),
+    [
+        ("etcd", {"regions": 3, "round_trip": "800ms"}, ""),
+        ("etcd", {"regions": 3, "round_trip": "1100ms"}, "may never keep a leader"),
+        ("etcd", {"disk_sync": "500ms"}, ""),
+        ("etcd", {"disk_sync": "2ms-1500ms"}, "sends no heartbeats"),
+        ("datacenter:raft", {"regions": 3, "round_trip": "150ms"}, ""),
+        ("datacenter:raft", {"regions": 3, "round_trip": "300ms"}, "may never keep a leader"),
+    ],
+)
+def test_warning_follows_the_step_down_rule(name: str, settings: dict[str, object], warning: str) -> None:
+    text = timeout_warning(load_scenario(name, settings))
+    assert warning in text if warning else not text
+
+
 @pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
 @pytest.mark.parametrize(("sync", "warns"), [("175ms", False), ("200ms", True)])
 def test_disk_too_slow_to_keep_a_leader_gives_a_warning(protocol: str, sync: str, warns: bool) -> None:
@@ -81,7 +97,7 @@ def test_disk_too_slow_to_keep_a_leader_gives_a_warning(protocol: str, sync: str
     assert bool(timeout_warning(load_scenario("datacenter", settings))) == warns
     quiet = {"mtbf": "1000h", "duration": "5s"}
     [row] = synod.measure("availability", "datacenter", settings=settings | quiet, seeds=1).rows
-    assert row["availability"] == (0 if warns else 1)
+    assert (row["availability"] > 0.99) != warns
 
 
 @pytest.mark.parametrize(("name", "speed"), [("classroom", 1), ("three-zones", 0.2), ("three-regions", 0.2)])

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache
-from typing import Any
+from typing import Any, cast
 
 from app.consensus.configuration import Configurations, first_of
 from app.consensus.planted_bug import overridden, planted
+from app.consensus.raft.blocking_disk import BlockingServer
 from app.consensus.raft.broken import CONTROLS, SWITCHES
 from app.consensus.raft.parts import Parts
 from app.consensus.raft.server import Server
@@ -46,7 +47,8 @@ def build(
     """Build a server from the contents of its disk. See `Server` for the arguments."""
     parts = parts_with(switches)
     settings = overridden(settings, (*SWITCHES, *CONTROLS), switches)
-    return parts.server(node, peers, settings, disk, rng, machine, parts)
+    server = parts.server(node, peers, settings, disk, rng, machine, parts)
+    return cast(Server, BlockingServer(server)) if settings.blocking_disk else server
 
 
 def configurations(

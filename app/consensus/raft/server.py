@@ -47,7 +47,7 @@ from app.consensus.raft.settings import Settings
 from app.consensus.state import LeaderStarted
 from app.i18n import translate
 from app.vocabulary.base import Message, Moment, Refused
-from app.vocabulary.effects import CancelTimer, Effect, Emit, Persist, Send, SetTimer
+from app.vocabulary.effects import CancelTimer, Effect, Emit, Persist, Quorum, Send, SetTimer
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 from app.vocabulary.replicated import ClientRequest, RandomSource, Request, StateMachine, label_of
 from app.vocabulary.rules import rule
@@ -169,6 +169,7 @@ class Server(Member[Leader]):
         leader.elected = True
         leader.ready_slot = log.last + 1
         leader.renew_lease()
+        leader.check_us = self.election.last_tick_us(at) + self.settings.election_us_min
         self.election.follow(self.node, leader.ballot)
         adopted = log.last - chosen_to
         first = leader.append(at.now_us, (Request("", 0, LeaderStarted(leader.ballot)),), chosen_to)
@@ -183,6 +184,31 @@ class Server(Member[Leader]):
 
     def is_caught_up(self, leader: Leader) -> bool:
         return leader.ready
+
+    def watch_quorum(self, at: Moment, leader: Leader) -> list[Effect]:
+        if not self.settings.periodic_quorum_check:
+            return super().watch_quorum(at, leader)
+        awaited = Quorum(leader.voters(), leader.configurations.current.q2 - 1)
+        return [SetTimer(QUORUM, max(0, leader.check_us - at.now_us), awaited)]
+
+    def _on_quorum_timer(self, at: Moment) -> list[Effect]:
+        leader = self.leader
+        if leader is None or not leader.elected or not self.settings.periodic_quorum_check:
+            return super()._on_quorum_timer(at)
+        if leader.check_us <= at.now_us:
+            if not leader.check_quorum():
+                return self.step_down(at, "no-quorum")
+            leader.check_us = at.now_us + self.settings.election_us_min
+        return self.watch_quorum(at, leader)
+
+    def miss_ticks(self, since: Moment, at: Moment) -> None:
+        """Postpone the election timeout and the quorum check by the ticks between two moments, except one."""
+        election = self.election
+        last_tick_us = election.last_tick_us(at)
+        missed_us = max(0, last_tick_us - election.last_tick_us(since) - election.tick_us)
+        election.heard_us = max(election.heard_us, min(election.heard_us + missed_us, last_tick_us))
+        if self.leader is not None:
+            self.leader.check_us += missed_us
 
     # Committing
 
@@ -288,7 +314,7 @@ class Server(Member[Leader]):
         if handler is None:
             return []
         leader = self.leader
-        if leader is not None and leader.lease_us <= at.now_us:
+        if leader is not None and leader.lease_us <= at.now_us and not self.settings.periodic_quorum_check:
             # Messages queued during a pause must not be handled by a leader whose lease has expired.
             return self.step_down(at, "no-quorum") + handler(self, at, sender, message)
         return handler(self, at, sender, message)
@@ -352,7 +378,7 @@ class Server(Member[Leader]):
             return effects
         if leader.on_vote(sender, message):
             leader.renew_lease()
-            if leader.lease_us <= at.now_us:
+            if leader.lease_us <= at.now_us and not self.settings.periodic_quorum_check:
                 # The votes were queued during a pause. A majority may have elected another leader since.
                 return effects + self.give_up(at, "no-quorum")
             return effects + self.lead(at, leader)
@@ -440,7 +466,8 @@ class Server(Member[Leader]):
         if leader is None or not leader.elected:
             return []
         now_us, chosen_to = at.now_us, self.learner.chosen_to
-        if not leader.ready and now_us - leader.began_us > 2 * self.settings.election_us_max:
+        overdue = not leader.ready and now_us - leader.began_us > 2 * self.settings.election_us_max
+        if overdue and not self.settings.periodic_quorum_check:
             return self.step_down(at, "not-recovered")
         skips = can_skip_heartbeat(leader, now_us, chosen_to) and not self.reads.waiting
         effects = [] if skips else self.beat(at, leader)
@@ -453,6 +480,8 @@ class Server(Member[Leader]):
         if leader is None or message.ballot != leader.ballot:
             return []
         leader.on_heartbeat_reply(sender, message)
+        if sender in leader.followers:
+            leader.followers[sender].replied = message.incarnation
         if not message.matches:
             leader.forget_match(sender)
         effects = self.handle_heartbeat_reply(at, leader, sender, message)
