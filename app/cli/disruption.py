@@ -27,6 +27,7 @@ EXIT_STATUS = {"safe": 0, "unsafe": 1, "unknown": 3}
 @click.option("--drain", metavar="NODE", multiple=True, callback=only_once)
 @click.option("--lose-zone", metavar="ZONE", multiple=True, callback=only_once)
 @click.option("--each-node", is_flag=True)
+@click.option("--accept", metavar="DOUBT", multiple=True)
 @seed_option
 @click.option("--json", "as_json", is_flag=True)
 def predict_disruption(
@@ -34,6 +35,7 @@ def predict_disruption(
     drain: str | None,
     lose_zone: str | None,
     each_node: bool,
+    accept: tuple[str, ...],
     seed: int,
     as_json: bool,
 ) -> None:
@@ -42,13 +44,18 @@ def predict_disruption(
 
     from app.cli.dump_files import in_files, read_dump
     from app.experiments.disruption import Question, predict
+    from app.experiments.disruption.doubts import accepted_names
     from app.experiments.disruption.results import DRAIN, LOSE_ZONE
     from app.scenarios import ScenarioError
     from app.scenarios.cluster_import import read_cluster
 
     if (drain is not None) + (lose_zone is not None) + each_node != 1:
         raise click.UsageError(translate("whatif-one-action", choices="--drain, --lose-zone, --each-node"))
-    question = Question(DRAIN, drain) if lose_zone is None else Question(LOSE_ZONE, lose_zone)
+    try:
+        accept = accepted_names(accept)
+    except ValueError as error:
+        raise click.UsageError(str(error)) from None
+    question = Question(DRAIN, drain, accept) if lose_zone is None else Question(LOSE_ZONE, lose_zone, accept)
     dump, unrelated = read_dump(paths)
     try:
         found = predict(read_cluster(dump), question, seed, _show_progress)
@@ -83,14 +90,16 @@ def _table(predictions: list[Prediction]) -> list[str]:
 
 def _lines(prediction: Prediction, list_moves: bool) -> Iterator[str]:
     verdict = translate(f"whatif-verdict-{prediction.verdict}")
-    yield translate(
+    summary = translate(
         f"whatif-{prediction.action}", target=prediction.target, verdict=verdict, count=len(prediction.moved)
     )
+    yield f"{summary} {prediction.caveat}".rstrip()
     moves = [
         translate("whatif-move", pod=one.pod, to=one.to, preempted=one.preempted) for one in prediction.moved
     ]
     sections = {
         "unknown": prediction.unknown,
+        "accepted": prediction.accepted,
         "risks": prediction.risks,
         **{
             name: [
@@ -112,3 +121,5 @@ def _lines(prediction: Prediction, list_moves: bool) -> Iterator[str]:
         if lines:
             yield "  " + translate(f"whatif-heading-{name}")
             yield from (f"    {line}" for line in lines)
+    if prediction.verdict == "unknown":
+        yield "  " + translate("whatif-next-step", names=",".join(prediction.doubts))

@@ -81,9 +81,7 @@ class ClusterService:
 
     def predict(self, text: str, question: Question, seed: int) -> Any:
         """Return `Predictions` as plain data."""
-        return self._run_job(
-            "predict_disruption", text, action=question.action, target=question.target, seed=seed
-        )
+        return self._run_job("predict_disruption", text, seed=seed, **msgspec.to_builtins(question))
 
     def _run_job(self, job: str, text: str, **arguments: Any) -> Any:
         with self._synod.processes.private_worker(self._synod.settings.api_timeout_s) as worker:

@@ -13,11 +13,15 @@ from click.testing import CliRunner, Result
 from app import create_app
 from app.cli import actions
 from app.cli.groups import root
+from app.experiments.disruption.doubts import DUMP_COMMAND
 from tests.cli.serving import serving
 from tests.patience import PATIENCE_S
 from tests.scenarios.small_clusters import as_text, deployment, item, node, pod
 from tests.web.conftest import settings
 
+GATED = as_text(
+    [node("n1"), node("n2"), *deployment("web", "n1", readinessGates=[{"conditionType": "a.b/c"}])]
+)
 DUMP = as_text(
     [
         *map(node, ("n1", "n2", "n3")),
@@ -66,10 +70,24 @@ def test_exit_status_follows_the_verdict(option: str, status: int, verdict: str)
     assert json.loads(synod(f"what-if dump {option} --json", status).stdout)["verdict"] == verdict
 
 
+def test_unknown_verdict_names_the_option_that_accepts_it(directory: Path) -> None:
+    (directory / "gated.json").write_text(GATED)
+    option = synod("what-if dump/gated.json --drain n1", 3).stdout.splitlines()[-1].partition(" with ")[2]
+    verdict = synod(f"what-if dump/gated.json --drain n1 {option}").stdout.splitlines()[0]
+    assert "safe. 1 pod moves. Accepted: readiness-gate." in verdict
+
+
+def test_help_shows_the_command_for_a_complete_dump() -> None:
+    assert "".join(DUMP_COMMAND.split()) in "".join(synod("what-if --help").stdout.split())
+
+
 def test_prediction_is_printed_as_text() -> None:
     result = synod("what-if dump --drain n1")
     assert result.stdout.splitlines() == [
-        "Draining n1: safe. 1 pod moves.",
+        (
+            "Draining n1: safe. 1 pod moves. This assumes that the dump is complete, although it has none of:"
+            " PodDisruptionBudgets, ResourceQuotas, webhooks."
+        ),
         "  Loses all replicas:",
         "    Deployment/default/web, until a replacement is ready",
         "  Moves:",
@@ -84,6 +102,7 @@ def test_prediction_is_printed_as_text() -> None:
         ("", "exactly one of"),
         ("--drain n1 --each-node", "exactly one of"),
         ("--drain n1 --drain n2", "only once"),
+        ("--drain n1 --accept order,oder", 'no doubt named "oder"'),
         ("--drain n9", "n1-n3"),
         ("--lose-zone b", "Available zones: a"),
     ],
@@ -148,6 +167,8 @@ def test_route_gives_the_same_prediction_as_the_command(url: str) -> None:
     assert post("", objects=padded).json()["assumed"] == expected["assumed"][:-1]
     assert post("/what-if", objects=DUMP, drain="n9").status == 422
     assert post("/what-if", objects=DUMP).status == 422
+    assert post("/what-if", objects=DUMP, drain="n1", accept=["oder"]).status == 422
+    assert post("/what-if", objects=GATED, drain="n1", accept=["readiness-gate"]).json()["verdict"] == "safe"
 
 
 def test_each_node_starts_with_a_table_of_verdicts() -> None:

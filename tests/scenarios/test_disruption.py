@@ -130,8 +130,11 @@ def with_status(document: Document, **status: object) -> Document:
         (deployment("web", "n1", runtimeClassName="gvisor"), "runtimeClassName"),
         (with_sidecar(deployment("web", "n1")), "webhook"),
         (deployment("web", "n1", affinity=TOGETHER), "affinity to each other"),
-        ([], "no running Pods"),
-        ([pod("a", "n2"), with_status(owner("ReplicaSet", "web", spec()), replicas=1)], "lacks pods"),
+        ([], "lacks running Pods"),
+        (
+            [pod("a", "n2"), with_status(owner("ReplicaSet", "web", spec()), replicas=1)],
+            "pods that ReplicaSet/default/web reports",
+        ),
         ([pod("a", "n2"), pod("b", "n2", cpu="a lot")], "Pod/b could not be imported"),
         (
             [*deployment("web", "n1 n2"), with_status(budget("web", minAvailable=1), expectedPods=2)],

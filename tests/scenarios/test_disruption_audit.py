@@ -135,7 +135,7 @@ CASES = {
     "driver missing": (
         [*database("n1", ZONE, "a"), item("CSINode", "n2", spec={"drivers": []})],
         "unknown",
-        "on n2",
+        "disk.example.com (n2)",
     ),
     "claim deleted": (
         marked(sharing("n1"), "PersistentVolumeClaim", deletionTimestamp=LATER),
@@ -200,7 +200,22 @@ CASES = {
     ),
     "quota has room": ([*web(), finished("n2"), quota("count/pods", "2", "2")], "safe", ""),
     "unexplained usage": ([*web(), quota("requests.cpu", "2", "3")], "unknown", "requests.cpu"),
-    "validating webhook": (webhook("Validating"), "unknown", "Configuration/guard"),
+    "validating webhook": (webhook("Validating"), "safe", ""),
+    "newer validating webhook": (
+        webhook("Validating", created="2026-03-01T00:00:00Z"),
+        "unknown",
+        "webhook: ",
+    ),
+    "optional webhook for evictions": (
+        webhook("Validating", "pods/eviction", failurePolicy="Ignore"),
+        "unknown",
+        "guard",
+    ),
+    "validating webhook on the drained node": (
+        webhook("Validating", served_on="n1"),
+        "unknown",
+        "webhook-down: ",
+    ),
     "webhook for another resource": (webhook("Validating", "services"), "safe", ""),
     "webhook for other pods": (webhook("Validating", objectSelector={"matchLabels": {"a": "b"}}), "safe", ""),
     "webhook for evictions": (webhook("Mutating", "pods/eviction"), "unknown", "Configuration/guard"),

@@ -10,6 +10,9 @@ from collections.abc import Callable, Iterator, Sequence
 
 from msgspec import Struct
 
+from app.experiments.disruption.autoscaling import has_autoscaler, waiting_for_a_node
+from app.experiments.disruption.completeness import completeness_caveat
+from app.experiments.disruption.doubts import describe
 from app.experiments.disruption.dumped import Dumped
 from app.experiments.disruption.gaps import Gaps, required_terms
 from app.experiments.disruption.outcome import Outcome
@@ -21,6 +24,7 @@ from app.experiments.disruption.results import (
     UNSAFE,
     Prediction,
     Predictions,
+    Problem,
 )
 from app.experiments.disruption.simulation import Baseline
 from app.i18n import format_rejection, translate, with_full_stop
@@ -32,6 +36,7 @@ from app.orchestration.objects.quantity import CPU, MEMORY
 from app.orchestration.objects.requests import requests_of
 from app.scenarios.cluster_import import ImportedCluster
 from app.scenarios.cluster_import.nodes import zone_of
+from app.scenarios.cluster_import.report import Gap
 from app.simulation.randomness import stream
 from app.vocabulary.ids import MS
 from app.world.scenario import ScenarioError
@@ -46,10 +51,14 @@ CONTROL_PLANE_LABELS = ("node-role.kubernetes.io/control-plane", "node-role.kube
 
 
 class Question(Struct, frozen=True):
-    """The action, and the node or zone to apply it to. A drain without a target tries each node separately."""
+    """The action, and the node or zone to apply it to. A drain without a target tries each node separately.
+
+    accept: the names of the doubts whose risk the user takes.
+    """
 
     action: str
     target: str | None = None
+    accept: tuple[str, ...] = ()
 
 
 def zones_of(cluster: ImportedCluster) -> dict[str, list[str]]:
@@ -72,15 +81,15 @@ def predict(
     proceed: called before each prediction. If it returns False, that one is skipped and counts as unknown.
     """
     targets = _targets(cluster, question)
-    predictor = Predictor(cluster, question.action, seed)
+    predictor = Predictor(cluster, question, seed)
     results = [
         predictor.predict(target, nodes)
         if proceed(done, len(targets))
-        else Prediction(question.action, target, unknown=[translate("whatif-gap-skipped")])
+        else Prediction(question.action, target, unknown=[translate("whatif-skipped")])
         for done, (target, nodes) in enumerate(targets.items())
     ]
     verdict = min((one.verdict for one in results), key=(UNSAFE, UNKNOWN, SAFE).index)
-    assumed = (*cluster.assumed, translate("whatif-assumed"))
+    assumed = (*cluster.assumed, *predictor.gaps.assumed(), translate("whatif-assumed"))
     # A run has no CSIDrivers, but a prediction reads them from the dump.
     left_out = tuple(line for line in cluster.left_out if not line.startswith("CSIDriver: "))
     return Predictions(verdict, results, assumed, left_out)
@@ -101,21 +110,24 @@ def _targets(cluster: ImportedCluster, question: Question) -> dict[str, list[str
 class Predictor:
     """Makes predictions for one action on one cluster."""
 
-    def __init__(self, cluster: ImportedCluster, action: str, seed: int) -> None:
-        self._action, self._seed = action, seed
-        self._baseline = Baseline(cluster, seed, detects_failures=action == LOSE_ZONE)
+    def __init__(self, cluster: ImportedCluster, question: Question, seed: int) -> None:
+        self._action, self._accepted, self._seed = question.action, question.accept, seed
+        self._baseline = Baseline(cluster, seed, detects_failures=self._action == LOSE_ZONE)
         self._dumped = Dumped(cluster.documents)
-        self._gaps = Gaps(cluster, self._dumped, self._baseline)
+        self.gaps = Gaps(cluster, self._dumped, self._baseline)
+        self._autoscaled = has_autoscaler(self._dumped)
 
     def predict(self, target: str, nodes: list[str]) -> Prediction:
-        """Return the prediction. If trials disagree, it shows one that fails."""
+        """Return the prediction. If trials disagree, it shows one that fails, unless that risk is accepted."""
         first = self._run(target, nodes, 0, ())
         outcomes = [first]
         for number, order in enumerate(self._orders(first), 1):
             outcomes.append(self._run(target, nodes, number, order))
             if outcomes[-1].failed != first.failed:
                 break
-        shown = next((outcome for outcome in outcomes if outcome.failed), first)
+        shown = next(
+            (outcome for outcome in outcomes if outcome.failed != ("order" in self._accepted)), first
+        )
         self._set_verdict(shown, consistent=outcomes[-1].failed == first.failed)
         return shown.prediction
 
@@ -126,10 +138,7 @@ class Predictor:
             settled = trial.drain(target, order or pods_to_evict(store, target), pause_us)
         else:
             settled = trial.lose(nodes, order, pause_us)
-        prediction = Prediction(self._action, target)
-        if not settled:
-            prediction.unknown.append(translate("whatif-gap-unsettled"))
-        return Outcome(self._dumped, store, trial, prediction, nodes)
+        return Outcome(self._dumped, store, trial, Prediction(self._action, target), nodes, settled)
 
     def _orders(self, first: Outcome) -> Iterator[list[Pod]]:
         """Yield other orders of eviction, starting with those that pack worst and best."""
@@ -146,34 +155,63 @@ class Predictor:
 
     def _set_verdict(self, outcome: Outcome, consistent: bool) -> None:
         """Set the verdict. A failure is certain unless a gap may have caused it."""
-        prediction, general = outcome.prediction, self._gaps.general(outcome)
-        gaps = {pod.key: self._gaps.of_pod(outcome, pod) for pod in outcome.affected}
-        certain = consistent and not prediction.unknown and any(
-            all(gap.optimistic for gap in (*general, *gaps[problem.pod])) for problem in prediction.problems
-        )  # fmt: skip
+        prediction, general = outcome.prediction, self.gaps.general(outcome)
         if self._action == LOSE_ZONE:
-            prediction.risks += self._zone_risks(outcome)
-        found = [gap.sentence for group in (general, *gaps.values()) for gap in group]
-        found += [] if consistent else [translate("whatif-gap-order")]
-        prediction.unknown = list(dict.fromkeys([*prediction.unknown, *found]))
+            prediction.risks += self._zone_risks(outcome, general)
+        general += [Gap("unsettled")] * (not outcome.settled) + [Gap("order")] * (not consistent)
+        gaps = {pod.key: self.gaps.of_pod(outcome, pod) for pod in outcome.affected}
+        waiting = waiting_for_a_node(self._dumped, outcome)
+        for problem in waiting if self._autoscaled else ():
+            gaps[problem.pod].append(Gap("autoscaler", problem.workload))
+        failures = [
+            problem
+            for problem in prediction.problems
+            if self._is_certain([*general, *gaps[problem.pod]])
+            and not any(_explains(gap, problem, prediction) for gap in gaps[problem.pod])
+        ]
+        lines = describe(gap for group in (general, *gaps.values()) for gap in group)
+        prediction.doubts = [name for name in lines if name not in self._accepted]
+        prediction.unknown = [lines[name] for name in prediction.doubts]
+        accepted = [name for name in lines if name in self._accepted]
+        prediction.accepted = [lines[name] for name in accepted]
         prediction.verdict = (
-            UNSAFE if certain or prediction.risks else UNKNOWN if prediction.unknown else SAFE
+            UNSAFE if failures or prediction.risks else UNKNOWN if prediction.doubts else SAFE
         )
+        caveats = [translate("whatif-caveat-accepted", names=", ".join(accepted))] if accepted else []
+        if prediction.verdict == SAFE:
+            caveats.append(completeness_caveat(self._dumped))
+        elif failures and not prediction.risks and all(problem in waiting for problem in failures):
+            caveats.append(translate("whatif-caveat-autoscaler"))
+        prediction.caveat = " ".join(caveats)
 
-    def _zone_risks(self, outcome: Outcome) -> Iterator[str]:
+    def _is_certain(self, gaps: list[Gap]) -> bool:
+        """Check whether a failure holds in spite of these gaps."""
+        return all(gap.optimistic or gap.name in self._accepted for gap in gaps)
+
+    def _zone_risks(self, outcome: Outcome, general: list[Gap]) -> Iterator[str]:
         nodes = self._baseline.store.nodes.values()
         members = [one for one in nodes if any(key in one.metadata.labels for key in CONTROL_PLANE_LABELS)]
         left = sum(one.ready and one.key not in outcome.nodes for one in members)
         if any(one.key in outcome.nodes for one in members) and 2 * left <= len(members):
             yield translate("whatif-risk-control-plane", left=left, total=len(members))
-        if outcome.prediction.outages and all(gap.optimistic for gap in self._gaps.general(outcome)):
+        if outcome.prediction.outages and self._is_certain(general):
             yield translate("whatif-risk-outage")
+
+
+def _explains(gap: Gap, problem: Problem, prediction: Prediction) -> bool:
+    """Check whether a problem arises only because something that would solve it is not simulated."""
+    solved = {
+        "autoscaler": prediction.problems,
+        "controller": prediction.lost,
+        "scheduler": prediction.pending,
+    }
+    return problem in solved.get(gap.name, ())
 
 
 def _depends_on_order(outcome: Outcome) -> bool:
     """Check whether the affected pods compete for nodes. They do not if each fits on as many nodes as they number."""
     prediction, count = outcome.prediction, len(outcome.affected)
-    if count < 2 or prediction.unknown:
+    if count < 2 or not outcome.settled:
         return False
     if prediction.pending or any(move.preempted for move in prediction.moved):
         return True

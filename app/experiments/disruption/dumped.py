@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+
+import msgspec
 
 from app.orchestration.objects.meta import key_of
 from app.orchestration.objects.schema import known_fields
+from app.orchestration.objects.selector import LabelSelector
 from app.scenarios.cluster_import.dump import Document
 
 
@@ -24,7 +27,7 @@ class Dumped:
             if known := known_fields().kinds.get(f"{version} {kind}"):
                 namespace = str(metadata.get("namespace") or "default") if known.namespaced else ""
                 table, key = self._tables.setdefault(kind, {}), key_of(namespace, str(metadata.get("name")))
-                if key not in table or "uid" in metadata:
+                if key not in table or "uid" in metadata or document.get("status"):
                     table[key] = document
 
     def all(self, kind: str) -> dict[str, Document]:
@@ -39,3 +42,11 @@ def texts_in(parent: Document, name: str) -> list[str]:
     """Return the items of a field that should hold a list of strings."""
     items = parent.get(name)
     return [str(item) for item in items] if isinstance(items, list) else []
+
+
+def may_select(selector: object, labels: Mapping[str, str]) -> bool:
+    """Check whether a dumped label selector matches. One that cannot be read may."""
+    try:
+        return msgspec.convert(selector or {}, LabelSelector).matches(labels)
+    except msgspec.ValidationError:
+        return True

@@ -4,31 +4,32 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from app.experiments.disruption.doubts import doubt
 from app.experiments.disruption.dumped import Dumped
-from app.i18n import translate
 from app.orchestration.objects.pod import FAILED, SUCCEEDED, Pod
 from app.scenarios.cluster_import.dump import Document, count_in, mapping_at, mappings_in
 from app.scenarios.cluster_import.objects import owner_of
+from app.scenarios.cluster_import.report import Gap
 
 _STARTING = ("", "ContainerCreating", "PodInitializing")
 _PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "InvalidImageName", "RegistryUnavailable")
 
 
 class FailingPods:
-    """A message about one failing pod for each owner, and for each image that cannot be pulled."""
+    """One failing pod for each owner, and for each image that cannot be pulled."""
 
     def __init__(self, dumped: Dumped) -> None:
         self._dumped = dumped
-        self._by_owner: dict[tuple[object, ...], str] = {}
-        self._by_image: dict[str, str] = {}
+        self._by_owner: dict[tuple[object, ...], Gap] = {}
+        self._by_image: dict[str, Gap] = {}
         for key, pod in dumped.all(Pod.KIND).items():
             for image, reason in _failures(pod):
-                message = translate("whatif-gap-failing", pod=key, reason=reason)
-                self._by_owner.setdefault(_owner(key, pod), message)
+                gap = doubt("failing-pod", f"{key} ({reason})")
+                self._by_owner.setdefault(_owner(key, pod), gap)
                 if reason in _PULL_ERRORS:
-                    self._by_image.setdefault(image, message)
+                    self._by_image.setdefault(image, gap)
 
-    def doubts(self, pod: Pod) -> Iterator[str]:
+    def doubts(self, pod: Pod) -> Iterator[Gap]:
         """Yield the failures that the pod's replacement may share."""
         owner = _owner(pod.key, self._dumped.get(Pod.KIND, pod.key))
         images = (one.image for one in (*pod.spec.init_containers, *pod.spec.containers))

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
+
+from msgspec.structs import replace
 
 from app.experiments.disruption.audit import Audit
+from app.experiments.disruption.doubts import doubt, name_of_field
 from app.experiments.disruption.dumped import Dumped
 from app.experiments.disruption.outcome import Outcome, budgets_of, owners_of, workload_of
 from app.experiments.disruption.quotas import quotas_of
@@ -18,6 +21,7 @@ from app.orchestration.objects.requests import requests_of
 from app.orchestration.objects.selector import selects
 from app.orchestration.store import ObjectStore
 from app.scenarios.cluster_import import ImportedCluster
+from app.scenarios.cluster_import.injected import injected_names
 from app.scenarios.cluster_import.report import Gap, some_names
 
 
@@ -25,36 +29,58 @@ class Gaps:
     """The gaps of a cluster, by subject."""
 
     def __init__(self, cluster: ImportedCluster, dumped: Dumped, baseline: Baseline) -> None:
-        self._audit = Audit(dumped, baseline.store)
-        self._store = baseline.store
+        self._audit = Audit(cluster, dumped, baseline.store)
+        self._dumped, self._store = dumped, baseline.store
         self._by_subject: dict[str, list[Gap]] = {}
-        for gap in (
-            *cluster.gaps,
-            *_disagreements(cluster, baseline),
-            *_optimistic(self._audit.of_cluster()),
-        ):
+        for gap in (*self._audit.of_cluster(), *cluster.gaps, *_disagreements(cluster, baseline)):
             self._by_subject.setdefault(gap.subject, []).append(gap)
         terms = (term for pod in self._store.pods.values() for term in required_terms(pod.spec))
         self._selects_namespaces = any(t.namespace_selector and not t.namespace_selector.empty for t in terms)
 
+    def assumed(self) -> Iterator[str]:
+        """Yield what was assumed instead of raising a doubt, for all outcomes so far."""
+        if names := self._audit.admission.trusted:
+            yield translate("whatif-assumed-hooks", names=", ".join(names))
+        if pods := self._audit.terminating.prompt:
+            yield translate("whatif-assumed-terminating", names=some_names(pods))
+
     def general(self, outcome: Outcome) -> list[Gap]:
         """Return the gaps that concern an outcome as a whole."""
-        drained = outcome.nodes if outcome.prediction.action == DRAIN else ()
-        return [*self._by_subject.get("", ()), *_optimistic(self._audit.of_drain(drained))]
+        drain = self._audit.of_drain(outcome) if outcome.prediction.action == DRAIN else ()
+        return [*self._by_subject.get("", ()), *drain]
 
     def of_pod(self, outcome: Outcome, pod: Pod) -> list[Gap]:
         """Return the gaps that concern an affected pod."""
         gaps = [gap for subject in self._subjects(pod) for gap in self._by_subject.get(subject, ())]
-        gaps += _optimistic(self._audit.of_pod(outcome, pod, self._subjects(pod)))
+        gaps += self._audit.of_pod(outcome, pod, self._subjects(pod))
         workload, new = workload_of(self._store, pod), outcome.replacements.get(pod.key)
-        if new is not None:
-            failed = any(problem.pod == pod.key for problem in outcome.prediction.pending)
-            gaps += _admission_gaps(workload, pod.spec, new.spec, failed)
-            if self._waits_for_itself(outcome, new):
-                gaps.append(Gap(translate("whatif-gap-self-affinity", workload=workload), optimistic=True))
-        if new is not None and pod.metadata.uid in outcome.trial.delayed and self._has_unready_sibling(pod):
-            gaps.append(Gap(translate("whatif-gap-unready", workload=workload), optimistic=True))
+        gaps = [self._of_field(gap, pod) if gap.name == "field" else gap for gap in gaps]
+        if new is None:
+            return gaps
+        if outcome.storage.has_host_paths(new):
+            gaps = [gap for gap in gaps if gap.name != "host-path" or not gap.about.startswith(workload)]
+        failed = any(problem.pod == pod.key for problem in outcome.prediction.pending)
+        gaps += _admission_gaps(workload, pod.spec, new.spec, failed)
+        if self._has_unexplained_containers(pod):
+            gaps.append(Gap("template", workload, optimistic=not failed))
+        if self._waits_for_itself(outcome, new):
+            gaps.append(doubt("self-affinity", workload))
+        if pod.metadata.uid in outcome.trial.delayed and self._has_unready_sibling(pod):
+            gaps.append(doubt("unready-pods", workload))
         return gaps
+
+    def _of_field(self, gap: Gap, pod: Pod) -> Gap:
+        """Give a field's gap its own name. A field of a pod and of its owners' templates is one gap of the workload."""
+        subject, _, path = gap.about.partition(": ")
+        if subject in (f"{one.KIND}/{one.key}" for one in (pod, *owners_of(self._store, pod))):
+            subject, path = workload_of(self._store, pod), path.removeprefix("spec.template.")
+        return replace(gap, name=name_of_field(path), about=f"{subject} ({path})")
+
+    def _has_unexplained_containers(self, pod: Pod) -> bool:
+        """Check whether the import gave the pod's template containers that no webhook in the dump can have added."""
+        owners = (self._dumped.get(one.KIND, one.key) for one in owners_of(self._store, pod)[:1])
+        injected = any(injected_names(self._dumped.get(Pod.KIND, pod.key), owner) for owner in owners)
+        return injected and not self._audit.admission.mutates(pod)
 
     def _subjects(self, pod: Pod) -> Iterator[str]:
         store = self._store
@@ -95,10 +121,6 @@ class Gaps:
         return any(one.spec.node_name and not one.ready and not one.terminating for one in siblings)
 
 
-def _optimistic(messages: Iterable[str]) -> list[Gap]:
-    return [Gap(message, optimistic=True) for message in messages]
-
-
 def required_terms(spec: PodSpec) -> list[PodAffinityTerm]:
     """Return the required terms of a pod's affinity and anti-affinity to other pods."""
     parts = (spec.affinity.pod_affinity, spec.affinity.pod_anti_affinity) if spec.affinity else ()
@@ -109,15 +131,15 @@ def _disagreements(cluster: ImportedCluster, baseline: Baseline) -> Iterator[Gap
     """Yield a gap wherever the simulation contradicts the dump before anything has happened."""
     store: ObjectStore = baseline.store
     if not baseline.settled:
-        yield Gap(translate("whatif-gap-unsettled"))
-    placed = [key for key in cluster.unschedulable if key in store.pods and store.pods[key].spec.node_name]
-    if placed:
-        yield Gap(translate("whatif-gap-schedulable", names=some_names(placed)))
+        yield Gap("unsettled")
+    for key in cluster.unschedulable:
+        if key in store.pods and store.pods[key].spec.node_name:
+            yield Gap("pending-pods", key)
     for key, allowed in cluster.disruptions_allowed.items():
         simulated = store.budgets[key].status.disruptions_allowed
         if simulated != allowed:
-            sentence = translate("whatif-gap-budget", budget=key, allowed=allowed, simulated=simulated)
-            yield Gap(sentence, f"PodDisruptionBudget/{key}", optimistic=simulated > allowed)
+            about = translate("whatif-budget-differs", budget=key, allowed=allowed, simulated=simulated)
+            yield Gap("budget-status", about, f"PodDisruptionBudget/{key}", optimistic=simulated > allowed)
 
 
 def _admission_gaps(workload: str, old: PodSpec, new: PodSpec, pending: bool) -> list[Gap]:
@@ -129,7 +151,7 @@ def _admission_gaps(workload: str, old: PodSpec, new: PodSpec, pending: bool) ->
     easier = pending and (smaller or tolerant)
     if not (larger or easier or _constraints(old) != _constraints(new)):
         return []
-    return [Gap(translate("whatif-gap-admission", workload=workload), optimistic=not easier)]
+    return [Gap("template", workload, optimistic=not easier)]
 
 
 def _constraints(spec: PodSpec) -> object:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import msgspec
@@ -21,7 +21,9 @@ PREDICTIONS_S_MAX = 300
 
 def import_job(text: str, language: str) -> Plain:
     """Convert a dump to an `ImportedCluster`."""
-    return _answer(text, language, lambda cluster: msgspec.structs.replace(cluster, documents=()))
+    return _answer(
+        text, language, lambda cluster: msgspec.structs.replace(cluster, documents=(), terminating=())
+    )
 
 
 def targets_job(text: str, language: str) -> Plain:
@@ -33,14 +35,17 @@ def targets_job(text: str, language: str) -> Plain:
     return _answer(text, language, targets)
 
 
-def predict_job(text: str, language: str, action: str, target: str | None, seed: int) -> Plain:
+def predict_job(
+    text: str, language: str, action: str, target: str | None, seed: int, accept: Sequence[str] = ()
+) -> Plain:
     """Answer a `Question` about a dump."""
     until_s = time.monotonic() + PREDICTIONS_S_MAX
 
     def proceed(done: int, total: int) -> bool:
         return not done or time.monotonic() < until_s
 
-    return _answer(text, language, lambda cluster: predict(cluster, Question(action, target), seed, proceed))
+    question = Question(action, target, tuple(accept))
+    return _answer(text, language, lambda cluster: predict(cluster, question, seed, proceed))
 
 
 def _answer(text: str, language: str, use: Callable[[ImportedCluster], Any]) -> Plain:

@@ -54,6 +54,7 @@ class Outcome:
     affected: the pods, as they were before, that had to leave or were preempted.
     replacements: the new pod for each of their keys, if there is one.
     running: the keys of those whose replacement runs.
+    settled: the trial came to an end.
     """
 
     def __init__(
@@ -63,7 +64,9 @@ class Outcome:
         trial: Trial,
         prediction: Prediction,
         nodes: Collection[str],
+        settled: bool,
     ) -> None:
+        self.settled = settled
         self.before, self.trial, self.prediction, self.nodes = before, trial, prediction, nodes
         self._dumped, self.storage = dumped, Storage(dumped, before, trial.store)
         self.running: set[str] = set()

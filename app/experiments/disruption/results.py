@@ -55,7 +55,10 @@ class Prediction(Struct):
     blocked: pods that a budget protects, or that cannot finish terminating.
     lost: pods that get no replacement on another node.
     risks: reasons for the verdict `unsafe` that concern no single pod.
-    unknown: what the dump lacks, or why else the outcome is uncertain.
+    unknown: a line for each doubt, which starts with its name.
+    doubts: the names of those doubts.
+    accepted: the lines of the doubts that the question accepts.
+    caveat: what the verdict assumes, although the dump cannot show it.
     local_data: pods that leave data behind. This does not affect the verdict.
     """
 
@@ -70,6 +73,9 @@ class Prediction(Struct):
     risks: list[str] = []
     unknown: list[str] = []
     local_data: list[Problem] = []
+    doubts: list[str] = []
+    accepted: list[str] = []
+    caveat: str = ""
 
     @property
     def problems(self) -> list[Problem]:

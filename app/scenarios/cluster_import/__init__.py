@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator
+from typing import Any
 
 import msgspec
 from msgspec import Struct
@@ -59,7 +60,7 @@ class ImportedCluster(Struct, frozen=True):
     gaps: what limits a prediction.
     unschedulable: the pods that the real scheduler could not place.
     disruptions_allowed: what the real status of each PodDisruptionBudget allowed.
-    documents: the objects of the dump, which only predictions read.
+    documents, terminating: the objects of the dump, and its skipped terminating pods. Only predictions read them.
     """
 
     machines: tuple[MachineSetting, ...]
@@ -72,6 +73,7 @@ class ImportedCluster(Struct, frozen=True):
     unschedulable: tuple[str, ...]
     disruptions_allowed: dict[str, int]
     documents: tuple[Document, ...] = ()
+    terminating: tuple[Any, ...] = ()
 
     def scenario(self, base: Scenario) -> Scenario:
         """Return the scenario `base` with these compute nodes, and with its other machines moved into their zones."""
@@ -108,7 +110,7 @@ def read_cluster(dump: Dump) -> ImportedCluster:
         inventory.add(document)
     _require_nodes(inventory, dump)
     _drop_undefined_resources(inventory)
-    drop_terminating_pods(inventory)
+    terminating = drop_terminating_pods(inventory)
     counts = dict(Counter(item.kind for item in inventory))
     _check_coverage(inventory, dump)
     machines = restore_nodes(inventory)
@@ -133,6 +135,7 @@ def read_cluster(dump: Dump) -> ImportedCluster:
             if budget.status.get("expectedPods")
         },
         tuple(dump.documents),
+        terminating,
     )
 
 
@@ -177,12 +180,12 @@ def _drop_undefined_resources(inventory: Inventory) -> None:
 def _check_coverage(inventory: Inventory, dump: Dump) -> None:
     """Report whole kinds that are absent. Output of `kubectl get` does not say which kinds were requested."""
     if not inventory.all("Pod"):
-        inventory.report.lack("no-pods")
+        inventory.report.lack("partial-dump", translate("import-lacks-any-pod"))
     if inventory.all("PodDisruptionBudget") or "PodDisruptionBudgetList" in dump.lists:
         return
     inventory.report.assume("no-budgets")
     if "NodeList" in dump.lists and "List" not in dump.lists:
-        inventory.report.lack("cluster-info", optimistic=True)
+        inventory.report.lack("partial-dump", "PodDisruptionBudgets", optimistic=True)
 
 
 def _add_missing_namespaces(inventory: Inventory) -> None:
@@ -190,7 +193,7 @@ def _add_missing_namespaces(inventory: Inventory) -> None:
         if name and name not in INITIAL_NAMESPACES and inventory.get("Namespace", name) is None:
             inventory.add({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
             inventory.report.assume("namespace", name)
-            inventory.report.lack("namespace-labels", name, "Namespace/")
+            inventory.report.lack("missing-object", f"Namespace/{name}", "Namespace/")
 
 
 def _was_unschedulable(pod: Item) -> bool:

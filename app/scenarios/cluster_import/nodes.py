@@ -80,7 +80,7 @@ def _add_missing_nodes(inventory: Inventory) -> None:
             {"apiVersion": "v1", "kind": "Node", "metadata": metadata, "spec": spec, "status": status}
         )
         inventory.report.assume("missing-node", name)
-        inventory.report.lack("object", f"Node/{name}")
+        inventory.report.lack("missing-object", f"Node/{name}")
 
 
 def _addresses(item: Item) -> list[Document]:
@@ -99,7 +99,7 @@ def _allocatable(inventory: Inventory, item: Item) -> dict[str, str]:
     given = _amounts(item, "allocatable") or _amounts(item, "capacity")
     if _DEFAULTS.keys() - given.keys():
         inventory.report.assume("node-size", item.obj.key)
-        inventory.report.lack("node-size", item.obj.key)
+        inventory.report.lack("missing-object", f"{item.subject} status.allocatable")
     if PODS not in given:
         inventory.report.assume("pod-limit", item.obj.key)
     return _DEFAULTS | _UNLIMITING | given

@@ -27,8 +27,9 @@ from app.scenarios.cluster_import.dump import Document, conditions_of, count_in,
 from app.scenarios.cluster_import.objects import Inventory, Item, owner_of
 
 
-def drop_terminating_pods(inventory: Inventory) -> None:
-    """Leave out the pods that are about to disappear. On a node that is down, they stay."""
+def drop_terminating_pods(inventory: Inventory) -> tuple[Pod, ...]:
+    """Leave out the pods that are being deleted, and return them. On a node that is down, they stay."""
+    dropped = []
     for pod in inventory.all(Pod.KIND):
         if not pod.dumped["metadata"].get("deletionTimestamp"):
             continue
@@ -37,6 +38,8 @@ def drop_terminating_pods(inventory: Inventory) -> None:
             pod.manifest["metadata"]["deletionTimestamp"] = 0
         else:
             inventory.remove(pod, translate("import-skipped-terminating"))
+            dropped.append(pod.obj)
+    return tuple(dropped)
 
 
 def restore_pods(inventory: Inventory) -> None:
@@ -75,7 +78,7 @@ def restore_priorities(inventory: Inventory) -> None:
             }
             _add_class(inventory, name, value=spec.priority, **fields)
             if "priority" not in pod.dumped["spec"]:
-                inventory.report.lack("object", f"PriorityClass/{name}")
+                inventory.report.lack("missing-object", f"PriorityClass/{name}")
         if name and pod.manifest["spec"].get("priority") is None:
             pod.manifest["spec"] = {**pod.manifest["spec"], "priority": values[name]}
     for item in list(inventory):
@@ -84,7 +87,7 @@ def restore_priorities(inventory: Inventory) -> None:
         if name and name not in values:
             values[name] = 0
             _add_class(inventory, name, value=0)
-            inventory.report.lack("object", f"PriorityClass/{name}", item.subject)
+            inventory.report.lack("missing-object", f"PriorityClass/{name}", item.subject)
 
 
 def _add_class(inventory: Inventory, name: str, **fields: object) -> None:

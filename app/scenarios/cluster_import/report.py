@@ -15,11 +15,14 @@ NAMES_MAX = 5
 class Gap(Struct, frozen=True):
     """Something that the dump lacks or that Synod does not simulate, and that can change a prediction.
 
+    name: the doubt that it raises, by which a user can accept it.
+    about: what the doubt's message lists for it, such as the name of an object.
     subject: the `Kind/key` of the object that it concerns, or "" for the whole cluster.
     optimistic: the simulation has it easier than the real cluster, so a failure that it predicts still holds.
     """
 
-    sentence: str
+    name: str
+    about: str = ""
     subject: str = ""
     optimistic: bool = False
 
@@ -40,9 +43,9 @@ class Report:
         """Record that the message `import-assumed-CODE` applies to an object."""
         self._assumed.setdefault(code, {})[name] = None
 
-    def lack(self, code: str, name: str = "", subject: str = "", optimistic: bool = False) -> None:
-        """Record a gap with the message `import-gap-CODE`."""
-        self.gaps.append(Gap(translate(f"import-gap-{code}", name=name), subject, optimistic))
+    def lack(self, name: str, about: str, subject: str = "", optimistic: bool = False) -> None:
+        """Record a gap."""
+        self.gaps.append(Gap(name, about, subject, optimistic))
 
     def left_out(self) -> tuple[str, ...]:
         return tuple(f"{what} ({count:,})" if count > 1 else what for what, count in self._skipped.items())

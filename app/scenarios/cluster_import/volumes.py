@@ -53,7 +53,7 @@ def _add_missing_claims(inventory: Inventory, users: dict[str, Item]) -> None:
     for key, pod in users.items():
         if inventory.get(CLAIM, key) is not None:
             continue
-        inventory.report.lack("object", f"{CLAIM}/{key}", f"{CLAIM}/{key}", optimistic=True)
+        inventory.report.lack("missing-object", f"{CLAIM}/{key}", f"{CLAIM}/{key}", optimistic=True)
         if pod.status.get("phase") != "Pending":
             namespace, _, name = key.partition("/")
             spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1"}}}
@@ -87,7 +87,9 @@ def _add_missing_volume(inventory: Inventory, claim: Item, user: Item | None) ->
     name = document["metadata"]["name"] = claim.obj.spec.volume_name or volume.key
     anywhere_allowed = volume.spec.node_affinity is None
     inventory.report.assume("volume-anywhere" if anywhere_allowed else "volume-by-driver", claim.obj.key)
-    inventory.report.lack("volume", f"{name} ({claim.obj.key})", claim.subject, optimistic=anywhere_allowed)
+    inventory.report.lack(
+        "missing-object", f"{VOLUME} {name} ({claim.obj.key})", claim.subject, anywhere_allowed
+    )
     return inventory.add(document)
 
 
@@ -127,7 +129,7 @@ def _add_missing_classes(inventory: Inventory, bound: dict[str, str]) -> None:
             if name not in (*wanted, STANDARD.key):
                 inventory.add(_class_document(name, _class_of(inventory, claim).provisioner))
             inventory.report.assume("storage-class", name)
-            inventory.report.lack("object", f"StorageClass/{name}", f"StorageClass/{name}")
+            inventory.report.lack("missing-object", f"StorageClass/{name}", f"StorageClass/{name}")
     if not any(item.obj.default for item in inventory.all(StorageClass.KIND)):
         for claim in pending:
             if claim.obj.spec.storage_class_name is None and claim.status:

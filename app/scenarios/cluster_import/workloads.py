@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 
+from app.i18n import translate
 from app.orchestration.controllers.deployment.revisions import find_new
 from app.orchestration.objects.fields import ManifestError
 from app.orchestration.objects.hashing import template_hash
@@ -13,6 +14,7 @@ from app.orchestration.objects.replica_set import POD_TEMPLATE_HASH
 from app.orchestration.objects.stateful_set import REVISION_HASH
 from app.orchestration.objects.unstructured import table_of
 from app.scenarios.cluster_import.dump import Document, count_in, mapping_at
+from app.scenarios.cluster_import.injected import add_injected_containers
 from app.scenarios.cluster_import.objects import Inventory, Item, owner_of
 
 REPLICATED_KINDS = ("ReplicaSet", "ReplicationController", "StatefulSet")
@@ -24,6 +26,7 @@ def restore_workloads(inventory: Inventory) -> None:
     """Restore the owner references, and the state of the workloads."""
     _add_missing_replica_sets(inventory)
     dependents = _link_owners(inventory)
+    add_injected_containers(inventory, dependents)
     for item in inventory:
         owned = dependents.get(item.subject, [])
         if item.kind in (*POD_OWNERS, "Deployment"):
@@ -58,7 +61,7 @@ def _add_missing_replica_sets(inventory: Inventory) -> None:
             shared = {k: v for k, v in labels.items() if all(p.obj.metadata.labels.get(k) == v for p in pods)}
             spec = {name: value for name, value in pods[0].manifest["spec"].items() if name != "nodeName"}
             template = {"metadata": {"labels": shared}, "spec": spec}
-            inventory.report.lack("object", f"ReplicaSet/{key}", f"ReplicaSet/{key}")
+            inventory.report.lack("missing-object", f"ReplicaSet/{key}", f"ReplicaSet/{key}")
         else:
             template = deployment.manifest["spec"]["template"]
             shared = deployment.obj.spec.template.metadata.labels | digest
@@ -99,7 +102,7 @@ def _link_owners(inventory: Inventory) -> dict[str, list[Item]]:
             dependents.setdefault(owner.subject, []).append(item)
         if item.kind == "Pod" and kind != "Node" and (owner is None or table not in POD_OWNERS):
             inventory.report.assume("not-replaced", f"{kind}/{key}")
-            code = "object" if table in POD_OWNERS else "controller"
+            code = "missing-object" if table in POD_OWNERS else "controller"
             inventory.report.lack(code, f"{kind}/{key}", item.subject)
         elif item.kind == "ReplicaSet" and (owner is None or custom):
             inventory.report.assume("standalone", item.obj.key)
@@ -122,7 +125,7 @@ def _check_pod_count(inventory: Inventory, item: Item, owned: list[Item]) -> Non
     if pods < wanted:
         inventory.report.assume("creates-pods", item.subject)
     if pods < reported:
-        inventory.report.lack("pods", item.subject)
+        inventory.report.lack("partial-dump", translate("import-lacks-pods", name=item.subject))
 
 
 def _set_revision(inventory: Inventory, item: Item, owned: list[Item]) -> None:

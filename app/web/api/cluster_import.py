@@ -9,6 +9,7 @@ from flask import Response, jsonify, make_response, request
 from pydantic import BaseModel, Field, model_validator
 
 from app.experiments.disruption import Question
+from app.experiments.disruption.doubts import accepted_names
 from app.experiments.disruption.results import DRAIN, LOSE_ZONE
 from app.i18n import translate
 from app.scenarios.cluster_import.dump import UPLOAD_BYTES_MAX
@@ -33,17 +34,22 @@ class ClusterText(ClusterDump):
 
 
 class ClusterQuestion(ClusterDump):
-    """A cluster dump, and exactly one of: a node to drain, a zone to lose, or `each_node` to drain each in turn."""
+    """A cluster dump, and exactly one of: a node to drain, a zone to lose, or `each_node` to drain each in turn.
+
+    accept: the names of the doubts whose risk you take.
+    """
 
     drain: str | None = Field(None, min_length=1, max_length=253)
     lose_zone: str | None = Field(None, min_length=1, max_length=253)
     each_node: bool = False
+    accept: list[str] = Field([], max_length=100)
     seed: SeedField = 42
 
     @model_validator(mode="after")
     def _has_one_action(self) -> Self:
         if sum(map(bool, (self.drain, self.lose_zone, self.each_node))) != 1:
             raise ValueError(translate("whatif-one-action", choices="drain, lose_zone, each_node"))
+        self.accept = list(accepted_names(self.accept))
         return self
 
 
@@ -92,7 +98,11 @@ class WorkloadOutage(BaseModel):
 
 
 class ClusterPrediction(BaseModel):
-    """The outcome for one node or zone. unknown: what the dump lacks, or why else the outcome is uncertain."""
+    """The outcome for one node or zone.
+
+    unknown: a line for each doubt. doubts: their names. accepted: the lines of the doubts that you accepted.
+    caveat: what the verdict assumes, although the dump cannot show it.
+    """
 
     action: Literal["drain", "lose-zone"]
     target: str
@@ -105,6 +115,9 @@ class ClusterPrediction(BaseModel):
     risks: list[str]
     unknown: list[str]
     local_data: list[PodProblem]
+    doubts: list[str] = []
+    accepted: list[str] = []
+    caveat: str = ""
 
 
 class ClusterPredictions(BaseModel):
@@ -145,7 +158,9 @@ def cluster_import_api(synod: Synod) -> Any:
     @driver_only
     def predict_disruption(body: ClusterQuestion) -> Response:
         """Predict what draining a node or losing a zone does to the cluster in a dump. Nothing is stored."""
-        question = Question(LOSE_ZONE, body.lose_zone) if body.lose_zone else Question(DRAIN, body.drain)
+        question = Question(
+            LOSE_ZONE if body.lose_zone else DRAIN, body.lose_zone or body.drain, tuple(body.accept)
+        )
         return jsonify(clusters.predict(body.objects, question, body.seed))
 
     return api
