@@ -198,10 +198,18 @@ export interface ClusterDump {
   objects: string;
 }
 
-/** The outcome for one node or zone. unknown: what the dump lacks, or why else the outcome is uncertain. */
+/**
+ * The outcome for one node or zone.
+ *
+ * unknown: a line for each doubt. doubts: their names. accepted: the lines of the doubts that you accepted.
+ * caveat: what the verdict assumes, although the dump cannot show it.
+ */
 export interface ClusterPrediction {
+  accepted?: readonly string[];
   action: 'drain' | 'lose-zone';
   blocked: readonly PodProblem[];
+  caveat?: string;
+  doubts?: readonly string[];
   local_data: readonly PodProblem[];
   lost: readonly PodProblem[];
   moved: readonly PodMove[];
@@ -221,8 +229,13 @@ export interface ClusterPredictions {
   verdict: 'safe' | 'unsafe' | 'unknown';
 }
 
-/** A cluster dump, and exactly one of: a node to drain, a zone to lose, or `each_node` to drain each in turn. */
+/**
+ * A cluster dump, and exactly one of: a node to drain, a zone to lose, or `each_node` to drain each in turn.
+ *
+ * accept: the names of the doubts whose risk you take.
+ */
 export interface ClusterQuestion {
+  accept?: readonly string[];
   drain?: string | null;
   each_node?: boolean;
   lose_zone?: string | null;
