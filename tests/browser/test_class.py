@@ -20,6 +20,7 @@ from tests.support.server import ROOT, ServerProcess
 
 SYNOD = (sys.executable, "synod.py")
 EXPECTED_ERRORS = ("status of (409|503)", "ERR_CONNECTION", "ERR_INTERNET_DISCONNECTED", "WebSocket")
+FIRST_LESSON = "Nodes, messages and failures"
 QUESTION_STEP = 6
 """The first lesson's first question, whose first option is wrong."""
 DEMO = "Roll out a bad release"
@@ -135,7 +136,7 @@ class Lecture:
     def ask_a_lesson_question_across_a_restart(self) -> None:
         follow(self.ben)
         self.lecturer.get_by_role("button", name=text("ui-nav-learn"), exact=True).click()
-        self.lecturer.get_by_role("dialog").get_by_role("listitem").get_by_role("button").first.click()
+        self.lecturer.get_by_role("dialog").get_by_role("button", name=FIRST_LESSON).click()
         for step in range(1, QUESTION_STEP):
             expect_step(self.ben, step)
             button(self.lecturer, "ui-lesson-next").click()

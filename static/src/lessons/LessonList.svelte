@@ -41,7 +41,8 @@ Lists the lessons in course order, with their summaries.
     {/each}
   </ol>
   {#each [problem, ...course.problems].filter(Boolean) as message (message)}<p class="problem">{message}</p>{/each}
-  {@render children?.()}
+  <!-- The lessons would otherwise push this down, from under the pointer. -->
+  {#if course.lessons.length > 0 || problem !== ''}{@render children?.()}{/if}
 </Dialog>
 
 <style>
