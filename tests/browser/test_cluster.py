@@ -74,8 +74,8 @@ def test_only_the_majority_decides(dashboard: Page, shot: Shot) -> None:
     cut_s = ui.wait_event(keywords("event-network-partitioned", label=""))
     ui.set_speed(5)
     ui.open_list()
-    # Values chosen before the partition may still be moving from disk to memory.
-    ui.wait_until(cut_s + 1)
+    # Votes that were sent before the partition still count, and the follower learns the result from the next heartbeat.
+    ui.wait_until(cut_s + 4)
     at_cut = ui.machines()
     assert [node for node in STORAGE if text("name-cut-off") in at_cut[node].state] == sorted(minority)
 
@@ -84,8 +84,9 @@ def test_only_the_majority_decides(dashboard: Page, shot: Shot) -> None:
     shot(dashboard, "network-cut")
     later = ui.machines()
     assert new in majority
+    known = max(at_cut[node].chosen for node in minority)
     for node in minority:
-        assert later[node].chosen == at_cut[node].chosen, "a minority has decided something"
+        assert later[node].chosen <= known, "a minority has decided something"
     for node in majority:
         assert later[node].chosen > at_cut[node].chosen, "the majority has decided nothing"
     # The header never switched back to the leader that lost its majority.
