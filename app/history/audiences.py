@@ -18,12 +18,12 @@ class Audiences:
     def __init__(self, database: Database) -> None:
         self._database = database
 
-    def since(self, oldest: str) -> list[str]:
-        """Delete the sessions that were last changed before `oldest` (ISO 8601), and return the states of the others."""
+    def all(self) -> list[tuple[str, str, str]]:
+        """Return each session's code, state and time of its last change (ISO 8601), oldest first."""
         table = AudienceSession
-        with query_timeout(), self._database.relaxed.begin() as connection:
-            connection.execute(delete(table).where(table.updated_at < oldest))
-            return list(connection.execute(select(table.state).order_by(table.updated_at)).scalars())
+        query = select(table.code, table.state, table.updated_at).order_by(table.updated_at)
+        with self._database.reading() as connection:
+            return [(code, state, updated_at) for code, state, updated_at in connection.execute(query)]
 
     def put(self, code: str, state: str) -> None:
         table, values = AudienceSession, {"state": state, "updated_at": utc_now()}

@@ -7,7 +7,7 @@ from typing import Any, TypeVar
 
 import msgspec
 from msgspec import Struct
-from sqlalchemy import Connection, Select, insert, select, update
+from sqlalchemy import Connection, Select, delete, insert, select, update
 
 from app.history.archive import utc_now
 from app.history.database import Database
@@ -155,16 +155,24 @@ class Classes:
         query = _select(StudentAnswer, StoredAnswer).join(Student).where(Student.classroom == classroom)
         return self._read(StoredAnswer, query)
 
-    def save_answers(self, classroom: int, question: StoredQuestion, choices: Mapping[str, int]) -> None:
-        """Record the choices of the students who have not answered the question before. Calls must not overlap."""
-        key, now = {"question": question.question}, utc_now()
+    def save_answers(
+        self, classroom: int, question: StoredQuestion, choices: Mapping[str, int], at: str
+    ) -> None:
+        """Record each student's first answer to a question. Calls must not overlap.
+
+        Args:
+            at: The time of the answers. All votes in a poll have the time at which it opened, and replace each other.
+        """
+        key = {"question": question.question}
         with self._database.writing() as connection:
             if not connection.scalar(select(ClassQuestion.question).filter_by(classroom=classroom, **key)):
                 row = {"classroom": classroom, "content": msgspec.json.encode(question).decode(), **key}
-                connection.execute(insert(ClassQuestion).values(created_at=now), row)
-            answered = set(connection.scalars(select(StudentAnswer.student).filter_by(**key)))
+                connection.execute(insert(ClassQuestion).values(created_at=utc_now()), row)
+            theirs = (StudentAnswer.question == question.question) & StudentAnswer.student.in_(choices)
+            connection.execute(delete(StudentAnswer).where(theirs, StudentAnswer.answered_at == at))
+            answered = set(connection.scalars(select(StudentAnswer.student).where(theirs)))
             if rows := [{"student": new, "choice": choices[new], **key} for new in choices.keys() - answered]:
-                connection.execute(insert(StudentAnswer).values(answered_at=now), rows)
+                connection.execute(insert(StudentAnswer).values(answered_at=at), rows)
 
     def exercises(self, classroom: int) -> list[StoredExercise]:
         query = _select(ExerciseResult, StoredExercise).join(Student).where(Student.classroom == classroom)

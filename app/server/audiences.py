@@ -18,6 +18,7 @@ from limits import RateLimitItemPerMinute
 from limits.storage import MemoryStorage
 from limits.strategies import FixedWindowRateLimiter
 
+from app.history.archive import utc_now
 from app.history.audiences import Audiences
 from app.history.database import DatabaseUnavailableError
 from app.runs.registry import ALPHABET, TooManyRunsError
@@ -44,9 +45,9 @@ from app.server.streaming.audience import (
 from app.server.streaming.hub import Transport
 from app.server.streaming.validation import ID_MAX, is_id
 from app.teaching.audience.people import Person
-from app.teaching.audience.prediction import Lesson
+from app.teaching.audience.prediction import Lesson, Prediction
 from app.teaching.audience.questions import QUESTIONS
-from app.teaching.audience.session import STUDENT_KEY_PREFIX, AudienceSession
+from app.teaching.audience.session import AudienceSession
 from app.teaching.audience.stage import AudienceView
 from app.vocabulary.base import Refused
 
@@ -254,31 +255,20 @@ class AudienceService:
         hosted = self._class_session()
         return set() if hosted is None else {guest.student for guest in list(hosted.phones.values())} - {""}
 
-    def vote_of(self, student: str, question: str) -> str:
-        hosted = self._class_session()
-        if hosted is None:
-            return ""
-        poll, person = hosted.session.prediction, hosted.session.people.get(STUDENT_KEY_PREFIX + student)
-        return (
-            poll.votes.get(person.id, "")
-            if person and poll and poll.lesson and poll.lesson.key == question
-            else ""
-        )
-
     # -- phones -------------------------------------------------------------------------------------
 
     def handle_phone_event(self, guest: Guest, params: Any) -> Response:
         if isinstance(params, Act):
             return self._act(guest, params)
+        if isinstance(params, Vote):
+            return self._respond(lambda: self._vote(guest, params.option), in_loop=False)
 
         def handle() -> Response | Refused:
             hosted, person = guest.hosted, guest.person
             if hosted is None:
                 return Refused("not-entered", {})
             refused = None
-            if isinstance(params, Vote):
-                refused = hosted.session.vote(person, params.option)
-            elif isinstance(params, ControlMachine):
+            if isinstance(params, ControlMachine):
                 refused = hosted.session.assign_machine(person, params.machine, hosted.stage.state)
             else:
                 if not person.student:
@@ -287,6 +277,40 @@ class AudienceService:
             return refused or {"you": participant_state(hosted.session, person)}
 
         return self._respond(handle)
+
+    def _vote(self, guest: Guest, option: str) -> Response | Refused:
+        """Count a vote and store it. If storing fails, the vote is withdrawn and the error is raised."""
+        hosted, person, in_loop = guest.hosted, guest.person, self._synod.call_in_loop
+
+        def count() -> tuple[Prediction, str | None] | Refused:
+            if hosted is None or guest.hosted is not hosted:
+                return Refused("not-entered", {})
+            poll = hosted.session.prediction
+            if poll is None:
+                return Refused("nothing-asked", {})
+            earlier = poll.votes.get(person.id)
+            return hosted.session.vote(person, option) or (poll, earlier)
+
+        def save() -> Response:
+            assert self._store is not None, "entering has restored the sessions"
+            self._store.write(hosted)
+            return {"you": participant_state(hosted.session, person)}
+
+        counted = in_loop(count)
+        if isinstance(counted, Refused):
+            return counted
+        poll, earlier = counted
+        try:
+            if poll.lesson is None or not person.student:
+                return in_loop(save)
+            self._polls.record(hosted.session.code, poll, {person.student: option})
+        except (OSError, RefusedError):
+            in_loop(lambda: hosted.session.restore_vote(poll, person, earlier))
+            raise
+        # The vote is in the results now, so it stands even if the session cannot be saved.
+        return in_loop(
+            lambda: self._call_and_save(lambda: {"you": participant_state(hosted.session, person)})
+        )
 
     def _act(self, guest: Guest, params: Act) -> Response:
         """Submit a participant's action as an ordinary recorded command, without the participant's identity."""
@@ -343,7 +367,15 @@ class AudienceService:
                 return {}
             return refused or {"desk": presenter_state(hosted)}
 
+        if isinstance(params, Ask) or params is None:
+            self._record_answered_poll(guest)
         return self._respond(handle)
+
+    def _record_answered_poll(self, guest: Guest) -> None:
+        """Write a poll's results before the saved session, which also has its votes, is replaced."""
+        with suppress(RefusedError):
+            self._synod.call_in_loop(lambda: guest.hosted and self._polls.collect(guest.hosted.session))
+            self._polls.flush()
 
     def _open_question(self, hosted: HostedSession, name: str) -> Refused | None:
         """Open a question and pause the run for voting. An empty name withdraws the question."""
@@ -357,6 +389,7 @@ class AudienceService:
         self._follow(hosted)
         refused = hosted.session.ask(question, hosted.stage.state, live.run_state.now_us)
         if refused is None:
+            _note_opening(hosted)
             live.set_pace(playing=False)
         return refused
 
@@ -376,7 +409,6 @@ class AudienceService:
     def _end(self, hosted: HostedSession, reason: str) -> None:
         """End a session and detach all its connections."""
         self._sessions.pop(hosted.session.code, None)
-        hosted.session.withdraw_question()
         self._polls.collect(hosted.session)
         for guest in [*hosted.phones.values(), *hosted.presenters.values()]:
             self._transport.send("over", {"why": reason}, guest.sid)
@@ -447,8 +479,11 @@ class AudienceService:
         """Save a request's changes before it is acknowledged. The first request restores the saved sessions."""
         if self._store is None:
             store = SavedSessions(Audiences(self._synod.database))
-            self._sessions, self._store = store.restore(), store
-            if self._sessions:
+            current, expired = store.restore()
+            self._sessions, self._store = {hosted.session.code: hosted for hosted in current}, store
+            for hosted in expired:
+                self._polls.collect(hosted.session)
+            if current or expired:
                 self._start_ticker()
         response = work()
         self._store.save(self._sessions)
@@ -473,6 +508,11 @@ def new_code() -> str:
     return "".join(secrets.choice(ALPHABET.upper()) for _ in range(CODE_LENGTH))
 
 
+def _note_opening(hosted: HostedSession) -> None:
+    if (poll := hosted.session.prediction) is not None and not poll.opened_at:
+        poll.opened_at = utc_now()
+
+
 def _mirror_view(hosted: HostedSession, params: PresenterView) -> Response | Refused:
     """Mirror the presenter's view to the session, including the current lesson question."""
     try:
@@ -485,6 +525,7 @@ def _mirror_view(hosted: HostedSession, params: PresenterView) -> Response | Ref
         hosted.caption = None if params.said is None else msgspec.to_builtins(params.said)
     hosted.show_past(past)
     hosted.session.follow(lesson)
+    _note_opening(hosted)
     if hosted.classroom:
         hosted.screen = params.screen or Screen(hosted.run)
     return {}

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from app.history.archive import utc_now
 from app.history.classes import StoredQuestion
 from app.i18n import translate_or
 from app.i18n.language import ENGLISH, LANGUAGES, use_locale
@@ -45,21 +46,22 @@ def record_answer(synod: Synod, student: str, lesson: str, step: int, choice: in
     options = [str(index) for index in range(len(question.answers))]
     if str(choice) not in options:
         raise RefusedError("vote-unknown", 422, option=str(choice), allowed=", ".join(options))
-    # A vote in a poll that has not ended yet came first.
-    vote = classroom.audience.vote_of(student, f"{lesson}/{step}")
-    classroom.record_answers(question, {student: int(vote) if vote in options else choice})
+    classroom.record_answers(question, {student: choice}, utc_now())
 
 
 class PollRecorder:
-    """Moves the students' votes in ended polls from the run loop to the database."""
+    """Writes the students' votes to the class's results.
+
+    A vote on a lesson's question is written at once. Other polls are written when the run has answered them.
+    """
 
     def __init__(self, synod: Synod) -> None:
         self._synod = synod
         self._queue: deque[tuple[str, Prediction, dict[str, str]]] = deque()
 
     def collect(self, session: AudienceSession) -> None:
-        """Take a session's ended polls. Called in the run loop."""
-        for poll in session.take_ended_polls():
+        """Take a session's unrecorded polls. Called in the run loop."""
+        for poll in session.take_unrecorded_polls():
             voters = [person for person in session.people.values() if person.id in poll.votes]
             if votes := {person.student: poll.votes[person.id] for person in voters if person.student}:
                 self._queue.append((session.code, poll, votes))
@@ -69,12 +71,19 @@ class PollRecorder:
         while self._queue:
             item = self._queue.popleft()
             try:
-                self._record(*item)
-            except (OSError, RefusedError) as error:
-                if not isinstance(error, RefusedError) or error.status == 503:
-                    self._queue.appendleft(item)
-                    return
-                log.warning("A poll was not recorded: %s", error)
+                self.record(*item)
+            except (OSError, RefusedError):
+                self._queue.appendleft(item)
+                return
+
+    def record(self, code: str, poll: Prediction, votes: dict[str, str]) -> None:
+        """Write votes, by student, outside the run loop. Raises RefusedError or OSError after a temporary failure."""
+        try:
+            self._record(code, poll, votes)
+        except RefusedError as error:
+            if error.status == 503:
+                raise
+            log.warning("A poll was not recorded: %s", error)
 
     def _record(self, code: str, poll: Prediction, votes: dict[str, str]) -> None:
         if poll.lesson is None:
@@ -87,7 +96,7 @@ class PollRecorder:
             question = lesson_question(self._synod, lesson, int(step) if step.isdecimal() else 0)
             options = [str(index) for index in range(len(question.answers))]
         choices = {student: options.index(vote) for student, vote in votes.items() if vote in options}
-        self._synod.classroom.record_answers(question, choices)
+        self._synod.classroom.record_answers(question, choices, poll.opened_at)
 
 
 def _texts(name: str) -> dict[str, str]:

@@ -57,9 +57,6 @@ class Audience(Protocol):
     def online_students(self) -> set[str]:
         """Return the IDs of the connected students."""
 
-    def vote_of(self, student: str, question: str) -> str:
-        """Return a student's vote if the current poll is the lesson question `LESSON/STEP`, or else ""."""
-
 
 class Classroom:
     """The class of a server in class mode. On any other server it has no students, and `current` raises.
@@ -206,11 +203,11 @@ class Classroom:
         finished = all(solved) if solved else step == len(lesson.steps)
         self.store.save_progress(StoredProgress(student, lesson.id, step, finished))
 
-    def record_answers(self, question: StoredQuestion, choices: Mapping[str, int]) -> None:
-        """Record the option that each student chose. Only a student's first answer to a question counts."""
+    def record_answers(self, question: StoredQuestion, choices: Mapping[str, int], at: str) -> None:
+        """Record the option that each student chose. See `Classes.save_answers`."""
         with self._lock:
             if current := {student: choices[student] for student in choices if student in self._students}:
-                self.store.save_answers(self.current.number, question, current)
+                self.store.save_answers(self.current.number, question, current, at)
 
     # -- runs ---------------------------------------------------------------------------------------
 

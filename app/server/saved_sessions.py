@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 import msgspec
 from msgspec import Struct
 
+from app.history.archive import utc_now
 from app.history.audiences import Audiences
 from app.server.hosted_session import HostedSession
 from app.server.streaming.audience import Screen
@@ -19,7 +20,7 @@ from app.teaching.audience.session import LESSON_QUESTION, AudienceSession
 from app.world.wire import decode_entry, encode_entry
 
 KEEP = timedelta(days=1)
-"""A session that has not changed for this long is not restored."""
+"""A session that has not changed for this long is deleted at the next start."""
 INTERVAL_S = 2.0
 """How often the position of an unanswered question is saved, and a failed write is retried."""
 
@@ -47,6 +48,7 @@ class SavedPrediction(Struct):
     votes: dict[int, str]
     answer: str
     proof: bytes
+    opened_at: str = ""
 
 
 class SavedSession(Struct):
@@ -74,17 +76,22 @@ class SavedSessions:
         self._saved: dict[str, tuple[object, float]] = {}
         self._retry_s = 0.0
 
-    def restore(self) -> dict[str, HostedSession]:
-        """Return the sessions that were open, by code. Raises DatabaseUnavailableError."""
-        sessions = {}
-        for state in self._table.since((datetime.now(UTC) - KEEP).isoformat()):
+    def restore(self) -> tuple[list[HostedSession], list[HostedSession]]:
+        """Return the open sessions, and the expired ones, which `save` deletes. Raises DatabaseUnavailableError."""
+        oldest = (datetime.now(UTC) - KEEP).isoformat()
+        current: list[HostedSession] = []
+        expired: list[HostedSession] = []
+        for code, state, updated_at in self._table.all():
             try:
                 hosted = _restore(msgspec.json.decode(state, type=SavedSession))
             except (msgspec.MsgspecError, KeyError):
-                continue  # It refers to a question or an event that this version does not have.
-            sessions[hosted.session.code] = hosted
-            self._saved[hosted.session.code] = _version(hosted), time.monotonic()
-        return sessions
+                # It refers to a question or an event that this version does not have.
+                if updated_at < oldest:
+                    self._saved[code] = None, 0.0
+                continue
+            (expired if updated_at < oldest else current).append(hosted)
+            self._saved[code] = _version(hosted), time.monotonic()
+        return current, expired
 
     def save(self, sessions: dict[str, HostedSession]) -> None:
         """Write the changed sessions and delete the ended ones. Sessions carry on if the database is unavailable."""
@@ -96,15 +103,19 @@ class SavedSessions:
                 self._table.delete(code)
                 del self._saved[code]
             for code, hosted in sessions.items():
-                version = _version(hosted)
                 saved, saved_s = self._saved.get(code, (None, now_s))
-                if version != saved or (
+                if _version(hosted) != saved or (
                     hosted.playing and hosted.session.pending and now_s > saved_s + INTERVAL_S
                 ):
-                    self._table.put(code, msgspec.json.encode(_capture(hosted)).decode())
-                    self._saved[code] = version, now_s
+                    self.write(hosted)
         except OSError:
             self._retry_s = time.monotonic() + INTERVAL_S
+
+    def write(self, hosted: HostedSession) -> None:
+        """Write one session now. Raises DatabaseUnavailableError."""
+        code, version = hosted.session.code, _version(hosted)
+        self._table.put(code, msgspec.json.encode(_capture(hosted)).decode())
+        self._saved[code] = version, time.monotonic()
 
 
 def _version(hosted: HostedSession) -> object:
@@ -144,6 +155,7 @@ def _capture_prediction(prediction: Prediction) -> SavedPrediction:
         votes=prediction.votes,
         answer=prediction.answer,
         proof=b"" if prediction.result is None else encode_entry(prediction.result.proof),
+        opened_at=prediction.opened_at,
     )
 
 
@@ -171,6 +183,7 @@ def _restore_prediction(saved: SavedPrediction) -> Prediction:
     question = QUESTIONS[saved.question] if saved.lesson is None else LESSON_QUESTION
     prediction = Prediction(saved.number, question, saved.options, saved.from_us, saved.lesson)
     prediction.state, prediction.votes, prediction.answer = saved.state, saved.votes, saved.answer
+    prediction.opened_at = saved.opened_at or utc_now()
     if saved.proof:
         prediction.result = Resolution(saved.answer, decode_entry(saved.proof))
     return prediction

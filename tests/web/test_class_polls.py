@@ -4,12 +4,17 @@ from __future__ import annotations
 
 import csv
 import io
+import sqlite3
 from collections.abc import Iterator
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
 import pytest
 
+from app.history.audiences import Audiences
+from app.history.classes import Classes
+from app.history.database import DatabaseUnavailableError
 from app.server.classroom import exercise_steps
 from tests.patience import eventually
 from tests.support.class_members import Class, Member, error
@@ -113,6 +118,65 @@ def test_votes_survive_a_restart_and_are_judged_by_the_recording(tmp_path: Path)
             ("1", "1"),
             ("1", "0"),
         ]
+
+
+def open_lesson_poll(room: Class) -> tuple[int, int]:
+    """Ask the lesson's first question, and return its step and right answer."""
+    step, question = questions(room)[0]
+    call(host(room), "moment", lesson={**question, "key": f"{LESSON}/{step}", "state": "open"})
+    return step, question["right"]
+
+
+def scores(room: Class) -> list[tuple[str, str]]:
+    return [(row["questions_answered"], row["answers_correct"]) for row in rows(room)]
+
+
+@pytest.mark.slow
+def test_vote_is_in_the_results_when_it_is_acknowledged(room: Class) -> None:
+    ana, ben = room.join("Ana"), room.join("Ben")
+    step, right = open_lesson_poll(room)
+    ben.post("/class/answers", lesson=LESSON, step=step, answer=int(not right))
+    phones = attend(room, ana), attend(room, ben)
+    for option, correct in ((int(not right), "0"), (right, "1")):
+        for phone in phones:
+            call(phone, "vote", option=str(option))
+        assert scores(room) == [("1", correct), ("1", "0")]
+    call(host(room), "moment")
+    open_lesson_poll(room)
+    call(phones[0], "vote", option=str(int(not right)))
+    assert scores(room) == [("1", "1"), ("1", "0")], "only the first poll counts"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("poll", ["lesson", "run"])
+def test_vote_that_cannot_be_stored_is_refused(room: Class, poll: str, monkeypatch) -> None:
+    def fail(*arguments: Any) -> None:
+        raise DatabaseUnavailableError("database or disk is full")
+
+    ana, lecturer = attend(room, room.join("Ana")), host(room)
+    open_lesson_poll(room) if poll == "lesson" else call(lecturer, "ask", question="decided")
+    first, second, *_ = console(lecturer)["asked"]["options"]
+    call(ana, "vote", option=first)
+    monkeypatch.setattr(Classes, "save_answers", fail)
+    monkeypatch.setattr(Audiences, "put", fail)
+    assert ana.emit("vote", option=second) == "database-silent"
+    assert [vote for _, vote in console(lecturer)["asked"]["votes"]] == [first]
+
+
+@pytest.mark.slow
+def test_votes_that_an_earlier_release_left_in_an_expired_session_are_recorded(tmp_path: Path) -> None:
+    with Class(tmp_path) as room:
+        ana = attend(room, room.join("Ana"))
+        call(ana, "vote", option=str(open_lesson_poll(room)[1]))
+    with closing(sqlite3.connect(next(tmp_path.glob("*.sqlite")))) as database, database:
+        database.execute("DELETE FROM student_answer")
+        database.execute(
+            "UPDATE audience_session SET updated_at = '2020-01-01T00:00:00Z',"
+            " state = json_remove(state, '$.prediction.opened_at')"
+        )
+    with Class(tmp_path) as room:
+        assert console(host(room))["asked"] is None
+        eventually(lambda: scores(room) == [("1", "1")], "the vote is recorded")
 
 
 @pytest.mark.slow

@@ -33,6 +33,7 @@ class Prediction:
 
     number: its sequence number in the session. votes: the option chosen by each person ID.
     result: the correct answer and its evidence. lesson: the lesson question, if it comes from one.
+    opened_at: the wall-clock time, which the server sets. It identifies the round in a class's results.
     """
 
     def __init__(
@@ -46,7 +47,7 @@ class Prediction:
         self.number, self.question, self.options, self.lesson = number, question, options, lesson
         self.state = OPEN
         self.votes: dict[int, str] = {}
-        self.answer = ""
+        self.answer = self.opened_at = ""
         self.result: Resolution | None = None
         self._resolver = question.make_resolver()
         self.from_us = now_us

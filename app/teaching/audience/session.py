@@ -52,7 +52,7 @@ class AudienceSession:
         self.banned: set[str] = set()
         self.paused = self.control_enabled = self.past = False
         self.prediction: Prediction | None = None
-        self._ended: list[Prediction] = []
+        self._unrecorded: list[Prediction] = []
         self.changes = 0
         self.last_person = self.last_question = 0
 
@@ -205,22 +205,19 @@ class AudienceSession:
             self._update_scores(prediction, before)
 
     def withdraw_question(self) -> None:
-        """Withdraw the current question. Votes on a lesson's question still count, because its answer is known."""
-        if self.prediction is not None and self.prediction.lesson and self.prediction.state != REVEALED:
-            self._ended.append(self.prediction)
         self.prediction = None
         self.changes += 1
 
     def restore_question(self, prediction: Prediction) -> None:
-        """Continue with a saved question. If it has ended, its votes may not have been recorded yet."""
+        """Continue with a saved question, whose votes may not have been recorded yet."""
         self.prediction = prediction
-        if prediction.state == REVEALED:
-            self._ended.append(prediction)
+        if prediction.lesson is not None or prediction.state == REVEALED:
+            self._unrecorded.append(prediction)
 
-    def take_ended_polls(self) -> list[Prediction]:
-        """Return the polls whose votes have become final since the last call."""
-        ended, self._ended = self._ended, []
-        return ended
+    def take_unrecorded_polls(self) -> list[Prediction]:
+        """Return the polls that were restored, or that the run has answered, since the last call."""
+        polls, self._unrecorded = self._unrecorded, []
+        return polls
 
     def vote(self, person: Person, option: str) -> Refused | None:
         if self.prediction is None:
@@ -228,6 +225,13 @@ class AudienceSession:
         refused = self._check_muted(person) or self.prediction.vote(person.id, option)
         self.changes += refused is None
         return refused
+
+    def restore_vote(self, prediction: Prediction, person: Person, option: str | None) -> None:
+        """Go back to a person's earlier vote, or to none, because the new one could not be stored."""
+        prediction.votes.pop(person.id, None)
+        if option is not None:
+            prediction.votes[person.id] = option
+        self.changes += 1
 
     def check_entry(self, entry: Entry) -> None:
         """Check whether a log entry answers the question."""
@@ -251,7 +255,8 @@ class AudienceSession:
         self.changes += 1
         if prediction.state != REVEALED:
             return
-        self._ended.append(prediction)
+        if prediction.lesson is None:
+            self._unrecorded.append(prediction)
         for person in self.people.values():
             vote = prediction.votes.get(person.id)
             person.answered += vote is not None

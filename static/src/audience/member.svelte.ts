@@ -40,6 +40,7 @@ export class Member {
   #retries = 0;
   /** Counts pushed updates about the participant, so that an older response does not overwrite them. */
   #updateCount = 0;
+  #voteCount = 0;
 
   constructor(code: string) {
     this.code = code.toUpperCase();
@@ -144,7 +145,17 @@ export class Member {
     if (response.refused !== undefined) this.problem = refusalText(response.refused);
   }
 
-  vote = (option: string): Promise<void> => this.#request(this.#socket!.ask('vote', { option }));
+  /** Vote. A server that has just restarted may still be recording the lesson, so repeat the latest vote while it is busy. */
+  vote = async (option: string): Promise<void> => {
+    const [attempt, poll] = [++this.#voteCount, this.snapshot?.asked?.number];
+    const response = this.#socket!.ask('vote', { option });
+    await this.#request(response);
+    const result = await response;
+    if (result.ok || result.refused.code !== 'server-busy') return;
+    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    if (attempt === this.#voteCount && poll === this.snapshot?.asked?.number && this.#socket)
+      await this.vote(option);
+  };
   claim = (machine: string): Promise<void> => this.#request(this.#socket!.ask('hold', { machine }));
   act = (act: string): Promise<void> => this.#request(this.#socket!.act(act));
 
