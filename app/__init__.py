@@ -69,8 +69,6 @@ def create_app(settings: Settings | None = None, synod: Any = None) -> Flask:
 
 
 def _add_web(app: Any, synod: Any, settings: Settings) -> None:
-    from flask import redirect, url_for
-
     from app.i18n.titles import set_title_source
     from app.kubeapi.http import kubernetes
     from app.web import access, errors, student_quotas
@@ -78,6 +76,7 @@ def _add_web(app: Any, synod: Any, settings: Settings) -> None:
     from app.web.health import health
     from app.web.language import select_locale
     from app.web.pages import add_security_headers, pages
+    from app.web.proxies import redirect_within
     from app.web.titles import titles
 
     # After-request hooks run in reverse order, so compression is registered first and runs last.
@@ -91,7 +90,7 @@ def _add_web(app: Any, synod: Any, settings: Settings) -> None:
     for api in APIS:
         app.register_api(api(synod))
     # The default index page lists a single entry, and uses a script that our content security policy blocks.
-    app.view_functions["openapi.openapi"] = lambda: redirect(url_for("swagger.swagger"))
+    app.view_functions["openapi.openapi"] = lambda: redirect_within("/api/docs/swagger")
     site = pages(app)
     app.register_blueprint(site)
     app.register_blueprint(health(synod))
@@ -186,8 +185,8 @@ def _add_sockets(app: Any, synod: Any, settings: Settings) -> None:
     audiences = AudienceService(synod, transport.for_namespace(NAMESPACE))
     AudienceEvents(sockets.server, audiences, settings.events_per_second)
     app.extensions["sockets"] = sockets
-    guarded = HostGuard(LazyStartup(AssetCache(app.wsgi_app), synod), settings.host_names)
-    app.wsgi_app = Proxies(guarded, settings.proxies)
+    guarded = HostGuard(LazyStartup(AssetCache(app.wsgi_app), synod), settings.host_names, settings.url)
+    app.wsgi_app = Proxies(guarded, settings.proxies, settings.url)
 
 
 def _is_gevent_patched() -> bool:

@@ -9,9 +9,10 @@ import secrets
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 from typing import Annotated, Any
+from urllib.parse import urlsplit
 
 import platformdirs
-from pydantic import BeforeValidator, Field, ValidationError, field_validator
+from pydantic import BeforeValidator, Field, ValidationError, ValidationInfo, field_validator
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
 from app.i18n import translate
@@ -21,6 +22,9 @@ PREFIX = "SYNOD_"
 CLIENT_VARIABLES = ("SYNOD_SERVER", "SYNOD_TOKEN", "SYNOD_LANG")
 """Variables that only the command line reads; see `app.cli.client` and `app.i18n.language`."""
 _ORIGIN = re.compile(r"https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?/?", re.IGNORECASE | re.ASCII)
+_URL = re.compile(
+    rf"(?P<origin>{_ORIGIN.pattern.removesuffix('/?')})(?P<path>(/[\w.~@%+-]+)*)/?", _ORIGIN.flags
+)
 
 
 class SettingsError(Exception):
@@ -72,7 +76,13 @@ class Settings(BaseSettings):
     token_drive: str = Field("", max_length=200, description="token with full access")
     token_watch: str = Field("", max_length=200, description="token with read-only access")
     class_mode: bool = Field(False, description="serve a class, whose students join with a link")
-    class_url: str = Field("", max_length=200, description="the server's URL in the join link of a class")
+    class_url: str = Field("", max_length=200, description="earlier name of SYNOD_URL")
+    url: str = Field(
+        "",
+        max_length=200,
+        validate_default=True,
+        description="the server's public URL behind a proxy, with any path prefix; used in links",
+    )
     students_max: int = Field(500, ge=1, le=10_000, description="maximum number of students in a class")
     student_runs_max: int = Field(
         30, ge=2, le=500, description="maximum number of runs that one student keeps"
@@ -129,12 +139,13 @@ class Settings(BaseSettings):
                 raise ValueError(translate("error-setting-origins"))
         return tuple(origin.rstrip("/").lower() for origin in origins)
 
-    @field_validator("class_url")
+    @field_validator("class_url", "url")
     @classmethod
-    def _validate_class_url(cls, url: str) -> str:
-        if url and not _ORIGIN.fullmatch(url):
-            raise ValueError(translate("error-setting-class-url"))
-        return url.rstrip("/").lower()
+    def _validate_url(cls, url: str, info: ValidationInfo) -> str:
+        parts = _URL.fullmatch(url)
+        if url and not parts:
+            raise ValueError(translate("error-setting-url"))
+        return parts["origin"].lower() + parts["path"] if parts else info.data.get("class_url", "")
 
     @field_validator("proxies")
     @classmethod
@@ -180,7 +191,7 @@ class Settings(BaseSettings):
     @property
     def host_names(self) -> tuple[str, ...]:
         """The configured names by which clients may address the server."""
-        return (self.host, *self.allowed_hosts, *filter(None, [_parse_host(self.class_url)]))
+        return (self.host, *self.allowed_hosts, *filter(None, [urlsplit(self.url).hostname]))
 
     @property
     def database(self) -> str:

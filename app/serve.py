@@ -284,7 +284,7 @@ def url_of(host: str, port: int) -> str:
 def students_url(settings: Settings, port: int) -> str:
     """Return the URL in the join link. It has an IP address, because phones rarely resolve a laptop's name."""
     addresses = network_addresses() if settings.host in ALL_INTERFACES else []
-    return settings.class_url or url_of(addresses[0] if addresses else settings.host, port)
+    return settings.url or url_of(addresses[0] if addresses else settings.host, port)
 
 
 def announce_class(synod: Any, port: int) -> str:
@@ -293,8 +293,8 @@ def announce_class(synod: Any, port: int) -> str:
     everywhere = settings.host in ALL_INTERFACES
     # The local address keeps working when the laptop moves to another network.
     local_url = url_of("localhost" if everywhere else settings.host, port)
-    link = print_links(synod, settings.class_url or local_url, synod.address)
-    if settings.class_url:
+    link = print_links(synod, settings.url or local_url, synod.address)
+    if settings.url:
         return link
     addresses = network_addresses() if everywhere else []
     if settings.loopback or (everywhere and not addresses):
@@ -306,7 +306,7 @@ def announce_class(synod: Any, port: int) -> str:
 
 def announce(settings: Settings, port: int) -> str:
     """Print the server's URL, with any tokens. Return the URL to open in a local browser."""
-    url = url_of(settings.host, port)
+    url = settings.url or url_of(settings.host, port)
     if settings.token_drive or settings.token_watch:
         for token, role in ((settings.token_drive, "drive"), (settings.token_watch, "watch")):
             print(

@@ -13,7 +13,8 @@ const MOCKING = readdirSync('src', { recursive: true, encoding: 'utf8' })
 // Flask serves static/dist as /static/ and finds the hashed names in dist/manifest.json,
 // under the key of the entry, "src/main.ts".
 export default defineConfig({
-  base: '/static/',
+  // Relative, because a proxy may add a path prefix.
+  base: './',
   plugins: [svelte(), svelteTesting()],
   publicDir: false,
   // The message catalogues are outside this folder.

@@ -13,7 +13,7 @@ SERVER_OPTIONS = {
     "database": ("URL", "SYNOD_DATABASE_URL"),
 }
 """Option of the server -> (metavar, the environment variable that it overrides)."""
-CLASS_OPTIONS = {**SERVER_OPTIONS, "url": ("URL", "SYNOD_CLASS_URL")}
+CLASS_OPTIONS = {**SERVER_OPTIONS, "url": ("URL", "SYNOD_URL")}
 """The same for `synod class`."""
 COMPLETION_VARIABLE = "_SYNOD_COMPLETE"
 """The shell sets this when it calls `synod`, without arguments, to complete a command line."""

@@ -152,7 +152,7 @@ class AudienceService:
             hosted.presenters[guest.sid], hosted.unattended_since_s = guest, None
             guest.hosted = hosted
             settings = self._synod.settings
-            address = settings.class_url or ("" if settings.loopback else self._synod.address)
+            address = settings.url or ("" if settings.loopback else self._synod.address)
             return {"code": hosted.session.code, "address": address, "desk": presenter_state(hosted)}
 
         self._synod.load(params.run)

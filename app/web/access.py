@@ -10,6 +10,7 @@ from enum import Enum
 from typing import Any, TypeVar
 
 from flask import Flask, Response, current_app, request
+from werkzeug.wrappers import Response as BaseResponse
 
 from app.history.ownership import NO_STUDENT, creator
 from app.i18n import translate_code
@@ -56,6 +57,12 @@ def request_token() -> str | None:
     if header.startswith("Bearer "):
         return header.removeprefix("Bearer ").strip()
     return request.args.get("token") or request.cookies.get(COOKIE)
+
+
+def set_token_cookie(response: BaseResponse, token: str, samesite: str, max_age_s: int | None = None) -> None:
+    """Keep a token in the browser. Under a path prefix, other applications on the same host do not receive it."""
+    path, secure = request.script_root or "/", request.is_secure
+    response.set_cookie(COOKIE, token, max_age_s, path=path, httponly=True, samesite=samesite, secure=secure)
 
 
 def role() -> str:

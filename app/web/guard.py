@@ -23,10 +23,11 @@ class HostGuard:
     """Rejects unknown host names (DNS rebinding), and cross-origin writes and Socket.IO connections.
 
     IP addresses cannot be rebound, so they are always allowed as hosts.
+    url: the server's public URL, or "". Its pages may write even if a proxy changes `Host`.
     """
 
-    def __init__(self, inner: Wsgi, names: Iterable[str]) -> None:
-        self._inner = inner
+    def __init__(self, inner: Wsgi, names: Iterable[str], url: str = "") -> None:
+        self._inner, self._url = inner, url
         self._names = {"localhost", socket.gethostname().lower(), *(name.lower() for name in names)}
 
     def __call__(self, environ: Environ, start_response: StartResponse) -> Iterable[bytes]:
@@ -37,7 +38,7 @@ class HostGuard:
         origin = environ.get("HTTP_ORIGIN")
         is_socket = str(environ.get("PATH_INFO", "")).startswith("/socket.io")
         if origin and (is_socket or environ["REQUEST_METHOD"] not in SAFE_METHODS):
-            if urlsplit(str(origin)).netloc.lower() != host.lower():
+            if urlsplit(str(origin)).netloc.lower() not in own_hosts(host, self._url):
                 message = translate("error-origin-not-allowed", origin=repr(str(origin)[:100]))
                 return reject(start_response, FORBIDDEN, "origin-foreign", message)
         return self._inner(environ, start_response)
@@ -56,6 +57,13 @@ class HostGuard:
         except ValueError:
             return False
         return True
+
+
+def own_hosts(host: str, url: str) -> list[str]:
+    """Return the hosts, with their ports, of the pages that may write: the request's, and that of the public URL."""
+    public = urlsplit(url)
+    default_port = ":443" if public.scheme == "https" else ":80"
+    return [name for name in (host.lower(), public.netloc.removesuffix(default_port)) if name]
 
 
 def reject(start_response: StartResponse, status: str, code: str, message: str) -> Iterable[bytes]:

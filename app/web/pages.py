@@ -17,17 +17,16 @@ from flask import (
     Response,
     current_app,
     make_response,
-    redirect,
     render_template,
     request,
-    url_for,
 )
 from werkzeug.wrappers import Response as BaseResponse
 
 from app.server.class_links import JOIN_PATH
-from app.server.streaming.validation import COOKIE
-from app.web.access import public, role, run_readers, student, watchers
+from app.web.access import public, role, run_readers, set_token_cookie, student, watchers
 from app.web.errors import error_response
+from app.web.guard import own_hosts
+from app.web.proxies import redirect_within, relative_root
 
 ENTRY, PHONE = "src/main.ts", "src/phone.ts"
 POLICY = (
@@ -85,6 +84,8 @@ class Assets:
             preloads=self._preloads,
             role=role(),
             student=student(),
+            root=relative_root(),
+            hosts=own_hosts(request.host, current_app.extensions["synod"].settings.url),
         )
         response = make_response(page)
         # Asset names contain hashes, so a cached page would reference files that no longer exist.
@@ -122,7 +123,7 @@ def pages(app: Flask) -> Blueprint:
     @public
     def join(code: str = "") -> BaseResponse:
         """Serve the audience page. The join code is its only credential. A student has already joined."""
-        return redirect(JOIN_PATH) if student() else phone.render()
+        return redirect_within(JOIN_PATH) if student() else phone.render()
 
     @blueprint.get(JOIN_PATH)
     @blueprint.get(f"{JOIN_PATH}/<code>")
@@ -143,14 +144,14 @@ def favicon() -> BaseResponse:
     """Redirect to the icon, if the front end has been built."""
     if not (Path(str(current_app.static_folder)) / "favicon.svg").exists():
         return Response(status=204)
-    return redirect(url_for("static", filename="favicon.svg"), 308)
+    return redirect_within("/static/favicon.svg", 308)
 
 
 def _store_token(token: str) -> BaseResponse:
     """Store the token in a cookie and redirect to the same URL without it."""
     rest = urlencode([(name, value) for name, value in request.args.items(multi=True) if name != "token"])
-    response = redirect(quote(request.path) + (f"?{rest}" if rest else ""))
-    response.set_cookie(COOKIE, token, httponly=True, samesite="Strict", secure=request.is_secure)
+    response = redirect_within(quote(request.path) + (f"?{rest}" if rest else ""))
+    set_token_cookie(response, token, "Strict")
     return response
 
 

@@ -10,6 +10,7 @@ import { isOffline, isSite } from './wire/offline';
 import { hooks } from './wire/rest';
 import { loadLanguage } from './i18n';
 import { answerImageRequests } from './widgets/export/frames';
+import { routePath } from './wire/root';
 
 /** The pages other than the dashboard, by their first path segment. */
 const OTHER_PAGES = {
@@ -21,7 +22,7 @@ function start(): void {
   const target = document.getElementById('app') ?? document.body;
   const app = new AppState();
   hooks.onQuota = async (error) => (await import('./classroom/quota')).offerToMakeRoom(error);
-  const segment = location.pathname.split('/')[1] ?? '';
+  const segment = routePath().split('/')[1] ?? '';
   if (segment === 'embed') answerImageRequests();
   if (isSite()) void import('./shell/Site.svelte').then((site) => mount(site.default, { target, props: { app } }));
   else if (segment === 'class' && !isOffline()) void import('./classroom/Start.svelte').then((page) => mount(page.default, { target }));

@@ -131,7 +131,7 @@ def test_installed_server_runs_a_job(installed, home):
         page = server.get("/")
         scripts = re.findall(r'<script[^>]* src="([^"]+)"', page)
         assert scripts
-        assert all(server.get(script) for script in scripts)
+        assert all(server.get(script.removeprefix(".")) for script in scripts)
         commands = {"cwd": home, "env": environment(home)}
         run(installed / "synod", "pace", "--speed", "20", "--server", server.url, **commands)
         eventually(lambda: server.entries("leader-elected"), "a leader is elected")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
+from urllib.parse import urljoin
 
 import pytest
 from flask import Flask
@@ -106,9 +107,9 @@ def test_large_responses_are_compressed(client: Browser) -> None:
 
 
 def test_api_docs_redirect_to_swagger(client: FlaskClient) -> None:
-    response = client.get("/api/docs", follow_redirects=True)
-    assert response.request.path == "/api/docs/swagger"
-    assert response.status_code == 200
+    assert client.get("/api/docs").location.endswith("/api/docs/")
+    assert urljoin("/api/docs/", client.get("/api/docs/").location) == "/api/docs/swagger"
+    assert client.get("/api/docs/swagger").status_code == 200
 
 
 def test_api_docs_csp_allows_inline_scripts_only_by_hash(client: FlaskClient) -> None:
@@ -204,7 +205,7 @@ def test_database_path_is_hidden_without_a_token(guarded: FlaskClient) -> None:
 def test_url_token_is_moved_to_a_cookie(guarded: FlaskClient) -> None:
     response = guarded.get("/?token=watch-token&at=5")
     assert response.status_code == 302
-    assert response.headers["Location"] == "/?at=5"
+    assert response.headers["Location"] == "./?at=5"
     cookie = response.headers["Set-Cookie"]
     assert "HttpOnly" in cookie
     assert "SameSite=Strict" in cookie

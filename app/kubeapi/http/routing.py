@@ -76,7 +76,7 @@ def _discovery(client: Client, request: KubeRequest) -> Response:
     if path == "openapi/v2":
         return Response(b"", content_type=openapi.V2)
     if path == "openapi/v3":
-        prefix = request.request.path.partition("/openapi/")[0]
+        prefix = (request.request.script_root + request.request.path).partition("/openapi/")[0]
         return json_response(openapi.index(resources, prefix))
     document: Document | None = None
     if path.startswith("openapi/v3/api"):

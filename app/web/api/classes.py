@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Annotated, Any, Literal
 
 import msgspec
-from flask import Response, jsonify, make_response, request
+from flask import Response, jsonify, make_response
 from pydantic import BaseModel, Field, StringConstraints
 
 from app.server.class_answers import record_answer
@@ -13,9 +13,8 @@ from app.server.class_links import JOIN_PATH
 from app.server.class_report import class_results, question_results, questions_csv, results_csv
 from app.server.quotas import Job
 from app.server.service import Synod
-from app.server.streaming.validation import COOKIE
 from app.teaching.script.schema import Translations
-from app.web.access import driver_only, public, role, student, watchers
+from app.web.access import driver_only, public, role, set_token_cookie, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunMeta, Strict
 
@@ -161,9 +160,7 @@ def students_api(synod: Synod) -> Any:
         joined, token = classroom.join(body.code, body.name)
         response = make_response(jsonify(_status(synod, joined.student)), 201)
         # Lax, so that links from a course page work. `HostGuard` rejects writes from other sites.
-        response.set_cookie(
-            COOKIE, token, COOKIE_LIFETIME_S, httponly=True, samesite="Lax", secure=request.is_secure
-        )
+        set_token_cookie(response, token, "Lax", COOKIE_LIFETIME_S)
         return response
 
     @api.post("/class/name", responses={200: ClassStatus})
@@ -325,7 +322,7 @@ def _roster(synod: Synod) -> dict[str, Any]:
     ]
     return {
         "number": current.number,
-        "address": settings.class_url or ("" if settings.loopback else synod.address),
+        "address": settings.url or ("" if settings.loopback else synod.address),
         "join_path": f"{JOIN_PATH}/{current.join_code}" if role() == "drive" else "",
         "students": students,
         "questions": [

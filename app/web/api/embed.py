@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from typing import Any
+from urllib.parse import quote, urlencode
 
-from flask import Response, jsonify, url_for
+from flask import Response, jsonify
 from pydantic import BaseModel
 
 from app.server.permissions import embed_token
@@ -12,6 +13,7 @@ from app.server.service import Synod
 from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath
+from app.web.proxies import public_root
 
 
 class EmbedLink(BaseModel):
@@ -31,6 +33,7 @@ def embed_api(synod: Synod) -> Any:
         """Get the URL of a run's embedded view, with a token that can only read this run."""
         run = synod.stored(path.run).run
         token = embed_token(synod.settings, run)
-        return jsonify(url=url_for("pages.embed", run=run, token=token, _external=True), token=token)
+        page = f"embed/{quote(run)}" + (f"?{urlencode({'token': token})}" if token is not None else "")
+        return jsonify(url=public_root() + page, token=token)
 
     return api

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from flask import Response, jsonify, request
+from flask import Response, jsonify
 from pydantic import BaseModel
 
 from app.kubeapi.http.access import SEPARATOR, address_of
@@ -13,6 +13,7 @@ from app.server.service import Synod
 from app.web.access import role, student, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath
+from app.web.proxies import public_root
 
 
 class Kubeconfig(BaseModel):
@@ -39,7 +40,7 @@ def kubeconfig_api(synod: Synod) -> Any:
             address = run + SEPARATOR + synod.classroom.kubernetes_secret(caller, run)
         else:
             address = address_of(synod.kubernetes, run, role())
-        server = f"{request.url_root}k8s/{address}"
+        server = f"{public_root()}k8s/{address}"
         file = f"synod-{run}.yaml"
         commands = [f"curl -so {file} '{server}/kubeconfig'", f"export KUBECONFIG=$PWD/{file}"]
         return jsonify(server=server, kubeconfig=kubeconfig(server, run), commands=commands)

@@ -11,6 +11,7 @@ The presenter console: joining instructions, the participants and the session co
   import Answers from './Answers.svelte';
   import { encodeQrCode, joinLink } from './join_link';
   import { host } from './host.svelte';
+  import { serverAddress } from '../wire/root';
 
   interface Props {
     onclose: () => void;
@@ -20,7 +21,7 @@ The presenter console: joining instructions, the participants and the session co
   const app = useApp();
   const session = $derived(host.session);
   const inClass = $derived(app.access?.in_class === true);
-  const link = $derived(session === null ? '' : joinLink(host.address || location.origin, session.code));
+  const link = $derived(session === null ? '' : joinLink(host.address || serverAddress(), session.code));
   const qrCode = $derived(encodeQrCode(link));
   onMount(() => void host.openSession(app));
 
@@ -41,10 +42,10 @@ The presenter console: joining instructions, the participants and the session co
   <div class="way">
     <svg viewBox="0 0 {qrCode.size} {qrCode.size}" role="img" aria-label={link}><rect width={qrCode.size} height={qrCode.size} fill="#fff" /><path d={qrCode.path} fill="#000" shape-rendering="crispEdges" /></svg>
     <div>
-      <p>{formatMessage('audience', 'scan', { address: `${(host.address || location.origin).replace(/^https?:\/\//, '')}/join` })}</p>
+      <p>{formatMessage('audience', 'scan', { address: `${(host.address || serverAddress()).replace(/^https?:\/\//, '')}/join` })}</p>
       <p class="code m">{code}</p>
       <p>{formatMessage('audience', 'people', { people: host.online })}</p>
-      <label>{formatMessage('audience', 'address')}<input bind:value={host.address} placeholder={location.origin} spellcheck="false" /></label>
+      <label>{formatMessage('audience', 'address')}<input bind:value={host.address} placeholder={serverAddress()} spellcheck="false" /></label>
     </div>
   </div>
 {/snippet}

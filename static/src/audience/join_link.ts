@@ -1,5 +1,6 @@
 /** A QR code as one SVG path, with one unit per module. */
 import encodeQR from 'qr';
+import { ROOT } from '../wire/root';
 
 export interface QrCode {
   size: number;
@@ -14,9 +15,9 @@ export function encodeQrCode(text: string): QrCode {
 
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 
-/** Return the address for phones: this page's origin or, if that is loopback, the server's known address ("" if it has none). */
+/** Return the address for phones: this page's address or, if that is loopback, the server's known address ("" if it has none). */
 export function reachableAddress(page: Pick<Location, 'origin' | 'hostname'>, server: string): string {
-  return LOOPBACK.test(page.hostname) ? server : page.origin;
+  return LOOPBACK.test(page.hostname) ? server : page.origin + ROOT;
 }
 
 /** Return a join link that includes the session code. */

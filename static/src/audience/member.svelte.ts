@@ -5,6 +5,7 @@ import { isTransient } from '../wire/transient';
 import { newId } from '../wire/session';
 import { localStore } from '../wire/storage';
 import { refusalText, formatMessage } from '../i18n';
+import { rooted } from '../wire/root';
 
 const NAME_KEY = 'synod-room-name';
 /** The retry interval. After a server restart, a phone may reconnect before the presenter has reopened the session. */
@@ -12,7 +13,7 @@ const RETRY_MS = 2000;
 const RETRIES_MAX = 60;
 /** Return the storage key of the participant's identity, which survives closing the page. */
 const identityKey = (code: string): string => `synod-room-${code}`;
-const showStartPage = (): void => location.assign('/class');
+const showStartPage = (): void => location.assign(rooted('/class'));
 
 /** A participant in an audience session: a guest, who joins with a code and a name, or a student of the class. */
 export class Member {

@@ -8,6 +8,7 @@ The questions that the class has answered, starting with the one that most stude
   import { localize } from '../lessons/course.svelte';
   import { withoutMarkup } from '../lessons/terms';
   import { stepLabel } from './step_label';
+  import { ROOT } from '../wire/root';
 
   let { questions }: { questions: readonly QuestionRow[] } = $props();
   const FIRST = 3;
@@ -20,7 +21,7 @@ The questions that the class has answered, starting with the one that most stude
     {#if questions.length > FIRST && !showsAll}<button onclick={() => (showsAll = true)}>
         {formatMessage('audience', 'all-questions', { count: questions.length })}
       </button>{/if}
-    <a href="/api/v1/class/questions.csv" download>{formatMessage('audience', 'export-questions')}</a>
+    <a href="{ROOT}/api/v1/class/questions.csv" download>{formatMessage('audience', 'export-questions')}</a>
   </div>
   <ol>
     {#each showsAll ? questions : questions.slice(0, FIRST) as { question, lesson, step, say, answers, right, counts, wrong } (question)}

@@ -10,6 +10,7 @@ Tells a student which quota they have reached, and lists the runs that they can 
   import Dialog from '../widgets/Dialog.svelte';
   import { deleteJson, fetchRuns, getJson, type RequestError, runPath } from '../wire/rest';
   import Jobs from './Jobs.svelte';
+  import { runUrl } from '../wire/root';
 
   interface Props {
     error: RequestError;
@@ -43,7 +44,7 @@ Tells a student which quota they have reached, and lists the runs that they can 
     <p class="note">{ui('class-quota-runs')}</p>
     {#each runs as { run, name, default_name, now_us } (run)}
       <div class="run">
-        <a href="/r/{run}" target="_blank">{name || default_name}</a>
+        <a href={runUrl(run)} target="_blank">{name || default_name}</a>
         <small>{run} · {spanText(now_us)}</small>
         <button class="btn" onclick={() => remove(runPath(run))}>{ui('class-quota-replace')}</button>
       </div>

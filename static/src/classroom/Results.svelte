@@ -15,6 +15,7 @@ The most missed questions, and a table of the students: who is online, their les
   import { project, show } from './projector';
   import Questions from './Questions.svelte';
   import { stepLabel } from './step_label';
+  import { ROOT, runUrl } from '../wire/root';
 
   interface Props {
     students: readonly StudentRow[];
@@ -50,7 +51,7 @@ The most missed questions, and a table of the students: who is online, their les
 {#if questions.length > 0}<Questions {questions} />{/if}
 <div class="tools">
   <input type="search" aria-label={ui('class-search')} placeholder={ui('class-search')} bind:value={query} />
-  <a class="big-button" href="/api/v1/class/results.csv" download>{ui('class-export')}</a>
+  <a class="big-button" href="{ROOT}/api/v1/class/results.csv" download>{ui('class-export')}</a>
 </div>
 {#if students.length === 0}<p>{ui('class-empty')}</p>
 {:else}
@@ -68,7 +69,7 @@ The most missed questions, and a table of the students: who is online, their les
           {@const answered = questions.filter(({ question }) => question in answers)}
           {@const attempted = Object.entries(exercises)}
           <tr>
-            <th scope="row">{#if run === ''}{name}{:else}<a href="/r/{run}" onclick={(event) => open(event, run)}>{name}</a>{/if}
+            <th scope="row">{#if run === ''}{name}{:else}<a href={runUrl(run)} onclick={(event) => open(event, run)}>{name}</a>{/if}
               <small class:online>#{number} · {ui(online ? 'class-online' : 'class-offline')}</small>
               <Jobs {jobs} onstop={app.operator ? stop : undefined} /></th>
             <td>{finished_lessons.length}</td>
@@ -87,7 +88,7 @@ The most missed questions, and a table of the students: who is online, their les
               </details>{/if}</td>
             {#each challenges as { id } (id)}
               {@const result = results[id]}
-              <td>{#if result === undefined}–{:else}<a class:won={result.state === 'won'} href="/r/{result.run}" onclick={(event) => open(event, result.run)}>{resultText(result)}</a>{/if}</td>
+              <td>{#if result === undefined}–{:else}<a class:won={result.state === 'won'} href={runUrl(result.run)} onclick={(event) => open(event, result.run)}>{resultText(result)}</a>{/if}</td>
             {/each}
             {#if app.operator}
               {@const projected = run !== '' && run === app.access?.projected}

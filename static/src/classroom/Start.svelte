@@ -15,8 +15,9 @@ The page behind the join link: a form for a new student, and then the lecturer's
   import { follower } from './follower.svelte';
   import Poll from './Poll.svelte';
   import { fetchClass } from './projector';
+  import { ROOT, routePath, runUrl } from '../wire/root';
 
-  const code = location.pathname.split('/')[2] ?? '';
+  const code = routePath().split('/')[2] ?? '';
   const otherLanguage = document.documentElement.lang === 'zh' ? 'en' : 'zh';
   let status = $state.raw<ClassStatus | null>(null);
   let lessons = $state.raw<readonly LessonModel[]>([]);
@@ -64,7 +65,7 @@ The page behind the join link: a form for a new student, and then the lecturer's
     void attempt(async () => enter(await (status === null ? postJson<ClassStatus>('/class/join', { code, name }) : postJson<ClassStatus>('/class/name', { name }))));
   }
 
-  const open = (run: string): void => location.assign(`/r/${encodeURIComponent(run)}`);
+  const open = (run: string): void => location.assign(runUrl(run));
   const openSandbox = () => attempt(async () => open((await postJson<RunMeta>('/class/sandbox')).run));
 </script>
 
@@ -88,14 +89,14 @@ The page behind the join link: a form for a new student, and then the lecturer's
     <button class="card" disabled={!screen} onclick={() => screen && follower.open(screen)}><b>{formatMessage('audience', 'follow')}</b><span>{formatMessage('audience', 'follow-about')}</span></button>
     <button class="card" disabled={busy} onclick={openSandbox}><b>{ui('class-open-sandbox')}</b><span>{ui('class-open-sandbox-about')}</span></button>
     {#if nextLesson !== undefined}
-      <a class="card" href="/?lesson={encodeURIComponent(nextLesson.id)}"><b>{ui('nav-learn')}</b>
+      <a class="card" href="{ROOT}/?lesson={encodeURIComponent(nextLesson.id)}"><b>{ui('nav-learn')}</b>
         <span>{ui('class-learn-about', { title: localize(nextLesson.title), done: finished.length, all: lessons.length })}</span></a>
     {/if}
-    <a class="card" href="/#challenges"><b>{ui('challenges')}</b><span>{formatMessage('audience', 'challenges-about')}</span></a>
+    <a class="card" href="{ROOT}/#challenges"><b>{ui('challenges')}</b><span>{formatMessage('audience', 'challenges-about')}</span></a>
     <p>{ui('class-same-browser')} <button class="link" onclick={() => (asksName = true)}>{ui('class-name-change')}</button></p>
   {:else if status !== null}
     <p>{ui('class-not-a-student')}</p>
-    <a class="card" href="/"><b>{ui('class-open-dashboard')}</b></a>
+    <a class="card" href="{ROOT}/"><b>{ui('class-open-dashboard')}</b></a>
   {/if}
 </main>
 

@@ -5,6 +5,7 @@ import { setPresenterMode } from '../page/present';
 import type { Screen } from '../wire/audience';
 import { sessionStore } from '../wire/storage';
 import { show } from './projector';
+import { runUrl } from '../wire/root';
 
 /** Stores the path that this tab has followed to, so that a reload keeps following and another link does not. */
 const FOLLOWED_KEY = 'synod-following';
@@ -17,7 +18,7 @@ class Follower {
 
   /** Load the dashboard at the lecturer's screen. */
   open({ run, lesson, step, moving, branch }: Screen): void {
-    const path = `/r/${encodeURIComponent(run)}`;
+    const path = runUrl(run);
     const position = `&lesson=${encodeURIComponent(lesson)}&step=${moving ? step - 1 : step}${branch ? '&try=on' : ''}`;
     sessionStore.set(FOLLOWED_KEY, path);
     location.assign(`${path}?view=present${lesson === '' ? '' : position}`);

@@ -7,6 +7,7 @@ The join link and its QR code, large enough for a projector.
   import type { Roster } from '../contract/rest.gen';
   import { ui } from '../i18n';
   import CopyField from './CopyField.svelte';
+  import { serverAddress } from '../wire/root';
 
   interface Props {
     roster: Roster;
@@ -14,7 +15,7 @@ The join link and its QR code, large enough for a projector.
 
   let { roster }: Props = $props();
   const address = $derived(roster.address || reachableAddress(location, ''));
-  const link = $derived((address || location.origin) + roster.join_path);
+  const link = $derived((address || serverAddress()) + roster.join_path);
   const qrCode = $derived(encodeQrCode(link));
 </script>
 

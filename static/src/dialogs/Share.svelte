@@ -16,6 +16,7 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
   import SaveImage from './SaveImage.svelte';
   import ShareFiles from './ShareFiles.svelte';
   import ShareSection from './ShareSection.svelte';
+  import { serverAddress } from '../wire/root';
 
   interface Props {
     onclose: () => void;
@@ -25,11 +26,11 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
   const app = useApp();
   const run = app.meta?.run ?? '';
   const isSandbox = app.access?.whose === 'own' || app.access?.whose === 'student';
-  const cursorLink = inCurrentLayout(momentLink(location.origin, run, app.timeline.cursorSeq));
+  const cursorLink = inCurrentLayout(momentLink(serverAddress(), run, app.timeline.cursorSeq));
   const cursorUs = app.live ? undefined : app.nowUs;
   const file = fetchText(savedLink(run, cursorUs));
   // SaveRun shows the error if there is no file.
-  const selfContainedLink = file.then((text) => encodeRunLink(location.origin, text), () => null);
+  const selfContainedLink = file.then((text) => encodeRunLink(serverAddress(), text), () => null);
 
   /** Make a link open the panels that are on screen. */
   function inCurrentLayout(link: string): string {

@@ -2,6 +2,7 @@
 import { parseRoute, setUrl } from '../page/address';
 import { isSite } from '../wire/offline';
 import { DEMO_PREFIX, isDemo } from '../wire/site';
+import { rooted, runUrl } from '../wire/root';
 
 export interface LessonPosition {
   id: string;
@@ -33,8 +34,6 @@ export function lessonUrl(position: LessonPosition | null): URL {
   return address;
 }
 
-const pathOf = (run: string): string => `/r/${encodeURIComponent(run)}`;
-
 /** Add a history entry without the given parameters. It stays in presenter mode, but names no layout or panel. */
 function push(path: string, removed: readonly string[]): void {
   const address = new URL(path + location.search, location.href);
@@ -43,9 +42,9 @@ function push(path: string, removed: readonly string[]): void {
   setUrl(address, 'pushState');
 }
 
-export const pushLessonRun = (run: string): void => push(pathOf(run), []);
+export const pushLessonRun = (run: string): void => push(runUrl(run), []);
 
 /** Add a history entry for the default run, outside any lesson. */
-export const pushHome = (): void => push('/', POSITION_PARAMETERS);
+export const pushHome = (): void => push(rooted('/'), POSITION_PARAMETERS);
 
-export const replaceRun = (run: string): void => setUrl(new URL(pathOf(run) + location.search, location.href));
+export const replaceRun = (run: string): void => setUrl(new URL(runUrl(run) + location.search, location.href));

@@ -5,6 +5,7 @@ import type { AppState } from '../page/app.svelte';
 import { rememberOwnRun } from '../page/own_runs';
 import { deleteJson, getJson, postJson } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
+import { rooted, routePath, runUrl } from '../wire/root';
 
 const POLL_MS = 400;
 
@@ -44,7 +45,7 @@ export class Measurement {
       const trial = await postJson<OpenedTrial>(`${measurementPath(measurement)}/open`, { row, seed });
       rememberOwnRun(trial.run);
       if (this.#closed) return;
-      history.pushState(null, '', `/r/${encodeURIComponent(trial.run)}?at_us=${trial.from_us}`);
+      history.pushState(null, '', `${runUrl(trial.run)}?at_us=${trial.from_us}`);
       await this.app.open(trial.run, { us: trial.from_us });
     });
   }
@@ -63,8 +64,8 @@ export class Measurement {
     clearTimeout(this.#timer);
     if (!isPoll) this.#version++;
     this.status = status;
-    if (location.pathname === '/measure')
-      setUrl(new URL(`/measure?id=${status.measurement}`, location.href), 'replaceState');
+    if (routePath() === '/measure')
+      setUrl(new URL(rooted(`/measure?id=${status.measurement}`), location.href), 'replaceState');
     if (status.state !== 'running') return;
     const poll = () =>
       retryWithBackoff(() => getJson<MeasurementStatus>(measurementPath(status.measurement)));

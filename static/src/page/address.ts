@@ -2,6 +2,7 @@ import type { Layout, PageView, Theme } from './app.svelte';
 import { isSite } from '../wire/offline';
 import { localStore, sessionStore } from '../wire/storage';
 import { languageOf, type Language } from '../i18n';
+import { rooted, routePath } from '../wire/root';
 
 export interface Route {
   run?: string;
@@ -30,14 +31,14 @@ const PAGES: Readonly<Record<string, PageView>> = { '/runs': 'runs', '/measure':
 
 /** Parse the URL: `/r/<run>?at=<seq>` or `?at_us=<us>`, and `view=overview`, `view=panels`, `view=present` or `view=demos`. */
 export function parseRoute(url: Pick<Location, 'pathname' | 'search'>): Route {
-  const run = /^\/r\/([^/]+)/.exec(url.pathname)?.[1];
+  const run = /^\/r\/([^/]+)/.exec(routePath(url))?.[1];
   const query = new URLSearchParams(url.search);
   const seq = wholeNumber(query.get('at'));
   const us = wholeNumber(query.get('at_us'));
   return {
     run: run === undefined ? undefined : decodeURIComponent(run),
     at: seq !== undefined ? { seq } : us !== undefined ? { us } : undefined,
-    view: PAGES[url.pathname] ?? (['present', 'demos'] as const).find((view) => view === query.get('view')) ?? 'dash',
+    view: PAGES[routePath(url)] ?? (['present', 'demos'] as const).find((view) => view === query.get('view')) ?? 'dash',
     layout: layoutOf(query),
     panel: query.get('panel') ?? undefined,
     side: query.get('side')?.replace(/^breakit$/, 'bugs'),
@@ -124,7 +125,7 @@ export function momentLink(origin: string, run: string, seq: number): string {
 
 /** Return the link that shows two runs side by side. */
 export function sideBySideLink(one: string, other: string): string {
-  return `/beside/${encodeURIComponent(one)}/${encodeURIComponent(other)}`;
+  return rooted(`/beside/${encodeURIComponent(one)}/${encodeURIComponent(other)}`);
 }
 
 /** Reload the current page in another language. */

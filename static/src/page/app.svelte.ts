@@ -19,6 +19,7 @@ import { hasEnded, isTest } from '../model/test_run';
 import { useProtocolTerms, ui, formatMessage } from '../i18n';
 import { parseRoute } from './address';
 import { continueInBranch } from './branch';
+import { rooted } from '../wire/root';
 export { appContext, provideApp, useApp } from './context';
 
 export interface Selection {
@@ -426,7 +427,7 @@ export class AppState {
         this.access &&= { ...this.access, projected: change.projected };
         this.projector = change;
       },
-      dismissed: () => location.assign('/class'),
+      dismissed: () => location.assign(rooted('/class')),
       verdict: () => void this.verdictCount++,
       position: () => {
         const { headSeq, digest } = this.timeline;

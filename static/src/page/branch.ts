@@ -6,6 +6,7 @@ import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import { rememberOwnRun } from './own_runs';
 import { hasNavigatedAway } from './visit';
+import { runUrl } from '../wire/root';
 
 const POLL_INTERVAL_MS = 20;
 
@@ -52,7 +53,7 @@ async function createBranch(app: AppState, playing: boolean, retry: () => unknow
 async function openBranch(app: AppState, from: string, run: string, playing: boolean): Promise<void> {
   if (playing) await playRun(run);
   const address = new URL(location.href);
-  address.pathname = `/r/${encodeURIComponent(run)}`;
+  address.pathname = runUrl(run);
   for (const name of ['at', 'at_us']) address.searchParams.delete(name);
   setUrl(address, 'pushState');
   await app.open(run);

@@ -1,4 +1,5 @@
 import { ui } from '../i18n';
+import { routePath } from '../wire/root';
 
 /** The parameters of `/embed/<run>?from=&to=&view=`. */
 export interface EmbedParams {
@@ -24,6 +25,6 @@ export function parseEmbedUrl(address: Pick<Location, 'pathname' | 'search'>, vi
   if (toUs !== undefined && toUs <= (fromUs ?? 0)) return ui('embed-span', { from: query.get('from') ?? '0', to: query.get('to') });
   const view = query.get('view') || views[0]!;
   if (!views.includes(view)) return ui('embed-view', { value: view, views: views.join(', ') });
-  const run = decodeURIComponent(address.pathname.split('/')[2] ?? '');
+  const run = decodeURIComponent(routePath(address).split('/')[2] ?? '');
   return { run, view, fromUs, toUs, follows: query.has('follows') };
 }

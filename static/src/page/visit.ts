@@ -1,9 +1,10 @@
 /** Navigate to another run. */
 import { ui } from '../i18n';
 import type { AppState } from './app.svelte';
+import { runUrl } from '../wire/root';
 
 export async function visit(app: AppState, run: string, at?: { us: number }): Promise<void> {
-  history.pushState(null, '', `/r/${encodeURIComponent(run)}${location.search}`);
+  history.pushState(null, '', `${runUrl(run)}${location.search}`);
   await app.open(run, at);
 }
 

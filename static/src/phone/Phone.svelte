@@ -12,8 +12,9 @@ The phone's page: the join form, then the presenter's caption, the machines and 
   import { Member } from '../audience/member.svelte';
   import OwnMachine from '../audience/OwnMachine.svelte';
   import Question from '../audience/Question.svelte';
+  import { routePath } from '../wire/root';
 
-  const phone = new Member(decodeURIComponent(location.pathname.split('/')[2] ?? ''));
+  const phone = new Member(decodeURIComponent(routePath().split('/')[2] ?? ''));
   const { snapshot, participant } = $derived(phone);
   const marks = $derived((snapshot?.marks ?? []).map(({ at_us: atUs, ...mark }) => ({ ...mark, atUs })));
   const disabled = $derived(phone.notice !== '');

@@ -1,24 +1,30 @@
 <!--
 @component
-The disconnection banner: when the display froze, the time to the next attempt, and a retry button.
+The disconnection banner: when the display froze or what a proxy does wrong, the time to the next attempt, and a retry button.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
   import Icon from '../widgets/Icon.svelte';
   import { seconds } from '../geometry/time_text';
   import { ui } from '../i18n';
+  import { findProxyProblem } from '../wire/network';
+  import { serverAddress } from '../wire/root';
 
   const app = useApp();
   const waitS = $derived.by(() => {
     void app.beat;
     return Math.max(0, Math.ceil((app.nextTryMs - performance.now()) / 1000));
   });
+  let problem = $state<Awaited<ReturnType<typeof findProxyProblem>>>();
+  $effect(() => {
+    if (app.attempt > 1) void findProxyProblem().then((found) => (problem = found));
+  });
 </script>
 
 <div class="lost" role="alert">
   <Icon name="warning" size={14} />
   <b>{ui('lost')}</b>
-  <span>{ui('lost-frozen', { at: seconds(app.nowUs) })} <span aria-live="off">{ui('lost-next', { wait: waitS, attempt: app.attempt })}</span></span>
+  <span>{problem === 'host' ? ui('lost-proxy-host', { url: serverAddress() }) : problem === 'websockets' ? ui('lost-proxy-websockets') : ui('lost-frozen', { at: seconds(app.nowUs) })} <span aria-live="off">{ui('lost-next', { wait: waitS, attempt: app.attempt })}</span></span>
   <button onclick={() => app.reconnectNow()}>{ui('lost-try')}</button>
 </div>
 

@@ -18,6 +18,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   import { fetchRun, getJson, postJson, runPath } from '../wire/rest';
   import { countText, scenarioName, spanText, ui } from '../i18n';
   import ClockBar from './ClockBar.svelte';
+  import { ROOT, routePath, runUrl } from '../wire/root';
 
   interface Props {
     app: AppState;
@@ -30,7 +31,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20];
   /** Start this long before the divergence, so that the viewer sees it happen. */
   const LEAD_IN_US = 1_000_000;
-  const runs = location.pathname.split('/').slice(2, 4).map(decodeURIComponent);
+  const runs = routePath().split('/').slice(2, 4).map(decodeURIComponent);
   const theme = preferences.theme();
   const curveQuery = curves.selected.map((curve) => `&curve=${encodeURIComponent(curve)}`).join('');
   const link = location.origin + sideBySideLink(runs[0]!, runs[1]!);
@@ -150,14 +151,14 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
 <svelte:window onmessage={onMessage} />
 
 <div class="beside">
-  <Navigation current="runs" home="/r/{encodeURIComponent(runs[0]!)}">
+  <Navigation current="runs" home={runUrl(runs[0]!)}>
     <button class="big-button" onclick={() => (sharing = true)}>{ui('nav-share')}</button>
   </Navigation>
   <main aria-label={ui('side-by-side-title')}>
     {#each runs as run, side (side)}
       <section aria-label={names[side]}>
-        <h2><span class="number">{side + 1}</span> <a href="/r/{encodeURIComponent(run)}">{names[side]}</a> <small>{metas[side]?.origin || run}</small></h2>
-        <iframe bind:this={frames[side]} title={names[side]} src="/embed/{encodeURIComponent(run)}?follows&theme={theme}{curveQuery}"></iframe>
+        <h2><span class="number">{side + 1}</span> <a href={runUrl(run)}>{names[side]}</a> <small>{metas[side]?.origin || run}</small></h2>
+        <iframe bind:this={frames[side]} title={names[side]} src="{ROOT}/embed/{encodeURIComponent(run)}?follows&theme={theme}{curveQuery}"></iframe>
       </section>
     {/each}
   </main>

@@ -5,6 +5,7 @@ import { onNetworkLoss } from './network';
 import { isTransient } from './transient';
 import { newId, token } from './session';
 import type { Refusal } from './socket';
+import { rooted } from './root';
 
 /** Text keyed by language, or a single untranslated string. */
 export type LocalizedText = string | Readonly<Record<string, string>>;
@@ -122,6 +123,7 @@ export class SessionSocket {
 
   constructor(private handlers: SessionHandlers) {
     this.#socket = io('/room', {
+      path: rooted('/socket.io'),
       parser: msgpackParser,
       transports: ['websocket'],
       // Do not share the dashboard's connection, which opens and closes independently.

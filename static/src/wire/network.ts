@@ -1,4 +1,5 @@
 import type { Socket } from 'socket.io-client';
+import { rooted } from './root';
 
 /**
  * Call `reconnect` if the device goes offline while a socket is connected. Engine.IO does this itself, but skips every second
@@ -8,4 +9,19 @@ export function onNetworkLoss(socket: Socket, reconnect: () => void): void {
   globalThis.addEventListener?.('offline', () => {
     if (socket.connected && location.hostname !== 'localhost') reconnect();
   });
+}
+
+let hasOpened = false;
+
+/** Remember that a WebSocket has reached the server, so that a later failure is not blamed on a proxy. */
+export function noteOpening(socket: Socket): void {
+  socket.io.on('open', () => (hasOpened = true));
+}
+
+/** Return what a proxy does wrong, if the server answers requests although no WebSocket has ever reached it. */
+export async function findProxyProblem(): Promise<'host' | 'websockets' | undefined> {
+  if (hasOpened) return undefined;
+  const response = await fetch(rooted('/healthz')).catch(() => undefined);
+  if (!response?.ok || hasOpened) return undefined;
+  return document.body.dataset.hosts?.split(' ').includes(location.host) === false ? 'host' : 'websockets';
 }

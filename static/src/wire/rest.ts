@@ -7,8 +7,9 @@ import { ui } from '../i18n';
 import { offlineResponse, isOffline, isSite } from './offline';
 import { siteResponse } from './site';
 import { token } from './session';
+import { ROOT, rooted } from './root';
 
-const BASE = '/api/v1';
+const BASE = rooted('/api/v1');
 
 /** A failed request, with a user-facing message. */
 export class RequestError extends Error {
@@ -62,6 +63,8 @@ async function requestOnce(path: string, init: RequestInit): Promise<Response> {
   const headers = new Headers(init.headers);
   // Request messages in the page's language, which may differ from the browser's.
   headers.set('Accept-Language', document.documentElement.lang || 'en');
+  // Not every proxy announces its prefix, which the server needs for the URLs in its responses.
+  if (ROOT !== '') headers.set('X-Forwarded-Prefix', ROOT);
   const accessToken = token();
   if (accessToken !== null) headers.set('Authorization', `Bearer ${accessToken}`);
   const response = await fetch(BASE + path, { ...init, headers }).catch(throwNoResponse);
@@ -118,7 +121,7 @@ export async function fetchOpenApi<T>(run: string, apiVersion: string): Promise<
   const path = apiVersion.includes('/') ? `apis/${apiVersion}` : `api/${apiVersion}`;
   const accessToken = token();
   const headers = accessToken === null ? undefined : { Authorization: `Bearer ${accessToken}` };
-  const response = await fetch(`/k8s/${encodeURIComponent(run)}/openapi/v3/${path}`, { headers }).catch(() => undefined);
+  const response = await fetch(rooted(`/k8s/${encodeURIComponent(run)}/openapi/v3/${path}`), { headers }).catch(() => undefined);
   return response?.ok ? ((await response.json()) as T) : undefined;
 }
 

@@ -1,4 +1,5 @@
 import { sessionStore } from './storage';
+import { routePath } from './root';
 
 /** The storage key of the access token, which is read from the URL and then kept for this tab. */
 const KEY = 'synod-token';
@@ -6,7 +7,7 @@ const KEY = 'synod-token';
 export function token(): string | null {
   const fromUrl = new URLSearchParams(location.search).get('token');
   // Frames share the tab's storage: an embed must not replace the dashboard's token, or another embed's.
-  if (fromUrl !== null && !location.pathname.startsWith('/embed/')) sessionStore.set(KEY, fromUrl);
+  if (fromUrl !== null && !routePath().startsWith('/embed/')) sessionStore.set(KEY, fromUrl);
   return fromUrl ?? sessionStore.get(KEY);
 }
 

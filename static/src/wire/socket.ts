@@ -4,9 +4,10 @@ import type { DemoStatus } from '../contract/rest.gen';
 import type { Condition, Fields, Frame, Keyframe, RunMeta } from '../history/types';
 import { ui } from '../i18n';
 import { FrameQueue } from './frame_queue';
-import { onNetworkLoss } from './network';
+import { noteOpening, onNetworkLoss } from './network';
 import { isTransient } from './transient';
 import { newId, token } from './session';
+import { rooted } from './root';
 
 /** The connection state. `none` means that the run is embedded in the page. */
 export type Connection = 'connecting' | 'connected' | 'lost' | 'refused' | 'none';
@@ -101,12 +102,14 @@ export class LiveSocket {
 
   constructor(private handlers: LiveHandlers) {
     this.#socket = io('/live', {
+      path: rooted('/socket.io'),
       parser: msgpackParser,
       transports: ['websocket'],
       reconnection: false,
       autoConnect: false,
       auth: { token: token(), lang: document.documentElement.lang },
     });
+    noteOpening(this.#socket);
     onNetworkLoss(this.#socket, () => this.#socket.disconnect());
     this.#socket.on('connect', () => void this.#join());
     this.#socket.on('disconnect', () => this.#scheduleReconnect());

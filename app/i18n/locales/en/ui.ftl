@@ -1786,6 +1786,8 @@ ui-lost-next = { $wait ->
     [0] Retrying now
    *[other] Retrying in { $wait } s
   }, attempt { $attempt }.
+ui-lost-proxy-host = A proxy changes the Host header, so the server rejects this page. Restart Synod with SYNOD_URL={ $url }
+ui-lost-proxy-websockets = The server answers, but WebSockets do not reach it. The proxy or firewall must forward them.
 ui-lost-try = Retry now
 ui-dismiss = Dismiss
 ui-undo = Undo

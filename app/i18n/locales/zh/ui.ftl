@@ -1611,6 +1611,8 @@ ui-lost-next = { $wait ->
     [0] 正在重试
    *[other] { $wait } s 后重试
   }，第 { $attempt } 次。
+ui-lost-proxy-host = 代理改写了 Host 请求头，服务器因此拒绝了本页面。请在重启 Synod 时设置 SYNOD_URL={ $url }
+ui-lost-proxy-websockets = 服务器有响应，但 WebSocket 无法到达。代理或防火墙必须转发 WebSocket。
 ui-lost-try = 立即重试
 ui-dismiss = 关闭
 ui-undo = 撤销

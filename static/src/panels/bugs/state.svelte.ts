@@ -4,6 +4,7 @@ import { retryWithBackoff } from '../../wire/retry';
 import { RequestError } from '../../wire/rest';
 import * as api from './api';
 import { story } from './story.svelte';
+import { runUrl } from '../../wire/root';
 
 const POLL_MS = 700;
 const IDLE_MS = 6_000;
@@ -171,7 +172,7 @@ export const isRunning = (one: { state: api.SearchState }): boolean => one.state
  */
 async function showRun(app: AppState, run: string, us = -1): Promise<boolean> {
   const address = new URL(location.href);
-  address.pathname = `/r/${encodeURIComponent(run)}`;
+  address.pathname = runUrl(run);
   for (const name of ['at', 'at_us']) address.searchParams.delete(name);
   history.pushState(null, '', address);
   await app.open(run);

@@ -13,6 +13,7 @@ as a run.
   import { fetchScenarios, type ScenarioRow } from '../../wire/rest';
   import { comparisons } from './comparisons.svelte';
   import { curves, metricRows, nodeRows } from './scene';
+  import { runUrl } from '../../wire/root';
 
   interface Props {
     onclose: () => void;
@@ -86,7 +87,7 @@ as a run.
     const run = await comparisons.open(side);
     if (run === undefined || hasNavigatedAway(app, requested, run)) return;
     onclose();
-    history.pushState(null, '', `/r/${encodeURIComponent(run)}`);
+    history.pushState(null, '', runUrl(run));
     await app.open(run);
   }
 </script>

@@ -18,6 +18,7 @@ The header of every view: the destinations, the current run, and the switches fo
   import RunMenu from './RunMenu.svelte';
   import Icon from '../../widgets/Icon.svelte';
   import { isSite } from '../../wire/offline';
+  import { ROOT } from '../../wire/root';
 
   interface Props {
     current?: 'explore' | 'learn' | 'present' | 'measure' | 'runs';
@@ -47,7 +48,7 @@ The header of every view: the destinations, the current run, and the switches fo
 
 <header>
   <h1>
-    {#if app.layout === 'panels' && !offline}<a href="/">Synod</a>{:else}Synod{/if}
+    {#if app.layout === 'panels' && !offline}<a href="{ROOT}/">Synod</a>{:else}Synod{/if}
   </h1>
   <nav>
     {#if isSite()}
@@ -58,8 +59,8 @@ The header of every view: the destinations, the current run, and the switches fo
       >
         {ui('present')}
       </a>
-      <a href="/measure">{ui('nav-measure')}</a>
-      <a href="/runs" aria-current={current === 'runs' && 'page'}>{ui('runs')}</a>
+      <a href="{ROOT}/measure">{ui('nav-measure')}</a>
+      <a href="{ROOT}/runs" aria-current={current === 'runs' && 'page'}>{ui('runs')}</a>
     {:else}
       <button aria-current={current === 'explore' && 'page'} onclick={explore}>{ui('nav-explore')}</button>
       <button

@@ -25,6 +25,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import { exportLink, fetchExports, fetchRuns, fetchScenarios, renameRun, verifyRun, type ScenarioRow } from '../../wire/rest';
   import { decodeRunLink } from '../../wire/run_link';
   import { asTree, byPurpose, runRow, searchRuns, verifiedText, withAncestorsFirst } from './scene';
+  import { runUrl } from '../../wire/root';
 
   interface Props {
     /** The page's notices. */
@@ -90,7 +91,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   async function open(event: MouseEvent, run: string): Promise<void> {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    history.pushState(null, '', `/r/${encodeURIComponent(run)}`);
+    history.pushState(null, '', runUrl(run));
     leaveIfNavigated(app);
     await app.open(run);
   }
@@ -194,7 +195,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
               {@const row = runRow(meta)}
               {@const result = results.get(row.run)}
               <tr class:here={row.run === app.meta?.run}>
-                <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href="/r/{encodeURIComponent(row.run)}" onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
+                <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href={runUrl(row.run)} onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
                   {#if renaming === row.run}<input value={row.name} maxlength="100" aria-label={ui('run-name')} {@attach (field) => field.focus()} onblur={(event) => rename(row.run, event.currentTarget.value)} onkeydown={onRenameKey} />
                   {:else if controls(meta)}<button class="link" aria-label={ui('run-rename-of', { run: displayName(meta) })} onclick={() => (renaming = row.run)}>{ui('run-rename')}</button>{/if}<small>{row.run}{#if isOwnRun(meta, app.access)}{' · '}{ui('owner-you')}{:else if app.isStudent && !meta.owner}{' · '}{ui('owner-lecturer')}{/if}</small></th>
                 <td class="leaders"><LeaderStrip run={row.run} /></td>

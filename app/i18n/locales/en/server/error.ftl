@@ -262,7 +262,7 @@ error-too-many-runs = The server is full: it is already playing { $count ->
    *[other] { $count } runs
     } that people are watching. Try again when one of them has been paused. You can still read the lessons.
 error-raise-runs-max = { $problem } To allow more runs, raise SYNOD_RUNS_MAX.
-error-setting-class-url = a URL without a path, such as https://synod.example.edu or http://192.168.1.20:5000
+error-setting-url = a URL such as https://synod.example.edu, https://hub.example.edu/user/ana/proxy/5000 or http://192.168.1.20:5000
 
 error-until-leader = until 'leader={ $node }': no such storage node. Available: { $choices }
 error-until-past = until { $time }s is in the past: the run is at { $now } s
@@ -390,7 +390,7 @@ error-body-not-json = The body must be a JSON object, sent with Content-Type: ap
 error-request-field = Invalid { $field }: { $problem } (got { $value }).
 
 error-host-not-allowed = The host name { $host } is not allowed. Add it to SYNOD_ALLOWED_HOSTS.
-error-origin-not-allowed = Requests from the origin { $origin } are not allowed.
+error-origin-not-allowed = Requests from the origin { $origin } are not allowed. If that is this server's address behind a proxy, set SYNOD_URL.
 
 error-gunicorn-preload = Each gunicorn worker must load Synod itself. Remove --preload.
 error-gunicorn-workers = Synod runs in one process, but gunicorn has { $count } workers. Start it with -k gevent --workers 1.

@@ -268,7 +268,7 @@ error-run-failed = 运行 { $run } 因错误而停止，可以查看，但不能
 error-run-read-only = 运行 { $run } 可以查看，但不能恢复：{ $reason }。
 error-too-many-runs = 服务器已满：已有 { $count } 个运行正在播放且有人观看。请在其中一个暂停后重试。你仍然可以阅读课程。
 error-raise-runs-max = { $problem }如需允许更多运行，请调高 SYNOD_RUNS_MAX。
-error-setting-class-url = 不带路径的 URL，例如 https://synod.example.edu 或 http://192.168.1.20:5000
+error-setting-url = 一个 URL，例如 https://synod.example.edu、https://hub.example.edu/user/ana/proxy/5000 或 http://192.168.1.20:5000
 
 error-until-leader = until 'leader={ $node }'：没有这个存储节点。可选：{ $choices }
 error-until-past = until { $time }s 已经过去：运行当前在 { $now } s
@@ -396,7 +396,7 @@ error-body-not-json = 请求体必须是 JSON 对象，且 Content-Type 为 appl
 error-request-field = { $field } 无效：{ $problem }（实际为 { $value }）。
 
 error-host-not-allowed = 不允许使用主机名 { $host }。请把它加入 SYNOD_ALLOWED_HOSTS。
-error-origin-not-allowed = 不允许来自源 { $origin } 的请求。
+error-origin-not-allowed = 不允许来自源 { $origin } 的请求。如果这是本服务器在代理之后的地址，请设置 SYNOD_URL。
 
 error-gunicorn-preload = 每个 gunicorn 工作进程必须自行加载 Synod，请去掉 --preload。
 error-gunicorn-workers = Synod 只能在一个进程中运行，而 gunicorn 有 { $count } 个工作进程。请使用 -k gevent --workers 1 启动。

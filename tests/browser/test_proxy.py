@@ -1,0 +1,53 @@
+"""The dashboard behind a reverse proxy: under a path prefix, and behind one that it cannot work with."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.dashboard import Dashboard
+from tests.browser.messages import text
+from tests.support.proxy import Proxy
+from tests.support.server import ServerProcess
+
+PREFIX = "/user/ana/proxy/5000"
+
+
+def test_dashboard_stays_under_a_prefix_that_the_server_does_not_know(
+    page: Page, server: ServerProcess, run: str
+) -> None:
+    with Proxy(server.url, PREFIX) as proxy:
+        ui = Dashboard(page)
+        page.goto(f"{proxy.url}/r/{run}")
+        leader = ui.wait_leader()
+        ui.select(leader)
+        page.keyboard.press("k")
+        expect(ui.toast(text("ui-toast-kill-node", node=leader))).to_be_visible()
+        page.get_by_role("link", name=text("ui-runs"), exact=True).or_(
+            page.get_by_role("button", name=text("ui-runs"), exact=True)
+        ).click()
+        expect(page).to_have_url(f"{proxy.url}/runs")
+        page.reload()
+        expect(page.locator(f"a[href='{PREFIX}/r/{run}']").first).to_be_visible()
+        page.goto(f"{proxy.url}/?lesson=parts&step=2")
+        expect(page).to_have_url(re.compile(rf"^{proxy.url}/r/\w+\?lesson=parts&step=2"))
+        page.goto(f"{proxy.url}/beside/{run}/{run}")
+        expect(page.frame_locator("iframe").first.locator("[data-stage]").first).to_be_visible()
+        page.goto("about:blank")
+        assert proxy.outside == []
+
+
+@pytest.mark.console_errors("WebSocket")
+@pytest.mark.parametrize(
+    ("habit", "message"),
+    [({"websockets": False}, "ui-lost-proxy-websockets"), ({"rewrite_host": True}, "ui-lost-proxy-host")],
+)
+def test_page_names_what_the_proxy_does_wrong(
+    page: Page, server: ServerProcess, run: str, habit: dict[str, bool], message: str
+) -> None:
+    with Proxy(server.url, PREFIX, **habit) as proxy:
+        page.goto(f"{proxy.url}/r/{run}")
+        expect(page.get_by_text(text(message, url=proxy.url))).to_be_visible()
+        page.goto("about:blank")
