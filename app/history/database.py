@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import math
 import os
+import shutil
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -50,6 +51,9 @@ REQUEST_RETRY_S = 15.0
 BACKGROUND_RETRY_S = 3_600.0
 """How long background work retries saving its results."""
 RETRY_INTERVAL_S = 0.1
+FREE_BYTES_MIN = 1_000_000
+FAILURE_MEMORY_S = 30.0
+"""How long a failed query counts against readiness. A server that is not ready gets no request that could clear it."""
 
 
 class DatabaseError(Exception):
@@ -91,6 +95,34 @@ class Database:
         path = file_of(url)
         self._files = None if path is None else FileWatcher(path)
         self.guard: Callable[[], None] = lambda: None
+        self._failure = "", -math.inf
+        """The message and the time of the last failure, unless a durable write has succeeded since."""
+        for engine in (self.durable, self.relaxed):
+            event.listen(engine, "handle_error", self._on_error)
+        event.listen(self.durable, "commit", self._on_commit)
+
+    def _on_commit(self, _connection: Connection) -> None:
+        self._failure = "", -math.inf
+
+    def _on_error(self, context: ExceptionContext) -> None:
+        try:
+            _convert_error(context)
+        except DatabaseUnavailableError as error:
+            if not error.transient:
+                self._failure = str(error), time.monotonic()
+            raise
+
+    def problem(self) -> str:
+        """Return why a write would probably fail, or "". This writes nothing, because anyone may ask."""
+        try:
+            with self.reading():
+                self.check_ownership()
+        except DatabaseUnavailableError as error:
+            return str(error)
+        path, (failure, failed_s) = file_of(self.url), self._failure
+        if path is not None and shutil.disk_usage(Path(path).parent).free < FREE_BYTES_MIN:
+            return translate("error-database-disk-full", path=str(path))
+        return failure if time.monotonic() < failed_s + FAILURE_MEMORY_S else ""
 
     def check_ownership(self) -> None:
         """Check that this server still owns the database and its files are unchanged. Runs before every durable write.
@@ -239,11 +271,9 @@ def _engine(url: str, durable: bool) -> Engine:
     parsed = make_url(url)
     if parsed.get_backend_name() != "sqlite":
         try:
-            engine = create_engine(parsed, pool_pre_ping=True, connect_args=_postgres_arguments(parsed))
+            return create_engine(parsed, pool_pre_ping=True, connect_args=_postgres_arguments(parsed))
         except ModuleNotFoundError:
             raise DatabaseError(translate("error-postgres-missing")) from None
-        event.listen(engine, "handle_error", _on_error)
-        return engine
     return _sqlite_engine(url, durable)
 
 
@@ -269,7 +299,6 @@ def _sqlite_engine(url: str, durable: bool) -> Engine:
             ) from error
     arguments = {**_not_in(parsed, {"timeout": LOCK_TIMEOUT_S}), "check_same_thread": False}
     engine = create_engine(parsed, connect_args=arguments)
-    event.listen(engine, "handle_error", _on_error)
 
     if (path := file_of(url)) is not None:
         event.listen(engine, "do_connect", lambda *_: create_private(path))
@@ -291,7 +320,7 @@ def _sqlite_engine(url: str, durable: bool) -> Engine:
     return engine
 
 
-def _on_error(context: ExceptionContext) -> None:
+def _convert_error(context: ExceptionContext) -> None:
     """Convert availability errors. Errors in the query itself are bugs, and remain SQLAlchemy exceptions."""
     if context.is_pre_ping and context.is_disconnect:
         return  # The pool replaces the connection.

@@ -74,6 +74,10 @@ def health(synod: Synod) -> Blueprint:
                 # The message may contain file and host names, so anonymous callers get a generic one.
                 problem = run.waiting if role() else "A run waits for the database."
                 return error_response(503, "run-waits", problem, {"run": run.run} if role() else {})
+        if problem := synod.database.problem():
+            return error_response(
+                503, "database-silent", problem if role() else "The database is unavailable."
+            )
         return jsonify(status="ready", runs=len(live), rebuilding=sum(run.rebuilding for run in live))
 
     @blueprint.get("/metrics")

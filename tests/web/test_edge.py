@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
+from types import SimpleNamespace
 from urllib.parse import urljoin
 
 import pytest
@@ -11,6 +12,7 @@ from flask import Flask
 from flask.testing import FlaskClient
 
 from app import create_app
+from app.history.database import Database, DatabaseUnavailableError
 from app.web.pages import ENTRY, PHONE, Assets
 from tests.patience import eventually
 from tests.web.conftest import Browser, browser, settings
@@ -126,6 +128,29 @@ def test_health(client: FlaskClient) -> None:
     metrics = client.get("/metrics").get_data(as_text=True)
     for name in ("synod_entries_total", "synod_viewers", "synod_slices_total", "synod_run_true_speed"):
         assert name in metrics
+
+
+def test_server_with_a_full_disk_is_not_ready(client: FlaskClient, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("shutil.disk_usage", lambda path: SimpleNamespace(free=0))
+    response = client.get("/readyz")
+    assert response.status_code == 503
+    assert "is full" in response.get_json()["error"]["sentence"]
+
+
+def test_failed_write_counts_against_readiness_until_one_succeeds(tmp_path: Path) -> None:
+    database = Database(f"sqlite:///{tmp_path / 'quota.sqlite'}")
+
+    def write(pages: int) -> None:
+        with database.writing() as connection:
+            connection.exec_driver_sql(f"PRAGMA max_page_count={pages}")
+            connection.exec_driver_sql("CREATE TABLE large AS SELECT zeroblob(100000)")
+
+    with pytest.raises(DatabaseUnavailableError):
+        write(pages=1)
+    assert "full" in database.problem()
+    write(pages=1000)
+    assert database.problem() == ""
+    database.close()
 
 
 def test_unknown_path_is_404_with_a_message(client: FlaskClient) -> None:

@@ -205,6 +205,7 @@ error-postgres-missing = SYNOD_DATABASE_URL is a PostgreSQL URL, but the driver 
 error-database-folder = Cannot create the directory for the database { $path } ({ $problem }). Set SYNOD_DATABASE_URL to a writable path.
 error-database-unavailable = The database is not responding: { $problem }.
 
+error-database-disk-full = The disk of the database { $path } is full.
 error-database-deleted = was deleted
 error-database-replaced = was replaced
 error-database-file = The database file { $path } { $what }. Restore it, or restart Synod.

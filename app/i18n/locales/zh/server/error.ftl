@@ -217,6 +217,7 @@ error-postgres-missing = SYNOD_DATABASE_URL 指向 PostgreSQL，但没有安装�
 error-database-folder = 无法为数据库 { $path } 创建目录（{ $problem }）。请把 SYNOD_DATABASE_URL 设为可写的路径。
 error-database-unavailable = 数据库没有响应：{ $problem }。
 
+error-database-disk-full = 数据库 { $path } 所在的磁盘已满。
 error-database-deleted = 已被删除
 error-database-replaced = 已被替换
 error-database-file = 数据库文件 { $path } { $what }。请恢复该文件，或重启 Synod。
