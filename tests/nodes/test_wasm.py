@@ -2,12 +2,15 @@
 
 import os
 import shlex
+import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 from wasmtime import wat2wasm
 
+from app.nodes.harness.wasm import fork_server
+from app.release import ROOT
 from tests.nodes.rig import path_with_go, synod_test
 from tests.nodes.scripted import synod
 
@@ -112,6 +115,33 @@ def test_a_module_that_cannot_run_is_explained(module, options, words):
     result = synod("test", "--bin", "node", "--node-count", "1", *options.split())
     assert result.exit_code == 2
     assert words in result.output
+
+
+def write_idle_module():
+    Path("node.wasm").write_bytes(wat2wasm(f'(module {MEMORY} (func (export "_start")))'))
+
+
+@pytest.mark.slow
+def test_module_runs_under_a_limit_on_address_space(tmp_path):
+    write_idle_module()
+    command = shlex.join([sys.executable, str(ROOT / "synod.py"), "test", "--bin", "node.wasm"])
+    script = f"ulimit -v 4000000; XDG_CACHE_HOME={tmp_path} {command} --node-count 1"
+    done = subprocess.run(["bash", "-c", script], capture_output=True, text=True)
+    assert "exited with status 0" in done.stdout, done.stdout + done.stderr
+
+
+@pytest.mark.slow
+def test_lost_runtime_is_not_blamed_on_the_program(monkeypatch):
+    def start_and_kill(*arguments):
+        server = fork_server.ForkServer(*arguments)
+        server._process.kill()
+        return server
+
+    write_idle_module()
+    monkeypatch.setattr(fork_server, "_server", start_and_kill)
+    result = synod("test", "--bin", "node.wasm")
+    assert result.exit_code == 4
+    assert "runtime has exited" in result.stderr
 
 
 @pytest.mark.parametrize("content", [b"", b"\0asm truncated"])

@@ -166,7 +166,8 @@ class NodeProcess:
     def kill(self) -> None:
         """Kill the process and its children."""
         signal_group(self._popen.pid, "SIGKILL")
-        self._popen.wait()
+        with suppress(OSError):  # The fork server may be gone. Starting the next node reports that.
+            self._popen.wait()
         reaper().track(self._popen.pid, False)
         for pipe in (self._stdin, self._stdout, self._stderr):
             self._watch(pipe, False)
@@ -198,6 +199,8 @@ class Processes:
         try:
             popen = _fork(program, seed) if program.module else _execute(program, seed)
         except OSError as error:
+            if program.module:
+                raise StartError(str(error.strerror)) from None
             raise StartError(_start_problem(program.arguments[0], error)) from None
         reaper().track(popen.pid, True)
         process = self.running[node] = NodeProcess(node, popen, self._selector)

@@ -90,7 +90,7 @@ def _compile(code: bytes, on_compile: Callable[[], None]) -> Path:
     if not code.startswith(MAGIC):
         raise ValueError("no WebAssembly header")
     cache = platformdirs.user_cache_path("synod", appauthor=False) / "wasm"
-    path = cache / f"{hashlib.sha256(code).hexdigest()}.cwasm"
+    path = cache / f"{hashlib.sha256(code).hexdigest()}{'-checked' * runtime.has_address_limit()}.cwasm"
     if not runtime.is_loadable(str(path)):
         on_compile()
         cache.mkdir(0o700, parents=True, exist_ok=True)

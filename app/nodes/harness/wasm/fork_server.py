@@ -1,13 +1,15 @@
 """A process that loads a module once and forks for each node, because starting Python takes longer than a test.
 
-A request is one number. With three file descriptors it is the seed of a new node, and the response is its PID.
-Without any it is a PID, and the response is that process's exit status. A response repeats its request first.
+A request is one number. With three file descriptors it is the seed of a new node, and the response is its PID,
+or a negative error number. Without any it is a PID, and the response is that process's exit status. A response repeats its request first.
 """
 
 from __future__ import annotations
 
 import atexit
+import errno
 import gc
+import mmap
 import os
 import socket
 import struct
@@ -18,6 +20,7 @@ from contextlib import suppress
 from functools import cache
 from typing import IO
 
+from app.i18n import translate
 from app.release import ROOT
 
 assert sys.platform != "win32"
@@ -41,13 +44,17 @@ class ForkServer:
         atexit.register(self._close)
 
     def request(self, number: int, fds: Sequence[int] = ()) -> int:
-        """Send a request and return its response. Raises OSError if the server has exited."""
-        socket.send_fds(self._socket, [NUMBER.pack(number)], fds)
-        while response := self._socket.recv(RESPONSE.size):
-            requested, result = RESPONSE.unpack(response)
-            if requested == number:  # Ctrl-C may have left an earlier response unread.
+        """Send a request and return its response. Raises OSError if the server has exited or cannot start a node."""
+        with suppress(ConnectionError):
+            socket.send_fds(self._socket, [NUMBER.pack(number)], fds)
+            while response := self._socket.recv(RESPONSE.size):
+                requested, result = RESPONSE.unpack(response)
+                if requested != number:
+                    continue  # Ctrl-C may have left an earlier response unread.
+                if fds and result < 0:
+                    raise OSError(-result, translate("error-program-runtime", problem=os.strerror(-result)))
                 return int(result)
-        raise ConnectionResetError(0, "the WebAssembly runtime has exited")
+        raise OSError(errno.EIO, translate("error-program-runtime-exited"))
 
     def _close(self) -> None:
         self._socket.close()
@@ -84,6 +91,17 @@ class ForkedProcess:
         return self._status
 
 
+def _fork() -> int:
+    """Fork, or return a negative error number if a node could not reserve its memory. That is not the program's fault."""
+    from app.nodes.harness.wasm.runtime import GUARD_BYTES, MEMORY_BYTES_MAX
+
+    try:
+        mmap.mmap(-1, MEMORY_BYTES_MAX + 2 * GUARD_BYTES, mmap.MAP_PRIVATE, prot=0).close()
+        return os.fork()
+    except OSError:
+        return -errno.ENOMEM
+
+
 def _serve(module: str, arguments: Sequence[str]) -> None:
     from app.nodes.harness.wasm.runtime import Runtime
 
@@ -97,9 +115,9 @@ def _serve(module: str, arguments: Sequence[str]) -> None:
         (number,) = NUMBER.unpack(request)
         if not fds:
             response = os.waitstatus_to_exitcode(os.waitpid(number, 0)[1])
-        elif response := os.fork():
+        elif (response := _fork()) > 0:
             os.setpgid(response, response)
-        else:
+        elif response == 0:
             try:
                 connection.close()
                 streams = os.fdopen(fds[0], "rb"), os.fdopen(fds[1], "wb"), os.fdopen(fds[2], "wb")

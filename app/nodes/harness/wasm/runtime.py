@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ctypes
 import struct
+import sys
 from collections.abc import Sequence
 from typing import BinaryIO, NoReturn
 
@@ -14,6 +15,7 @@ from app.nodes.harness.wasm.wasi import CALLS, ENOSYS, Wasi
 
 WASI = "wasi_snapshot_preview1"
 MEMORY_BYTES_MAX = 256 << 20
+GUARD_BYTES = 64 << 10
 TABLE_ELEMENTS_MAX = 1_000_000
 CALLBACK = ctypes.CFUNCTYPE(ctypes.c_size_t, *[ctypes.c_size_t] * 4)
 VALUE_BYTES = ctypes.sizeof(_bindings.wasmtime_val_raw_t)
@@ -27,7 +29,19 @@ def _engine() -> wasmtime.Engine:
     config.wasm_threads = config.wasm_memory64 = False
     config.memory_may_move = False  # `Runtime` keeps a view of it.
     config.macos_use_mach_ports = False  # They do not survive a fork.
+    if has_address_limit():
+        config.memory_reservation, config.memory_guard_size = MEMORY_BYTES_MAX, GUARD_BYTES
     return wasmtime.Engine(config)
+
+
+def has_address_limit() -> bool:
+    """Return whether `ulimit -v` is set. By default, wasmtime reserves 4 GiB to avoid bounds checks."""
+    if sys.platform == "win32":
+        return False
+    else:
+        import resource
+
+        return resource.getrlimit(resource.RLIMIT_AS)[0] != resource.RLIM_INFINITY
 
 
 def compile_module(code: bytes) -> bytes:

@@ -432,6 +432,8 @@ error-program-interpreter = Cannot start { $path }: its interpreter does not exi
 error-program-crlf = Cannot start { $path }: its first line, { $line }, has a Windows line ending (CRLF). Save the file with LF line endings.
 error-program-start = Cannot start { $path }: { $problem }.
 error-program-go-build = go build failed in { $path }:
+error-program-runtime = Synod's WebAssembly runtime cannot start a node: { $problem }. Check the limits of ulimit -v and ulimit -u.
+error-program-runtime-exited = Synod's WebAssembly runtime has exited. This is not a fault of the program.
 error-program-no-go = Cannot build { $path }: Go 1.21 or newer is not in PATH.
 error-program-not-wasi = Cannot start { $path }: it is not a WASI preview 1 program ({ $problem }). In Go, build with GOOS=wasip1 GOARCH=wasm.
 error-program-no-wasmtime = Cannot start { $path }: WebAssembly needs Synod's extra wasm. Run pip install "wasmtime~=51.0" in Synod's environment.

@@ -438,6 +438,8 @@ error-program-interpreter = 无法启动 { $path }：它的解释器不存在。
 error-program-crlf = 无法启动 { $path }：其第一行 { $line } 使用了 Windows 换行符（CRLF）。请以 LF 换行符保存文件。
 error-program-start = 无法启动 { $path }：{ $problem }。
 error-program-go-build = 在 { $path } 中执行 go build 失败：
+error-program-runtime = Synod 的 WebAssembly 运行时无法启动节点：{ $problem }。请检查 ulimit -v 和 ulimit -u 的限制。
+error-program-runtime-exited = Synod 的 WebAssembly 运行时已退出。这不是程序的问题。
 error-program-no-go = 无法构建 { $path }：PATH 中没有 Go 1.21 或更高版本。
 error-program-not-wasi = 无法启动 { $path }：它不是 WASI preview 1 程序（{ $problem }）。Go 程序请用 GOOS=wasip1 GOARCH=wasm 构建。
 error-program-no-wasmtime = 无法启动 { $path }：WebAssembly 需要 Synod 的可选依赖 wasm。请在 Synod 的环境中运行 pip install "wasmtime~=51.0"。
