@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import threading
 from concurrent.futures import CancelledError
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 import msgspec
@@ -36,10 +36,14 @@ log = logging.getLogger(__name__)
 
 @dataclass
 class Job:
-    """A measurement that has no stored result: it is running, or has failed with `error`."""
+    """A measurement that has no stored result: it is running, or has failed with `error`.
+
+    students: those who wait for it. The lecturer's has none. left: those for whom it counts as stopped.
+    """
 
     plan: Plan
-    student: str
+    students: set[str]
+    left: set[str] = field(default_factory=set)
     done: int = 0
     cancelled: bool = False
     error: str = ""
@@ -62,16 +66,20 @@ class MeasurementService:
         with self._lock:
             running = {name: job for name, job in self._jobs.items() if not job.error}
             stored = self._store.get(measurement)
-            if measurement in running or (stored is not None and stored.result.complete):
+            if measurement not in running and stored is not None and stored.result.complete:
                 return measurement
-            owners = [job.student for job in running.values() if bool(job.student) == bool(student)]
-            if student and student in owners:
+            others = [job for name, job in running.items() if name != measurement]
+            if any(student in job.students for job in others):
                 raise RefusedError("student-measuring", 409)
-            if len(owners) >= RUNNING_MAX:
+            if measurement in running:
+                running[measurement].students |= {student} - {""}
+                running[measurement].left.discard(student)
+                return measurement
+            if sum(bool(job.students) == bool(student) for job in others) >= RUNNING_MAX:
                 raise RefusedError("measurements-max", 409, most=RUNNING_MAX)
             for failed in [name for name in self._jobs if name not in running][:-FAILURES_MAX]:
                 del self._jobs[failed]
-            job = self._jobs[measurement] = Job(plan, student)
+            job = self._jobs[measurement] = Job(plan, {student} - {""})
         arguments = (measurement, job, current_locale())
         threading.Thread(target=self._run, args=arguments, name="measure", daemon=True).start()
         return measurement
@@ -88,7 +96,7 @@ class MeasurementService:
                     on_progress,
                     lambda: job.cancelled or self._processes.stopping,
                 )
-                self._store.save(result, bool(job.student))
+                self._store.save(result, bool(job.students))
                 del self._jobs[measurement]
             except (SynodError, ScenarioError, WorkerError) as error:
                 job.error = str(error)
@@ -98,13 +106,21 @@ class MeasurementService:
                     log.exception("Measurement %s failed", measurement)
 
     def cancel(self, measurement: str) -> None:
-        """Stop a measurement. The trials that have finished are its result. Raises RefusedError."""
-        job, student = self._jobs.get(measurement), creator.get().student
-        if job is None:
-            return
-        if student not in ("", job.student):
-            raise RefusedError("lecturer-only", 403)
-        job.cancelled = True
+        """Stop a measurement. The trials that have finished are its result. Raises RefusedError.
+
+        A student who shares it with others only leaves it.
+        """
+        student = creator.get().student
+        with self._lock:
+            if (job := self._jobs.get(measurement)) is None:
+                return
+            if student and student not in job.students:
+                raise RefusedError("lecturer-only", 403)
+            if student and len(job.students) > 1:
+                job.students.remove(student)
+                job.left.add(student)
+            else:
+                job.cancelled = True
 
     def stored(self, measurement: str) -> StoredResult:
         """Return a stored result. Raises RefusedError."""
@@ -124,7 +140,7 @@ class MeasurementService:
         """List the running measurements, and then the latest results. Other students' are left out."""
         student = creator.get().student
         jobs = {
-            name: job for name, job in self._jobs.items() if not job.error and student in ("", job.student)
+            name: job for name, job in self._jobs.items() if not job.error and student in {"", *job.students}
         }
         stored = [one for one in self._store.newest(LISTED_MAX) if one.measurement not in jobs]
         return [*(_job_summary(name, job) for name, job in jobs.items()), *map(_stored_summary, stored)]
@@ -162,7 +178,7 @@ def _summary(measurement: str, plan: Plan, state: str, done: int) -> dict[str, A
 
 
 def _job_summary(measurement: str, job: Job) -> dict[str, Any]:
-    state = "failed" if job.error else "running"
+    state = "failed" if job.error else "stopped" if creator.get().student in job.left else "running"
     return _summary(measurement, job.plan, state, job.done) | {"error": job.error, "measured_at": None}
 
 

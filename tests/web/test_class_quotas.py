@@ -84,6 +84,22 @@ def test_student_keeps_a_limited_number_of_runs_and_can_delete_one(room: Class) 
     assert student.get("/class").json["projected"] == ""
 
 
+def test_students_who_request_the_same_measurement_can_each_list_and_leave_it(room: Class) -> None:
+    ana, ben = room.join("Ana"), room.join("Ben")
+    request = {"question": "failover", "scenario": "datacenter", "seeds": 5_000}
+    (name,) = {student.post("/measurements", **request).json["measurement"] for student in (ana, ben)}
+
+    def listed(student: Member) -> list[str]:
+        return [row["measurement"] for row in student.get("/measurements").json["measurements"]]
+
+    assert listed(ana) == listed(ben) == [name]
+    assert ana.client.delete(f"/api/v1/measurements/{name}").json["state"] == "stopped"
+    assert (listed(ana), ben.get(f"/measurements/{name}").json["state"]) == ([], "running")
+    assert ben.client.delete(f"/api/v1/measurements/{name}").status_code == 200
+    eventually(lambda: ben.get(f"/measurements/{name}").json["state"] == "stopped", "it stops")
+
+
+@pytest.mark.slow
 def test_full_class_displaces_neither_the_lecturer_nor_a_playing_classmate(tmp_path: Path) -> None:
     with Class(tmp_path, scenario="intro", runs_max=3) as room:
         first, second, third, fourth = (room.join() for _ in range(4))
