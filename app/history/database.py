@@ -21,6 +21,7 @@ from sqlalchemy.engine import ExceptionContext
 from sqlalchemy.exc import DatabaseError as Unusable
 from sqlalchemy.exc import DataError, IntegrityError, InterfaceError, ProgrammingError, SQLAlchemyError
 
+from app.extras import install_command
 from app.history.files import FileWatcher, create_private, file_of, restrict_to_owner
 from app.history.upgrade import IncompatibleDatabaseError, upgrade
 from app.i18n import translate, translate_code, without_full_stop
@@ -273,7 +274,9 @@ def _engine(url: str, durable: bool) -> Engine:
         try:
             return create_engine(parsed, pool_pre_ping=True, connect_args=_postgres_arguments(parsed))
         except ModuleNotFoundError:
-            raise DatabaseError(translate("error-postgres-missing")) from None
+            raise DatabaseError(
+                translate("error-postgres-missing", command=install_command("postgres"))
+            ) from None
     return _sqlite_engine(url, durable)
 
 

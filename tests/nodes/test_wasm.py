@@ -154,5 +154,11 @@ def test_missing_tools_are_named(monkeypatch):
     Path("main.go").touch()
     monkeypatch.setenv("PATH", "")
     assert "Go 1.21 or newer" in synod("test", "--bin", ".").stderr
+    Path("go").write_text(
+        "#!/bin/sh\necho go version go1.19.8; echo unsupported GOOS/GOARCH pair >&2; exit 2"
+    )
+    Path("go").chmod(0o755)
+    monkeypatch.setenv("PATH", os.getcwd())
+    assert "PATH has go1.19.8" in synod("test", "--bin", ".").stderr
     monkeypatch.setitem(sys.modules, "wasmtime", None)
     assert "extra wasm" in synod("test", "--bin", ".").stderr

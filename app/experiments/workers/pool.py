@@ -13,6 +13,7 @@ from typing import Any, Protocol
 
 from app.experiments.workers.client import Worker, WorkerError
 from app.experiments.workers.main import collect_result
+from app.extras import install_command
 from app.i18n import translate
 
 
@@ -130,7 +131,7 @@ class DaskPool:
         try:
             from distributed import Client as DaskClient
         except ImportError:
-            raise WorkerPoolError(translate("error-dask-missing")) from None
+            raise WorkerPoolError(translate("error-dask-missing", command=install_command("dask"))) from None
         try:
             client: Any = DaskClient
             self._client: Any = client(address, timeout=self.CONNECT_TIMEOUT_S, set_as_default=False)

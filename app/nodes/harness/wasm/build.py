@@ -14,6 +14,7 @@ from tempfile import TemporaryDirectory
 import platformdirs
 from msgspec.structs import replace
 
+from app.extras import install_command
 from app.i18n import translate
 from app.nodes.harness.options import Program
 from app.nodes.harness.processes import StartError
@@ -36,7 +37,9 @@ def prepare(program: Program, on_compile: Callable[[], None] = lambda: None) -> 
     if program.real_time:
         raise StartError(translate("error-program-wasm-real-time", path=str(path)))
     if find_spec("wasmtime") is None:
-        raise StartError(translate("error-program-no-wasmtime", path=str(path)))
+        raise StartError(
+            translate("error-program-no-wasmtime", path=str(path), command=install_command("wasm"))
+        )
     try:
         module = _compile(_build_go(path) if path.is_dir() else path.read_bytes(), on_compile)
     except ValueError as error:
@@ -69,13 +72,11 @@ def _build_go(package: Path) -> bytes:
                 command, cwd=package, env=environment, capture_output=True, text=True, errors="replace"
             )
         except FileNotFoundError:
-            built = None
-        if (
-            built is None
-            or "unsupported GOOS/GOARCH" in built.stderr
-            or "not defined: -buildvcs" in built.stderr
-        ):
-            raise StartError(translate("error-program-no-go", path=str(package)))
+            raise StartError(translate("error-program-no-go", path=str(package))) from None
+        if "unsupported GOOS/GOARCH" in built.stderr or "not defined: -buildvcs" in built.stderr:
+            found = subprocess.run(["go", "version"], capture_output=True, text=True, errors="replace").stdout
+            version = found.removeprefix("go version ").strip()[:60]
+            raise StartError(translate("error-program-old-go", path=str(package), version=version))
         if built.returncode:
             raise StartError(
                 f"{translate('error-program-go-build', path=str(package))}\n{built.stderr[:OUTPUT_MAX].rstrip()}"

@@ -145,7 +145,7 @@ error-not-exhaustive = --exhaustive supports { $supported }, but the scenario us
 
 error-not-searchable = The scenario uses { $protocol }. The search supports: { $supported }.
 
-error-dask-missing = SYNOD_DASK_SCHEDULER is set, but Dask is not installed. Install Synod with the `dask` extra.
+error-dask-missing = SYNOD_DASK_SCHEDULER is set, but Dask is not installed. Add the extra `dask` with: { $command }
 error-dask-unreachable = Cannot reach the Dask scheduler at SYNOD_DASK_SCHEDULER { $address }: { $problem }.
 error-dask-lost = lost the connection to the Dask scheduler at { $address }
 
@@ -201,7 +201,7 @@ error-trailing-text = unexpected text after a value
 
 error-database-unusable = The database { $database } cannot be used ({ $problem }). Check SYNOD_DATABASE_URL.
 error-database-timeout = The database did not respond within { $seconds } s.
-error-postgres-missing = SYNOD_DATABASE_URL is a PostgreSQL URL, but the driver is not installed. Install Synod with the `postgres` extra.
+error-postgres-missing = SYNOD_DATABASE_URL is a PostgreSQL URL, but the driver is not installed. Add the extra `postgres` with: { $command }
 error-database-folder = Cannot create the directory for the database { $path } ({ $problem }). Set SYNOD_DATABASE_URL to a writable path.
 error-database-unavailable = The database is not responding: { $problem }.
 
@@ -434,9 +434,10 @@ error-program-start = Cannot start { $path }: { $problem }.
 error-program-go-build = go build failed in { $path }:
 error-program-runtime = Synod's WebAssembly runtime cannot start a node: { $problem }. Check the limits of ulimit -v and ulimit -u.
 error-program-runtime-exited = Synod's WebAssembly runtime has exited. This is not a fault of the program.
-error-program-no-go = Cannot build { $path }: Go 1.21 or newer is not in PATH.
+error-program-no-go = Cannot build { $path }: Go 1.21 or newer is not in PATH. Get it from https://go.dev/dl.
+error-program-old-go = Cannot build { $path }: it needs Go 1.21 or newer, but PATH has { $version }. Get it from https://go.dev/dl.
 error-program-not-wasi = Cannot start { $path }: it is not a WASI preview 1 program ({ $problem }). In Go, build with GOOS=wasip1 GOARCH=wasm.
-error-program-no-wasmtime = Cannot start { $path }: WebAssembly needs Synod's extra wasm. Run pip install "wasmtime~=51.0" in Synod's environment.
+error-program-no-wasmtime = Cannot start { $path }: WebAssembly needs Synod's extra wasm. Add it with: { $command }
 error-program-wasm-real-time = { $path } runs as WebAssembly, which is always deterministic. For --real-time, build a native executable, as with go build.
 error-quantiles = { $field } must list its quantiles in increasing order (got { $value })
 

@@ -157,7 +157,7 @@ error-not-exhaustive = --exhaustive 支持 { $supported }，而该场景使用�
 
 error-not-searchable = 该场景使用的是 { $protocol }。搜索支持：{ $supported }。
 
-error-dask-missing = 已设置 SYNOD_DASK_SCHEDULER，但没有安装 Dask。请在安装 Synod 时加上 `dask` 附加依赖。
+error-dask-missing = 已设置 SYNOD_DASK_SCHEDULER，但没有安装 Dask。请用以下命令添加附加依赖 `dask`：{ $command }
 error-dask-unreachable = 无法连接 SYNOD_DASK_SCHEDULER { $address } 处的 Dask 调度器：{ $problem }。
 error-dask-lost = 与 { $address } 处的 Dask 调度器的连接已断开
 
@@ -213,7 +213,7 @@ error-trailing-text = 值的后面有多余的内容
 
 error-database-unusable = 无法使用数据库 { $database }（{ $problem }）。请检查 SYNOD_DATABASE_URL。
 error-database-timeout = 数据库在 { $seconds } 秒内没有响应。
-error-postgres-missing = SYNOD_DATABASE_URL 指向 PostgreSQL，但没有安装驱动。请在安装 Synod 时加上 `postgres` 附加依赖。
+error-postgres-missing = SYNOD_DATABASE_URL 指向 PostgreSQL，但没有安装驱动。请用以下命令添加附加依赖 `postgres`：{ $command }
 error-database-folder = 无法为数据库 { $path } 创建目录（{ $problem }）。请把 SYNOD_DATABASE_URL 设为可写的路径。
 error-database-unavailable = 数据库没有响应：{ $problem }。
 
@@ -440,9 +440,10 @@ error-program-start = 无法启动 { $path }：{ $problem }。
 error-program-go-build = 在 { $path } 中执行 go build 失败：
 error-program-runtime = Synod 的 WebAssembly 运行时无法启动节点：{ $problem }。请检查 ulimit -v 和 ulimit -u 的限制。
 error-program-runtime-exited = Synod 的 WebAssembly 运行时已退出。这不是程序的问题。
-error-program-no-go = 无法构建 { $path }：PATH 中没有 Go 1.21 或更高版本。
+error-program-no-go = 无法构建 { $path }：PATH 中没有 Go 1.21 或更高版本。可从 https://go.dev/dl 获取。
+error-program-old-go = 无法构建 { $path }：需要 Go 1.21 或更高版本，但 PATH 中的是 { $version }。可从 https://go.dev/dl 获取。
 error-program-not-wasi = 无法启动 { $path }：它不是 WASI preview 1 程序（{ $problem }）。Go 程序请用 GOOS=wasip1 GOARCH=wasm 构建。
-error-program-no-wasmtime = 无法启动 { $path }：WebAssembly 需要 Synod 的可选依赖 wasm。请在 Synod 的环境中运行 pip install "wasmtime~=51.0"。
+error-program-no-wasmtime = 无法启动 { $path }：WebAssembly 需要 Synod 的可选依赖 wasm。请用以下命令添加：{ $command }
 error-program-wasm-real-time = { $path } 以 WebAssembly 方式运行，始终是确定性的。要使用 --real-time，请用 go build 等命令构建本机可执行文件。
 error-quantiles = { $field } 的分位数必须递增（实际为 { $value }）
 
