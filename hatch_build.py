@@ -90,7 +90,9 @@ def lay_out(root: Path, package: Path) -> None:
 def record_lessons(package: Path) -> None:
     """Record the built-in lessons with the package's own code, whose hash names the recordings."""
     command = [sys.executable, "-B", "-m", f"{PACKAGE}.app.teaching.recordings"]
-    subprocess.run(command, cwd=package.parent, check=True)
+    # pipx sets PYTHONSAFEPATH, with which `-m` ignores the working directory.
+    environment = {name: value for name, value in os.environ.items() if name != "PYTHONSAFEPATH"}
+    subprocess.run(command, cwd=package.parent, env=environment, check=True)
 
 
 def renamed(source: str) -> str:

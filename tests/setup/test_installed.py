@@ -1,8 +1,9 @@
-"""Synod works without a checkout when installed from a wheel, which is built from the sdist, or from a git URL."""
+"""Synod works without a checkout when installed from a wheel, which is built from the sdist, or with the README's command."""
 
 import json
 import os
 import re
+import shlex
 import signal
 import subprocess
 import threading
@@ -14,6 +15,7 @@ from filelock import FileLock
 
 from app.release import release
 from app.runs.engine import core_version
+from tests.nodes.rig import path_with_go
 from tests.patience import PATIENCE_S, eventually
 from tests.support.protocol_tutorial import write_tutorial_files
 
@@ -28,46 +30,34 @@ def run(*command, **options):
         list(map(str, command)),
         capture_output=True,
         text=True,
-        timeout=PATIENCE_S,
-        **{"cwd": ROOT, **options},
+        **{"cwd": ROOT, "timeout": PATIENCE_S, **options},
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
 
 
-def install(folder, source):
-    if source == "git":
-        # Older pip releases require a host in the URL.
-        requirement = f"synod @ git+file://localhost{ROOT}"
-    else:
-        # This builds the sdist, and the wheel from the sdist, as installing the sdist would.
-        run(UV, "build", "--quiet", "--out-dir", folder)
-        (requirement,) = folder.glob("*.whl")
-    # Pin the locked versions, so that a new release of a dependency cannot fail this test.
+def write_pins(folder):
+    """Pin the locked versions, so that a new release of a dependency cannot fail these tests."""
     pins = folder / "pins.txt"
     pins.write_text("\n".join(re.findall(r"^[\w.-]+==[^\\]+", (ROOT / "requirements.txt").read_text(), re.M)))
-    run(UV, "venv", "--quiet", folder / "venv")
-    run(
-        UV,
-        "pip",
-        "install",
-        "--quiet",
-        "--python",
-        folder / "venv/bin/python",
-        "--constraints",
-        pins,
-        requirement,
-    )
+    return pins
 
 
-@pytest.fixture(params=["wheel", "git"])
-def installed(request, common_directory):
-    """Install Synod into an empty virtual environment, once for all workers, and return its `bin` directory."""
-    folder = common_directory / f"installed-{request.param}"
+def install_with_uv(environment, *arguments):
+    run(UV, "venv", "--quiet", environment)
+    run(UV, "pip", "install", "--quiet", "--python", environment / "bin/python", *arguments)
+
+
+@pytest.fixture
+def installed(common_directory):
+    """Install the wheel into an empty virtual environment, once for all workers, and return its `bin` directory."""
+    folder = common_directory / "installed"
     with FileLock(folder.with_suffix(".lock")):
         if not folder.exists():
             folder.mkdir()
-            install(folder, request.param)
+            # This builds the sdist, and the wheel from the sdist, as installing the sdist would.
+            run(UV, "build", "--quiet", "--out-dir", folder)
+            install_with_uv(folder / "venv", "--constraints", write_pins(folder), *folder.glob("*.whl"))
     return folder / "venv/bin"
 
 
@@ -145,7 +135,35 @@ def test_installed_server_runs_a_job(installed, home):
     assert list(home.rglob("synod.sqlite"))
 
 
-@pytest.mark.parametrize("installed", ["wheel"], indirect=True)
+def test_readme_command_installs_with_the_latest_pipx_and_its_advice_leads_to_a_go_program(tmp_path, home):
+    if (path := path_with_go()) is None:
+        (pytest.fail if os.environ.get("CI") else pytest.skip)("needs Go 1.21 or newer")
+    (command,) = re.findall(r"^pipx install .*", (ROOT / "README.md").read_text("utf-8"), re.M)
+    assert command in (ROOT / "README.zh.md").read_text("utf-8")
+    install_with_uv(tmp_path / "pipx", "pipx")
+    # HOME stays, for the user's package index and caches.
+    settings = {
+        **environment(Path.home()),
+        "PATH": os.pathsep.join([str(tmp_path / "pipx/bin"), str(tmp_path / "bin"), path]),
+        "PIPX_HOME": str(tmp_path / "apps"),
+        "PIPX_BIN_DIR": str(tmp_path / "bin"),
+        "PIPX_MAN_DIR": str(tmp_path / "man"),
+        "PIPX_DEFAULT_BACKEND": "pip",
+        "PIP_CONSTRAINT": str(write_pins(tmp_path)),
+    }
+    options = {"cwd": home, "env": settings}
+    run(*shlex.split(command.replace("/PATH/TO/CLONE", str(ROOT))), **options, timeout=3 * PATIENCE_S)
+    server = Server(tmp_path / "bin", home)
+    try:
+        assert "<script" in server.get("/")
+    finally:
+        server.stop()
+    test = shlex.split(run("synod", "init", "--language", "go", **options).splitlines()[-1])
+    advice = subprocess.run(test, capture_output=True, text=True, **options).stderr
+    run(*shlex.split(advice.partition("Add it with: ")[2]), **options)
+    assert "Valid" in run(*test, "--program-timeout", PATIENCE_S, **options)
+
+
 def test_package_contents(installed, home):
     """The package has one typed top-level module and the same simulation version as the checkout."""
     options = {"cwd": home, "env": environment(home)}
@@ -159,7 +177,6 @@ def test_package_contents(installed, home):
     assert run(installed / "python", "-c", core, **options).strip() == core_version()
 
 
-@pytest.mark.parametrize("installed", ["wheel"], indirect=True)
 def test_user_app_module_is_not_shadowed(installed, home):
     """A script must be able to import its own `app.py`, which most Flask projects have."""
     (home / "app.py").write_text("name = 'mine'")
@@ -169,7 +186,6 @@ def test_user_app_module_is_not_shadowed(installed, home):
     assert run(installed / "python", "script.py", cwd=home, env=environment(home)) == "mine 1.0\n"
 
 
-@pytest.mark.parametrize("installed", ["wheel"], indirect=True)
 def test_protocol_plugin_runs(installed, home):
     write_tutorial_files(home)
     arguments = (
@@ -178,7 +194,6 @@ def test_protocol_plugin_runs(installed, home):
     run(installed / "synod", *arguments.split(), cwd=home, env=environment(home))
 
 
-@pytest.mark.parametrize("installed", ["wheel"], indirect=True)
 def test_starter_node_passes_a_search(installed, home):
     options = {"cwd": home, "env": environment(home)}
     run(installed / "synod", "init", "--language", "javascript", **options)
@@ -188,7 +203,6 @@ def test_starter_node_passes_a_search(installed, home):
     assert "No anomalies in 2 seeds" in output
 
 
-@pytest.mark.parametrize("installed", ["wheel"], indirect=True)
 def test_package_has_current_recordings_and_writes_the_site(installed, home):
     options = {"cwd": home, "env": environment(home)}
     check = (
