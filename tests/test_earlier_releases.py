@@ -68,7 +68,10 @@ def test_released_databases_still_open(shared_dir, tmp_path):
             status, output = run_check(
                 tmp_path, shared_dir / "compat/check.py", url, release / "expected.json"
             )
-        assert status == 0, output
+            assert status == 0, output
+            if (release / "measurements.py").exists():
+                status, output = run_check(tmp_path, release / "measurements.py", url)
+                assert status == 0, output
 
 
 @pytest.mark.slow
