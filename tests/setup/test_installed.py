@@ -1,4 +1,4 @@
-"""Synod works without a checkout when installed from a wheel, which is built from the sdist, or with the README's command."""
+"""Synod works without a checkout when installed from a wheel built from the sdist, or with the README's command."""
 
 import json
 import os

@@ -84,6 +84,7 @@ def test_student_keeps_a_limited_number_of_runs_and_can_delete_one(room: Class) 
     assert student.get("/class").json["projected"] == ""
 
 
+@pytest.mark.slow
 def test_students_who_request_the_same_measurement_can_each_list_and_leave_it(room: Class) -> None:
     ana, ben = room.join("Ana"), room.join("Ben")
     request = {"question": "failover", "scenario": "datacenter", "seeds": 5_000}
@@ -99,7 +100,6 @@ def test_students_who_request_the_same_measurement_can_each_list_and_leave_it(ro
     eventually(lambda: ben.get(f"/measurements/{name}").json["state"] == "stopped", "it stops")
 
 
-@pytest.mark.slow
 def test_full_class_displaces_neither_the_lecturer_nor_a_playing_classmate(tmp_path: Path) -> None:
     with Class(tmp_path, scenario="intro", runs_max=3) as room:
         first, second, third, fourth = (room.join() for _ in range(4))

@@ -150,7 +150,7 @@ def test_failed_write_counts_against_readiness_until_one_succeeds(tmp_path: Path
     assert "full" in database.problem()
     write(pages=1000)
     assert database.problem() == ""
-    database.close()
+    database.dispose()
 
 
 def test_unknown_path_is_404_with_a_message(client: FlaskClient) -> None:

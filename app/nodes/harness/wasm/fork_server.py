@@ -1,7 +1,8 @@
 """A process that loads a module once and forks for each node, because starting Python takes longer than a test.
 
 A request is one number. With three file descriptors it is the seed of a new node, and the response is its PID,
-or a negative error number. Without any it is a PID, and the response is that process's exit status. A response repeats its request first.
+or a negative error number. Without any it is a PID, and the response is that process's exit status. A response repeats
+its request first.
 """
 
 from __future__ import annotations
@@ -80,6 +81,10 @@ class ForkedProcess:
         remote = stdin[0], stdout[1], stderr[1]
         try:
             self.pid = self._server.request(seed, remote)
+        except OSError:
+            for pipe in (self.stdin, self.stdout, self.stderr):
+                pipe.close()
+            raise
         finally:
             for fd in remote:
                 os.close(fd)
