@@ -152,10 +152,10 @@ class Candidacy:
 
     def eligible(self) -> bool:
         """Return whether this replica may campaign: as far as it knows, its current incarnation is a voter."""
-        return self.incarnation is not None and any(
-            configuration.has_member(self.node, self.incarnation)
-            for configuration in self.configurations.held
-        )
+        for configuration in self.configurations.held:  # noqa: SIM110 (a generator costs 2% of a simulation)
+            if (self.node, self.incarnation) in configuration.incarnations:
+                return True
+        return False
 
     def start_prevote(self, at: Moment, ballot: Ballot, prevote: Message) -> list[Effect]:
         """Start a pre-vote, to find out whether a campaign could succeed before disrupting the cluster.

@@ -64,6 +64,11 @@ class Configuration(Struct, frozen=True, array_like=True, dict=True):
     def nodes(self) -> tuple[NodeId, ...]:
         return tuple([member.node for member in self.members])
 
+    @cached_property
+    def incarnations(self) -> dict[tuple[NodeId, int], None]:
+        """The members as (node, incarnation), in order."""
+        return dict.fromkeys([(member.node, member.incarnation) for member in self.members])
+
     def member_of(self, node: NodeId) -> VoterId | None:
         for member in self.members:
             if member.node == node:
@@ -72,10 +77,7 @@ class Configuration(Struct, frozen=True, array_like=True, dict=True):
 
     def has_member(self, node: NodeId, incarnation: int) -> bool:
         """Return whether this incarnation of the node is a member. Only its votes and promises count."""
-        for member in self.members:
-            if member.node == node:
-                return member.incarnation == incarnation
-        return False
+        return (node, incarnation) in self.incarnations
 
     def promised_by(self, incarnations: Mapping[NodeId, int]) -> bool:
         """Return whether these acceptors (node -> incarnation) form a phase-1 quorum."""

@@ -9,8 +9,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from app.consensus.candidacy import TIMER
-from app.simulation.machine import Machine
+from app.consensus.candidacy import TIMER, Candidacy
+from app.simulation.clock import Clock
 from app.vocabulary.base import Changes, Fields
 from app.vocabulary.ids import NodeId
 from app.world.storage_node import StorageNode
@@ -38,20 +38,19 @@ class ElectionTimer:
         self.from_us = self.due_us = 0
         self.published: tuple[int, int] | None = None
 
-    def read(self, machine: Machine, node: StorageNode, now_us: int) -> tuple[int, int]:
-        """Return the current (from_us, due_us), or STOPPED. Call it after every step, since it dates the resets."""
-        election, armed = node.replica.election, machine.timers.get(TIMER)
-        if armed is None or not armed.item:
-            return STOPPED
+    def read(self, election: Candidacy, deadline_us: int, clock: Clock, now_us: int) -> tuple[int, int]:
+        """Return (from_us, due_us) of an armed timer, or STOPPED. Call it after every step, since it dates the resets."""
         # A message from the leader postpones the timeout without re-arming the timer (`Candidacy.remaining_timer`).
-        local_due_us = max(armed.deadline_us, election.heard_us + election.timeout_us)
+        local_due_us = election.heard_us + election.timeout_us
+        if local_due_us < deadline_us:
+            local_due_us = deadline_us
         local_from_us = local_due_us - election.timeout_us
         if local_from_us != self.local_from_us:
-            self.from_us = now_us
+            self.local_from_us, self.from_us = local_from_us, now_us
         # A timeout that expired during a pause keeps its time, even if the drift changes afterwards.
         if local_due_us != self.local_due_us or self.due_us > now_us:
-            self.due_us = machine.clock.when_us(local_due_us)
-        self.local_from_us, self.local_due_us = local_from_us, local_due_us
+            self.local_due_us = local_due_us
+            self.due_us = local_due_us if clock.is_exact else clock.when_us(local_due_us)
         return (self.from_us, self.due_us) if election.eligible() else STOPPED
 
 
@@ -71,15 +70,19 @@ class ElectionTimers:
         timer = self._timers.get(node)
         if timer is None:
             return
-        machine, now_us = host.machines[node], host.loop.now_us
-        if type(machine.process) is not StorageNode:
+        machine = host.machines[node]
+        process, armed = machine.process, machine.timers.get(TIMER)
+        if type(process) is not StorageNode:
             return
         if timer.generation != machine.generation:
             timer = self._timers[node] = ElectionTimer(machine.generation)
-        times = timer.read(machine, machine.process, now_us)
-        if times != timer.published and host.entries and host.entries[-1].at_us == now_us:
+        if armed is None or not armed.item:
+            times = STOPPED
+        else:
+            times = timer.read(process.replica.election, armed.deadline_us, machine.clock, host.loop.now_us)
+        if times != timer.published and (entries := host.entries) and entries[-1].at_us == host.loop.now_us:
             timer.published = times
-            host.entries[-1] = host.entries[-1].with_change(("memory", node, _fields(times)))
+            entries[-1] = entries[-1].with_change(("memory", node, _fields(times)))
 
     def view(self, host: Host) -> Changes:
         """Return the timers' part of the cluster state."""

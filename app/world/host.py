@@ -147,23 +147,20 @@ class Host:
 
     def run_instant(self) -> None:
         """Advance to the next scheduled time and run everything that is due then."""
-        heap, item = self.loop.heap, heappop(self.loop.heap)
+        heap, item, shown = self.loop.heap, heappop(self.loop.heap), self.election_timers
         at_us = self.loop.now_us = item[0]
         while True:
             _ACTIONS[item[2]](self, item)
-            if self.election_timers is not None:
-                self._publish_election_timers(self.election_timers, item)
+            if shown is not None:
+                if item[2] == messaging.DELIVER:
+                    shown.publish(self, self.running_node)
+                elif item[2] in _ON_ONE_NODE:
+                    shown.publish(self, item[3])
+                else:
+                    shown.publish_all(self)
             if not heap or heap[0][0] != at_us:
                 return
             item = heappop(heap)
-
-    def _publish_election_timers(self, election_timers: ElectionTimers, item: Item) -> None:
-        if item[2] == messaging.DELIVER:
-            election_timers.publish(self, self.running_node)
-        elif item[2] in (timers.FIRE, SYNC, messaging.HANDLE):
-            election_timers.publish(self, item[3])
-        else:
-            election_timers.publish_all(self)
 
     # Nodes
 
@@ -242,7 +239,8 @@ class Host:
 
     def run(self, machine: Machine, effects: Sequence[Effect], cause: int) -> None:
         """Perform a handler's effects, and immediately deliver the messages that the node sent to itself."""
-        self.perform(machine, effects, cause)
+        for effect in effects:  # `perform`, inlined: this runs for every message.
+            _PERFORMERS[type(effect)](self, machine, effect, cause)
         if self.self_messages:
             self._deliver_self_messages()
         # Start the fsync only now, so that all writes of one handler share it.
@@ -299,8 +297,10 @@ class Host:
             self.loop.at(self.loop.now_us + duration_us, SYNC, machine.node, machine.generation)
 
     def _emit(self, machine: Machine, effect: Emit, cause: int) -> None:
-        event = effect.event
-        seq = self.log(event, cause if effect.because is None else seq_of(effect.because))
+        event, seq = effect.event, self.seq
+        self.seq = seq + 1  # `log`, inlined: this runs for most entries.
+        cause = cause if effect.because is None else seq_of(effect.because)
+        self.entries.append(Entry(seq, self.loop.now_us, cause, event))
         if type(event) in self._watched:
             self.observer.observe(self, event, seq)
         for then in effect.then:
@@ -362,6 +362,7 @@ class Host:
 SYNC = 2
 CALL = 5
 """The loop action that calls a module-level function with the host and a tuple of arguments."""
+_ON_ONE_NODE = (timers.FIRE, SYNC, messaging.HANDLE)
 _ACTIONS: tuple[Callable[[Host, Item], None], ...] = (
     messaging.arrive,
     timers.on_timer_due,

@@ -19,6 +19,7 @@ from app.simulation.flight import Flight
 from app.simulation.links import ALTERED, CUT, EDITED, LATE, LOSS, REPLAY
 from app.simulation.loop import Item
 from app.simulation.machine import DELIVERY, PAUSED, UP, Machine
+from app.vocabulary.base import Entry
 from app.vocabulary.effects import Send
 from app.vocabulary.events import (
     MessageDelivered,
@@ -55,15 +56,16 @@ def send(host: Host, machine: Machine, effect: Send, cause: int) -> None:
 def launch(host: Host, flight: Flight, cause: int) -> int:
     """Schedule a message's arrival, log that it was sent, and return the entry's seq."""
     host.loop.at(flight.ends_us, DELIVER, flight.id, None)
-    if not host.logs_sends:
-        host.seq += 1  # `host.number()`, inlined: this runs for every message.
-        return host.seq - 1
-    message = flight.message
-    label = () if host.terse else message.label()
-    sent = MessageSent(
-        flight.id, message.KIND, flight.src, flight.dst, flight.sent_us, flight.arrives_us, label
-    )
-    return host.log(sent, cause)
+    seq = host.seq
+    host.seq = seq + 1  # `host.log`, inlined: this runs for every message.
+    if host.logs_sends:
+        message = flight.message
+        label = () if host.terse else message.label()
+        sent = MessageSent(
+            flight.id, message.KIND, flight.src, flight.dst, flight.sent_us, flight.arrives_us, label
+        )
+        host.entries.append(Entry(seq, host.loop.now_us, cause, sent))
+    return seq
 
 
 def maybe_duplicate(host: Host, flight: Flight, cause: int) -> None:
@@ -161,15 +163,16 @@ def deliver(host: Host, machine: Machine, flight: Flight, cause: int) -> None:
         )
         host.emit(refused, cause)
         return
-    if host.terse:
-        seq = host.number()
-    else:
-        seq = host.log(MessageDelivered(flight.id, message.KIND, flight.src, flight.dst), cause)
+    seq, now_us = host.seq, host.loop.now_us
+    host.seq = seq + 1  # `host.log`, inlined: this runs for every message.
+    if not host.terse:
+        delivered = MessageDelivered(flight.id, message.KIND, flight.src, flight.dst)
+        host.entries.append(Entry(seq, now_us, cause, delivered))
     host.running_node = machine.node
     process = machine.process
     assert process is not None, f"{machine.node} is up, but has no process"
     try:
-        effects = process.on_message(machine.moment(host.loop.now_us, seq), flight.claims, message)
+        effects = process.on_message(machine.moment(now_us, seq), flight.claims, message)
     except Exception:
         if flight.fate not in ALTERED and flight.src == flight.claims:
             raise

@@ -62,6 +62,9 @@ class StorageNode:
     def _notify_control_plane(self, at: Moment, effects: list[Effect]) -> list[Effect]:
         """Notify the control plane of leadership changes and newly applied slots."""
         replica, newly_applied = self.replica, self.replica.news
+        if not self._was_leading and not replica.leading:
+            newly_applied.clear()
+            return effects
         while newly_applied or replica.leading is not self._was_leading:
             applied, is_leading, was_leading = tuple(newly_applied), replica.leading, self._was_leading
             newly_applied.clear()

@@ -22,6 +22,7 @@ from app.vocabulary.base import AnnotatedEntry, Changes, Entry, Event
 from app.world import commits, task_numbers
 
 _encode = msgspec.msgpack.Encoder().encode
+_without_annotations = attrgetter("seq", "at_us", "cause", "event")
 _parts = msgspec.msgpack.Decoder(tuple[int, int, int | None, msgspec.Raw, msgspec.Raw])
 _split = msgspec.msgpack.Decoder(list[msgspec.Raw])
 _ADDED_KINDS = tuple(msgspec.Raw(_encode(kind)) for kind in (task_numbers.KIND, commits.KIND))
@@ -157,12 +158,12 @@ class Digest:
         done = 0
         while done < len(entries):
             block_remaining = 1 - self._entries % -MARK_INTERVAL
-            part = entries[done : done + block_remaining]
+            part: Sequence[Any] = entries[done : done + block_remaining]
             done += len(part)
             if not WORDING.keys().isdisjoint(map(type, map(attrgetter("event"), part))):
-                part = [Entry(e.seq, e.at_us, e.cause, _unworded(e.event)) for e in part]
+                part = [(e.seq, e.at_us, e.cause, _unworded(e.event)) for e in part]
             elif AnnotatedEntry in map(type, part):
-                part = [e if type(e) is Entry else Entry(e.seq, e.at_us, e.cause, e.event) for e in part]
+                part = list(map(_without_annotations, part))
             # A MessagePack array is a header followed by its items.
             head = 1 if len(part) < 16 else 3
             self._chain(memoryview(_encode(part))[head:], len(part))
