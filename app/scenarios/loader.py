@@ -61,7 +61,7 @@ def load_shipped(name: str, settings: Mapping[str, object] | None = None) -> Sce
 
     Use this for remote callers, who must not be able to read local files.
     """
-    base, colon, protocol = name.partition(":")
+    base, colon, protocol = name.lower().partition(":")
     if base not in shipped():
         raise ScenarioError(
             translate("error-scenario-not-found", name=repr(name), names=", ".join(shipped()))
@@ -84,7 +84,7 @@ def extends_file(text: str) -> bool:
     except ScenarioError:
         return False
     parent = document.get("extends") if isinstance(document, dict) else None
-    return isinstance(parent, str) and parent.partition(":")[0] not in shipped()
+    return isinstance(parent, str) and parent.lower().partition(":")[0] not in shipped()
 
 
 def read_scenario_text(name: str) -> str:
@@ -105,10 +105,12 @@ def _load(name: str, files: tuple[Path, ...]) -> Scenario:
     if name in shipped():
         return _shipped(name)
     base, colon, protocol = name.rpartition(":")
-    if colon and (base in shipped() or protocol in PROTOCOLS):
-        return in_protocol(_load(base, files), protocol)
+    if colon and (base.lower() in shipped() or protocol.lower() in PROTOCOLS):
+        return in_protocol(_load(base, files), protocol.lower())
     path = files[-1].parent / name if files else Path(name)
     if path.suffix.lower() not in SUFFIXES and not os.path.isfile(path):
+        if name.lower() in shipped():
+            return _shipped(name.lower())
         allowed = ", ".join(shipped())
         raise ScenarioError(translate("error-scenario-or-path", name=repr(name), names=allowed))
     text = read_scenario_text(str(path) if files else name)

@@ -17,7 +17,7 @@ from app.scenarios.settings import SETTINGS, Setting
 from app.world.scenario import Scenario
 
 Schema = dict[str, Any]
-DURATION: Schema = {"type": "string", "pattern": r"^\s*([0-9]+(\.[0-9]+)?\s*(us|µs|μs|ms|s|min|m|h)\s*)+$"}
+DURATION: Schema = {"type": "string", "pattern": r"^\s*([0-9]+(\.[0-9]+)?\s*(us|µs|μs|ms|s|min|m|h|d)\s*)+$"}
 SHORT_FORMS: dict[str, Schema] = {
     "count": {"type": "integer", "minimum": 0},
     "positive": {"type": "integer", "minimum": 1},
@@ -25,6 +25,7 @@ SHORT_FORMS: dict[str, Schema] = {
     "word": {"type": "string"},
     "majority": {"const": "majority"},
     "split": {"type": "string", "pattern": r"^[0-9]+(\s*[-+]\s*[0-9]+)*$"},
+    "counts": {"type": "object", "additionalProperties": {"type": "integer", "minimum": 0}},
     "list": {"type": "array"},
     "duration": {"$ref": "#/$defs/duration"},
     "range": {"type": "string", "pattern": r"^\s*[0-9].*[smnh]\s*$"},

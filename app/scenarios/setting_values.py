@@ -16,6 +16,7 @@ from app.world.scenario import ScenarioError
 SHOWN_MAX = 60
 """The number of characters of a name or value that an error repeats."""
 _RANGE = re.compile(r"\s*(?:-|\u2013|~|\.\.|to)\s*")
+_DAYS = re.compile(r"\s*([0-9.]+)\s*d(?:ays?)?\s*(.*)")
 _UNIT = re.compile(r"[a-zµμ]+$")
 
 
@@ -106,7 +107,9 @@ def parse_range(name: str, value: object, low_us: int, high_us: int) -> tuple[in
 def _to_us(value: object) -> int | None:
     if not isinstance(value, str) or len(value) > SHOWN_MAX or not _UNIT.search(value.strip()):
         return None
-    return duration_to_us(re.sub("[µμ]", "u", value))
+    days, rest = match.groups() if (match := _DAYS.fullmatch(value)) else ("0", value)
+    days_us, rest_us = duration_to_us(f"{days}h"), duration_to_us(re.sub("[µμ]", "u", rest or "0"))
+    return None if days_us is None or rest_us is None else 24 * days_us + rest_us
 
 
 def duration_text(span_us: int) -> str:

@@ -66,13 +66,13 @@ def _quorum(name: str, value: Any) -> tuple[int]:
 SETTINGS: dict[str, Setting] = {
     "protocol": Setting("word", "The consensus protocol. Timings and sizes carry over.", "raft"),
     "replicas": Setting(
-        "positive split list",
+        "positive split list counts",
         "The number of voters, spread evenly over the zones or regions, or a placement.",
         "9",
     ),
     "placement": Setting(
-        "positive split list",
-        "The voters in each zone or region, as `2+2+1` or `3-3-3`. It also sets how many of those there are.",
+        "positive split list counts",
+        "The voters in each zone or region, as `2+2+1`, `3-3-3` or `{us-east: 3, europe: 2}`. It also sets their number.",
         "2+2+1",
     ),
     "compute_nodes": Setting(
@@ -179,6 +179,7 @@ def with_settings(scenario: Scenario, settings: Mapping[str, object]) -> Scenari
         raise SettingError("", translate("error-setting-count", limit=SETTINGS_MAX))
     about = describe(scenario.name, settings)[:ABOUT_MAX]
     short = {name: parse_text(name, value) for name, value in settings.items() if name in SETTINGS}
+    short |= {name: short[name].lower() for name in ("protocol", "reads") if isinstance(short.get(name), str)}
     if "protocol" in short:
         scenario = _with_protocol(scenario, short["protocol"])
     changes = [*_short_changes(scenario, short), *_path_changes(scenario, settings)]

@@ -33,6 +33,7 @@ _WORKER = MachineSetting("c1", "compute", cpu_milli=4_000, memory_mib=8_192)
 
 def with_topology(scenario: Scenario, given: Mapping[str, Any]) -> Scenario:
     """Return the scenario with the nodes and delays that `given` describes, unvalidated. Raises SettingError."""
+    given = _with_named_placement(scenario, given)
     split = _requested_split(scenario, given)
     regional = "regions" in given or (bool(scenario.network.regions) and "zones" not in given)
     zones = _zone_names(scenario, given, split, regional)
@@ -82,6 +83,22 @@ def _even_split(count: int, parts: int) -> tuple[int, ...]:
 
 def _spread(zones: Sequence[str], split: Sequence[int]) -> list[str]:
     return [zone for zone, count in zip(zones, split, strict=True) for _ in range(count)]
+
+
+def _with_named_placement(scenario: Scenario, given: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Turn a placement such as `{us-east: 3, europe: 2}` into a list, and the zones or regions that it names."""
+    for name in ("replicas", "placement"):
+        if not isinstance(counts := given.get(name), Mapping):
+            continue
+        named = _parse_names(name, list(counts))
+        is_regional = "regions" in given or scenario.network.regions or set(named) <= set(REGIONS)
+        kind = "regions" if is_regional and "zones" not in given else "zones"
+        zones = _zone_names(scenario, given, None, kind == "regions") if kind in given else named
+        for zone in (zone for zone in named if zone not in zones):
+            fields = {"field": name, "name": repr(zone), "choices": ", ".join(zones)}
+            raise SettingError(name, translate("error-unknown-item", **fields))
+        given = {**given, kind: list(zones), name: [counts.get(zone, 0) for zone in zones]}
+    return given
 
 
 def _requested_split(scenario: Scenario, given: Mapping[str, Any]) -> tuple[int, ...] | None:
@@ -221,12 +238,16 @@ def _parse_round_trips(value: Any, regions: Sequence[str]) -> dict[tuple[str, st
     if not isinstance(value, Mapping):
         return dict.fromkeys(pairs, parse_duration("round_trip", value, 10, 60 * SECOND))
     names = {"/".join(order): pair for pair in pairs for order in (pair, pair[::-1])}
-    for key in value:
+    times_us: dict[tuple[str, str], int] = {}
+    for key, item in value.items():
         if key not in names:
             choices = ", ".join("/".join(pair) for pair in pairs) or "-"
             fields = {"field": "round_trip", "name": repr(shorten(str(key))), "choices": choices}
             raise SettingError("round_trip", translate("error-unknown-item", **fields))
-    return {names[key]: parse_duration("round_trip", item, 10, 60 * SECOND) for key, item in value.items()}
+        span_us = parse_duration("round_trip", item, 10, 60 * SECOND)
+        if times_us.setdefault(names[key], span_us) != span_us:
+            raise SettingError("round_trip", translate("error-setting-round-trip-twice", pair=key))
+    return times_us
 
 
 def _with_longer_retries(scenario: Scenario) -> Scenario:
