@@ -127,7 +127,7 @@ def _enqueue(host: Host, machine: Machine, cpu: Cpu, flight: Flight, cause: int)
     if len(cpu.queue) >= QUEUE_MAX:
         drop(host, flight, "overload", cause)
         return
-    cpu.queue.append((flight, cause))
+    cpu.add(flight, cause)
     if not cpu.scheduled:
         wake_cpu(host, machine)
 
@@ -148,7 +148,7 @@ def handle_next(host: Host, item: Item) -> None:
         return  # The node crashed in the meantime.
     cpu.scheduled = False
     if cpu.queue and machine.state == UP:
-        deliver(host, machine, *cpu.queue.popleft())
+        deliver(host, machine, *cpu.take())
         wake_cpu(host, machine)
 
 

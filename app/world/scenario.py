@@ -167,9 +167,11 @@ class CpuSetting(Struct, frozen=True, forbid_unknown_fields=True):
 
     message_us: the CPU time for each message that a replica receives or sends. Received messages queue for it. 0
     makes messages free.
+    requests_first: clients' requests go ahead of the other queued messages. `synod measure` turns it on.
     """
 
     message_us: Annotated[int, Meta(ge=0, le=1_000_000)] = 0
+    requests_first: bool | None = None
 
 
 _Sizes = tuple[Annotated[int, Meta(ge=0)], ...]
@@ -522,6 +524,7 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
         (plain["clients"], ("key_names", "value_max", "closed_loop")),
         (plain["network"], ("regions",)),
         (plain["consensus"], ("steady_heartbeat", "count_ticks", "periodic_quorum_check", "blocking_disk")),
+        (plain["cpu"], ("requests_first",)),
         *((machine, ("allocatable", "pressure")) for machine in plain["machines"]),
     ):
         for name in names:

@@ -25,6 +25,7 @@ from app.vocabulary.base import ClusterState, Command, Entry, Event, Refused
 from app.vocabulary.commands import Together
 from app.vocabulary.events import CommandTaken, HandlerFailed, RunStarted
 from app.vocabulary.ids import NodeId
+from app.vocabulary.replicated import ClientRequest
 from app.world.dispatch import api_process, perform, perform_if_valid, refusal
 from app.world.election_timers import ElectionTimers
 from app.world.host import CALL, Host
@@ -64,7 +65,8 @@ class World:
                 disk.content.update(PROTOCOLS[scenario.protocol].formatted)
             machines[spec.node] = Machine(spec, disk, stream(seed, f"machine:{spec.node}"))
             if spec.role == "storage" and scenario.cpu.message_us:
-                machines[spec.node].cpu = Cpu(scenario.cpu.message_us)
+                first = ClientRequest if scenario.cpu.requests_first else None
+                machines[spec.node].cpu = Cpu(scenario.cpu.message_us, first)
         programs = Programs(scenario)
         observed_state = composite_state(scenario, programs.steps, listened=True)
         self._observer = Observer(observed_state, scenario.configurations())

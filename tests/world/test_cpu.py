@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from itertools import pairwise
+from types import SimpleNamespace
 
 import pytest
 from msgspec.structs import replace
@@ -10,6 +11,7 @@ from msgspec.structs import replace
 from app.orchestration.protocol.commands import RemoveNode
 from app.scenarios import load_scenario
 from app.simulation import pickles
+from app.simulation.cpu import STREAK_MAX, Cpu
 from app.vocabulary.commands import KillNode, PauseNode, RestartNode, ResumeNode, SetRate
 from app.vocabulary.events import MessageDelivered, MessageDropped, MessageSent
 from app.vocabulary.ids import MS, SECOND
@@ -51,6 +53,14 @@ def test_messages_are_handled_one_at_a_time_in_order_of_arrival(name):
     assert handled == sorted(handled)
     assert min(at_us - arrived_us for arrived_us, at_us in handled) == COST_US
     assert min(later[1] - earlier[1] for earlier, later in pairwise(handled)) == COST_US
+
+
+def test_preferred_messages_go_first_in_their_order_but_do_not_starve_the_others():
+    cpu, count = Cpu(1, int), STREAK_MAX + 2
+    for message in ("first", "second", *range(count)):
+        cpu.add(SimpleNamespace(message=message), 0)
+    taken = [cpu.take()[0].message for _ in range(count + 2)]
+    assert taken == [*range(STREAK_MAX), "first", STREAK_MAX, STREAK_MAX + 1, "second"]
 
 
 def test_saturated_leader_spends_all_its_time_on_sent_and_received_messages():
