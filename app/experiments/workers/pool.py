@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import importlib
 import logging
 import threading
 import traceback
@@ -120,9 +121,9 @@ class LimitedPool:
 
 
 class DaskPool:
-    """The workers of a Dask scheduler. They need only this code and its dependencies.
+    """The workers of a Dask scheduler. They and the scheduler need this code and its dependencies.
 
-    Raises WorkerPoolError if the scheduler is unreachable or Dask is not installed.
+    Raises WorkerPoolError if the scheduler is unreachable, or Dask or Synod is not installed.
     """
 
     CONNECT_TIMEOUT_S = 10
@@ -144,8 +145,30 @@ class DaskPool:
         for name in ("distributed.batched", "distributed.client"):
             logging.getLogger(name).setLevel(logging.CRITICAL)
         self._address = address
+        self._check_installed()
         self.size = max(1, sum(self._client.ncores().values()))
         self._executor: Any = self._client.get_executor(pure=False)
+
+    def _check_installed(self) -> None:
+        """Name the machines that cannot import Synod. A job would fail there without saying why."""
+        results = self._client.run(importlib.import_module, __name__, on_error="return")
+        failed = {address: error for address, error in results.items() if isinstance(error, ImportError)}
+        place = "workers"
+        try:
+            self._client.run_on_scheduler(importlib.import_module, __name__)
+        except ImportError as error:
+            place, failed = "scheduler", {self._address: error}
+        if failed:
+            self._client.close()
+            fields = {"place": place, "addresses": list(failed), "problem": str(next(iter(failed.values())))}
+            raise WorkerPoolError(translate("error-dask-lacks-synod", **fields))
+
+    def is_empty(self) -> bool:
+        """Return whether the scheduler has no workers now, so that jobs wait."""
+        try:
+            return not self._client.nthreads()
+        except (OSError, RuntimeError, CancelledError):
+            return False  # The jobs report the lost scheduler.
 
     def submit(self, job: str, **arguments: Any) -> Future[Any]:
         """Submit a job to the cluster. Like a local job, it fails with WorkerError whatever the cause."""

@@ -148,6 +148,10 @@ error-not-searchable = The scenario uses { $protocol }. The search supports: { $
 error-dask-missing = SYNOD_DASK_SCHEDULER is set, but Dask is not installed. Add the extra `dask` with: { $command }
 error-dask-unreachable = Cannot reach the Dask scheduler at SYNOD_DASK_SCHEDULER { $address }: { $problem }.
 error-dask-lost = lost the connection to the Dask scheduler at { $address }
+error-dask-lacks-synod = Synod cannot be imported on { $place ->
+    [scheduler] the Dask scheduler at { $addresses }
+   *[workers] these Dask workers: { $addresses }
+  } ({ $problem }). Install the same version of Synod on the scheduler and on every worker.
 
 error-yes-or-no = yes or no
 error-between = between { $low } and { $high }
@@ -493,11 +497,12 @@ error-setting-majority = { $setting } cannot be set, because { $protocol } alway
 error-setting-heartbeat = heartbeat ({ $heartbeat }) must be shorter than the minimum of election_timeout ({ $timeout })
 error-setting-needs-regions = round_trip is the time between regions, and this scenario has none. Set regions too, such as regions=3
 error-setting-round-trip = round_trip is needed for { $pair }, such as round_trip=80ms
+error-setting-round-trip-twice = round_trip gives two different times for { $pair }. A round trip is the same in both directions
 error-setting-placement-sum = placement ({ $placement }) does not match replicas ({ $replicas })
 error-setting-placement-parts = { $setting } needs one number for each of the { $other }: { $count }, not { $parts }
 error-setting-form-value = a number, a word, or a YAML list or mapping
 error-setting-form-count = an integer from { $low } to { $high }
-error-setting-form-duration = a duration with a unit (us, ms, s, min or h), such as 150ms or 2s
+error-setting-form-duration = a duration with a unit (us, ms, s, min, h or d), such as 150ms or 2s
 error-setting-form-between = between { $low_us } and { $high_us }
 error-setting-form-range = a duration or a range with a unit, such as 1s or 150ms-300ms
 error-setting-form-ascending = a range that starts with the shorter duration

@@ -160,6 +160,10 @@ error-not-searchable = 该场景使用的是 { $protocol }。搜索支持：{ $s
 error-dask-missing = 已设置 SYNOD_DASK_SCHEDULER，但没有安装 Dask。请用以下命令添加附加依赖 `dask`：{ $command }
 error-dask-unreachable = 无法连接 SYNOD_DASK_SCHEDULER { $address } 处的 Dask 调度器：{ $problem }。
 error-dask-lost = 与 { $address } 处的 Dask 调度器的连接已断开
+error-dask-lacks-synod = { $place ->
+    [scheduler] Dask 调度器 { $addresses }
+   *[workers] Dask 工作进程 { $addresses }
+  } 无法导入 Synod（{ $problem }）。请在调度器和每个工作进程上安装相同版本的 Synod。
 
 error-yes-or-no = yes 或 no
 error-between = { $low } 到 { $high } 之间的数
@@ -498,11 +502,12 @@ error-setting-majority = { $protocol } 始终使用多数派，因此不能设�
 error-setting-heartbeat = heartbeat（{ $heartbeat }）必须小于 election_timeout 的最小值（{ $timeout }）
 error-setting-needs-regions = round_trip 是区域之间的往返时间，但此场景没有区域。请同时设置 regions，例如 regions=3
 error-setting-round-trip = 需要为 { $pair } 设置 round_trip，例如 round_trip=80ms
+error-setting-round-trip-twice = round_trip 为 { $pair } 给出了两个不同的时间。往返时间在两个方向上相同
 error-setting-placement-sum = placement（{ $placement }）与 replicas（{ $replicas }）不一致
 error-setting-placement-parts = { $setting } 必须为 { $other } 中的每一项各给出一个数：应为 { $count } 个，实际为 { $parts } 个
 error-setting-form-value = 数字、单词，或 YAML 列表或映射
 error-setting-form-count = 介于 { $low } 和 { $high } 之间的整数
-error-setting-form-duration = 带单位（us、ms、s、min 或 h）的时长，例如 150ms 或 2s
+error-setting-form-duration = 带单位（us、ms、s、min、h 或 d）的时长，例如 150ms 或 2s
 error-setting-form-between = 介于 { $low_us } 和 { $high_us } 之间的时长
 error-setting-form-range = 带单位的时长或范围，例如 1s 或 150ms-300ms
 error-setting-form-ascending = 较短时长在前的范围
