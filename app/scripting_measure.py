@@ -23,7 +23,8 @@ class Measurement:
     """The result of `measure`.
 
     rows: one dictionary for each combination of the varied settings, as in `synod measure --json`.
-    finding: the result in one sentence.
+    finding: the result in a sentence or two.
+    warnings: what is wrong with the design or the request.
     assumptions: sentences on the method and the model.
 
     A notebook shows it as a chart.
@@ -34,6 +35,7 @@ class Measurement:
         shown = engine.report(result)
         self.rows: list[dict[str, Any]] = shown["rows"]
         self.finding: str = shown["finding"]
+        self.warnings: list[str] = shown["warnings"]
         self.assumptions: list[str] = shown["assumptions"]
 
     def __repr__(self) -> str:

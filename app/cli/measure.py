@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 import sys
 import time
+from collections.abc import Callable
+from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -52,24 +54,26 @@ def measure(
     as_json: bool,
     **request: Any,
 ) -> None:
-    """Run the trials, store the result, and print it."""
+    """Run the trials, print the result, and store it."""
     from app.experiments.measure import report, to_csv, to_svg
+    from app.runs.engine import core_version
     from app.scenarios import ScenarioError
+    from app.server.measurement_store import MeasurementStore, measurement_id
 
     files = [(path, text) for path, text in ((csv, to_csv), (svg, to_svg), (slowest, _slowest_file)) if path]
     for path, _ in files:
         if not path.parent.is_dir():
             raise CliError(translate("measure-error-directory", file=str(path)))
-    with Interrupts() as interrupts:
+    with Interrupts() as interrupts, ExitStack() as stack:
         try:
-            result, identifier = _run(_plan(**request), workers, interrupts)
+            plan = _plan(**request)
+            store = MeasurementStore(stack.enter_context(open_database()), core_version())
+            result = _run(plan, workers, interrupts)
         except ScenarioError as error:
             raise CliError(str(error)) from None
-        shown = report(result) | {"measurement": identifier}
-        if as_json:
-            print_json(shown)
-        else:
-            _print_report(shown)
+        # Store it last, and even if printing fails: one full disk should not lose the other copies.
+        stack.callback(store.save, result)
+        (print_json if as_json else _print_report)(report(result) | {"measurement": measurement_id(plan)})
         for path, text in files if any(row.summary.trials for row in result.rows) else ():
             path.write_text(text(result), "utf-8", newline="")
             warn(translate("measure-saved-run" if path is slowest else "measure-saved", file=str(path)))
@@ -100,26 +104,24 @@ def split_values(text: str) -> list[str]:
     return [value.strip() for value in values if value.strip()]
 
 
-def _run(plan: Plan, workers: int | None, interrupts: Interrupts) -> tuple[Result, str]:
-    """Return the result and its ID in the database. A first signal ends it early, with the trials so far."""
+def _run(plan: Plan, workers: int | None, interrupts: Interrupts) -> Result:
+    """Run the trials. A first signal ends them early, with the result so far."""
     from app.experiments.measure import run
-    from app.runs.engine import core_version
-    from app.server.measurement_store import MeasurementStore
+    from app.experiments.workers.pool import DaskPool
 
-    progress = Progress()
-    with open_database() as database:
-        with worker_pool(workers) as pool, interrupts.graceful(lambda: None):
-            try:
-                result = run(plan, pool, progress.show, lambda: bool(interrupts.number))
-            finally:
-                progress.erase()
-        return result, MeasurementStore(database, core_version()).save(result)
+    with worker_pool(workers) as pool, interrupts.graceful(lambda: None):
+        progress = Progress(lambda: isinstance(pool, DaskPool) and pool.is_empty())
+        try:
+            return run(plan, pool, progress.show, lambda: bool(interrupts.number))
+        finally:
+            progress.erase()
 
 
 class Progress:
     """A progress line on stderr: updated in place on a terminal, and otherwise printed every five seconds."""
 
-    def __init__(self) -> None:
+    def __init__(self, lacks_workers: Callable[[], bool]) -> None:
+        self._lacks_workers = lacks_workers
         self._started_s = self._shown_s = time.monotonic()
         self._terminal = sys.stderr.isatty()
 
@@ -129,6 +131,8 @@ class Progress:
             self._shown_s = now_s
             self.erase()
             line = translate("measure-progress", done=done, total=total, seconds=int(now_s - self._started_s))
+            if self._lacks_workers():
+                line = translate("measure-waiting", progress=line)
             click.echo(line, err=True, nl=not self._terminal)
 
     def erase(self) -> None:
@@ -147,7 +151,8 @@ def _print_report(shown: dict[str, Any]) -> None:
     lines = [shown["table"]["columns"], *(line["cells"] for line in shown["table"]["lines"])]
     widths = [max(map(display_width, column)) for column in zip(*lines, strict=True)]
     table = ["  ".join(map(pad_right, line, widths)).rstrip() for line in lines]
-    notes = [line for text in shown["assumptions"] for line in wrap_text(text, TEXT_COLUMNS)]
-    click.echo(
-        "\n".join([shown["title"], *wrap_text(shown["finding"], TEXT_COLUMNS), "", *table, "", *notes])
+    head, notes = (
+        [line for text in texts for line in wrap_text(text, TEXT_COLUMNS)]
+        for texts in ([shown["title"], shown["finding"], *shown["warnings"]], shown["assumptions"])
     )
+    click.echo("\n".join([*head, "", *table, "", *notes]))

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import errno
+import itertools
 import json
 import os
 import signal
+from types import SimpleNamespace
 
 import pytest
 
@@ -56,8 +59,10 @@ def test_invalid_input_is_named_in_one_line(cli, arguments, named):
 def test_result_is_printed_stored_and_saved(cli, app, tmp_path):
     files = {name: tmp_path / name for name in ("csv", "svg", "slowest")}
     options = [word for name, path in files.items() for word in (f"--{name}", str(path))]
-    shown = json.loads(cli(*FAILOVER, "--seeds", "8", "--json", *options).stdout)
-    same = synod.measure("failover", "datacenter:raft", vary={"replicas": [3, 5]}, seeds=8)
+    shown = json.loads(cli(*FAILOVER, "--seeds", "8", "--set", "observe=1s", "--json", *options).stdout)
+    same = synod.measure(
+        "failover", "datacenter:raft", vary={"replicas": [3, 5]}, settings={"observe": "1s"}, seeds=8
+    )
     assert shown["rows"] == same.rows
     assert (files["csv"].read_bytes().decode(), files["svg"].read_text("utf-8")) == (
         same.to_csv(),
@@ -81,6 +86,24 @@ def test_ctrl_c_prints_the_trials_so_far(cli, monkeypatch):
     assert result.exit_code == 130
     assert "Median (95% interval)" in result.stdout
     assert "of 10,000 trials" in result.stdout
+
+
+@pytest.mark.slow
+def test_full_database_loses_neither_the_table_nor_the_files(cli, monkeypatch, tmp_path):
+    def fail(*arguments):
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr(MeasurementStore, "save", fail)
+    result = cli(*FAILOVER, "--seeds", "1", "--csv", str(tmp_path / "rows.csv"))
+    assert (result.exit_code, (tmp_path / "rows.csv").read_text("utf-8").count("\n")) == (4, 3)
+    assert "Median (95% interval)" in result.stdout
+    assert "No space left" in result.stderr
+
+
+def test_progress_says_that_it_waits_for_a_worker(monkeypatch, capsys):
+    monkeypatch.setattr(command, "time", SimpleNamespace(monotonic=itertools.count(0, 10).__next__))
+    command.Progress(lambda: True).show(0, 120)
+    assert capsys.readouterr().err.startswith("Waiting for a worker")
 
 
 def test_python_function_saves_any_trial(tmp_path):

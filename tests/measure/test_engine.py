@@ -13,15 +13,15 @@ import msgspec
 import pytest
 
 from app.experiments.measure import QUESTIONS, MeasureError, Result, make_plan, report, run, to_csv, to_svg
-from app.experiments.workers.pool import DaskPool, LocalPool
+from app.experiments.workers.pool import DaskPool, LocalPool, WorkerPoolError
 from app.i18n.language import use_locale
 from app.scenarios import SettingError, load_scenario
 from tests.support.measurements import plan_of
 
 QUICK = {
-    "failover": {},
+    "failover": {"observe": "1s"},
     "latency": {},
-    "throughput": {"message_cost": "100us", "replicas": 1},
+    "throughput": {"message_cost": "100us", "replicas": 1, "concurrency": 1},
     "availability": {"duration": "5s", "failure": "region"},
     "tasks": {"tasks": 2, "task_duration": "1s"},
 }
@@ -50,6 +50,7 @@ QUICK = {
         ("message_cost", {"question": "throughput", "message_cost": 0}),
         ("concurrency", {"question": "throughput", "concurrency": 10**6}),
         ("failure", {"question": "availability", "failure": "mars"}),
+        ("leader", {"question": "latency", "scenario": "three-regions", "leader": "asia"}),
         ("compute_nodes", {"question": "tasks", "compute_nodes": 0}),
     ],
 )
@@ -83,7 +84,10 @@ def test_result_without_trials_can_be_shown(question):
 
 
 def parallel_plans():
-    return [plan_of("failover", seeds=30, vary={"replicas": [3, 5]}), plan_of("latency", "three-regions", 3)]
+    return [
+        plan_of("failover", seeds=30, vary={"replicas": [3, 5]}, observe="1s"),
+        plan_of("latency", "three-regions", 2, placement="2+1"),
+    ]
 
 
 @pytest.mark.slow
@@ -101,6 +105,64 @@ def test_result_is_the_same_on_dask():
     with distributed.LocalCluster(**options) as cluster, closing(DaskPool(cluster.scheduler_address)) as pool:
         for plan in parallel_plans():
             assert run(plan, pool) == run(plan)
+
+
+@pytest.mark.slow
+def test_dask_pool_says_what_its_cluster_lacks(monkeypatch):
+    distributed = pytest.importorskip("distributed")
+    with distributed.LocalCluster(n_workers=0, processes=False, dashboard_address=None) as cluster:
+        with closing(DaskPool(cluster.scheduler_address)) as pool:
+            assert pool.is_empty()
+        monkeypatch.setattr("app.experiments.workers.pool.__name__", "not_installed")
+        with pytest.raises(WorkerPoolError, match=r"on the Dask scheduler at .*not_installed"):
+            DaskPool(cluster.scheduler_address)
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("vary", "joined"),
+    [
+        ({"placement": ["3", "2+1"]}, False),
+        ({"reads": ["log", "lease"]}, False),
+        ({"disk_sync": ["2ms", "1ms"]}, True),
+    ],
+)
+def test_chart_joins_only_ordered_values_and_keeps_its_series_apart(vary, joined):
+    chart = report(run(plan_of("latency", vary=vary)))["chart"]
+    places = [point["x"] for series in chart["series"] for point in series["points"]]
+    assert (chart["joined"], len(set(places))) == (joined, 4)
+
+
+@pytest.mark.parametrize(
+    ("question", "conditions", "figures", "cell"),
+    [
+        ("failover", {"load": 0, "limit_us": 1}, {"needless_elections": 0, "observed_s": 2.0}, "0 in 2.00 s"),
+        ("latency", {"load": 1, "reads": 0, "window_us": 1}, {}, "1.00 s"),
+        ("throughput", {"concurrency": 512, "reads": 0, "requests": 1}, {"concurrency": 512}, "512"),
+        (
+            "availability",
+            {"lost": [], "mtbf_us": 1, "mttr_us": 1, "duration_us": 1},
+            {"availability": 1.0, "availability_interval": None},
+            "not observed",
+        ),
+    ],
+)
+def test_result_of_an_earlier_release_is_shown_as_outdated(question, conditions, figures, cell):
+    model = ("message_us", "delay_min_us", "delay_max_us", "fsync_min_us", "fsync_max_us", "loss_ppm")
+    summary = dict.fromkeys(("interval", "p90", "p99", "slowest")) | {
+        "trials": 1,
+        "censored": 0,
+        "median": 10**6,
+    }
+    row = {"label": "old", "conditions": dict.fromkeys(model, 1) | conditions, "regions": {}, "cdf": []}
+    rows = [row | {"summary": summary | {"figures": figures}}]
+    result = msgspec.convert(
+        {"plan": msgspec.to_builtins(plan_of(question)), "rows": rows, "complete": True}, Result
+    )
+    shown = report(result)
+    assert cell in shown["table"]["lines"][0]["cells"]
+    assert "Measure it again" in shown["warnings"][0]
+    assert "Measure it again" in " ".join(ET.fromstring(to_svg(result)).itertext())
 
 
 @pytest.mark.sweep
@@ -130,7 +192,9 @@ def test_stored_result_gives_a_complete_report(question, language):
 
 def test_exports_keep_user_text_as_text():
     name = "=1+1<script>\x01"
-    result = run(make_plan("failover", load_scenario("datacenter"), name, vary={"replicas": [2, 3]}, seeds=6))
+    result = run(
+        make_plan("failover", load_scenario("datacenter"), name, {"observe": "1s"}, {"replicas": [2, 3]}, 6)
+    )
     never, three = csv.DictReader(io.StringIO(to_csv(result).removeprefix("\ufeff")))
     assert (never["scenario"], never["setting:replicas"], never["median"]) == (f"'{name}", "2", "")
     assert float(three["median_low"]) <= float(three["median"]) == report(result)["rows"][1]["median"]

@@ -61,9 +61,9 @@ def batch_s(trial, entries, values):
 @pytest.mark.parametrize(
     ("question", "settings", "from_log"),
     [
-        ("failover", {"load": 20}, failover_s),
+        ("failover", {"load": 20, "observe": "1s"}, failover_s),
         ("latency", {}, latency_s),
-        pytest.param("throughput", {"replicas": 3}, throughput_per_s, marks=slow),
+        pytest.param("throughput", {"replicas": 3, "concurrency": 256}, throughput_per_s, marks=slow),
         ("availability", {"mtbf": "5s", "mttr": "2s", "duration": "20s"}, downtime_s),
         pytest.param("tasks", {"tasks": 10, "task_duration": "1s"}, batch_s, marks=slow),
     ],
@@ -81,7 +81,7 @@ def test_full_log_of_the_slowest_trial_shows_the_measured_value(scenario, questi
 
 
 def test_failover_takes_longer_with_a_longer_timeout():
-    shown = measured("failover", seeds=8, vary={"election_timeout": ["150ms-300ms", "1s-2s"]})
+    shown = measured("failover", seeds=8, vary={"election_timeout": ["150ms-300ms", "1s-2s"]}, observe="1s")
     short, long = shown["rows"]
     assert 0.05 < short["median"] < 0.3 < 0.6 < long["interval"][0] <= long["median"] < 2
     assert "with election_timeout=150ms-300ms to" in shown["finding"]
@@ -89,17 +89,24 @@ def test_failover_takes_longer_with_a_longer_timeout():
 
 
 def test_short_timeout_on_a_lossy_network_causes_needless_elections():
-    lossy = {"network.loss_ppm": 200_000, "heartbeat": "100ms"}
+    lossy = {"network.loss_ppm": 200_000, "heartbeat": "100ms", "observe": "5s"}
     short, long = measured("failover", seeds=8, vary={"election_timeout": ["120ms", "2s"]}, **lossy)["rows"]
     assert short["needless_per_hour"] > 10 * long["needless_per_hour"] + 100
 
 
 @pytest.mark.parametrize(
-    "settings",
-    [NEVER_ELECTS, {"replicas": 1}, {"replicas": 2}, {"quorum1": 5, "quorum2": 1}, {"limit": "1ms"}],
+    ("settings", "cause"),
+    [
+        (NEVER_ELECTS, "never was a first leader"),
+        ({"replicas": 1}, "too few"),
+        ({"replicas": 2}, "too few"),
+        ({"quorum1": 5, "quorum2": 1}, "too few"),
+        ({"limit": "1ms"}, "no election finished"),
+    ],
 )
-def test_failover_without_a_new_leader_is_a_result(settings):
-    shown = measured("failover", seeds=3, **settings)
+def test_failover_without_a_new_leader_is_a_result_with_a_cause(settings, cause):
+    shown = measured("failover", seeds=3, observe=0, **settings)
+    assert cause in shown["finding"]
     [row] = shown["rows"]
     assert (row["censored"], row["median"], row["slowest"]) == (3, None, {"seed": 1, "value": None})
     assert "no leader was elected in time in 3 of 3 trials" in shown["finding"]
@@ -109,8 +116,11 @@ def test_failover_without_a_new_leader_is_a_result(settings):
     ("question", "median"), [("latency", None), ("throughput", 0), ("availability", None), ("tasks", None)]
 )
 def test_design_that_never_elects_a_leader_is_a_result(question, median):
-    [row] = measured(question, **NEVER_ELECTS)["rows"]
+    shown = measured(question, **NEVER_ELECTS)
+    [row] = shown["rows"]
     assert (row["censored"], row["median"], row.get("availability", 0)) == (1, median, 0)
+    assert "There never was a first leader" in shown["finding"]
+    assert "is shorter than a reply can take" in shown["warnings"][0]
 
 
 @slow
@@ -134,14 +144,15 @@ def test_loss_of_a_region_is_fatal_if_it_takes_the_quorum(placement, fatal):
     shown = measured("availability", "three-regions", 3, placement=placement, failure="region", duration="8s")
     assert [region["region"] for region in shown["rows"][0]["regions"] if region["censored"]] == fatal
     assert ("did not recover within 8.0 s" in shown["finding"]) == bool(fatal)
-    assert all(len(series["points"]) == 1 for series in shown["chart"]["series"])
+    top = {text: y for y, text in shown["chart"]["y"]["ticks"]}.get("no recovery")
+    assert [series["name"] for series in shown["chart"]["series"] if series["points"][0]["y"] == top] == fatal
 
 
 @pytest.mark.parametrize(
     ("load", "start"), [(0, "The clients are idle."), (10, "Clients offer 10 ops/s. Each")]
 )
 def test_failover_states_its_load(load, start):
-    assert measured("failover", seeds=1, load=load)["assumptions"][0].startswith(start)
+    assert measured("failover", seeds=1, load=load, observe=0)["assumptions"][0].startswith(start)
 
 
 def test_region_that_only_a_surviving_leader_can_do_without_is_not_called_safe():
@@ -171,22 +182,46 @@ def test_latency_names_the_cause_of_unanswered_requests(settings, cause):
 
 
 def test_each_point_of_a_distribution_names_its_trial():
-    plan = plan_of("failover", seeds=4)
+    plan = plan_of("failover", seeds=4, observe="1s")
     [series] = report(run(plan))["chart"]["series"]
     assert len({point["seed"] for point in series["points"]}) == 4
     for point in series["points"]:
         assert replay(plan, 0, point["seed"]).value == pytest.approx(point["x"], rel=1e-3)
 
 
-def test_no_outage_gives_no_interval():
-    shown = measured("availability", seeds=10, mtbf="1000h", duration="1s")
-    assert (shown["rows"][0]["availability"], shown["rows"][0]["availability_interval"]) == (1, None)
-    assert "too high to measure" in shown["finding"]
+def test_no_outage_is_not_called_full_availability():
+    shown = measured("availability", seeds=1, mtbf="300s", mttr="1ms", duration="1s")
+    assert (shown["rows"][0]["availability"], shown["rows"][0]["downtime_per_year"]) == (None, None)
+    assert "the downtime is unknown" in shown["finding"]
+
+
+def test_needless_elections_are_counted_over_the_stated_time():
+    shown = measured("failover", seeds=12, replicas=3, observe="3s")
+    assert shown["table"]["lines"][0]["cells"][-2:] == ["0 in 30.0 s", "< 359"]
+
+
+def test_leader_can_be_put_in_a_region():
+    [row] = measured("latency", "three-regions:raft", leader="Europe")["rows"]
+    assert {path["leader"] for path in row["paths"]} == {"europe"}
+
+
+def test_tasks_state_how_the_scheduler_differs_from_kubernetes():
+    assert (
+        "Kubernetes retries it early"
+        in report(run(plan_of("tasks"), cancelled=lambda: True))["assumptions"][0]
+    )
 
 
 def test_difference_within_the_intervals_is_not_claimed():
-    assert "may be chance" in measured("failover", seeds=6, vary={"batch_size": [8, 16]})["finding"]
-    assert "more seeds are needed" in measured("failover", seeds=5, vary={"replicas": [3, 7]})["finding"]
+    assert (
+        "may be chance"
+        in measured("failover", seeds=6, vary={"disk_sync": ["1ms", "2ms"]}, observe=0)["finding"]
+    )
+    assert (
+        "more seeds are needed"
+        in measured("failover", seeds=5, vary={"replicas": [3, 7]}, observe=0)["finding"]
+    )
+    assert "no difference" in measured("failover", vary={"limit": ["10s", "20s"]}, observe=0)["finding"]
 
 
 @pytest.mark.parametrize(

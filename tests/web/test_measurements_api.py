@@ -15,6 +15,7 @@ from tests.support.measurements import measured
 from tests.web.conftest import browser, settings
 
 FAILOVER = {"question": "failover", "scenario": "datacenter:raft", "vary": {"replicas": [3, 5]}, "seeds": 8}
+FAILOVER["settings"] = {"observe": "1s"}
 LONG = {"question": "availability", "seeds": 5_000}
 
 
@@ -41,7 +42,7 @@ def cancel(member, path):
 def test_result_is_that_of_the_python_function(user):
     status = finish(user, begin(user, **FAILOVER))
     assert (status["state"], status["done"], status["trials"]) == ("done", 16, 16)
-    five = measured("failover", "datacenter:raft", 8, replicas=5)["rows"][0]
+    five = measured("failover", "datacenter:raft", 8, replicas=5, observe="1s")["rows"][0]
     row = status["result"]["rows"][1]
     assert (row["settings"], row["median"], row["interval"]) == (
         {"replicas": "5"},

@@ -2,25 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from bisect import bisect_left
+from collections.abc import Callable, Iterator
 from itertools import pairwise, zip_longest
 from math import ceil, floor, log10
 from typing import Any
 
+from app.experiments.measure.estimates import NEVER
 from app.experiments.measure.questions import QUESTIONS
-from app.experiments.measure.results import Result, Summary
+from app.experiments.measure.questions.base import Estimate
+from app.experiments.measure.results import Result
 from app.experiments.measure.units import MILLION
 from app.i18n import translate, translate_code
-from app.scenarios.setting_values import shorten
+from app.scenarios.setting_values import SettingError, parse_range, shorten
 
 Plain = dict[str, Any]
 TICKS = 5
 SPREAD_MAX = 12
 """Numbers are placed to scale unless their range is more than this many times their smallest gap."""
+SERIES_GAP, SERIES_WIDTH = 0.06, 0.5
+"""How far apart the series at one place are drawn, and all of them at most, as shares of the gap between places."""
+YEARLY_TICKS = {
+    0.001: "1 ms", 0.01: "10 ms", 0.1: "100 ms", 1: "1 s", 10: "10 s", 60: "1 min", 600: "10 min", 3_600: "1 h",
+    21_600: "6 h", 86_400: "1 d", 604_800: "7 d", 2_592_000: "30 d", 31_536_000: "365 d",
+}  # fmt: skip
 
 
 def chart(result: Result) -> Plain:
-    """Return `{kind, x, y, series}`. An axis spans from its first tick to its last."""
+    """Return `{kind, joined, x, y, series}`. An axis spans from its first tick to its last, and may be `log`."""
     question = QUESTIONS[result.plan.question]
     label = translate_code("measure", f"axis-{question.name}")
     if question.chart == "cdf":
@@ -28,15 +37,39 @@ def chart(result: Result) -> Plain:
         longest = max((point["x"] for one in series for point in one["points"]), default=0)
         shares = [[quarter / 4, f"{25 * quarter}%"] for quarter in range(5)]
         x, y = _axis(label, 0, longest, _seconds), {"label": translate("measure-axis-share"), "ticks": shares}
-        return {"kind": "cdf", "x": x, "y": y, "series": series}
-    x, series = _curves(result)
+        return {"kind": "cdf", "joined": True, "x": x, "y": y, "series": series}
+    is_regional = all(row.conditions.get("lost") for row in result.rows)
+    x, series, joined = _curves(result, is_regional)
     points = [point for one in series for point in one["points"]]
     values = [point[key] for point in points for key in ("y", "low", "high") if point[key] is not None]
-    if question.name == "availability":
-        y = _axis(label, min([*values, 0.999]), 1, lambda share, _: f"{share * 100:.6g}%")
+    if is_regional:
+        y = _axis(translate("measure-axis-region"), 0, max(values, default=0), _seconds)
+        _show_censored(y, points)
+    elif question.name == "availability":
+        y = _yearly_axis(label, points)
     else:
         y = _axis(label, 0, max(values, default=0), _seconds if question.unit == "s" else _count)
-    return {"kind": "curve", "x": x, "y": y, "series": series}
+    return {"kind": "curve", "joined": joined, "x": x, "y": y, "series": series}
+
+
+def _show_censored(axis: Plain, points: list[Plain]) -> None:
+    """Put the regions whose loss stopped the cluster on a line of their own, above the others."""
+    top = axis["ticks"][-1][0] + axis["ticks"][1][0]
+    if censored := [point for point in points if point["y"] is None]:
+        axis["ticks"].append([top, translate("measure-no-recovery")])
+    for point in censored:
+        point["y"] = top
+
+
+def _yearly_axis(label: str, points: list[Plain]) -> Plain:
+    """Return a logarithmic axis, since one design may be down for seconds and another for days. Clip the points to it."""
+    values = [point[key] for point in points for key in ("y", "low", "high") if point[key]] or [1]
+    spans = list(YEARLY_TICKS)
+    first = max((n for n, span in enumerate(spans[:-1]) if span <= min(values)), default=0)
+    ticks = spans[first : max(first + 1, bisect_left(spans, max(values))) + 1]
+    for point in points:
+        point |= {key: max(point[key], ticks[0]) for key in ("y", "low", "high") if point[key] is not None}
+    return {"label": label, "log": True, "ticks": [[span, YEARLY_TICKS[span]] for span in ticks]}
 
 
 def _point(x: float, y: float | None, row: int, interval: Any = None, seed: int | None = None) -> Plain:
@@ -53,47 +86,56 @@ def _distribution(result: Result, row: int) -> Plain:
     return {"name": measured.label, "points": [points[0] | {"y": 0.0}, *points] if points else []}
 
 
-def _curves(result: Result) -> tuple[Plain, list[Plain]]:
-    """Put the first varied setting on the x axis. The second, or else the client's region, gives the series."""
+def _marks(result: Result, is_regional: bool) -> Iterator[tuple[str, str, int, Estimate]]:
+    """Yield (series, place, row, estimate). The first varied setting gives the place, and the second the series."""
     plan, question = result.plan, QUESTIONS[result.plan.question]
-    names = list(plan.vary)
-    placed: list[tuple[str, str, int, Summary]] = []
     for index, (settings, row) in enumerate(zip(plan.rows, result.rows, strict=True)):
-        if not names:
-            parts = row.regions or {row.label: row.summary}
-            # Regions have no order, so no line joins them.
-            placed += [(place, place, index, summary) for place, summary in parts.items()]
-        elif len(names) == 2:
-            name = f"{names[1]}={shorten(settings[names[1]])}"
-            placed.append((name, settings[names[0]], index, row.summary))
-        elif question.name == "latency" and any(other.regions for other in result.rows):
-            parts = {translate("measure-all-clients"): row.summary, **row.regions}
-            placed += [(name, settings[names[0]], index, summary) for name, summary in parts.items()]
-        else:
-            placed.append((plan.scenario, settings[names[0]], index, row.summary))
-    places = _positions(list(dict.fromkeys(place for _, place, _, _ in placed)))
-    series: dict[str, list[Plain]] = {}
-    for name, place, index, summary in sorted(placed, key=lambda item: places[item[1]]):
-        value, interval, _ = question.estimate(summary)
-        series.setdefault(name, []).append(_point(places[place], value, index, interval))
-    ticks = sorted([x, shorten(text)] for text, x in places.items())
+        first = [shorten(value) for value in list(settings.values())[:1]]
+        second = [f"{name}={shorten(value)}" for name, value in list(settings.items())[1:]]
+        if row.conditions.get("lost") and not is_regional:
+            continue  # The loss of a region has no yearly rate.
+        for estimate, series, place in question.marks(row):
+            text = " / ".join(dict.fromkeys(filter(None, (*first, place)))) or series or row.label
+            yield ", ".join(filter(None, (*second, series))) or plan.scenario, text, index, estimate
+
+
+def _curves(result: Result, is_regional: bool) -> tuple[Plain, list[Plain], bool]:
+    """Return the x axis, the series, and whether lines join their points, which needs places that have an order."""
+    marks = list(_marks(result, is_regional))
+    places, is_ordered = _positions(list(dict.fromkeys(place for _, place, _, _ in marks)) or [""])
+    gap = min((later - earlier for earlier, later in pairwise(sorted(places.values()))), default=1)
+    series: dict[str, list[Plain]] = {name: [] for name, *_ in marks}
+    shared = len(marks) > len(places)
+    step = gap * min(SERIES_GAP, SERIES_WIDTH / len(series)) if shared else 0
+    shifts = {name: step * (index - (len(series) - 1) / 2) for index, name in enumerate(series)}
+    for name, place, index, (value, interval, _) in sorted(marks, key=lambda mark: places[mark[1]]):
+        series[name].append(_point(round(places[place] + shifts[name], 6), value, index, interval))
+    ticks = sorted([x, text] for text, x in places.items())
     first, last = min(places.values()), max(places.values())
-    margin = (last - first) / 12 or 1
-    label = (
-        names[0] if names else translate(f"measure-column-{'region' if result.rows[0].regions else 'design'}")
+    margin = max((last - first) / 12, gap / 2)
+    names = list(result.plan.vary)[:1]
+    if names != ["leader"] and any(path.leader for row in result.rows for path, _ in row.paths):
+        names.append(translate("measure-column-leader"))
+    label = " / ".join(names) or translate(
+        f"measure-column-{'region' if result.rows[0].regions else 'design'}"
     )
     axis = {"label": label, "ticks": [[first - margin, ""], *ticks, [last + margin, ""]]}
-    return axis, [{"name": name, "points": points} for name, points in series.items()]
+    lines = [{"name": name, "points": points} for name, points in series.items()]
+    return axis, lines, is_ordered and not is_regional and names != ["placement"]
 
 
-def _positions(texts: list[str]) -> dict[str, float]:
-    """Place numbers to scale if their labels have room, and anything else at equal distances."""
-    if not all(text.isascii() and text.isdigit() for text in texts):
-        return {text: place for place, text in enumerate(texts)}
-    ordered = sorted(texts, key=int)
-    gaps = [int(later) - int(earlier) for earlier, later in pairwise(ordered)]
-    to_scale = gaps and sum(gaps) <= SPREAD_MAX * min(gaps)
-    return {text: int(text) if to_scale else place for place, text in enumerate(ordered)}
+def _positions(texts: list[str]) -> tuple[dict[str, float], bool]:
+    """Place numbers to scale if their labels have room, and anything else at equal distances. Say if they are ordered."""
+    if all(text.isascii() and text.isdigit() for text in texts):
+        ordered = sorted(texts, key=int)
+        gaps = [int(later) - int(earlier) for earlier, later in pairwise(ordered)]
+        to_scale = gaps and sum(gaps) <= SPREAD_MAX * min(gaps)
+        return {text: int(text) if to_scale else place for place, text in enumerate(ordered)}, True
+    try:
+        texts, is_ordered = sorted(texts, key=lambda text: parse_range("", text, 0, NEVER)), True
+    except SettingError:
+        is_ordered = False
+    return {text: place for place, text in enumerate(texts)}, is_ordered
 
 
 def _axis(label: str, low: float, high: float, text: Callable[[float, float], str]) -> Plain:

@@ -12,10 +12,10 @@ import msgspec
 from msgspec import Struct
 
 from app.experiments.measure import trial as trials
-from app.experiments.measure.plan import SEED_MAX, row_label, row_setup
+from app.experiments.measure.plan import SEED_MAX, row_label, row_setup, unused_settings
 from app.experiments.measure.questions import QUESTIONS
 from app.experiments.measure.questions.base import delay_range_us
-from app.experiments.measure.results import Plan, Result, Row
+from app.experiments.measure.results import METHODS, Plan, Result, Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import MeasureError, Outcome, Setup, Trial, TrialTooLongError
 from app.experiments.measure.units import plain
@@ -73,7 +73,7 @@ def run(
                 done += 1
             on_progress(done, total)
     rows = [_row(plan, row, setups[row], tally) for row, tally in enumerate(tallies)]
-    return Result(plan, tuple(rows), done == total)
+    return Result(plan, tuple(rows), done == total, unused_settings(plan), METHODS)
 
 
 def _too_long(plan: Plan, row: int) -> MeasureError:
@@ -139,16 +139,24 @@ def _row(plan: Plan, row: int, setup: Setup, tally: Tally) -> Row:
         "fsync_max_us": scenario.disk.fsync_us[-1],
         "loss_ppm": scenario.network.loss_ppm,
     }
-    zones = [zone for zone in (*scenario.zones(), "") if zone in tally.regions]
-    parts = {zone or "-": tally.regions[zone] for zone in zones}
+
+    def summary(part: Tally) -> Summary:
+        return part.summary(question.figures(setup, part), question.error_percent)
+
+    zones = [*scenario.zones(), ""]
+    paths = sorted(
+        tally.paths,
+        key=lambda path: (zones.index(path.leader), zones.index(path.region), path.operation == "read"),
+    )
     cdf = tally.cdf() if question.chart == "cdf" else ()
     return Row(
         row_label(plan, row),
         conditions,
-        tally.summary(question.figures(setup, tally)),
-        {region: part.summary(question.figures(setup, part)) for region, part in parts.items()},
+        summary(tally),
+        {zone or "-": summary(tally.regions[zone]) for zone in zones if zone in tally.regions},
         cdf,
         tuple(tally.seeds[value] for value, _ in cdf),
+        tuple((path, summary(tally.paths[path])) for path in paths),
     )
 
 
@@ -169,7 +177,8 @@ def replay(plan: Plan, row: int, seed: int) -> Replay:
         outcome = QUESTIONS[plan.question].run(trial, setup.values)
     except TrialTooLongError:
         raise _too_long(plan, row) from None
-    return Replay(setup.scenario, seed, trial.runner.steps, trial.now_us, trial.from_us, plain(outcome.value))
+    trial = trial.shown or trial
+    return Replay(trial.scenario, seed, trial.runner.steps, trial.now_us, trial.from_us, plain(outcome.value))
 
 
 def trials_job(plan: dict[str, Any], row: int, first: int, count: int) -> dict[str, Any]:

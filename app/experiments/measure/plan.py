@@ -6,6 +6,7 @@ import shlex
 from collections.abc import Iterable, Mapping
 from itertools import islice
 from math import prod
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -13,13 +14,15 @@ from msgspec.structs import replace
 from app.experiments.measure.questions import QUESTIONS
 from app.experiments.measure.results import Plan
 from app.experiments.measure.trial import MeasureError, Setup
+from app.experiments.measure.usage import essentials, no_effect
 from app.i18n import translate
 from app.protocols import PROTOCOLS
-from app.scenarios import scenario_from, with_settings
+from app.scenarios import SettingError, scenario_from, with_settings
 from app.scenarios.setting_values import as_text, parse_count, parse_text, shorten
+from app.scenarios.settings import SETTINGS
 from app.world.scenario import CpuSetting, Scenario, to_plain
 
-__all__ = ["Plan", "command_line", "make_plan", "row_label", "row_setup"]
+__all__ = ["Plan", "command_line", "make_plan", "row_label", "row_setup", "unused_settings"]
 
 VARIED_MAX = 2
 ROWS_MAX = 24
@@ -56,10 +59,44 @@ def make_plan(
     first_seed = parse_count("first_seed", first_seed, 0, SEED_MAX - seeds)
     document = msgspec.json.encode(to_plain(scenario)).decode()
     plan = Plan(question, name or scenario.name, document, fixed, varied, seeds, first_seed)
-    for row in range(rows):
-        if seeds < (needed := QUESTIONS[question].seeds_min(row_setup(plan, row))):
-            raise MeasureError("seeds", translate("error-minimum", field="seeds", low=needed, value=seeds))
+    setups = [row_setup(plan, row) for row in range(rows)]
+    if seeds < (needed := max(map(QUESTIONS[question].seeds_min, setups))):
+        raise MeasureError("seeds", translate("error-minimum", field="seeds", low=needed, value=seeds))
+    _check_effects(plan, setups)
     return plan
+
+
+def _check_effects(plan: Plan, setups: list[Setup]) -> None:
+    """Refuse a setting that cannot affect any row. A fixed short setting is part of the design, and is only reported."""
+    question = QUESTIONS[plan.question]
+    found = [essentials(question, setup) for setup in setups]
+    for name in (name for name, values in plan.vary.items() if len(values) > 1):
+        others = [tuple(value for key, value in row.items() if key != name) for row in plan.rows]
+        if len(set(zip(others, found, strict=True))) == len(set(others)):
+            raise no_effect(name, question, setups[0])
+    for name in plan.settings:
+        if name not in SETTINGS and _is_unused(plan, name):
+            raise no_effect(name, question, setups[0])
+
+
+def unused_settings(plan: Plan) -> tuple[str, ...]:
+    """Return the fixed short settings that cannot affect any row."""
+    return tuple(name for name in plan.settings if name in SETTINGS and _is_unused(plan, name))
+
+
+def _is_unused(plan: Plan, name: str) -> bool:
+    """Return whether a fixed setting changes the request, but nothing that a trial depends on."""
+    question, changes = QUESTIONS[plan.question], False
+    without = replace(plan, settings={key: text for key, text in plan.settings.items() if key != name})
+    for row in range(len(plan.rows)):
+        try:
+            requests = [_row_request(one, row) for one in (plan, without)]
+            if len({essentials(question, question.prepare(*request)) for request in requests}) > 1:
+                return False
+        except SettingError:
+            return False  # Another setting needs it.
+        changes |= requests[0] != requests[1]
+    return changes
 
 
 def _by_name(argument: str, given: object) -> Mapping[str, object]:
@@ -84,6 +121,12 @@ def _values(name: str, values: object, fixed: Mapping[str, str]) -> tuple[str, .
 
 def row_setup(plan: Plan, row: int) -> Setup:
     """Return what the trials of a row simulate. Raises SettingError."""
+    setup = QUESTIONS[plan.question].prepare(*_row_request(plan, row))
+    return replace(setup, values=setup.values | {"first_seed": plan.first_seed})
+
+
+def _row_request(plan: Plan, row: int) -> tuple[Scenario, dict[str, Any]]:
+    """Return a row's scenario, and the values of its question's parameters."""
     question, settings = QUESTIONS[plan.question], plan.settings | plan.rows[row]
     given = {name: parse_text(name, settings.pop(name, text)) for name, text in question.parameters.items()}
     for name in settings:
@@ -97,7 +140,9 @@ def row_setup(plan: Plan, row: int) -> Setup:
     scenario = with_settings(scenario, settings)
     if not PROTOCOLS[scenario.protocol].replicates:
         raise MeasureError("protocol", translate("measure-error-protocol", protocol=scenario.protocol))
-    return question.prepare(scenario, given)
+    # In order of arrival, requests would queue behind a fast disk's replies, and a slower disk would lower the latency.
+    cpu = replace(scenario.cpu, requests_first=True) if scenario.cpu.message_us else scenario.cpu
+    return replace(scenario, about="", cpu=cpu), given
 
 
 def row_label(plan: Plan, row: int) -> str:

@@ -7,13 +7,17 @@ from typing import Any
 
 from app.experiments.measure.chart import chart
 from app.experiments.measure.estimates import NEVER
-from app.experiments.measure.plan import command_line
+from app.experiments.measure.plan import command_line, row_setup
 from app.experiments.measure.questions import QUESTIONS
-from app.experiments.measure.results import Result, Row, Summary
-from app.experiments.measure.units import UNKNOWN, plain
+from app.experiments.measure.questions.base import cause_text
+from app.experiments.measure.results import METHODS, Result, Row, Summary
+from app.experiments.measure.units import UNKNOWN, plain, span_text
 from app.i18n import show, translate, translate_code
 from app.i18n.values import with_unit
+from app.scenarios import ScenarioError
+from app.scenarios.design import timeout_warning
 from app.scenarios.setting_values import shorten
+from app.vocabulary.ids import SECOND
 
 Plain = dict[str, Any]
 SATURATED = 0.9
@@ -23,6 +27,7 @@ def report(result: Result) -> Plain:
     """Return everything that the command line and the dashboard show."""
     plan, question = result.plan, QUESTIONS[result.plan.question]
     measured = [row for row in result.rows if row.summary.trials]
+    finding = question.finding(measured) if measured else translate("measure-finding-none")
     return {
         "question": plan.question,
         "scenario": plan.scenario,
@@ -33,7 +38,8 @@ def report(result: Result) -> Plain:
         "complete": result.complete,
         "unit": question.unit,
         "title": translate_code("measure", f"title-{plan.question}"),
-        "finding": question.finding(measured) if measured else translate("measure-finding-none"),
+        "finding": finding,
+        "warnings": warnings(result, finding),
         "assumptions": assumptions(result),
         "command": command_line(plan),
         "rows": rows(result),
@@ -50,6 +56,7 @@ def rows(result: Result) -> list[Plain]:
             "label": row.label,
             **_statistics(row.summary),
             "regions": [{"region": name, **_statistics(summary)} for name, summary in row.regions.items()],
+            "paths": [{**path._asdict(), **_statistics(summary)} for path, summary in row.paths],
         }
         for settings, row in zip(result.plan.rows, result.rows, strict=True)
     ]
@@ -66,38 +73,59 @@ def _statistics(summary: Summary) -> Plain:
         "p99": plain(summary.p99),
         "slowest": slowest and {"seed": slowest[1], "value": plain(slowest[0])},
         **summary.figures,
+        "cause": summary.cause or None,
     }
 
 
 def table(result: Result) -> Plain:
-    """Return `{columns, lines}`: a line for each row, followed by one for each of its regions."""
+    """Return `{columns, lines}`, with one or more lines for each row. Columns without any value are left out."""
     plan, question = result.plan, QUESTIONS[result.plan.question]
-    has_regions = any(row.regions for row in result.rows)
     has_censored = any(row.summary.censored for row in result.rows)
-    lines = []
+    lines, counts = [], [f"censored-{plan.question}"] * has_censored + ["trials"] * (not result.complete)
     for index, (settings, row) in enumerate(zip(plan.rows, result.rows, strict=True)):
-        for region, summary in {"": row.summary, **row.regions}.items():
-            cells = {"region": region or translate("measure-all-regions")} if has_regions else {}
-            cells |= question.cells(summary)
-            if has_censored:
-                cells[f"censored-{plan.question}"] = f"{summary.censored:,}/{summary.trials:,}"
-            if not result.complete:
-                cells["trials"] = f"{summary.trials:,}"
-            names = ["" if region else shorten(value) for value in settings.values() or [plan.scenario]]
+        for number, (region, cells, summary) in enumerate(question.lines(row)):
+            names = ["" if number else shorten(value) for value in settings.values() or [plan.scenario]]
+            cells[f"censored-{plan.question}"] = f"{summary.censored:,}/{summary.trials:,}"
+            cells["trials"] = f"{summary.trials:,}"
             lines.append((index, region, names, cells))
-    shown = [
-        column
-        for column in lines[0][3]
-        if column == "median" or any(cells[column] != UNKNOWN for *_, cells in lines)
-    ]
+    known = {column for *_, cells in lines for column, text in cells.items() if text != UNKNOWN}
+    if not any(row.paths for row in result.rows):
+        known.add("median")
+    columns = dict.fromkeys(column for *_, cells in lines for column in cells if column in known)
+    shown = [column for column in columns if not column.startswith(("censored", "trials"))] + counts
     headings = [translate_code("measure", f"column-{column}") for column in shown]
     return {
         "columns": [*(plan.vary or [translate("measure-column-design")]), *headings],
         "lines": [
-            {"row": index, "region": region, "cells": [*names, *(cells[column] for column in shown)]}
+            {"row": index, "region": region, "cells": [*names, *(cells.get(one, UNKNOWN) for one in shown)]}
             for index, region, names, cells in lines
         ],
     }
+
+
+def warnings(result: Result, finding: str) -> list[str]:
+    """Return what is wrong with the design or the request, apart from what the finding says."""
+    labels: dict[str, list[str]] = {}
+    for index, row in enumerate(result.rows):
+        for text in (cause_text(row.summary), _design_warning(result, index)):
+            if text and (text not in finding or row.label not in finding):
+                labels.setdefault(text, []).append(row.label)
+    found = [
+        text if len(names) == len(result.rows) else translate("measure-warning-rows", labels=names, text=text)
+        for text, names in labels.items()
+    ]
+    if result.unused:
+        found.append(translate("measure-warning-unused", settings=list(result.unused)))
+    if result.methods < METHODS:
+        found.append(translate("measure-warning-outdated"))
+    return found
+
+
+def _design_warning(result: Result, row: int) -> str:
+    try:
+        return timeout_warning(row_setup(result.plan, row).scenario)
+    except ScenarioError:
+        return ""  # A stored result may need a plugin that is not loaded.
 
 
 def assumptions(result: Result) -> list[str]:
@@ -105,8 +133,11 @@ def assumptions(result: Result) -> list[str]:
     plan, question = result.plan, QUESTIONS[result.plan.question]
     methods: dict[str, list[Row]] = {}
     for row in result.rows:
-        methods.setdefault(question.assumption(row.conditions), []).append(row)
-    found = [translate(message, **_conditions(group)) for message, group in methods.items()]
+        for name in question.methods(row):
+            methods.setdefault(name, []).append(row)
+    found = [
+        translate_code("measure", f"method-{name}", _conditions(group)) for name, group in methods.items()
+    ]
     conditions = _conditions(result.rows)
     costly = any(row.conditions["message_us"] for row in result.rows)
     found.append(translate("measure-assumes-cpu" if costly else "measure-assumes-no-cpu", **conditions))
@@ -114,9 +145,8 @@ def assumptions(result: Result) -> list[str]:
     loads = [(row.label, row.summary.figures.get("leader_utilization")) for row in result.rows]
     if idle := [label for label, busy in loads if busy is not None and busy < SATURATED]:
         found.append(translate("measure-note-not-saturated", labels=idle))
-    if any(
-        question.estimate(row.summary).interval is None and not row.summary.censored for row in result.rows
-    ):
+    finished = [row for row in result.rows if not (row.summary.censored or row.conditions.get("lost"))]
+    if any(question.estimate(row.summary).interval is None for row in finished):
         found.append(translate("measure-note-no-interval"))
     if not result.complete:
         done = sum(row.summary.trials for row in result.rows)
@@ -131,6 +161,11 @@ def _conditions(group: Sequence[Row]) -> dict[str, str]:
         if type(value) is int:
             values = [row.conditions[name] for row in group]
             ends = [min(values)] * ("_max_" not in name) + [max(values)] * ("_min_" not in name)
-            text = "\u2013".join(dict.fromkeys(show(with_unit(name, end)) for end in ends))
+            text = "\u2013".join(dict.fromkeys(_condition_text(name, end) for end in ends))
             texts[name.removesuffix("_us").removesuffix("_ppm")] = text
     return texts
+
+
+def _condition_text(name: str, value: int) -> str:
+    is_long = name.endswith("_us") and value >= 3_600 * SECOND
+    return span_text(value / SECOND) if is_long else show(with_unit(name, value))

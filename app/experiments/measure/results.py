@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 from itertools import product
-from typing import Any
+from typing import Any, NamedTuple
 
 from msgspec import Struct
+
+METHODS = 2
+"""Raise this when a question's method is corrected, so that older stored results say that they are outdated."""
 
 
 class Plan(Struct, frozen=True):
@@ -41,6 +44,7 @@ class Summary(Struct, frozen=True):
     interval: the 95% confidence interval of the median.
     slowest: (value, seed) of the worst trial.
     figures: the question's other results, in plain units.
+    cause: the most frequent `Outcome.cause`, or "".
     """
 
     trials: int
@@ -51,6 +55,15 @@ class Summary(Struct, frozen=True):
     p99: int | None
     slowest: tuple[int, int] | None
     figures: dict[str, Any]
+    cause: str = ""
+
+
+class Path(NamedTuple):
+    """The requests of one kind, "write" or "read", from one region while the leader is in another or the same."""
+
+    leader: str
+    region: str
+    operation: str
 
 
 class Row(Struct, frozen=True):
@@ -66,11 +79,18 @@ class Row(Struct, frozen=True):
     regions: dict[str, Summary]
     cdf: tuple[tuple[int, float], ...]
     cdf_seeds: tuple[int, ...] = ()
+    paths: tuple[tuple[Path, Summary], ...] = ()
 
 
 class Result(Struct, frozen=True):
-    """A plan with its rows. It is not `complete` if the measurement was cancelled."""
+    """A plan with its rows. It is not `complete` if the measurement was cancelled.
+
+    unused: the settings of the design that could not affect it.
+    methods: the value of `METHODS` when it was measured.
+    """
 
     plan: Plan
     rows: tuple[Row, ...]
     complete: bool
+    unused: tuple[str, ...] = ()
+    methods: int = 1

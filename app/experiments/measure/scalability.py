@@ -20,6 +20,7 @@ SIZES = ((3, 6), (5, 6), (7, 6), (5, 12), (5, 24))
 """(storage, compute): 3, 5 and 7 replicas with 6 compute nodes; 6, 12 and 24 compute nodes with 5 replicas."""
 SEED = 42
 TASKS_PER_NODE = 10
+CONCURRENCY = 512
 
 
 def measure_point(scenario: str, seed: int, storage: int, compute: int) -> dict[str, Any]:
@@ -33,7 +34,7 @@ def measure_point(scenario: str, seed: int, storage: int, compute: int) -> dict[
         return run(make_plan(question, decoded, settings=size | settings, seeds=1, first_seed=seed)).rows[0]
 
     started_s = time.perf_counter()
-    load = one_trial("throughput")
+    load = one_trial("throughput", concurrency=CONCURRENCY)
     wall_s = time.perf_counter() - started_s
     batch = one_trial("tasks", tasks=TASKS_PER_NODE * compute, task_duration="1s")
     decided, per_s = load.conditions["requests"], (load.summary.median or 0) / MILLION

@@ -4,18 +4,21 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from itertools import cycle
+from math import log10
 from typing import Any
 from xml.etree.ElementTree import Element, SubElement, tostring
 
 import leather
 
-from app.i18n.columns import wrap_text
+from app.i18n.columns import display_width, wrap_text
 
 WIDTH, CHART_HEIGHT, MARGIN, LINE_HEIGHT = 900, 480, 45, 18
 COLUMNS = 112
 COLOURS = ("#0b7a4b", "#1f62c4", "#7a3db8", "#b45309", "#be185d", "#475569")
 DASHES = ("none", "8 4", "2 3", "8 3 2 3")
 FONT = "system-ui, sans-serif"
+TICK_COLUMNS = 110
+"""How many characters fit along the x axis."""
 
 
 class Curve(leather.Line):  # type: ignore[misc]
@@ -47,7 +50,7 @@ def draw(report: dict[str, Any]) -> str:
     SubElement(root, "title").text = report["title"]
     SubElement(root, "rect", width="100%", height="100%", fill=leather.theme.background_color)
     y = _write(root, [report["title"]], 14, 18) + 4
-    y = _write(root, [report["finding"]], y, 14) - 24
+    y = _write(root, [report["finding"], *report["warnings"]], y, 14) - 24
     body = SubElement(root, "g", transform=f"translate(0 {y})")
     body.append(_chart(report["chart"]).to_svg_group(WIDTH, CHART_HEIGHT))
     body[0].remove(body[0][0])  # Its background would hide the finding.
@@ -72,21 +75,38 @@ def _styles() -> Iterator[tuple[str, str]]:
     return cycle([(colour, dashes) for dashes in DASHES for colour in COLOURS])
 
 
+def _scaled(axis: dict[str, Any], value: float | None) -> float | None:
+    return log10(value) if value is not None and axis.get("log") else value
+
+
+def _tick_texts(axis: dict[str, Any], is_upright: bool) -> dict[float | None, str]:
+    ticks = [(_scaled(axis, value), text) for value, text in axis["ticks"] if text]
+    widest = max((display_width(text) for _, text in ticks), default=0)
+    if is_upright:
+        # leather counts characters to make room for the axis title, and leaves too little.
+        return {value: text.rjust(widest + 2, "\xa0") for value, text in ticks}
+    return dict(ticks[:: 1 + widest * len(ticks) // TICK_COLUMNS])
+
+
 def _chart(layout: dict[str, Any]) -> Any:
-    chart = leather.Chart()
+    chart, corner = leather.Chart(), []
     for name, add_scale, add_axis in (
         ("x", chart.add_x_scale, chart.add_x_axis),
         ("y", chart.add_y_scale, chart.add_y_axis),
     ):
-        ticks = layout[name]["ticks"]
-        texts = {value: text for value, text in ticks if text}
-        add_scale(ticks[0][0], ticks[-1][0])
-        add_axis(list(texts), lambda value, *_, texts=texts: texts[value], layout[name]["label"])
-    for series, (colour, dashes) in zip(layout["series"], _styles(), strict=False):
-        points = series["points"]
+        axis, texts = layout[name], _tick_texts(layout[name], name == "y")
+        corner.append(_scaled(axis, axis["ticks"][0][0]))
+        add_scale(corner[-1], _scaled(axis, axis["ticks"][-1][0]))
+        add_axis(list(texts), lambda value, *_, texts=texts: texts.get(value, ""), axis["label"])
+    for series, (colour, dashes) in zip(
+        layout["series"] or [{"name": "", "points": []}], _styles(), strict=False
+    ):
+        points = [
+            point | {key: _scaled(layout["y"], point[key]) for key in ("y", "low", "high")}
+            for point in series["points"]
+        ]
         # leather needs a number in every series. A single point after a gap draws nothing.
-        corner = (layout["x"]["ticks"][0][0], layout["y"]["ticks"][0][0])
-        data = [corner, (None, None), *((point["x"], point["y"]) for point in points)]
+        data = [tuple(corner), (None, None), *((one["x"], one["y"]) for one in points if layout["joined"])]
         shape = Curve(points if layout["kind"] == "curve" else [], colour, dashes)
         chart.add_series(leather.Series(data, name=series["name"]), shape)
     return chart

@@ -7,7 +7,9 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.consensus.log_events import LeaderElected
 from app.consensus.tuning import Tuning
+from app.experiments.measure.results import Path
 from app.scenarios import SettingError
 from app.simulation.randomness import stream
 from app.vocabulary.base import Entry, Event
@@ -21,6 +23,7 @@ EVENTS_MAX = 2_000_000
 """The most log entries in one trial, which is 10 to 30 s of CPU time."""
 TIMEOUTS_TO_ELECT = 50
 """How many of the longest election timeouts a trial waits for a leader."""
+SETTLE_TRIES = 10
 
 
 class MeasureError(SettingError):
@@ -47,6 +50,7 @@ class Outcome(Struct, frozen=True):
     censored: the awaited event did not happen. `value` is then the worst possible: `NEVER`, or a rate of 0.
     totals: quantities to sum over the trials.
     samples: a histogram of the single observations that `value` summarises, if any. Percentiles then refer to these.
+    cause: why a leader or an answer was missing, as the suffix of a message `measure-cause-NAME`.
     """
 
     value: int
@@ -54,6 +58,8 @@ class Outcome(Struct, frozen=True):
     totals: dict[str, int] = {}
     samples: dict[int, int] = {}
     regions: dict[str, Outcome] = {}
+    paths: tuple[tuple[Path, Outcome], ...] = ()
+    cause: str = ""
 
 
 def election_us(scenario: Scenario) -> int:
@@ -71,8 +77,10 @@ class Trial:
 
     leader: the replica that can commit, or "". `since_us` is when that last changed.
     losses: how often a leader has been lost.
+    was_stable: no leader had been lost when the clients' load began.
     from_us: where the measured part begins.
     watchers: event type -> a function that receives each such event and its time.
+    shown: the simulation that a replay shows, if the question runs several for one seed.
     """
 
     def __init__(self, scenario: Scenario, seed: int) -> None:
@@ -80,8 +88,11 @@ class Trial:
         self.rng = stream(seed, "measure")
         self.leader: NodeId = ""
         self.since_us = self.losses = self.from_us = self._led_us = 0
+        self.shown: Trial | None = None
+        self.was_stable = self._has_winner = False
         self.watchers: dict[type[Event], Callable[[Any, int], None]] = {
-            LeadershipTallied: self._on_leadership
+            LeadershipTallied: self._on_leadership,
+            LeaderElected: self._on_elected,
         }
         world = World(scenario, seed, terse=True)
         world.log_sends(False)
@@ -110,13 +121,32 @@ class Trial:
     def wait_for_leader(self, limit_us: int = 0) -> bool:
         return self.wait_for(LeadershipTallied, lambda: self.leader, limit_us or patience_us(self.scenario))
 
-    def settle(self) -> None:
-        """Run past the last election's timers, to a uniformly random point between two heartbeats."""
+    def settle(self) -> bool:
+        """Run until one leader has outlasted every election timer, to a uniformly random point between two heartbeats.
+
+        Return whether there is a leader. If none lasts that long, it is one that was just elected.
+        """
         settings, period_us = self.scenario.consensus, election_us(self.scenario)
         if isinstance(settings, Tuning):
             # An idle leader skips some heartbeats.
             period_us = settings.pulse_us // settings.heartbeat_us * settings.heartbeat_us
-        self.wait(election_us(self.scenario) + self.rng.uniform_int(0, period_us - 1))
+        for _ in range(SETTLE_TRIES):
+            if not self.wait_for_leader():
+                return False
+            losses = self.losses
+            self.wait(election_us(self.scenario) + self.rng.uniform_int(0, period_us - 1))
+            if self.losses == losses:
+                break
+        return self.wait_for_leader()
+
+    def cause(self) -> str:
+        """Return why the cluster has lacked a leader, given that no fault was injected, or "" if it has kept its first."""
+        if self.losses:
+            return "lost-under-load" if self.was_stable else "leader-lost"
+        return "" if self.leader else "never-ready" if self._has_winner else "never-elected"
+
+    def _on_elected(self, event: LeaderElected, at_us: int) -> None:
+        self._has_winner = True
 
     def _on_entries(self, entries: list[Entry]) -> None:
         if self._context.seq > EVENTS_MAX:

@@ -81,9 +81,10 @@ class ResultTable(BaseModel):
 
 
 class ResultAxis(BaseModel):
-    """ticks: [value, text]. The axis spans from the first to the last."""
+    """ticks: [value, text]. The axis spans from the first to the last. log: its scale is logarithmic."""
 
     label: str
+    log: bool = False
     ticks: list[tuple[float, str]]
 
 
@@ -107,7 +108,10 @@ class ResultSeries(BaseModel):
 
 
 class ResultChart(BaseModel):
+    """joined: lines join the points of each series."""
+
     kind: Literal["cdf", "curve"]
+    joined: bool
     x: ResultAxis
     y: ResultAxis
     series: list[ResultSeries]
@@ -120,6 +124,7 @@ class MeasurementResult(MeasurementRequest):
     unit: str
     title: str
     finding: str
+    warnings: list[str]
     assumptions: list[str]
     command: str
     rows: list[MeasuredRow]

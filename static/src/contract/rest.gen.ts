@@ -867,6 +867,7 @@ export interface MeasurementResult {
   title: string;
   unit: string;
   vary: Readonly<Record<string, readonly string[]>>;
+  warnings: readonly string[];
 }
 
 /** result: null while it is running, or if it failed. */
@@ -1282,13 +1283,16 @@ export interface ReplayReportModel {
   warnings: readonly string[];
 }
 
-/** ticks: [value, text]. The axis spans from the first to the last. */
+/** ticks: [value, text]. The axis spans from the first to the last. log: its scale is logarithmic. */
 export interface ResultAxis {
   label: string;
+  log?: boolean;
   ticks: readonly (readonly [number, string])[];
 }
 
+/** joined: lines join the points of each series. */
 export interface ResultChart {
+  joined: boolean;
   kind: 'cdf' | 'curve';
   series: readonly ResultSeries[];
   x: ResultAxis;

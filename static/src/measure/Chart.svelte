@@ -22,6 +22,8 @@ A result's chart: a distribution for each row, or curves with confidence interva
   const plot = $derived(plotOf(chart, width, height));
   const colour = (index: number): string => `var(--family-${index % COLOURS})`;
   const dashes = (index: number): string => DASHES[Math.floor(index / COLOURS) % DASHES.length]!;
+  /** Without lines, rings tell a series from the earlier one of the same colour. */
+  const isRing = (index: number): boolean => Math.floor(index / COLOURS) % 2 === 1;
   const watchLabel = (row: number): string => ui('measure-watch-row', { row: result.rows[row]!.label });
 </script>
 
@@ -58,6 +60,14 @@ A result's chart: a distribution for each row, or curves with confidence interva
               <circle cx={x} cy={y} r="4.5" role="presentation" onclick={() => onwatch(row)}>
                 <title>{watchLabel(row)}</title>
               </circle>
+              {#if isRing(index)}<rect
+                  class="hole"
+                  x={x - 2.5}
+                  y={y - 2.5}
+                  width="5"
+                  height="5"
+                  rx="2.5"
+                />{/if}
             {/each}
           </g>
         {/each}
@@ -69,7 +79,12 @@ A result's chart: a distribution for each row, or curves with confidence interva
       {#each chart.series as { name }, index (index)}
         <span>
           <svg class="series" width="26" height="10" style:color={colour(index)} aria-hidden="true">
-            <path d="M0 5H26" stroke-dasharray={dashes(index)} />
+            {#if chart.joined}
+              <path d="M0 5H26" stroke-dasharray={dashes(index)} />
+            {:else}
+              <circle cx="20" cy="5" r="4.5" />
+              {#if isRing(index)}<rect class="hole" x="17.5" y="2.5" width="5" height="5" rx="2.5" />{/if}
+            {/if}
           </svg>{name}
         </span>
       {/each}
@@ -113,6 +128,10 @@ A result's chart: a distribution for each row, or curves with confidence interva
   }
   circle {
     fill: currentColor;
+  }
+  .hole {
+    fill: var(--bg);
+    pointer-events: none;
   }
   figcaption {
     display: flex;

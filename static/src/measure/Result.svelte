@@ -25,7 +25,8 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
 
 <h2>{result.title}</h2>
 <p class="finding">{result.finding}</p>
-{#if !result.complete}<p class="partial">{ui('measure-partial')}</p>{/if}
+{#each result.warnings as warning, index (index)}<p class="warning">{warning}</p>{/each}
+{#if !result.complete}<p class="warning">{ui('measure-partial')}</p>{/if}
 <Chart {result} onwatch={(row, seed) => disabled || onwatch(row, seed)} />
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <div class="table" tabindex="0" role="group" aria-label={result.title}>
@@ -36,11 +37,12 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
       </tr>
     </thead>
     <tbody>
-      {#each result.table.lines as { row, region, cells }, line (line)}
-        <tr class:region={region !== ''}>
+      {#each result.table.lines as { row, cells }, line (line)}
+        {@const isFirst = result.table.lines[line - 1]?.row !== row}
+        <tr class:first={isFirst}>
           {#each cells as cell, index (index)}<td>{cell}</td>{/each}
           <td class="watch">
-            {#if region === '' && result.rows[row]!.slowest}
+            {#if isFirst && result.rows[row]!.slowest}
               <button
                 {disabled}
                 title={ui('measure-watch-row', { row: result.rows[row]!.label })}
@@ -74,7 +76,7 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
   .finding {
     font-size: var(--t-16);
   }
-  .partial {
+  .warning {
     color: var(--bad);
   }
   .table {
@@ -98,12 +100,8 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
   td {
     white-space: nowrap;
   }
-  tbody tr:not(.region) {
+  .first {
     border-top: 1px solid var(--line);
-  }
-  .region,
-  footer {
-    color: var(--ink-2);
   }
   .watch {
     padding-right: 0;
@@ -119,6 +117,7 @@ A measurement's result: the finding, the chart, the table, the assumptions and t
   footer {
     display: grid;
     gap: var(--s-1);
+    color: var(--ink-2);
     font-size: var(--t-13);
   }
   a {

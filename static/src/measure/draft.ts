@@ -31,10 +31,12 @@ export const SUGGESTED: Readonly<Record<string, string>> = {
 };
 const SUGGESTED_PARAMETERS: Readonly<Record<string, string>> = {
   load: '100, 1000, 5000',
+  latency: '20ms, 50ms, 100ms',
   concurrency: '1, 8, 64',
+  leader: 'us-east, us-west, europe',
   failure: 'crashes, region',
-  mtbf: '50s, 100s, 200s',
-  mttr: '5s, 10s, 20s',
+  mtbf: '7d, 30d, 365d',
+  mttr: '1min, 10min, 1h',
   tasks: '50, 100, 200',
   task_duration: '5s, 10s, 20s',
 };
@@ -106,7 +108,8 @@ export function fieldsOf(
 export const scalabilityRequest = (protocol: string): NewMeasurement => ({
   question: 'throughput',
   scenario: 'one-datacenter',
-  settings: { protocol },
+  // Smaller batches saturate the leader with fewer requests, so the answer comes sooner.
+  settings: { protocol, batch_size: '8' },
   vary: { replicas: ['3', '5', '7', '9'] },
 });
 

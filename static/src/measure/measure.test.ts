@@ -48,8 +48,21 @@ describe('the chart', () => {
     high: 10,
     row: x,
   });
-  const plot = (kind: ResultChart['kind'], points: ResultPoint[]) =>
-    plotOf({ kind, x: axis, y: axis, series: [{ name: '', points }] }, 149, 172);
+  const plot = (kind: ResultChart['kind'], points: ResultPoint[], changes: Partial<ResultChart> = {}) =>
+    plotOf({ kind, joined: true, x: axis, y: axis, series: [{ name: '', points }], ...changes }, 149, 172);
+
+  it('draws no line between places without an order, and can scale logarithmically', () => {
+    const y = {
+      label: '',
+      log: true,
+      ticks: [
+        [1, '1'],
+        [100, '10'],
+      ],
+    } as const;
+    const [curve] = plot('curve', [point(0, 1), point(1, 10)], { joined: false, y }).series;
+    expect([curve!.path, curve!.marks.map((mark) => mark.y)]).toEqual(['', [128, 78]]);
+  });
 
   it('interrupts a curve where a value is unknown, and draws only whole intervals', () => {
     const [curve] = plot('curve', [point(0, 0), point(1, 5, 4), point(2, null), point(10, 10)]).series;

@@ -29,16 +29,20 @@ export interface Plot {
 const CHARACTER = 7.5;
 const MARGIN = { top: 28, bottom: 44, right: 24, gap: 10 };
 
-function scaleOf({ ticks }: ResultAxis, from: number, to: number): (value: number) => number {
-  const [low, high] = [ticks[0]![0], ticks.at(-1)![0]];
-  return (value) => Math.round(10 * (from + ((to - from) * (value - low)) / (high - low || 1))) / 10;
+/** A Chinese character is as wide as two others. */
+const widthOf = (text: string): number => CHARACTER * text.replace(/\p{Script=Han}/gu, '..').length;
+
+function scaleOf({ ticks, log }: ResultAxis, from: number, to: number): (value: number) => number {
+  const scaled = (value: number): number => (log ? Math.log(value) : value);
+  const [low, high] = [scaled(ticks[0]![0]), scaled(ticks.at(-1)![0])];
+  return (value) => Math.round(10 * (from + ((to - from) * (scaled(value) - low)) / (high - low || 1))) / 10;
 }
 
 /** Keep the ticks whose texts have room, from the left. */
 function spaced(ticks: Plot['xTicks']): Plot['xTicks'] {
   let end = -Infinity;
   return ticks.filter(({ at, text }) => {
-    const half = (CHARACTER * text.length) / 2;
+    const half = widthOf(text) / 2;
     if (text === '' || at - half < end) return false;
     end = at + half + MARGIN.gap;
     return true;
@@ -46,12 +50,12 @@ function spaced(ticks: Plot['xTicks']): Plot['xTicks'] {
 }
 
 export function plotOf(chart: ResultChart, width: number, height: number): Plot {
-  const left = MARGIN.gap + CHARACTER * Math.max(...chart.y.ticks.map(([, text]) => text.length));
+  const left = MARGIN.gap + Math.max(...chart.y.ticks.map(([, text]) => widthOf(text)));
   const [right, top, bottom] = [width - MARGIN.right, MARGIN.top, height - MARGIN.bottom];
   const [toX, toY] = [scaleOf(chart.x, left, right), scaleOf(chart.y, bottom, top)];
   /** A distribution rises in steps. A point without a value interrupts a curve. */
   const step = ({ x, y }: ResultPoint, index: number, points: readonly ResultPoint[]): string => {
-    if (y === null) return '';
+    if (y === null || !chart.joined) return '';
     if ((points[index - 1]?.y ?? null) === null) return `M${toX(x)} ${toY(y)}`;
     return chart.kind === 'cdf' ? `H${toX(x)}V${toY(y)}` : `L${toX(x)} ${toY(y)}`;
   };

@@ -4,161 +4,272 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from functools import partial
-from math import comb, log
+from math import log
 from typing import Any, ClassVar
+
+from msgspec.structs import replace
 
 from app.experiments.measure.estimates import MEAN_SAMPLES_MIN, NEVER, mean_interval
 from app.experiments.measure.questions.base import (
     AUTO,
     DAY,
     Estimate,
+    Mark,
     Question,
+    parse_choice,
+    sentences,
+    survives_a_crash,
+    voting_zones,
     with_idle_clients,
     without_kubernetes,
 )
+from app.experiments.measure.questions.quorum_formula import elections_per_mtbf, quorum_loss
 from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
-from app.experiments.measure.trial import MeasureError, Outcome, Setup, Trial, election_us, patience_us
-from app.experiments.measure.units import percent_text, value_text
+from app.experiments.measure.trial import Outcome, Setup, Trial, election_us, patience_us
+from app.experiments.measure.units import percent_text, plain, span_text, value_text
 from app.faults import pairs
 from app.i18n import show, translate
 from app.i18n.values import with_unit
-from app.scenarios.setting_values import as_text, parse_duration, shorten
+from app.scenarios.setting_values import parse_duration
 from app.scenarios.tolerance import tolerance
 from app.vocabulary.ids import MS, SECOND, NodeId
 from app.world.scenario import Scenario
 
 CRASHES, REGION = "crashes", "region"
+YEAR_S = 365 * 86_400
+MEAN_MAX_US = 36_500 * DAY
+FATAL_ROWS_NAMED = 3
 WARM_UP_TIMEOUTS = 5
 """The crashes begin this many election timeouts before the measured part."""
 
 
-def quorum_probability(replicas: int, quorum: int, up: float) -> float:
-    """Return the probability that at least `quorum` replicas are up, if each is up independently."""
-    return sum(comb(replicas, n) * up**n * (1 - up) ** (replicas - n) for n in range(quorum, replicas + 1))
+def _draw_us(trial: Trial, mean_us: int) -> int:
+    return 1 + int(-mean_us * log((trial.rng.bits_32() + 1) / 2**32))
 
 
-class Crashes:
-    """Crashes and repairs each replica independently, after exponentially distributed times."""
+def _start_crashes(trial: Trial, mtbf_us: int, mttr_us: int) -> None:
+    """Crash and repair each replica independently, after exponentially distributed times."""
 
-    def __init__(self, trial: Trial, mtbf_us: int, mttr_us: int) -> None:
-        self._trial, self._mtbf_us, self._mttr_us = trial, mtbf_us, mttr_us
-        for node in trial.scenario.members():
-            # Begin in the steady state, or short trials would see too few replicas down.
-            is_down = trial.rng.uniform_int(1, mtbf_us + mttr_us) <= mttr_us
-            trial.runner.schedule(0 if is_down else self._draw_us(mtbf_us), partial(self._crash, node))
+    def crash(node: NodeId) -> None:
+        down_us = _draw_us(trial, mttr_us)
+        trial.runner.inject(pairs.kill(node), down_us)
+        trial.runner.schedule(down_us + _draw_us(trial, mtbf_us), partial(crash, node))
 
-    def _draw_us(self, mean_us: int) -> int:
-        return 1 + int(-mean_us * log((self._trial.rng.bits_32() + 1) / 2**32))
+    for node in trial.scenario.members():
+        # Begin in the steady state, or short trials would see too few replicas down.
+        is_down = trial.rng.uniform_int(1, mtbf_us + mttr_us) <= mttr_us
+        trial.runner.schedule(0 if is_down else _draw_us(trial, mtbf_us), partial(crash, node))
+    trial.wait(WARM_UP_TIMEOUTS * election_us(trial.scenario))
 
-    def _crash(self, node: NodeId) -> None:
-        runner, down_us = self._trial.runner, self._draw_us(self._mttr_us)
-        runner.inject(pairs.kill(node), down_us)
-        runner.schedule(down_us + self._draw_us(self._mtbf_us), partial(self._crash, node))
+
+def _downtime_us(trial: Trial, span_us: int) -> int:
+    trial.from_us, before_us = trial.now_us, trial.led_us
+    trial.wait(span_us)
+    return span_us - (trial.led_us - before_us)
+
+
+def _election_cost_us(trial: Trial, mttr_us: int) -> int | None:
+    """Crash the leader and repair it. Return the time without a leader although enough replicas are up, if it ends."""
+    scenario, down_us = trial.scenario, _draw_us(trial, mttr_us)
+    trial.from_us = trial.now_us
+    # The formula has the time without a quorum. After two timeouts, its length no longer changes what follows.
+    uncounted_us = 0 if survives_a_crash(scenario) else min(down_us, 2 * election_us(scenario))
+    trial.runner.inject(pairs.kill(trial.leader), uncounted_us or down_us)
+    trial.wait(uncounted_us)
+    return max(0, trial.now_us - trial.from_us - uncounted_us) if trial.wait_for_leader() else None
+
+
+def _sums(name: str, span_us: int) -> dict[str, int]:
+    return {f"{name}_us": span_us, f"{name}_squares": span_us**2 // MS, f"{name}_trials": int(span_us > 0)}
+
+
+def _mean_us(tally: Tally, name: str) -> tuple[float, tuple[float, float] | None]:
+    """Return the mean of what `_sums` recorded, with its interval."""
+    count, total_us = tally.values.total(), tally.totals[f"{name}_us"]
+    # Rare outages make the downtimes too skewed for Student's interval.
+    if tally.totals[f"{name}_trials"] < MEAN_SAMPLES_MIN:
+        return total_us / count, None if total_us else (0, 0)
+    squares = max(tally.totals[f"{name}_squares"] * MS, -(-(total_us**2) // count))
+    return total_us / count, mean_interval(count, total_us, squares)
 
 
 class Availability(Question):
-    """A trial's value is its downtime. The availability is the mean share of time with a leader."""
+    """A trial's value is its downtime.
+
+    Frequent crashes are simulated. For `rare` ones, a trial runs without faults and then crashes the leader once, and
+    the formula gives the time without a quorum and the number of elections.
+    """
 
     name, seeds = "availability", 30
     parameters: ClassVar = {"failure": CRASHES, "mtbf": "100s", "mttr": "10s", "duration": AUTO}
 
     def prepare(self, scenario: Scenario, given: Mapping[str, Any]) -> Setup:
-        failure = as_text(given["failure"])
-        zones = list(
-            dict.fromkeys(one.zone for one in scenario.machines if one.role == "storage" and one.zone)
+        zones, tolerated = voting_zones(scenario), tolerance(scenario)
+        failure = parse_choice("failure", given["failure"], [CRASHES, *([REGION] if zones else []), *zones])
+        lost = [] if failure == CRASHES else zones if failure == REGION else [failure]
+        mtbf_us, mttr_us = (parse_duration(name, given[name], MS, MEAN_MAX_US) for name in ("mtbf", "mttr"))
+        short_us, long_us = (max(span_s * SECOND, patience_us(scenario)) for span_s in (60, 300))
+        duration_us = (
+            0 if given["duration"] == AUTO else parse_duration("duration", given["duration"], SECOND, DAY)
         )
-        choices = [CRASHES, *([REGION] if zones else []), *zones]
-        if failure not in choices:
-            fields = {"field": "failure", "value": repr(shorten(failure)), "choices": ", ".join(choices)}
-            raise MeasureError("failure", translate("error-choice", **fields))
+        is_rare = mtbf_us > max(long_us, duration_us)
         values: dict[str, Any] = {
-            "lost": [] if failure == CRASHES else zones if failure == REGION else [failure],
-            "mtbf_us": parse_duration("mtbf", given["mtbf"], MS, 1_000 * DAY),
-            "mttr_us": parse_duration("mttr", given["mttr"], MS, 1_000 * DAY),
-            "duration_us": max((300 if failure == CRASHES else 60) * SECOND, patience_us(scenario)),
+            "lost": lost,
+            "critical": [zone for zone in lost if tolerated and zone in tolerated.critical],
+            "duration_us": duration_us or (short_us if lost or is_rare else long_us),
         }
-        tolerated = tolerance(scenario)
-        values["critical"] = [zone for zone in values["lost"] if tolerated and zone in tolerated.critical]
-        if given["duration"] != AUTO:
-            values["duration_us"] = parse_duration("duration", given["duration"], SECOND, DAY)
+        if not lost:
+            values |= {"mtbf_us": mtbf_us, "mttr_us": mttr_us, "rare": is_rare}
         return Setup(with_idle_clients(without_kubernetes(scenario)), values)
 
     def seeds_min(self, setup: Setup) -> int:
         return max(1, len(setup.values["lost"]))
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
-        lost, duration_us = values["lost"], values["duration_us"]
+        lost = values["lost"]
         region = lost[trial.seed % len(lost)] if lost else ""
-        down_us, censored = duration_us, not trial.wait_for_leader()
-        if not censored:
-            self._start_faults(trial, values, region)
-            trial.from_us, before_us = trial.now_us, trial.led_us
-            trial.wait(duration_us)
-            down_us -= trial.led_us - before_us
-            censored = bool(region) and down_us == duration_us
-        value = NEVER if censored else down_us
-        totals = {"down_us": down_us, "squares": down_us**2 // SECOND, "affected": int(down_us > 0)}
-        regions = {region: Outcome(value, censored, totals)} if region else {}
-        return Outcome(value, censored, totals, regions=regions)
-
-    def _start_faults(self, trial: Trial, values: Mapping[str, Any], region: str) -> None:
-        if region:
-            trial.settle()
-            for machine in trial.scenario.machines:
-                if machine.zone == region:
-                    trial.runner.submit(pairs.kill(machine.node).fault)
+        if not trial.settle():
+            outcome = Outcome(NEVER, True, _sums("down", values["duration_us"]), cause=trial.cause())
+        elif region:
+            outcome = self._lose_region(trial, values, region)
+        elif values["rare"]:
+            outcome = self._crash_once(trial, values)
         else:
-            Crashes(trial, values["mtbf_us"], values["mttr_us"])
-            trial.wait(WARM_UP_TIMEOUTS * election_us(trial.scenario))
+            _start_crashes(trial, values["mtbf_us"], values["mttr_us"])
+            down_us = _downtime_us(trial, values["duration_us"])
+            outcome = Outcome(down_us, False, _sums("down", down_us))
+        return replace(outcome, regions={region: outcome}) if region else outcome
+
+    def _lose_region(self, trial: Trial, values: Mapping[str, Any], region: str) -> Outcome:
+        for machine in trial.scenario.machines:
+            if machine.zone == region:
+                trial.runner.submit(pairs.kill(machine.node).fault)
+        down_us, is_critical = _downtime_us(trial, values["duration_us"]), region in values["critical"]
+        if down_us < values["duration_us"] and (trial.leader or not is_critical):
+            return Outcome(down_us, False, _sums("down", down_us))
+        return Outcome(
+            NEVER, True, _sums("down", down_us), cause="too-few" if is_critical else "slow-election"
+        )
+
+    def _crash_once(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
+        down_us = _downtime_us(trial, values["duration_us"])
+        cause = trial.cause() if down_us else ""
+        cost_us = _election_cost_us(trial, values["mttr_us"]) if trial.settle() else None
+        if cost_us is None:
+            # Without an election, the outage lasts until the repair.
+            totals = _sums("down", down_us) | {"election_us": values["mttr_us"]}
+            return Outcome(NEVER, True, totals, cause=cause or "slow-election")
+        return Outcome(
+            down_us + cost_us, False, _sums("down", down_us) | _sums("election", cost_us), cause=cause
+        )
 
     def figures(self, setup: Setup, tally: Tally) -> dict[str, Any]:
-        values, totals, count = setup.values, tally.totals, tally.values.total()
-        duration_us, interval, bound = values["duration_us"], None, None
-        # Rare outages make the downtimes too skewed for Student's interval.
-        if totals["affected"] >= MEAN_SAMPLES_MIN:
-            squares = max(totals["squares"] * SECOND, -(-(totals["down_us"] ** 2) // count))
-            ends_us = mean_interval(count, totals["down_us"], squares) or ()
-            interval = [round(min(1, max(0, 1 - end_us / duration_us)), 9) for end_us in reversed(ends_us)]
-        voters, up = setup.scenario.configurations().current, values["mtbf_us"]
-        # If an election needs more replicas than a write, the availability depends on whether the leader is up.
-        if not values["lost"] and voters.q1 <= voters.q2:
-            bound = round(quorum_probability(len(voters.nodes), voters.q2, up / (up + values["mttr_us"])), 9)
+        values, voters = setup.values, setup.scenario.configurations().current
+        model = (len(voters.nodes), voters.q1, voters.q2, values.get("mtbf_us", 1), values.get("mttr_us", 1))
+        loss = None if values["lost"] else quorum_loss(*model)
+        share = ends = election_us = None
+        if tally.totals["down_us"] or tally.totals["election_us"] or (values["lost"] and tally.values):
+            down_us, ends_us = _mean_us(tally, "down")
+            share = down_us / values["duration_us"]
+            ends = ends_us and [end_us / values["duration_us"] for end_us in ends_us]
+            if values.get("rare") and loss is not None:
+                rate, (election_us, costs_us) = (
+                    elections_per_mtbf(*model) / model[3],
+                    _mean_us(tally, "election"),
+                )
+                share = min(1, loss + (1 - loss) * share + rate * election_us)
+                ends = (
+                    ends
+                    and costs_us
+                    and [
+                        loss + (1 - loss) * end + rate * cost_us
+                        for end, cost_us in zip(ends, costs_us, strict=True)
+                    ]
+                )
+        ends = [min(1, max(0, end)) for end in ends] if ends and share else None
+        is_yearly = share is not None and not values["lost"]
         return {
-            "availability": round(1 - totals["down_us"] / (count * duration_us), 9) if count else None,
-            "availability_interval": interval,
-            "quorum_probability": bound,
-            "trials_with_downtime": totals["affected"],
+            "availability": None if share is None else round(1 - share, 14),
+            "availability_interval": ends and [round(1 - end, 14) for end in reversed(ends)],
+            # If an election needs more replicas than a write, there is no single quorum.
+            "quorum_probability": None if loss is None or voters.q1 > voters.q2 else 1 - loss,
+            "trials_with_downtime": tally.values.total() - tally.values[0],
+            "downtime_per_year": _per_year(share) if is_yearly else None,
+            "downtime_interval": list(map(_per_year, ends)) if is_yearly and ends else None,
+            "quorum_loss_per_year": _per_year(loss),
+            "election": round(election_us) / SECOND if election_us else None,
         }
 
-    def assumption(self, conditions: Mapping[str, Any]) -> str:
-        return "measure-method-region" if conditions["lost"] else "measure-method-crashes"
+    def methods(self, row: Row) -> list[str]:
+        return [REGION if row.conditions["lost"] else "rare" if row.conditions.get("rare") else CRASHES]
 
     def estimate(self, summary: Summary) -> Estimate:
-        share = summary.figures["availability"]
-        return Estimate(share, summary.figures["availability_interval"], percent_text(share))
+        """Return the downtime per year. Results of earlier releases have only the availability."""
+        figures = summary.figures
+        share, ends = figures["availability"], figures["availability_interval"]
+        span_s = figures.get("downtime_per_year") or (None if share is None else _per_year(1 - share))
+        if not span_s:
+            return Estimate(None, None, translate("measure-not-observed"))
+        interval = figures.get("downtime_interval") or (
+            ends and [(1 - end) * YEAR_S for end in reversed(ends)]
+        )
+        return Estimate(span_s, interval, span_text(span_s))
 
     def cells(self, summary: Summary) -> dict[str, str]:
-        _, interval, text = self.estimate(summary)
-        if interval is not None and interval[0] != interval[1]:
-            text += f" ({percent_text(interval[0])}\u2013{percent_text(interval[1])})"
+        figures, (span_s, interval, text) = summary.figures, self.estimate(summary)
         return {
-            "availability": text,
-            "quorum": percent_text(summary.figures["quorum_probability"]),
-            "downtime": value_text(summary.median, interval=summary.interval),
-            "longest": value_text(summary.slowest[0] if summary.slowest else None),
+            "yearly": span_text(span_s, interval) if span_s else text,
+            "availability": percent_text(figures["availability"] if span_s else None),
+            "quorum": span_text(figures.get("quorum_loss_per_year")),
+            "election": span_text(figures.get("election")),
         }
 
+    def lines(self, row: Row) -> list[tuple[str, dict[str, str], Summary]]:
+        if not row.conditions["lost"]:
+            return super().lines(row)
+        lines = []
+        for region, part in (row.regions or {"": row.summary}).items():
+            downtime, longest = (
+                value_text(part.median, interval=part.interval),
+                part.slowest and part.slowest[0],
+            )
+            lines.append(
+                (region, {"region": region, "downtime": downtime, "longest": value_text(longest)}, part)
+            )
+        return lines
+
+    def marks(self, row: Row) -> list[Mark]:
+        if not row.conditions["lost"]:
+            return super().marks(row)
+        worst = {region: part.slowest[0] for region, part in row.regions.items() if part.slowest}
+        return [Mark(Estimate(plain(us), None, value_text(us)), region) for region, us in worst.items()]
+
     def finding(self, rows: Sequence[Row]) -> str:
-        if all(row.regions for row in rows):
-            if losses := [text for row in rows if (text := _region_losses(row))]:
-                return losses[0]
-            longest_us = max(row.summary.slowest[0] for row in rows if row.summary.slowest)
-            regions = list(dict.fromkeys(region for row in rows for region in row.regions))
-            return translate("measure-finding-region", regions=regions, value=value_text(longest_us))
-        if not any(row.summary.figures["trials_with_downtime"] for row in rows):
-            return translate("measure-finding-no-outage")
-        return super().finding(rows)
+        regional, others = [row for row in rows if row.regions], [row for row in rows if not row.regions]
+        if any(row.summary.cause.startswith("never") for row in regional):
+            return super().finding([row for row in regional if row.summary.cause.startswith("never")])
+        return sentences(
+            super().finding(others) if others else "", _region_finding(regional) if regional else ""
+        )
+
+    def sum_up(self, rows: Sequence[Row]) -> str:
+        unseen = [row.label for row in rows if self.estimate(row.summary).value is None]
+        seen = [row for row in rows if row.label not in unseen]
+        missing = translate("measure-finding-no-outage", labels=unseen) if unseen else ""
+        return sentences(super().sum_up(seen) if seen else "", missing)
+
+
+def _per_year(share: float | None) -> float | None:
+    return None if share is None else float(f"{share * YEAR_S:.6g}")
+
+
+def _region_finding(rows: Sequence[Row]) -> str:
+    if losses := [text for row in rows if (text := _region_losses(row))]:
+        return sentences(*losses[:FATAL_ROWS_NAMED])
+    longest_us = max(row.summary.slowest[0] for row in rows if row.summary.slowest)
+    regions = list(dict.fromkeys(region for row in rows for region in row.regions))
+    return translate("measure-finding-region", regions=regions, value=value_text(longest_us))
 
 
 def _region_losses(row: Row) -> str:
@@ -177,4 +288,4 @@ def _region_losses(row: Row) -> str:
     critical = row.conditions.get("critical", ())
     if spared := [name for name, summary in row.regions.items() if name in critical and not summary.censored]:
         found.append(translate("measure-critical-region", label=row.label, regions=spared))
-    return " ".join(found)
+    return sentences(*found)

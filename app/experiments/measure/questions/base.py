@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
+from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from math import inf
 from typing import Any, ClassVar, NamedTuple
 
 from msgspec.structs import replace
@@ -11,9 +13,11 @@ from msgspec.structs import replace
 from app.experiments.measure.estimates import NEVER
 from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
-from app.experiments.measure.trial import Outcome, Setup, Trial
+from app.experiments.measure.trial import MeasureError, Outcome, Setup, Trial
 from app.experiments.measure.units import plain, value_text
 from app.i18n import translate, translate_code
+from app.scenarios.setting_values import as_text, shorten
+from app.scenarios.topology import placement
 from app.vocabulary.ids import SECOND
 from app.world.scenario import MachineSetting, Scenario
 
@@ -29,6 +33,14 @@ class Estimate(NamedTuple):
     text: str
 
 
+class Mark(NamedTuple):
+    """A point of a row in the chart. `place` and `series` tell it from the row's other points."""
+
+    estimate: Estimate
+    series: str = ""
+    place: str = ""
+
+
 class Question(ABC):
     """A question. Its messages are `measure-title-NAME` and so on.
 
@@ -37,6 +49,7 @@ class Question(ABC):
     parameters: the settings of the question itself, with their defaults.
     needs_cpu: the answer is meaningless if messages are free, so a cost is assumed if the scenario has none.
     chart: "cdf" or "curve".
+    error_percent: the error of the method itself, by which the intervals are widened.
     """
 
     name: ClassVar[str]
@@ -45,6 +58,7 @@ class Question(ABC):
     unit: ClassVar[str] = "s"
     needs_cpu: ClassVar[bool] = False
     chart: ClassVar[str] = "curve"
+    error_percent: ClassVar[int] = 0
 
     @abstractmethod
     def prepare(self, scenario: Scenario, given: Mapping[str, Any]) -> Setup:
@@ -65,9 +79,21 @@ class Question(ABC):
     def seeds_min(self, setup: Setup) -> int:
         return 1
 
-    def assumption(self, conditions: Mapping[str, Any]) -> str:
-        """Return the ID of the message that describes a row's method."""
-        return f"measure-method-{self.name}"
+    def methods(self, row: Row) -> list[str]:
+        """Return what describes a row's method, as suffixes of messages `measure-method-NAME`."""
+        return [self.name]
+
+    def lines(self, row: Row) -> list[tuple[str, dict[str, str], Summary]]:
+        """Return a row's lines of the table, as (region, cells, their trials)."""
+        if not row.regions:
+            return [("", self.cells(row.summary), row.summary)]
+        return [
+            (region, {"region": region or translate("measure-all-regions")} | self.cells(summary), summary)
+            for region, summary in {"": row.summary, **row.regions}.items()
+        ]
+
+    def marks(self, row: Row) -> list[Mark]:
+        return [Mark(self.estimate(part), name) for name, part in (row.regions or {"": row.summary}).items()]
 
     def failure(self, summary: Summary) -> str:
         """Return why trials were censored, as the suffix of a message `measure-failed-NAME`."""
@@ -79,7 +105,7 @@ class Question(ABC):
         return Estimate(plain(summary.median), bounds, value_text(summary.median, self.unit))
 
     def finding(self, rows: Sequence[Row]) -> str:
-        """Sum up rows that all have trials, in one sentence."""
+        """Sum up rows that all have trials, in a sentence or two."""
         failed = max(rows, key=lambda row: row.summary.censored / row.summary.trials)
         if 2 * failed.summary.censored >= failed.summary.trials:
             fields = {
@@ -87,18 +113,59 @@ class Question(ABC):
                 "count": failed.summary.censored,
                 "trials": failed.summary.trials,
             }
-            return translate_code("measure", f"failed-{self.failure(failed.summary)}", fields)
-        ranked = sorted(rows, key=lambda row: self.estimate(row.summary).value or 0)
-        low, high = self.estimate(ranked[0].summary), self.estimate(ranked[-1].summary)
-        if len(rows) == 1:
+            text = translate_code("measure", f"failed-{self.failure(failed.summary)}", fields)
+            return sentences(text, cause_text(failed.summary))
+        if len(rows) > 1 and all(
+            replace(row, label="", conditions={}) == replace(rows[0], label="", conditions={}) for row in rows
+        ):
+            return sentences(translate("measure-finding-same"), self.sum_up(rows[:1]))
+        return self.sum_up(rows)
+
+    def sum_up(self, rows: Sequence[Row]) -> str:
+        """Return the finding for rows in which most trials finished."""
+        return self.compare({row.label: self.estimate(row.summary) for row in rows})
+
+    def compare(self, estimates: Mapping[str, Estimate]) -> str:
+        """State the one estimate, or the lowest and the highest with their labels if they surely differ."""
+        ranked = sorted(
+            estimates, key=lambda label: inf if (value := estimates[label].value) is None else value
+        )
+        low, high = estimates[ranked[0]], estimates[ranked[-1]]
+        if len(estimates) == 1:
             return translate_code("measure", f"finding-{self.name}", {"value": low.text})
         values = {"low": low.text, "high": high.text}
         if low.interval is None or high.interval is None:
             return translate("measure-finding-uncertain", **values)
         if low.interval[1] >= high.interval[0]:
             return translate("measure-finding-overlap", **values)
-        labels = {"lowest": ranked[0].label, "highest": ranked[-1].label}
+        labels = {"lowest": ranked[0], "highest": ranked[-1]}
         return translate_code("measure", f"range-{self.name}", values | labels)
+
+
+def sentences(*texts: str) -> str:
+    """Join the sentences that are not empty. Chinese ones need no space."""
+    return " ".join(filter(None, texts)).replace("\u3002 ", "\u3002")
+
+
+def cause_text(summary: Summary) -> str:
+    return translate_code("measure", f"cause-{summary.cause}") if summary.cause else ""
+
+
+def parse_choice(name: str, value: object, choices: Sequence[str]) -> str:
+    """Return one of `choices`, given in any letter case. Raises MeasureError."""
+    if (text := as_text(value).lower()) not in choices:
+        fields = {"field": name, "value": repr(shorten(as_text(value))), "choices": ", ".join(choices)}
+        raise MeasureError(name, translate("error-choice", **fields))
+    return text
+
+
+def voting_zones(scenario: Scenario) -> list[str]:
+    return [zone for zone, count in placement(scenario).items() if zone and count]
+
+
+def survives_a_crash(scenario: Scenario) -> bool:
+    voters = scenario.configurations().current
+    return len(voters.nodes) > max(voters.q1, voters.q2)
 
 
 def without_kubernetes(scenario: Scenario, clients: Iterable[MachineSetting] | None = None) -> Scenario:
@@ -127,11 +194,19 @@ def client_regions(scenario: Scenario) -> tuple[str, ...]:
     return tuple(dict.fromkeys(one.zone for one in scenario.machines if one.role == "client")) or ("",)
 
 
-def delay_range_us(scenario: Scenario) -> tuple[int, int]:
-    """Return the shortest and the longest delay of a message between replicas and clients."""
+def links(scenario: Scenario, with_clients: bool = True) -> dict[tuple[str, str], tuple[int, ...]]:
+    """Return the delays between each two zones that exchange messages."""
     conditions = scenario.conditions()
-    zones = {machine.zone for machine in scenario.machines if machine.role in ("storage", "client")}
-    tables = [conditions.delays.get((one, other), conditions.default) for one in zones for other in zones]
+    silent = ("intruder",) if with_clients else ("intruder", "client")
+    nodes = Counter(machine.zone for machine in scenario.machines if machine.role not in silent)
+    servers = {machine.zone for machine in scenario.machines if machine.role in ("storage", "api")}
+    used = [(one, other) for one in servers for other in nodes if one != other or nodes[one] > 1]
+    return {pair: conditions.delays.get(pair, conditions.default) for pair in used}
+
+
+def delay_range_us(scenario: Scenario) -> tuple[int, int]:
+    """Return the shortest and the longest delay of a message."""
+    tables = list(links(scenario).values()) or [(0,)]
     return min(table[0] for table in tables), max(table[-1] for table in tables)
 
 

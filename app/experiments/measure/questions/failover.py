@@ -8,25 +8,30 @@ from typing import Any, ClassVar
 from msgspec.structs import replace
 
 from app.experiments.measure.estimates import NEVER, count_interval, count_of_none_max
-from app.experiments.measure.questions.base import AUTO, DAY, Question, with_clients
-from app.experiments.measure.results import Summary
+from app.experiments.measure.questions.base import AUTO, DAY, Question, survives_a_crash, with_clients
+from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import Outcome, Setup, Trial, election_us, patience_us
-from app.experiments.measure.units import UNKNOWN, number_text, value_text
+from app.experiments.measure.units import UNKNOWN, number_text, span_text, value_text
 from app.faults import pairs
+from app.i18n import translate
 from app.scenarios.setting_values import parse_count, parse_duration
 from app.vocabulary.ids import MS, SECOND
 from app.world.scenario import Scenario
 
 HOUR = 3_600 * SECOND
 LOAD_MAX = 1_000
+OBSERVERS = 10
+"""The number of trials in a row that count needless elections before the crash."""
+OBSERVE_MIN_US, OBSERVE_US, OBSERVED_REQUESTS = 10 * SECOND, 60 * SECOND, 3_000
+"""By default each of them observes for a minute, or for that many requests under a high load."""
 
 
 class Failover(Question):
-    """Leaders that are lost before the crash count as needless elections."""
+    """Leaders that a settled cluster loses before the crash count as needless elections."""
 
     name, seeds, chart = "failover", 200, "cdf"
-    parameters: ClassVar = {"load": "0", "limit": AUTO}
+    parameters: ClassVar = {"load": "0", "limit": AUTO, "observe": AUTO}
 
     def prepare(self, scenario: Scenario, given: Mapping[str, Any]) -> Setup:
         limit = given["limit"]
@@ -34,44 +39,63 @@ class Failover(Question):
         load = parse_count("load", given["load"], 0, LOAD_MAX)
         scenario = with_clients(scenario, 1, closed_loop=None)
         clients = replace(scenario.clients, per_1000_s=load * 1_000 // len(scenario.of_role("client")))
-        return Setup(replace(scenario, clients=clients), {"limit_us": limit_us, "load": load})
+        observe_us = max(OBSERVE_MIN_US, min(OBSERVE_US, OBSERVED_REQUESTS // max(1, load) * SECOND))
+        if given["observe"] != AUTO:
+            observe_us = parse_duration("observe", given["observe"], 0, DAY)
+        values = {"limit_us": limit_us, "load": load, "observe_us": observe_us, "observers": OBSERVERS}
+        return Setup(replace(scenario, clients=clients), values)
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
-        if not trial.wait_for_leader():
-            return Outcome(NEVER, True)
-        elected_us = trial.since_us
-        trial.settle()
-        has_leader = trial.wait_for_leader()
-        totals = {"needless": trial.losses, "observed_us": trial.now_us - elected_us}
-        if has_leader:
-            trial.from_us = trial.now_us
-            trial.runner.submit(pairs.kill(trial.leader).fault)
-            voters = trial.scenario.configurations().current
-            # Waiting cannot help if the survivors are too few. Two timeouts show their attempts.
-            is_possible = len(voters.nodes) > max(voters.q1, voters.q2)
-            if trial.wait_for_leader(values["limit_us"] if is_possible else 2 * election_us(trial.scenario)):
-                return Outcome(trial.since_us - trial.from_us, False, totals)
-        return Outcome(NEVER, True, totals)
+        has_leader, totals = trial.settle(), {}
+        if has_leader and values["observe_us"] and trial.seed - values["first_seed"] in range(OBSERVERS):
+            losses = trial.losses
+            trial.wait(values["observe_us"])
+            totals = {"needless": trial.losses - losses, "observed_us": values["observe_us"]}
+            has_leader = trial.losses == losses or trial.settle()
+        if not has_leader:
+            return Outcome(NEVER, True, totals, cause=trial.cause())
+        return replace(_crash_leader(trial, values["limit_us"]), totals=totals)
 
     def figures(self, setup: Setup, tally: Tally) -> dict[str, Any]:
-        needless, observed_us = tally.totals["needless"], tally.totals["observed_us"]
+        needless, hours = tally.totals["needless"], tally.totals["observed_us"] / HOUR
+        ends = count_interval(needless) if needless else (0, count_of_none_max())
         return {
             "needless_elections": needless,
-            "needless_per_hour": round(needless * HOUR / observed_us, 1) if observed_us else None,
-            "observed_s": observed_us / SECOND,
+            "needless_per_hour": round(needless / hours, 1) if hours else None,
+            "needless_interval": [round(end / hours, 3) for end in ends] if hours else None,
+            "observed_s": tally.totals["observed_us"] / SECOND,
         }
 
+    def methods(self, row: Row) -> list[str]:
+        return [self.name, "observe"] if row.conditions.get("observe_us") else [self.name]
+
     def cells(self, summary: Summary) -> dict[str, str]:
-        figures, needless = summary.figures, UNKNOWN
-        if figures["needless_elections"]:
-            ends = count_interval(figures["needless_elections"])
-            low, high = (number_text(end * 3_600 / figures["observed_s"]) for end in ends)
-            needless = f"{number_text(figures['needless_per_hour'])} ({low}\u2013{high})"
-        elif figures["observed_s"]:
-            needless = f"0 (< {number_text(count_of_none_max() * 3_600 / figures['observed_s'])})"
+        figures, needless, rate = summary.figures, UNKNOWN, UNKNOWN
+        count, ends = figures["needless_elections"], figures.get("needless_interval")
+        if figures["observed_s"]:
+            needless = translate(
+                "measure-count-in", count=f"{count:,}", span=span_text(figures["observed_s"])
+            )
+        if ends:
+            low, high = map(number_text, ends)
+            rate = (
+                f"{number_text(figures['needless_per_hour'])} ({low}\u2013{high})" if count else f"< {high}"
+            )
         return {
             "median": value_text(summary.median, interval=summary.interval),
             "p90": value_text(summary.p90),
             "p99": value_text(summary.p99),
             "needless": needless,
+            "needless-rate": rate,
         }
+
+
+def _crash_leader(trial: Trial, limit_us: int) -> Outcome:
+    """Crash the leader for good, and measure the time until there is another."""
+    trial.from_us = trial.now_us
+    trial.runner.submit(pairs.kill(trial.leader).fault)
+    # Waiting cannot help if the survivors are too few. Two timeouts show their attempts.
+    is_possible = survives_a_crash(trial.scenario)
+    if trial.wait_for_leader(limit_us if is_possible else 2 * election_us(trial.scenario)):
+        return Outcome(trial.since_us - trial.from_us)
+    return Outcome(NEVER, True, cause="slow-election" if is_possible else "too-few")

@@ -1,111 +1,175 @@
-"""The latency of requests that arrive at a given rate, for each region with a client."""
+"""The latency of reads and writes that arrive at a given rate, by the leader's region and the client's."""
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Mapping
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from math import ceil
 from typing import Any, ClassVar
 
+from msgspec.structs import replace
+
 from app.consensus.client import RATE_MAX, OperationEnded, OperationInvoked
 from app.experiments.measure.estimates import NEVER, Histogram, median, rounded
-from app.experiments.measure.questions.base import Question, client_regions, with_clients, write_us
+from app.experiments.measure.questions.base import (
+    AUTO,
+    Mark,
+    Question,
+    client_regions,
+    parse_choice,
+    sentences,
+    voting_zones,
+    with_clients,
+    write_us,
+)
 from app.experiments.measure.questions.load import SESSIONS_MAX, start_load
-from app.experiments.measure.results import Summary
+from app.experiments.measure.results import Path, Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import Outcome, Setup, Trial
-from app.experiments.measure.units import value_text
+from app.experiments.measure.units import UNKNOWN, value_text
+from app.i18n import translate, translate_code
 from app.scenarios.setting_values import parse_count
 from app.vocabulary.ids import MS, SECOND
 from app.world.scenario import Scenario
 
+WRITE, READ = "write", "read"
 LOAD_MAX = 50_000
 REQUESTS_MIN = 100
-"""The fewest requests per region in a trial."""
-SPARE_SESSIONS = 16
-BACKLOG_GROWTH_MAX = 0.05
-"""The share of a trial's requests by which the backlog may grow before the cluster counts as overloaded."""
+"""The fewest requests per region in a window."""
+SPARE_SESSIONS, BACKLOG_MAX = 16, SESSIONS_MAX - 1_100
+WINDOWS_MAX = 8
+STEADY_GROWTH, HOPELESS_GROWTH = 0.01, 0.15
+"""The growth of the backlog in a window, as a share of its requests, below which it is steady, and above which it will
+never be.
+"""
 
 
 class Requests:
-    """The latencies of the requests that start in a window of time.
+    """The latencies of the requests that start from now until `close`, by where the leader was when they ended.
 
+    leader_zone: where the leader should be, or "" to ignore that.
     throttled: a client ran out of sessions, so it sent less than its rate and its latencies would look too good.
-    backlog_growth: the requests that started in the window, less those that ended in it.
+    backlog: the requests that have started, less all that have ended.
     """
 
-    def __init__(self, trial: Trial, until_us: int) -> None:
-        scenario = trial.scenario
-        self._from_us, self._until_us = trial.from_us, until_us
-        self._sessions = scenario.clients.sessions
-        self._region = {machine.node: machine.zone for machine in scenario.machines}
-        self.latencies: dict[str, Histogram] = {region: Counter() for region in client_regions(scenario)}
-        self.started = self.pending = self.backlog_growth = 0
+    def __init__(self, trial: Trial, leader_zone: str) -> None:
+        self._trial, self._leader_zone = trial, leader_zone
+        self._zones = {machine.node: machine.zone for machine in trial.scenario.machines}
+        self._is_open = True
+        self.pending: dict[str, str] = {}
+        self.latencies: dict[Path, Histogram] = defaultdict(Counter)
+        self.backlog = 0
         self.throttled = False
         trial.watchers |= {OperationInvoked: self._on_invoked, OperationEnded: self._on_ended}
 
+    def close(self) -> None:
+        """Wait for the requests that are outstanding."""
+        self._is_open = False
+        timeout_us = self._trial.scenario.clients.session.timeout_us
+        self._trial.wait_for(OperationEnded, lambda: not self.pending, timeout_us + 1)
+
     def _on_invoked(self, event: OperationInvoked, at_us: int) -> None:
-        if self._from_us <= at_us < self._until_us:
-            self.started += 1
-            self.pending += 1
-            self.backlog_growth += 1
-            self.throttled |= event.busy == self._sessions
+        if self._is_open:
+            self.pending[event.session] = READ if event.op[0] == "get" else WRITE
+            self.backlog += 1
+            self.throttled |= event.busy == self._trial.scenario.clients.sessions
 
     def _on_ended(self, event: OperationEnded, at_us: int) -> None:
-        self.backlog_growth -= self._from_us <= at_us < self._until_us
-        if self._from_us <= at_us - event.latency_us < self._until_us:
-            self.pending -= 1
+        self.backlog -= 1
+        if operation := self.pending.pop(event.session, ""):
+            leader = self._leader_zone and self._zones.get(self._trial.leader, self._leader_zone)
             latency_us = NEVER if event.status == "unknown" else rounded(event.latency_us)
-            self.latencies[self._region[event.client]][latency_us] += 1
+            self.latencies[Path(leader, self._zones[event.client], operation)][latency_us] += 1
 
-    @property
-    def overloaded(self) -> bool:
-        return self.throttled or self.backlog_growth > BACKLOG_GROWTH_MAX * self.started + SPARE_SESSIONS
+
+def _steady_latencies(
+    trial: Trial, leader_zone: str, values: Mapping[str, Any]
+) -> dict[Path, Histogram] | None:
+    """Measure one window after another until the backlog stops growing. Return None if it does not."""
+    if not start_load(trial, values["per_1000_s"], leader_zone):
+        return None
+    trial.wait(values["warm_up_us"])
+    trial.from_us = trial.now_us
+    requests, offered = Requests(trial, leader_zone), values["load"] * values["window_us"] / SECOND
+    for window in range(WINDOWS_MAX):
+        before = requests.backlog
+        trial.wait(values["window_us"])
+        growth = (requests.backlog - before - SPARE_SESSIONS) / offered
+        if requests.throttled or (window and growth > HOPELESS_GROWTH):
+            break
+        if growth <= STEADY_GROWTH:
+            requests.close()
+            return requests.latencies
+    return None
+
+
+def _unanswered(scenario: Scenario, leader_zone: str, values: Mapping[str, Any]) -> dict[Path, Histogram]:
+    """Count every request of a window as unanswered, so that a failed trial has its full weight in the percentiles."""
+    regions = client_regions(scenario)
+    offered = values["load"] * values["window_us"] // SECOND // len(regions)
+    return {
+        Path(leader_zone, region, operation): Counter({NEVER: ceil(offered * percent / 100)})
+        for region in regions
+        for operation, percent in ((WRITE, 100 - values["reads"]), (READ, values["reads"]))
+        if percent
+    }
+
+
+def _outcome(parts: Iterable[Histogram], cause: str) -> Outcome:
+    """Pool latencies. If one of the parts was not answered, neither was the whole."""
+    parts = list(parts)
+    pooled = sum(parts, Counter())
+    value = NEVER if NEVER in map(median, parts) else median(pooled) or NEVER
+    cause = cause if value == NEVER else ""
+    return Outcome(value, value == NEVER, {"leaderless": int(bool(cause))}, pooled, cause=cause)
 
 
 class Latency(Question):
-    """A trial's value is the median of its requests. Those of one trial share a leader, so they are not independent."""
+    """A trial's value is the median of its requests. Those of one trial share a leader, so they are not independent.
 
-    name, seeds, needs_cpu = "latency", 30, True
-    parameters: ClassVar = {"load": "100"}
+    Across regions, a trial simulates the cluster once for each region that can have the leader.
+    """
+
+    name, seeds, needs_cpu = "latency", 10, True
+    parameters: ClassVar = {"load": "100", "leader": AUTO}
 
     def prepare(self, scenario: Scenario, given: Mapping[str, Any]) -> Setup:
-        regions, idle_us = len(client_regions(scenario)), write_us(scenario)
-        backlog_us = max(3 * idle_us, 100 * MS)
-        load_max = max(1, min(LOAD_MAX, (SESSIONS_MAX - 1_100) * SECOND // backlog_us))
+        regions, idle_us, zones = len(client_regions(scenario)), write_us(scenario), voting_zones(scenario)
+        load_max = max(1, min(LOAD_MAX, BACKLOG_MAX * SECOND // max(3 * idle_us, 100 * MS)))
         load = parse_count("load", given["load"], 1, load_max)
+        leader = parse_choice("leader", given["leader"], [AUTO, *zones])
+        leaders = [leader] if leader != AUTO else zones if regions > 1 or scenario.network.regions else []
         per_region = ceil(load * 1_000 / regions / RATE_MAX)
-        per_1000_s = round(load * 1_000 / regions / per_region)
-        sessions = per_1000_s * backlog_us // (1_000 * SECOND) + SPARE_SESSIONS
+        backlog = min(BACKLOG_MAX, load * max(3 * idle_us, SECOND) // SECOND)
         values = {
             "load": load,
-            "per_1000_s": per_1000_s,
+            "leaders": leaders,
+            "per_1000_s": round(load * 1_000 / regions / per_region),
             "reads": scenario.clients.get_pct,
             "warm_up_us": max(2 * idle_us, 100 * MS),
             "window_us": max(500 * MS, 4 * idle_us, REQUESTS_MIN * regions * SECOND // load),
         }
+        sessions = backlog // (regions * per_region) + SPARE_SESSIONS
         return Setup(with_clients(scenario, per_region, sessions=sessions, closed_loop=None), values)
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
-        requests = None
-        if start_load(trial, values["per_1000_s"]):
-            trial.wait(values["warm_up_us"])
-            trial.from_us = trial.now_us
-            requests = Requests(trial, trial.now_us + values["window_us"])
-            trial.wait(values["window_us"])
-        if requests is not None and requests.started and not requests.overloaded:
-            timeout_us = trial.scenario.clients.session.timeout_us
-            trial.wait_for(OperationEnded, lambda: not requests.pending, timeout_us + 1)
-            latencies = requests.latencies
-        else:
-            # Count every offered request, so that an overloaded trial has its full weight in the percentiles.
-            names = client_regions(trial.scenario)
-            offered = values["load"] * values["window_us"] // SECOND // len(names)
-            latencies = {region: Counter({NEVER: offered}) for region in names}
-        regions = (
-            {name: _outcome(one, trial, {}) for name, one in latencies.items()} if len(latencies) > 1 else {}
+        scenario, cause, slowest_us = trial.scenario, "", 0
+        latencies: dict[Path, Histogram] = defaultdict(Counter)
+        for index, zone in enumerate(values["leaders"] or [""]):
+            one = Trial(scenario, trial.seed) if index else trial
+            found = _steady_latencies(one, zone, values) or _unanswered(scenario, zone, values)
+            for path, histogram in found.items():
+                latencies[path] += histogram
+            if (median_us := _outcome(found.values(), "").value) > slowest_us:
+                trial.shown, slowest_us, cause = one, median_us, one.cause()
+        regions = {
+            region: _outcome((part for path, part in latencies.items() if path.region == region), cause)
+            for region in client_regions(scenario)
+        }
+        paths = tuple((path, _outcome([part], cause)) for path, part in latencies.items())
+        return replace(
+            _outcome(latencies.values(), cause), regions=regions if len(regions) > 1 else {}, paths=paths
         )
-        return _outcome(sum(latencies.values(), Counter()), trial, regions)
 
     def figures(self, setup: Setup, tally: Tally) -> dict[str, Any]:
         return {
@@ -114,8 +178,15 @@ class Latency(Question):
             "leaderless_trials": tally.totals["leaderless"],
         }
 
+    def methods(self, row: Row) -> list[str]:
+        if not (wanted := set(row.conditions.get("leaders", ()))):
+            return [self.name, "any-leader"]
+        moved = row.paths and wanted != {path.leader for path, _ in row.paths}
+        return [self.name, "leader-moved" if moved else "leader"]
+
     def failure(self, summary: Summary) -> str:
-        return "leaderless" if summary.figures.get("leaderless_trials") == summary.censored else self.name
+        is_leaderless = summary.figures.get("leaderless_trials") == summary.censored
+        return "leaderless" if is_leaderless and summary.cause != "lost-under-load" else self.name
 
     def cells(self, summary: Summary) -> dict[str, str]:
         return {
@@ -124,8 +195,46 @@ class Latency(Question):
             "p99": value_text(summary.p99),
         }
 
+    def lines(self, row: Row) -> list[tuple[str, dict[str, str], Summary]]:
+        places: dict[tuple[str, str], dict[str, Summary]] = {}
+        for path, summary in row.paths:
+            places.setdefault((path.leader, path.region), {})[path.operation] = summary
+        lines = []
+        for (leader, region), parts in places.items():
+            cells = {"leader": leader or UNKNOWN, "client": region or UNKNOWN}
+            for operation, part in parts.items():
+                cells[operation] = value_text(part.median, interval=part.interval)
+                cells[f"{operation}-p99"] = value_text(part.p99)
+            lines.append((region, cells, max(parts.values(), key=lambda part: part.trials)))
+        return lines or super().lines(row)
 
-def _outcome(latencies: Histogram, trial: Trial, regions: dict[str, Outcome]) -> Outcome:
-    value = median(latencies) or NEVER
-    leaderless = value == NEVER and (trial.losses > 0 or not trial.leader)
-    return Outcome(value, value == NEVER, {"leaderless": int(leaderless)}, latencies, regions)
+    def marks(self, row: Row) -> list[Mark]:
+        return [
+            Mark(
+                self.estimate(summary),
+                translate_code("measure", f"series-{path.operation}", {"region": path.region}),
+                path.leader,
+            )
+            for path, summary in row.paths
+        ] or super().marks(row)
+
+    def sum_up(self, rows: Sequence[Row]) -> str:
+        texts = []
+        for operation in (WRITE, READ):
+            estimates = {
+                _path_label(row.label if len(rows) > 1 else "", path): self.estimate(summary)
+                for row in rows
+                for path, summary in row.paths
+                if path.operation == operation
+            }
+            if estimates:
+                texts.append(
+                    translate_code("measure", f"finding-{operation}", {"text": self.compare(estimates)})
+                )
+        return sentences(*texts) or super().sum_up(rows)
+
+
+def _path_label(row: str, path: Path) -> str:
+    leader = path.leader and translate("measure-leader-in", region=path.leader)
+    client = path.region and translate("measure-client-in", region=path.region)
+    return translate("list-comma").join(filter(None, (row, leader, client)))

@@ -68,14 +68,14 @@ class Tasks(Question):
             trial.wait_for_leader()
             and trial.wait_for(ObjectStored, lambda: len(progress.nodes) >= nodes, slack_us)
         ):
-            return Outcome(NEVER, True)
+            return Outcome(NEVER, True, cause=trial.cause())
         trial.from_us = progress.last_us = trial.now_us
         trial.runner.submit(SubmitTasks(values["tasks"], JOB, duration_ms=values["task_us"] // MS))
         while (left_us := progress.last_us + values["task_us"] + slack_us - trial.now_us) > 0:
             if trial.wait_for(ObjectStored, lambda: len(progress.tasks) >= values["tasks"], left_us):
                 span_us = progress.last_us - trial.from_us
                 return Outcome(span_us, False, {"tasks": values["tasks"], "span_us": span_us})
-        return Outcome(NEVER, True)
+        return Outcome(NEVER, True, cause=trial.cause())
 
     def figures(self, setup: Setup, tally: Tally) -> dict[str, Any]:
         span_us = 0 if tally.censored else tally.totals["span_us"]

@@ -1,129 +1,248 @@
-"""The rate of completed requests when the clients send as fast as the cluster answers."""
+"""The highest rate of requests at which 99% of them meet a latency limit."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections import Counter
+from collections.abc import Mapping, Sequence
 from math import ceil
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 from msgspec.structs import replace
 
 from app.consensus.client import RATE_MAX, OperationEnded
+from app.experiments.measure.estimates import NEVER, Histogram, percentile, rounded
 from app.experiments.measure.questions.base import AUTO, Question, client_regions, with_clients, write_us
 from app.experiments.measure.questions.load import SESSIONS_MAX, start_load
-from app.experiments.measure.results import Summary
+from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import MeasureError, Outcome, Setup, Trial, election_us, patience_us
 from app.experiments.measure.units import MILLION, UNKNOWN, value_text
 from app.i18n import translate
-from app.scenarios.setting_values import parse_count
-from app.vocabulary.ids import SECOND
+from app.protocols import PROTOCOLS
+from app.scenarios.setting_values import parse_count, parse_duration
+from app.vocabulary.ids import MS, SECOND
 from app.world.scenario import Scenario
 
-WARM_UP_ROUNDS, ROUNDS = 4, 4
+WARM_UP_ROUNDS, ROUNDS = 3, 3
 """In a round, as many requests complete as are outstanding. Whole rounds are counted, since replies come in bursts.
 Batches take a few rounds to settle to their steady size.
 """
-REQUESTS_MIN = 2_000
-AUTO_MIN, AUTO_MAX = 512, 4_096
+REQUESTS_MIN, ROUNDS_MAX = 2_000, 200
+PROBES_MAX = 10
+NEAR_CEILING = 0.85
+TOLERANCE = 0.03
+"""The search stops when no other concurrency promises a rate that is higher by this share."""
 
 
-def saturating_concurrency(scenario: Scenario) -> int:
-    """Return enough outstanding requests to keep the leader busy, but not so many that its queues overflow."""
-    settings, cost_us = scenario.consensus, scenario.cpu.message_us
-    # By Little's law, at the highest possible rate: a request and its reply cost the leader two messages.
-    wanted = max(AUTO_MIN, min(AUTO_MAX, 1 << (write_us(scenario) // (2 * cost_us)).bit_length()))
-    window = getattr(settings, "window", wanted)
-    held = window * getattr(settings, "batch_max", 1) + getattr(settings, "queue_max", 0) // 2
-    # The leader steps down if the replies to its heartbeats wait in its CPU queue for too long.
-    messages = getattr(settings, "election_us_min", election_us(scenario)) // (2 * cost_us)
-    replicas = len(scenario.members())
-    affordable = max(messages // (2 * replicas), messages // 2 - window * (replicas - 1))
-    return max(1, min(wanted, held, affordable))
+class Probe(NamedTuple):
+    """One simulation in which each client keeps `sessions` requests outstanding.
+
+    rate: requests per second, or 0 if the cluster stalled.
+    latency_us: the 99th percentile.
+    busy_us, span_us: the CPU time of the busiest replica, and the time in which it was spent.
+    """
+
+    sessions: int
+    rate: float = 0
+    latency_us: int = NEVER
+    busy_us: int = 0
+    span_us: int = 0
+
+
+def timed_requests(concurrency: int) -> int:
+    return concurrency * max(ROUNDS, min(ROUNDS_MAX, ceil(REQUESTS_MIN / concurrency)))
 
 
 class Completions:
-    """Counts completed requests, and notes the times at which the count reaches `first` and `last`."""
+    """Counts completed requests. It times them from when the count reaches `first` until it reaches `last`."""
 
     def __init__(self, trial: Trial, first: int, last: int) -> None:
         self.first, self.last = first, last
         self.count = self.first_us = self.last_us = 0
+        self.latencies: Histogram = Counter()
         trial.watchers[OperationEnded] = self._on_ended
 
     def _on_ended(self, event: OperationEnded, at_us: int) -> None:
-        if event.status != "unknown":
+        is_answered = event.status != "unknown"
+        if self.first <= self.count < self.last:
+            self.latencies[rounded(event.latency_us) if is_answered else NEVER] += 1
+        if is_answered:
             self.count += 1
             if self.count == self.first:
                 self.first_us = at_us
             elif self.count == self.last:
                 self.last_us = at_us
 
-    def wait_for(self, trial: Trial, count: int, step_us: int) -> bool:
-        """Run until `count` have completed. Return False if none completes for as long as an election may take."""
-        seen, seen_us = self.count, trial.now_us
-        while self.count < count and trial.now_us - seen_us < patience_us(trial.scenario):
-            trial.runner.step(trial.now_us + step_us)
-            if self.count > seen:
-                seen, seen_us = self.count, trial.now_us
+    def wait_for(self, trial: Trial, count: int, limit_us: int) -> bool:
+        """Run until `count` have completed. Return False after `limit_us`."""
+        until_us, step_us = trial.now_us + limit_us, write_us(trial.scenario)
+        while self.count < count and trial.now_us < until_us:
+            trial.runner.run(trial.now_us + step_us)
         return self.count >= count
 
 
-class Throughput(Question):
-    """Clients retry only after an election timeout, because a request that waits in a queue is not lost."""
+def _probe(trial: Trial, round_max_us: int) -> Probe:
+    """Time a trial's requests. Give up if they take longer than `round_max_us` on average."""
+    scenario = trial.scenario
+    sessions = scenario.clients.sessions
+    concurrency = sessions * len(scenario.of_role("client"))
+    if not start_load(trial, RATE_MAX):
+        return Probe(sessions)
+    requests, warm_up = timed_requests(concurrency), WARM_UP_ROUNDS * concurrency
+    done = Completions(trial, warm_up, warm_up + requests)
+    if not done.wait_for(trial, done.first, WARM_UP_ROUNDS * round_max_us):
+        return Probe(sessions)
+    trial.from_us = done.first_us
+    world, started_us = trial.runner.world, trial.now_us
+    before_us = {node: world.busy_us(node) for node in scenario.members()}
+    if not done.wait_for(trial, done.last, requests // concurrency * round_max_us):
+        return Probe(sessions)
+    rate = requests * SECOND / max(1, done.last_us - done.first_us)
+    # Requests that starve are in no percentile, but they raise the mean that Little's law gives.
+    latency_us = max(percentile(done.latencies, 99) or NEVER, round(concurrency * SECOND / rate))
+    busy_us = max(world.busy_us(node) - spent_us for node, spent_us in before_us.items())
+    return Probe(sessions, rate, latency_us, busy_us, trial.now_us - started_us)
 
-    name, seeds, unit, needs_cpu = "throughput", 10, "ops/s", True
-    parameters: ClassVar = {"concurrency": AUTO}
+
+def _logged_share(scenario: Scenario) -> float:
+    """Return the share of the requests that go through the log."""
+    return 1 if getattr(scenario.consensus, "reads", "log") == "log" else 1 - scenario.clients.get_pct / 100
+
+
+def rate_ceiling(scenario: Scenario) -> float:
+    """Return the rate that the leader's CPU allows: a request and its reply, and its share of a full batch's messages."""
+    messages = 2.0
+    if not PROTOCOLS[scenario.protocol].plugin:
+        batch = getattr(scenario.consensus, "batch_max", 1)
+        messages += 2 * (len(scenario.members()) - 1) * _logged_share(scenario) / batch
+    return SECOND / (messages * scenario.cpu.message_us)
+
+
+def _first_concurrency(scenario: Scenario, limit_us: int) -> int:
+    """Guess the most requests that the leader can hold without exceeding the limit or a timeout."""
+    settings = scenario.consensus
+    wait_us = min(limit_us, scenario.clients.session.retry_us, getattr(settings, "election_us_min", limit_us))
+    held = getattr(settings, "window", SESSIONS_MAX) * getattr(settings, "batch_max", 1)
+    held += getattr(settings, "queue_max", 0) // 2
+    return int(min(0.8 * rate_ceiling(scenario) * wait_us / SECOND, held / max(0.1, _logged_share(scenario))))
+
+
+def next_sessions(probes: Sequence[Probe], limit_us: int, ceiling: float, most: int) -> int | None:
+    """Return the sessions to try next, or None if the best rate within the limit has been found.
+
+    With more sessions the rate rises until it levels off, and falls again once requests are rejected or retried.
+    """
+    passed = sorted(probe for probe in probes if probe.latency_us <= limit_us)
+    if not passed:
+        return None if min(probes).sessions == 1 else 1
+    top = max(probe.rate for probe in passed)
+    best = next(probe for probe in passed if probe.rate >= (1 - TOLERANCE / 2) * top)
+    if top >= (1 - TOLERANCE) * ceiling:
+        return None
+    above = min((probe for probe in probes if probe.sessions > best.sessions), default=None)
+    if above is None:
+        above_max, wanted = most, ceil(best.sessions * (1.25 if top > NEAR_CEILING * ceiling else 2))
+    elif abs(above.rate - top) <= TOLERANCE * top:
+        return None
+    elif above.rate < top and best == min(probes) and best.sessions > 1:
+        return best.sessions // 2
+    else:
+        above_max, wanted = (
+            int((1 - TOLERANCE) * above.sessions),
+            round((best.sessions * above.sessions) ** 0.5),
+        )
+        if above.rate > top and limit_us < above.latency_us < NEVER:
+            share = (limit_us - best.latency_us) / (above.latency_us - best.latency_us)
+            wanted = best.sessions + ceil((above.sessions - best.sessions) * max(0.2, share))
+    wanted = min(wanted, above_max)
+    return wanted if wanted > (1 + TOLERANCE / 2) * best.sessions else None
+
+
+class Throughput(Question):
+    """A trial searches for the best number of outstanding requests, unless `concurrency` fixes it."""
+
+    name, seeds, unit, needs_cpu = "throughput", 6, "ops/s", True
+    parameters: ClassVar = {"latency": "1s", "concurrency": AUTO}
+    error_percent = round(100 * TOLERANCE)
 
     def prepare(self, scenario: Scenario, given: Mapping[str, Any]) -> Setup:
         if not scenario.cpu.message_us:
             raise MeasureError("message_cost", translate("measure-error-free-messages"))
-        regions = len(client_regions(scenario))
+        regions, session = len(client_regions(scenario)), scenario.clients.session
+        limit_us = parse_duration("latency", given["latency"], MS, 60 * SECOND)
         if given["concurrency"] == AUTO:
-            concurrency = saturating_concurrency(scenario)
+            sessions = max(1, min(SESSIONS_MAX, _first_concurrency(scenario, limit_us)) // regions)
+            values = {"limit_us": limit_us}
         else:
-            concurrency = parse_count("concurrency", given["concurrency"], 1, SESSIONS_MAX)
-        sessions, session = ceil(concurrency / regions), scenario.clients.session
-        retry_us = max(session.retry_us, election_us(scenario), 16 * write_us(scenario))
-        session = replace(session, retry_us=retry_us, timeout_us=max(session.timeout_us, 10 * retry_us))
-        concurrency = sessions * regions
-        values = {
-            "concurrency": concurrency,
-            "reads": scenario.clients.get_pct,
-            "warm_up": concurrency * WARM_UP_ROUNDS,
-            "requests": concurrency * max(ROUNDS, ceil(REQUESTS_MIN / concurrency)),
-        }
+            sessions = ceil(parse_count("concurrency", given["concurrency"], 1, SESSIONS_MAX) / regions)
+            # However many were asked for, a request that waits for the leader is not sent again.
+            retry_us = max(session.retry_us, election_us(scenario), 16 * write_us(scenario))
+            timeout_us = max(session.timeout_us, 10 * retry_us)
+            session = replace(session, retry_us=retry_us, busy_us=retry_us, timeout_us=timeout_us)
+            values = {"concurrency": sessions * regions, "requests": timed_requests(sessions * regions)}
+        values["reads"] = scenario.clients.get_pct
         return Setup(with_clients(scenario, 1, sessions=sessions, session=session, closed_loop=True), values)
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
-        if not start_load(trial, RATE_MAX):
-            return Outcome(0, True)
-        done = Completions(trial, values["warm_up"], values["warm_up"] + values["requests"])
-        step_us = write_us(trial.scenario)
-        if not done.wait_for(trial, done.first, step_us):
-            return Outcome(0, True)
-        trial.from_us = done.first_us
-        world, replicas, started_us = trial.runner.world, trial.scenario.members(), trial.now_us
-        before_us = {node: world.busy_us(node) for node in replicas}
-        if not done.wait_for(trial, done.last, step_us):
-            return Outcome(0, True)
-        span_us = max(1, done.last_us - done.first_us)
+        if "limit_us" in values:
+            best = self._search(trial, values["limit_us"])
+        else:
+            best = _probe(trial, patience_us(trial.scenario))
+        if not best.rate:
+            cause = (trial.shown or trial).cause() or ("too-slow" if "limit_us" in values else "")
+            return Outcome(0, True, cause=cause)
         totals = {
-            "busy_us": max(world.busy_us(node) - before_us[node] for node in replicas),
-            "elapsed_us": trial.now_us - started_us,
+            "busy_us": best.busy_us,
+            "elapsed_us": best.span_us,
+            "concurrency": best.sessions * len(trial.scenario.of_role("client")),
         }
-        return Outcome(values["requests"] * SECOND * MILLION // span_us, False, totals)
+        totals["unanswered" if best.latency_us == NEVER else "latency_us"] = best.latency_us
+        return Outcome(round(best.rate * MILLION), False, totals)
+
+    def _search(self, trial: Trial, limit_us: int) -> Probe:
+        """Return the probe with the highest rate within the limit, which has a rate of 0 if there is none."""
+        scenario, one, best = trial.scenario, trial, Probe(0)
+        most, probes = SESSIONS_MAX // len(scenario.of_role("client")), []
+        for _ in range(PROBES_MAX):
+            probes.append(probe := _probe(one, 2 * limit_us))
+            if probe.latency_us <= limit_us and probe.rate > best.rate:
+                best, trial.shown = probe, one
+            elif not best.rate:
+                trial.shown = one
+            if (sessions := next_sessions(probes, limit_us, rate_ceiling(scenario), most)) is None:
+                break
+            one = Trial(replace(scenario, clients=replace(scenario.clients, sessions=sessions)), trial.seed)
+        return best
 
     def figures(self, setup: Setup, tally: Tally) -> dict[str, Any]:
-        elapsed_us = tally.totals["elapsed_us"]
+        totals, count = tally.totals, tally.values.total() - tally.censored
+        limit_us, elapsed_us = setup.values.get("limit_us"), totals["elapsed_us"]
+        is_answered = count and not totals["unanswered"]
         return {
-            "concurrency": setup.values["concurrency"],
-            "leader_utilization": round(tally.totals["busy_us"] / elapsed_us, 4) if elapsed_us else None,
+            "concurrency": round(totals["concurrency"] / count) if count else setup.values.get("concurrency"),
+            "leader_utilization": round(totals["busy_us"] / elapsed_us, 4) if elapsed_us else None,
+            "latency_limit": limit_us and limit_us / SECOND,
+            "latency_p99": totals["latency_us"] // count / SECOND if is_answered else None,
         }
 
+    def methods(self, row: Row) -> list[str]:
+        return [self.name if "limit_us" in row.conditions else "concurrency"]
+
+    def sum_up(self, rows: Sequence[Row]) -> str:
+        limits = {row.conditions.get("limit_us") for row in rows}
+        text, limit_us = super().sum_up(rows), limits.pop()
+        return (
+            text
+            if limits or not limit_us
+            else translate("measure-finding-within", text=text, limit_us=limit_us)
+        )
+
     def cells(self, summary: Summary) -> dict[str, str]:
-        busy = summary.figures["leader_utilization"]
+        figures = summary.figures
+        busy, latency_s, concurrency = map(figures.get, ("leader_utilization", "latency_p99", "concurrency"))
         return {
             "median": value_text(summary.median, self.unit, summary.interval),
+            "latency": value_text(latency_s and round(latency_s * SECOND)),
             "utilization": UNKNOWN if busy is None else f"{busy:.0%}",
-            "concurrency": f"{summary.figures['concurrency']:,}",
+            "concurrency": UNKNOWN if concurrency is None else f"{concurrency:,}",
         }
