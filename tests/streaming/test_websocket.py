@@ -152,3 +152,15 @@ def test_invalid_handshake_is_rejected(header: str, value: str, status: int) -> 
 def test_compression_is_negotiated(offer: str, accepted: bool) -> None:
     receiver = connect(offer)
     assert receiver.compressed == (b"permessage-deflate" in receiver.response) == accepted
+
+
+@pytest.mark.parametrize(
+    ("offer", "bits"), [("permessage-deflate", 15), ("permessage-deflate; client_max_window_bits", 10)]
+)
+def test_client_may_refer_to_its_earlier_messages(offer: str, bits: int) -> None:
+    receiver, deflate = connect(offer), zlib.compressobj(wbits=-bits)
+    assert (b"client_max_window_bits=10" in receiver.response) == (bits == 10)
+    for number in range(200):
+        message = f"the same words in message {number}".encode()
+        payload = (deflate.compress(message) + deflate.flush(zlib.Z_SYNC_FLUSH))[:-4]
+        assert list(receiver.receive(client_frame(payload, compressed=1))) == [message]

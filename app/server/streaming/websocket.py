@@ -22,6 +22,8 @@ CONNECTION = "synod.connection"
 COMPRESS_MIN_BYTES = 200
 COMPRESSION_LEVEL = 1
 """Twice as fast as zlib's default of 6, for a tenth more output."""
+CLIENT_WINDOW_BITS = 10
+"""Keeps the memory per connection small. Clients send little."""
 SYNC_MARKER = b"\x00\x00\xff\xff"
 HANDSHAKE_HEADERS = (
     "connection",
@@ -38,6 +40,7 @@ class _Deflate(Extension):
     """permessage-deflate without context takeover. Also limits the size of incoming messages, compressed or not.
 
     wsproto's own implementation inflates without a limit and has a fixed compression level.
+    Tornado, the client in Jupyter's proxy, refers to earlier messages although told not to, so their end is kept.
     """
 
     name = "permessage-deflate"
@@ -48,6 +51,7 @@ class _Deflate(Extension):
         self._received = self._inflated = 0
         self._in_control_frame = False
         self._inflater: Any = None
+        self._window, self._window_bytes = b"", 1 << zlib.MAX_WBITS
 
     def enabled(self) -> bool:
         return True
@@ -60,7 +64,11 @@ class _Deflate(Extension):
         if "server_max_window_bits" in offer:
             return None
         self.negotiated = True
-        return "server_no_context_takeover; client_no_context_takeover"
+        accepted = "server_no_context_takeover; client_no_context_takeover"
+        if "client_max_window_bits" not in offer or "client_max_window_bits=" in offer:
+            return accepted
+        self._window_bytes = 1 << CLIENT_WINDOW_BITS
+        return f"{accepted}; client_max_window_bits={CLIENT_WINDOW_BITS}"
 
     def frame_inbound_header(
         self, proto: Any, opcode: Opcode, rsv: RsvBits, payload_length: int
@@ -70,7 +78,7 @@ class _Deflate(Extension):
             return CloseReason.MESSAGE_TOO_BIG
         compressed = rsv.rsv1 and self.negotiated and opcode in (Opcode.TEXT, Opcode.BINARY)
         if compressed:
-            self._inflater = zlib.decompressobj(-zlib.MAX_WBITS)
+            self._inflater = zlib.decompressobj(-zlib.MAX_WBITS, self._window)
         return RsvBits(compressed, False, False)
 
     def frame_inbound_payload_data(self, proto: Any, data: bytes) -> bytes | CloseReason:
@@ -92,6 +100,7 @@ class _Deflate(Extension):
         except zlib.error:
             return CloseReason.PROTOCOL_ERROR
         self._inflated += len(plain)
+        self._window = (self._window + plain[-self._window_bytes :])[-self._window_bytes :]
         return CloseReason.MESSAGE_TOO_BIG if self._inflated > self._max_bytes else plain
 
     def frame_outbound(
