@@ -149,10 +149,13 @@ def test_readme_command_installs_with_the_latest_pipx_and_its_advice_leads_to_a_
         "PIPX_BIN_DIR": str(tmp_path / "bin"),
         "PIPX_MAN_DIR": str(tmp_path / "man"),
         "PIPX_DEFAULT_BACKEND": "pip",
+        "PIP_CACHE_DIR": str(tmp_path / "cache"),
         "PIP_CONSTRAINT": str(write_pins(tmp_path)),
     }
     options = {"cwd": home, "env": settings}
-    run(*shlex.split(command.replace("/PATH/TO/CLONE", str(ROOT))), **options, timeout=3 * PATIENCE_S)
+    # pipx installs twice, first to learn the name. Given a commit, pip reuses the wheel instead of building it again.
+    clone = f"{ROOT}@{run('git', 'rev-parse', 'HEAD').strip()}"
+    run(*shlex.split(command.replace("/PATH/TO/CLONE", clone)), **options, timeout=3 * PATIENCE_S)
     server = Server(tmp_path / "bin", home)
     try:
         assert "<script" in server.get("/")
