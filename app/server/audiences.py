@@ -373,9 +373,10 @@ class AudienceService:
 
     def _record_answered_poll(self, guest: Guest) -> None:
         """Write a poll's results before the saved session, which also has its votes, is replaced."""
-        with suppress(RefusedError):
-            self._synod.call_in_loop(lambda: guest.hosted and self._polls.collect(guest.hosted.session))
-            self._polls.flush()
+        if (hosted := guest.hosted) is not None:
+            with suppress(RefusedError):
+                self._synod.call_in_loop(lambda: self._polls.collect(hosted.session))
+                self._polls.flush()
 
     def _open_question(self, hosted: HostedSession, name: str) -> Refused | None:
         """Open a question and pause the run for voting. An empty name withdraws the question."""
