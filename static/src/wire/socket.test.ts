@@ -11,6 +11,7 @@ class FakeSocket {
   sent: [event: string, body: unknown][] = [];
   answers: (() => Promise<unknown>)[] = [];
   connects = 0;
+  io = { on: (): void => undefined };
   #on = new Map<string, Listener>();
 
   on(event: string, listener: Listener): void {
