@@ -17,6 +17,7 @@ from app.history.clock_anchors import Anchor, ClockAnchors
 from app.kubeapi.cache import ObjectCache
 from app.kubeapi.clock import Clock
 from app.kubeapi.legacy import restore_documents
+from app.kubeapi.light_writes import is_light
 from app.orchestration.api.secrets import Sealed, SecretValues
 from app.orchestration.objects.api_status import ApiError
 from app.orchestration.protocol.commands import ApiRequest
@@ -126,7 +127,8 @@ class LiveCluster(StoredCluster):
         try:
             # A Kubernetes client waits for the store's response, which reports a missing object as 404.
             plain = msgspec.to_builtins(request)
-            result = self._synod.command(self.run, uuid.uuid4().hex, plain, check_target=False)
+            light = is_light(self.cache, request)
+            result = self._synod.command(self.run, uuid.uuid4().hex, plain, check_target=False, light=light)
         except SynodError as error:
             reason = {422: "BadRequest", 504: "Timeout"}.get(error.status, "ServiceUnavailable")
             raise ApiError(reason, str(error)) from None
@@ -165,6 +167,12 @@ class Kubernetes:
         """Return the cluster of a run. For a client that may write, an unloaded run resumes. Raises ApiError."""
         if may_write:
             self._synod.load(run)
+        runs, known = self._synod.registry.live, self._live.get(run)
+        # Only setting up a cluster, resuming its run and ending one need the loop.
+        all_open = all(runs.get(name) is one.live for name, one in list(self._live.items()))
+        if known is not None and all_open and not known.paused and not known.live.error:
+            known.touch()
+            return known
         try:
             return self._synod.call_in_loop(lambda: self._live_cluster(run), run=run) or self._stored_cluster(
                 self._synod.flush_run(run)

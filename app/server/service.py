@@ -324,11 +324,12 @@ class Synod:
 
     @writes
     def command(
-        self, run: str, id: str, request: dict[str, Any], check_target: bool = True
+        self, run: str, id: str, request: dict[str, Any], check_target: bool = True, light: bool = False
     ) -> Accepted | Refused:
         """Submit a command. It is durable when this returns `Accepted`. Raises RefusedError.
 
         If the database becomes unavailable during the write, this waits for it, up to the API timeout.
+        light: the caller knows that the command causes no long step.
         """
         try:
             command = self.engine.decode_command(with_manifests(without_acceptance(request), _read_manifest))
@@ -336,7 +337,8 @@ class Synod:
             return error.refused
         except (msgspec.ValidationError, ValueError, RecursionError) as error:
             raise RefusedError("command-malformed", 422, problem=validation_message(error)) from None
-        if any(isinstance(value, list | tuple | dict) for value in request.values()) or is_write(request):
+        has_list = any(isinstance(value, list | tuple | dict) for value in request.values())
+        if (has_list or is_write(request)) and not light:
             self.expect_long_steps(run)
         until_s = time.monotonic() + self.settings.api_timeout_s
         while isinstance(
