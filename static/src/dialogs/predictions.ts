@@ -31,10 +31,11 @@ function describe(result: ClusterPrediction): PredictionText {
     data: result.local_data.map(problem),
     moved: result.moved.map(({ pod, to, preempted }) => message('move', { pod, to, preempted })),
   };
+  const summary = message(result.action, { target, verdict: message(`verdict-${verdict}`), count: result.moved.length });
   return {
     target,
     verdict,
-    summary: message(result.action, { target, verdict: message(`verdict-${verdict}`), count: result.moved.length }),
+    summary: result.caveat ? `${summary} ${result.caveat}` : summary,
     sections: Object.entries(lines).filter(([, items]) => items.length > 0).map(([name, items]) => ({ heading: message(`heading-${name}`), lines: items })),
   };
 }
