@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 from app.kubeapi.client import Client
 from app.kubeapi.environment import Environment, reads_variables
 from app.orchestration.containers.command import command_of, predict
+from app.orchestration.containers.servers import Exit, known_exit
 from app.orchestration.kubelet.container import START_ERROR
 from app.orchestration.objects.api_status import ApiError
 from app.orchestration.objects.hashing import public_uid
@@ -80,6 +81,7 @@ class ContainerLog:
         self.run = logged_run(self._stored_pod() or pod, self._container["name"], previous)
         self.started_us: int = self.run.get("startedAt", 0)
         self._environment = Environment(client, pod, self._container, self.started_us)
+        self._exit = _known_exit(pod, self._container)
         prediction = predict(self._container)
         started = self.run.get("reason") != START_ERROR
         self._narrated = started and (prediction is None or bool(prediction.unknown))
@@ -117,11 +119,13 @@ class ContainerLog:
 
     def _all_lines(self, annotations: dict[str, str]) -> Iterator[Line]:
         container = self._container
+        duration = annotations.get(f"{DURATION}.{container['name']}") or annotations.get(DURATION)
         if self._narrated:
-            duration = annotations.get(f"{DURATION}.{container['name']}") or annotations.get(DURATION)
             yield Line(
                 0, f"started: {command_line(container)}{f' (runs for {duration})' if duration else ''}\n"
             )
+        if self._exit is not None and self._exit.code == self.run.get("exitCode") and not duration:
+            yield Line(0, f"[synod: {self._exit.reason}]\n")
         if COMPUTATION in annotations:
             yield Line(0, f"computes {annotations[COMPUTATION]}\n")
         yield from self._output()
@@ -148,6 +152,13 @@ class ContainerLog:
             yield line._replace(text=line.text + "\n") if truncated or self._narrated else line
         if truncated and shell.now_us < FOREVER_US:
             yield Line(shell.now_us, TRUNCATED + "\n")
+
+
+def _known_exit(pod: Document, container: Document) -> Exit | None:
+    mains = [{"image": "", **one} for one in pod["spec"].get("containers", ())]
+    position = next((n for n, one in enumerate(mains) if one["name"] == container["name"]), None)
+    restarts = (container if position is None else pod["spec"]).get("restartPolicy") == "Always"
+    return known_exit({"image": "", **container}, mains[: position or 0], restarts)
 
 
 def command_line(container: Document) -> str:

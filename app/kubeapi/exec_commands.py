@@ -69,7 +69,11 @@ def _program(environment: Environment, argv: list[str]) -> Result:
         )
     result = PROGRAMS[name](arguments) if name in PROGRAMS else None
     if result is None or result.assumed:
-        raise _NotSimulatedError(f"{argv[0]}: not found; commands are: {available}", 127)
+        raise _NotSimulatedError(
+            f"{argv[0]}: not supported in simulated containers, which have no network and cannot write files;"
+            f" available commands: {available}",
+            127,
+        )
     return result
 
 

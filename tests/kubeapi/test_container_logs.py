@@ -193,3 +193,15 @@ def test_pod_starts_once_its_image_name_is_corrected(api):
     api.patch(f"{CORE}/pods/typo", {"spec": {"containers": [{"name": "main", "image": "nginx"}]}})
     eventually(lambda: main()["ready"], "the container is ready")
     assert main()["image"] == "nginx"
+
+
+def test_log_says_why_a_well_known_image_failed(api):
+    start(api, "db", "", image="postgres", args=[])
+    eventually(lambda: api.get(f"{CORE}/pods/db")["status"]["phase"] == "Failed", "the pod has failed")
+    assert "POSTGRES_PASSWORD" in api.send("GET", f"{CORE}/pods/db/log", None).text
+
+
+@pytest.mark.parametrize("path", ["pods/a/portforward", "pods/a/attach", "services/a/proxy/health"])
+def test_unsupported_subresource_says_so(api, path):
+    response = api.send("POST", f"{CORE}/{path}", {})
+    assert (response.status_code, "is not supported: " in response.text) == (400, True)

@@ -90,10 +90,14 @@ def test_pod_names_its_account_and_can_still_be_updated(api, name, spec, account
     )
 
 
-def test_pods_with_a_missing_account_run_with_a_warning(api):
+def test_pods_are_rejected_until_their_account_exists(api):
     lone, workload = pod("lone"), deployment("web", container())
-    lone["spec"]["serviceAccountName"] = workload["spec"]["template"]["spec"]["serviceAccountName"] = "nobody"
-    for path, manifest in ((f"{CORE}/pods", lone), (f"{APPS}/deployments", workload)):
-        assert "Kubernetes would reject pods" in api.send("POST", path, manifest).headers["Warning"]
+    lone["spec"]["serviceAccountName"] = workload["spec"]["template"]["spec"]["serviceAccountName"] = "late"
+    refused = api.send("POST", f"{CORE}/pods", lone)
+    assert refused.status_code == 403
+    assert 'serviceaccount \\"late\\" not found' in refused.text
+    assert api.send("POST", f"{APPS}/deployments", workload).status_code == 201
+    eventually(lambda: names(api, f"{CORE}/events?fieldSelector=reason=FailedCreate"), "the pod is rejected")
+    account = {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "late"}}
+    assert api.send("POST", f"{CORE}/serviceaccounts", account).status_code == 201
     eventually(lambda: names(api, f"{CORE}/pods?labelSelector=app=web"), "the pod is created")
-    assert "Warning" not in api.send("POST", f"{CORE}/pods", pod("plain")).headers

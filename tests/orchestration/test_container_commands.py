@@ -119,7 +119,6 @@ def workload(kind: str, policy: str, container: dict[str, Any], **annotations: s
         (workload("Pod", "Never", {"args": ["wget", "x"]}), "Succeeded", 0, "assumes that the container succeeds"),
         (workload("Pod", "Always", {"command": ["/server"]}), "Running", None, "the container keeps running"),
         (workload("Pod", "Always", {"command": ["/server"]}, duration="1h"), "Running", None, ""),
-        (workload("Pod", "Always", {}), "Running", None, "would exit at once"),
         (workload("Job", "Never", {"image": "nginx"}), "Succeeded", 0, "would never exit"),
         (workload("Job", "Never", {"command": ["perl"]}), "Succeeded", 0, 'cannot interpret "perl"'),
         (workload("Job", "Never", {"args": ["sh", "-c", "touch x; exit 1"]}), "Failed", 1, 'does not run "touch"'),
@@ -182,10 +181,10 @@ def test_init_container_runs_its_command() -> None:
         ("Registry.example:5000/a_b/c--d:V1.0@sha256:" + "0" * 64, {}, {}, "", ""),
         ("app", {}, {"runAsNonRoot": True, "runAsUser": 0}, "CreateContainerConfigError", ""),
         ("app", {"runAsNonRoot": True}, {"runAsUser": 0}, "CreateContainerConfigError", ""),
-        ("app", {"runAsNonRoot": True, "runAsUser": 0}, {"runAsUser": 1}, "", ""),
+        ("app", {"runAsNonRoot": True, "runAsUser": 0}, {"runAsUser": 1}, "", "stored but not simulated"),
         ("app", {"runAsNonRoot": True, "runAsUser": 0}, {"runAsNonRoot": False}, "", ""),
         ("app", {"runAsNonRoot": True}, {}, "", ""),
-        ("nginx:1.27", {"runAsNonRoot": True}, {}, "", "its image runs as root"),
+        ("nginx:1.27", {"runAsNonRoot": True}, {}, "CreateContainerConfigError", ""),
     ],
 )
 def test_container_that_cannot_be_created(

@@ -4,27 +4,76 @@ from __future__ import annotations
 
 import pytest
 
+from app.orchestration.protocol.api_events import ObjectApplied
 from tests.orchestration.apply import apply, cluster_of, pods
 from tests.orchestration.manifest_builders import make_object
 from tests.orchestration.single_pod import SinglePod, shell
 
 WEB = {"name": "web", "image": "nginx"}
+PASSWORD = {"env": [{"name": "POSTGRES_PASSWORD_FILE", "value": "/p"}]}
 
 
 @pytest.mark.parametrize(
-    ("containers", "warning"),
+    ("containers", "code"),
     [
-        ([{"image": "postgres:16"}], "POSTGRES_PASSWORD"),
-        ([{"image": "postgres:16", "env": [{"name": "POSTGRES_PASSWORD_FILE", "value": "/p"}]}], ""),
-        ([{"image": "httpd"}, WEB], "also listens on port 80"),
-        ([{"image": "redis"}, WEB], ""),
-        ([{"image": "alpine", "command": ["/bin/bash", "-c", "sleep 9"]}], "has no bash"),
+        ([{"image": "busybox"}], 0),
+        ([{"image": "ubuntu:24.04"}], 0),
+        ([{"image": "busybox", "stdin": True}], None),
+        ([{"image": "example.com/busybox"}], None),
+        ([{"image": "postgres:16"}], 1),
+        ([{"image": "mysql", "args": ["--port=3307"]}], 1),
+        ([{"image": "postgres:16", **PASSWORD}], None),
+        ([{"image": "postgres:16", "args": ["psql", "-h", "db"]}], None),
+        ([{"image": "httpd"}, WEB], 1),
+        ([{"image": "redis"}, WEB], None),
+        ([{"image": "alpine", "command": ["/bin/bash", "-c", "sleep 1d"]}], 128),
+        ([{"image": "busybox", "args": ["bash"], "stdin": True}], 128),
+        ([{"image": "debian", "command": ["/bin/bash", "-c", "sleep 1d"]}], None),
     ],
 )
-def test_mistake_that_is_not_simulated_gets_a_warning(containers, warning):
-    found = SinglePod(*containers).run(1).warning
-    assert warning in found
-    assert bool(found) == bool(warning)
+def test_container_that_would_fail_in_kubernetes_crashes(containers, code):
+    found = SinglePod(*containers).run(5)
+    *others, last = found.pod.status.container_statuses
+    ended = last.state.terminated or last.last_state.terminated
+    assert (ended and ended.exit_code, last.ready, found.warning) == (code, code is None, "")
+    assert all(one.ready for one in others)
+
+
+def test_annotation_overrides_a_known_failure():
+    assert SinglePod({"image": "mysql"}, annotations={"sim/duration": "1h"}).run(5).state == "Ready"
+
+
+@pytest.mark.parametrize(
+    ("container", "code", "seconds"), [({}, 0, 1), (shell("sleep 600"), 137, 31), ({"image": "mine"}, 143, 1)]
+)
+def test_exit_after_a_failed_probe_depends_on_the_program(container, code, seconds):
+    probe = {"exec": {"command": ["false"]}, "periodSeconds": 1, "failureThreshold": 1}
+    (status,) = SinglePod(container | {"livenessProbe": probe}).run(32).pod.status.container_statuses
+    ended = status.last_state.terminated
+    assert (ended.exit_code, round((ended.finished_at - ended.started_at) / 1e6)) == (code, seconds)
+
+
+def test_fields_without_effect_share_one_warning():
+    container = {
+        "lifecycle": {"preStop": {"sleep": {"seconds": 5}}},
+        "securityContext": {"readOnlyRootFilesystem": True, "privileged": False},
+    }
+    volumes = [{"name": "a", "hostPath": {"path": "/a"}}, {"name": "b", "emptyDir": {}}]
+    assert (
+        SinglePod(container, volumes=volumes, securityContext={"runAsUser": 1000})
+        .run(1)
+        .warning.endswith(
+            "these fields are stored but not simulated: lifecycle.preStop, securityContext.readOnlyRootFilesystem,"
+            " securityContext.runAsUser, volumes.hostPath"
+        )
+    )
+
+
+def test_changed_image_gets_a_warning_that_names_the_fault():
+    found = SinglePod({}).run(1).set_image("nginx:1.161")
+    created, changed = (one.message for one in found.cluster.events_of(ObjectApplied))
+    assert created == ""
+    assert "synod fault remove-image nginx:1.161" in changed
 
 
 @pytest.mark.parametrize(

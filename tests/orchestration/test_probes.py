@@ -91,7 +91,7 @@ def test_readiness_follows_a_file_after_the_thresholds():
 @pytest.mark.parametrize(("kind", "state"), [("liveness", "Ready"), ("startup", "NotReady")])
 def test_failing_probe_restarts_the_container_with_backoff(kind, state):
     run = SinglePod({f"{kind}Probe": command("false", periodSeconds=2)}).run(25)
-    assert run.history == [(0, state), (12, "Error"), (17, "CrashLoopBackOff"), (22, state)]
+    assert run.history == [(0, state), (12, "Completed"), (17, "CrashLoopBackOff"), (22, state)]
     assert run.pod.status.restart_count == 2
     assert run.events("Killing") == [f"Container main failed {kind} probe, will be restarted"]
 
@@ -110,7 +110,7 @@ def test_liveness_probe_that_errors_does_not_kill():
 
 def test_startup_probe_protects_a_slow_container():
     slow = {**shell("sleep 45; touch /tmp/ok; sleep 1d"), "livenessProbe": CAT}
-    assert SinglePod(slow).run(55).pod.status.restart_count == 1
+    assert SinglePod(slow).run(85).pod.status.restart_count == 1
     protected = SinglePod({**slow, "startupProbe": {**CAT, "failureThreshold": 6}}).run(100)
     assert (protected.history, protected.pod.status.restart_count) == ([(0, "NotReady"), (50, "Ready")], 0)
 

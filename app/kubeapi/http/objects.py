@@ -20,6 +20,17 @@ from app.orchestration.objects.api_status import ApiError, status
 _COLLECTION_VERBS = {"GET": "list", "HEAD": "list", "POST": "create", "DELETE": "deletecollection"}
 _OBJECT_VERBS = {"GET": "get", "HEAD": "get", "PUT": "update", "PATCH": "patch", "DELETE": "delete"}
 _SUBRESOURCE_VERBS = {**_OBJECT_VERBS, "POST": "create"}
+_NO_TRAFFIC = (
+    "Synod carries no network traffic. To see where a Service would send it, use kubectl get endpointslices"
+)
+_UNSUPPORTED = {
+    "attach": "simulated containers have no terminal. Use kubectl logs -f or kubectl exec",
+    "ephemeralcontainers": "Synod does not simulate debug containers. Use kubectl logs or kubectl exec",
+    "portforward": _NO_TRAFFIC,
+    "proxy": _NO_TRAFFIC,
+    "token": "Synod issues no ServiceAccount tokens. To act as an account, use kubectl --as",
+}
+"""Why Synod lacks these subresources of Kubernetes."""
 
 
 def serve_collection(client: Client, request: KubeRequest, resource: Resource) -> Response:
@@ -46,6 +57,10 @@ def serve_subresource(client: Client, request: KubeRequest, resource: Resource) 
     subresource = next(
         (candidate for candidate in resource.subresources if candidate.name == request.subresource), None
     )
+    if subresource is None and (why := _UNSUPPORTED.get(request.subresource)):
+        raise ApiError(
+            "BadRequest", f"{resource.qualified_name}/{request.subresource} is not supported: {why}"
+        )
     if subresource is None:
         raise ApiError("NotFound", "the server could not find the requested resource")
     verb = _verb(request, resource, _SUBRESOURCE_VERBS, subresource.verbs)

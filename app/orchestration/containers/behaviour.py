@@ -13,6 +13,7 @@ from app.orchestration.containers.command import (
     BASE_IMAGES,
     Document,
     Prediction,
+    command_of,
     exec_error,
     image_name,
     missing_executable,
@@ -20,13 +21,12 @@ from app.orchestration.containers.command import (
     unmodelled_fields,
 )
 from app.orchestration.containers.probes import READINESS, Probes, ProbeScript
-from app.orchestration.containers.registry import BUILT_IN_IMAGES
-from app.orchestration.containers.servers import image_warnings, is_server
+from app.orchestration.containers.registry import BUILT_IN_IMAGES, official_name
+from app.orchestration.containers.servers import is_official_server, is_server, known_exit
 from app.orchestration.containers.start_problems import (
     INIT_KILLED,
     RUNTIME_MEMORY_BYTES,
     memory_limit,
-    root_image_warning,
 )
 from app.orchestration.objects.meta import IMPORTED_UID
 from app.orchestration.objects.pod import (
@@ -45,12 +45,14 @@ from app.orchestration.objects.pod import (
 from app.orchestration.objects.quantity import CPU, MEMORY, QuantityError, parse_quantity
 from app.orchestration.settings import KubeSettings
 from app.orchestration.shell.interpreter import REDIRECTION
+from app.orchestration.shell.programs import FOREVER_US
 from app.vocabulary.durations import duration_to_us
 
 HELM_HOOK = "helm.sh/hook"
 """Annotation on a pod that Helm expects to finish."""
 START_ERROR_CODE, NOT_FOUND_CODE = 128, 127
 IF_NOT_PRESENT = "IfNotPresent"
+_BASH = ("bash", "/bin/bash", "/usr/bin/bash")
 LOW_MEMORY_BYTES = 10 << 20
 """Few programs run with a memory limit up to this, so it gets a warning."""
 
@@ -83,6 +85,7 @@ class Script(Struct, frozen=True, gc=False):
     duration_us: its run time, or None to run forever.
     fail_times: the number of failures before it succeeds, or None to always exit with `exit_code`.
     stop_us: its graceful shutdown time, or None if SIGTERM kills it immediately.
+    unhealthy_stop_us: replaces a `stop_us` of None when it has failed a probe.
     start_error: why the runtime cannot start it, or "".
     allocations: (time since its start, bytes) whenever its command allocates a known amount of memory.
     """
@@ -95,6 +98,7 @@ class Script(Struct, frozen=True, gc=False):
     allocations: tuple[tuple[int, int], ...] = ()
     probes: tuple[ProbeScript, ...] = ()
     pull_policy: str = IF_NOT_PRESENT
+    unhealthy_stop_us: int | None = None
 
     def exits_with(self, attempt: int) -> int:
         """Return the exit code of an attempt, numbered from 0."""
@@ -107,7 +111,9 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
     """Build a container's script. `is_init` includes sidecars."""
     documents = unmodelled_fields(pod.spec)[1] if pod.spec.extra and not pod.imported else {}
     fields = documents.get(container.name, {})
-    script = _process_script(pod, container, fields, is_init, settings)
+    script = _known_failure(pod, container, is_init, documents) or _process_script(
+        pod, container, fields, is_init, settings
+    )
     ready_after = annotation_for(pod, READY_AFTER, container.name, is_init)
     if pod.imported or (
         container.image in BUILT_IN_IMAGES and not (fields or ready_after or container.readiness_probe)
@@ -121,7 +127,41 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
     policy = fields.get("imagePullPolicy") or pull_policy(container)
     if imported and policy == "Never":
         policy = IF_NOT_PRESENT  # Imported nodes start without their images.
-    return replace(script, probes=probes, pull_policy=policy)
+    unhealthy_stop_us = _unhealthy_stop_us(pod.spec, fields or {"image": container.image}) if probes else None
+    return replace(script, probes=probes, pull_policy=policy, unhealthy_stop_us=unhealthy_stop_us)
+
+
+def _known_failure(
+    pod: Pod, container: Container, is_init: bool, documents: dict[str, Document]
+) -> Script | None:
+    """Return the script of a container whose well-known image cannot run like this, unless annotations decide."""
+    if container.image in BUILT_IN_IMAGES or not (image := official_name(container.image)):
+        return None
+    annotations = (
+        annotation_for(pod, key, container.name, is_init) for key in (DURATION, EXIT_CODE, FAIL_TIMES)
+    )
+    if _has_imported_template(pod) or any(one is not None for one in annotations):
+        return None
+    spec = pod.spec
+    documents = documents or unmodelled_fields(spec)[1]
+    fields = documents[container.name]
+    if image in ("alpine", "busybox") and (command := command_of(fields)) and command.argv[0] in _BASH:
+        return Script(0, START_ERROR_CODE, start_error=exec_error(command.argv[0]))
+    mains = [one.name for one in spec.containers]
+    earlier = () if is_init else mains[: mains.index(container.name)]
+    restarts = (container.restart_policy if is_init else spec.restart_policy) == "Always"
+    ending = known_exit(fields, (documents[name] for name in earlier), restarts)
+    return None if ending is None else Script(0, ending.code)
+
+
+def _unhealthy_stop_us(spec: PodSpec, fields: Document) -> int | None:
+    """Return how long a container that has failed a probe takes to shut down, or None if that is unknown."""
+    if is_official_server(fields):
+        return 0
+    prediction = predict(fields)
+    # A process with ID 1 ignores every signal that it has no handler for. Of the interpreted programs, stress has one.
+    simple = prediction is not None and not prediction.unknown and not prediction.allocations
+    return FOREVER_US if simple and '"shareProcessNamespace":true' not in (spec.extra or "") else None
 
 
 def _process_script(
@@ -197,9 +237,9 @@ def _outcome(prediction: Prediction | None, unknown_us: int | None) -> tuple[int
 
 
 def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
-    """Return what Synod assumes about the containers' commands, probes and users, unless annotations decide."""
+    """Return what Synod assumes about the containers' commands and probes, unless annotations decide."""
     pod, spec, warnings = Pod(template.metadata, template.spec), template.spec, []
-    extra, documents = unmodelled_fields(spec)
+    documents = unmodelled_fields(spec)[1]
     must_end = in_job or HELM_HOOK in template.metadata.annotations
     for is_init, containers in ((True, spec.init_containers), (False, spec.containers)):
         for container in containers:
@@ -220,12 +260,8 @@ def command_warnings(template: PodTemplate, in_job: bool) -> list[str]:
                 if memory_limit(container) and not is_init and USAGE not in pod.metadata.annotations:
                     found[-1] += f", and {USAGE} its memory usage"
             annotated = annotation_for(pod, READY_AFTER, container.name, is_init) is not None
-            earlier = () if is_init else containers[: containers.index(container)]
-            found += image_warnings(fields, (documents[one.name] for one in earlier))
             found += Probes(spec, container, documents).warnings(annotated)
-            found += filter(
-                None, [root_image_warning(extra, fields), _memory_warning(pod, container, fields)]
-            )
+            found += filter(None, [_memory_warning(pod, container, fields)])
             warnings += [f'container "{container.name}": {text}' for text in found]
     return warnings
 
@@ -246,8 +282,6 @@ def _assumption(fields: Document, ends: bool, annotated: bool) -> str:
             return f"Synod cannot interpret its arguments, and assumes that it {behaviour}" if ends else ""
         if ends and not annotated and is_server(fields):
             return "its server would never exit in Kubernetes, but Synod ends it after the default run time"
-        if image_name(fields["image"]) in BASE_IMAGES and not ends and not fields.get("stdin"):
-            return "without a command it would exit at once in Kubernetes, but Synod keeps it running"
         return ""
     if prediction.unknown:
         behaviour = "keeps running" if prediction.duration_us is None else behaviour

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from app.orchestration.containers.command import Document, command_of, predict
+from app.orchestration.containers.command import BASE_IMAGES, Document, command_of, predict
 from app.orchestration.containers.registry import official_name, repository_of
 from app.vocabulary.ids import SECOND
 
@@ -22,6 +22,13 @@ class Server(NamedTuple):
     pages: tuple[str, ...] | None = None
     healthy_us: int | None = None
     speaks_http: bool = True
+
+
+class Exit(NamedTuple):
+    """The exit code of a container that ends at once, and the reason for its log."""
+
+    code: int
+    reason: str
 
 
 _OFFICIAL = {
@@ -83,20 +90,41 @@ def is_server(container: Document) -> bool:
     return server is not None and bool(server.ports)
 
 
-def image_warnings(container: Document, others: Iterable[Document]) -> Iterator[str]:
-    """Yield the reasons why a well-known image would fail in Kubernetes, although Synod runs it."""
-    image, command = official_name(container["image"]), command_of(container)
-    suffix = "It would fail in Kubernetes, but Synod runs it"
-    if command is not None and image in ("alpine", "busybox") and command.argv[0] in ("bash", "/bin/bash"):
-        yield f"the image {image} has no bash. {suffix}"
+def is_official_server(container: Document) -> bool:
+    """Check whether a container runs the entrypoint of a well-known server, which shuts down cleanly."""
+    return official_name(container["image"]) in _OFFICIAL and command_of(container) is None
+
+
+def known_exit(container: Document, earlier: Iterable[Document], restarts: bool) -> Exit | None:
+    """Return how a well-known image ends as soon as it starts, or None.
+
+    earlier: the containers that start before it and keep running.
+    restarts: it is expected to keep running, so that even success is a failure.
+    """
+    image, arguments = official_name(container["image"]), container.get("args") or ()
+    if container.get("command"):
+        return None
+    if (
+        restarts
+        and image in BASE_IMAGES
+        and not (arguments or container.get("stdin") or container.get("tty"))
+    ):
+        return Exit(0, "without a command, this image runs a shell, which exits because it has no input")
     names = [one.get("name", "").removesuffix("_FILE") for one in container.get("env", ()) if one]
-    needed = _PASSWORD_VARIABLES.get(image, ()) if command is None and not container.get("envFrom") else ()
-    if needed and not any(name in needed for name in names):
-        yield f"a new database needs the variable {needed[0]}. {suffix}"
-    if server := server_of(container):
-        taken = [port for other in filter(None, map(server_of, others)) for port in other.ports]
-        yield from (
-            f"another container also listens on port {port}. {suffix}"
-            for port in server.ports[:1]
-            if port in taken
+    needed = () if container.get("envFrom") else _PASSWORD_VARIABLES.get(image, ())
+    if needed and _starts_database(arguments) and not any(name in needed for name in names):
+        return Exit(1, f"the database is uninitialized and has no password: set the variable {needed[0]}")
+    taken = [port for other in filter(None, map(server_of, earlier)) for port in other.ports]
+    server = server_of(container) if taken else None
+    if server and server.ports and server.ports[0] in taken:
+        return Exit(
+            1, f"cannot bind port {server.ports[0]}: Address already in use by another container of this pod"
         )
+    return None
+
+
+def _starts_database(arguments: Sequence[str | None]) -> bool:
+    """Check that the arguments are for the server, and not a client's command line or a request for help."""
+    first = (arguments[0] or "") if arguments else "-"
+    informs = {"--help", "-?", "--version", "-V"}.intersection(arguments)
+    return (first.startswith("-") or first in ("mysqld", "postgres")) and not informs

@@ -69,28 +69,23 @@ def invalid_images(pod: Pod) -> dict[str, str]:
 
 
 def root_users(pod: Pod) -> dict[str, str]:
-    """Return the kubelet's message for each container that has both `runAsNonRoot` and `runAsUser: 0`."""
+    """Return the kubelet's message for each container that has `runAsNonRoot`, and is known to run as root."""
     if not pod.spec.extra or '"runAsNonRoot"' not in pod.spec.extra:
         return {}
     extra, containers = unmodelled_fields(pod.spec)
     pod_id = f"{pod.metadata.name}_{pod.metadata.namespace}({public_uid(pod.metadata.uid)})"
     return {
-        name: f'container\'s runAsUser breaks non-root policy (pod: "{pod_id}", container: {name})'
+        name: f'{problem} (pod: "{pod_id}", container: {name})'
         for name, fields in containers.items()
-        if _effective(extra, fields, "runAsNonRoot") and _effective(extra, fields, "runAsUser") == 0
+        if _effective(extra, fields, "runAsNonRoot") and (problem := _root_problem(extra, fields))
     }
 
 
-def root_image_warning(extra: Document, fields: Document) -> str:
-    """Return a warning if `runAsNonRoot` relies on the user of an image that is known to run as root, or ""."""
-    if not _effective(extra, fields, "runAsNonRoot") or _effective(extra, fields, "runAsUser") is not None:
-        return ""
-    if official_name(fields["image"]) not in _ROOT_IMAGES:
-        return ""
-    return (
-        "it has runAsNonRoot without runAsUser, and its image runs as root. Kubernetes would not start it"
-        " (CreateContainerConfigError), but Synod does"
-    )
+def _root_problem(extra: Document, fields: Document) -> str:
+    user = _effective(extra, fields, "runAsUser")
+    if user is None and official_name(fields["image"]) in _ROOT_IMAGES:
+        return "container has runAsNonRoot and image will run as root"
+    return "container's runAsUser breaks non-root policy" if user == 0 else ""
 
 
 def _effective(extra: Document, fields: Document, name: str) -> Any:

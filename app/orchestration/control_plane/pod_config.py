@@ -10,13 +10,13 @@ from app.orchestration.containers.config_references import (
     required_references,
 )
 from app.orchestration.containers.start_problems import invalid_images, root_users, sandbox_error
-from app.orchestration.objects.meta import IMPORTED_UID, KubeObject, key_of
+from app.orchestration.objects.meta import KubeObject, key_of
 from app.orchestration.objects.pod import Pod
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.generated_secrets import assumes_secrets
+from app.orchestration.store.tables import descends_from_import
 from app.vocabulary.ids import NodeId
 
-OWNERS_MAX = 3
 Source = tuple[str, str]
 """The kind and key of a ConfigMap or Secret."""
 
@@ -48,22 +48,11 @@ class PodConfig:
             return
         references = required_references(pod.spec)
         invalid = invalid_images(pod) or root_users(pod) or sandbox_error(pod)
-        if (references or invalid) and not self._is_from_import(pod):
+        # Dumps rarely have ConfigMaps and Secrets.
+        if (references or invalid) and not descends_from_import(self.store, pod):
             self._references[pod.key] = references
             for source in _sources(pod, references):
                 self._users.setdefault(source, {})[pod.key] = pod.spec.node_name
-
-    def _is_from_import(self, pod: Pod) -> bool:
-        """Check whether the pod or one of its controllers was imported. Dumps rarely have ConfigMaps and Secrets."""
-        obj: KubeObject | None = pod
-        for _ in range(OWNERS_MAX):
-            if obj is None:
-                break
-            reference = obj.controller
-            if obj.imported or (reference is not None and reference.uid.startswith(IMPORTED_UID)):
-                return True
-            obj = None if reference is None else self.store.owner(obj, reference)
-        return False
 
     def nodes_using(self, obj: KubeObject) -> list[NodeId]:
         """Return the nodes whose pods need this object."""

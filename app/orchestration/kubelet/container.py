@@ -287,6 +287,8 @@ class ContainerRun:
     def request_stop(self, now_us: int, grace_us: int) -> None:
         """Send SIGTERM now, and SIGKILL after the grace period."""
         stop_duration_us = self.script.stop_us
+        if stop_duration_us is None and self.prober is not None and self.prober.failed is not None:
+            stop_duration_us = self.script.unhealthy_stop_us
         stops_us, code = (
             now_us + min(stop_duration_us or 0, grace_us),
             SIGTERM_CODE if stop_duration_us is None else 0,

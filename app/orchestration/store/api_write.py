@@ -58,7 +58,7 @@ from app.orchestration.store.responses import (
     with_codes,
     write_result,
 )
-from app.orchestration.store.service_accounts import account_warnings, with_stored_account
+from app.orchestration.store.service_accounts import with_stored_account
 from app.orchestration.store.services import admit_service, service_warnings
 from app.orchestration.store.warnings import ORPHAN_WARNING, leniency_warnings, write_warnings
 from app.vocabulary.replicated import Outcome
@@ -127,7 +127,6 @@ def _write_document(store: ObjectStore, slot: int, op: ApiWrite, old: KubeObject
         is_validated = request.verb == APPLY or bool(request.full_validation)
         new = admit_service(store, old, new, validate=is_validated and not accepted)
         warnings += service_warnings(new)
-    warnings += account_warnings(store, old, new)
     warnings += leniency_warnings(request, old, new, document)
     outcome = _store(store, slot, op, old, _with_owners(request, current or {}, new))
     if outcome.status != "ok":

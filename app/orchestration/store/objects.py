@@ -45,7 +45,7 @@ from app.orchestration.store.responses import (
     resource,
     write_result,
 )
-from app.orchestration.store.service_accounts import with_pull_secrets
+from app.orchestration.store.service_accounts import account_error, with_pull_secrets
 from app.orchestration.store.storage import admit_storage, expansion_error
 from app.orchestration.store.tables import Tables
 from app.vocabulary.base import Event
@@ -137,7 +137,9 @@ def _create_new(
 
 def _create_error(store: ObjectStore, obj: KubeObject, accepted: Acceptance | None) -> Outcome | None:
     refused = namespace_error(store, obj) or _limit_error(store, obj)
-    refused = refused or (None if accepted else pod_security_error(store, None, obj))
+    refused = refused or (
+        None if accepted else account_error(store, obj) or pod_security_error(store, None, obj)
+    )
     if refused is None and type(obj) is PriorityClass and not (accepted and accepted.confirmed):
         return priority_class_error(store, obj)
     return refused

@@ -1,7 +1,5 @@
 """The ServiceAccounts of pods.
 
-Kubernetes rejects a pod whose account is missing. Here the client gets a warning instead, because many published
-manifests and cluster dumps leave their accounts out.
 Source: kubernetes/kubernetes, plugin/pkg/admission/serviceaccount/admission.go.
 """
 
@@ -16,7 +14,9 @@ from app.orchestration.manifests.shapes import ACCOUNT_FIELDS, account_of
 from app.orchestration.objects.meta import KubeObject, key_of
 from app.orchestration.objects.pod import Pod, PodSpec, template_of
 from app.orchestration.store.default_objects import stored_or_default
-from app.orchestration.store.tables import Tables
+from app.orchestration.store.responses import forbidden
+from app.orchestration.store.tables import Tables, descends_from_import
+from app.vocabulary.replicated import Outcome
 
 Document = dict[str, Any]
 
@@ -27,17 +27,15 @@ def account_key(obj: KubeObject) -> str:
     return "" if template is None else key_of(obj.metadata.namespace, _account(template.spec))
 
 
-def account_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> list[str]:
-    """Return a warning if a write makes a pod or a workload name a ServiceAccount that does not exist."""
-    key = account_key(new)
-    if (
-        not key
-        or (old is not None and account_key(old) == key)
-        or stored_or_default(store, "ServiceAccount", key)
-    ):
-        return []
+def account_error(store: Tables, obj: KubeObject) -> Outcome | None:
+    """Reject a new pod whose ServiceAccount does not exist, unless it comes from a dump, which may lack accounts."""
+    if type(obj) is not Pod or '"serviceAccount' not in (obj.spec.extra or ""):
+        return None
+    key = account_key(obj)
+    if stored_or_default(store, "ServiceAccount", key) or descends_from_import(store, obj):
+        return None
     missing = f'serviceaccount "{key.partition("/")[2]}" not found'
-    return [f"{missing}: Kubernetes would reject pods that use it, but Synod runs them"]
+    return forbidden(obj, f"error looking up service account {key}: {missing}")
 
 
 def with_pull_secrets(store: Tables, pod: Pod) -> Pod:

@@ -18,7 +18,14 @@ from app.orchestration.objects.deployment import Deployment
 from app.orchestration.objects.disruption_budget import PodDisruptionBudget
 from app.orchestration.objects.event import Event as KubeEvent
 from app.orchestration.objects.job import Job
-from app.orchestration.objects.meta import JOB_TRACKING, KubeObject, OwnerReference, entity_fields, key_of
+from app.orchestration.objects.meta import (
+    IMPORTED_UID,
+    JOB_TRACKING,
+    KubeObject,
+    OwnerReference,
+    entity_fields,
+    key_of,
+)
 from app.orchestration.objects.namespace import Namespace
 from app.orchestration.objects.node import Lease, Node
 from app.orchestration.objects.pod import Pod
@@ -368,3 +375,13 @@ def placement_fields(attempts: tuple[Attempt, ...]) -> Fields:
         fields[str(attempt.attempt % ATTEMPTS_MAX)] = attempt.fields()
         fields["last"], fields["node"] = attempt.attempt, attempt.node
     return fields
+
+
+def descends_from_import(store: Tables, pod: Pod) -> bool:
+    """Check whether a pod, its controller or that one's controller was imported."""
+    reference = pod.controller
+    if pod.imported or reference is None:
+        return pod.imported
+    owner = store.owner(pod, reference)
+    parent = None if owner is None else owner.controller
+    return any(one is not None and one.uid.startswith(IMPORTED_UID) for one in (reference, parent))

@@ -5,9 +5,12 @@ from __future__ import annotations
 from typing import Any
 
 from app.orchestration.containers.behaviour import command_warnings
+from app.orchestration.containers.registry import BUILT_IN_IMAGES
+from app.orchestration.containers.start_problems import is_valid_image
+from app.orchestration.containers.unsimulated import unsimulated_fields
 from app.orchestration.objects.meta import KubeObject
 from app.orchestration.objects.namespace import Namespace
-from app.orchestration.objects.pod import Pod, template_of
+from app.orchestration.objects.pod import Pod, PodSpec, template_of
 from app.orchestration.objects.resize import is_resize
 from app.orchestration.objects.unstructured import KNOWN, Unstructured
 from app.orchestration.patching import STRATEGIC
@@ -32,7 +35,7 @@ RESIZE_WARNING = (
 
 
 def write_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> list[str]:
-    """Return the warnings of Pod Security, and what Synod assumes about the commands that this write adds."""
+    """Return the warnings of Pod Security, and what Synod assumes about the containers that this write adds or changes."""
     if type(new) is Namespace and type(old) is Namespace:
         return namespace_warnings(store, old, new)
     template, before = template_of(new), template_of(old)
@@ -43,7 +46,23 @@ def write_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> li
         return warnings
     in_job = new.KIND in ("Job", "CronJob")
     known = [] if before is None else command_warnings(before, in_job)
-    return warnings + [warning for warning in command_warnings(template, in_job) if warning not in known]
+    warnings += [warning for warning in command_warnings(template, in_job) if warning not in known]
+    fields = unsimulated_fields(template.spec)
+    if fields and (before is None or fields != unsimulated_fields(before.spec)):
+        warnings.append(f"these fields are stored but not simulated: {', '.join(fields)}")
+    return warnings + ([] if before is None else _image_warnings(before.spec, template.spec))
+
+
+def _image_warnings(old: PodSpec, new: PodSpec) -> list[str]:
+    """Warn about changed images, since a mistyped one rolls out like any other."""
+    known = {one.image for one in (*old.init_containers, *old.containers)}
+    images = dict.fromkeys(one.image for one in (*new.init_containers, *new.containers))
+    return [
+        f'Synod does not look up the image "{image}". To simulate that it does not exist, run'
+        f' "synod fault remove-image {image}" first'
+        for image in images
+        if image not in known and image not in BUILT_IN_IMAGES and is_valid_image(image)
+    ]
 
 
 def leniency_warnings(

@@ -68,6 +68,8 @@ spec:
       containers:
         - name: db
           image: postgres:18
+          env:
+            - {name: POSTGRES_PASSWORD, value: example}
           volumeMounts:
             - {name: data, mountPath: /var/lib/postgresql}
   volumeClaimTemplates:
