@@ -34,6 +34,7 @@ REJECTED = {
     "39-kwok-high-pod.yaml": "no PriorityClass with name high-priority was found",
     "46-kwok-podgroup.yaml": 'no matches for kind "PodGroup" in version "scheduling.x-k8s.io/v1alpha1"',
     "49-metrics-server.yaml": "spec.selector is missing",
+    "61-kueue-importer.yaml": 'serviceaccount "kueue-importer" not found',
     "74-etcd-rc.yaml": "Line 12: invalid YAML: duplicate key selector",
     "75-kueue-case.yaml": 'no matches for kind "Cohort" in version "kueue.x-k8s.io/v1beta1"',
 }
@@ -52,10 +53,11 @@ WITHOUT_CONFIG = (
     "20-https-nginx-rc.yaml",
     "21-newrelic-ds.yaml",
     "56-book-cmpod.yaml",
-    "61-kueue-importer.yaml",
-    "66-descheduler-deploy.yaml",
 )
 """Manifests that mount a ConfigMap or Secret from another file. The pods of all others run or succeed."""
+
+WITHOUT_ACCOUNT = ("32-kp-node-exporter.yaml", "66-descheduler-deploy.yaml", "67-ksm-std.yaml")
+"""Workloads whose ServiceAccount is in another file, so that their pods are rejected."""
 
 UNIMPLEMENTED = {}
 """Manifests that need an unimplemented feature. Remove an entry when implementing it; do not add any."""
@@ -122,6 +124,7 @@ def test_published_manifest_outcome(shared_dir: Path, name: str) -> None:
     result, pods, _ = applied(text, *namespaces(text))
     assert {one.did for one in result} == {"created"}, result
     assert len(result) == result[0].of
+    assert not (pods and name in WITHOUT_ACCOUNT)
     for pod in pods:
         scheduled = condition_of(pod.status.conditions, "PodScheduled")
         if name in PENDING:
