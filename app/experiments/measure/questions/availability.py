@@ -129,7 +129,8 @@ class Availability(Question):
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
         lost = values["lost"]
         region = lost[trial.seed % len(lost)] if lost else ""
-        if not trial.settle():
+        # Frequent crashes have their own warm-up.
+        if not (trial.settle() if region or values["rare"] else trial.wait_for_leader()):
             outcome = Outcome(NEVER, True, _sums("down", values["duration_us"]), cause=trial.cause())
         elif region:
             outcome = self._lose_region(trial, values, region)
