@@ -130,12 +130,12 @@ def _positions(texts: list[str]) -> tuple[dict[str, float], bool]:
         ordered = sorted(texts, key=int)
         gaps = [int(later) - int(earlier) for earlier, later in pairwise(ordered)]
         to_scale = gaps and sum(gaps) <= SPREAD_MAX * min(gaps)
-        return {text: int(text) if to_scale else place for place, text in enumerate(ordered)}, True
+        return {text: int(text) if to_scale else place for place, text in enumerate(ordered, 1)}, True
     try:
         texts, is_ordered = sorted(texts, key=lambda text: parse_range("", text, 0, NEVER)), True
     except SettingError:
         is_ordered = False
-    return {text: place for place, text in enumerate(texts)}, is_ordered
+    return {text: place for place, text in enumerate(texts, 1)}, is_ordered
 
 
 def _axis(label: str, low: float, high: float, text: Callable[[float, float], str]) -> Plain:

@@ -95,7 +95,8 @@ def _is_unused(plan: Plan, name: str) -> bool:
                 return False
         except SettingError:
             return False  # Another setting needs it.
-        changes |= requests[0] != requests[1]
+        described, other = ((replace(scenario, name="", about=""), given) for scenario, given in requests)
+        changes |= described != other
     return changes
 
 
@@ -121,7 +122,11 @@ def _values(name: str, values: object, fixed: Mapping[str, str]) -> tuple[str, .
 
 def row_setup(plan: Plan, row: int) -> Setup:
     """Return what the trials of a row simulate. Raises SettingError."""
-    setup = QUESTIONS[plan.question].prepare(*_row_request(plan, row))
+    scenario, given = _row_request(plan, row)
+    if scenario.cpu.message_us:
+        # In order of arrival, requests would queue behind a fast disk's replies, so a slower disk would lower latency.
+        scenario = replace(scenario, cpu=replace(scenario.cpu, requests_first=True))
+    setup = QUESTIONS[plan.question].prepare(scenario, given)
     return replace(setup, values=setup.values | {"first_seed": plan.first_seed})
 
 
@@ -140,9 +145,7 @@ def _row_request(plan: Plan, row: int) -> tuple[Scenario, dict[str, Any]]:
     scenario = with_settings(scenario, settings)
     if not PROTOCOLS[scenario.protocol].replicates:
         raise MeasureError("protocol", translate("measure-error-protocol", protocol=scenario.protocol))
-    # In order of arrival, requests would queue behind a fast disk's replies, and a slower disk would lower the latency.
-    cpu = replace(scenario.cpu, requests_first=True) if scenario.cpu.message_us else scenario.cpu
-    return replace(scenario, about="", cpu=cpu), given
+    return scenario, given
 
 
 def row_label(plan: Plan, row: int) -> str:

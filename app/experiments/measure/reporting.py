@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from typing import Any
 
@@ -168,4 +169,4 @@ def _conditions(group: Sequence[Row]) -> dict[str, str]:
 
 def _condition_text(name: str, value: int) -> str:
     is_long = name.endswith("_us") and value >= 3_600 * SECOND
-    return span_text(value / SECOND) if is_long else show(with_unit(name, value))
+    return re.sub(r"\.0+ ", " ", span_text(value / SECOND)) if is_long else show(with_unit(name, value))

@@ -17,7 +17,7 @@ COLUMNS = 112
 COLOURS = ("#0b7a4b", "#1f62c4", "#7a3db8", "#b45309", "#be185d", "#475569")
 DASHES = ("none", "8 4", "2 3", "8 3 2 3")
 FONT = "system-ui, sans-serif"
-TICK_COLUMNS = 110
+TICK_COLUMNS = 100
 """How many characters fit along the x axis."""
 
 
@@ -42,6 +42,18 @@ class Curve(leather.Line):  # type: ignore[misc]
                 bar = f"M{x} {low}m-5 0h10m-5 0V{high}m-5 0h10"
                 SubElement(group, "path", d=bar, stroke=self._colour, fill="none")
         return group
+
+
+class Scale(leather.Linear):  # type: ignore[misc]
+    """A scale that ends at the given values. leather's own extends to round numbers of its choice."""
+
+    def __init__(self, low: Any, high: Any) -> None:
+        super().__init__(low, high)
+        self._ends = low, high
+
+    def project(self, value: float, start: float, end: float) -> float:
+        low, high = self._ends
+        return float(start + (end - start) * (value - low) / (high - low))
 
 
 def draw(report: dict[str, Any]) -> str:
@@ -90,13 +102,13 @@ def _tick_texts(axis: dict[str, Any], is_upright: bool) -> dict[float | None, st
 
 def _chart(layout: dict[str, Any]) -> Any:
     chart, corner = leather.Chart(), []
-    for name, add_scale, add_axis in (
-        ("x", chart.add_x_scale, chart.add_x_axis),
-        ("y", chart.add_y_scale, chart.add_y_axis),
+    for name, set_scale, add_axis in (
+        ("x", chart.set_x_scale, chart.add_x_axis),
+        ("y", chart.set_y_scale, chart.add_y_axis),
     ):
         axis, texts = layout[name], _tick_texts(layout[name], name == "y")
         corner.append(_scaled(axis, axis["ticks"][0][0]))
-        add_scale(corner[-1], _scaled(axis, axis["ticks"][-1][0]))
+        set_scale(Scale(corner[-1], _scaled(axis, axis["ticks"][-1][0])))
         add_axis(list(texts), lambda value, *_, texts=texts: texts.get(value, ""), axis["label"])
     for series, (colour, dashes) in zip(
         layout["series"] or [{"name": "", "points": []}], _styles(), strict=False

@@ -14,9 +14,11 @@ from app.world.scenario import to_plain
 
 NEVER_USED = (
     "name about search instead show_election_timers disk.checksums consensus.rejoin_as_new network.authentication "
-    "clients.keys clients.key_names clients.value_max clients.cas_pct"
+    "clients.keys clients.key_names clients.value_max clients.cas_pct cpu.requests_first"
 )
-"""No trial forges a message or damages a disk, and an operation costs the same whatever its key and value."""
+"""No trial forges a message or damages a disk, and an operation costs the same whatever its key and value.
+The CPU always takes requests first.
+"""
 DELAYS = "network.within_us network.between_us network.pairs network.regions"
 KUBERNETES = "kube scheduler objects objects_at_us"
 REQUESTS = (

@@ -81,7 +81,11 @@ def _election_cost_us(trial: Trial, mttr_us: int) -> int | None:
 
 
 def _sums(name: str, span_us: int) -> dict[str, int]:
-    return {f"{name}_us": span_us, f"{name}_squares": span_us**2 // MS, f"{name}_trials": int(span_us > 0)}
+    return {
+        f"{name}_us": span_us,
+        f"{name}_squares": span_us**2 // SECOND,
+        f"{name}_trials": int(span_us > 0),
+    }
 
 
 def _mean_us(tally: Tally, name: str) -> tuple[float, tuple[float, float] | None]:
@@ -90,7 +94,7 @@ def _mean_us(tally: Tally, name: str) -> tuple[float, tuple[float, float] | None
     # Rare outages make the downtimes too skewed for Student's interval.
     if tally.totals[f"{name}_trials"] < MEAN_SAMPLES_MIN:
         return total_us / count, None if total_us else (0, 0)
-    squares = max(tally.totals[f"{name}_squares"] * MS, -(-(total_us**2) // count))
+    squares = max(tally.totals[f"{name}_squares"] * SECOND, -(-(total_us**2) // count))
     return total_us / count, mean_interval(count, total_us, squares)
 
 
