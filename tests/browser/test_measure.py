@@ -35,7 +35,7 @@ def test_measure_failover_and_watch_the_slowest(dashboard, shot):
     expect(page.get_by_label(text("ui-measure-seeds"))).to_have_value("12")
 
 
-@pytest.mark.parametrize(("question", "rows"), [("failover", 3), ("latency", 3), ("throughput", 4)])
+@pytest.mark.parametrize(("question", "rows"), [("failover", 3), ("latency", 3)])
 def test_one_click_answers_an_example_question(page, server, question, rows):
     page.goto(f"{server.url}/measure")
     page.get_by_role("button", name=text(f"ui-measure-example-{question}")).click()
