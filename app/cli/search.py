@@ -12,7 +12,7 @@ from app.cli.base import CliError, command
 from app.cli.campaign import run_campaign
 from app.cli.interrupts import Interrupts
 from app.cli.options import SEED, database_option, json_option, set_option
-from app.cli.output import counted, print_json, sentence
+from app.cli.output import counted, print_json, sentence, warn
 from app.i18n import translate
 
 SEEDS_MAX = 100_000_000
@@ -59,6 +59,8 @@ def search(
     shrink_s = shrink_seconds if shrinking else None
     with Interrupts() as interrupts:
         loaded, label = _load_with_bug(scenario, settings, bug)
+        if not exhaustive:
+            _warn_about(loaded)
         if exhaustive:
             report = _search_exhaustively(loaded, bug)
         elif seed is not None:
@@ -85,6 +87,13 @@ def _load_with_bug(scenario: str, settings: dict[str, str], bug: str) -> tuple[A
         return plant_bug(load_scenario(scenario, settings), bug), label
     except ScenarioError as error:
         raise CliError(str(error)) from None
+
+
+def _warn_about(scenario: Any) -> None:
+    from app.scenarios.design import timeout_warning
+
+    if warning := timeout_warning(scenario):
+        warn(warning)
 
 
 def _print_bugs(as_json: bool) -> None:

@@ -179,12 +179,16 @@ _PositiveSizes = tuple[Annotated[int, Meta(ge=1)], ...]
 
 
 class Variation(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
-    """The values from which each seed of a search draws. A number varies only if the scenario has its first value.
+    """The values from which each seed of a search draws. A setting varies only if the scenario has its first value.
 
     voters: the number of voters. It does not vary if the scenario sets quorum sizes.
     pre_vote: whether elections start with a pre-vote, which can mask a bug. Safety must not depend on it.
     window, batch_max, batch_us, retransmit_us, drift_ppm_max, sessions_max: values of this `consensus` setting.
     snapshot_every, keep_slots, hold_back_slots, catchup_slots, catchup_us: values of this `consensus` setting.
+    heartbeat_us, read_lease_us, queue_max, eager_notices: values of this `consensus` setting.
+    steady_heartbeat, count_ticks, periodic_quorum_check, blocking_disk: values of this `consensus` setting.
+    flexible_quorums: whether to draw two different quorum sizes that intersect, unless the scenario sets its own.
+    implicit_sessions: whether a session's first write opens it (`clients.session.implicit`).
     """
 
     voters: tuple[Annotated[int, Meta(ge=3, le=7)], ...] = ()
@@ -200,6 +204,16 @@ class Variation(Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=T
     hold_back_slots: _Sizes = ()
     catchup_slots: _PositiveSizes = ()
     catchup_us: _PositiveSizes = ()
+    heartbeat_us: _PositiveSizes = ()
+    read_lease_us: _Sizes = ()
+    queue_max: _PositiveSizes = ()
+    eager_notices: tuple[bool, ...] = ()
+    steady_heartbeat: tuple[bool, ...] = ()
+    count_ticks: tuple[bool, ...] = ()
+    periodic_quorum_check: tuple[bool, ...] = ()
+    blocking_disk: tuple[bool, ...] = ()
+    flexible_quorums: tuple[bool, ...] = ()
+    implicit_sessions: tuple[bool, ...] = ()
 
 
 class SearchSetting(Struct, frozen=True, forbid_unknown_fields=True):

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from app.experiments.search import counterexamples
-from app.experiments.search.finding import from_plain, plant_bug, to_plain
+from app.experiments.search.finding import SEARCHABLE_PROTOCOLS, from_plain, plant_bug, to_plain
 from app.experiments.search.overrides import NO_OVERRIDES, draw_overrides
 from app.scenarios import load_scenario
 from app.vocabulary.events import MessageSent
@@ -35,6 +37,45 @@ def test_seeds_draw_valid_configurations(name) -> None:
     assert {one.consensus.window for one in found} == {2, 4, 16}
     assert {len(one.switches) for one in found} == {0, 1}
     assert all(scenarios.scenario_from(scenarios.to_plain(one)) == one for one in found)
+
+
+FIXED = {
+    "election_us_min": "It is the unit of time of the faults, and the other times vary relative to it.",
+    "election_us_max": "As election_us_min.",
+    "rejoin_as_new": "Turning it off is outside the fault model.",
+}
+"""The protocol settings that no seed varies, with the reason."""
+
+
+@pytest.mark.parametrize("protocol", SEARCHABLE_PROTOCOLS)
+def test_every_protocol_setting_is_varied_or_excused(protocol: str) -> None:
+    scenario = load_scenario(f"search:{protocol}")
+    seen = [asdict(one.consensus) | asdict(one.clients.session) for one in drawn(scenario)]
+    fixed = {
+        name for name in (*asdict(scenario.consensus), "implicit") if len({one[name] for one in seen}) == 1
+    }
+    assert fixed == set(FIXED)
+
+
+def test_guide_names_the_settings_that_do_not_vary() -> None:
+    guide = (Path(__file__).parents[2] / "docs/guides/bug-search.md").read_text("utf-8")
+    assert [name for name in FIXED if f"`{name}`" not in guide] == []
+
+
+def test_quorum_sizes_fall_on_both_sides_of_a_majority() -> None:
+    sizes = [(one.consensus.quorum1, one.consensus.quorum2) for one in drawn(SEARCH)]
+    assert any(q1 < q2 for q1, q2 in sizes)
+    assert any(q1 > q2 for q1, q2 in sizes)
+
+
+def test_quorum_sizes_that_the_user_set_are_kept() -> None:
+    scenario = load_scenario("search", {"replicas": 5, "quorum1": 2, "quorum2": 4})
+    assert {(one.consensus.quorum1, one.consensus.quorum2) for one in drawn(scenario)} == {(2, 4)}
+
+
+def test_drawn_times_that_do_not_fit_a_short_election_timeout_are_dropped() -> None:
+    found = drawn(load_scenario("search", {"election_timeout": "50ms"}))
+    assert {one.consensus.read_lease_us for one in found} == {0}
 
 
 def test_settings_that_the_user_changed_are_kept() -> None:

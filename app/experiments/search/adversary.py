@@ -15,15 +15,16 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from app.consensus.commands import AddLearner, AddReplica, RemoveReplica, TransferLeadership
+from app.experiments.search.group import all_intact
 from app.experiments.search.harness import Harness, Kinds, Watch, Watcher, kinds_of
-from app.experiments.search.overrides import WITHOUT_PRE_VOTE
+from app.experiments.search.overrides import WITHOUT_PRE_VOTE, draw_quorums
 from app.experiments.search.palette import Palette
 from app.experiments.search.traps import TRAPS, Trap
 from app.faults import pairs
 from app.faults.heal import HealEverything
 from app.faults.nemesis import DEFAULT
 from app.simulation.randomness import Stream
-from app.vocabulary.base import Entry
+from app.vocabulary.base import Command, Entry
 from app.vocabulary.commands import (
     SetNetwork,
 )
@@ -46,6 +47,9 @@ TRIGGER_TAGS = (
 )
 """The tags of the events that can trigger a fault. Repeating a tag increases its weight."""
 WATCHES_MAX = 3
+LEARNER_PPM = 200_000
+FALSE_QUORUM_PPM = 80_000
+"""The additional share of seeds for a trap that has to cover every role in every read mode."""
 
 
 class Adversary:
@@ -69,12 +73,27 @@ class Adversary:
             names = ["challenger", *names[:1]]
         elif scenario.consensus.reads != "log" and rng.chance_ppm(300_000):
             names = ["old_leader", *names[:1]]
+        if rng.chance_ppm(FALSE_QUORUM_PPM):
+            names = ["false_quorum", *names[:1]]
         self._strategies = [strategies[name] for name in names]
         sample = rng.shuffle(DEFAULT)[: rng.uniform_int(1, 6)]
         self._faults = Palette(harness, tuple(sample), rng, self.draw_duration_us)
         # A trap needs time to finish before the next fault disturbs it.
         self._gap_us = self._election_us * rng.pick((2, 4, 6) if names[0] in TRAPS else (1, 2, 4)) // 4
+        if rng.chance_ppm(LEARNER_PPM):
+            self._start_with_learner()
         self._schedule_next()
+
+    def _start_with_learner(self) -> None:
+        """Make a spare a learner as soon as there is a leader, so that every strategy can meet one."""
+        scenario = self._harness.world.scenario
+        spares = [node for node in self._storage if node not in scenario.members()]
+        if not spares:
+            return
+        self._watch(
+            lambda entries: any(self._harness.submit(AddLearner(node)) for node in spares),
+            kinds_of(["leader-ready"]),
+        )
 
     def _strategies_by_name(self, scenario: Scenario) -> dict[str, Callable[[], None]]:
         traps = {name: trap(self._harness, scenario, self._rng) for name, trap in TRAPS.items()}
@@ -117,7 +136,18 @@ class Adversary:
         return self._harness.leader() or self._rng.pick(self._storage)
 
     def _victim(self) -> NodeId:
-        return self._leader() if self._rng.chance_ppm(500_000) else self._rng.pick(self._storage)
+        """Return the leader, a learner, a joining node, a removed member or any replica."""
+        if self._rng.chance_ppm(500_000):
+            return self._leader()
+        return self._rng.pick(self._some_non_voters() or self._storage)
+
+    def _some_non_voters(self) -> list[NodeId]:
+        """Return the non-voters of one role, or half of the time none."""
+        roles = self._harness.group.non_voters
+        if not roles or self._rng.chance_ppm(500_000):
+            return []
+        role = self._rng.pick(sorted(set(roles.values())))
+        return [node for node in roles if roles[node] == role]
 
     # Strategies
 
@@ -139,11 +169,12 @@ class Adversary:
         self._partition(tuple(nodes[:split_at]), tuple(nodes[split_at:]))
 
     def _isolate(self, node: NodeId = "") -> None:
-        """Partition off one replica, possibly with one other replica and one client."""
+        """Partition off one replica, possibly with one other replica, some non-voters and one client."""
         node = node or self._victim()
         others = self._rng.shuffle([other for other in self._storage if other != node])
         clients = self._rng.shuffle(self._clients)
         companions = others[: self._rng.pick((0, 0, 1))]
+        companions += [other for other in self._some_non_voters() if other not in (node, *companions)]
         minority = (node, *companions, *clients[: self._rng.uniform_int(0, 1)])
         self._partition(
             minority, tuple(name for name in self._storage + self._clients if name not in minority)
@@ -247,13 +278,18 @@ class Adversary:
             change = self._rng.pick((AddReplica, RemoveReplica, RemoveReplica, TransferLeadership))
             if change is AddReplica and len(self._harness.steps) % 3 == 0:
                 self._harness.submit(AddLearner(node))
-            elif change is not RemoveReplica or self._may_remove():
+            elif change is not TransferLeadership and self._harness.group.is_flexible:
+                self._resize(change, node)
+            elif change is not RemoveReplica or self._harness.may_remove():
                 self._harness.submit(change(node))
         if self._rng.chance_ppm(400_000):
             self._fault_on_event(("vote-cast", "configuration-chosen", "configuration-in-force"))
 
-    def _may_remove(self) -> bool:
-        return self._harness.group.may_remove(self._harness.fault_context, self._harness.steps)
+    def _resize(self, change: Callable[..., Command], node: NodeId) -> None:
+        """Add or remove a replica together with new quorum sizes, since the old ones may no longer be valid."""
+        size = len(self._harness.group.configurations[-1].members) + (1 if change is AddReplica else -1)
+        if size > 0 and all_intact(self._harness.fault_context):
+            self._harness.submit(change(node, *draw_quorums(size, self._rng)))
 
     def _wipe_twice(self, _: NodeId = "") -> None:
         """Wipe a replica and hold back its request to rejoin.
@@ -292,7 +328,7 @@ class Adversary:
 
     def _remove_and_re_add(self, node: NodeId) -> None:
         """Remove a replica from the group and add it again later."""
-        if self._may_remove():
+        if self._harness.may_remove():
             self._harness.submit(RemoveReplica(node))
         self._harness.submit_after(self.draw_duration_us(), AddReplica(node))
 

@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from app.consensus.commands import RemoveReplica
+from app.consensus.commands import AddReplica, RemoveReplica
 from app.faults.base import FaultContext, of_role
 from app.faults.memory import is_intact
 from app.simulation.machine import UP
@@ -22,26 +22,35 @@ from app.world.runner import Timed
 
 MIN_GROUP_SIZE = 3
 """The smallest group in which one member may lose its disk while the others still form a quorum."""
+_ROLE_AFTER = {"learn": "learner", "add": "joining", "remove": "removed"}
 
 
 class Group:
     """Follows the configurations in the log.
 
+    is_flexible: the quorum sizes are set explicitly, so they do not follow the size of the group.
     configurations: the events of the configurations that may govern an open slot, in order. Each has number, members,
     incarnations, q1 and q2.
     proposed: the event of the latest proposed configuration, which may still be chosen.
     has_removed: whether the removal of a member was ever proposed.
+    non_voters: node -> "learner", "joining" or "removed". Spares that were never invited are not included.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, is_flexible: bool) -> None:
+        self.is_flexible = is_flexible
         self.configurations: list[Any] = []
         self.proposed: list[Any] = []
         self.has_removed = False
+        self.non_voters: dict[NodeId, str] = {}
         self.handlers: dict[str, Callable[[int, Any], None]] = {
+            "replica-invited": self._on_invited,
             "configuration-proposed": self._on_proposed,
             "configuration-chosen": self._on_chosen,
             "configuration-in-force": self._on_in_force,
         }
+
+    def _on_invited(self, at_us: int, event: Any) -> None:
+        self.non_voters[event.guest] = "joining"
 
     def _on_proposed(self, at_us: int, event: Any) -> None:
         self.proposed = [event]
@@ -49,12 +58,17 @@ class Group:
 
     def _on_chosen(self, at_us: int, event: Any) -> None:
         self.configurations.append(event)
+        if event.change in _ROLE_AFTER:
+            self.non_voters[event.member] = _ROLE_AFTER[event.change]
 
     def _on_in_force(self, at_us: int, event: Any) -> None:
         self.configurations = [
             event,
             *(config for config in self.configurations if config.number > event.number),
         ]
+        for node in self.configurations[-1].members:
+            if node in event.members:
+                self.non_voters.pop(node, None)
 
     # Limits on the adversary
 
@@ -70,15 +84,16 @@ class Group:
             )
             if remaining < max(config.q1, config.q2):
                 return False
+        if self.is_flexible and any(isinstance(step.command, AddReplica | RemoveReplica) for step in steps):
+            return False  # The change may still be in flight, and its quorums may need every member.
         if self._pending_removals(steps) and self._size_after_removals(steps) < MIN_GROUP_SIZE:
             return False
         return not _removals(steps) or self._all_persisted_latest(context, node)
 
     def may_remove(self, context: FaultContext, steps: list[Timed]) -> bool:
         """Check whether a member may be removed. While any disk is lost, the group must keep `MIN_GROUP_SIZE` members."""
-        return (
-            all(is_intact(context, node) for node in of_role(context, "storage"))
-            or self._size_after_removals(steps) > MIN_GROUP_SIZE
+        return all_intact(context) or (
+            not self.is_flexible and self._size_after_removals(steps) > MIN_GROUP_SIZE
         )
 
     def _pending_removals(self, steps: list[Timed]) -> list[NodeId]:
@@ -130,6 +145,11 @@ class Group:
                 if membership.incarnation < incarnation:
                     found.append((node, incarnation))
         return found
+
+
+def all_intact(context: FaultContext) -> bool:
+    """Check whether every replica has its disk."""
+    return all(is_intact(context, node) for node in of_role(context, "storage"))
 
 
 def _removals(steps: list[Timed]) -> list[NodeId]:

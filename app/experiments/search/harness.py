@@ -124,6 +124,10 @@ class Harness(Runner):
             and self.group.may_lose_disk(context, self.steps, node)
         )
 
+    def may_remove(self) -> bool:
+        """Check whether the fault model allows removing a member."""
+        return self.group.may_remove(self.fault_context, self.steps)
+
     def running_replicas(self) -> list[NodeId]:
         machines = self.fault_context.machines
         return [node for node in self._replicas if machines[node].state == UP]

@@ -13,7 +13,7 @@ from app.consensus.reads import LOG
 from app.consensus.session import SessionSettings
 from app.protocols import PROTOCOLS
 from app.scenarios import load_shipped
-from app.simulation.randomness import stream
+from app.simulation.randomness import Stream, stream
 from app.world.scenario import Scenario, SearchSetting, Variation
 from app.world.variants import with_size
 
@@ -33,7 +33,7 @@ class Overrides(Struct, frozen=True, omit_defaults=True):
 
     reads: str = ""
     session: SessionSettings | None = None
-    consensus: dict[str, int] = {}
+    consensus: dict[str, int | bool] = {}
     voters: int = 0
     spares: int = 0
     variant: str = ""
@@ -66,7 +66,8 @@ def draw_overrides(scenario: Scenario, seed: int) -> Overrides:
     modes = [mode for mode, weight in sorted(search.reads.items()) for _ in range(weight)]
     reads = stream(seed, "search:reads").pick(modes) if modes and scenario.consensus.reads == LOG else LOG
     drawn = _draw_variation(scenario, search.vary or Variation(), seed)
-    return replace(drawn, reads="" if reads == LOG else reads, session=search.session)
+    drawn = replace(drawn, reads="" if reads == LOG else reads, session=search.session)
+    return _draw_options(scenario, search.vary or Variation(), drawn, stream(seed, "search:options"))
 
 
 def _draw_variation(scenario: Scenario, vary: Variation, seed: int) -> Overrides:
@@ -83,12 +84,47 @@ def _draw_variation(scenario: Scenario, vary: Variation, seed: int) -> Overrides
     return Overrides(consensus=changes, voters=voters, spares=spares, variant=variant)
 
 
+def _draw_options(scenario: Scenario, vary: Variation, drawn: Overrides, rng: Stream) -> Overrides:
+    """Add the settings that are not a plain choice from a list."""
+    changes, session = dict(drawn.consensus), drawn.session
+    can_be_flexible = hasattr(scenario.consensus, "quorum1") and not has_quorum_sizes(scenario)
+    if rng.pick(vary.flexible_quorums or (False,)) and can_be_flexible:
+        changes["quorum1"], changes["quorum2"] = draw_quorums(drawn.voters or len(scenario.members()), rng)
+    if rng.pick(vary.implicit_sessions or (False,)):
+        session = replace(session or scenario.clients.session, implicit=True)
+    if drawn.variant and rng.chance_ppm(300_000):
+        # The variant still sends pre-vote requests, whereas the setting skips them.
+        changes["pre_vote"] = False
+    drawn = replace(drawn, consensus=changes, session=session)
+    try:
+        replace(scenario.consensus, **changes)
+    except ValueError:
+        # The user's election timeout is too short for the drawn times.
+        kept = {
+            name: value for name, value in changes.items() if name not in ("heartbeat_us", "read_lease_us")
+        }
+        return replace(drawn, consensus=kept)
+    return drawn
+
+
+def has_quorum_sizes(scenario: Scenario) -> bool:
+    """Return whether the scenario sets a quorum size instead of using majorities."""
+    return bool(getattr(scenario.consensus, "quorum1", 0) or getattr(scenario.consensus, "quorum2", 0))
+
+
+def draw_quorums(members: int, rng: Stream) -> tuple[int, int]:
+    """Draw phase-1 and phase-2 quorum sizes that differ, if they can, and share exactly one member."""
+    sizes = [(q1, members + 1 - q1) for q1 in range(1, members + 1) if 2 * q1 != members + 1]
+    return rng.pick(sizes or [(1, 1)])
+
+
 def _variable_settings(scenario: Scenario) -> dict[str, tuple[str, int]]:
-    """Return the protocol's name and the scenario's value for each number in `Variation` that applies."""
+    """Return the protocol's name and the scenario's value for each setting in `Variation` that applies."""
     settings, shared_names = asdict(scenario.consensus), PROTOCOLS[scenario.protocol].also_called
-    if not (settings.get("quorum1") or settings.get("quorum2")):
+    settings.pop("pre_vote", None)
+    if not has_quorum_sizes(scenario):
         settings["voters"] = len(scenario.members())
-    named = {shared_names.get(name, name): (name, value) for name, value in settings.items()}
+    named = {shared_names.get(name, name): (name, value or 0) for name, value in settings.items()}
     return {name: named[name] for name in Variation.__struct_fields__ if name in named}
 
 
@@ -99,10 +135,11 @@ def default_search(scenario: Scenario) -> SearchSetting:
     assert search.vary is not None, "see search.yaml"
     # Times depend on the scenario's network, and kubelets need their sessions.
     values = {
-        name: (value, *getattr(search.vary, name)[1:])
+        name: (type(getattr(search.vary, name)[0])(value), *getattr(search.vary, name)[1:])
         for name, (_, value) in _variable_settings(scenario).items()
         if not name.endswith("_us")
         and not (name == "sessions_max" and scenario.of_role("compute"))
         and not (name == "voters" and value not in search.vary.voters)
     }
-    return SearchSetting(None, search.reads, replace(Variation(pre_vote=search.vary.pre_vote), **values))
+    vary = Variation(pre_vote=search.vary.pre_vote, flexible_quorums=search.vary.flexible_quorums)
+    return SearchSetting(None, search.reads, replace(vary, **values))

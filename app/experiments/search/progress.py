@@ -11,7 +11,8 @@ from typing import Any
 
 from app.checking.verdict import INVALID, Verdict
 from app.experiments.search.group import Group
-from app.experiments.search.overrides import WITHOUT_PRE_VOTE
+from app.experiments.search.overrides import WITHOUT_PRE_VOTE, has_quorum_sizes
+from app.experiments.search.slowness import excuse
 from app.faults.base import FaultContext
 from app.vocabulary.base import Entry, Event
 from app.world.registry import EVENTS
@@ -47,6 +48,7 @@ class Progress:
 
     def __init__(self, scenario: Scenario, context: FaultContext) -> None:
         now_us = context.now_us
+        self._scenario = scenario
         self._network = context.network
         self.timeout_us = TIMEOUT_ELECTIONS * scenario.consensus.election_us_max
         self.fault_free_since_us: int | None = now_us
@@ -62,7 +64,7 @@ class Progress:
             _WITHOUT_PRE_VOTE.isdisjoint(scenario.switches)
             and getattr(scenario.consensus, "pre_vote", None) is not False
         )
-        self.group = Group()
+        self.group = Group(has_quorum_sizes(scenario))
         handlers: dict[str, Callable[[int, Any], None]] = {
             "value-chosen": self._on_chosen,
             "operation-invoked": self._on_invoked,
@@ -103,14 +105,14 @@ class Progress:
         )
 
     def verdicts(self, now_us: int, context: FaultContext) -> list[Verdict]:
-        """Return the liveness violations at the end of a run."""
+        """Return the liveness verdicts at the end of a run."""
         if self.group.has_removed and not self._has_pre_vote:
             # Removed servers can depose every leader. (Ongaro's dissertation, 4.2.3)
             return self._displaced_member_verdicts(context)
+        late = [*self._stuck_verdicts(now_us), *self._lag_verdicts(now_us, context)]
         return [
             *self._displaced_member_verdicts(context),
-            *self._stuck_verdicts(now_us),
-            *self._lag_verdicts(now_us, context),
+            *(excuse(verdict, self._scenario, context) for verdict in late),
         ]
 
     def lagging(self, context: FaultContext) -> dict[str, int]:

@@ -16,6 +16,7 @@ from app.experiments.search.harness import Harness
 from app.experiments.search.overrides import draw_overrides
 from app.experiments.search.progress import TIMEOUT_ELECTIONS
 from app.experiments.search.workload import Workload
+from app.scenarios.design import longest_round_trip_us
 from app.simulation.randomness import stream
 from app.vocabulary.commands import PutKey
 from app.world.runner import Timed
@@ -35,7 +36,7 @@ class Outcome(Struct, frozen=True):
     violated_us: the shortest run length that includes the violation; `until_us` if there is none.
     longest_us: the longest time without a decision.
     coverage: see `Harness.coverage`.
-    unknown: see `Harness.unknown`.
+    unknown: see `Harness.unknown`. A design that is too slow comes first, since it explains the others.
     """
 
     seed: int
@@ -79,7 +80,8 @@ def _run_trial(harness: Harness, seed: int) -> Outcome:
     election_us = scenario.consensus.election_us_max
     clients = scenario.of_role("client")
     workload_rng, rare_rng = stream(seed, "search:workload"), stream(seed, "search:workload:rarely")
-    Workload(harness, clients, scenario.consensus.election_us_min, workload_rng, rare_rng)
+    round_trip_us = longest_round_trip_us(scenario)
+    Workload(harness, clients, scenario.consensus.election_us_min, workload_rng, rare_rng, round_trip_us)
     adversary = Adversary(harness, scenario, stream(seed, "search:adversary"), turn=seed)
     harness.run(FAULT_PHASE_ELECTIONS * election_us)
     if not harness.stopped:
@@ -133,7 +135,7 @@ def _finish(harness: Harness, seed: int) -> Outcome:
         progress.decided,
         progress.longest_stall_us(harness.now_us),
         dict(harness.coverage),
-        tuple(harness.unknown),
+        tuple(sorted(harness.unknown, key=lambda verdict: verdict.check != "progress")),
     )
     harness.close()
     return outcome

@@ -10,12 +10,15 @@ from app.vocabulary.ids import NodeId
 
 GAPS = (2, 4, 8, 16)
 """The mean interval between operations, in quarters of the minimum election timeout. Each seed picks one."""
+GAP_ROUND_TRIPS = 12
+"""The shortest mean interval, in round trips. Requests that overlap have too many possible orderings to check."""
 
 
 class Workload:
     """Operations on up to three keys from every client. One seed in three also uses multi-key operations.
 
     rare_rng: the random stream for operations other than get, put and compare-and-set; None disables them.
+    round_trip_us: the round-trip time by which operations are paced.
 
     Every written value is unique, and a compare expects an earlier value, so lost or duplicated writes are
     detectable.
@@ -28,6 +31,7 @@ class Workload:
         election_us: int,
         rng: Stream,
         rare_rng: Stream | None = None,
+        round_trip_us: int = 0,
     ) -> None:
         self._harness, self._rng, self._rare_rng = harness, rng, rare_rng
         self._replicas = harness.world.scenario.of_role("storage")
@@ -35,7 +39,9 @@ class Workload:
         self._get_pct = rng.pick((10, 30, 60))
         self._cas_pct = rng.pick((0, 10, 30))
         self._rare_pct = 0 if rare_rng is None else rare_rng.pick((0, 0, 30))
-        self._gap_us = max(1, election_us * rng.pick(GAPS) // 4)
+        self._gap_us = max(1, election_us * rng.pick(GAPS) // 4, GAP_ROUND_TRIPS * round_trip_us)
+        # A range read makes the checker consider its keys together, so it avoids those of the scenario's own load.
+        self._range_end = f"k{self._keys}" if harness.world.scenario.clients.per_1000_s else ""
         self._written: dict[str, str] = {}
         self._count = 0
         for client in clients:
@@ -77,7 +83,7 @@ class Workload:
         if kind is GetKey:
             return GetKey(client, key, rng.pick(self._replicas))
         if kind is ReadRange:
-            return ReadRange(client)
+            return ReadRange(client, "", self._range_end)
         before = self._written.get(key, "")
         if kind is DeleteKey:
             self._written[key] = ""

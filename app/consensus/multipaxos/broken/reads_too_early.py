@@ -34,6 +34,8 @@ SWITCH = PlantedBug(
     caught_by=(
         "linearizability",
         "reads",
+        "one-leader",
+        "progress",
     ),
     plants={"replica": EarlyReadReplica},
 )

@@ -10,6 +10,7 @@ from app.experiments.search.traps.base import Trap
 from app.experiments.search.traps.challenger import Challenger
 from app.experiments.search.traps.competing_changes import CompetingChanges
 from app.experiments.search.traps.early_read import EarlyRead
+from app.experiments.search.traps.false_quorum import FalseQuorum
 from app.experiments.search.traps.lagging_replica import LaggingReplica
 from app.experiments.search.traps.late_answers import LateAnswers
 from app.experiments.search.traps.late_proposal import LateProposal
@@ -21,6 +22,7 @@ from app.experiments.search.traps.returning_leader import ReturningLeader
 from app.experiments.search.traps.rival_candidates import RivalCandidates
 from app.experiments.search.traps.stale_messages import StaleMessages
 from app.experiments.search.traps.succession import Succession
+from app.experiments.search.traps.tied_candidates import TiedCandidates
 from app.simulation.randomness import Stream
 from app.world.scenario import Scenario
 
@@ -42,4 +44,6 @@ TRAPS: dict[str, Callable[[Harness, Scenario, Stream], Trap]] = {
     "challenger": Challenger,
     "lagging_replica": LaggingReplica,
     "bare_quorum": BareQuorum,
+    "tied_candidates": TiedCandidates,
+    "false_quorum": FalseQuorum,
 }

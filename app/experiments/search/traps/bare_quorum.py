@@ -10,13 +10,13 @@ from app.vocabulary.ids import NodeId
 
 
 class BareQuorum(Trap):
-    """Commit with the smallest majority, restart or wipe one of its members, and move that member to the minority."""
+    """Commit with the smallest quorum, restart or wipe one of its members, and move that member to the minority."""
 
     def start(self, leader: NodeId) -> None:
         followers = self.followers(leader)
         if len(followers) < 2:
             return
-        shared, *rest = followers[: (len(followers) + 1) // 2]
+        shared, *rest = followers[: max(1, self.harness.group.configurations[-1].q2 - 1)]
         majority = self.partition((leader, shared, *rest), self.others(leader, shared, *rest))
         if not self.harness.inject(majority, 2 * self.election_us):
             return

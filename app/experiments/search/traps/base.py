@@ -131,6 +131,11 @@ class Trap(ABC):
         return self.harness.inject(pairs.kill(node), lambda: self.rng.uniform_int(1, longest_us))
 
     def partition(self, left: Sequence[NodeId], right: Sequence[NodeId]) -> FaultPair:
+        """Return a partition. Half of the time all non-voters are on the left, which is usually the minority."""
+        roles = self.harness.group.non_voters
+        moved = [node for node in right if node in roles]
+        if 0 < len(moved) < len(right) and self.rng.chance_ppm(500_000):
+            left, right = (*left, *moved), [node for node in right if node not in moved]
         return pairs.partition(self.harness.fault_context, left, right)
 
     def value(self) -> str:

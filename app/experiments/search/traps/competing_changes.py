@@ -18,23 +18,24 @@ class CompetingChanges(Trap):
     old leader. Each half is then a majority of one of the two configurations."""
 
     def start(self, leader: NodeId) -> None:
+        def isolate_soon(event: Any) -> None:
+            # A successor changes nothing until it knows that the previous change is committed.
+            self.harness.schedule(self.election_us // 2, lambda: self._isolate(leader))
+
         members = self._members()
         spares = self.others(*members)
         if len(members) % 2 == 0:
             self._isolate(leader)
         elif spares and self.harness.submit(AddReplica(spares[0])):
             # Only an even-sized group has two changes with disjoint majorities.
-            self.when(("configuration-in-force",), lambda event: self._isolate(leader), lambda event: True)
+            self.when(("configuration-in-force",), isolate_soon, lambda event: True)
 
     def _members(self) -> tuple[NodeId, ...]:
         members: tuple[NodeId, ...] = self.harness.group.configurations[-1].members
         return members
 
     def _remove(self, node: NodeId) -> bool:
-        harness = self.harness
-        return harness.group.may_remove(harness.fault_context, harness.steps) and harness.submit(
-            RemoveReplica(node)
-        )
+        return self.harness.may_remove() and self.harness.submit(RemoveReplica(node))
 
     def _isolate(self, leader: NodeId) -> None:
         followers = [node for node in self.others(leader) if node in self._members()]

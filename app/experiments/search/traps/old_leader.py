@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
+from app.consensus.commands import TimeOutNode
 from app.consensus.reads import LEASE, READ_INDEX
 from app.experiments.search.traps.base import Trap
 from app.faults import pairs
@@ -91,6 +92,10 @@ class OldLeader(Trap):
     def _cut(self, leader: NodeId, others: list[NodeId]) -> None:
         for node in others:
             self.harness.inject(pairs.cut_link(leader, node, False), ISOLATION_ELECTIONS * self.election_us)
+        # A successor that campaigns as soon as it may leaves the least room for a lease that lasts too long.
+        voters = [node for node in others if node in self.harness.group.configurations[-1].members]
+        for node in voters[:1]:
+            self.harness.submit_after(self.election_us, TimeOutNode(node))
         self._read_and_write()
 
     def _isolate(self, leader: NodeId, others: list[NodeId]) -> None:

@@ -1,4 +1,6 @@
 verdict-nothing-answered = No request was answered for { $ms } ms, although all machines are up and connected
+verdict-design-too-slow = Progress stopped, but the design may just be too slow: { $timeout } allows { $allowed_us } for work that takes about { $needed_us }. Raise it, or lower { $setting }
+verdict-design-overloaded = Progress stopped, but the design may just be too slow: the CPU of { $node } cannot keep up at { $cost_us } per message. Lower message_cost
 verdict-replica-behind = { $node } has not caught up { $ms } ms after the last fault ended: its log is applied up to { $applied } instead of { $slot }
 verdict-seat-given-away = { $node } is healthy, but its membership was given to incarnation { $incarnation }, which does not exist
 verdict-handler-failed = A handler raised an exception: { $problem }
