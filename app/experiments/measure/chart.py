@@ -53,7 +53,7 @@ def chart(result: Result) -> Plain:
 
 
 def _show_censored(axis: Plain, points: list[Plain]) -> None:
-    """Put the regions whose loss stopped the cluster on a line of their own, above the others."""
+    """Put the regions whose loss stopped the cluster at an extra tick above the others."""
     top = axis["ticks"][-1][0] + axis["ticks"][1][0]
     if censored := [point for point in points if point["y"] is None]:
         axis["ticks"].append([top, translate("measure-no-recovery")])

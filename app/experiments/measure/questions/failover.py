@@ -91,7 +91,7 @@ class Failover(Question):
 
 
 def _crash_leader(trial: Trial, limit_us: int) -> Outcome:
-    """Crash the leader for good, and measure the time until there is another."""
+    """Crash the leader without a restart, and measure the time until there is another."""
     trial.from_us = trial.now_us
     trial.runner.submit(pairs.kill(trial.leader).fault)
     # Waiting cannot help if the survivors are too few. Two timeouts show their attempts.
