@@ -52,6 +52,8 @@ class TiedCandidates(Trap):
 
         def elect_third(silenced: pairs.FaultPair) -> None:
             self.harness.submit(silenced.repair)
+            if self.rng.chance_ppm(350_000):
+                return  # The loser, with its own vote, follows the winner instead.
             self.inject_briefly(pairs.kill(higher))
             self.kill_for_up_to(lower, RESTART_US)
             third = self.rng.pick((lower, lower, *self.followers(higher)[:1]))
