@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import shutil
 import signal
 import sys
 from collections import Counter
@@ -67,7 +68,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.differential", description=__doc__)
     parser.add_argument("--drains", type=int, default=200, help="number of clusters to drain")
     parser.add_argument("--zones", type=int, default=80, help="number of clusters that lose a zone")
-    parser.add_argument("--failovers", type=int, default=250, help="leaders to kill in each etcd cluster")
+    parser.add_argument("--failovers", type=int, default=96, help="leaders to kill in each etcd cluster")
     parser.add_argument("--etcd", action="store_true", help="compare only with etcd, without Kubernetes")
     parser.add_argument("--seed", type=int, default=1, help="seed of the first cluster")
     parser.add_argument("--record", action="store_true", help="replace the cases that the test suite checks")
@@ -79,7 +80,8 @@ def main() -> int:
         parser.error("--failovers must be at least 2")
     comparisons = (compare_etcd,) if options.etcd else (compare_drains,) if options.replay else COMPARISONS
     missing = [name for name in missing_programs() if name == "etcd" or not options.etcd]
-    if missing and comparisons != (compare_drains,):
+    missing += ["strace"] if compare_etcd in comparisons and not shutil.which("strace") else []
+    if missing and not options.replay:
         parser.error(f"not on PATH: {', '.join(missing)}. See tests/differential/README.md.")
     # Unwind on SIGTERM as on Ctrl-C, so that the control plane is stopped.
     signal.signal(signal.SIGTERM, signal.default_int_handler)

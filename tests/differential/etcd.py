@@ -1,10 +1,11 @@
-"""Compare the `etcd` scenario with real etcd: failover, and the latency of writes between regions."""
+"""Compare the `etcd` scenario with real etcd: failover, write latency, and elections under load."""
 
 from __future__ import annotations
 
 import argparse
 from collections.abc import Iterator
-from statistics import median, quantiles
+from math import sqrt
+from statistics import mean, median, quantiles, stdev
 from typing import Any, NamedTuple
 
 from app import ROOT
@@ -19,22 +20,27 @@ from app.world.runner import Runner
 from app.world.scenario import Scenario
 from app.world.world import World
 from tests.differential import etcd_samples
-from tests.differential.etcd_cluster import SETTLE_S, Design
-from tests.differential.etcd_samples import DESIGNS, WRITES, Samples
+from tests.differential.etcd_cluster import SETTLE_S, WRITE_GAP_MS, Design
+from tests.differential.etcd_samples import DESIGNS, RUNS, WRITES, Run, Samples
 
 LAST_RUN = ROOT / ".build" / "differential" / "etcd.json"
-TOLERANCE = 0.1
-SEEDS = 1_000
+SIMULATED_RUNS = 32
+T_QUANTILE = 5.41
+"""Student's t for `RUNS` - 1 degrees of freedom, which chance exceeds in one comparison of 1,000."""
+OVERHEAD_MS_MAX = 25
+P90_TRIALS_MIN = 10
+SYNC_QUANTILES = 200
 
 
 class Figure(NamedTuple):
     name: str
-    real_ms: float
-    simulated_ms: float
+    real: float
+    simulated: float
+    tolerance: float
 
     @property
-    def error(self) -> float:
-        return self.simulated_ms / self.real_ms - 1
+    def agrees(self) -> bool:
+        return abs(self.simulated - self.real) <= self.tolerance
 
 
 def scenario_for(design: Design) -> Scenario:
@@ -50,6 +56,9 @@ def scenario_for(design: Design) -> Scenario:
     if design.round_trip_ms:
         round_trips = {pair: f"{ms}ms" for pair, ms in design.round_trip_ms.items()}
         settings |= {"regions": regions, "round_trip": round_trips}
+    if design.sync_ms:
+        slow = SYNC_QUANTILES // design.slow_every
+        settings["disk.fsync_us"] = [MS] * (SYNC_QUANTILES - slow) + [(1 + design.sync_ms) * MS] * slow
     return with_settings(load_scenario("etcd"), settings)
 
 
@@ -63,11 +72,15 @@ def failover_ms(scenario: Scenario, seed: int) -> float:
     return (runner.now_us - killed_us) / MS
 
 
-def write_ms(scenario: Scenario, leader_region: str, client_region: str) -> list[float]:
-    """Simulate consecutive writes. The first, which has to find the leader, is left out."""
+def write_ms(scenario: Scenario, seed: int, leader_region: str, client_region: str) -> list[float]:
+    """Simulate consecutive writes without retries. The first, which has to find the leader, is left out."""
+    scenario = with_settings(scenario, {"clients.session.retry_us": scenario.clients.session.timeout_us})
     nodes = {(machine.role, machine.zone): machine.node for machine in reversed(scenario.machines)}
-    runner, leader = _with_leader(scenario, 1)
-    if leader != nodes["storage", leader_region]:
+    runner, leader = _with_leader(scenario, seed)
+    zones = {machine.node: machine.zone for machine in scenario.machines}
+    if not scenario.network.regions:
+        nodes["client", client_region] = "w1"
+    elif zones[leader] != leader_region:
         runner.submit(TransferLeadership(nodes["storage", leader_region]))
         assert _wait_for(runner, LeaderReady).node == nodes["storage", leader_region]
     latencies = []
@@ -91,32 +104,76 @@ def _wait_for(runner: Runner, kind: type[Any]) -> Any:
     return entry.event
 
 
-def failover_figures(design: Design, real: Samples, seeds: int) -> Iterator[Figure]:
-    scenario = scenario_for(design)
-    both = real.failover_ms, [failover_ms(scenario, seed) for seed in range(seeds)]
-    yield Figure("failover, median", *(median(times) for times in both))
-    if design.stable_p90:
-        yield Figure("failover, p90", *(quantiles(times, n=10)[-1] for times in both))
+def elections_under_load(scenario: Scenario, seed: int, watch_s: int) -> int:
+    """Simulate the procedure of `EtcdCluster.elections_under_load`."""
+    runner, _ = _with_leader(scenario, seed)
+    until_us, elections = runner.now_us + watch_s * SECOND, 0
+    for after_us in range(0, watch_s * SECOND, WRITE_GAP_MS * MS):
+        runner.submit_after(after_us, PutKey("w1", "k", "v"))
+    while runner.run_until(LeaderElected, until_us):
+        elections += 1
+    return elections
 
 
-def write_figures(design: Design, real: Samples) -> Iterator[Figure]:
-    scenario = scenario_for(design)
-    for leader, clients in real.write_ms.items():
-        for client, times in clients.items():
-            simulated = write_ms(scenario, leader, client)
-            yield Figure(f"write from {client}, leader in {leader}", median(times), median(simulated))
+def simulate_run(design: Design, scenario: Scenario, like: Run, number: int) -> Run:
+    """Simulate a run with as many measurements as a real one."""
+    count = len(like.failover_ms)
+    return Run(
+        [failover_ms(scenario, number * count + trial) for trial in range(count)],
+        {
+            leader: {client: median(write_ms(scenario, number, leader, client)) for client in clients}
+            for leader, clients in like.write_ms.items()
+        },
+        elections_under_load(scenario, number, design.watch_s) if design.watch_s else 0,
+    )
+
+
+def summarise(design: Design, run: Run) -> dict[str, float]:
+    """Return the figures of one run, by name."""
+    values = {"failover, median (ms)": median(run.failover_ms)} if run.failover_ms else {}
+    if len(run.failover_ms) >= P90_TRIALS_MIN:
+        values["failover, p90 (ms)"] = quantiles(run.failover_ms, n=10, method="inclusive")[-1]
+    for leader, clients in run.write_ms.items():
+        values |= {f"write from {client}, leader in {leader} (ms)": ms for client, ms in clients.items()}
+    if design.watch_s:
+        values["elections per minute under load"] = run.elections * 60 / design.watch_s
+    return values
+
+
+def figures(name: str, real: Samples, runs: int, scenario: Scenario | None = None) -> Iterator[Figure]:
+    """Compare each figure's mean over etcd's runs with its mean over `runs` simulated ones."""
+    design, like = DESIGNS[name], real.runs[name][0]
+    scenario = scenario or scenario_for(design)
+    measured = [summarise(design, run) for run in real.runs[name]]
+    simulated = [summarise(design, simulate_run(design, scenario, like, number)) for number in range(runs)]
+    for figure in measured[0]:
+        values = [run[figure] for run in measured]
+        # If the two systems agree, they have the same spread. Synod's own is not used, so it cannot widen the tolerance.
+        tolerance = T_QUANTILE * stdev(values) * sqrt(1 / len(values) + 1 / runs)
+        tolerance += real.overhead_ms if figure.endswith("(ms)") else 0
+        yield Figure(figure, mean(values), mean(run[figure] for run in simulated), tolerance)
 
 
 def compare_etcd(options: argparse.Namespace) -> bool:
-    """Print each figure of both systems. Return False if any differs by more than `TOLERANCE`."""
-    print(f"Killing the leader of {len(DESIGNS)} etcd clusters {options.failovers} times each.", flush=True)
-    real = etcd_samples.sample_all(options.failovers)
-    etcd_samples.save(etcd_samples.RECORDED if options.record else LAST_RUN, real)
+    """Print each figure of both systems. Return False if any differs by more than its tolerance."""
+    if options.etcd and options.replay:
+        real = etcd_samples.load(options.replay)
+    else:
+        print(f"Measuring {len(DESIGNS)} etcd clusters {RUNS} times each.", flush=True)
+        real = etcd_samples.sample_all(options.failovers)
+    is_starved = real.overhead_ms > OVERHEAD_MS_MAX
+    etcd_samples.save(etcd_samples.RECORDED if options.record and not is_starved else LAST_RUN, real)
+    print(f"A write without added delays takes {real.overhead_ms} ms on this host.")
+    if is_starved:
+        print(
+            f"Above {OVERHEAD_MS_MAX} ms, the tolerances are too wide to prove anything. Use an idle machine."
+        )
+        return False
     agrees = True
-    for name, design in DESIGNS.items():
-        print(f"{name}: {real[name].system}, Synod, difference")
-        for figure in (*failover_figures(design, real[name], SEEDS), *write_figures(design, real[name])):
-            times = f"{figure.real_ms:>7.1f} ms {figure.simulated_ms:>7.1f} ms"
-            print(f"  {figure.name:<38} {times} {figure.error:>+7.1%}")
-            agrees &= abs(figure.error) <= TOLERANCE
+    for name in DESIGNS:
+        print(f"{name}: {real.system}, Synod, tolerance")
+        for figure in figures(name, real, SIMULATED_RUNS):
+            values = f"{figure.real:>7.1f} {figure.simulated:>7.1f} {figure.tolerance:>7.1f}"
+            print(f"  {figure.name:<44} {values} {'' if figure.agrees else 'DIFFERS'}", flush=True)
+            agrees &= figure.agrees
     return agrees

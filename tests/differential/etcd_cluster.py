@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import json
+import math
 import random
+import shutil
 import tempfile
 import time
 from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from datetime import datetime
 from pathlib import Path
 from typing import Any
@@ -21,6 +23,10 @@ from tests.differential.delaying_proxy import DelayingProxy
 POLL_S = 0.2
 SETTLE_S = 1
 """The time for a restarted member to connect to all others."""
+WRITE_GAP_MS = 200
+"""The interval between writes while elections are counted."""
+PUT = {"key": "aw==", "value": "dg=="}
+WAL = "data/member/wal/0000000000000000-0000000000000000.wal"
 
 
 class Design(Struct, frozen=True):
@@ -28,14 +34,19 @@ class Design(Struct, frozen=True):
 
     regions: each member's region.
     round_trip_ms: "one/other" -> the round-trip time between two regions.
-    stable_p90: False if about one election in ten is repeated, so that the p90 varies widely between samples.
+    sync_ms, slow_every: one sync of the write-ahead log in `slow_every` takes this much longer.
+    failover_share: the share of `--failovers` that it runs. Slow clusters run fewer in the same time.
+    watch_s: how long each run counts elections under load.
     """
 
     regions: tuple[str, ...]
     round_trip_ms: dict[str, int] = {}
     heartbeat_ms: int = 100
     election_ms: int = 1_000
-    stable_p90: bool = True
+    sync_ms: int = 0
+    slow_every: int = 1
+    failover_share: float = 1
+    watch_s: int = 0
 
     def delay_s(self, sender: int, receiver: int) -> float:
         one, other = self.regions[sender], self.regions[receiver]
@@ -84,7 +95,7 @@ class EtcdCluster:
         self.wait_for_leader()
         time.sleep(SETTLE_S)
         leader = self.wait_for_leader()
-        logs = {log: log.stat().st_size for log in self._directory.glob("*/etcd.log")}
+        logs = self._log_sizes()
         time.sleep(random.uniform(0, 2 * self._design.heartbeat_ms / 1_000))
         killed_s = time.time()
         self._processes[leader].close()
@@ -94,17 +105,30 @@ class EtcdCluster:
         self._start(leader)
         return (elected_s - killed_s) * 1_000
 
+    def elections_under_load(self) -> int:
+        """Write to random members at a fixed rate, without waiting for late responses, and count the elections."""
+        self.wait_for_leader()
+        logs, gap_s = self._log_sizes(), WRITE_GAP_MS / 1_000
+        for _ in range(self._design.watch_s * 1_000 // WRITE_GAP_MS):
+            next_s = time.monotonic() + gap_s
+            with suppress(urllib3.exceptions.HTTPError):
+                random.choice(self._pools).request("POST", "/v3/kv/put", json=PUT, timeout=gap_s)
+            time.sleep(max(0, next_s - time.monotonic()))
+        return len(_elections_s(logs))
+
+    def _log_sizes(self) -> dict[Path, int]:
+        return {log: log.stat().st_size for log in self._directory.glob("*/*.log")}
+
     def move_leader(self, member: int) -> None:
         while (leader := self.wait_for_leader()) != member:
             target = self._status(member)["header"]["member_id"]
             self._post(leader, "/v3/maintenance/transfer-leadership", {"targetID": target})
 
     def write_ms(self, member: int) -> float:
-        """Write a key through a member, and return the time until it responds."""
+        """Write a key through a member, and return the time until it responds, or infinity if the write fails."""
         started_s = time.perf_counter()
-        response = self._post(member, "/v3/kv/put", {"key": "aw==", "value": "dg=="})
-        assert response.status == 200, response.data
-        return (time.perf_counter() - started_s) * 1_000
+        response = self._post(member, "/v3/kv/put", PUT)
+        return (time.perf_counter() - started_s) * 1_000 if response.status == 200 else math.inf
 
     def _start(self, member: int) -> None:
         directory, design = self._directory / f"m{member}", self._design
@@ -119,6 +143,13 @@ class EtcdCluster:
             f" --initial-advertise-peer-urls {peers[member]}"
             f" --initial-cluster {','.join(f'm{number}={url}' for number, url in enumerate(peers))}"
         )
+        if design.sync_ms:
+            # With -D, etcd remains the child process. strace counts the calls of each thread separately.
+            slow = f"delay_enter={design.sync_ms * 1_000}:when={(design.slow_every + 1) // 2}+{design.slow_every}"
+            command = (
+                f"strace -D -f --seccomp-bpf -o syncs -P {directory.resolve() / WAL} -e trace=fdatasync"
+                f" -e inject=fdatasync:{slow} {shutil.which('etcd')}{command.removeprefix('etcd')}"
+            )
         self._alive_checks[member] = self._processes[member].enter_context(running(directory, command))
         self._proxy.down.discard(member)
 
