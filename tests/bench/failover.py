@@ -26,7 +26,9 @@ def cost(seeds: int) -> tuple[float, float]:
 
     gc.collect()
     started_s = time.process_time()
-    plan = measure.make_plan("failover", load_scenario("datacenter:raft"), seeds=seeds)
+    plan = measure.make_plan(
+        "failover", load_scenario("datacenter:raft"), settings={"observe": 0}, seeds=seeds
+    )
     measure.report(measure.run(plan, on_progress=sample))
     return time.process_time() - started_s, peak / 1e6
 
