@@ -33,6 +33,10 @@ def inside(namespace, items):
     return [one if one["kind"] in CLUSTER_KINDS else marked(one, namespace=namespace) for one in items]
 
 
+def namespace(labels):
+    return marked(item("Namespace", "default"), labels=labels)
+
+
 def live(items):
     """Add what an API server adds to every cluster and object."""
     names = dict.fromkeys(
@@ -41,6 +45,10 @@ def live(items):
     defaults = [item("PriorityClass", "system-node-critical", value=2_000_001_000)]
     for name in names:
         defaults += inside(name, [item("Namespace", name), item("ServiceAccount", "default")])
+    if any(one["kind"] == "Namespace" for one in items):
+        defaults = [
+            one for one in defaults if (one["kind"], one["metadata"]["name"]) != ("Namespace", "default")
+        ]
     return [
         marked(one, creationTimestamp=one["metadata"].get("creationTimestamp", NOW))
         for one in (*items, *defaults)
@@ -180,6 +188,8 @@ HEALTHY = {
         ),
         *INJECTOR,
     ],
+    "namespace outside the mesh": [*WEB, *INJECTOR, namespace({"istio-injection": "disabled"})],
+    "namespace inside the mesh": [*injected(WEB), *INJECTOR, namespace({"istio-injection": "enabled"})],
     "pod that is about to end": [*WEB, terminating("n1", SOON)],
 }
 
@@ -211,6 +221,7 @@ DOUBTS = [
     ("policy", [*WEB, *policy("pods", "CREATE", "true", generation=2)]),
     ("readiness-gate", [*deployment("db", "n1 n1", readinessGates=[{"conditionType": "a.b/c"}])]),
     ("scheduler", deployment("web", "n1", schedulerName="volcano")),
+    ("sidecar", [*WEB, *INJECTOR, namespace({"istio-injection": "enabled"})]),
     ("template", injected(WEB)),
     ("terminating", [*WEB, terminating("n1", OLD)]),
     ("terminating", [*WEB, terminating("n1", LATE)]),
@@ -245,6 +256,11 @@ CERTAIN = {
     "budget of an operator's pod": [pod("db-0", "n1", "PodSet/db"), budget("db", minAvailable=1)],
     "local volume": [KARPENTER, *database("n1", HOST, "n1")],
     "deleted account": [KARPENTER, *deployment("web", "n1", serviceAccountName="gone")],
+    "forbidden sidecar": [
+        *injected(WEB, "initContainers", securityContext={"capabilities": {"add": ["NET_ADMIN"]}}),
+        *INJECTOR,
+        namespace({"pod-security.kubernetes.io/enforce": "baseline"}),
+    ],
     "no room for the sidecar": [*injected(WEB, cpu="2"), *INJECTOR, *deployment("db", "n2")],
 }
 

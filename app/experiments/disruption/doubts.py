@@ -15,8 +15,8 @@ DUMP_COMMAND = (
 NAMES = tuple(
     """autoscaler budget-status controller csi-driver deleting devices exit-code failing-pod field finalizer host-path
     job-deadline local-image missing-object missing-secret not-ready order partial-dump pending-pods platform policy quota
-    readiness-gate rollout runtime-class scheduler self-affinity shared-claim storage-capacity template terminating
-    unknown-kind unreadable unready-pods unsettled webhook webhook-down""".split()
+    readiness-gate rollout runtime-class scheduler self-affinity shared-claim sidecar storage-capacity template
+    terminating unknown-kind unreadable unready-pods unsettled webhook webhook-down""".split()
 )
 _NAMES_BY_FIELD = {
     "activeDeadlineSeconds": "job-deadline",

@@ -21,7 +21,7 @@ from app.orchestration.objects.requests import requests_of
 from app.orchestration.objects.selector import selects
 from app.orchestration.store import ObjectStore
 from app.scenarios.cluster_import import ImportedCluster
-from app.scenarios.cluster_import.injected import injected_names
+from app.scenarios.cluster_import.injected import awaits_sidecar, injected_names
 from app.scenarios.cluster_import.report import Gap, some_names
 
 
@@ -63,6 +63,8 @@ class Gaps:
         gaps += _admission_gaps(workload, pod.spec, new.spec, failed)
         if self._has_unexplained_containers(pod):
             gaps.append(Gap("template", workload, optimistic=not failed))
+        if self._awaits_sidecar(pod):
+            gaps.append(doubt("sidecar", workload))
         if self._waits_for_itself(outcome, new):
             gaps.append(doubt("self-affinity", workload))
         if pod.metadata.uid in outcome.trial.delayed and self._has_unready_sibling(pod):
@@ -81,6 +83,13 @@ class Gaps:
         owners = (self._dumped.get(one.KIND, one.key) for one in owners_of(self._store, pod)[:1])
         injected = any(injected_names(self._dumped.get(Pod.KIND, pod.key), owner) for owner in owners)
         return injected and not self._audit.admission.mutates(pod)
+
+    def _awaits_sidecar(self, pod: Pod) -> bool:
+        """Check whether the replacement may get a sidecar that the pod lacks, so that its size is unknown."""
+        get, namespace = self._dumped.get, self._dumped.get("Namespace", pod.metadata.namespace)
+        owners = (get(one.KIND, one.key) for one in owners_of(self._store, pod)[:1])
+        awaits = any(awaits_sidecar(get(Pod.KIND, pod.key), owner, namespace) for owner in owners)
+        return awaits and self._audit.admission.mutates(pod)
 
     def _subjects(self, pod: Pod) -> Iterator[str]:
         store = self._store

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from contextlib import suppress
 
 from app.orchestration.controllers.deployment.revisions import find_new
@@ -12,7 +13,10 @@ from app.scenarios.cluster_import.dump import Document, mapping_at, mappings_in
 from app.scenarios.cluster_import.objects import Inventory, Item, owner_of
 
 _GROUPS = ("initContainers", "containers")
-_PLACEMENT_FIELDS = ("name", "image", "ports", "resources", "restartPolicy")
+_PLACEMENT_FIELDS = ("name", "image", "ports", "resources", "restartPolicy", "securityContext")
+"""What scheduling and Pod Security admission look at."""
+_INJECTION_KEY = re.compile(r"(?<!readiness-gate-)(inject|injection|istio\.io/rev)$")
+"""The labels and annotations by which Istio, Linkerd, Consul, Vault and others are asked for a sidecar."""
 
 
 def injected_names(pod: Document, owner: Document) -> list[str]:
@@ -20,6 +24,23 @@ def injected_names(pod: Document, owner: Document) -> list[str]:
     template = mapping_at(owner, "spec", "template", "spec")
     known = _containers(template)
     return [name for name in _containers(mapping_at(pod, "spec")) if template and name not in known]
+
+
+def awaits_sidecar(pod: Document, owner: Document, namespace: Document) -> bool:
+    """Return whether a pod has no injected container, although its template or else its namespace asks for one."""
+    template = mapping_at(owner, "spec", "template")
+    is_injected = injected_names(pod, owner) or "sidecar.istio.io/status" in mapping_at(
+        pod, "metadata", "annotations"
+    )
+    if is_injected or mapping_at(pod, "spec").get("hostNetwork"):
+        return False
+    values = _injection_values(template) or _injection_values(namespace)
+    return any(value not in ("disabled", "false", "off") for value in values)
+
+
+def _injection_values(document: Document) -> list[str]:
+    marks = mapping_at(document, "metadata", "labels") | mapping_at(document, "metadata", "annotations")
+    return [str(value).lower() for key, value in marks.items() if _INJECTION_KEY.search(key)]
 
 
 def add_injected_containers(inventory: Inventory, dependents: dict[str, list[Item]]) -> None:

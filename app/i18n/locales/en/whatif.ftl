@@ -106,6 +106,7 @@ whatif-doubt-runtime-class = A replacement does not start on a node that lacks i
 whatif-doubt-scheduler = The scheduler { $names } is not simulated, so its pods may stay Pending. Check that they fit elsewhere.
 whatif-doubt-self-affinity = The pods of { $names } require affinity to each other, and all of them leave. Check that they can wait five minutes for the first replacement.
 whatif-doubt-shared-claim = Several pods share a ReadWriteOnce claim, and nothing keeps them on one node: { $names }. Give them a required pod affinity.
+whatif-doubt-sidecar = A replacement may get a sidecar that the present pod lacks, and then not fit or be rejected: { $names }. Restart the workload, and take the dump again.
 whatif-doubt-storage-capacity = A new claim stays Pending if its storage is full: { $names }. Check the CSIStorageCapacity objects.
 whatif-doubt-template = The pods of { $names } differ from their template, so a replacement may need more, or other nodes. Check what changed them: an edit, a webhook or a LimitRange.
 whatif-doubt-terminating = Terminating pods that are overdue, or have a long grace period, delay a drain and keep their resources: { $names }. Wait until they are gone.

@@ -98,6 +98,7 @@ whatif-doubt-runtime-class = 在没有所需运行时的节点上，替代的 Po
 whatif-doubt-scheduler = 不模拟调度器 { $names }，其 Pod 可能保持 Pending。请确认其他节点容纳得下。
 whatif-doubt-self-affinity = { $names } 的 Pod 要求彼此亲和，而它们全部都要离开。请确认可以接受第一个替代的 Pod 等待五分钟。
 whatif-doubt-shared-claim = 多个 Pod 共用 ReadWriteOnce 申领，但没有任何约束让它们留在同一个节点上：{ $names }。请为它们设置必需的 Pod 亲和性。
+whatif-doubt-sidecar = 替代 Pod 可能被注入现有 Pod 没有的边车容器，从而放不下或被拒绝：{ $names }。请重启该工作负载，然后重新导出。
 whatif-doubt-storage-capacity = 如果存储已满，新申领会保持 Pending：{ $names }。请检查 CSIStorageCapacity 对象。
 whatif-doubt-template = { $names } 的 Pod 与其模板不一致，替代的 Pod 可能需要更多资源或其他节点。请查明原因：编辑、Webhook 或 LimitRange。
 whatif-doubt-terminating = 已超时或宽限期很长的终止中 Pod 会拖延排空并继续占用资源：{ $names }。请等待它们消失。
