@@ -177,7 +177,11 @@ def _job_spec(spec: Document) -> Document:
     return kept | {"template": template | {"metadata": metadata}}
 
 
-_ADJUSTMENTS: dict[str, Callable[[Document], Document]] = {"Job": _job_spec}
+_ADJUSTMENTS: dict[str, Callable[[Document], Document]] = {
+    "Job": _job_spec,
+    # A node without drivers has null here, although the field is required.
+    "CSINode": lambda spec: spec | {"drivers": spec.get("drivers") or []},
+}
 
 
 def _parse(dumped: Document, manifest: Document) -> tuple[Item, list[str]]:
