@@ -35,7 +35,9 @@ def read_dump(paths: Iterable[str]) -> tuple[Dump, list[str]]:
             if dump.has_untyped_list and not untyped:
                 untyped = file
     if untyped and not any(one["kind"] == "Node" for one in dump.documents):
-        raise in_files([untyped], translate("error-import-old-dump"))
+        from app.scenarios.cluster_import.dump import DUMP_COMMAND
+
+        raise in_files([untyped], translate("error-import-old-dump", command=DUMP_COMMAND))
     return dump, [translate(message, names=some_names(files)) for message, files in skipped.items()]
 
 

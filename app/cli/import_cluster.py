@@ -27,7 +27,9 @@ def import_cluster(server: Server, paths: tuple[str, ...], seed: int) -> None:
     dump, unrelated = read_dump(paths)
     nodes = [str(one["metadata"].get("name")) for one in dump.documents if one["kind"] == "Node"]
     if not nodes:
-        raise in_files(paths, translate("error-import-no-node"))
+        from app.scenarios.cluster_import.dump import DUMP_COMMAND
+
+        raise in_files(paths, translate("error-import-no-node", command=DUMP_COMMAND))
     server.timeout_s = None
     try:
         job = server.request("POST", "/openings/cluster", json={"objects": dump.text(), "seed": seed})

@@ -13,7 +13,7 @@ from click.testing import CliRunner, Result
 from app import create_app
 from app.cli import actions
 from app.cli.groups import root
-from app.experiments.disruption.doubts import DUMP_COMMAND
+from app.scenarios.cluster_import.dump import DUMP_COMMAND
 from tests.cli.serving import serving
 from tests.patience import PATIENCE_S
 from tests.scenarios.small_clusters import as_text, deployment, item, node, pod

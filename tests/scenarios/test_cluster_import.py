@@ -11,7 +11,7 @@ import yaml
 
 from app.orchestration.protocol.commands import Drain, Uncordon
 from app.scenarios import ScenarioError, load_scenario
-from app.scenarios.cluster_import.dump import Dump
+from app.scenarios.cluster_import.dump import DUMP_COMMAND, Dump
 from app.vocabulary.ids import SECOND
 from app.world.world import World
 from tests.scenarios.kubectl_dump import cluster, dump_yaml, node
@@ -129,11 +129,11 @@ def test_all_dump_formats_import_identically(text):
         ("kind: [", "Line 1: invalid YAML: did not find expected node content."),
         (
             "",
-            "This file contains no Node. To export a cluster, run kubectl get nodes,pods,deployments,... -A -o yaml.",
+            f"This file contains no Node. To export a cluster, run: {DUMP_COMMAND}",
         ),
         (
             yaml.safe_dump(cluster()[5]),
-            "This file contains no Node. To export a cluster, run kubectl get nodes,pods,deployments,... -A -o yaml.",
+            f"This file contains no Node. To export a cluster, run: {DUMP_COMMAND}",
         ),
         (
             dump_yaml().partition("\nkind: List")[0],

@@ -9,8 +9,9 @@ import pytest
 
 from app import ROOT
 from app.experiments.disruption import Question, predict
-from app.experiments.disruption.doubts import DUMP_COMMAND, NAMES, describe
+from app.experiments.disruption.doubts import NAMES, describe
 from app.experiments.disruption.results import DRAIN
+from app.scenarios.cluster_import.dump import DUMP_COMMAND
 from app.scenarios.cluster_import.report import Gap
 from tests.scenarios.small_clusters import HOST, budget, database, deployment, imported, item, job, node, pod
 

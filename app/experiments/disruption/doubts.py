@@ -5,13 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from app.i18n import translate
+from app.scenarios.cluster_import.dump import DUMP_COMMAND
 from app.scenarios.cluster_import.report import Gap, some_names
 
-DUMP_COMMAND = (
-    "kubectl get nodes,ns,pods,deploy,rs,rc,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,csidrivers,pc,quota,limits,sa,"
-    "mutatingwebhookconfigurations,validatingwebhookconfigurations,validatingadmissionpolicies,"
-    "validatingadmissionpolicybindings -A -o json"
-)
 NAMES = tuple(
     """autoscaler budget-status controller csi-driver deleting devices exit-code failing-pod field finalizer host-path
     job-deadline local-image missing-object missing-secret not-ready order partial-dump pending-pods platform policy quota

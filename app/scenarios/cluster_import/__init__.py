@@ -22,7 +22,14 @@ from app.orchestration.objects.namespace import INITIAL_NAMESPACES
 from app.orchestration.objects.unstructured import DEFINITION, KNOWN, Unstructured
 from app.orchestration.protocol.commands import RestoreObjects
 from app.orchestration.store.objects import PODS_MAX
-from app.scenarios.cluster_import.dump import Document, Dump, conditions_of, count_in, mapping_at
+from app.scenarios.cluster_import.dump import (
+    DUMP_COMMAND,
+    Document,
+    Dump,
+    conditions_of,
+    count_in,
+    mapping_at,
+)
 from app.scenarios.cluster_import.nodes import restore_nodes
 from app.scenarios.cluster_import.objects import Inventory, Item
 from app.scenarios.cluster_import.pods import drop_terminating_pods, restore_pods, restore_priorities
@@ -165,7 +172,9 @@ def _require_nodes(inventory: Inventory, dump: Dump) -> None:
     if refused:
         raise ScenarioError(translate("error-import-no-usable-node", problem=refused[0]))
     raise ScenarioError(
-        translate("error-import-old-dump" if dump.has_untyped_list else "error-import-no-node")
+        translate(
+            "error-import-old-dump" if dump.has_untyped_list else "error-import-no-node", command=DUMP_COMMAND
+        )
     )
 
 

@@ -19,6 +19,11 @@ from app.orchestration.manifests.last_applied import LAST_APPLIED
 from app.scenarios.yaml_loader import ManifestLoader, describe_yaml_error, normalize_yaml, scan_shape
 from app.world.scenario import ScenarioError
 
+DUMP_COMMAND = (
+    "kubectl get nodes,ns,pods,deploy,rs,rc,sts,ds,jobs,cronjobs,svc,pdb,pvc,pv,sc,csinodes,csidrivers,pc,quota,limits,sa,"
+    "mutatingwebhookconfigurations,validatingwebhookconfigurations,validatingadmissionpolicies,"
+    "validatingadmissionpolicybindings -A -o json"
+)
 Document = dict[str, Any]
 
 DUMP_BYTES_MAX = 256_000_000

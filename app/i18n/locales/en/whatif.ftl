@@ -109,10 +109,10 @@ whatif-doubt-shared-claim = Several pods share a ReadWriteOnce claim, and nothin
 whatif-doubt-sidecar = A replacement may get a sidecar that the present pod lacks, and then not fit or be rejected: { $names }. Restart the workload, and take the dump again.
 whatif-doubt-storage-capacity = A new claim stays Pending if its storage is full: { $names }. Check the CSIStorageCapacity objects.
 whatif-doubt-template = The pods of { $names } differ from their template, so a replacement may need more, or other nodes. Check what changed them: an edit, a webhook or a LimitRange.
-whatif-doubt-terminating = Terminating pods that are overdue, or have a long grace period, delay a drain and keep their resources: { $names }. Wait until they are gone.
+whatif-doubt-terminating = Terminating pods that are overdue, or have a long grace period, delay a drain and keep their resources: { $names }. Wait for them or, if they are overdue, check their kubelet and finalizers.
 whatif-doubt-unknown-kind = Objects of these kinds may admit, place or evict pods: { $names }. Check what their controllers do.
 whatif-doubt-unreadable = { $names } could not be imported, and may change the outcome. The list of skipped objects says why.
 whatif-doubt-unready-pods = The drain waits for new pods of { $names } to become ready, but some present pods are not. Repair them first.
 whatif-doubt-unsettled = Pods were still changing after an hour of virtual time, so the outcome may not be final. Import the cluster to watch them.
 whatif-doubt-webhook = A webhook that is newer than a pod, or that checks evictions, may reject the eviction or the replacement: { $names }. Try both with --dry-run=server.
-whatif-doubt-webhook-down = A required webhook rejects new pods while it is down, and has no ready pod on another node: { $names }. Give it another replica.
+whatif-doubt-webhook-down = A required webhook rejects new pods while it is down, and the dump lacks its Service or a ready pod on another node: { $names }. Check that the Service exists, and give it another replica.

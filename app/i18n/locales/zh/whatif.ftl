@@ -101,10 +101,10 @@ whatif-doubt-shared-claim = 多个 Pod 共用 ReadWriteOnce 申领，但没有�
 whatif-doubt-sidecar = 替代 Pod 可能被注入现有 Pod 没有的边车容器，从而放不下或被拒绝：{ $names }。请重启该工作负载，然后重新导出。
 whatif-doubt-storage-capacity = 如果存储已满，新申领会保持 Pending：{ $names }。请检查 CSIStorageCapacity 对象。
 whatif-doubt-template = { $names } 的 Pod 与其模板不一致，替代的 Pod 可能需要更多资源或其他节点。请查明原因：编辑、Webhook 或 LimitRange。
-whatif-doubt-terminating = 已超时或宽限期很长的终止中 Pod 会拖延排空并继续占用资源：{ $names }。请等待它们消失。
+whatif-doubt-terminating = 已超时或宽限期很长的终止中 Pod 会拖延排空并继续占用资源：{ $names }。请等待它们结束；如果已超时，请检查其 kubelet 和终结器。
 whatif-doubt-unknown-kind = 以下类型的对象可能准入、放置或驱逐 Pod：{ $names }。请查明其控制器的行为。
 whatif-doubt-unreadable = 无法导入 { $names }，结果可能因此不同。原因见被跳过对象的列表。
 whatif-doubt-unready-pods = 排空需要等待 { $names } 的新 Pod 就绪，但现有的部分 Pod 并未就绪。请先修复它们。
 whatif-doubt-unsettled = 经过一小时的虚拟时间后 Pod 仍在变化，结果可能不是最终的。请导入集群进行观察。
 whatif-doubt-webhook = 比 Pod 更新或会检查驱逐的 Webhook 可能拒绝驱逐或替代的 Pod：{ $names }。请用 --dry-run=server 分别试验。
-whatif-doubt-webhook-down = 必需的 Webhook 不可用时会拒绝新的 Pod，而它在其他节点上没有就绪的 Pod：{ $names }。请为它增加副本。
+whatif-doubt-webhook-down = 必需的 Webhook 不可用时会拒绝新的 Pod，而导出的数据中没有它的 Service 或其他节点上的就绪 Pod：{ $names }。请确认该 Service 存在，并为它增加副本。

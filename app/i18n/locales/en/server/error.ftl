@@ -276,11 +276,11 @@ error-until-examples = Examples: 42.5s, leader-elected, leader=s3, waited=2s, br
 error-until-unknown = until { $condition }: unknown condition. { $hint }
 
 error-import-no-usable-node = No Node in this file can be imported. { $problem }.
-error-import-no-node = This file contains no Node. To export a cluster, run kubectl get nodes,pods,deployments,... -A -o yaml.
+error-import-no-node = This file contains no Node. To export a cluster, run: { $command }
 error-import-too-many = The dump has { $count }{ OPTIONAL($kind, before: " ") } objects; the limit is { $limit }.
 error-yaml-at-line = Line { $line }: invalid YAML: { $problem }.
 error-yaml = Invalid YAML: { $problem }.
-error-import-old-dump = These objects have no kind, as in the output of an old kubectl cluster-info dump. This format is not supported. Export the cluster with kubectl get nodes,pods,deployments,... -A -o json.
+error-import-old-dump = These objects have no kind, as in the output of an old kubectl cluster-info dump. This format is not supported. Export the cluster with: { $command }
 error-import-truncated = This file is truncated: kubectl prints `kind: List` last, and it is missing.
 error-import-node = The Node { $node } cannot be imported: { $problem }.
 

@@ -282,11 +282,11 @@ error-until-examples = 例如：42.5s、leader-elected、leader=s3、waited=2s�
 error-until-unknown = until { $condition }：未知的条件。{ $hint }
 
 error-import-no-usable-node = 该文件中没有可导入的 Node。{ $problem }。
-error-import-no-node = 该文件中没有 Node。要导出集群，请运行 kubectl get nodes,pods,deployments,... -A -o yaml。
+error-import-no-node = 该文件中没有 Node。要导出集群，请运行：{ $command }
 error-import-too-many = 导出文件中有 { $count } 个{ OPTIONAL($kind, before: " ", after: " ") }对象，而上限是 { $limit }。
 error-yaml-at-line = 第 { $line } 行：YAML 无效：{ $problem }。
 error-yaml = YAML 无效：{ $problem }。
-error-import-old-dump = 这些对象没有 kind 字段，旧版 kubectl cluster-info dump 的输出即是如此。不支持此格式。请用 kubectl get nodes,pods,deployments,... -A -o json 导出集群。
+error-import-old-dump = 这些对象没有 kind 字段，旧版 kubectl cluster-info dump 的输出即是如此。不支持此格式。请用以下命令导出集群：{ $command }
 error-import-truncated = 该文件不完整：kubectl 最后会输出 `kind: List`，但文件中没有。
 error-import-node = 无法导入 Node { $node }：{ $problem }。
 
