@@ -20,6 +20,8 @@ PASSWORD = {"env": [{"name": "POSTGRES_PASSWORD_FILE", "value": "/p"}]}
         ([{"image": "ubuntu:24.04"}], 0),
         ([{"image": "busybox", "stdin": True}], None),
         ([{"image": "example.com/busybox"}], None),
+        ([{"image": "python:3.12-slim"}], 0),
+        ([{"image": "mariadb:11"}], 1),
         ([{"image": "postgres:16"}], 1),
         ([{"image": "mysql", "args": ["--port=3307"]}], 1),
         ([{"image": "postgres:16", **PASSWORD}], None),

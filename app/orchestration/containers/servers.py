@@ -40,8 +40,15 @@ _OFFICIAL = {
     "postgres": Server((5432,), speaks_http=False),
     "redis": Server((6379,), speaks_http=False),
 }
+_LANGUAGE_IMAGES = ("golang", "node", "python", "ruby", "rust")
+"""Their default command is a shell or an interactive interpreter."""
+_MYSQL_VARIABLES = ("MYSQL_ROOT_PASSWORD", "MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD")
 _PASSWORD_VARIABLES = {
-    "mysql": ("MYSQL_ROOT_PASSWORD", "MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD"),
+    "mariadb": (
+        *("MARIADB_ROOT_PASSWORD", "MARIADB_ROOT_PASSWORD_HASH", "MARIADB_RANDOM_ROOT_PASSWORD"),
+        *("MARIADB_ALLOW_EMPTY_ROOT_PASSWORD", *_MYSQL_VARIABLES),
+    ),
+    "mysql": _MYSQL_VARIABLES,
     "postgres": ("POSTGRES_PASSWORD", "POSTGRES_HOST_AUTH_METHOD"),
 }
 """The image needs one of these to initialise a database."""
@@ -106,7 +113,7 @@ def known_exit(container: Document, earlier: Iterable[Document], restarts: bool)
         return None
     if (
         restarts
-        and image in BASE_IMAGES
+        and image in (*BASE_IMAGES, *_LANGUAGE_IMAGES)
         and not (arguments or container.get("stdin") or container.get("tty"))
     ):
         return Exit(0, "without a command, this image runs a shell, which exits because it has no input")
@@ -127,4 +134,4 @@ def _starts_database(arguments: Sequence[str | None]) -> bool:
     """Check that the arguments are for the server, and not a client's command line or a request for help."""
     first = (arguments[0] or "") if arguments else "-"
     informs = {"--help", "-?", "--version", "-V"}.intersection(arguments)
-    return (first.startswith("-") or first in ("mysqld", "postgres")) and not informs
+    return (first.startswith("-") or first in ("mariadbd", "mysqld", "postgres")) and not informs
