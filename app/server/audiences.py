@@ -307,7 +307,7 @@ class AudienceService:
         except (OSError, RefusedError):
             in_loop(lambda: hosted.session.restore_vote(poll, person, earlier))
             raise
-        # The vote is in the results now, so it stands even if the session cannot be saved.
+        # The vote is in the results now, so it counts even if the session cannot be saved.
         return in_loop(
             lambda: self._call_and_save(lambda: {"you": participant_state(hosted.session, person)})
         )

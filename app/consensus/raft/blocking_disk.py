@@ -72,7 +72,7 @@ class BlockingServer:
         return self._pass_on(at, effects)
 
     def _pass_on(self, at: Moment, effects: list[Effect]) -> list[Effect]:
-        """Return the effects to perform now. If they start a sync, arrange to be told when it ends."""
+        """Return the effects to perform now. If they start a sync, request a notification of its end."""
         if self.began is not None:
             return self._delay(at, effects)
         effects = self._start_writes(at, effects)

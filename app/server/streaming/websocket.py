@@ -40,7 +40,8 @@ class _Deflate(Extension):
     """permessage-deflate without context takeover. Also limits the size of incoming messages, compressed or not.
 
     wsproto's own implementation inflates without a limit and has a fixed compression level.
-    Tornado, the client in Jupyter's proxy, refers to earlier messages although told not to, so their end is kept.
+    Tornado, the client in Jupyter's proxy, refers to earlier messages although the handshake forbids it,
+    so their end is kept.
     """
 
     name = "permessage-deflate"
