@@ -190,7 +190,7 @@ HEALTHY = {
         *INJECTOR,
     ],
     "namespace outside the mesh": [*WEB, *INJECTOR, namespace({"istio-injection": "disabled"})],
-    "namespace inside the mesh": [*injected(WEB), *INJECTOR, namespace({"istio-injection": "enabled"})],
+    "namespace inside the mesh": [*injected([*WEB, *INJECTOR]), namespace({"istio-injection": "enabled"})],
     "node without CSI drivers": [
         *WEB,
         item("CSINode", "n2", apiVersion="storage.k8s.io/v1", spec={"drivers": None}),

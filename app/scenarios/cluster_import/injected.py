@@ -35,7 +35,7 @@ def awaits_sidecar(pod: Document, owner: Document, namespace: Document) -> bool:
     if is_injected or mapping_at(pod, "spec").get("hostNetwork"):
         return False
     values = _injection_values(template) or _injection_values(namespace)
-    return any(value not in ("disabled", "false", "off") for value in values)
+    return bool(values) and {"disabled", "false", "off"}.isdisjoint(values)
 
 
 def _injection_values(document: Document) -> list[str]:
