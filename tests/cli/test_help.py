@@ -21,6 +21,7 @@ from app.i18n import has_message, translate
 from app.i18n.catalog import entries
 from app.i18n.columns import display_width, wrap_text
 from app.i18n.language import LANGUAGES, use_locale
+from app.scenarios.cluster_import.dump import DUMP_COMMAND
 
 PATHS = ["", *(path for path, _ in walk())]
 WIDTH = 80
@@ -61,7 +62,9 @@ def test_click_still_has_the_messages_that_are_translated() -> None:
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_no_line_is_too_wide(language: str) -> None:
     lines = [line for path in PATHS for line in help_page(path, language).splitlines()]
-    assert [line for line in lines if display_width(line) > WIDTH] == []
+    # The kinds in the command for a dump are one argument, which a line break would split when it is copied.
+    kinds = max(DUMP_COMMAND.split(), key=len)
+    assert [line for line in lines if display_width(line.replace(kinds, "")) > WIDTH] == []
 
 
 @pytest.mark.parametrize("language", LANGUAGES)
