@@ -115,6 +115,8 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   .tasks {
     position: absolute;
     inset: 0;
+    /* After the layer has narrowed, tasks glide in from their old places, which would make the page scroll. */
+    overflow-x: clip;
     border-radius: var(--r-3);
     pointer-events: none;
   }
