@@ -16,14 +16,15 @@ def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
     keys = dashboard.keyboard
     ui.select("c3")
     c3, down = ui.node("c3"), pattern("ui-cluster-crashed")
-    for key, toast in (
-        ("k", text("ui-toast-kill-node", node="c3")),
-        ("r", text("ui-toast-restart-node", node="c3")),
-        ("p", text("ui-toast-pause-node", node="c3")),
-        ("p", text("ui-toast-resume-node", node="c3")),
+    # A key acts on the state that is shown, which may follow the toast by a few frames.
+    for keys_and_actions, state in (
+        ((("k", "kill"), ("r", "restart")), down),
+        ((("p", "pause"), ("p", "resume")), pattern("ui-load-paused")),
     ):
-        keys.press(key)
-        expect(ui.toast(toast)).to_be_visible()
+        for (key, action), shown in zip(keys_and_actions, (True, False), strict=True):
+            keys.press(key)
+            expect(ui.toast(text(f"ui-toast-{action}-node", node="c3"))).to_be_visible()
+            (expect(c3).to_have_accessible_name if shown else expect(c3).not_to_have_accessible_name)(state)
     keys.press("k")
     expect(c3).to_have_accessible_name(down)
     expect(ui.summary.locator("[data-stat=compute]")).to_contain_text("5/6")
