@@ -21,10 +21,14 @@ The disconnection banner: when the display froze or what a proxy does wrong, the
   });
 </script>
 
-<div class="lost" role="alert">
+<div class="lost" class:explained={problem !== undefined} role="alert">
   <Icon name="warning" size={14} />
   <b>{ui('lost')}</b>
-  <span>{problem === 'host' ? ui('lost-proxy-host', { url: serverAddress() }) : problem === 'websockets' ? ui('lost-proxy-websockets') : ui('lost-frozen', { at: seconds(app.nowUs) })} <span aria-live="off">{ui('lost-next', { wait: waitS, attempt: app.attempt })}</span></span>
+  {#if problem === undefined}
+    <span>{ui('lost-frozen', { at: seconds(app.nowUs) })} <span aria-live="off">{ui('lost-next', { wait: waitS, attempt: app.attempt })}</span></span>
+  {:else}
+    <span class="cause">{problem === 'host' ? ui('lost-proxy-host', { url: serverAddress() }) : ui('lost-proxy-websockets')}</span>
+  {/if}
   <button onclick={() => app.reconnectNow()}>{ui('lost-try')}</button>
 </div>
 
@@ -33,4 +37,6 @@ The disconnection banner: when the display froze or what a proxy does wrong, the
   button { border: 1.5px solid currentColor; border-radius: var(--r-1); padding: 2px 10px; font-weight: 600; margin-left: 8px; }
   button:focus-visible { outline-color: currentColor; }
   @media (max-width: 1279px), (max-height: 779px) { .lost { top: 49px; } }
+  .lost.explained { flex-wrap: wrap; height: auto; padding: 6px 12px; }
+  .cause { min-width: 0; overflow-wrap: anywhere; }
 </style>
