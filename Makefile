@@ -93,12 +93,12 @@ lock: .build/node-path  ## Regenerate the lock files (UPGRADE=--upgrade selects 
 	export UV_CUSTOM_COMPILE_COMMAND="make lock"; \
 	$$compile $(UPGRADE) --extra postgres --extra wasm pyproject.toml -o requirements.txt; \
 	$$compile $(UPGRADE) --all-extras --group dev -c requirements.txt pyproject.toml -o requirements-dev.txt; \
-	$$compile $(UPGRADE) --group client -o requirements-client.txt; \
-	$$compile $(UPGRADE) --group manual -c requirements.txt -o requirements-manual.txt; \
-	$$compile $(UPGRADE) --group node -o requirements-node.txt; \
-	$$compile $(UPGRADE) --group uv -o requirements-uv.txt; \
+	$$compile $(UPGRADE) --group client -o .ci/requirements-client.txt; \
+	$$compile $(UPGRADE) --group manual -c requirements.txt -o .ci/requirements-manual.txt; \
+	$$compile $(UPGRADE) --group node -o .ci/requirements-node.txt; \
+	$$compile $(UPGRADE) --group uv -o .ci/requirements-uv.txt; \
 	./.ci/uv.sh pip compile --universal --python-version 3.14 --quiet --format pylock.toml --group browser --group node \
-		-c requirements.txt -c requirements-node.txt | .build/uv/bin/python .ci/engine_lock.py
+		-c requirements.txt -c .ci/requirements-node.txt | .build/uv/bin/python .ci/engine_lock.py
 	@VERBOSE=1 ./.ci/npm.sh install --package-lock-only
 
 .PHONY: clean
@@ -119,7 +119,7 @@ clean:  ## Remove dependencies, build output and caches; keep recorded runs
 	@./.ci/python.sh requirements-dev.txt
 	@touch $@ .venv/.installed
 
-.build/node-path: requirements-node.txt static/package-lock.json | .build/
+.build/node-path: .ci/requirements-node.txt static/package-lock.json | .build/
 	@./.ci/node.sh
 
 static/node_modules/.installed: static/package-lock.json static/.npmrc | .build/node-path
@@ -133,9 +133,9 @@ static/dist/manifest.json: static/node_modules/.installed $(FRONT_END)
 	@touch $@
 
 # The generator has an environment of its own, because the server does not need it.
-.build/manual/.installed: requirements-manual.txt | .build/
+.build/manual/.installed: .ci/requirements-manual.txt | .build/
 	@./.ci/uv.sh venv --quiet --clear --python .build/uv/bin/python .build/manual
-	@./.ci/install.sh .build/manual requirements-manual.txt
+	@./.ci/install.sh .build/manual .ci/requirements-manual.txt
 	@touch $@
 
 static/manual/index.html: .build/manual/.installed $(MANUAL)

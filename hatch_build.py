@@ -63,7 +63,7 @@ class Hook(BuildHookInterface[Any]):
                 subprocess.run([sys.executable, str(root / "manual" / "build.py")], check=True)
         shutil.rmtree(made.parent, ignore_errors=True)
         made.mkdir(parents=True)
-        number, commit = runpy.run_path(str(root / "app" / "release.py"))["release"]()
+        number, commit = runpy.run_path(str(root / "app/environment/release.py"))["release"]()
         (made / "build.json").write_text(json.dumps({"version": number, "commit": commit}) + "\n", "utf-8")
         if self.target_name == "sdist":
             build_data["force_include"][str(made / "build.json")] = "build.json"

@@ -34,7 +34,7 @@ if TYPE_CHECKING:
         load_plugin,
         scenarios,
     )
-    from app.scripting_measure import Measurement, measure
+    from app.scripting.measurement import Measurement, measure
 
 __all__ = [
     "Code",
@@ -61,9 +61,10 @@ def __getattr__(name: str) -> Any:
     """Import the API on first use, because the `synod` command does not need it."""
     if name not in __all__:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from app import scripting, scripting_measure
+    from app import scripting
+    from app.scripting import measurement
 
-    return getattr(scripting_measure if name in scripting_measure.__all__ else scripting, name)
+    return getattr(measurement if name in measurement.__all__ else scripting, name)
 
 
 def __dir__() -> list[str]:
@@ -72,7 +73,7 @@ def __dir__() -> list[str]:
 
 def main() -> int:
     """Run the `synod` command and return its exit status."""
-    from app.program import main
+    from app.entry.program import main
 
     return main(sys.argv[1:])
 

@@ -12,11 +12,11 @@ if not __debug__:
 
 try:
     from app import create_app
-    from app.gc_threshold import collect_less_often
+    from app.environment.gc_threshold import collect_less_often
 
     collect_less_often()
 
-    from app.config import SettingsError
+    from app.environment.config import SettingsError
     from app.web.hosting import exit_with_error, serve_with_host
 
     try:

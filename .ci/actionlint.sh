@@ -3,7 +3,7 @@
 set -euo pipefail
 PATH=$PATH:$PWD/.build/actionlint/bin
 
-if ! command -v actionlint >/dev/null && [ -n "${CI:-}" ] && conda=$(command -v micromamba || command -v mamba || command -v conda); then
+if ! command -v actionlint >/dev/null && [ -n "${TEST_REQUIRE_ALL:-}" ] && conda=$(command -v micromamba || command -v mamba || command -v conda); then
     "$conda" create --yes --quiet --prefix "$PWD/.build/actionlint" --override-channels --channel conda-forge actionlint || true
 fi
 if command -v actionlint >/dev/null; then

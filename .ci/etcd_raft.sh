@@ -6,7 +6,7 @@ set -euo pipefail
 library=usr/share/gocode/src/go.etcd.io/etcd/raft
 if [ -d ".build/etcd-raft/$library" ]; then
     echo "etcd's Raft library: already unpacked"
-elif [ -z "${CI:-}" ] && [ "${1:-}" = --only-in-ci ]; then
+elif [ -z "${TEST_REQUIRE_ALL:-}" ] && [ "${1:-}" = --only-in-ci ]; then
     echo "etcd's Raft library: its tests are skipped unless it is installed. Run .ci/etcd_raft.sh to get it."
 else
     exec .ci/apt.sh --unpack .build/etcd-raft "The test of etcd's Raft" \

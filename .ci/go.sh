@@ -15,7 +15,7 @@ rm -f .build/go-bin/go
 for go in "$(command -v go || true)" "$PWD/.build/go/bin/go" /usr/lib/go/bin/go; do
     use_if_supported "$go"
 done
-if [ -z "${CI:-}" ]; then
+if [ -z "${TEST_REQUIRE_ALL:-}" ]; then
     echo "go: version 1.21 or newer was not found, so the tests of Go programs are skipped"
     exit 0
 fi

@@ -15,7 +15,7 @@ if ! .build/uv/bin/uv --version >/dev/null 2>&1; then
     fi
     rm -rf .build/uv
     "$python" -m venv .build/uv
-    .build/uv/bin/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r requirements-uv.txt 2>.build/pip.log || {
+    .build/uv/bin/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r .ci/requirements-uv.txt 2>.build/pip.log || {
         cat .build/pip.log >&2
         echo "pip could not install uv (see the output above). Check the connection to the package index and run make again." >&2
         exit 1

@@ -5,13 +5,13 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from app.compat import install_module_aliases
-from app.greenlets import is_module_patched
+from app.environment.compat import install_module_aliases
+from app.environment.greenlets import is_module_patched
 
 if TYPE_CHECKING:
     from flask import Flask
 
-    from app.config import Settings
+    from app.environment.config import Settings
 
 ROOT = Path(__file__).parent.parent
 PACKET_BYTES_MAX = 3_000_000
@@ -29,7 +29,7 @@ def create_app(settings: Settings | None = None, synod: Any = None) -> Flask:
     Raises: SettingsError.
     """
     # Imported here so that importing one `app` module does not import all of them.
-    from app.config import SettingsError, read_settings
+    from app.environment.config import SettingsError, read_settings
     from app.scenarios import ScenarioError
     from app.scenarios.plugin_files import load_plugins
     from app.server.process.threads import ThreadHost

@@ -162,7 +162,7 @@ def shared_dir() -> Path:
     folder = ROOT.parent / "shared"
     if not folder.is_dir():
         message = "needs the folder `shared` next to the checkout"
-        if os.environ.get("CI"):
+        if os.environ.get("TEST_REQUIRE_ALL"):
             pytest.fail(message)
         pytest.skip(message)
     return folder

@@ -17,7 +17,7 @@ from pathlib import Path
 from PIL import Image
 from playwright.sync_api import Page, sync_playwright
 
-from app.server.site.build import write_site
+from app.site.build import write_site
 from app.teaching.demos.demo import DemoFile
 from app.teaching.demos.library import known_demos
 from app.teaching.lessons.lesson import LessonFile

@@ -111,7 +111,7 @@ FORBIDDEN_TEXT = {
     "a download address in a lock file": re.compile('"resolved"' + r': "http'),
     "an index in a lock file": re.compile(r"^--(?:extra-)?" + r"index-url|^--find" + "-links", re.MULTILINE),
 }
-PUBLIC_DEFAULTS = ("the host of a package registry", "app/server/site/registries.py")
+PUBLIC_DEFAULTS = ("the host of a package registry", "app/site/registries.py")
 """`synod site` downloads from the public registries unless the user has configured others."""
 
 

@@ -17,7 +17,7 @@ from app.browser.pools import JobWorker
 from app.browser.routes import Routes
 from app.browser.sockets import Sockets
 from app.browser.storage import ChangedPages
-from app.config import Settings
+from app.environment.config import Settings
 from app.history.signing import KEY_BYTES
 from app.i18n import translate
 from app.server.service import Synod

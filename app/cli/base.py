@@ -13,15 +13,15 @@ import click
 from app.cli import click_messages, help
 from app.cli.failures import reporting_failures
 from app.cli.output import sentence, warn
-from app.compat import OPTION_ALIASES
+from app.environment.compat import OPTION_ALIASES
+from app.environment.variables import CLIENT_VARIABLES, PREFIX
 from app.i18n import translate
 from app.i18n.language import language_from_environment, use_locale
-from app.variables import CLIENT_VARIABLES, PREFIX
 
 if TYPE_CHECKING:
     from click.shell_completion import CompletionItem
 
-    from app.config import Settings
+    from app.environment.config import Settings
 
 DATABASE_URL = "synod.database_url"
 """The key in `click.Context.meta` of the value of --database."""
@@ -137,7 +137,7 @@ def load_settings() -> Settings:
 
     Under `flask` they come from the application. Under `synod` there is none, and they are read from the environment.
     """
-    from app.config import SettingsError, read_settings
+    from app.environment.config import SettingsError, read_settings
     from app.scenarios import ScenarioError
     from app.scenarios.plugin_files import load_plugins
 

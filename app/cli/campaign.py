@@ -118,7 +118,7 @@ def _search_options(params: dict[str, Any]) -> str:
 def _resume_command(params: dict[str, Any]) -> str:
     from sqlalchemy import make_url
 
-    from app.release import COMMAND
+    from app.environment.release import COMMAND
 
     url = click.get_current_context().meta.get(DATABASE_URL)
     if url and make_url(url).password:

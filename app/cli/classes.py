@@ -18,7 +18,7 @@ from app.i18n import translate
 @combine(*(click.option(f"--{name}", metavar=metavar) for name, (metavar, _) in CLASS_OPTIONS.items()))
 @click.option("--open", is_flag=True)
 def serve_class(**_options: Any) -> None:
-    """Declare the options for help, completion and errors. `app.program` starts the server without click."""
+    """Declare the options for help, completion and errors. `app.entry.program` starts the server without click."""
     raise CliError(translate("cli-class-needs-synod"))
 
 

@@ -15,9 +15,9 @@ from app.cli.base import CliError
 from app.cli.failures import FailureError
 from app.cli.options import combine
 from app.cli.output import sentence, warn
+from app.environment.port_file import recorded_port
 from app.i18n import run_label, translate
 from app.i18n.language import current_locale
-from app.port_file import recorded_port
 
 if TYPE_CHECKING:
     from urllib3 import BaseHTTPResponse, PoolManager
@@ -96,7 +96,7 @@ class Server:
                 raise self._error(response)
             decoded = _decode_msgpack(response.data, msgpack_type) if msgpack_type else response.json()
         except (HTTPError, ValueError) as error:
-            from app.release import START
+            from app.environment.release import START
 
             raise FailureError(
                 translate("cli-no-server", url=self.url, reason=_reason(error), start=START)

@@ -12,7 +12,7 @@ import click
 from app.cli import help
 from app.cli.base import Command, command
 from app.cli.tree import COMPLETION_VARIABLE, DEFAULT_COMMANDS, GROUP, SERVER_OPTIONS, children, join, walk
-from app.compat import COMMAND_ALIASES
+from app.environment.compat import COMMAND_ALIASES
 from app.i18n import translate
 
 if TYPE_CHECKING:
@@ -115,7 +115,7 @@ def _group(path: str) -> Group:
 def root() -> Group:
     """Return the `synod` command.
 
-    `app.program` starts the server without click. Its options are declared here for help, completion and errors.
+    `app.entry.program` starts the server without click. Its options are declared here for help, completion and errors.
     """
 
     def reject_server_options(**options: Any) -> None:
@@ -134,7 +134,7 @@ def root() -> Group:
 
 def _print_version(ctx: click.Context, param: click.Parameter, wanted: bool) -> None:
     if wanted and not ctx.resilient_parsing:
-        from app.release import release
+        from app.environment.release import release
 
         version, commit = release()
         click.echo(f"synod {version}" + (f" ({commit})" if commit else ""))

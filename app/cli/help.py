@@ -18,10 +18,10 @@ import click
 
 from app.cli.click_messages import only_once
 from app.cli.tree import EXAMPLES, TREE, join, topic_of
-from app.compat import OPTION_ALIASES
+from app.environment.compat import OPTION_ALIASES
+from app.environment.manual import manual_url
 from app.i18n import has_message, translate
 from app.i18n.columns import display_width, pad_right, wrap_text
-from app.manual import manual_url
 
 WIDTH_MIN, WIDTH_MAX = 60, 100
 TERM_COLUMNS_MAX = 28

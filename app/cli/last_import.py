@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
-from app.port_file import state_directory
+from app.environment.port_file import state_directory
 
 
 def remember_import(run: str, nodes: Iterable[str]) -> None:

@@ -10,13 +10,12 @@ from typing import Any
 import click
 
 from app.cli.base import DATABASE_URL, CliError, load_settings
-from app.compat import CHOICE_ALIASES
+from app.environment.compat import CHOICE_ALIASES
 from app.i18n import translate
-from app.vocabulary.durations import duration_to_us
+from app.vocabulary.durations import parse_duration_us
 
 INTEGER_MAX = (1 << 53) - 1
 """The largest integer that JavaScript represents exactly."""
-DURATION_US_MAX = 30 * 24 * 3_600_000_000
 SEED = SEQ = click.IntRange(0, INTEGER_MAX)
 
 Decorator = Callable[[Any], Any]
@@ -30,12 +29,10 @@ class Duration(click.ParamType[int]):
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> int:
         if isinstance(value, int):
             return value
-        total = duration_to_us(str(value))
-        if total is None:
-            self.fail(translate("cli-not-a-duration", value=repr(value)), param, ctx)
-        if total > DURATION_US_MAX:
-            self.fail(translate("cli-duration-too-long", value=repr(value)), param, ctx)
-        return total
+        try:
+            return parse_duration_us(str(value))
+        except ValueError as error:
+            self.fail(str(error), param, ctx)
 
 
 DURATION = Duration()

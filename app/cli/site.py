@@ -9,14 +9,14 @@ from typing import TYPE_CHECKING
 
 import click
 
-from app import manual
 from app.cli.base import CliError, command, load_settings
+from app.environment import manual
 from app.i18n import translate
 
 if TYPE_CHECKING:
-    from app.config import Settings
-    from app.server.site.cache import Cache
-    from app.server.site.engine import Engine
+    from app.environment.config import Settings
+    from app.site.cache import Cache
+    from app.site.engine import Engine
     from app.teaching.lessons import LessonFile
 
 
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 @click.option("--recordings-only", is_flag=True)
 def site(directory: Path, lessons: str | None, recordings_only: bool) -> None:
     """Write Synod as a static website."""
-    from app.server.site.files import SiteError
+    from app.site.files import SiteError
     from app.teaching.lessons import known_lessons
     from app.teaching.script.errors import ScriptError
 
@@ -47,9 +47,9 @@ def site(directory: Path, lessons: str | None, recordings_only: bool) -> None:
 
 
 def _write(directory: Path, lessons: list[LessonFile], settings: Settings, recordings_only: bool) -> None:
-    from app.server.site.build import FirstRun, check_front_end, write_site
-    from app.server.site.cache import Cache
-    from app.server.site.files import SiteFiles
+    from app.site.build import FirstRun, check_front_end, write_site
+    from app.site.cache import Cache
+    from app.site.files import SiteFiles
     from app.teaching.demos.library import known_demos
 
     # Report these mistakes before the download.
@@ -75,8 +75,8 @@ def _write(directory: Path, lessons: list[LessonFile], settings: Settings, recor
 def _engine(settings: Settings, cache: Cache) -> Engine | None:
     """Build the engine, or say why the site will have only recordings."""
     from app.scenarios import ScenarioError, load_scenario
-    from app.server.site.downloads import EngineError
-    from app.server.site.engine import build_engine
+    from app.site.downloads import EngineError
+    from app.site.engine import build_engine
 
     try:
         load_scenario(settings.scenario)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from app.manual import Topic
+from app.environment.manual import Topic
 
 SERVER_OPTIONS = {
     "host": ("ADDRESS", "SYNOD_HOST"),

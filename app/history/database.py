@@ -18,8 +18,8 @@ from sqlalchemy.engine import ExceptionContext
 from sqlalchemy.exc import DatabaseError as Unusable
 from sqlalchemy.exc import DataError, IntegrityError, InterfaceError, ProgrammingError, SQLAlchemyError
 
-from app.extras import install_command
-from app.greenlets import is_module_patched
+from app.environment.extras import install_command
+from app.environment.greenlets import is_module_patched
 from app.history.files import FileWatcher, create_private, file_of, restrict_to_owner
 from app.history.upgrade import IncompatibleDatabaseError, upgrade
 from app.i18n import translate, translate_code, without_full_stop

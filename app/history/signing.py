@@ -15,8 +15,8 @@ import tempfile
 from functools import cache
 from pathlib import Path
 
+from app.environment.release import stamped
 from app.formats import zstd
-from app.release import stamped
 
 KEY_BYTES = 32
 SIGNATURE_BYTES = 32

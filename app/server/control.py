@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 
 import msgspec
 
-from app.config import Settings
+from app.environment.config import Settings
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.database import Database
 from app.history.reader import Reader

@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 from typing import Any
 
-from app.config import Settings
+from app.environment.config import Settings
 from app.history.comparisons import Comparisons
 from app.history.database import Database, call_with_retry
 from app.history.measurements import Measurements

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import re
 
+from app.i18n import translate
+
+DURATION_US_MAX = 30 * 24 * 3_600_000_000
 _UNITS = {"us": 1, "ms": 1_000, "s": 1_000_000, "m": 60_000_000, "min": 60_000_000, "h": 3_600_000_000}
 _NUMBER = r"([0-9]{1,15})(?:\.([0-9]{1,6}))?"
 _PART = re.compile(rf"{_NUMBER}\s*(us|ms|s|min|m|h)\s*")
@@ -21,3 +24,13 @@ def duration_to_us(text: str) -> int | None:
         int(whole + fraction) * _UNITS[unit] // int("1" + "0" * len(fraction))
         for whole, fraction, unit in _PART.findall(text)
     )
+
+
+def parse_duration_us(text: str) -> int:
+    """Convert a duration that a user typed. Raises ValueError if it is invalid or longer than `DURATION_US_MAX`."""
+    total = duration_to_us(text)
+    if total is None:
+        raise ValueError(translate("cli-not-a-duration", value=repr(text)))
+    if total > DURATION_US_MAX:
+        raise ValueError(translate("cli-duration-too-long", value=repr(text)))
+    return total

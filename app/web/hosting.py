@@ -16,7 +16,7 @@ from flask.cli import run_command
 from flask.helpers import get_debug_flag
 from werkzeug.serving import is_running_from_reloader
 
-from app.config import Settings, setting_warnings
+from app.environment.config import Settings, setting_warnings
 from app.history.database import DatabaseError
 from app.history.lock import DatabaseInUseError
 from app.i18n import translate

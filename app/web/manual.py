@@ -5,7 +5,7 @@ from __future__ import annotations
 from flask import Blueprint, Response, send_from_directory
 from werkzeug.wrappers import Response as BaseResponse
 
-from app import manual
+from app.environment import manual
 from app.i18n import translate
 from app.web.access import public
 from app.web.errors import error_response

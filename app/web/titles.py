@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from app.compat import LESSON_TITLES
+from app.environment.compat import LESSON_TITLES
 from app.i18n.titles import Title
 
 

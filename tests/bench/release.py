@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from app import ROOT
 
-RELEASE = "6693ce3b"
+RELEASE = "71ea95bf"
 ROUNDS = 3
 RATIO_MAX = 1.2
 

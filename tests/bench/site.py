@@ -12,8 +12,8 @@ from pathlib import Path
 import psutil
 from playwright.sync_api import Page, Playwright, expect, sync_playwright
 
-from app.server.site.cache import Cache
-from app.server.site.downloads import Downloads, read_lock
+from app.site.cache import Cache
+from app.site.downloads import Downloads, read_lock
 from tests.bench.measure import ROUNDS, Row, percentile
 from tests.browser.conftest import FLAGS, find_chromium
 from tests.browser.messages import text

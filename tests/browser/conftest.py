@@ -68,7 +68,7 @@ def find_chromium() -> str | None:
 def browser_type_launch_args(browser_type_launch_args: dict[str, Any]) -> dict[str, Any]:
     chromium = find_chromium()
     if chromium is None:
-        if os.environ.get("CI"):
+        if os.environ.get("TEST_REQUIRE_ALL"):
             pytest.fail(INSTALL_HINT)
         pytest.skip(INSTALL_HINT)
     return {**browser_type_launch_args, "executable_path": chromium, "args": FLAGS}

@@ -14,10 +14,10 @@ import pytest
 import zstandard
 from playwright.sync_api import Browser, Page, expect
 
-from app.server.site.build import write_site
-from app.server.site.contents import PACKAGES
-from app.server.site.downloads import read_lock
-from app.server.site.engine import pack
+from app.site.build import write_site
+from app.site.contents import PACKAGES
+from app.site.downloads import read_lock
+from app.site.engine import pack
 from app.teaching.lessons.lesson import parse_lesson
 from tests.browser.conftest import Tab
 from tests.browser.messages import text

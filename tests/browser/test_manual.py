@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from app.manual import Topic, manual_url
-from app.server.site.build import write_site
+from app.environment.manual import Topic, manual_url
+from app.site.build import write_site
 from tests.browser.boxes import resize
 from tests.browser.conftest import Tab
 from tests.support.manual import built_manual  # noqa: F401

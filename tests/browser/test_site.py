@@ -13,7 +13,7 @@ from urllib.parse import quote
 import pytest
 from playwright.sync_api import Browser, Page, Response, expect
 
-from app.server.site.build import write_site
+from app.site.build import write_site
 from app.teaching.demos.library import known_demos
 from app.teaching.lessons.lesson import parse_lesson
 from app.teaching.lessons.library import builtin_lessons

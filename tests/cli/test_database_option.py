@@ -16,7 +16,7 @@ from app import create_app
 from app.cli.database import open_database
 from app.cli.groups import load, root
 from app.cli.tree import GROUP, walk
-from app.config import Settings
+from app.environment.config import Settings
 from app.history.archive import Archive
 from app.history.database import Database
 from tests.history.conftest import Recording

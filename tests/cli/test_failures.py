@@ -25,7 +25,7 @@ from app.checking import linearizability
 from app.cli.conformance import runner as conformance_runner
 from app.cli.groups import load, root
 from app.cli.tree import GROUP, walk
-from app.config import Settings
+from app.environment.config import Settings
 from app.experiments.workers.client import Worker
 from app.history import database as database_module
 from app.history.archive import Archive

@@ -15,7 +15,7 @@ from app.cli import help
 from app.cli.click_messages import MESSAGE_IDS
 from app.cli.groups import load, root
 from app.cli.tree import EXAMPLES, TREE, children, walk
-from app.compat import COMMAND_ALIASES, OPTION_ALIASES
+from app.environment.compat import COMMAND_ALIASES, OPTION_ALIASES
 from app.history.exports import EXPORTS
 from app.i18n import has_message, translate
 from app.i18n.catalog import entries

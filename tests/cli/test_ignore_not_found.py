@@ -15,7 +15,7 @@ from app import create_app
 from app.cli import actions
 from app.cli.groups import load, root
 from app.cli.tree import walk
-from app.config import Settings
+from app.environment.config import Settings
 from app.world.registry import decode_command
 from app.world.targets import needs_object
 from tests.cli.missing_targets import cases

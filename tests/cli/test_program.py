@@ -9,9 +9,9 @@ import pytest
 
 from app import ROOT, create_app
 from app.cli.tree import COMPLETION_VARIABLE
-from app.compat import FLASK_COMMANDS
-from app.program import main
-from app.release import release
+from app.entry.program import main
+from app.environment.compat import FLASK_COMMANDS
+from app.environment.release import release
 from tests.cli.serving import serving
 from tests.web.conftest import settings
 

@@ -10,7 +10,7 @@ import pytest
 from click.testing import CliRunner, Result
 
 from app.cli.groups import root
-from app.server.site.files import MANUAL_MARKER
+from app.site.files import MANUAL_MARKER
 from tests.support.registry import use_registry
 from tests.support.valid_lesson import VALID_LESSON
 
@@ -22,11 +22,11 @@ def small_course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.setattr("app.teaching.lessons.library.builtin_lessons", tuple)
     monkeypatch.setattr("app.teaching.demos.library.known_demos", dict)
-    monkeypatch.setattr("app.server.site.build.SCRIPT", tmp_path / "page.js")
+    monkeypatch.setattr("app.site.build.SCRIPT", tmp_path / "page.js")
     for name in ("page.js", "page.css", "service_worker.js", "licenses.txt"):
         Path(name).write_text(f"/* {name} */")
     Path("own").mkdir()
-    monkeypatch.setattr("app.manual.BUILT", tmp_path / "built")
+    monkeypatch.setattr("app.environment.manual.BUILT", tmp_path / "built")
     Path("built/assets").mkdir(parents=True)
     for name in ("index.html", "old.html", "assets/old.js", "licenses.txt"):
         Path("built", name).write_bytes(MANUAL_MARKER + name.encode())

@@ -11,11 +11,11 @@ from pathlib import Path
 
 import pytest
 
-from app.server.site import registries
-from app.server.site.bytecode import Compiler, Module, node_wheel
-from app.server.site.cache import Cache
-from app.server.site.downloads import ATTEMPTS, Downloads, EngineError, Lock, Pin, read_lock
-from app.server.site.registries import npm_registry, python_indexes
+from app.site import registries
+from app.site.bytecode import Compiler, Module, node_wheel
+from app.site.cache import Cache
+from app.site.downloads import ATTEMPTS, Downloads, EngineError, Lock, Pin, read_lock
+from app.site.registries import npm_registry, python_indexes
 from tests.support.registry import MockRegistry, forget_registries, mock_registry, use_registry
 
 pytestmark = pytest.mark.slow
@@ -249,7 +249,7 @@ def test_old_node_is_replaced_and_its_failure_is_explained(
         )
     tarfile.open(fileobj=tarball, mode="w").close()
     node = registry.publish(WHEEL, wheel.getvalue())
-    monkeypatch.setattr("app.server.site.bytecode.node_wheel", lambda *_: node)
+    monkeypatch.setattr("app.site.bytecode.node_wheel", lambda *_: node)
     lock, cache = (
         Lock(registry.publish(TARBALL, tarball.getvalue()), [], [node]),
         Cache(Path("cache").absolute()),

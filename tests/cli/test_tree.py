@@ -11,7 +11,7 @@ from app.cli import actions
 from app.cli.generate import actions_json
 from app.cli.groups import load, root
 from app.cli.tree import children, walk
-from app.compat import COMMAND_ALIASES
+from app.environment.compat import COMMAND_ALIASES
 from app.world.registry import COMMANDS
 
 HAND_WRITTEN = {"partition", "set-nemesis", "submit-manifest", "replay-trace"}

@@ -8,12 +8,13 @@ import shlex
 import subprocess
 from collections import Counter
 from functools import cache
+from importlib.util import find_spec
 
 import click
 
 from app.cli.groups import load, root
 from app.cli.tree import SERVER_OPTIONS, walk
-from app.compat import FLASK_COMMANDS
+from app.environment.compat import FLASK_COMMANDS
 from tests.docs.parts import ROOT, app
 
 BLOCK = re.compile(r"^ *```(?:.*\n)+?^ *```$|(?<=\n\n)(?: {4,}.+\n)+", re.MULTILINE)
@@ -172,7 +173,7 @@ def is_project_name(line):
 
 @cache
 def settings():
-    from app.config import PREFIX, Settings
+    from app.environment.config import PREFIX, Settings
 
     return {PREFIX + name.upper() for name in Settings.model_fields}
 
@@ -206,7 +207,7 @@ def wrong_command(line):
     if program == "python":
         module, rest = rest[1], rest[2:]
         if module != "synod":
-            if not any(is_file(ROOT / "README.md", module.replace(".", "/") + end) for end in ("", ".py")):
+            if find_spec(module) is None:
                 yield f"module {line}"
             return
     if program == "make":

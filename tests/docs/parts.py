@@ -37,7 +37,7 @@ def commands() -> str:
     """Return a table of the top-level commands and groups, followed by one of the groups' commands."""
     from app.cli.help import summary
     from app.cli.tree import TREE, children, join
-    from app.compat import COMMAND_ALIASES
+    from app.environment.compat import COMMAND_ALIASES
 
     aliases = {path: alias for alias, path in COMMAND_ALIASES.items()}
 
@@ -68,7 +68,7 @@ def faults() -> str:
 
 
 def settings() -> str:
-    from app.config import PREFIX, Settings
+    from app.environment.config import PREFIX, Settings
 
     rows = []
     for name, field in Settings.model_fields.items():

@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from app import ROOT, create_app
 from app.cli.groups import root
 from app.cli.tree import TOPICS, topic_of, walk
-from app.manual import BUILT, Topic, manual_url
+from app.environment.manual import BUILT, Topic, manual_url
 from tests.support.manual import built_manual  # noqa: F401
 from tests.support.valid_lesson import VALID_LESSON
 from tests.web.conftest import browser, settings

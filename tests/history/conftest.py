@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from app.config import Settings
+from app.environment.config import Settings
 from app.history.archive import Archive
 from app.history.database import Database
 from app.history.reader import Reader

@@ -8,7 +8,7 @@ from typing import Any
 import psycopg
 import pytest
 
-from app.config import Settings
+from app.environment.config import Settings
 from app.history.database import Database
 
 TABLE_SCHEMAS = "SELECT DISTINCT schemaname FROM pg_tables WHERE schemaname IN ('public', 'course')"

@@ -8,7 +8,7 @@ import psycopg
 import pytest
 from sqlalchemy import event, text
 
-from app.config import Settings
+from app.environment.config import Settings
 from app.history.archive import Archive
 from app.history.database import Database, DatabaseUnavailableError
 from app.history.lock import POSTGRES_KEY, lock_database

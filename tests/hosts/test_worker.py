@@ -15,7 +15,7 @@ from werkzeug.test import EnvironBuilder
 from app import create_app
 from app.browser.pools import BackgroundPool, JobWorker
 from app.browser.storage import ChangedPages
-from app.config import Settings
+from app.environment.config import Settings
 from app.experiments.workers.interface import WorkerError
 from app.history.database import Database
 from tests.support.hosts import LocalWorker

@@ -36,7 +36,7 @@ def python(tmp_path_factory):
     folder = tmp_path_factory.mktemp("client") / "venv"
     for command in (
         [".ci/uv.sh", "venv", "--quiet", folder],
-        [".ci/install.sh", folder, "requirements-client.txt"],
+        [".ci/install.sh", folder, ".ci/requirements-client.txt"],
     ):
         subprocess.run(command, cwd=ROOT, check=True, timeout=PATIENCE_S)
     return folder / "bin" / "python"

@@ -10,7 +10,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from app.compat import LESSON_TITLES
+from app.environment.compat import LESSON_TITLES
 from app.teaching.lessons import builtin_lessons
 from app.teaching.lessons.duration import minutes
 from app.teaching.lessons.lesson import LessonFile

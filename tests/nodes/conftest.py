@@ -15,7 +15,7 @@ def folder(tmp_path):
 def go(tmp_path_factory, monkeypatch):
     """Put Go into PATH, and keep compiled modules out of the user's cache."""
     if (path := path_with_go()) is None:
-        (pytest.fail if os.environ.get("CI") else pytest.skip)("needs Go 1.21 or newer")
+        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs Go 1.21 or newer")
     monkeypatch.setenv("PATH", path)
     monkeypatch.setattr(
         "platformdirs.user_cache_path", lambda *_, **__: tmp_path_factory.getbasetemp() / "cache"

@@ -20,7 +20,7 @@ def test_the_library_passes_and_an_unsaved_vote_and_a_missing_fsync_are_found(tm
     """One test, so that only one worker compiles the module."""
     monkeypatch.setattr("platformdirs.user_cache_path", lambda *_, **__: tmp_path / "cache")
     if (module := build_etcd(tmp_path)) is None:
-        (pytest.fail if os.environ.get("CI") else pytest.skip)(MISSING)
+        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)(MISSING)
 
     options = etcd_options(module, "correct")
     for seed in range(1, SEEDS_MAX):

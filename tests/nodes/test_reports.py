@@ -206,7 +206,7 @@ def test_helpers_print_only_what_changed(folder, name, monkeypatch):
     program = command(folder, name)
     if name.endswith(".go"):
         if (path := path_with_go()) is None:
-            (pytest.fail if os.environ.get("CI") else pytest.skip)("needs Go 1.21 or newer")
+            (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs Go 1.21 or newer")
         monkeypatch.setenv("PATH", path)
         program = ["go", "run", name, "synod_node.go"]
     a, b, c = ([1, {"key": value}] for value in "abc")

@@ -10,13 +10,13 @@ import pytest
 from msgspec.structs import replace
 from wasmtime import wat2wasm
 
+from app.environment.release import ROOT
 from app.nodes.cluster.settings import Settings
 from app.nodes.harness.local import LocalRun
 from app.nodes.harness.options import Program, TestOptions
 from app.nodes.harness.wasm import fork_server
 from app.nodes.harness.wasm.build import prepare
 from app.nodes.harness.wasm.go import build
-from app.release import ROOT
 from app.vocabulary.ids import MS, SECOND
 from tests.nodes.rig import path_with_go, synod_test
 from tests.nodes.scripted import synod
@@ -43,7 +43,7 @@ def in_empty_folder(tmp_path, tmp_path_factory, monkeypatch):
 @pytest.fixture
 def go(monkeypatch):
     if (path := path_with_go()) is None:
-        (pytest.fail if os.environ.get("CI") else pytest.skip)("needs Go 1.21 or newer")
+        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs Go 1.21 or newer")
     monkeypatch.setenv("PATH", path)
 
 

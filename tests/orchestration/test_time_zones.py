@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from app.generate_time_zones import zone_table
+from app.entry.generate_time_zones import zone_table
 from app.orchestration.cron.zones import TABLE, zone_named
 
 

@@ -95,7 +95,7 @@ def postgres_server() -> Iterator[Server]:
     """Start a server for this worker alone, because some tests crash it."""
     bin_dir = binaries()
     if bin_dir is None:
-        if os.environ.get("CI"):
+        if os.environ.get("TEST_REQUIRE_ALL"):
             pytest.fail(INSTALL_HINT)
         pytest.skip(INSTALL_HINT)
     server = start(bin_dir)

@@ -14,7 +14,7 @@ from app import create_app
 from app.cli.compare import compare
 from app.cli.conformance.command import conformance
 from app.cli.explain import explain
-from app.config import Settings, SettingsError
+from app.environment.config import Settings, SettingsError
 
 PLUGIN = """
 from synod import Code, Status

@@ -6,10 +6,10 @@ import json
 
 import pytest
 
+from app.entry.program import main
 from app.experiments.fault_schedule import generate_schedule, run_schedule
 from app.experiments.search.finding import SEARCHABLE_PROTOCOLS
 from app.faults.isolate import IsolateNode
-from app.program import main
 from app.scenarios import load_scenario
 from app.vocabulary.commands import HealNetwork, KillNode, Partition, PauseNode, RestartNode, ResumeNode
 from app.vocabulary.ids import SECOND

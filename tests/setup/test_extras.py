@@ -5,8 +5,8 @@ import tomllib
 
 import pytest
 
-from app.extras import EXTRAS, install_command
-from app.release import ROOT
+from app.environment.extras import EXTRAS, install_command
+from app.environment.release import ROOT
 
 
 def test_every_extra_has_its_declared_requirement():
@@ -29,5 +29,5 @@ def test_command_suits_the_installation(tool, start, tmp_path, monkeypatch):
         (environment / "pipx_metadata.json").touch()
     monkeypatch.setattr(sys, "prefix", str(environment))
     monkeypatch.setattr(sys, "executable", "/my env/python")
-    monkeypatch.setattr("app.extras.find_spec", lambda name: object() if tool == "pip" else None)
+    monkeypatch.setattr("app.environment.extras.find_spec", lambda name: object() if tool == "pip" else None)
     assert install_command("wasm") == f"{start} 'wasmtime~=51.0'"

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from app.server.site.downloads import read_lock
+from app.site.downloads import read_lock
 
 ROOT = Path(__file__).parents[2]
 LOCKS = sorted(path.name for path in ROOT.glob("requirements*.txt"))
@@ -48,7 +48,7 @@ def test_every_locked_package_has_version_and_hashes(lock):
 
 def test_browser_gets_the_same_versions_as_the_server():
     lock, project = read_lock(), tomllib.loads((ROOT / "pyproject.toml").read_text())
-    for pins, file in ((lock.wheels, "requirements.txt"), (lock.node, "requirements-node.txt")):
+    for pins, file in ((lock.wheels, "requirements.txt"), (lock.node, ".ci/requirements-node.txt")):
         locked = set(re.findall(r"^([\w.-]+)==([\w.]+)", text := (ROOT / file).read_text(), re.M))
         assert {(pin.name, pin.version) for pin in pins} <= locked
         assert all(f"--hash={pin.checksum}" in text for pin in pins)

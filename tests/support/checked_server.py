@@ -1,6 +1,6 @@
 """The server process, which also logs each Kubernetes API response that contradicts the schema."""
 
-from app.serve import main  # isort: skip  # It must patch the standard library first.
+from app.entry.serve import main  # isort: skip  # It must patch the standard library first.
 
 import sys
 

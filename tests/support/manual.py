@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
-from app import manual
+from app.environment import manual
 
 
 @pytest.fixture(scope="session")
 def built_manual() -> Path:
     """Return the manual's folder, which `make test` builds first."""
     if not manual.is_built():
-        (pytest.fail if os.environ.get("CI") else pytest.skip)("needs `make manual`")
+        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs `make manual`")
     return manual.BUILT

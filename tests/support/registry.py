@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from app.server.site.downloads import Pin
+from app.site.downloads import Pin
 
 
 def forget_registries(monkeypatch: pytest.MonkeyPatch, home: Path) -> None:

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import psutil
 import pytest
 
-from app.config import SettingsError, read_settings
+from app.environment.config import SettingsError, read_settings
 from app.server.classes.links import network_addresses
 from tests.support.class_members import Class
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from app.config import SettingsError, read_settings, setting_warnings
-from app.manual import Topic, manual_url
+from app.environment.config import SettingsError, read_settings, setting_warnings
+from app.environment.manual import Topic, manual_url
 
 
 @pytest.fixture(autouse=True)

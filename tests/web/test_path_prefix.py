@@ -5,8 +5,8 @@ from urllib.parse import urljoin
 
 import pytest
 
-from app.config import SettingsError, read_settings
-from app.release import ROOT
+from app.environment.config import SettingsError, read_settings
+from app.environment.release import ROOT
 from tests.support.class_members import Class
 
 PREFIX = "/user/Ana/proxy/5000"

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from app import create_app
-from app.config import Settings
+from app.environment.config import Settings
 from app.server.common.permissions import embed_token, token_scope
 from app.web.access import role, watchers
 from tests.support.permissions import (

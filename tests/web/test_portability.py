@@ -16,7 +16,7 @@ from pathlib import Path
 import pytest
 
 from app import create_app
-from app.config import Settings
+from app.environment.config import Settings
 from app.kubeapi.http.watching import _disconnect_detector
 from app.web.open_files import raise_open_file_limit
 from tests.patience import PATIENCE_S, eventually
@@ -139,7 +139,7 @@ def test_connections_beyond_the_hard_limit_are_rejected_with_a_reason(start: Sta
 def test_taken_default_port_is_replaced_and_found_by_the_command_line(start: Start, tmp_path: Path) -> None:
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
-        server = start(f"import app.port_file; app.port_file.DEFAULT_PORT = {port}")
+        server = start(f"import app.environment.port_file; app.environment.port_file.DEFAULT_PORT = {port}")
         environment = server.environment() | {"PYTHONPATH": f"{tmp_path}{os.pathsep}{ROOT}"}
         del environment["SYNOD_PORT"]
         server.environment = lambda: environment

@@ -9,9 +9,9 @@ from pathlib import Path
 import click
 
 from app.cli.base import CliError, command
+from app.environment.manual import Topic, manual_url
+from app.environment.release import program_words
 from app.i18n import translate
-from app.manual import Topic, manual_url
-from app.release import program_words
 
 LIBRARIES = Path(__file__).parents[2] / "nodes" / "libraries"
 

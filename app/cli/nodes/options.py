@@ -15,9 +15,9 @@ from click.core import ParameterSource
 from app.cli.base import CliError
 from app.cli.options import SEED, NumberRange, combine, json_option, seed_option
 from app.cli.search import SEEDS_MAX, workers_option
+from app.environment.release import program_words
 from app.i18n import translate
 from app.nodes.workloads import WORKLOADS, raft_election
-from app.release import program_words
 
 if TYPE_CHECKING:
     from app.nodes.harness.options import TestOptions

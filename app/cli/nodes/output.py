@@ -10,10 +10,10 @@ from typing import Any
 import click
 
 from app.cli.output import format_fields, print_json, seconds, warn
+from app.environment.release import program_words
 from app.i18n import translate
 from app.nodes.cluster.messages import ProgramInput, ProgramLogged
 from app.nodes.harness.observer import Output
-from app.release import program_words
 from app.vocabulary.base import Entry
 from app.vocabulary.events import CommandTaken
 

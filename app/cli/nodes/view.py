@@ -10,10 +10,10 @@ import click
 import msgspec
 
 from app.cli.base import CliError, command
+from app.environment.release import ROOT
 from app.i18n import translate
-from app.release import ROOT
 
-SERVER_MODULE = __name__.partition(".cli.")[0] + ".serve_test"
+SERVER_MODULE = __name__.partition(".cli.")[0] + ".entry.view"
 
 
 @command("view")

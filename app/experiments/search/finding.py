@@ -11,11 +11,11 @@ from msgspec import Struct
 
 from app.checking.verdict import Verdict
 from app.consensus.planted_bug import PlantedBug
+from app.environment.release import COMMAND
 from app.experiments.search.overrides import NO_OVERRIDES, Overrides, default_search, draw_overrides
 from app.experiments.search.trial import Outcome, replay, trial
 from app.i18n import has_message, show, translate, translate_code
 from app.protocols import PROTOCOLS
-from app.release import COMMAND
 from app.scenarios.design import label_arguments
 from app.vocabulary.base import Command
 from app.world.registry import decode_command, plain_command

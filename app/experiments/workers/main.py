@@ -17,8 +17,8 @@ from typing import Any, BinaryIO
 
 import msgspec
 
+from app.environment.gc_threshold import collect_less_often
 from app.experiments.workers.jobs import JOBS, run_job
-from app.gc_threshold import collect_less_often
 
 LENGTH = struct.Struct(">I")
 NICE = 5

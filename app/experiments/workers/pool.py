@@ -11,10 +11,10 @@ from functools import partial
 from queue import LifoQueue
 from typing import Any
 
+from app.environment.extras import install_command
 from app.experiments.workers.client import Worker, WorkerLostError
 from app.experiments.workers.interface import WorkerError, WorkerPool
 from app.experiments.workers.jobs import run_job
-from app.extras import install_command
 from app.i18n import translate
 
 RETRIES = 2

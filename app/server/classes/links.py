@@ -10,7 +10,7 @@ from contextlib import suppress
 
 import segno
 
-from app.config import Settings
+from app.environment.config import Settings
 from app.i18n import translate
 from app.server.classes.classroom import Classroom
 

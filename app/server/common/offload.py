@@ -8,7 +8,7 @@ from contextvars import copy_context
 from functools import cache
 from typing import Any, TypeVar
 
-from app.greenlets import is_module_patched
+from app.environment.greenlets import is_module_patched
 from app.runs.lane import Offload
 
 T = TypeVar("T")

@@ -9,7 +9,7 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from typing import ParamSpec, TypeVar
 
-from app.config import Settings
+from app.environment.config import Settings
 from app.server.common.errors import RefusedError
 
 P = ParamSpec("P")

@@ -7,8 +7,8 @@ from typing import Annotated, Any, Literal
 import yaml
 from msgspec import Meta, Struct, field
 
+from app.environment.manual import Topic, manual_url
 from app.i18n.language import ENGLISH
-from app.manual import Topic, manual_url
 from app.scenarios import Scenario, load_shipped
 from app.scenarios.document import Lines, Where
 from app.scenarios.preparsed import find_preparsed

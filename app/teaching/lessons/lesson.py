@@ -6,7 +6,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
-from app.manual import Topic, manual_url
+from app.environment.manual import Topic, manual_url
 from app.scenarios import Scenario, ScenarioError, load_shipped
 from app.scenarios.document import BYTES_MAX, Where, read_document
 from app.scenarios.kinds import wrong_kind_message

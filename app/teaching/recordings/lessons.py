@@ -10,7 +10,7 @@ from typing import Any
 
 import msgspec
 
-from app.release import stamped
+from app.environment.release import stamped
 from app.teaching.lessons.lesson import LessonFile, parse_lesson
 from app.teaching.lessons.recorder import Recording, record_lesson, record_lesson_job
 from app.teaching.recordings.log import RunLog, record_log
@@ -18,7 +18,9 @@ from app.teaching.recordings.log import RunLog, record_log
 APP = Path(__file__).parents[2]
 BUILT = Path(__file__).parent / "built"
 INPUT_SUFFIXES = frozenset({".py", ".yaml", ".json", ".jsonl", ".ftl", ".txt"})
-CONSUMERS = frozenset({"browser", "cli", "experiments", "history", "kubeapi", "runs", "server", "web"})
+CONSUMERS = frozenset(
+    {"browser", "cli", "entry", "experiments", "history", "kubeapi", "runs", "server", "site", "web"}
+)
 """The layers that this package cannot import. They have no effect on a recording."""
 
 

@@ -1,4 +1,4 @@
-/** Starts Pyodide in a web worker from the files that `synod site` writes (app/server/site/engine.py). */
+/** Starts Pyodide in a web worker from the files that `synod site` writes (app/site/engine.py). */
 import { openAssetCache } from './asset_cache';
 
 /** A gzipped file. Its URL is relative to the site, and `bytes` is its size as stored. */

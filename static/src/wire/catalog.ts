@@ -1,4 +1,4 @@
-/** The catalogue that `synod site` (app/server/site) puts in its page. */
+/** The catalogue that `synod site` (app/site) puts in its page. */
 import type { LessonModel } from '../contract/rest.gen';
 import type { EngineManifest } from '../engine/runtime';
 

@@ -14,10 +14,10 @@ from msgspec.structs import replace
 from app.cli.groups import root
 from app.cli.nodes.command import test
 from app.cli.nodes.options import read_options
+from app.environment.release import ROOT
 from app.nodes.harness.local import LocalRun
 from app.nodes.harness.report import report
 from app.nodes.harness.wasm.build import prepare
-from app.release import ROOT
 
 TUTORIAL = ROOT / "docs" / "tutorials" / "write-your-own-raft.md"
 EXTENSIONS = {"python": ".py", "go": ".go"}

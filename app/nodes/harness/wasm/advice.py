@@ -7,9 +7,9 @@ import shlex
 from pathlib import Path
 
 from app.checking.verdict import VALID
+from app.environment.release import program_words
 from app.i18n import translate
 from app.nodes.harness.options import TestOptions
-from app.release import program_words
 
 THREAD_FAILURE = re.compile(r"failed to spawn thread|can't spawn worker thread|thread constructor failed")
 """What Rust's standard library, Tokio and C++ print."""

@@ -13,7 +13,7 @@ from tempfile import TemporaryDirectory
 import platformdirs
 from msgspec.structs import replace
 
-from app.extras import install_command
+from app.environment.extras import install_command
 from app.i18n import translate
 from app.nodes.harness.options import Program
 from app.nodes.harness.processes import StartError

@@ -21,8 +21,8 @@ from contextlib import suppress
 from functools import cache
 from typing import IO
 
+from app.environment.release import ROOT
 from app.i18n import translate
-from app.release import ROOT
 
 assert sys.platform != "win32"
 

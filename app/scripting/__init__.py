@@ -15,6 +15,7 @@ from app.nodes.check import WorkloadCheck
 from app.orchestration.scheduler.framework import Code, Status
 from app.runs.results import NOT_FOUND, CommandResult, ResultTracker, local_run_label, rejection_message
 from app.vocabulary.base import ClusterState, Entry
+from app.vocabulary.durations import DURATION_US_MAX, parse_duration_us
 from app.world.runner import Runner
 from app.world.targets import is_already_removed
 from app.world.wire import Digest
@@ -227,13 +228,9 @@ def commands() -> dict[str, tuple[str, ...]]:
 
 
 def _span_us(span: str | float) -> int:
-    import click
-
-    from app.cli.options import DURATION, DURATION_US_MAX
-
     if isinstance(span, int | float) and 0 <= span * 1_000_000 <= DURATION_US_MAX:
         return round(span * 1_000_000)
     try:
-        return DURATION.convert(str(span), None, None)
-    except click.UsageError as error:
-        raise Error(error.message) from None
+        return parse_duration_us(str(span))
+    except ValueError as error:
+        raise Error(str(error)) from None

@@ -15,10 +15,10 @@ import platformdirs
 from pydantic import BeforeValidator, Field, ValidationError, ValidationInfo, field_validator
 from pydantic_settings import BaseSettings, SettingsConfigDict
 
+from app.environment.manual import Topic, manual_url
+from app.environment.port_file import DEFAULT_PORT
+from app.environment.variables import CLIENT_VARIABLES, PREFIX
 from app.i18n import translate
-from app.manual import Topic, manual_url
-from app.port_file import DEFAULT_PORT
-from app.variables import CLIENT_VARIABLES, PREFIX
 
 _ORIGIN = re.compile(r"https?://[a-z0-9-]+(\.[a-z0-9-]+)*(:[0-9]{1,5})?/?", re.IGNORECASE | re.ASCII)
 _URL = re.compile(

@@ -15,11 +15,11 @@ from typing import Any
 from app import create_app
 from app.cli.actions import TABLE
 from app.cli.generate import actions_json
-from app.config import Settings
+from app.environment.config import Settings
 from app.scenarios.schema import schema_text
 from app.world import generate as core
 
-ROOT = Path(__file__).parents[1]
+ROOT = Path(__file__).parents[2]
 REST_TS = ROOT / "static" / "src" / "contract" / "rest.gen.ts"
 SCHEMA_JSON = ROOT / "docs" / "reference" / "scenario.schema.json"
 HEADER = "// Generated from the models in app/web/api by `python -m app.generate`. Do not edit."

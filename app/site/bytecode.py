@@ -13,8 +13,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from app.i18n import translate
-from app.server.site.cache import Cache, key_of
-from app.server.site.downloads import Downloads, EngineError, Lock, Pin
+from app.site.cache import Cache, key_of
+from app.site.downloads import Downloads, EngineError, Lock, Pin
 
 SCRIPT = Path(__file__).with_name("compile.mjs")
 NODE_MAJOR_MIN = 20

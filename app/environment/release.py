@@ -6,11 +6,11 @@ import json
 import sys
 from pathlib import Path
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 BUILD = ROOT / "build.json"
 """Written when a package or a site is built. A checkout has none and uses git instead."""
 
-COMMAND = "flask" if __name__ == "app.release" and sys.platform != "emscripten" else "synod"
+COMMAND = "flask" if __name__ == "app.environment.release" and sys.platform != "emscripten" else "synod"
 """The program name to show in hints. In a checkout, `synod` is not on the PATH."""
 
 START = "make run" if COMMAND == "flask" else COMMAND

@@ -22,9 +22,9 @@ from urllib.request import Request, url2pathname, urlopen
 import msgspec
 
 from app.i18n import translate
-from app.server.site.cache import Cache, key_of
-from app.server.site.files import SiteError
-from app.server.site.registries import Registry, npm_registry, python_indexes
+from app.site.cache import Cache, key_of
+from app.site.files import SiteError
+from app.site.registries import Registry, npm_registry, python_indexes
 
 LOCK = Path(__file__).with_name("engine.lock.json")
 TIMEOUT_SECONDS, ATTEMPTS, CONNECTIONS = 30, 3, 8

@@ -9,9 +9,9 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from app.i18n.language import LANGUAGES
-from app.server.site.downloads import Files
+from app.site.downloads import Files
 
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).parents[2]
 STDLIB = "/lib/python3.14"
 PACKAGES = f"{STDLIB}/site-packages"
 HOME = "/site"
@@ -38,7 +38,7 @@ UNUSED_PACKAGES = _any_of(rf"""
     babel/locale-data/(?!({"|".join(("root", *LANGUAGES))})\.dat)
 """)
 UNUSED_OWN = _any_of(r"""
-    .*(__pycache__/|\.md$|\.pyc$|/\.) app/(cli|public|nodes/(harness|libraries)|server/site|teaching/recordings/built)/
+    .*(__pycache__/|\.md$|\.pyc$|/\.) app/(cli|entry|public|nodes/(harness|libraries)|site|teaching/recordings/built)/
 """)
 WITH_SOURCE = _any_of(rf"{PACKAGES}/(migrations|app/(consensus|orchestration/scheduler))/")
 """Alembic finds migrations by their source files, and the dashboard shows the source of rules and their callers."""

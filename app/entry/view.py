@@ -1,7 +1,7 @@
 """The server process of `synod test --open` and `synod view`. Its only argument is a request as JSON."""
 
 # ruff: noqa: I001
-from app import serve  # First, because it applies gevent's monkey patches.
+from app.entry import serve  # First, because it applies gevent's monkey patches.
 
 import os
 import sys
@@ -20,7 +20,7 @@ from app.cli.failures import FAILURE_STATUS, describe_failure, is_machine_failur
 from app.cli.nodes import results
 from app.cli.nodes.output import log_entry, print_report
 from app.cli.simulate import read_commands
-from app.config import SettingsError, read_settings
+from app.environment.config import SettingsError, read_settings
 from app.world.runner import SimulationFailedError
 from app.nodes.harness.options import TestOptions
 from app.nodes.harness.report import report

@@ -1,4 +1,4 @@
-"""The names of environment variables, apart from `app.config` because that is slow to import."""
+"""The names of environment variables, apart from `app.environment.config` because that is slow to import."""
 
 PREFIX = "SYNOD_"
 CLIENT_VARIABLES = ("SYNOD_SERVER", "SYNOD_TOKEN", "SYNOD_LANG")

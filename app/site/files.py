@@ -7,7 +7,7 @@ from collections.abc import Collection, Mapping
 from hashlib import blake2b
 from pathlib import Path
 
-from app import manual
+from app.environment import manual
 from app.i18n import translate
 from app.vocabulary.errors import SynodError
 

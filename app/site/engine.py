@@ -13,19 +13,19 @@ from typing import Any, NamedTuple
 import yaml
 import zstandard
 
+from app.environment.release import release
 from app.history.database import Database
 from app.history.signing import source_fingerprint
 from app.i18n.language import LANGUAGES
-from app.release import release
 from app.scenarios import ScenarioError, preparsed
 from app.scenarios.document import read_document
 from app.scenarios.yaml_loader import Loader, ManifestLoader, ScenarioLoader
-from app.server.site import bytecode, contents
-from app.server.site.bytecode import Compiler, Module
-from app.server.site.cache import Cache, key_of
-from app.server.site.contents import HOME, LICENSE, PACKAGES, STDLIB
-from app.server.site.downloads import LOCK, Downloads, Files, Lock, read_lock
-from app.server.site.files import SiteFiles
+from app.site import bytecode, contents
+from app.site.bytecode import Compiler, Module
+from app.site.cache import Cache, key_of
+from app.site.contents import HOME, LICENSE, PACKAGES, STDLIB
+from app.site.downloads import LOCK, Downloads, Files, Lock, read_lock
+from app.site.files import SiteFiles
 from app.teaching.demos.demo import read_demo_yaml
 from app.teaching.recordings.lessons import input_fingerprint
 

@@ -5,7 +5,7 @@ from gevent import monkey
 
 monkey.patch_all()
 
-from app.gc_threshold import collect_less_often
+from app.environment.gc_threshold import collect_less_often
 
 collect_less_often()
 
@@ -23,10 +23,10 @@ from typing import Any, Protocol
 import gevent
 from gevent.pywsgi import WSGIHandler, WSGIServer
 
-from app.config import Settings, SettingsError, read_settings, setting_warnings
+from app.environment.config import Settings, SettingsError, read_settings, setting_warnings
+from app.environment.port_file import record_port
 from app.i18n import translate
 from app.i18n.language import language_from_environment, set_locale
-from app.port_file import record_port
 from app.server.classes.links import network_addresses, print_links
 from app.server.streaming.websocket import CONNECTION
 from app.web.open_files import raise_open_file_limit, server_full_response

@@ -6,14 +6,20 @@ import importlib
 import importlib.util
 import sys
 from collections.abc import Sequence
-from importlib.machinery import ModuleSpec
-from types import ModuleType
+from importlib.machinery import ModuleSpec, SourceFileLoader
+from types import CodeType, ModuleType
 
 MODULES = {
     "audience": "teaching.audience",
+    "config": "environment.config",
+    "generate": "entry.generate",
+    "generate_time_zones": "entry.generate_time_zones",
+    "program": "entry.program",
+    "scripting_measure": "scripting.measurement",
+    "serve": "entry.serve",
     "words": "i18n",
 }
-"""Former package name -> current name, both relative to `app`. Submodules follow their package."""
+"""Former module name -> current name, both relative to `app`. Submodules follow their package."""
 
 LESSON_TITLES = {
     "parts": ("What it is made of", "它由什么组成"),
@@ -166,9 +172,14 @@ class ModuleAliases:
         if package not in MODULES:
             return None
         current = f"{self._prefix}{MODULES[package]}{dot}{rest}"
-        if importlib.util.find_spec(current) is None:
+        if (found := importlib.util.find_spec(current)) is None:
             return None
-        return ModuleSpec(name, self, loader_state=current)  # type: ignore[arg-type]
+        return ModuleSpec(name, self, origin=found.origin, loader_state=current)  # type: ignore[arg-type]
+
+    def get_code(self, name: str) -> CodeType | None:
+        """Return the current module's code, so that `python -m` accepts the former name."""
+        spec = self.find_spec(name)
+        return SourceFileLoader(name, spec.origin).get_code(name) if spec and spec.origin else None
 
     def create_module(self, spec: ModuleSpec) -> None:
         """Use the default placeholder module; `exec_module` replaces it."""

@@ -14,8 +14,8 @@ from typing import Any, NamedTuple
 import msgspec
 from flask import Flask, render_template
 
-from app import manual
-from app.config import Settings
+from app.environment import manual
+from app.environment.config import Settings
 from app.formats.chunks import unpack
 from app.history.exports.replay import SCRIPT
 from app.i18n import translate
@@ -27,11 +27,11 @@ from app.server.common.scenario_text import scenario_text
 from app.server.common.verdicts import checks, describe_verdicts
 from app.server.course.lessons import COMPLETE_PPM, LessonStatus
 from app.server.files.exporting import VERDICTS_MAX
-from app.server.site.cache import Cache, key_of
-from app.server.site.contents import HOME, PACKAGES
-from app.server.site.downloads import Files
-from app.server.site.engine import Engine, add_engine
-from app.server.site.files import LICENSES, SERVICE_WORKER, SiteError, SiteFiles
+from app.site.cache import Cache, key_of
+from app.site.contents import HOME, PACKAGES
+from app.site.downloads import Files
+from app.site.engine import Engine, add_engine
+from app.site.files import LICENSES, SERVICE_WORKER, SiteError, SiteFiles
 from app.teaching.demos.demo import DemoFile
 from app.teaching.lessons import LessonFile
 from app.teaching.lessons.library import builtin_lessons
@@ -42,7 +42,7 @@ from app.teaching.script.schema import translations
 from app.vocabulary.ids import SECOND
 
 Plain = dict[str, Any]
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).parents[2]
 DEMO_PREFIX = "demo:"
 """Distinguishes the IDs of demos from those of lessons, which contain no colon."""
 INLINE_FONT = re.compile(r"data:font/woff2;base64,([\w+/=]+)")

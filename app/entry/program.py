@@ -10,8 +10,8 @@ from pathlib import Path
 from typing import Any
 
 from app.cli.tree import CLASS_OPTIONS, COMPLETION_VARIABLE, SERVER_OPTIONS
-from app.compat import FLASK_COMMANDS
-from app.gc_threshold import collect_less_often
+from app.environment.compat import FLASK_COMMANDS
+from app.environment.gc_threshold import collect_less_often
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -76,7 +76,7 @@ def _serve(options: dict[str, Any]) -> int:
         os.environ["SYNOD_PLUGINS"] = ",".join(filter(None, (os.environ.get("SYNOD_PLUGINS"), *plugins)))
         overrides["SYNOD_PLUGINS"] = "--plugin"
     # This import applies gevent's monkey patches.
-    from app import serve
+    from app.entry import serve
 
     return serve.main(options["open"], overrides)
 

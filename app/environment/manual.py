@@ -6,7 +6,7 @@ from contextvars import ContextVar
 from enum import Enum
 from pathlib import Path
 
-ROOT = Path(__file__).parent.parent
+ROOT = Path(__file__).parents[2]
 BUILT = ROOT / "static" / "manual"
 PATH = "manual/"
 """Where a server and a static site have the manual, relative to the dashboard."""

@@ -1,0 +1,1 @@
+"""The programs that start Synod or generate its files."""

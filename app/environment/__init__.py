@@ -1,0 +1,1 @@
+"""What a process knows about its settings and its installation."""
