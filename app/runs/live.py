@@ -140,6 +140,11 @@ class LiveRun:
         return self._sink.watched(self.run) > 0
 
     @property
+    def stepping(self) -> bool:
+        """Whether it is advancing towards a stop condition."""
+        return bool(self._step)
+
+    @property
     def idle(self) -> bool:
         """Whether it is paused or has failed, and has no work left."""
         working = (

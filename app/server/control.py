@@ -162,7 +162,13 @@ class RunControl:
 
     @writes
     def create_run(
-        self, scenario: str, text: str, seed: int, origin: Origin | None = None, speed: float | None = None
+        self,
+        scenario: str,
+        text: str,
+        seed: int,
+        origin: Origin | None = None,
+        speed: float | None = None,
+        playing: bool = True,
     ) -> Response:
         """Create a live run. origin: what it is created for, if anything. Raises TooManyRunsError or ScenarioError."""
         origin_text = "" if origin is None else origin.serialize()
@@ -170,8 +176,8 @@ class RunControl:
 
         def create() -> Response:
             live = self.registry.create(scenario, text, seed, origin_text)
-            if speed != 1:
-                live.set_pace(speed=speed)
+            if speed != 1 or not playing:
+                live.set_pace(playing, speed)
             return live.meta()
 
         return self.call_in_loop(create)
@@ -295,6 +301,15 @@ class RunControl:
             return self.registry.meta(run)
 
         return self.call_on_run(run, change)
+
+    def wait_for_step(self, run: str) -> Response:
+        """Return a run's metadata once it no longer advances towards a stop condition. Raises RefusedError."""
+        until_s = time.monotonic() + self.settings.api_timeout_s
+        while self.call_on_run(run, lambda live: live.stepping):
+            if time.monotonic() > until_s:
+                raise self._timeout_error()
+            self.host.sleep(POLL_S)
+        return self.meta(run)
 
     def flush_run(self, run: str) -> StoredRun:
         """Return a run once its whole log is in the database. Call this before reading a log. Raises RefusedError."""

@@ -139,6 +139,10 @@ class ServerProcess:
                 body = error.read().decode(errors="replace")
             raise ApiError(f"{method} {path}", error.code, body) from None
 
+    def create_run(self, **body: Any) -> str:
+        """Create a run that is paused at its start, and return its ID."""
+        return str(self.request("POST", "/api/v1/runs", {**body, "playing": False})["run"])
+
     def set_playback(self, run: str, **params: Any) -> None:
         """Change playback. `params` can include `playing`, `speed` and `step`."""
         self.request("POST", f"/api/v1/runs/{run}/pace", params)
@@ -153,8 +157,13 @@ class ServerProcess:
         """Fast-forward to a stop condition, such as `leader-ready`, and pause there. The speed is unchanged."""
         path = f"/api/v1/runs/{run}"
         speed = self.request("GET", path)["speed"]
-        self.set_playback(run, speed=100, until=condition)
-        eventually(lambda: not self.request("GET", path)["playing"], condition)
+        try:
+            self.set_playback(run, speed=100, until=condition, wait=True)
+        except ApiError as error:
+            if error.code != "answer-overdue":
+                raise
+            # A long advance goes on after the server's request timeout.
+            eventually(lambda: not self.request("GET", path)["playing"], condition)
         self.set_playback(run, speed=speed)
 
     def play_to(self, run: str, at_s: float) -> None:

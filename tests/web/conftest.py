@@ -76,8 +76,9 @@ def client(app: Flask) -> Browser:
 @pytest.fixture
 def run(client: FlaskClient) -> Iterator[str]:
     """Create a paused run that already has some entries."""
-    run = client.post("/api/v1/runs", json={"scenario": "classroom", "seed": 7}).get_json()["run"]
-    client.post(f"/api/v1/runs/{run}/pace", json={"step": "landmark"})
-    client.post(f"/api/v1/runs/{run}/pace", json={"playing": False})
+    run = client.post("/api/v1/runs", json={"scenario": "classroom", "seed": 7, "playing": False}).get_json()[
+        "run"
+    ]
+    client.post(f"/api/v1/runs/{run}/pace", json={"step": "landmark", "wait": True})
     yield run
     client.post(f"/api/v1/runs/{run}/pace", json={"playing": False})

@@ -70,6 +70,7 @@ class NewRun(Strict):
 
     demo: the ID of the demo that the run is for, shown in the list of runs.
     speed: the playback speed. By default it is 1, or slower if the scenario has regions.
+    playing: false creates the run paused at its start.
     """
 
     scenario: str | None = Field(None, min_length=1, max_length=100)
@@ -77,6 +78,7 @@ class NewRun(Strict):
     settings: SettingsField = {}
     seed: SeedField = 42
     speed: float | None = Field(None, ge=0.05, le=100)
+    playing: bool = True
     demo: str | None = Field(None, min_length=1, max_length=100)
 
     @model_validator(mode="after")
@@ -224,12 +226,16 @@ class IgnoredModel(BaseModel):
 
 
 class PaceWish(Strict):
-    """until: play until a time (`42.5s`) or a condition (`leader-elected`, `leader=s3`, `waited=2s`, `broken`)."""
+    """until: play until a time (`42.5s`) or a condition (`leader-elected`, `leader=s3`, `waited=2s`, `broken`).
+
+    wait: respond once `step` or `until` has been reached or cancelled. After the API timeout, the status is 504.
+    """
 
     playing: bool | None = None
     speed: float | None = Field(None, ge=0.05, le=100)
     step: Literal["entry", "message", "landmark"] | None = None
     until: str | None = Field(None, min_length=1, max_length=100)
+    wait: bool = False
 
 
 class EntriesQuery(Query):

@@ -68,9 +68,9 @@ def runs_api(synod: Synod) -> Any:
     @api.post("/runs", responses={201: RunMeta})
     @driver_only
     def create_run(body: NewRun) -> Response:
-        """Create a run and start playing it."""
+        """Create a run, which plays unless `playing` is false."""
         name, text = scenario_of(body)
-        meta = synod.runs.create_run(name, text, body.seed, origin_of(body), body.speed)
+        meta = synod.runs.create_run(name, text, body.seed, origin_of(body), body.speed, body.playing)
         return make_response(jsonify(meta), 201)
 
     @api.get("/runs/<run>", responses={200: RunMeta})
@@ -147,7 +147,8 @@ def actions_api(synod: Synod) -> Any:
     @driver_only
     def set_pace(path: RunPath, body: PaceWish) -> Response:
         """Play, pause, change the speed or advance one step."""
-        return jsonify(synod.runs.set_pace(path.run, body.playing, body.speed, body.step, body.until))
+        meta = synod.runs.set_pace(path.run, body.playing, body.speed, body.step, body.until)
+        return jsonify(synod.runs.wait_for_step(path.run) if body.wait else meta)
 
     @api.post("/runs/<run>/verify", responses={200: Verification})
     @driver_only

@@ -970,9 +970,11 @@ export interface NewProfile {
  *
  * demo: the ID of the demo that the run is for, shown in the list of runs.
  * speed: the playback speed. By default it is 1, or slower if the scenario has regions.
+ * playing: false creates the run paused at its start.
  */
 export interface NewRun {
   demo?: string | null;
+  playing?: boolean;
   scenario?: string | null;
   scenario_yaml?: string | null;
   seed?: number;
@@ -1177,12 +1179,17 @@ export interface Operations {
   verdict: 'valid' | 'invalid' | 'unknown';
 }
 
-/** until: play until a time (`42.5s`) or a condition (`leader-elected`, `leader=s3`, `waited=2s`, `broken`). */
+/**
+ * until: play until a time (`42.5s`) or a condition (`leader-elected`, `leader=s3`, `waited=2s`, `broken`).
+ *
+ * wait: respond once `step` or `until` has been reached or cancelled. After the API timeout, the status is 504.
+ */
 export interface PaceWish {
   playing?: boolean | null;
   speed?: number | null;
   step?: 'entry' | 'message' | 'landmark' | null;
   until?: string | null;
+  wait?: boolean;
 }
 
 /** The state of one of the algorithm's steps. `code` selects the message `follow-note-CODE`, or is "". */
