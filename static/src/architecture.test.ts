@@ -27,7 +27,7 @@ function folderOf(path: string): string {
   return parts[0] === 'panels' && parts.length > 2 ? `panels/${parts[1]}` : parts[0]!;
 }
 
-const BASE_FOLDERS = ['geometry', 'i18n', 'contract', 'history', 'wire', 'model', 'page', 'widgets'];
+const BASE_FOLDERS = ['activity', 'geometry', 'i18n', 'contract', 'history', 'wire', 'model', 'page', 'widgets'];
 /** Allowed imports between panels. Keep this list short. */
 const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   actions: ['faults', 'inspector'],
@@ -48,14 +48,15 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
 
 /** The other folders that each folder may import. `shell`, `panels/index.ts`, `main.ts` and `phone.ts` may import anything. */
 const ALLOWED_IMPORTS: Readonly<Record<string, readonly string[]>> = {
+  activity: [],
   geometry: [],
   i18n: [],
   contract: [],
   history: ['contract'],
   engine: [],
-  wire: ['contract', 'engine', 'history', 'i18n'],
-  model: ['contract', 'i18n'],
-  page: ['contract', 'geometry', 'history', 'model', 'wire', 'i18n'],
+  wire: ['activity', 'contract', 'engine', 'history', 'i18n'],
+  model: ['activity', 'contract', 'i18n'],
+  page: ['activity', 'contract', 'geometry', 'history', 'model', 'wire', 'i18n'],
   widgets: ['model', 'page', 'i18n'],
   follow: BASE_FOLDERS,
   demos: BASE_FOLDERS,

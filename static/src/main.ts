@@ -1,6 +1,7 @@
 import '@fontsource-variable/inter';
 import '@fontsource-variable/jetbrains-mono';
 import { mount } from 'svelte';
+import { watchPage } from './activity';
 import './tokens.css';
 import './base.css';
 import { preferences } from './page/address';
@@ -13,6 +14,7 @@ import { routePath } from './wire/root';
 function start(): void {
   hooks.onQuota = async (error) => (await import('./classroom/quota')).offerToMakeRoom(error);
   if (routePath().startsWith('/embed/')) answerImageRequests();
+  watchPage();
   mount(Root, { target: document.getElementById('app') ?? document.body });
 }
 

@@ -5,6 +5,7 @@ An editor for manifests of any kind that the API server supports, with errors ma
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { Attachment } from 'svelte/attachments';
+  import { track } from '../activity';
   import { useApp } from '../page/app.svelte';
   import { dialogs } from '../page/dialogs.svelte';
   import { plural, refusalText, ui } from '../i18n';
@@ -40,7 +41,7 @@ An editor for manifests of any kind that the API server supports, with errors ma
 
   const attachEditor: Attachment<HTMLElement> = (parent) => {
     let destroyed = false;
-    void import('./editor').then(({ openEditor }) => {
+    void track('component', import('./editor')).then(({ openEditor }) => {
       if (destroyed) return;
       editor = openEditor(parent, text, ui('manifest'), (changed) => {
         text = changed;
@@ -98,7 +99,7 @@ An editor for manifests of any kind that the API server supports, with errors ma
       <ul>{#each problems as problem, at (at)}<li><button type="button" onclick={() => editor?.goTo(problem.line)}><b>{ui('line', { line: problem.line })}</b> {problem.message}</button></li>{/each}</ul>
     {/if}
   </div>
-  {#if previewObjects !== null}{#await import('./Preview.svelte') then { default: Previewed }}<Previewed objects={previewObjects} />{/await}{/if}
+  {#if previewObjects !== null}{#await track('component', import('./Preview.svelte')) then { default: Previewed }}<Previewed objects={previewObjects} />{/await}{/if}
   <div class="end"><button type="button" class="btn" disabled={problems.length > 0 || !app.canAct} onclick={preview}>{ui('preview')}</button><button class="go" disabled={busy || !app.canAct}>{problems.length === 0 ? ui(isEditing ? 'manifest-apply' : 'submit-work') : plural(problems.length, 'problem')}</button></div>
 </form>
 

@@ -67,6 +67,7 @@ export class Timeline {
   #listeners = new Set<() => void>();
   #seekToken = 0;
   #lastMs = 0;
+  #resting = false;
   /** When replay retries a failed fetch. */
   #retryAtMs = 0;
   /** The entry up to which the last keyframe must be folded to reach the present. */
@@ -162,7 +163,8 @@ export class Timeline {
   advance(realMs: number): boolean {
     const before = this.revision;
     const sinceMs = Math.max(0, realMs - this.#lastMs);
-    const elapsedMs = Math.min(250, sinceMs);
+    const elapsedMs = this.#resting ? 0 : Math.min(250, sinceMs);
+    this.#resting = false;
     this.#lastMs = realMs;
     // Freeze while a pause request is pending.
     const targetUs = this.#pendingPlayback?.playing === false ? this.#liveUs : Math.round(this.#clock.at(realMs));
@@ -170,6 +172,11 @@ export class Timeline {
     if (this.live && (us !== this.nowUs || this.cursorSeq !== this.#liveSeq)) this.#moveToLive(us);
     if (this.replaying && !this.loading && realMs >= this.#retryAtMs) this.#replay(elapsedMs);
     return this.revision !== before;
+  }
+
+  /** Note that the animation frames have stopped, so that a replay does not skip the time until the next one. */
+  rest(): void {
+    this.#resting = true;
   }
 
   entry(seq: number): WireEntry | undefined {

@@ -1,3 +1,4 @@
+import { begin } from '../activity';
 import type { AppState } from '../page/app.svelte';
 import { afterPaint } from './after_paint';
 
@@ -67,6 +68,7 @@ class PaintQueue {
 export class Throttle {
   #stamp = $state(0);
   #dueMs = -Infinity;
+  #endRefresh: (() => void) | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
@@ -83,11 +85,12 @@ export class Throttle {
         seen = jumps;
         return queue.refreshNow(this);
       }
+      this.#endRefresh ??= begin('refresh');
       const earlyMs = this.#dueMs - performance.now();
       if (earlyMs <= 0) queue.request(this, tick);
       else this.#timer = setTimeout(() => queue.request(this, tick), earlyMs);
     });
-    $effect(() => () => (clearTimeout(this.#timer), queue.remove(this)));
+    $effect(() => () => (clearTimeout(this.#timer), queue.remove(this), this.#endRefresh?.()));
   }
 
   get stamp(): number {
@@ -96,6 +99,8 @@ export class Throttle {
 
   /** Refresh now, and not again for `cooldownMs`. Called by the queue. */
   refresh(nowMs: number, cooldownMs = this.intervalMs): void {
+    this.#endRefresh?.();
+    this.#endRefresh = undefined;
     this.#stamp = nowMs;
     this.#dueMs = nowMs + Math.min(cooldownMs, this.intervalMs);
   }

@@ -1,4 +1,5 @@
 import type { Component } from 'svelte';
+import { track } from '../activity';
 
 // The caller that mounts a component knows its props.
 type AnyComponent = Component<any>;
@@ -16,7 +17,7 @@ export class Lazy {
 
   /** Load the component. After a failure, the next call retries. */
   ensureLoaded(): Promise<void> {
-    this.#loading ??= this.load().then(
+    this.#loading ??= track('component', this.load()).then(
       (module) => void (this.component = module.default),
       (error: unknown) => {
         this.#loading = undefined;

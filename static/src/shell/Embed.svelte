@@ -15,7 +15,7 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   import { curves } from '../page/curves.svelte';
   import { parseEmbedUrl } from '../page/embedded';
   import { SeekQueue } from '../page/lockstep';
-  import { startAnimationLoop } from '../page/animation_loop';
+  import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { playOrPause } from '../page/steps';
   import { componentOf, viewOnStage, viewsOf } from '../page/views.svelte';
   import Icon from '../widgets/Icon.svelte';

@@ -10,7 +10,7 @@ default cluster.
   import FollowStrip from '../follow/FollowStrip.svelte';
   import { ui } from '../i18n';
   import { preferences } from '../page/address';
-  import { startAnimationLoop } from '../page/animation_loop';
+  import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { importer } from '../page/imports.svelte';
   import { blurClickedButton, keys } from '../page/keys.svelte';

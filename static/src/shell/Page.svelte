@@ -19,7 +19,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { curves } from '../page/curves.svelte';
   import { leaveIfNavigated, showsRun } from '../page/pages';
   import { pageKeys } from '../page/present';
-  import { startAnimationLoop } from '../page/animation_loop';
+  import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { blurClickedButton, keys } from '../page/keys.svelte';
   import { Lazy, preloadAll } from '../page/lazy.svelte';
   import { attempt } from '../challenges/attempt.svelte';

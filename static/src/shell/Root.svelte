@@ -4,6 +4,7 @@ Chooses the page for the URL and the backend. The site changes between them with
 -->
 <script lang="ts">
   import { untrack, type Component } from 'svelte';
+  import { track } from '../activity';
   import { saveBookmark } from '../learn/bookmark';
   import { course } from '../lessons/course.svelte';
   import { AppState } from '../page/app.svelte';
@@ -46,7 +47,7 @@ Chooses the page for the URL and the backend. The site changes between them with
   {#if page === undefined}
     <Page {app} />
   {:else}
-    {#await PAGES[page]() then module}
+    {#await track<{ default: unknown }>('component', PAGES[page]()) then module}
       {@const Other = module.default as Component<{ app: AppState }>}
       <Other {app} />
     {/await}

@@ -4,6 +4,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { animate, wake } from '../activity';
   import type { Difference } from '../contract/rest.gen';
   import ShareComparison from '../dialogs/ShareComparison.svelte';
   import { UNKNOWN_LEADER } from '../history/marks';
@@ -64,14 +65,16 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   onMount(() => {
     Promise.all(runs.map((run) => retryWithBackoff(() => fetchRun(run)))).then((fetched) => (metas = fetched)).catch(showError);
     compare().then(() => clock.propose(Math.max(0, difference!.at_us - LEAD_IN_US))).catch(showError);
-    let last = performance.now();
-    let frame = requestAnimationFrame(function onFrame(ms) {
-      clock.advance(Math.max(0, ms - last));
-      last = ms;
-      sync();
-      frame = requestAnimationFrame(onFrame);
+    let lastMs = Infinity;
+    return animate({
+      draw(ms) {
+        clock.advance(Math.max(0, ms - lastMs));
+        lastMs = ms;
+        sync();
+        return clock.playing ? 'playing' : 'still';
+      },
+      rest: () => void (lastMs = Infinity),
     });
-    return () => cancelAnimationFrame(frame);
   });
 
   let reportedUs = -1;
@@ -103,6 +106,8 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
     const side = frames.findIndex((frame) => frame?.contentWindow === source);
     if (origin !== location.origin || side < 0) return;
     if (data.curves !== undefined) return syncCurves(data.curves);
+    const known = clock.statuses[side];
+    if (known?.us !== data.us || known.headUs !== data.headUs || known.live !== data.live) wake();
     clock.statuses[side] = data;
     // Comparing long logs is slow, so show the latest common time meanwhile.
     if (difference === null && clock.us === 0) clock.propose();

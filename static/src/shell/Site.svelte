@@ -9,7 +9,7 @@ The site without a simulator: its contents, or a recorded lesson or demo in the 
   import { course, localize } from '../lessons/course.svelte';
   import LessonGuide from '../lessons/LessonGuide.svelte';
   import { preferences } from '../page/address';
-  import { startAnimationLoop } from '../page/animation_loop';
+  import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { blurClickedButton, keys } from '../page/keys.svelte';
   import Navigation from '../panels/header/Navigation.svelte';

@@ -5,6 +5,7 @@
  * which applies backpressure to the server. A frame's playback state takes effect immediately.
  */
 import { decode, decodeMulti } from '@msgpack/msgpack';
+import { wake } from '../activity';
 import type { Frame, RunMeta, WireEntry } from '../history/types';
 
 interface QueuedFrame {
@@ -45,6 +46,7 @@ export class FrameQueue {
     this.#pace = { playing, speed, true_speed, viewers };
     const small = bytesOf(frame.entries) <= IMMEDIATE_BYTES_MAX && this.#queue.length === 0;
     this.#queue.push({ frame, entries: entriesOf(frame.entries)[Symbol.iterator]() });
+    wake();
     if (small) this.decode(() => false);
     // Forward only the playback change. The entries stay queued.
     else if (paceChanged) this.emit({ ...frame, ...this.#pace, entries: [], head_us: 0, digest: '' }, false);

@@ -1,4 +1,5 @@
 import { decode } from '@msgpack/msgpack';
+import { track } from '../activity';
 import { fieldsOf } from '../history/entry';
 import { leaderChangesFromKeyframe } from '../history/marks';
 import type { Fields, HistorySource, Keyframe, Landmark, LeaderChange, RunMeta, WireEntry } from '../history/types';
@@ -24,7 +25,7 @@ function throwNoResponse(error: unknown): never {
   throw error instanceof RequestError ? error : new RequestError(0, 'no-answer', ui('server-not-responding'));
 }
 
-const readBody = <T>(reading: Promise<unknown>): Promise<T> => reading.catch(throwNoResponse) as Promise<T>;
+const readBody = <T>(reading: Promise<unknown>): Promise<T> => track('request', reading).catch(throwNoResponse) as Promise<T>;
 
 const REBUILD_POLL_MS = 1000;
 
@@ -37,7 +38,7 @@ export const hooks: { onQuota?: (error: RequestError) => Promise<boolean> } = {}
 async function request(path: string, init: RequestInit = {}): Promise<Response> {
   for (;;) {
     try {
-      return await requestOnce(path, init);
+      return await track('request', requestOnce(path, init));
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       if (QUOTA_CODES.includes(error.code) && (await hooks.onQuota?.(error))) continue;

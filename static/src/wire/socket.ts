@@ -1,3 +1,4 @@
+import { track } from '../activity';
 import type { DemoStatus } from '../contract/rest.gen';
 import type { Channel } from '../engine/types';
 import type { Condition, Fields, Frame, Keyframe, RunMeta } from '../history/types';
@@ -182,7 +183,7 @@ export class LiveSocket {
 
   async #request<T>(event: string, payload: object, timeoutMs: number): Promise<T> {
     try {
-      return (await this.#socket.timeout(timeoutMs).emitWithAck(event, payload)) as T;
+      return (await track('request', this.#socket.timeout(timeoutMs).emitWithAck(event, payload))) as T;
     } catch {
       throw new Error(ui('server-no-response'));
     }

@@ -3,6 +3,7 @@
 Sparklines of the selected metrics over the last minute, shown beside the current view.
 -->
 <script lang="ts">
+  import { wake } from '../../activity';
   import { useApp } from '../../page/app.svelte';
   import { curves } from '../../page/curves.svelte';
   import Icon from '../../widgets/Icon.svelte';
@@ -29,6 +30,7 @@ Sparklines of the selected metrics over the last minute, shown beside the curren
     void [app.beat, app.jumps];
     const endMs = performance.now() + BUDGET_MS;
     sampler.sample(readers, () => performance.now() > endMs);
+    if (performance.now() > endMs) wake();
     return [...specs].map(([curve, one]) => {
       const values = sampler.values(curve);
       return { curve, name: nameOf(one), value: valueText(values.at(-1), one.metric.unit), unit: unitText(one.metric.unit), top: one.metric.unit, ...sparkline(values, one.metric.unit) };

@@ -5,6 +5,7 @@ that cannot be linearized.
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
+  import { wake } from '../../activity';
   import { useApp } from '../../page/app.svelte';
   import { keys } from '../../page/keys.svelte';
   import { countText, ui } from '../../i18n';
@@ -39,7 +40,7 @@ that cannot be linearized.
     const { timeline } = app;
     const last = timeline.live ? timeline.cursorSeq : timeline.headSeq;
     const ranges = timeline.ranges().filter((run) => run.first <= last).map((run) => ({ first: run.first, last: Math.min(run.last, last) }));
-    if (history.sync(ranges, (seq) => timeline.entry(seq), 20_000)) frameRequest ||= requestAnimationFrame(() => ((frameRequest = 0), retryCount++));
+    if (history.sync(ranges, (seq) => timeline.entry(seq), 20_000)) frameRequest ||= requestAnimationFrame(() => ((frameRequest = 0), wake(), retryCount++));
     if (revision !== history.revision) revision = history.revision;
     if (sessions !== history.sessions.size) sessions = history.sessions.size;
     indexLoaderOf(app).sync();

@@ -5,6 +5,7 @@ the cursor, and hovering highlights an entry's causes and effects.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
+  import { wake } from '../../activity';
   import { TimeScale } from '../../geometry/time_scale';
   import { useApp } from '../../page/app.svelte';
   import { ui } from '../../i18n';
@@ -57,7 +58,7 @@ the cursor, and hovering highlights an entry's causes and effects.
     const { span } = axis;
     const loader = indexLoaderOf(app);
     // Index a long log over several frames, to keep the page responsive.
-    if (loader.sync()) frameRequest ||= requestAnimationFrame(() => ((frameRequest = 0), retryCount++));
+    if (loader.sync()) frameRequest ||= requestAnimationFrame(() => ((frameRequest = 0), wake(), retryCount++));
     loader.fetchMissing(span, performance.now());
     const { timeline } = app;
     const { index } = loader;
