@@ -114,6 +114,11 @@ describe('folders', () => {
     expect(users.map((file) => relative(SRC, file))).toEqual(['wire/storage.ts']);
   });
 
+  it('only the navigator changes which run is shown', () => {
+    const changesRun = /\bapp\.(session|timeline|meta|driver|access|lesson|loaded|failure|connection|preview) = |\bapp\.use\(|setUrl\(runUrl/;
+    expect(shipped.filter((file) => changesRun.test(readFileSync(file, 'utf8')))).toEqual([]);
+  });
+
   it('error messages come from the message catalogue', () => {
     const english = shipped.filter((file) => /new \w*(Error|Failed)\((\w+, )*(\d+, '[^']*', )?['`][A-Z][a-z]* [a-z]/.test(readFileSync(file, 'utf8')));
     expect(english.map((file) => relative(SRC, file))).toEqual([]);

@@ -57,7 +57,7 @@ The presenter console: joining instructions, the participants and the session co
     {:else}{@render invitation(session.code)}{/if}
     {#if session.asked !== null && app.view !== 'present'}<div class="asked"><Answers {session} question={session.asked} /></div>{/if}
     <h3>{formatMessage('audience', inClass ? 'poll' : 'ask')}</h3>
-    {#if course.isOnRecording(app)}<p>{formatMessage('audience', 'lesson-about')}</p>
+    {#if app.onLessonRecording}<p>{formatMessage('audience', 'lesson-about')}</p>
     {:else if host.isElsewhere(app)}<p>{formatMessage('audience', 'elsewhere')}</p>
     {:else}<div class="asks">{#each session.questions as question (question)}<button class="btn" onclick={() => ask(question)}>{formatMessage('question', question)}</button>{/each}</div>{/if}
     <label class="choice"><input type="checkbox" checked={session.parts} onchange={(event) => host.configure(app, { parts: event.currentTarget.checked })} /> {formatMessage('audience', 'give-machines')}</label>

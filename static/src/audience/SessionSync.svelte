@@ -42,9 +42,9 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
       lesson: view?.lesson ?? '',
       step: view?.step ?? 0,
       moving: view?.moving ?? false,
-      branch: view !== null && !course.isOnRecording(app),
+      branch: view !== null && !app.onLessonRecording,
       solution: view?.solution ?? false,
-      at_us: app.live || course.isOnRecording(app) ? null : app.timeline.nowUs,
+      at_us: app.live || app.onLessonRecording ? null : app.timeline.nowUs,
     };
   }
 
@@ -65,7 +65,7 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
     if (!ready || run === undefined || run !== app.meta?.run) return;
     void app.beat;
     const screen = currentScreen(run);
-    const isLive = app.live && !app.stored && !course.isOnRecording(app);
+    const isLive = app.live && !app.stored && !app.onLessonRecording;
     const key = JSON.stringify([screen, solved, host.requested, isLive || app.timeline.cursorSeq]);
     untrack(() => void host.publish(key, () => currentView(screen, isLive)));
   });

@@ -43,7 +43,7 @@ class Host {
 
   /** Return whether the session stays at another run than this page's. */
   isElsewhere(app: AppState): boolean {
-    return this.session !== null && this.#target === undefined && ![app.meta?.run, app.requested.run].includes(this.session.run);
+    return this.session !== null && this.#target === undefined && ![app.meta?.run, app.requestedRun].includes(this.session.run);
   }
 
   /** Open a session for the current run, or move the existing session to it. Without `move`, another presenter keeps it. */

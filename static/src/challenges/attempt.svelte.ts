@@ -3,9 +3,7 @@ import type { ChallengeAttempt, ChallengeModel, RunMeta, ScoreModel } from '../c
 import type { AppState } from '../page/app.svelte';
 import { rememberOwnRun } from '../page/own_runs';
 import { pollRun } from '../page/run_poller';
-import { hasNavigatedAway } from '../page/visit';
 import { postJson } from '../wire/rest';
-import { runUrl, setUrl } from '../wire/root';
 
 const POLL_INTERVAL_MS = 2_000;
 const POD_COMMANDS = /-pod$|^(un)?(cordon|taint)-node$|^drain-node$/;
@@ -43,14 +41,13 @@ class Attempt {
 
   /** Start a challenge in a new run, at the player's turn, or show the error. */
   async start(app: AppState, id: string): Promise<void> {
-    const { requested } = app;
     try {
-      const { run } = await postJson<RunMeta>(`/challenges/${encodeURIComponent(id)}/open`);
-      rememberOwnRun(run);
-      if (hasNavigatedAway(app, requested, run)) return;
-      setUrl(runUrl(run, '?view=overview'), 'pushState');
-      [app.view, app.layout] = ['dash', 'overview'];
-      await app.open(run);
+      await app.navigate(async (isWanted) => {
+        const { run } = await postJson<RunMeta>(`/challenges/${encodeURIComponent(id)}/open`);
+        rememberOwnRun(run);
+        if (isWanted()) [app.view, app.layout] = ['dash', 'overview'];
+        return { run, search: '?view=overview' };
+      });
     } catch (error) {
       app.toasts.failed(error, () => this.start(app, id));
     }

@@ -14,16 +14,13 @@ A student's connection to the class on every view: the lecturer's polls, and the
   import Bar from './Bar.svelte';
   import { follower } from './follower.svelte';
   import Poll from './Poll.svelte';
-  import { show } from './projector';
 
   const app = useApp();
   const member = Member.ofClass();
   let poll = $state<Poll>();
   const screen = $derived(member.snapshot?.screen ?? null);
   const settled = $derived(
-    !follower.busy &&
-      course.opening === null &&
-      (app.loaded || app.failure !== null || course.failed !== null),
+    !follower.busy && !app.navigating && (app.loaded || app.failure !== null || course.failed !== null),
   );
   const hasExercise = $derived(!course.moving && localize(course.step?.exercise ?? {}) !== '');
 
@@ -54,10 +51,10 @@ A student's connection to the class on every view: the lecturer's polls, and the
 
   async function openSandbox(): Promise<void> {
     try {
-      const { run } = await postJson<RunMeta>('/class/sandbox');
-      // Close the lesson afterwards, so that the browser's history leads back into it.
-      await show(app, run);
-      course.close(app);
+      await app.navigate(async () => ({
+        run: (await postJson<RunMeta>('/class/sandbox')).run,
+        lesson: null,
+      }));
     } catch (error) {
       app.toasts.failed(error, openSandbox);
     }

@@ -4,7 +4,6 @@ import type { AppState } from '../page/app.svelte';
 import { setPresenterMode } from '../page/present';
 import type { Screen } from '../wire/audience';
 import { sessionStore } from '../wire/storage';
-import { show } from './projector';
 import { runUrl } from '../wire/root';
 
 /** Stores the path that this tab has followed to, so that a reload keeps following and another link does not. */
@@ -61,11 +60,8 @@ class Follower {
 }
 
 async function showRun(app: AppState, { run, at_us: us }: Screen): Promise<void> {
-  course.close(app);
   app.panel = '';
-  if (app.meta?.run === run)
-    return app.seek(() => (us === null ? app.timeline.goLive() : app.timeline.seekUs(us)));
-  await show(app, run, us === null ? undefined : { us });
+  await app.navigate({ run, at: us === null ? 'live' : { us }, lesson: null });
 }
 
 async function showLesson(

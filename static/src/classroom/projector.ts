@@ -2,14 +2,13 @@
 import type { ClassStatus } from '../contract/rest.gen';
 import type { AppState } from '../page/app.svelte';
 import { presentStage } from '../page/present';
-import { visit } from '../page/visit';
 import { getJson, postJson } from '../wire/rest';
 
 export const fetchClass = (): Promise<ClassStatus> => getJson('/class');
 
 /** Open a run unless it is already open or loading. */
-export async function show(app: AppState, run: string, at?: { us: number }): Promise<void> {
-  if (app.requested.run !== run) await visit(app, run, at);
+export async function show(app: AppState, run: string): Promise<void> {
+  if (app.requestedRun !== run) await app.navigate({ run });
 }
 
 async function showScreen(app: AppState, status: Promise<ClassStatus>): Promise<void> {

@@ -18,14 +18,14 @@ Keeps the demo state current in every view, registers the presenter's keys, and 
   });
 
   $effect(() => {
-    demoPlayer.currentCaption = app.caption;
+    demoPlayer.currentCaption = app.session.caption;
     // Only presenters see that a demo has failed.
-    const status = app.demo?.state === 'failed' && !canPresent(app) ? null : app.demo;
+    const status = app.session.demo?.state === 'failed' && !canPresent(app) ? null : app.session.demo;
     untrack(() => demoPlayer.setStatus(app, status));
   });
 
   $effect(() => {
-    const { moved } = app;
+    const { moved } = app.session;
     // A student chooses whether to follow the lecturer.
     if (moved !== null && !app.isStudent) untrack(() => followPresenter(app, moved, demoPlayer.running));
   });

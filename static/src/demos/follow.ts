@@ -1,7 +1,6 @@
 /** When a presenter moves to a new run, the viewers of the old run follow. */
 import type { AppState } from '../page/app.svelte';
 import type { Moved } from '../wire/socket';
-import { visit } from '../page/visit';
 import { ui } from '../i18n';
 
 /**
@@ -12,10 +11,9 @@ export async function followPresenter(app: AppState, moved: Moved, isPlaying: bo
   const from = app.meta?.run;
   if (from === undefined || from === moved.to) return;
   if (moved.late || isPlaying || !app.live) {
-    app.toasts.add({ text: ui('moved-elsewhere', { title: moved.title }), tone: 'done', autoDismiss: false, undo: () => visit(app, moved.to), undoText: ui('moved-there') });
+    app.toasts.add({ text: ui('moved-elsewhere', { title: moved.title }), tone: 'done', autoDismiss: false, undo: () => app.navigate({ run: moved.to }), undoText: ui('moved-there') });
     return;
   }
-  await visit(app, moved.to);
-  if (app.meta?.run !== moved.to) return;
-  app.toasts.add({ text: moved.title === '' ? ui('moved-restarted') : ui('moved-to-demo', { title: moved.title }), tone: 'done', undo: () => visit(app, from), undoText: ui('moved-back') });
+  if ((await app.navigate({ run: moved.to })) !== 'ready') return;
+  app.toasts.add({ text: moved.title === '' ? ui('moved-restarted') : ui('moved-to-demo', { title: moved.title }), tone: 'done', undo: () => app.navigate({ run: from }), undoText: ui('moved-back') });
 }

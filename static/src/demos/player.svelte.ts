@@ -3,7 +3,7 @@ import type { Part } from '../i18n';
 import { inLanguage } from '../model/questions';
 import { sideBySideLink } from '../page/address';
 import type { AppState } from '../page/app.svelte';
-import { hasNavigatedAway, visit } from '../page/visit';
+import { continueInBranch } from '../page/branch';
 import { retryWithBackoff } from '../wire/retry';
 import { getJson, postJson, runPath } from '../wire/rest';
 import type { CaptionMessage } from '../wire/socket';
@@ -80,7 +80,7 @@ class DemoPlayer {
     this.status = status;
     if (status !== null) this.#manual = !status.auto;
     // The status is also cleared when the user opens another run.
-    const continuation = this.#continuationOn(app.requested?.run);
+    const continuation = this.#continuationOn(app.requestedRun);
     if (ended && continuation !== undefined) void this.play(app, continuation);
   }
 
@@ -102,7 +102,7 @@ class DemoPlayer {
     try {
       if (app.preview && !(await app.preview.hold())) return;
       // All readers of a lesson share its run, so branch off first.
-      if (app.branchBeforeCommand === null || (await app.branchBeforeCommand())) await this.#start(app, demo, manual);
+      if (!app.onLessonRecording || (await continueInBranch(app))) await this.#start(app, demo, manual);
     } catch (error) {
       app.toasts.failed(error, () => this.play(app, demo, manual));
     } finally {
@@ -111,18 +111,21 @@ class DemoPlayer {
   }
 
   async #start(app: AppState, demo: string, manual: boolean): Promise<void> {
-    const { requested, meta } = app;
+    const { meta } = app;
     if (meta === null) return;
     if (!app.live) app.timeline.goLive();
-    const { run, demo: status } = await postJson<RunDemo>(`${runPath(meta.run)}/demo`, { demo });
-    const { then } = this.find(demo) ?? {};
-    this.#parts = this.#continuationOn(meta.run) === demo && run !== meta.run ? [meta.run, run] : null;
-    this.#continuation = then ? { run, demo: then } : null;
-    this.queue = this.queue.filter((queued) => queued !== demo);
-    if (manual) await postJson(`${runPath(run)}/demo/control`, { action: 'manual' });
-    if (run === meta.run || hasNavigatedAway(app, requested, run)) return;
-    await visit(app, run);
-    if (app.meta?.run === run) app.inviteViewers(meta.run, inLanguage(status?.title ?? ''));
+    let title = '';
+    const outcome = await app.navigate(async () => {
+      const { run, demo: status } = await postJson<RunDemo>(`${runPath(meta.run)}/demo`, { demo });
+      const { then } = this.find(demo) ?? {};
+      this.#parts = this.#continuationOn(meta.run) === demo && run !== meta.run ? [meta.run, run] : null;
+      this.#continuation = then ? { run, demo: then } : null;
+      this.queue = this.queue.filter((queued) => queued !== demo);
+      if (manual) await postJson(`${runPath(run)}/demo/control`, { action: 'manual' });
+      title = inLanguage(status?.title ?? '');
+      return run === meta.run ? undefined : { run };
+    });
+    if (outcome === 'ready') app.inviteViewers(meta.run, title);
   }
 
   /** Send a presenter's action. The new status arrives over the socket. */

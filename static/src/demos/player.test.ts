@@ -1,26 +1,18 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { ToyRun } from '../history/testing';
-import { Timeline } from '../history/timeline';
-import { AppState } from '../page/app.svelte';
+import type { AppState } from '../page/app.svelte';
+import { FakeServer } from '../page/testing';
 import { postJson } from '../wire/rest';
 import { demoPlayer } from './player.svelte';
 
 vi.mock('../wire/rest', async (original) => ({ ...(await original<object>()), postJson: vi.fn() }));
-vi.mock('../page/visit', async (original) => ({
-  ...(await original<object>()),
-  visit: async (app: AppState, run: string) => void (app.meta = { ...app.meta!, run }),
-}));
 
 const post = vi.mocked(postJson);
 let app: AppState;
 let run: string;
 
-beforeEach(() => {
-  const toy = new ToyRun();
-  const timeline = new Timeline();
-  timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, toy.meta(), 0);
-  app = new AppState();
-  app.use(timeline);
+beforeEach(async () => {
+  app = new FakeServer().app;
+  await app.navigate({});
   run = app.meta!.run;
   post.mockReset();
 });
@@ -41,11 +33,12 @@ it('follows a demo to its new run and tells the other viewers', async () => {
 
 it('does not open the new run if the user has navigated away', async () => {
   post.mockImplementation(async () => {
-    app.requested = { run: 'other' };
+    await app.navigate({ run: 'other' });
     return { run: 'new', demo: null };
   });
   await demoPlayer.play(app, 'd');
-  expect([app.meta?.run, demoPlayer.starting]).toEqual([run, false]);
+  await vi.waitFor(() => expect(app.toasts.list.at(-1)?.text).toContain('is ready'));
+  expect([app.meta?.run, demoPlayer.starting]).toEqual(['other', false]);
 });
 
 it('reports a rejected start', async () => {
@@ -66,7 +59,6 @@ describe('a sequence of demos', () => {
     demoPlayer.queue = ['queued'];
     post.mockImplementation(async (_, body) => ({ run: `run-${(body as { demo?: string }).demo}`, demo: null }));
     await demoPlayer.play(app, 'first');
-    app.requested = { run: 'run-first' };
     post.mockClear();
   });
 
@@ -89,7 +81,7 @@ describe('a sequence of demos', () => {
   it.each([
     ['starts the continuation when the last caption has gone', () => {}, ['second']],
     ['does not continue after Stop', () => demoPlayer.control(app, 'stop'), ['stop']],
-    ['does not continue if the user opens another run', () => void (app.requested = { run: 'other' }), []],
+    ['does not continue if the user opens another run', () => void app.navigate({ run: 'other' }), []],
   ])('%s', async (_, act, expected) => {
     demoPlayer.setStatus(app, status('done'));
     act();

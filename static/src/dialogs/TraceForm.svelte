@@ -12,7 +12,6 @@ reports each scaling factor applied to the trace. The clock is never scaled.
   import { postForm } from '../wire/rest';
   import type { Command } from '../wire/socket';
   import { FormSubmission } from '../page/submission.svelte';
-  import { runUrl, setUrl } from '../wire/root';
 
   interface Props {
     ondone: () => void;
@@ -80,8 +79,7 @@ reports each scaling factor applied to the trace. The clock is never scaled.
 
   async function start(replay: Replay): Promise<void> {
     if (replay.run !== undefined) {
-      setUrl(runUrl(replay.run), 'pushState');
-      await app.open(replay.run);
+      if ((await app.navigate({ run: replay.run, search: '' })) !== 'ready') return;
       showView(app, 'panel', 'nodes');
       return void app.pace({ playing: true, speed: PLAYBACK_SPEED });
     }

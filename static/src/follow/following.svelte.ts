@@ -93,7 +93,9 @@ class Following {
   /** Follow something on the stage, from its first step. */
   start(app: AppState, subject: Subject): void {
     const query = queryOf(app, subject);
-    void this.#open(app, query).then(() => (this.#query === query ? this.goTo(app, 0) : undefined));
+    void this.#open(app, query).then(() =>
+      this.#query === query && !app.navigating ? this.goTo(app, 0) : undefined,
+    );
   }
 
   #open(app: AppState, query: Query): Promise<void> {
@@ -230,13 +232,12 @@ class Following {
     const { timeline } = app;
     if (step === undefined) return;
     if (!this.stepping) [this.#homeUs, this.wasPlaying] = [timeline.nowUs, timeline.playing];
-    timeline.replay(false);
     if (step.seq <= timeline.headSeq) {
       if (timeline.playing && mayAdvance(app)) void app.pace({ playing: false });
-      await app.seek(() => timeline.seekSeq(step.seq));
+      if ((await app.moveTo({ seq: step.seq })) !== 'ready' || !this.active) return;
     } else if (mayAdvance(app)) {
       this.#targetSeq = step.seq;
-      timeline.goLive();
+      void app.moveTo('live');
       void app.pace({ playing: false, step: step.seq });
     }
     this.stepping = true;
@@ -247,8 +248,8 @@ class Following {
   async play(app: AppState, playing: boolean): Promise<void> {
     this.stepping = false;
     app.spotlight = null;
-    await app.seek(() => (isRecorded(app) ? app.timeline.seekUs(this.#homeUs) : app.timeline.goLive()));
-    if (playing && mayAdvance(app)) await app.pace({ playing });
+    const outcome = await app.moveTo(isRecorded(app) ? { us: this.#homeUs } : 'live');
+    if (outcome === 'ready' && playing && mayAdvance(app)) await app.pace({ playing });
   }
 }
 

@@ -1,14 +1,14 @@
 /** The card of a lesson, or of a demo that the static site has recorded as one. */
 import type { LessonModel } from '../contract/rest.gen';
 import { pictureOf } from '../demos/pictures';
-import { lessonUrl } from '../lessons/address';
+import { withLesson } from '../page/address';
 import { course, localize } from '../lessons/course.svelte';
 import type { AppState } from '../page/app.svelte';
 import { leaveIfNavigated } from '../page/pages';
 import { pageUrl } from '../wire/root';
 
 export function hrefOf(id: string, stepIndex: number): string {
-  return pageUrl('/', lessonUrl({ id, stepIndex }).search);
+  return pageUrl('/', withLesson(location.search, { model: { id }, step: stepIndex, mode: 'step' }));
 }
 
 export async function openLesson(app: AppState, id: string, stepIndex: number): Promise<void> {

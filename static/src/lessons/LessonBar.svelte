@@ -12,7 +12,7 @@ The line that leads back to an open lesson while Details is open.
 
   function show(): void {
     setLayout(app, 'overview');
-    if (course.isOnRecording(app)) void course.goToStep(app, course.at);
+    if (app.onLessonRecording) void course.goToStep(app, course.at);
   }
 </script>
 

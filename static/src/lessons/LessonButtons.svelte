@@ -5,6 +5,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
 <script lang="ts">
   import { formatMessage, ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
+  import { continueInBranch } from '../page/branch';
   import { playOrPause } from '../page/steps';
   import { can } from '../wire/backend';
   import { isDemo } from '../wire/catalog';
@@ -84,7 +85,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   }
 
   function tryIt({ detail }: MouseEvent): void {
-    void course.branchOff(app);
+    void continueInBranch(app);
     // A click from the keyboard has no detail. This button is about to disappear.
     if (detail === 0) focus();
   }

@@ -16,14 +16,13 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
   onMount(() => keys.add(lessonKeys(app)));
 
   $effect(() => {
-    void [app.tick, app.loaded];
+    void [app.tick, app.navigating];
     untrack(() => course.onFrame(app));
   });
 
   const run = $derived(app.meta?.run);
   $effect(() => {
-    void run;
-    untrack(() => course.onRunChanged(app));
+    if (app.navigating) course.failed = null;
   });
 
   const attemptRun = $derived(course.step?.check && course.phase(app) === 'branch' ? run : undefined);
@@ -33,7 +32,7 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
   });
 
   /** Advance automatically after the reading time, unless a question or an exercise is waiting for the reader. */
-  const pausedStep = $derived(course.isShown(app) && !course.moving && course.isAtStep(app) ? course.view : null);
+  const pausedStep = $derived(course.isShown(app) && !app.navigating && !course.moving && course.isAtStep(app) ? course.view : null);
   $effect(() => {
     const { pace } = course;
     const hasExercise = localize(course.step?.exercise ?? {}) !== '';

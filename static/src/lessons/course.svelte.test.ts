@@ -1,167 +1,203 @@
 /** Stepping through a lesson on a recorded run: each step is shown at its instant, and a command starts a branch. */
+import fc from 'fast-check';
 import { beforeEach, expect, it, vi } from 'vitest';
-import type { LessonModel, LessonStep } from '../contract/rest.gen';
-import { ToyRun } from '../history/testing';
-import { Timeline } from '../history/timeline';
-import { AppState } from '../page/app.svelte';
-import { branchRun, getJson, postJson } from '../wire/rest';
+import type { AppState } from '../page/app.svelte';
+import { continueInBranch } from '../page/branch';
+import { openNewRun } from '../page/new_run';
+import { FakeServer, seqAt } from '../page/testing';
 import { course } from './course.svelte';
 
-vi.mock('../wire/rest', async (original) => ({
-  ...(await original<object>()), postJson: vi.fn(), getJson: vi.fn(), branchRun: vi.fn(async () => ({ run: 'own' })),
-}));
+let server: FakeServer;
+let app: AppState;
 
-const LOOK = { machine: ['s1'], slot: 0, pod: '', panel: '', view: '', groups: [], messages: ['accept'] };
-const QUESTION = { say: { en: 'Which?' }, answers: [{ en: 'This' }, { en: 'That' }], right: 1, feedback: [{}, {}] };
-const step = (at_us: number, say: string, question: LessonStep['question'] = null): LessonStep => ({ at_us, seq: 0, say: { en: say }, look: LOOK, question, title: {}, watch: {}, exercise: {}, check: null });
-
-async function openLesson() {
-  const run = new ToyRun();
-  const timeline = new Timeline({ keyframe: vi.fn(), entries: vi.fn() });
-  timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, run.meta(), 0);
-  run.until(5_000_000);
-  timeline.receive(run.frame(0, { playing: false }), 0);
-  const app = new AppState();
-  app.use(timeline);
-  app.driver = true;
-  const lesson: LessonModel = {
-    id: 'one', title: { en: 'One' }, about: { en: '' }, after: [], replaces: { former: [1, 3] }, length: 3, speed: 1, state: 'done', reached_ppm: 1_000_000, sentence: '',
-    run: app.meta!.run, steps: [step(1_000_000, 'first'), step(2_000_000, 'second', QUESTION), step(3_000_000, '**third**')],
-  };
-  vi.mocked(postJson).mockResolvedValue(lesson);
-  vi.mocked(getJson).mockImplementation(async (path) => (path === '/lessons' ? { lessons: [], problems: [] } : lesson));
+beforeEach(async () => {
+  ({ app } = server = new FakeServer());
   await course.start(app, 'one');
-  return { app, timeline };
-}
+});
 
-/** Advance the clock until replay reaches the step. */
-async function playToStep(app: AppState): Promise<void> {
-  for (let ms = 0; course.moving && ms < 20_000; ms += 100) {
-    app.update(ms);
+/** Draw frames until the recording has stopped playing. */
+async function play(): Promise<void> {
+  do {
     course.onFrame(app);
-    await Promise.resolve();
-  }
-  await vi.waitFor(() => expect(course.isAtStep(app)).toBe(true));
+    await server.frame();
+  } while (app.timeline.replaying);
 }
 
-beforeEach(() => {
-  vi.clearAllMocks();
-  course.lesson = null;
+/** Return the address, the text and the stage. */
+const shown = () => ({
+  url: location.pathname + location.search,
+  text: course.view && `${course.view.say.en} (${course.phase(app)}) ${[...app.highlighted]}`,
+  stage: app.loaded ? `${app.meta?.run} ${app.live ? 'live' : app.nowUs / 1e6}` : app.failure,
 });
-
-it('opens at the first step\'s instant', async () => {
-  const { app } = await openLesson();
-  expect(app.nowUs).toBe(1_000_000);
-  expect(course.view).toMatchObject({ lesson: 'one', step: 1, steps: 3, say: { en: 'first' }, moving: false });
-  expect([...app.highlighted]).toEqual(['s1']);
-  expect(location.search).toBe('?lesson=one&step=1');
+const atStep = (step: number, id = 'one') => ({
+  url: `/r/recording-${id}?lesson=${id}&step=${step}`,
+  text: `Step ${step} (step) s${step}`,
+  stage: `recording-${id} ${step}`,
 });
+const onBranch = (step: number, run: string) => ({
+  url: `/r/${run}?lesson=one&step=${step}&try=on`,
+  text: `Step ${step} (branch) `,
+  stage: `${run} live`,
+});
+const outside = (url: string, stage: string) => ({ url, text: null, stage });
 
-it('plays to the next step and stops there', async () => {
-  const { app, timeline } = await openLesson();
+it('opens at the first step, plays to the next and stops there', async () => {
+  expect(shown()).toEqual(atStep(1));
   course.next(app);
-  expect(course.view).toMatchObject({ step: 2, moving: true });
-  expect(timeline.replaying).toBe(true);
-  expect(app.look).toMatchObject({ machine: [], messages: ['accept'] });
-  await playToStep(app);
-  expect(app.nowUs).toBe(2_000_000);
-  expect(timeline.replaying).toBe(false);
+  expect(shown()).toEqual({ ...atStep(1), text: 'Step 2 (playing) ' });
+  await play();
+  expect(shown()).toEqual(atStep(2));
 });
 
-it('plays the next step once the recording has loaded, if it was chosen before that', async () => {
-  const { app } = await openLesson();
-  app.loaded = false;
+it('jumps to the step on a second click, and goes back', () => {
   course.next(app);
-  expect(course.view).toMatchObject({ step: 1, moving: false });
-  app.loaded = true;
-  course.onFrame(app);
-  expect(course.view).toMatchObject({ step: 2, moving: true });
+  course.next(app);
+  expect(shown()).toEqual(atStep(2));
+  course.back(app);
+  expect(shown()).toEqual(atStep(1));
 });
 
-it('plays a solution once the recording has loaded, if it was chosen before that', async () => {
-  const { app, timeline } = await openLesson();
-  const check = { goals: [], hint: {}, explanation: {}, actions: [], until_us: 1_500_000 };
-  course.lesson = { ...course.lesson!, steps: [{ ...course.step!, check }] };
-  vi.spyOn(app, 'open').mockResolvedValue();
-  app.loaded = false;
-  await course.showSolution(app);
-  expect([course.phase(app), timeline.replaying]).toEqual(['step', false]);
-  app.loaded = true;
-  course.onFrame(app);
-  expect([course.phase(app), timeline.replaying]).toEqual(['solution', true]);
-});
+it.each([
+  ['playing', 0, () => course.next(app), 2e6],
+  ['solution', 2, () => course.showSolution(app), 3.5e6],
+])(
+  'starts the phase "%s" once the recording has loaded, if it was chosen before',
+  async (phase, step, choose, us) => {
+    const release = server.hold('join');
+    void course.start(app, 'two', step);
+    await server.frame();
+    void choose();
+    await release();
+    expect([course.phase(app), app.timeline.replaying]).toEqual([phase, true]);
+    await play();
+    expect(app.nowUs).toBe(us);
+  },
+);
 
 it('leads a link to a merged lesson to the corresponding step of its successor', async () => {
-  const { app } = await openLesson();
   await course.restore(app, { id: 'former', stepIndex: 1, branch: 'old' });
-  expect(location.search).toBe('?lesson=one&step=3');
-});
-
-it('a second click jumps to the step, and the reader can go back', async () => {
-  const { app } = await openLesson();
-  course.next(app);
-  course.next(app);
-  await vi.waitFor(() => expect(course.isAtStep(app)).toBe(true));
-  expect(app.nowUs).toBe(2_000_000);
-  course.back(app);
-  await vi.waitFor(() => expect(app.nowUs).toBe(1_000_000));
+  expect(shown()).toEqual(atStep(3));
 });
 
 it('checks an answer against what happens next', async () => {
-  const { app } = await openLesson();
   await course.goToStep(app, 1);
   course.answer(app, 0);
-  await playToStep(app);
-  expect(course.answered).toEqual({ question: QUESTION, answer: 0 });
+  await play();
+  expect(course.answered).toMatchObject({ question: { right: 1 }, answer: 0 });
 });
 
-it('detects when the cursor is away from the step', async () => {
-  const { app, timeline } = await openLesson();
-  await app.seek(() => timeline.seekUs(1_500_000));
-  expect(course.isAtStep(app)).toBe(false);
+it('returns to the step from another moment', async () => {
+  await course.goToStep(app, 1);
+  await app.seek(() => app.timeline.seekUs(2_500_000));
+  expect(course.phase(app)).toBe('elsewhere');
   course.back(app);
-  await vi.waitFor(() => expect(course.isAtStep(app)).toBe(true));
-  expect(course.view?.step).toBe(1);
+  expect(shown()).toEqual(atStep(2));
 });
 
-it('a command starts the reader\'s own branch at this entry', async () => {
-  const { app, timeline } = await openLesson();
-  app.connection = 'connected';
-  expect(app.canAct).toBe(true);
-  vi.spyOn(app, 'open').mockImplementation(async (run) => {
-    app.meta = { ...app.meta!, run: run!, parent: app.meta!.run };
-    app.live = true;
-  });
-  const [record, seq] = [app.meta!.run, timeline.cursorSeq];
-  await app.branchBeforeCommand!();
-  expect(branchRun).toHaveBeenCalledWith(record, seq);
-  expect(course.phase(app)).toBe('branch');
-  expect(app.highlighted.size).toBe(0);
-  expect(location.search).toBe('?lesson=one&step=1&try=on');
-  await app.branchBeforeCommand?.();
-  expect(branchRun).toHaveBeenCalledOnce();
+it("plays the reader's own branch from their first command, and pauses it when they return", async () => {
+  const run = `recording-one~${seqAt(1e6)}`;
+  for (const node of ['s1', 's2']) await app.send({ type: 'kill-node', node });
+  expect(shown()).toEqual(onBranch(1, run));
+  await course.goToStep(app, 0);
+  const sent = server.requests.filter((request) => /^command|(true|false)$/.test(request));
+  expect(sent).toEqual([`command ${run}`, `pace ${run} true`, `command ${run}`, `pace ${run} false`]);
 });
 
-it('closes the lesson when an unrelated run is opened, even if that is a branch', async () => {
-  const { app } = await openLesson();
-  app.meta = { ...app.meta!, run: 'other', parent: 'unrelated' };
-  course.onRunChanged(app);
-  expect([course.lesson, app.look, location.search]).toEqual([null, null, '']);
+it.each([
+  ['stays open on a branch of its run', 'recording-one~9', onBranch(1, 'recording-one~9')],
+  ['closes on a branch of another run', 'a~9', outside('/r/a~9', 'a~9 live')],
+])('%s', async (_, run, expected) => {
+  await app.navigate({ run });
+  expect(shown()).toEqual(expected);
 });
 
 it('reports a failed request and opens the requested step on retry', async () => {
-  const { app } = await openLesson();
-  course.close(app);
-  vi.mocked(getJson).mockRejectedValueOnce(new Error('The server is full'));
-  await course.start(app, 'one', 1);
-  expect([course.opening, course.failed?.problem]).toEqual([null, 'The server is full']);
+  server.delay = vi.fn().mockRejectedValueOnce(new Error());
+  await course.start(app, 'short', 1);
+  expect([course.opening, course.failed?.problem]).toEqual([null, expect.stringContaining('not responding')]);
   await course.retry(app);
-  expect([course.failed, course.view?.step]).toEqual([null, 2]);
+  expect([course.failed, shown(), course.completed]).toEqual([null, atStep(2, 'short'), ['short']]);
 });
 
-it('shares the caption with the audience without its markup', async () => {
-  const { app } = await openLesson();
-  await course.goToStep(app, 2);
-  expect(course.view?.say).toEqual({ en: 'third' });
-  expect(course.completed).toContain('one');
+const toStep = (step: number) => () => course.goToStep(app, step - 1);
+
+it.each([
+  ['/runs/recording-one', toStep(2), toStep(3), atStep(3)],
+  ['join', toStep(2), toStep(3), atStep(3)],
+  ['pace', toStep(2), () => course.exit(app), outside('/', 'home live')],
+  ['/branch', () => continueInBranch(app), toStep(4), atStep(4)],
+])('shows the later choice if the response to %s is late', async (request, first, second, expected) => {
+  await course.restore(app, { id: 'one', stepIndex: 1, branch: 'attempt' });
+  const release = server.hold(request);
+  for (const choose of [first, second]) {
+    void choose();
+    await server.frame();
+  }
+  await release();
+  expect(shown()).toEqual(expected);
 });
+
+it('does not let the end of playback cancel a run that is being opened', async () => {
+  course.next(app);
+  await server.frame();
+  const release = server.hold('/runs');
+  void openNewRun(app, {});
+  await play();
+  await release();
+  expect(shown()).toEqual(outside('/r/created', 'created live'));
+});
+
+/** Each starts an action with a number from 1 to 4, and returns what must be shown if it is the last. */
+const CHOICES: Record<string, (n: number) => object> = {
+  lesson: (n) => (void course.start(app, 'one', n - 1), atStep(n)),
+  'other lesson': (n) => (void course.start(app, 'two', n - 1), atStep(n, 'two')),
+  step: (n) => (course.lesson ? (void toStep(n)(), atStep(n, course.lesson.id)) : CHOICES.lesson!(n)),
+  attempt: (n) => (
+    void course.restore(app, { id: 'one', stepIndex: n - 1, branch: 'own' }),
+    onBranch(n, 'own')
+  ),
+  exit: () => (void course.exit(app), outside('/', 'home live')),
+  moment: (n) => (void app.navigate({ run: 'a', at: { us: n * 1e6 } }), outside('/r/a', `a ${n}`)),
+  'new run': (seed) => (void openNewRun(app, { seed }), outside('/r/created', 'created live')),
+  'missing run': () => (void app.navigate({ run: 'gone' }), outside('/r/gone', 'No such run.')),
+};
+const ACTIONS: Record<string, (n: number) => unknown> = {
+  ...CHOICES,
+  next: () => course.at < 3 && course.advance(app),
+  back: () => course.back(app),
+  solution: () => course.showSolution(app),
+  branch: () => continueInBranch(app),
+  reconnect: () => server.emit('connect'),
+};
+
+it('shows the last action in the address, the text and the stage, in any order of responses', async () => {
+  const oneOf = (all: object) =>
+    fc.record({
+      name: fc.constantFrom(...Object.keys(all)),
+      n: fc.integer({ min: 1, max: 4 }),
+      responses: fc.nat(6),
+    });
+  const property = fc.asyncProperty(
+    fc.scheduler(),
+    fc.array(oneOf(ACTIONS), { maxLength: 7 }),
+    oneOf(CHOICES),
+    async (scheduler, earlier, last) => {
+      app.close();
+      ({ app } = server = new FakeServer());
+      await course.start(app, 'one');
+      server.delay = (request) => scheduler.schedule(Promise.resolve(), request);
+      let expected: unknown;
+      for (const { name, n, responses } of [...earlier, { ...last, responses: Infinity }]) {
+        expected = ACTIONS[name]!(n);
+        await server.frame();
+        for (let count = 0; count < responses && scheduler.count() > 0; count++) {
+          await scheduler.waitNext(1);
+          course.onFrame(app);
+          await server.frame();
+        }
+      }
+      expect([shown(), app.navigating, course.opening]).toEqual([expected, false, null]);
+    },
+  );
+  await fc.assert(property, { seed: Number(process.env.TEST_SEED ?? 1), numRuns: 300 });
+}, 120_000);

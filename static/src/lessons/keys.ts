@@ -8,7 +8,7 @@ const ANSWERS_MAX = 6;
 
 /** Return the shortcuts that override the playback keys during a lesson. Clickers send PageDown and PageUp. */
 export function lessonKeys(app: AppState): KeyBinding[] {
-  const duringLesson = { first: true, when: () => course.isShown(app) && course.isOnRecording(app) } as const;
+  const duringLesson = { first: true, when: () => course.isShown(app) && app.onLessonRecording } as const;
   const hasAnswer = (number: number) => course.isShown(app) && course.phase(app) === 'step' && (course.step?.question?.answers.length ?? 0) >= number;
   return [
     { key: ' ', shown: 'Space', label: 'key-lesson-next', group: 'time', run: (event) => (event.shiftKey ? course.back(app) : course.advance(app)), ...duringLesson },

@@ -1,10 +1,11 @@
 /** The measurement that the page shows: starts it, polls its progress, cancels it and opens its trials. */
 import type { MeasurementStatus, NewMeasurement, OpenedTrial } from '../contract/rest.gen';
 import type { AppState } from '../page/app.svelte';
+import type { Locate } from '../page/navigator.svelte';
 import { rememberOwnRun } from '../page/own_runs';
 import { deleteJson, getJson, postJson } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
-import { pageUrl, routePath, runUrl, setUrl } from '../wire/root';
+import { pageUrl, routePath, setUrl } from '../wire/root';
 
 const POLL_MS = 400;
 
@@ -40,13 +41,17 @@ export class Measurement {
     const { measurement, result } = this.status!;
     const seed = chosenSeed ?? result?.rows[row]?.slowest?.seed;
     if (seed === undefined || this.busy) return;
-    await this.#whileBusy(async () => {
-      const trial = await postJson<OpenedTrial>(`${measurementPath(measurement)}/open`, { row, seed });
-      rememberOwnRun(trial.run);
-      if (this.#closed) return;
-      setUrl(runUrl(trial.run, `?at_us=${trial.from_us}`), 'pushState');
-      await this.app.open(trial.run, { us: trial.from_us });
-    });
+    const open: Locate = async () => {
+      const { run, from_us: us } = await postJson<OpenedTrial>(`${measurementPath(measurement)}/open`, {
+        row,
+        seed,
+      });
+      rememberOwnRun(run);
+      return this.#closed
+        ? undefined
+        : { run, at: { us }, search: `?at_us=${us}`, history: 'push', reload: true };
+    };
+    await this.#whileBusy(() => this.app.navigate(open));
   }
 
   /** Stop polling. The measurement continues on the server. */
@@ -73,7 +78,7 @@ export class Measurement {
     );
   }
 
-  async #whileBusy(work: () => Promise<void>): Promise<void> {
+  async #whileBusy(work: () => Promise<unknown>): Promise<void> {
     [this.busy, this.problem] = [true, ''];
     await work().catch((error: unknown) => this.#fail(error));
     this.busy = false;

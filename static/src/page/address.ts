@@ -1,11 +1,13 @@
 import type { Layout, PageView, Theme } from './app.svelte';
 import { localStore, sessionStore } from '../wire/storage';
 import { languageOf, type Language } from '../i18n';
-import { pageUrl, routePath, setUrl } from '../wire/root';
+import { pageUrl, routePath, runUrl, setUrl } from '../wire/root';
+import { DEMO_PREFIX, isDemo } from '../wire/catalog';
+import type { Destination, LessonPlace, Moment } from './navigation';
 
 export interface Route {
   run?: string;
-  at?: { seq?: number; us?: number };
+  at?: Moment;
   view: PageView;
   /** Undefined means the user's preference. */
   layout?: Layout;
@@ -42,6 +44,32 @@ export function parseRoute(url: Pick<Location, 'pathname' | 'search'>): Route {
     panel: query.get('panel') ?? undefined,
     side: query.get('side')?.replace(/^breakit$/, 'bugs'),
   };
+}
+
+export const showsRun = (view: PageView): boolean => view === 'dash' || view === 'present';
+
+const POSITION_PARAMETERS = ['lesson', 'demo', 'step', 'try', 'at', 'at_us'];
+
+/** Return a query whose position is a place in a lesson, or none. Steps in the URL start at 1. */
+export function withLesson(search: string, place?: (Omit<LessonPlace, 'model'> & { model: { id: string } }) | null): string {
+  const query = new URLSearchParams(search);
+  for (const name of POSITION_PARAMETERS) query.delete(name);
+  if (place) {
+    const { model, step, mode } = place;
+    query.set(isDemo(model.id) ? 'demo' : 'lesson', model.id.replace(DEMO_PREFIX, ''));
+    // A reload while the recording plays must not skip to the outcome.
+    query.set('step', String(mode === 'playing' ? step : step + 1));
+    if (mode === 'branch') query.set('try', 'on');
+  }
+  return `?${query}`.replace(/\?$/, '');
+}
+
+/** Write a destination to the URL, which has so far named the run `from`. */
+export function storeDestination({ run, lesson, history, search }: Destination, from: string | undefined): void {
+  if (history === 'keep') return;
+  const query = search !== undefined && !lesson ? search : withLesson(search ?? location.search, lesson);
+  if (history !== undefined || run !== from) setUrl(run === undefined ? pageUrl('/', query) : runUrl(run, query), history === 'replace' ? 'replaceState' : 'pushState');
+  else if (query !== location.search && showsRun(parseRoute(location).view)) setUrl(Object.assign(new URL(location.href), { search: query }));
 }
 
 /** Parameters that refer to a panel, so that a link with one of them opens Details. */

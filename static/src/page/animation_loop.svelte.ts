@@ -39,10 +39,19 @@ function wakeOnChanges(app: AppState): () => void {
   return $effect.root(() => {
     $effect(() => app.timeline.subscribe(wake));
     $effect(() =>
-      app.meta !== null && !app.loaded && app.failure === null ? begin('navigation') : undefined,
+      (app.navigating || (app.meta !== null && !app.loaded)) && app.failure === null
+        ? begin('navigation')
+        : undefined,
     );
     $effect(() => {
-      void [app.timeline, app.meta, app.connection, app.condition, app.demo, app.verdictCount];
+      void [
+        app.timeline,
+        app.meta,
+        app.connection,
+        app.session.condition,
+        app.session.demo,
+        app.verdictCount,
+      ];
       void [app.jumps, app.look, app.theme];
       wake();
     });

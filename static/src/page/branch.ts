@@ -1,64 +1,70 @@
 /** Branches the current run: the new run shares its history up to the cursor. */
-import { branchRun, playRun, RequestError } from '../wire/rest';
 import { ui } from '../i18n';
+import { branchRun, playRun, RequestError } from '../wire/rest';
 import { sideBySideLink } from './address';
 import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import { rememberOwnRun } from './own_runs';
-import { hasNavigatedAway } from './visit';
-import { runUrl, setUrl } from '../wire/root';
 
-const POLL_INTERVAL_MS = 20;
+/** A lesson's branch plays at the lesson's speed, but at least at this one. */
+const LESSON_SPEED_MIN = 0.4;
 
-let inFlight: Promise<void> | undefined;
+let inFlight: Promise<boolean> | undefined;
 
-/**
- * Create and open a branch, and offer a side-by-side view. Concurrent calls share one branch. It starts paused unless `playing` is set.
- * `retry` is offered if the server is full or busy.
- */
-export function branchHere(app: AppState, playing = false, retry = (): unknown => branchHere(app, playing), seq = app.timeline.cursorSeq): Promise<void> {
-  inFlight ??= createBranch(app, playing, retry, seq).finally(() => (inFlight = undefined));
+/** Create and open a branch, paused unless `playing` is set. Return whether it opened. Concurrent calls share one branch. */
+export function branchHere(
+  app: AppState,
+  playing = false,
+  retry = (): unknown => branchHere(app, playing),
+): Promise<boolean> {
+  inFlight ??= createBranch(app, playing)
+    .catch((error: unknown) => (app.toasts.failed(error, retry), false))
+    .finally(() => (inFlight = undefined));
   return inFlight;
 }
 
-/** Open a paused branch at the cursor, or at `seq`, and wait until it takes commands. Return whether it does. */
-export async function continueInBranch(app: AppState, retry?: () => unknown, seq?: number, onOpened?: () => void): Promise<boolean> {
-  const parent = app.meta?.run;
+/** Open a paused branch at the cursor, and wait until it takes commands. Return whether it does. */
+export async function continueInBranch(app: AppState): Promise<boolean> {
+  const speed = app.onLessonRecording ? Math.max(LESSON_SPEED_MIN, app.lesson!.model.speed) : undefined;
   app.timeline.replay(false);
-  await branchHere(app, false, retry, seq);
-  const branch = app.meta?.run;
-  if (branch === undefined || branch === parent) return false;
-  onOpened?.();
-  // The branch is paused at this instant, so the command applies here however long it takes to load.
-  const isLoading = () => app.meta?.run === branch && (!app.loaded || app.stallReason !== '') && app.failure === null && app.connection !== 'refused';
-  while (isLoading()) await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-  return app.meta?.run === branch && app.canAct;
+  if (!(await branchHere(app, false, () => continueInBranch(app)))) return false;
+  const { session } = app;
+  // The branch is paused at this instant, so a command applies here however long it takes to load.
+  if ((await session.rebuilt()) && speed !== undefined) await app.pace({ speed });
+  return !session.closed && app.canAct;
 }
 
-async function createBranch(app: AppState, playing: boolean, retry: () => unknown, seq: number): Promise<void> {
-  if (app.preview !== null && !(await app.preview.hold())) return;
-  const { meta, requested } = app;
-  if (meta === null) return;
-  if (!app.canCreate) return app.toasts.info(ui('watching-only'));
-  try {
-    const { run, replay_warnings } = await branchRun(meta.run, seq);
+async function createBranch(app: AppState, playing: boolean): Promise<boolean> {
+  const { session, lesson } = app;
+  if (session.meta === null) return false;
+  if (!app.canCreate) return (app.toasts.info(ui('watching-only')), false);
+  const step = lesson?.mode === 'step' ? lesson.model.steps[lesson.step] : undefined;
+  // An attempt starts at the exercise, even if the cursor is still on its way there.
+  const seq = step?.check && app.targetUs === step.at_us ? step.seq : app.timeline.cursorSeq;
+  let warnings = 0;
+  const outcome = await app.navigate(async () => {
+    if (session.preview !== null && !(await session.preview.hold())) return undefined;
+    const { run, replay_warnings = 0 } = await branchRun(session.meta!.run, seq);
+    warnings = replay_warnings;
     rememberOwnRun(run);
-    if (hasNavigatedAway(app, requested, run)) return;
-    await openBranch(app, meta.run, run, playing);
-    if (replay_warnings) dialogs.replayed = [run];
-  } catch (error) {
-    app.toasts.failed(error, retry);
-  }
-}
-
-async function openBranch(app: AppState, from: string, run: string, playing: boolean): Promise<void> {
-  if (playing) await playRun(run);
-  const address = new URL(runUrl(run, location.search), location.href);
-  for (const name of ['at', 'at_us']) address.searchParams.delete(name);
-  setUrl(address, 'pushState');
-  await app.open(run);
-  if (app.meta?.run !== run) return;
-  app.toasts.add({ text: app.meta.origin || run, tone: 'done', icon: 'branch', action: true, autoDismiss: false, link: { href: sideBySideLink(from, run), text: ui('side-by-side-title') } });
+    if (playing) await playRun(run);
+    return { run, lesson: lesson ? { ...lesson, mode: 'branch' } : null };
+  });
+  if (outcome !== 'ready') return false;
+  const { run, origin } = app.meta!;
+  const link = { href: sideBySideLink(session.meta.run, run), text: ui('side-by-side-title') };
+  // A lesson's text already says where the reader is.
+  if (!lesson)
+    app.toasts.add({
+      text: origin || run,
+      tone: 'done',
+      icon: 'branch',
+      action: true,
+      autoDismiss: false,
+      link,
+    });
+  if (warnings > 0) dialogs.replayed = [run];
+  return true;
 }
 
 /** Continue a read-only run in a branch, which keeps its Secret values. Show any other error. */

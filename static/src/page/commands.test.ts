@@ -11,7 +11,12 @@ vi.mock('../wire/socket', () => ({
     constructor(handlers: LiveHandlers) {
       socket.handlers = handlers;
     }
-    open() {}
+    open(run: string) {
+      queueMicrotask(() => {
+        socket.handlers!.reset({ run, seq: 0, at_us: 0, digest: '', view: {} });
+        socket.handlers!.joined({ ...new ToyRun().meta(), run }, true);
+      });
+    }
     command = (command: Command) => new Promise((respond) => socket.sent.push([command, respond as (respond: CommandResponse) => void]));
   },
 }));
@@ -25,7 +30,7 @@ const response = async (nth: number) => {
 
 async function connect(): Promise<AppState> {
   const app = new AppState();
-  await app.open('here');
+  await app.navigate({ run: 'here' });
   socket.handlers!.connection('connected', 0, 0);
   return app;
 }
@@ -50,7 +55,7 @@ it('an action in one run is not undone in another, however late its response', a
   void app.send({ type: 'kill-node', node: 's1' });
   await response(0);
   void app.send({ type: 'kill-node', node: 's2' });
-  await app.open('there');
+  await app.navigate({ run: 'there' });
   expect(app.toasts.list).toEqual([]);
   await response(1);
   await app.toasts.undo();

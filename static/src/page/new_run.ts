@@ -7,8 +7,6 @@ import type { AppState } from './app.svelte';
 import { dialogs } from './dialogs.svelte';
 import { importer, type ImportResult } from './imports.svelte';
 import { rememberOwnRun } from './own_runs';
-import { hasNavigatedAway } from './visit';
-import { runUrl, setUrl } from '../wire/root';
 
 /** Start a new run with the same scenario and seed, and invite the old run's viewers. The old run stays in the list. */
 export async function restart(app: AppState): Promise<void> {
@@ -82,13 +80,16 @@ export function startRun(app: AppState, params: NewRunRequest): Promise<boolean>
 }
 
 async function createAndOpen(app: AppState, params: NewRunRequest): Promise<boolean> {
-  const { requested } = app;
-  const created = await create(params);
-  if (created !== undefined) rememberOwnRun(created.run);
-  if (created === undefined || hasNavigatedAway(app, requested, created.run)) return false;
-  for (const [index, command] of (params.commands ?? []).entries()) await postJson(`/runs/${created.run}/commands`, { id: `opening-${index}`, command });
-  setUrl(runUrl(created.run), 'pushState');
-  await app.open(created.run, created.at);
+  let created: CreatedRun | undefined;
+  await app.navigate(async () => {
+    created = await create(params);
+    if (created === undefined) return undefined;
+    const { run, at } = created;
+    rememberOwnRun(run);
+    for (const [index, command] of (params.commands ?? []).entries()) await postJson(`/runs/${run}/commands`, { id: `opening-${index}`, command });
+    return { run, at, search: '', history: 'push' };
+  });
+  if (created === undefined || created.run !== app.requestedRun) return false;
   if (created.sentence !== undefined) app.toasts.info(ui('file-opened', { sentence: created.sentence }));
   const { assumed = [], left_out = [] } = created;
   if (assumed.length + left_out.length > 0) dialogs.imported = { assumed, left_out };

@@ -1,8 +1,8 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { emptyKeyframe, ToyRun } from '../history/testing';
 import { ClusterState } from '../history/state';
 import { AppState } from './app.svelte';
-import { showOfflineRun } from './offline';
+import { serverBackend } from '../wire/server';
 
 it('an embedded run is shown from its start, with nothing before it', async () => {
   const run = new ToyRun();
@@ -14,7 +14,9 @@ it('an embedded run is shown from its start, with nothing before it', async () =
   const keyframe = { seq: first - 1, at_us: 2_000_000, digest: '', view };
 
   const app = new AppState();
-  await showOfflineRun(app, { meta: { ...run.meta(), state: 'stored' }, keyframe, entries: run.entries.slice(first) });
+  serverBackend.recording = async () => ({ meta: { ...run.meta(), state: 'stored' }, keyframe, entries: run.entries.slice(first) });
+  onTestFinished(() => void delete serverBackend.recording);
+  await app.navigate({});
   expect([app.loaded, app.live, app.nowUs, app.canAct]).toEqual([true, false, 2_000_000, false]);
   expect(app.disabledReason).toContain('This is a recording');
   await app.seek(() => app.timeline.seekUs(0));

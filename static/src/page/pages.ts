@@ -1,18 +1,17 @@
 /** Navigates to the pages that show no run, Learn, Demos, Runs and Measure, and back. The open run stays connected meanwhile. */
-import { parseRoute } from './address';
+import { parseRoute, showsRun, withLesson } from './address';
 import type { AppState, PageView } from './app.svelte';
 import { pageUrl, runUrl, setUrl } from '../wire/root';
 
 /** The address of the run from which a page was opened. */
 let previous: URL | undefined;
 
-export const showsRun = (view: PageView): boolean => view === 'dash' || view === 'present';
-
 const runPath = ({ meta }: AppState, search = ''): string =>
   meta === null ? pageUrl('/', search) : runUrl(meta.run, search);
 
 export function showPage(app: AppState, page: Exclude<PageView, 'dash' | 'present'>, query = ''): void {
   if (app.view === page) return;
+  app.navigator.cancel();
   if (showsRun(app.view)) previous = new URL(location.href);
   // A lesson that a presenter chooses opens in presenter mode.
   if (page === 'learn' && app.view === 'present') query = '?view=present';
@@ -28,6 +27,8 @@ export function leavePage(app: AppState): void {
   const run = app.meta?.run;
   const isSameRun = previous !== undefined && [undefined, run].includes(parseRoute(previous).run);
   const url = isSameRun ? previous! : new URL(runPath(app), location.href);
+  // The lesson may have played on to its next step.
+  if (app.lesson) url.search = withLesson(url.search, app.lesson);
   setUrl(url, 'pushState');
   app.view = parseRoute(url).view;
 }

@@ -8,12 +8,14 @@ import type { RunMeta } from '../history/types';
 import { siteCatalog } from '../wire/catalog';
 import { offlineHistory, type OfflineRun } from '../wire/offline';
 import { createRun, fetchRun, getJson, historyOf, postJson, restartRun, runPath } from '../wire/rest';
+import { errorText } from '../wire/request_error';
 import { routePath } from '../wire/root';
 import { findSavedRun, forgetRun, savedRunIn } from '../wire/saved_runs';
 import { loadSiteRun } from '../wire/site';
 import type { Pace } from '../wire/socket';
 import { engine, setTwin } from '../wire/worker.svelte';
 import type { AppState } from './app.svelte';
+import type { RunSession } from './run_session.svelte';
 
 const POLL_INTERVAL_MS = 20;
 const CATCH_UP_SPEED = 100;
@@ -73,7 +75,11 @@ export class Preview {
   #lastMs = performance.now();
   #held = false;
 
-  constructor(app: AppState, recording: OfflineRun) {
+  constructor(
+    app: AppState,
+    private session: RunSession,
+    recording: OfflineRun,
+  ) {
     const { meta, keyframe, entries } = recording;
     [this.#app, this.#recording, this.#isDefault] = [app, recording, entries.length > 0];
     this.#nowUs = keyframe.at_us;
@@ -89,6 +95,11 @@ export class Preview {
       );
     this.#joined = this.#handOver(found);
     this.#resumed = this.#joined.then((isJoined) => this.#resume(isJoined, found));
+  }
+
+  /** Return whether this previews the default run, and `run` is that one. */
+  standsFor(run: string | undefined): boolean {
+    return this.#isDefault && run === home;
   }
 
   /** Called once per animation frame. */
@@ -147,14 +158,16 @@ export class Preview {
     const app = this.#app;
     try {
       const twin = await found;
-      if (app.preview !== this) return false;
+      if (this.session.closed) return false;
       if (twin !== undefined) this.#playTo(twin.now_us, performance.now());
       // The run is paused while it is joined, which the controls need not show.
       if (this.#isDefault) this.timeline.requestPlayback({ ...this.#playback });
       const isIdentical = twin?.head_seq === this.timeline.headSeq;
-      return await app.continueIn((twin ?? this.#recording.meta).run, isIdentical);
+      return await this.session.continueIn((twin ?? this.#recording.meta).run, isIdentical);
     } catch (error) {
-      if (app.preview === this) app.showFailure(error instanceof Error ? error.message : String(error));
+      if (this.session.closed) return false;
+      if (app.navigating || !app.navigator.leaveMissingRun(error, this.#recording.meta.run))
+        app.showFailure(errorText(error));
       return false;
     }
   }

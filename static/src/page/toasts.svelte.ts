@@ -16,7 +16,7 @@ export interface Toast {
   text: string;
   tone: 'done' | 'refused';
   icon?: string;
-  undo?: () => Promise<void>;
+  undo?: () => Promise<unknown>;
   undoText?: string;
   /** Repeats a request that failed because the server was full or busy. */
   retry?: () => unknown;

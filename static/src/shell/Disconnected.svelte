@@ -14,11 +14,11 @@ The disconnection banner: when the display froze or what a proxy does wrong, the
   const app = useApp();
   const waitS = $derived.by(() => {
     void app.beat;
-    return Math.max(0, Math.ceil((app.nextTryMs - performance.now()) / 1000));
+    return Math.max(0, Math.ceil((app.link.nextTryMs - performance.now()) / 1000));
   });
   let problem = $state<Awaited<ReturnType<typeof findProxyProblem>>>();
   $effect(() => {
-    if (app.attempt > 1 && can('network')) void findProxyProblem().then((found) => (problem = found));
+    if (app.link.attempt > 1 && can('network')) void findProxyProblem().then((found) => (problem = found));
   });
 </script>
 
@@ -26,11 +26,11 @@ The disconnection banner: when the display froze or what a proxy does wrong, the
   <Icon name="warning" size={14} />
   <b>{ui('lost')}</b>
   {#if problem === undefined}
-    <span>{ui('lost-frozen', { at: seconds(app.nowUs) })} <span aria-live="off">{ui('lost-next', { wait: waitS, attempt: app.attempt })}</span></span>
+    <span>{ui('lost-frozen', { at: seconds(app.nowUs) })} <span aria-live="off">{ui('lost-next', { wait: waitS, attempt: app.link.attempt })}</span></span>
   {:else}
     <span class="cause">{problem === 'host' ? ui('lost-proxy-host', { url: serverAddress() }) : ui('lost-proxy-websockets')}</span>
   {/if}
-  <button onclick={() => app.reconnectNow()}>{ui('lost-try')}</button>
+  <button onclick={() => app.link.socket?.reconnectNow()}>{ui('lost-try')}</button>
 </div>
 
 <style>

@@ -41,11 +41,11 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   onMount(() => {
     app.embedded = true;
     app.theme = preferences.theme();
-    if (params === undefined) app.failure = String(parsed);
+    if (params === undefined) app.showFailure(String(parsed));
     else {
       app.panel = params.view;
       const at = params.fromUs ?? (params.toUs === undefined ? undefined : 0);
-      void app.open(params.run, at === undefined ? undefined : { us: at });
+      void app.navigate({ run: params.run, at: at === undefined ? undefined : { us: at }, history: 'keep' });
     }
     const stopLoop = startAnimationLoop(app);
     return () => {

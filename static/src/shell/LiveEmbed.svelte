@@ -46,16 +46,10 @@ default cluster.
   async function open(): Promise<void> {
     const file = await decodeRunLink(location.hash);
     const imported = file === undefined ? undefined : await importer.open(file);
-    await app.open(imported?.run, imported?.at);
-    playsOnceLoaded = imported !== undefined && imported.at === undefined;
+    const outcome = await app.navigate({ run: imported?.run, at: imported?.at, history: 'keep' });
+    if (outcome === 'ready' && imported && !imported.at && (await app.session.rebuilt()) && app.canAct)
+      await app.pace({ playing: true });
   }
-
-  let playsOnceLoaded = $state(false);
-  $effect(() => {
-    if (!playsOnceLoaded || !app.loaded || !app.canAct) return;
-    playsOnceLoaded = false;
-    queueMicrotask(() => void app.pace({ playing: true }));
-  });
 </script>
 
 <svelte:window onclick={blurClickedButton} onkeydown={(event) => keys.handle(event)} />

@@ -11,13 +11,13 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { pageUrl, routePath, setUrl } from '../wire/root';
   import { type AppState, provideApp } from '../page/app.svelte';
   import { afterPaint } from '../model/after_paint';
-  import { parseRoute, preferences, type Route } from '../page/address';
+  import { parseRoute, preferences, showsRun, type Route } from '../page/address';
   import { parseLessonPosition } from '../lessons/address';
   import { course } from '../lessons/course.svelte';
   import { demoPlayer } from '../demos/player.svelte';
   import { startRun } from '../page/new_run';
   import { curves } from '../page/curves.svelte';
-  import { leaveIfNavigated, showsRun } from '../page/pages';
+  import { leaveIfNavigated } from '../page/pages';
   import { pageKeys } from '../page/present';
   import { startAnimationLoop } from '../page/animation_loop.svelte';
   import { blurClickedButton, keys } from '../page/keys.svelte';
@@ -34,6 +34,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import LazyView from '../widgets/LazyView.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
+  import { errorText } from '../wire/request_error';
 
   interface Props {
     app: AppState;
@@ -49,7 +50,8 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   onMount(() => {
     app.theme = preferences.theme();
     if (['#learn', '#challenges'].includes(location.hash)) setUrl(pageUrl('/learn') + location.hash);
-    void open(showViews());
+    showViews();
+    open().catch(showError);
     const removeKeys = keys.add([...pageKeys(app), ...viewKeys(app)]);
     const stopLoop = startAnimationLoop(app);
     return () => {
@@ -68,26 +70,28 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
     return route;
   }
 
-  /** Open the run named in the URL, unless it is already open. */
-  async function open({ run, at }: Route): Promise<void> {
-    try {
-      if (!can('simulation')) return void (app.meta ?? (await app.open()));
-      const lesson = parseLessonPosition(location);
-      if (lesson !== undefined) return await course.restore(app, lesson);
+  /** Open the lesson, the shared run or the run that the URL names. */
+  async function open(): Promise<void> {
+    const lesson = can('simulation') ? parseLessonPosition(location) : undefined;
+    if (lesson !== undefined) return course.restore(app, lesson);
+    if (can('simulation') && location.hash !== '') {
       const file = await decodeRunLink(location.hash);
       if (file !== undefined) return void (await startRun(app, { file }));
-      course.close(app);
-      if (isStateLink(location.hash) && (await (await import('../dialogs/setup_link')).openSetupLink(app))) return;
-      if (run === undefined || run !== app.requested.run) await app.open(run, at);
-    } catch (error) {
-      app.failure = error instanceof Error ? error.message : String(error);
+      if (isStateLink(location.hash) && ((await (await import('../dialogs/setup_link')).openSetupLink(app)) || app.navigating)) return;
     }
+    const { run, at } = can('simulation') ? parseRoute(location) : { run: app.meta?.run, at: undefined };
+    // History entries of the same run differ only in their panels, so the cursor stays.
+    const isShown = app.loaded && (run ?? app.meta?.run) === app.meta?.run;
+    await app.navigate({ run, at: isShown ? undefined : at, lesson: null, history: 'keep' });
   }
+
+  const showError = (error: unknown): void => app.showFailure(errorText(error));
 
   /** Handle the browser's back and forward buttons by restoring the views and the run. */
   function onPopState(): void {
     const route = showViews();
-    if (showsRun(route.view) && !routePath().startsWith('/beside/')) void open(route);
+    if (showsRun(route.view) && !routePath().startsWith('/beside/')) open().catch(showError);
+    else app.navigator.cancel();
   }
 
   const presenter = new Lazy(() => import('../panels/presenter/Presenter.svelte'));

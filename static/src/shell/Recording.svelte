@@ -25,9 +25,11 @@ The banner for a recorded run, with the available actions.
 
   async function resumeInPlace(run: string): Promise<void> {
     try {
-      await openRun(run);
-      await playRun(run);
-      await app.open(run);
+      await app.navigate(async () => {
+        await openRun(run);
+        await playRun(run);
+        return { run, reload: true };
+      });
     } catch (error) {
       await branchIfReadOnly(app, error, resume);
     }

@@ -38,7 +38,7 @@ The site without a simulator: its contents, or a recorded lesson or demo in the 
   async function restore(): Promise<void> {
     const position = parseLessonPosition(location);
     app.layout = 'overview';
-    if (position === undefined) course.close(app);
+    if (position === undefined) await app.navigate({ lesson: null, history: 'keep' });
     else await course.restore(app, { id: position.id, stepIndex: position.stepIndex });
     restoring = false;
   }

@@ -3,12 +3,12 @@ import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { Timeline } from '../history/timeline';
 import { ToyRun } from '../history/testing';
-import { branchRun, openRun, playRun } from '../wire/rest';
+import { branchRun, fetchRun, openRun, playRun } from '../wire/rest';
 import { AppState, appContext } from '../page/app.svelte';
 import Recording from './Recording.svelte';
 
 vi.mock('../wire/rest', async (original) => ({
-  ...(await original<object>()), branchRun: vi.fn(async () => ({ run: 'another' })), openRun: vi.fn(async () => ({})), playRun: vi.fn(async () => ({})),
+  ...(await original<object>()), fetchRun: vi.fn(() => new Promise(() => {})), branchRun: vi.fn(async () => ({ run: 'another' })), openRun: vi.fn(async () => ({})), playRun: vi.fn(async () => ({})),
 }));
 
 /** Return a five-second recording with the cursor at its end. Opening runs is mocked. */
@@ -21,7 +21,7 @@ function recording() {
   const app = new AppState();
   app.use(timeline);
   app.driver = true;
-  const opened = vi.spyOn(app, 'open').mockResolvedValue();
+  const opened = vi.mocked(fetchRun);
   render(Recording, { context: appContext(app) });
   return { app, timeline, opened, resume: () => userEvent.click(screen.getByRole('button', { name: 'Resume from here' })) };
 }

@@ -21,7 +21,7 @@ On the live site: remembers the run on screen, prepares the open lesson for its 
   const place = $derived(course.lesson === null && attempt.challenge === null ? 'explore' : 'learn');
 
   $effect(() => {
-    if (!isOwn || course.opening !== null || app.requested.run !== attempt.checkedRun) return;
+    if (!isOwn || course.opening !== null || app.requestedRun !== attempt.checkedRun) return;
     const [{ timeline }, shownIn] = [app, place] as const;
     // A challenge's rules come from the simulator, so its stage must not take commands earlier.
     const withState = attempt.challenge === null;

@@ -11,3 +11,5 @@ export class RequestError extends Error {
     super(message);
   }
 }
+
+export const errorText = (error: unknown): string => (error instanceof Error ? error.message : String(error));

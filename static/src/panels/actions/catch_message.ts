@@ -16,8 +16,7 @@ export const NOT_CAUGHT: Catch = { held: false, undo: () => undefined };
 export const isMoving = (timeline: Timeline): boolean =>
   timeline.live ? timeline.playing : timeline.replaying;
 
-const controlsRun = (app: AppState): boolean =>
-  app.canAct && app.driver && app.live && app.branchBeforeCommand === null;
+const controlsRun = (app: AppState): boolean => app.canAct && app.driver && app.live && !app.heldByLesson;
 
 /** Stop this viewer's cursor at `us`, or stop a replay. The run itself continues. */
 async function stopCursor(app: AppState, us: number): Promise<Catch> {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Landmark } from '../../history/types';
 import type { Search, Step, Switch } from './api';
-import { seekToEndOfInstant } from './seek';
 import {
   sortOutcomes,
   countsText,
@@ -175,29 +174,4 @@ describe("a what-if run's description", () => {
     expect(outcomeText({ ...outcome, mishap: undefined }, 'unsafe')).toBe(
       'Trial 56. An invariant was violated.',
     ));
-});
-
-describe("a story step's position", () => {
-  const timeline = (headUs: number) => {
-    const seeks: string[] = [];
-    return {
-      seeks,
-      nowUs: 70,
-      headUs,
-      seekSeq: async (seq: number) => void seeks.push(`entry ${seq}`),
-      seekUs: async (us: number) => void seeks.push(`${us} us`),
-    };
-  };
-
-  it('is the end of its instant, where the state is consistent', async () => {
-    const mockTimeline = timeline(100);
-    await seekToEndOfInstant(mockTimeline, 20);
-    expect(mockTimeline.seeks).toEqual(['entry 20', '70 us']);
-  });
-
-  it('is the entry itself at the end of the log, so that the cursor does not go live', async () => {
-    const mockTimeline = timeline(70);
-    await seekToEndOfInstant(mockTimeline, 20);
-    expect(mockTimeline.seeks).toEqual(['entry 20']);
-  });
 });

@@ -1,14 +1,11 @@
 import type { AppState } from '../../page/app.svelte';
-import { hasNavigatedAway } from '../../page/visit';
 import { retryWithBackoff } from '../../wire/retry';
 import { RequestError } from '../../wire/rest';
 import * as api from './api';
 import { story } from './story.svelte';
-import { runUrl, setUrl } from '../../wire/root';
 
 const POLL_MS = 700;
 const IDLE_MS = 6_000;
-const LOAD_POLL_MS = 50;
 
 /** The Bugs panel's state, which survives unmounting: bugs, searches, what-if runs and built-in stories. */
 class BugsState {
@@ -99,30 +96,33 @@ class BugsState {
     });
   }
 
-  async openFinding(app: AppState, id: string): Promise<void> {
-    const { requested } = app;
-    await this.#runExclusive(app, id, async () => {
-      const [finding, { run }] = await Promise.all([api.fetchFinding(id), api.openFinding(id)]);
-      if (!hasNavigatedAway(app, requested, run)) await this.#show(app, run, finding);
-    });
+  openFinding(app: AppState, id: string): Promise<void> {
+    return this.#openStory(app, id, () => Promise.all([api.fetchFinding(id), api.openFinding(id)]));
   }
 
-  async openTrace(app: AppState, id: string): Promise<void> {
-    const { requested } = app;
-    await this.#runExclusive(app, id, async () => {
+  openTrace(app: AppState, id: string): Promise<void> {
+    return this.#openStory(app, id, async () => {
       if (this.traces.length === 0) this.traces = await api.fetchTraces();
-      const finding = this.traces.find((trace) => trace.switch === id);
-      const { run } = await api.openTrace(id);
-      if (hasNavigatedAway(app, requested, run)) return;
-      if (finding !== undefined) await this.#show(app, run, finding);
-      else await showRun(app, run);
+      return [this.traces.find((trace) => trace.switch === id), await api.openTrace(id)];
     });
   }
 
-  async #show(app: AppState, run: string, finding: api.Finding): Promise<void> {
-    if (!(await showRun(app, run))) return;
-    const title = this.switches.find((one) => one.id === finding.switch)?.sentence ?? finding.sentence;
-    await story.start(app, run, title, finding);
+  #openStory(
+    app: AppState,
+    id: string,
+    create: () => Promise<[api.Finding | undefined, { run: string }]>,
+  ): Promise<void> {
+    return this.#runExclusive(app, id, async () => {
+      let finding: api.Finding | undefined;
+      const outcome = await app.navigate(async () => {
+        const [found, { run }] = await create();
+        finding = found;
+        return { run };
+      });
+      if (outcome !== 'ready' || finding === undefined) return;
+      const title = this.switches.find((one) => one.id === finding!.switch)?.sentence ?? finding.sentence;
+      await story.start(app, app.meta!.run, title, finding);
+    });
   }
 
   async startWhatIfRuns(
@@ -140,12 +140,12 @@ class BugsState {
 
   /** Open a what-if run at its branch point, just before its injected fault. */
   async openWhatIfRun(app: AppState, whatIf: api.WhatIfRuns, seed: number): Promise<void> {
-    const { requested } = app;
     await this.#runExclusive(app, whatIfKey(whatIf, seed), async () => {
-      const { run } = await api.openWhatIfRun(whatIf.futures, seed);
-      if (hasNavigatedAway(app, requested, run)) return;
-      story.close();
-      if (await showRun(app, run, whatIf.at_us)) await app.seek(() => app.timeline.seekUs(whatIf.at_us));
+      await app.navigate(async () => {
+        const { run } = await api.openWhatIfRun(whatIf.futures, seed);
+        story.close();
+        return { run, at: { us: whatIf.at_us } };
+      });
     });
   }
 
@@ -166,21 +166,6 @@ class BugsState {
 export const whatIfKey = (whatIf: api.WhatIfRuns, seed: number): string => `${whatIf.futures}/${seed}`;
 
 export const isRunning = (one: { state: api.SearchState }): boolean => one.state === 'running';
-
-/**
- * Navigate to a run, adding a browser history entry. Resolve once its log has arrived and has passed `us`, or with false if the user has
- * navigated away.
- */
-async function showRun(app: AppState, run: string, us = -1): Promise<boolean> {
-  const address = new URL(runUrl(run, location.search), location.href);
-  for (const name of ['at', 'at_us']) address.searchParams.delete(name);
-  setUrl(address, 'pushState');
-  await app.open(run);
-  const isCurrent = () => app.meta?.run === run && app.failure === null && app.meta.state !== 'failed';
-  while (isCurrent() && (app.timeline.headSeq < 0 || app.timeline.headUs <= us))
-    await new Promise((resolve) => setTimeout(resolve, LOAD_POLL_MS));
-  return app.meta?.run === run;
-}
 
 /** Mark what-if runs as stopped on a 404, which means that the server restarted. Other errors may be transient. */
 function markStoppedIfGone(whatIf: api.WhatIfRuns, error: unknown): api.WhatIfRuns {

@@ -1,11 +1,10 @@
 /** The panel's state for searches and what-if runs, including with a slow or restarted server. */
 import { beforeEach, expect, it, vi } from 'vitest';
-import { ToyRun } from '../../history/testing';
-import { Timeline } from '../../history/timeline';
 import { AppState } from '../../page/app.svelte';
 import { RequestError } from '../../wire/rest';
 import * as api from './api';
 import { bugs } from './state.svelte';
+import { FakeServer } from '../../page/testing';
 
 vi.mock('./api', () => ({
   fetchSearches: vi.fn(async () => ({ searches: [], workers_max: 1 })),
@@ -17,13 +16,6 @@ vi.mock('./api', () => ({
 }));
 
 const WHAT_IF = { futures: 'f', state: 'running', error: '' } as api.WhatIfRuns;
-
-function shownRun(run: string): AppState {
-  const app = new AppState();
-  app.use(new Timeline());
-  app.meta = { ...new ToyRun().meta(), run };
-  return app;
-}
 
 /** Delay the next search list, which is empty, until the returned function is called. */
 function delayListResponse(): () => void {
@@ -76,12 +68,13 @@ it('a closed panel stops polling, even with a request in flight', async () => {
 });
 
 it('navigating away while a run opens does not block opening the next', async () => {
-  const app = shownRun('before');
-  vi.spyOn(app, 'open').mockImplementation(async (run) => void (app.meta = { ...app.meta!, run: run! }));
+  const server = new FakeServer();
+  const { app } = server;
+  server.hold('join');
   const opened = bugs.openTrace(app, 'bug');
   await vi.advanceTimersByTimeAsync(500);
   expect(bugs.opening).toBe('bug');
-  app.meta = { ...app.meta!, run: 'another' };
+  void app.navigate({ run: 'another' });
   await vi.advanceTimersByTimeAsync(100);
   await opened;
   expect(bugs.opening).toBeNull();

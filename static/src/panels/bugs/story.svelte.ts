@@ -5,7 +5,6 @@ import { eventText } from '../../i18n/faults';
 import { entryParts } from '../events/scene';
 import type { VerdictRow } from '../properties/scene';
 import type { Finding } from './api';
-import { seekToEndOfInstant } from './seek';
 import { buildStory, type StoryStep } from './scene';
 
 const PROOF_MAX = 12;
@@ -37,7 +36,7 @@ class Story {
     const proof = await Promise.all(
       (verdict?.proof ?? finding.verdict.entries ?? []).slice(-PROOF_MAX).map((seq) => this.#entry(app, seq)),
     );
-    if (app.meta?.run !== run) return;
+    if (app.meta?.run !== run || app.navigating) return;
     this.steps = buildStory({
       finding,
       landmarks,
@@ -66,7 +65,8 @@ class Story {
     const { current } = this;
     if (current === undefined) return;
     const { seq, atUs } = current;
-    await app.seek(() => (seq === null ? app.timeline.seekUs(atUs) : seekToEndOfInstant(app.timeline, seq)));
+    // Midway through an instant the state can be inconsistent: a node may lead before the leadership tally shows it.
+    await app.moveTo(seq === null ? { us: atUs } : { seq, wholeInstant: true });
   }
 
   close(): void {

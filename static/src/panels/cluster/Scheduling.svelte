@@ -60,7 +60,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   const addsTasks = $derived(
     app.canCreate &&
       !app.embedded &&
-      (app.look === null || app.branchBeforeCommand === null) &&
+      !app.heldByLesson &&
       (app.allowedCommands?.includes(ONE_TASK.type) ?? true) &&
       (app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0),
   );

@@ -10,7 +10,7 @@ export function isAsking(app: AppState): boolean {
   // A scenario's question is open until the first command.
   const run = app.entity('run', 'run');
   if (at(run, 'constants', 'question') !== undefined && run?.commands === undefined) return true;
-  return step !== undefined && step.question !== null && course.isOnRecording(app) && app.nowUs <= step.at_us;
+  return step !== undefined && step.question !== null && app.onLessonRecording && app.nowUs <= step.at_us;
 }
 
 /** Keep the entries of the last `spanUs` in memory during a lesson, which opens in the middle of its run. */

@@ -8,12 +8,10 @@ as a run.
   import { stringify } from 'yaml';
   import Dialog from '../../widgets/Dialog.svelte';
   import { useApp } from '../../page/app.svelte';
-  import { hasNavigatedAway } from '../../page/visit';
   import { spanText, ui } from '../../i18n';
   import { fetchScenarios, type ScenarioRow } from '../../wire/rest';
   import { comparisons } from './comparisons.svelte';
   import { curves, metricRows, nodeRows } from './scene';
-  import { runUrl, setUrl } from '../../wire/root';
 
   interface Props {
     onclose: () => void;
@@ -83,12 +81,11 @@ as a run.
   }
 
   async function open(side: number): Promise<void> {
-    const { requested } = app;
-    const run = await comparisons.open(side);
-    if (run === undefined || hasNavigatedAway(app, requested, run)) return;
-    onclose();
-    setUrl(runUrl(run), 'pushState');
-    await app.open(run);
+    await app.navigate(async (isWanted) => {
+      const run = await comparisons.open(side);
+      if (run !== undefined && isWanted()) onclose();
+      return run === undefined ? undefined : { run, search: '' };
+    });
   }
 </script>
 

@@ -9,10 +9,10 @@ The header of every view: the destinations, the current run, and the switches fo
   import Ownership from '../../classroom/Ownership.svelte';
   import { formatMessage, LANGUAGES, ui } from '../../i18n';
   import { course } from '../../lessons/course.svelte';
-  import { switchLanguage } from '../../page/address';
+  import { showsRun, switchLanguage } from '../../page/address';
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
-  import { showPage, showsRun } from '../../page/pages';
+  import { showPage } from '../../page/pages';
   import { chooseLayout } from '../../page/layout';
   import { setPresenterMode, toggleTheme } from '../../page/present';
   import RunMenu from './RunMenu.svelte';

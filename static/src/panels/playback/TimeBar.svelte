@@ -80,7 +80,7 @@ acts as a slider for keyboards and screen readers.
       whole,
       width,
       unit,
-      app.branchBeforeCommand === null,
+      !app.onLessonRecording,
       hover,
       dragging,
       story.run,
@@ -109,9 +109,9 @@ acts as a slider for keyboards and screen readers.
   }
 
   /** During a lesson, hide what comes after the cursor, because the lesson asks the reader to predict it. */
-  const visibleUntilUs = () => (app.branchBeforeCommand === null ? app.timeline.headUs : app.timeline.nowUs);
+  const visibleUntilUs = () => (!app.onLessonRecording ? app.timeline.headUs : app.timeline.nowUs);
   const visibleOnly = <T extends { atUs: number }>(all: readonly T[]) =>
-    app.branchBeforeCommand === null ? all : all.filter(({ atUs }) => atUs <= visibleUntilUs());
+    !app.onLessonRecording ? all : all.filter(({ atUs }) => atUs <= visibleUntilUs());
 
   /** Return the leadership changes. A leaderless protocol shows no leadership gaps. */
   function visibleLeaderChanges(): readonly LeaderChange[] {

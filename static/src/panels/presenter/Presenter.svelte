@@ -51,7 +51,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   let chosen = $state.raw<{ run?: string | undefined; topic?: Demo['shows'] | undefined }>({});
   const demo = $derived(demoPlayer.find(demoPlayer.status?.id));
   $effect(() => {
-    if (demo !== undefined) chosen = { run: app.requested.run, topic: demo.shows };
+    if (demo !== undefined) chosen = { run: app.requestedRun, topic: demo.shows };
   });
   const topic = $derived(chosen.run === app.meta?.run ? chosen.topic : attempt.topic);
 
@@ -93,7 +93,7 @@ the stage. No text is under 18 px at 1920 x 1080.
         {#if canPresent(app) && !app.stored}<button class="big-button" onclick={() => showPage(app, 'demos')}>
             {ui('demos')}
           </button>{/if}
-        {#if app.canInvite && !(app.access?.in_class && course.isOnRecording(app))}<button
+        {#if app.canInvite && !(app.access?.in_class && app.onLessonRecording)}<button
             class="big-button"
             title="Q"
             onclick={() => dialogs.open('invite')}

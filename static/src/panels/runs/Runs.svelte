@@ -26,7 +26,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import { exportLink, fetchExports, fetchRuns, fetchScenarios, renameRun, verifyRun, type ScenarioRow } from '../../wire/rest';
   import { decodeRunLink } from '../../wire/run_link';
   import { asTree, byPurpose, runRow, searchRuns, verifiedText, withAncestorsFirst } from './scene';
-  import { navigate, runUrl, setUrl } from '../../wire/root';
+  import { navigate, runUrl } from '../../wire/root';
 
   interface Props {
     /** The page's notices. */
@@ -89,12 +89,11 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     }
   }
 
-  async function open(event: MouseEvent, run: string): Promise<void> {
+  function open(event: MouseEvent, run: string): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    setUrl(runUrl(run), 'pushState');
+    void app.navigate({ run, search: '', history: 'push', lesson: null, reload: true });
     leaveIfNavigated(app);
-    await app.open(run);
   }
 
   async function save(run: string): Promise<void> {
