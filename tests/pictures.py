@@ -192,7 +192,7 @@ def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
             add_frame()
             stage.item("stage-drop-message").click()
             add_frame()
-        if not (button := page.get_by_role("button", name=text("follow-next"))).is_enabled():
+        if not (button := page.get_by_role("button", name=text("ui-lesson-next"))).is_enabled():
             break
         button.click()
     page.close()

@@ -49,7 +49,7 @@ def measure(server: ServerProcess, scenario: str) -> list[Row]:
             waits_ms.append(1000 * (time.perf_counter() - started_s))
             for _ in range(STEPS):
                 time.sleep(0.5)
-                steps_ms.append(page.get_by_role("button", name=text("follow-next")).evaluate(NEXT_MS))
+                steps_ms.append(page.get_by_role("button", name=text("ui-lesson-next")).evaluate(NEXT_MS))
             page.get_by_role("button", name=text("follow-close")).click()
             time.sleep(3)
             server.set_playback(name, playing=False)

@@ -390,5 +390,5 @@ def test_student_follows_a_write_in_their_sandbox(open_page: Open, class_server:
     button(student, "follow-step-through").click()
     step = student.locator("[data-step]")
     expect(step).to_have_attribute("data-step-number", "1")
-    button(student, "follow-next").click()
+    button(student, "ui-lesson-next").click()
     expect(step).to_have_attribute("data-step-number", "2")

@@ -70,7 +70,7 @@ class User(Stage):
         """Press Next until the step has this code, and starts with this node's name."""
         for _ in range(STEPS_MAX):
             with self.one_step():
-                self.button("follow-next").click()
+                self.button("ui-lesson-next").click()
             if self.sentence.get_attribute("data-step") == code and self.sentence.inner_text().startswith(
                 node
             ):
@@ -183,7 +183,7 @@ def test_replica_loses_an_election_because_of_its_log(page: Page, server: Server
     expect(user.rule.locator("[data-state=fails]")).to_contain_text(text("rule-raft-vote-2"))
     shot(page, "follow-refused")
     user.next_until("cannot-win")
-    expect(user.button("follow-next")).to_be_disabled()
+    expect(user.button("ui-lesson-next")).to_be_disabled()
 
 
 def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: Shot) -> None:
@@ -271,7 +271,7 @@ def test_phone_steps_through_a_write(browser: Browser, server: ServerProcess, sh
         user.write()
         user.step_through()
         user.next_until("stored")
-        expect(user.button("follow-next")).to_be_in_viewport(ratio=1)
+        expect(user.button("ui-lesson-next")).to_be_in_viewport(ratio=1)
         assert user.page.evaluate("document.scrollingElement.scrollWidth <= innerWidth")
         shot(user.page, "follow-phone")
 
@@ -287,7 +287,7 @@ def test_viewer_follows_a_cell_without_pausing_the_run(page: Page, tmp_path: Pat
         page.locator("[data-log=s2] [data-slot][data-cell=committed]", has_text="y=4").click()
         page.get_by_role("menuitem", name=text("grid-follow", locale="zh")).click()
         expect(page.locator("[data-step]")).to_have_attribute("data-step", "proposed")
-        page.get_by_role("button", name=text("follow-next", locale="zh")).click()
+        page.get_by_role("button", name=text("ui-lesson-next", locale="zh")).click()
         expect(page.locator("[data-rule]")).to_contain_text(text("rule-paxos-accept-then", locale="zh"))
         page.get_by_role("button", name=text("follow-play", locale="zh")).click()
         expect(page.get_by_role("button", name=text("ui-pause", locale="zh"), exact=True)).to_be_visible()

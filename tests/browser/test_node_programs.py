@@ -101,7 +101,7 @@ def test_student_sees_a_broken_rule_of_their_raft_and_follows_a_write(page: Page
         step = page.locator("[data-step]")
         expect(step).to_have_attribute("data-step", "program-requested")
         for number in range(2, 20):
-            page.locator("[data-follow]").get_by_role("button", name=text("follow-next")).click()
+            page.locator("[data-follow]").get_by_role("button", name=text("ui-lesson-next")).click()
             expect(step).to_have_attribute("data-step-number", str(number))
             if step.get_attribute("data-step") == "chosen":
                 break

@@ -30,7 +30,7 @@ def test_builtin_counterexample_is_shown_step_by_step(dashboard: Page, shot: Sho
     ui.wait_for(AT_THE_STEP)
     seen = [ui.now_s()]
     for step in range(2, steps + 1):
-        story.get_by_role("button", name=text("ui-counterexample-next")).click()
+        story.get_by_role("button", name=text("ui-lesson-next")).click()
         expect(story).to_contain_text(f"{step}/{steps}")
         ui.wait_for(AT_THE_STEP)
         seen.append(ui.now_s())

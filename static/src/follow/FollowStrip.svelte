@@ -4,12 +4,12 @@ The steps of the followed write, election or task. It is one line while the user
 Next and Back.
 -->
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { formatMessage, type FieldsOf } from '../i18n';
   import { useApp } from '../page/app.svelte';
-  import { keys } from '../page/keys.svelte';
   import Icon from '../widgets/Icon.svelte';
+  import StepBar from '../widgets/StepBar.svelte';
   import { following } from './following.svelte';
   import RuleCard from './RuleCard.svelte';
   import { phasesOf, reasonOf, sentenceOf, titleOf } from './scene';
@@ -22,7 +22,7 @@ Next and Back.
   const { story, step, stepping, index } = $derived(following);
   const title = $derived((app.kind('task-number'), story ? titleOf(app.timeline.state, story, step) : ''));
   const phases = $derived(story ? phasesOf(story, step) : []);
-  const hasNext = $derived((void app.tick, following.hasNext(app)));
+  const hasNext = $derived((void app.tick, following.canMove(app, 1)));
   const sentence = $derived((void title, story && step ? sentenceOf(app.timeline.state, story, step) : ''));
   const ending = $derived(
     story === null || following.stale || hasNext
@@ -39,19 +39,10 @@ Next and Back.
     if (app.selection !== null) untrack(() => following.prepare(app));
   });
 
-  onMount(() => {
-    const options = { group: 'time', first: true, when: () => following.stepping } as const;
-    // A presenter's clicker sends PageDown and PageUp.
-    const moves = { ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 } as const;
-    return keys.add(
-      Object.entries(moves).map(([key, by]) => ({
-        key,
-        label: text(by > 0 ? 'key-next' : 'key-back'),
-        run: () => void following.move(app, by),
-        ...options,
-      })),
-    );
-  });
+  // A presenter's clicker sends PageDown and PageUp.
+  const shortcuts = Object.entries({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 } as const).map(
+    ([key, by]) => ({ key, by, label: text(by > 0 ? 'key-next' : 'key-back'), first: true as const }),
+  );
 
   async function close(): Promise<void> {
     if (stepping) await following.play(app, following.wasPlaying);
@@ -86,12 +77,7 @@ Next and Back.
     {/if}
     <div class="buttons">
       {#if stepping}
-        <button class="big-button" disabled={index <= 0} onclick={() => following.move(app, -1)}>
-          ‹ {text('back')}
-        </button>
-        <button class="big-button next" disabled={!hasNext} onclick={() => following.move(app, 1)}>
-          {text('next')} ›
-        </button>
+        <StepBar steps={following} {shortcuts} />
         <button class="big-button" onclick={() => following.play(app, true)}>{text('play')}</button>
       {:else if story?.steps.length}
         <button class="big-button next" onclick={() => following.goTo(app, 0)}>{text('step-through')}</button>
@@ -186,7 +172,7 @@ Next and Back.
   .failed b {
     color: var(--bad);
   }
-  .big-button {
+  .buttons :global(.big-button) {
     height: 2.2em;
   }
   .next:enabled,
@@ -247,7 +233,8 @@ Next and Back.
     li :is(span, button, i) {
       display: none;
     }
-    .big-button {
+    .buttons :global(.big-button) {
+      min-width: 0;
       padding-inline: 0.6em;
     }
     .sentence {

@@ -3,7 +3,7 @@ import type { FollowedModel, FollowedStep } from '../contract/rest.gen';
 import { isBallot } from '../i18n';
 import { nodesOf } from '../model/state';
 import type { Accepted, AppState } from '../page/app.svelte';
-import { isRecorded } from '../page/steps';
+import { isRecorded, type Steps } from '../page/steps';
 import { getReplayed } from './requests';
 
 export type Subject =
@@ -30,7 +30,7 @@ function queryOf({ timeline }: AppState, subject: Subject): Query {
   return { slot: subject.slot, ...(isBallot(ballot) ? { round: ballot[0], node: ballot[1] } : {}) };
 }
 
-class Following {
+class Following implements Steps {
   /** Whether anything is followed. */
   active = $state(false);
   story = $state.raw<FollowedModel | null>(null);
@@ -213,9 +213,9 @@ class Following {
     } else if (this.story !== null && seq > this.story.last_command) this.#invalidate(app, seq);
   }
 
-  /** Return whether there is a next step, and this viewer can get there. */
-  hasNext(app: AppState): boolean {
-    const next = this.story?.steps[this.index + 1];
+  /** Return whether there is such a step, and this viewer can get there. */
+  canMove(app: AppState, by: 1 | -1): boolean {
+    const next = this.story?.steps[this.index + by];
     return next !== undefined && (next.seq <= app.timeline.headSeq || mayAdvance(app));
   }
 

@@ -7,6 +7,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   import { useApp } from '../page/app.svelte';
   import { continueInBranch } from '../page/branch';
   import { playOrPause } from '../page/steps';
+  import StepBar from '../widgets/StepBar.svelte';
   import { can } from '../wire/backend';
   import { isDemo } from '../wire/catalog';
   import { course, localize } from './course.svelte';
@@ -29,37 +30,34 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
   const hasExercise = $derived(localize(course.step?.exercise ?? {}) !== '');
   const allMet = $derived(course.goalsMet(app) === check?.goals.length);
   const skips = $derived(!!check && app.canCreate && !allMet && !course.solved.includes(course.at));
-  let nextButton = $state<HTMLButtonElement>();
+  let bar = $state<StepBar>();
 
-  const toStep = (text: string, at = course.at): Button => ({ text, run: () => course.goToStep(app, at) });
+  const toStep = (text: string): Button => ({ text, run: () => course.goToStep(app, course.at) });
   const wayBack = $derived(toStep(ui('lesson-return', { step: course.at + 1 })));
 
   const others = $derived.by((): Button[] => {
     const play = { text: ui(playing ? 'pause' : 'play'), run: () => playOrPause(app) };
-    const back = { text: ui('lesson-back'), run: () => course.back(app), disabled: course.at === 0 };
     if (phase === 'elsewhere') return [];
     if (phase === 'solution')
       return [toStep(ui(app.canCreate ? 'lesson-try' : 'lesson-back')), { ...play, disabled: allMet }];
     // The explanation of a mistake has its own button to start again.
     if (phase === 'branch' && course.attempt?.state === 'failed') return [play];
     if (phase === 'branch')
-      return check ? [toStep(ui('exercise-again')), play] : hasExercise && !isLast ? [play, wayBack] : [play];
-    if (check || inDemo || !app.canCreate) return [back];
+      return check ? [toStep(ui('exercise-again')), play] : course.endsByChoice ? [play, wayBack] : [play];
+    if (check || inDemo || !app.canCreate) return [];
     const disabled = phase === 'playing' || !app.canAct;
-    return [back, { text: ui('lesson-try'), run: tryIt, disabled, suggested: hasExercise }];
+    return [{ text: ui('lesson-try'), run: tryIt, disabled, suggested: hasExercise }];
   });
 
-  const next = $derived.by((): Button => {
-    if (phase === 'elsewhere') return wayBack;
-    if (phase === 'branch' && !check)
-      return hasExercise && !isLast ? toStep(ui('lesson-exercise-done'), course.at + 1) : wayBack;
-    const run = () => course.advance(app);
-    if (course.solutionIsNext(app)) return { text: ui('exercise-show'), run };
-    if (skips && phase !== 'solution') return { text: ui('exercise-skip'), run };
+  const nextText = $derived.by(() => {
+    if (phase === 'elsewhere') return wayBack.text;
+    if (phase === 'branch' && !check) return course.endsByChoice ? ui('lesson-exercise-done') : wayBack.text;
+    if (course.solutionIsNext(app)) return ui('exercise-show');
+    if (skips && phase !== 'solution') return ui('exercise-skip');
     const ends = isLast && phase !== 'playing';
     if (ends && inDemo && (course.nextLesson || !can('simulation')))
-      return { text: formatMessage('site', course.nextLesson ? 'next-demo' : 'contents'), run };
-    return { text: ui(!ends ? 'lesson-next' : course.nextLesson ? 'lesson-next-lesson' : 'lessons'), run };
+      return formatMessage('site', course.nextLesson ? 'next-demo' : 'contents');
+    return ui(!ends ? 'lesson-next' : course.nextLesson ? 'lesson-next-lesson' : 'lessons');
   });
 
   // A question can be out of sight below the stage, or below the outcome of the previous one.
@@ -81,7 +79,7 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
 
   export function focus(): void {
     // In an exercise, the reader continues with its actions instead of skipping it.
-    (document.querySelector<HTMLElement>('.lesson .commands button:enabled') ?? nextButton)?.focus();
+    (document.querySelector<HTMLElement>('.lesson .commands button:enabled') ?? bar)?.focus();
   }
 
   function tryIt({ detail }: MouseEvent): void {
@@ -111,14 +109,17 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     {ui(check ? 'exercise-below' : 'lesson-question-below')}
   </button>
 {/if}
-<div class="buttons">
+<StepBar
+  steps={course}
+  hasBack={phase === 'step' || phase === 'playing'}
+  {nextText}
+  primary={!skips}
+  bind:this={bar}
+>
   {#each others as { text, run, disabled, suggested }, index (index)}
     <button class="big-button" class:suggested {disabled} onclick={run}>{text}</button>
   {/each}
-  <button class="big-button next" class:primary={!skips} bind:this={nextButton} onclick={next.run}>
-    {next.text}
-  </button>
-</div>
+</StepBar>
 
 <style>
   .finished {
@@ -134,27 +135,14 @@ The buttons below a lesson's text: Back, "Try it yourself" and Next, those of an
     text-align: left;
     text-decoration: underline;
   }
-  .buttons {
-    display: flex;
-    gap: var(--s-2);
-  }
   .below {
     width: 100%;
     margin-bottom: var(--s-2);
   }
   .below.below:enabled,
-  .buttons .suggested:enabled {
+  .big-button.suggested:enabled {
     border-color: var(--accent-ink);
     background: var(--accent);
     color: var(--on-accent);
-  }
-  .next {
-    min-width: 5.5em;
-    margin-left: auto;
-  }
-  .buttons .primary:enabled {
-    border-color: var(--ink);
-    background: var(--ink);
-    color: var(--bg);
   }
 </style>

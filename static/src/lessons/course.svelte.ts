@@ -13,6 +13,7 @@ import type { Destination, LessonPlace } from '../page/navigation';
 import { showPage } from '../page/pages';
 import { latestRun } from '../page/preview';
 import { pollRun } from '../page/run_poller';
+import type { Steps } from '../page/steps';
 import { can } from '../wire/backend';
 import { isDemo, siteCatalog } from '../wire/catalog';
 import { errorText } from '../wire/request_error';
@@ -80,7 +81,7 @@ function destinationOf(
 }
 
 /** The lesson state: a recorded run and the instants that the steps describe. */
-class Course {
+class Course implements Steps {
   lessons = $state.raw<readonly LessonModel[]>([]);
   /** An error message for each custom lesson that could not be loaded. */
   problems = $state.raw<readonly string[]>([]);
@@ -300,6 +301,27 @@ class Course {
       return void this.goToStep(app, at + 1);
     const replaySpeed = speedFor(fromUs, toUs, lesson.speed);
     void this.#go(app, { ...destinationOf(lesson, at + 1, 'playing', fromUs), replaySpeed });
+  }
+
+  canMove(_: AppState, by: 1 | -1): boolean {
+    return by > 0 || this.at > 0;
+  }
+
+  move(app: AppState, by: 1 | -1): void {
+    const phase = this.phase(app);
+    if (by < 0) this.back(app);
+    else if (phase === 'elsewhere' || (phase === 'branch' && !this.step?.check))
+      void this.goToStep(app, this.at + Number(phase === 'branch' && this.endsByChoice));
+    else this.advance(app);
+  }
+
+  /** The step has an exercise without a check, so the reader says when to go on. */
+  get endsByChoice(): boolean {
+    return (
+      !this.step?.check &&
+      localize(this.step?.exercise ?? {}) !== '' &&
+      this.step !== this.lesson?.steps.at(-1)
+    );
   }
 
   /** Do what Next does: play or finish the solution where that is due, and otherwise go to the next step. */

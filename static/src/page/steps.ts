@@ -4,6 +4,12 @@ import { formatMessage, ui } from '../i18n';
 import { isManual, waitingMessages, type Entities } from '../model/state';
 import type { AppState } from './app.svelte';
 
+/** Something that is told in steps, each a destination: a lesson, a followed write or a counterexample. `StepBar` is its controls. */
+export interface Steps {
+  canMove(app: AppState, by: 1 | -1): boolean;
+  move(app: AppState, by: 1 | -1): void;
+}
+
 /** Step forward or back. At the live end, a forward step advances the run. Elsewhere only this viewer's cursor moves. */
 export function step(app: AppState, by: 1 | -1, unit: StepUnit): void {
   const { timeline } = app;

@@ -3,60 +3,23 @@
 Steps forwards and backwards through a counterexample, with captions. The cursor moves to each step's entry.
 -->
 <script lang="ts">
-  import { onMount } from 'svelte';
-  import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
-  import { keys } from '../../page/keys.svelte';
+  import StepBar from '../../widgets/StepBar.svelte';
   import { instantText, ui } from '../../i18n';
   import { story } from './story.svelte';
 
-  const app = useApp();
   const current = $derived(story.current);
-  const last = $derived(story.steps.length - 1);
-  onMount(() =>
-    keys.add([
-      {
-        key: 'Shift+ArrowRight',
-        shown: 'Shift →',
-        label: 'key-counterexample-next',
-        group: 'time',
-        run: () => void story.goToStep(app, story.index + 1),
-      },
-      {
-        key: 'Shift+ArrowLeft',
-        shown: 'Shift ←',
-        label: 'key-counterexample-back',
-        group: 'time',
-        run: () => void story.goToStep(app, story.index - 1),
-      },
-    ]),
-  );
+  const shortcuts = [
+    { key: 'Shift+ArrowRight', shown: 'Shift →', label: 'key-counterexample-next', by: 1 },
+    { key: 'Shift+ArrowLeft', shown: 'Shift ←', label: 'key-counterexample-back', by: -1 },
+  ] as const;
 </script>
 
 {#if current !== undefined}
   <div class="story {current.kind}" role="group" aria-label={ui('counterexample-of', { title: story.title })}>
-    <div class="turn">
-      <button
-        class="ib"
-        aria-label={ui('counterexample-back')}
-        title="{ui('counterexample-back')} (Shift ←)"
-        disabled={story.index === 0}
-        onclick={() => story.goToStep(app, story.index - 1)}
-      >
-        <Icon name="back" />
-      </button>
-      <button
-        class="ib"
-        aria-label={ui('counterexample-next')}
-        title="{ui('counterexample-next')} (Shift →)"
-        disabled={story.index === last}
-        onclick={() => story.goToStep(app, story.index + 1)}
-      >
-        <Icon name="forward" />
-      </button>
-    </div>
-    <span class="at">{story.index + 1}/{last + 1}</span>
+    <span class="at">{story.index + 1}/{story.steps.length}</span>
     <p aria-live="polite"><time>{instantText(current.atUs)}</time> {current.text}</p>
+    <StepBar steps={story} {shortcuts} />
     <button
       class="ib"
       aria-label={ui('counterexample-close')}
@@ -74,14 +37,12 @@ Steps forwards and backwards through a counterexample, with captions. The cursor
     min-height: 44px;
     display: flex;
     align-items: center;
-    gap: 8px;
+    flex-wrap: wrap;
+    justify-content: end;
+    gap: 4px 8px;
     padding: 4px 8px 4px 12px;
     border-top: 2px solid var(--ink-2);
     background: var(--surface-2);
-  }
-  .turn {
-    display: flex;
-    flex: none;
   }
   .at {
     font: 600 var(--t-12) var(--font-data);
@@ -90,7 +51,7 @@ Steps forwards and backwards through a counterexample, with captions. The cursor
     min-width: 36px;
   }
   p {
-    flex: 1;
+    flex: 1 1 16em;
     min-width: 0;
     font-size: var(--t-14);
     line-height: 18px;

@@ -1,5 +1,6 @@
 import { toNamedEntry } from '../../history/entry';
 import type { AppState } from '../../page/app.svelte';
+import type { Steps } from '../../page/steps';
 import { fetchLandmarks, getPages, runPath } from '../../wire/rest';
 import { eventText } from '../../i18n/faults';
 import { entryParts } from '../events/scene';
@@ -10,7 +11,7 @@ import { buildStory, type StoryStep } from './scene';
 const PROOF_MAX = 12;
 
 /** Narrates a counterexample: the cursor moves to each step's entry, and the caption describes it. */
-class Story {
+class Story implements Steps {
   title = $state('');
   run = $state('');
   commandLine = $state('');
@@ -58,6 +59,14 @@ class Story {
         .map((part) => part.text)
         .join(''),
     };
+  }
+
+  canMove(_: AppState, by: 1 | -1): boolean {
+    return this.steps[this.index + by] !== undefined;
+  }
+
+  move(app: AppState, by: 1 | -1): void {
+    void this.goToStep(app, this.index + by);
   }
 
   async goToStep(app: AppState, to: number): Promise<void> {
