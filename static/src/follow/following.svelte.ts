@@ -15,8 +15,6 @@ type Query = Readonly<Record<string, string | number>>;
 
 const ELECTIONS = ['time-out-node', 'propose-value'];
 const WRITES = ['put-key', 'delete-key', 'append-key', 'compare-and-set', 'submit-tasks'];
-/** In a longer run, the strip opens only on request, because the first re-execution takes seconds. */
-const OFFERED_ENTRIES_MAX = 500_000;
 /** An unfinished story is requested again when the run comes this close to its end. */
 const MARGIN_US = 1_000_000;
 
@@ -119,11 +117,10 @@ class Following implements Steps {
   #refresh(app: AppState): Promise<void> {
     this.#scannedSeq = app.timeline.headSeq;
     this.#requestedUs = app.timeline.headUs;
-    const isWanted = ({ replayed }: FollowedModel): boolean => {
-      if (this.#request === request) this.replayed = replayed / Math.max(replayed, app.timeline.headSeq, 1);
-      return this.#request === request;
-    };
-    const request: Promise<void> = getReplayed(this.#run, 'follow', this.#query, isWanted)
+    const isWanted = () => this.#request === request;
+    const onProgress = ({ replayed }: FollowedModel) =>
+      (this.replayed = replayed / Math.max(replayed, app.timeline.headSeq, 1));
+    const request: Promise<void> = getReplayed(this.#run, 'follow', this.#query, isWanted, onProgress)
       .then((story) => {
         if (story === undefined) return;
         [this.story, this.problem, this.#staleSeq, this.#request] = [story, '', Infinity, undefined];
@@ -171,7 +168,6 @@ class Following implements Steps {
   prepare(app: AppState): void {
     const run = app.meta?.run ?? '';
     if (run === this.#preparedRun || !app.canAct || app.isNeutral || app.stored || app.preview) return;
-    if (app.timeline.headSeq >= OFFERED_ENTRIES_MAX) return;
     this.#preparedRun = run;
     // A failure is reported when something is followed.
     getReplayed(run, 'follow', {}, () => run === app.meta?.run).catch(() => undefined);
@@ -208,7 +204,7 @@ class Following implements Steps {
     // Under manual delivery, timeouts are routine, and most of them start no election.
     const elects = ELECTIONS.includes(type) && app.kind('delivery').size === 0;
     const starts = WRITES.includes(type) ? !(isOpen && this.stepping) : elects && !isOpen;
-    if (starts && !app.isNeutral && seq < OFFERED_ENTRIES_MAX) {
+    if (starts && !app.isNeutral) {
       void this.#open(app, { command: seq });
     } else if (this.story !== null && seq > this.story.last_command) this.#invalidate(app, seq);
   }
