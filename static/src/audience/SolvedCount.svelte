@@ -6,6 +6,7 @@ Tells the lecturer how many students have solved an exercise. `exercise` is `LES
   import type { Roster } from '../contract/rest.gen';
   import { ui } from '../i18n';
   import { getJson } from '../wire/rest';
+  import { repeat } from '../wire/retry';
 
   let { exercise }: { exercise: string } = $props();
   const POLL_INTERVAL_MS = 2000;
@@ -13,17 +14,12 @@ Tells the lecturer how many students have solved an exercise. `exercise` is `LES
   const count = (solved: boolean): number =>
     students.filter(({ exercises }) => exercises[exercise] === solved).length;
 
-  $effect(() => {
-    let isShown = true;
-    void (async () => {
-      while (isShown) {
-        // The dashboard already reports a lost connection.
-        students = (await getJson<Roster>('/class/students').catch(() => undefined))?.students ?? students;
-        await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-      }
-    })();
-    return () => void (isShown = false);
-  });
+  async function load(): Promise<void> {
+    // The dashboard already reports a lost connection.
+    students = (await getJson<Roster>('/class/students').catch(() => undefined))?.students ?? students;
+  }
+
+  $effect(() => repeat(load, POLL_INTERVAL_MS));
 </script>
 
 {#if students.length > 0}

@@ -6,6 +6,7 @@ import { newId } from '../wire/session';
 import { localStore } from '../wire/storage';
 import { refusalText, formatMessage } from '../i18n';
 import { rooted } from '../wire/root';
+import { sleep } from '../wire/retry';
 
 const NAME_KEY = 'synod-room-name';
 /** The retry interval. After a server restart, a phone may reconnect before the presenter has reopened the session. */
@@ -153,7 +154,7 @@ export class Member {
     await this.#request(response);
     const result = await response;
     if (result.ok || result.refused.code !== 'server-busy') return;
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    await sleep(RETRY_MS);
     if (attempt === this.#voteCount && poll === this.snapshot?.asked?.number && this.#socket)
       await this.vote(option);
   };

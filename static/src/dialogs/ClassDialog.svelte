@@ -11,6 +11,7 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
   import Dialog from '../widgets/Dialog.svelte';
   import { getJson, postJson } from '../wire/rest';
   import JoinLink from './JoinLink.svelte';
+  import { repeat } from '../wire/retry';
 
   interface Props {
     onclose: () => void;
@@ -32,16 +33,7 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
     }
   }
 
-  onMount(() => {
-    let isOpen = true;
-    void (async () => {
-      while (isOpen) {
-        await load(getJson('/class/students'));
-        await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-      }
-    })();
-    return () => void (isOpen = false);
-  });
+  onMount(() => repeat(() => load(getJson('/class/students')), POLL_INTERVAL_MS));
 
   function renew(): void {
     confirming = false;

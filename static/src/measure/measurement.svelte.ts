@@ -4,7 +4,7 @@ import type { AppState } from '../page/app.svelte';
 import type { Locate } from '../page/navigator.svelte';
 import { rememberOwnRun } from '../page/own_runs';
 import { deleteJson, getJson, postJson } from '../wire/rest';
-import { retryWithBackoff } from '../wire/retry';
+import { poll } from '../wire/retry';
 import { pageUrl, routePath, setUrl } from '../wire/root';
 
 const POLL_MS = 400;
@@ -17,7 +17,6 @@ export class Measurement {
   problem = $state('');
   /** Whether a measurement or a trial is being started. */
   busy = $state(false);
-  #timer: ReturnType<typeof setTimeout> | undefined;
   /** Counts the measurements asked for, so that a late response about an earlier one is ignored. */
   #version = 0;
   #closed = false;
@@ -57,25 +56,17 @@ export class Measurement {
   /** Stop polling. The measurement continues on the server. */
   close(): void {
     this.#closed = true;
-    clearTimeout(this.#timer);
   }
 
-  async #follow(response: Promise<MeasurementStatus>, isPoll = false): Promise<void> {
-    const asked = this.#version;
-    const status = await response;
-    // A poll gives way to a newer measurement, and nothing is shown once the page has closed.
-    if (this.#closed || (isPoll && asked !== this.#version)) return;
-    clearTimeout(this.#timer);
-    if (!isPoll) this.#version++;
-    this.status = status;
-    if (routePath() === '/measure') setUrl(pageUrl('/measure', `?id=${status.measurement}`));
-    if (status.state !== 'running') return;
-    const poll = () =>
-      retryWithBackoff(() => getJson<MeasurementStatus>(measurementPath(status.measurement)));
-    this.#timer = setTimeout(
-      () => this.#follow(poll(), true).catch((error: unknown) => this.#lose(error)),
-      POLL_MS,
-    );
+  async #follow(response: Promise<MeasurementStatus>): Promise<void> {
+    const first = await response;
+    if (this.#closed) return;
+    const version = ++this.#version;
+    if (routePath() === '/measure') setUrl(pageUrl('/measure', `?id=${first.measurement}`));
+    const read = () => getJson<MeasurementStatus>(measurementPath(first.measurement));
+    const isDone = (status: MeasurementStatus) => (this.status = status).state !== 'running';
+    const isWanted = () => !this.#closed && version === this.#version;
+    poll(read, isDone, POLL_MS, { first, isWanted }).catch((error: unknown) => this.#lose(error));
   }
 
   async #whileBusy(work: () => Promise<unknown>): Promise<void> {

@@ -1,6 +1,7 @@
 import type { CommandStatus } from '../contract/rest.gen';
 import type { Timeline } from '../history/timeline';
 import { getJson, runPath } from '../wire/rest';
+import { sleep } from '../wire/retry';
 
 const FIRST_POLL_MS = 250;
 const POLL_MAX_MS = 4000;
@@ -9,7 +10,7 @@ const POLL_MAX_MS = 4000;
 export async function finalResult(timeline: Timeline, run: string, seq: number, isWanted: () => boolean): Promise<CommandStatus | undefined> {
   let polledAtSeq = -1;
   for (let waitMs = FIRST_POLL_MS; ; ) {
-    await new Promise((resolve) => setTimeout(resolve, waitMs));
+    await sleep(waitMs);
     if (!isWanted()) return undefined;
     // The result cannot change unless the log grows.
     if (timeline.headSeq === polledAtSeq) continue;

@@ -1,5 +1,5 @@
 import type { ClusterRun, OpeningAnswer } from '../contract/rest.gen';
-import { retryWithBackoff } from '../wire/retry';
+import { poll } from '../wire/retry';
 import { importCluster, startImport, fetchImport, cancelImport } from '../wire/rest';
 
 const POLL_INTERVAL_MS = 250;
@@ -35,22 +35,15 @@ class Importer {
     return (await this.#follow(await importCluster(objects, seed), true))?.cluster ?? undefined;
   }
 
-  async #follow(status: OpeningAnswer, isCluster: boolean): Promise<OpeningAnswer | undefined> {
-    const { opening } = status;
+  async #follow(first: OpeningAnswer, isCluster: boolean): Promise<OpeningAnswer | undefined> {
+    const { opening } = first;
     this.isCluster = isCluster;
-    try {
-      while (status.state === 'running') {
-        this.current = status;
-        await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-        const next = await retryWithBackoff(() => fetchImport(opening), () => this.#cancelled !== opening);
-        if (next === undefined) return undefined;
-        status = next;
-      }
-    } finally {
+    const isDone = (status: OpeningAnswer) => (this.current = status).state !== 'running';
+    const status = await poll(() => fetchImport(opening), isDone, POLL_INTERVAL_MS, { first, isWanted: () => this.#cancelled !== opening }).finally(() => {
       if (this.current?.opening === opening) this.current = null;
-    }
-    if (status.state === 'failed') throw new Error(status.sentence);
-    return status.state === 'stopped' ? undefined : status;
+    });
+    if (status?.state === 'failed') throw new Error(status.sentence);
+    return status?.state === 'stopped' ? undefined : status;
   }
 
   async stop(): Promise<void> {

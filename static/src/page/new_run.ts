@@ -1,6 +1,6 @@
 /** Creates and opens new runs. */
 import { ui } from '../i18n';
-import { retryWithBackoff } from '../wire/retry';
+import { poll } from '../wire/retry';
 import { createRun, fetchRun, postJson, restartRun } from '../wire/rest';
 import { sideBySideLink } from './address';
 import type { AppState } from './app.svelte';
@@ -59,10 +59,7 @@ const POLL_INTERVAL_MS = 300;
 export async function compareProtocols(scenario: string, seed: number): Promise<string> {
   const seconds = COMPARISON_S;
   const { runs } = await postJson<{ runs: readonly string[] }>('/storms', { scenario, seed, seconds });
-  for (const run of runs) {
-    const poll = () => retryWithBackoff(() => fetchRun(run));
-    for (let meta = await poll(); meta.state !== 'failed' && meta.now_us < seconds * 1_000_000; meta = await poll()) await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-  }
+  for (const run of runs) await poll(() => fetchRun(run), ({ state, now_us }) => state === 'failed' || now_us >= seconds * 1_000_000, POLL_INTERVAL_MS);
   return sideBySideLink(runs[0]!, runs[1]!);
 }
 

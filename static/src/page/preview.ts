@@ -9,6 +9,7 @@ import { siteCatalog } from '../wire/catalog';
 import { offlineHistory, type OfflineRun } from '../wire/offline';
 import { createRun, fetchRun, getJson, historyOf, postJson, restartRun, runPath } from '../wire/rest';
 import { errorText } from '../wire/request_error';
+import { poll, sleep } from '../wire/retry';
 import { routePath } from '../wire/root';
 import { findSavedRun, forgetRun, savedRunIn } from '../wire/saved_runs';
 import { loadSiteRun } from '../wire/site';
@@ -53,10 +54,9 @@ const setPace = (run: string, pace: object): Promise<RunMeta> => postJson(`${run
 /** Bring a paused run to a virtual time, unless it is already there or later. */
 async function advanceTo(paused: RunMeta, us: number): Promise<RunMeta> {
   if (paused.now_us >= us) return paused;
-  let meta = await setPace(paused.run, { until: `${us}us`, speed: CATCH_UP_SPEED });
-  for (; meta.playing && meta.state === 'live'; meta = await fetchRun(meta.run))
-    await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
-  return meta;
+  const first = await setPace(paused.run, { until: `${us}us`, speed: CATCH_UP_SPEED });
+  const hasStopped = ({ playing, state }: RunMeta) => !playing || state !== 'live';
+  return (await poll(() => fetchRun(first.run), hasStopped, POLL_INTERVAL_MS, { first }))!;
 }
 
 export class Preview {
@@ -174,7 +174,7 @@ export class Preview {
 
   async #resume(isJoined: boolean, found: Promise<RunMeta | undefined>): Promise<boolean> {
     // The commands that waited go first.
-    await new Promise((resolve) => setTimeout(resolve));
+    await sleep();
     const isShown = isJoined && this.#app.timeline === this.timeline;
     if (isShown && Object.keys(this.#playback).length > 0) await this.#app.pace(this.#playback);
     // A visitor who has gone elsewhere comes back to a run that plays.

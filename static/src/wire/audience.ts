@@ -2,6 +2,7 @@ import { io, type Socket } from 'socket.io-client';
 import * as msgpackParser from 'socket.io-msgpack-parser';
 import type { Fields, View } from '../history/types';
 import { onNetworkLoss } from './network';
+import { retryEvent } from './retry';
 import { isTransient } from './transient';
 import { newId, token } from './session';
 import type { Refusal } from './socket';
@@ -113,7 +114,6 @@ export interface SessionHandlers {
 
 const RESPONSE_TIMEOUT_MS = 6000;
 const ATTEMPTS_MAX = 5;
-const RETRY_MS = 500;
 const ACK_INTERVAL = 4;
 
 /** The connection from a phone or presenter console to an audience session. It reconnects automatically. */
@@ -147,16 +147,9 @@ export class SessionSocket {
 
   /** Send a request, with retries. The server handles each event idempotently. */
   async ask<T>(event: string, params: object = {}): Promise<SessionResponse<T>> {
-    for (let attempt = 1; ; attempt++) {
-      const isLast = () => attempt >= ATTEMPTS_MAX || !this.#socket.connected;
-      try {
-        const response = (await this.#socket.timeout(RESPONSE_TIMEOUT_MS).emitWithAck(event, params)) as SessionResponse<T>;
-        if (response.ok || !isTransient(response.refused) || isLast()) return response;
-        await new Promise((resolve) => setTimeout(resolve, RETRY_MS * attempt));
-      } catch {
-        if (isLast()) return { ok: false, refused: { code: 'no-answer', fields: {} } };
-      }
-    }
+    const send = () => this.#socket.timeout(RESPONSE_TIMEOUT_MS).emitWithAck(event, params) as Promise<SessionResponse<T>>;
+    const mayRetry = (attempts: number) => attempts < ATTEMPTS_MAX && this.#socket.connected;
+    return retryEvent(send, mayRetry).catch(() => ({ ok: false, refused: { code: 'no-answer', fields: {} } }));
   }
 
   /** Display a snapshot and acknowledge it. The server stops sending to a lagging phone until it catches up. */

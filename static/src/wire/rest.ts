@@ -9,6 +9,7 @@ import { backend, can } from './backend';
 import { RequestError } from './request_error';
 import { token } from './session';
 import { ROOT, rooted } from './root';
+import { sleep } from './retry';
 
 const API = '/api/v1';
 const BASE = rooted(API);
@@ -44,7 +45,7 @@ async function request(path: string, init: RequestInit = {}): Promise<Response> 
       if (QUOTA_CODES.includes(error.code) && (await hooks.onQuota?.(error))) continue;
       if (error.code !== 'run-not-ready' || init.method !== undefined) throw error;
     }
-    await new Promise((resolve) => setTimeout(resolve, REBUILD_POLL_MS));
+    await sleep(REBUILD_POLL_MS);
   }
 }
 

@@ -4,13 +4,14 @@ import { RequestError } from './request_error';
 
 const INITIAL_DELAY_MS = 250;
 const MAX_DELAY_MS = 4000;
+const EVENT_DELAY_MS = 500;
 
 export const sleep = (ms = 0): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 export async function retryWithBackoff<T>(request: () => Promise<T>): Promise<T>;
 /**
  * Retry until there is a response, or return undefined once `isWanted` is false. `onRetry` is called on each transient failure. Throws
- * RequestFailed for a permanent error.
+ * RequestError for a permanent error.
  */
 export async function retryWithBackoff<T>(
   request: () => Promise<T>,
@@ -57,4 +58,28 @@ export async function poll<T>(
     await sleep(intervalMs);
   }
   return undefined;
+}
+
+/** Do `work` now and after every pause of `intervalMs`. Return a function that stops this. */
+export function repeat(work: () => Promise<void>, intervalMs: number): () => void {
+  let stopped = false;
+  void poll(work, () => false, intervalMs, { isWanted: () => !stopped });
+  return () => void (stopped = true);
+}
+
+/** Send an idempotent socket event again after a timeout or a transient rejection, for as long as `mayRetry` allows. */
+export async function retryEvent<T extends { ok: boolean; refused?: { code: string } }>(
+  send: () => Promise<T>,
+  mayRetry: (attempts: number) => boolean,
+): Promise<T> {
+  for (let attempts = 1; ; attempts++) {
+    try {
+      const response = await send();
+      if (!response.refused || !isTransient(response.refused) || !mayRetry(attempts)) return response;
+      await sleep(EVENT_DELAY_MS * attempts);
+      if (!mayRetry(attempts)) return response;
+    } catch (error) {
+      if (!mayRetry(attempts)) throw error;
+    }
+  }
 }

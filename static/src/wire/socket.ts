@@ -7,6 +7,7 @@ import { backend } from './backend';
 import { FrameQueue } from './frame_queue';
 import { isTransient } from './transient';
 import { newId, token } from './session';
+import { retryEvent } from './retry';
 
 /** The connection state. `none` means that the run is a recording that cannot be continued. */
 export type Connection = 'connecting' | 'connected' | 'lost' | 'refused' | 'none';
@@ -84,7 +85,6 @@ const ACK_INTERVAL = 16;
 const RESPONSE_TIMEOUT_MS = 4000;
 const TIMEOUT_DOUBLINGS_MAX = 3;
 const ATTEMPTS_MAX = 8;
-const RETRY_MS = 500;
 const RETRY_MAX_MS = 8000;
 
 /** The socket to a live run: it receives frames and sends commands. After a reconnect, it rejoins from its last position. */
@@ -157,6 +157,7 @@ export class LiveSocket {
       if (isWanted()) throw error;
       return { ok: true } as PaceResponse;
     });
+    if (response.refused !== undefined && isTransient(response.refused) && !isWanted()) return { ok: true };
     // Ignore the response if the dashboard has switched to another run.
     if (response.run !== undefined && this.#isCurrentRun(response.run.run)) this.queue.applyResponse(response.run);
     return response;
@@ -167,18 +168,8 @@ export class LiveSocket {
     if (this.#socket.connected) this.#socket.emit('move', { run, to, title });
   }
 
-  async #requestWithRetry<T extends { refused?: Refusal }>(event: string, payload: object, isWanted = () => true): Promise<T> {
-    for (let attempt = 1; ; attempt++) {
-      const isLast = () => attempt >= ATTEMPTS_MAX || !isWanted();
-      const response = await this.#request<T>(event, payload, RESPONSE_TIMEOUT_MS).catch((error: unknown) => {
-        if (isLast()) throw error;
-      });
-      const transient = response?.refused !== undefined && isTransient(response.refused);
-      if (response !== undefined && (isLast() || !transient)) return response;
-      if (!transient) continue;
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS * attempt));
-      if (!isWanted()) return { ok: true } as T & { ok: true };
-    }
+  #requestWithRetry<T extends { ok: boolean; refused?: Refusal }>(event: string, payload: object, isWanted = () => true): Promise<T> {
+    return retryEvent(() => this.#request<T>(event, payload, RESPONSE_TIMEOUT_MS), (attempts) => attempts < ATTEMPTS_MAX && isWanted());
   }
 
   async #request<T>(event: string, payload: object, timeoutMs: number): Promise<T> {

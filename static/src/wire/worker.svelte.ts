@@ -10,6 +10,7 @@ import type { Backend } from './backend';
 import { DEMO_PREFIX, findRecording, isDemo, siteCatalog } from './catalog';
 import { RequestError } from './request_error';
 import { recordingsBackend, recordingSettled, siteResponse, storeForOffline } from './site';
+import { sleep } from './retry';
 
 const POLL_INTERVAL_MS = 100;
 
@@ -37,7 +38,7 @@ class EngineState {
 
   async #start(): Promise<Engine> {
     // The page requests its recording while it mounts.
-    await new Promise((resolve) => setTimeout(resolve));
+    await sleep();
     await recordingSettled();
     try {
       this.#client = (await import('../engine/client')).startEngine(siteCatalog()!.engine!);
@@ -100,7 +101,7 @@ async function recordLesson(id: string): Promise<string> {
       }
       if (body.state !== 'running')
         throw new RequestError(response.status, 'lesson-failed', body.error?.sentence ?? body.sentence);
-      await new Promise((resolve) => setTimeout(resolve, POLL_INTERVAL_MS));
+      await sleep(POLL_INTERVAL_MS);
     }
   } catch (error) {
     twins.delete(id);

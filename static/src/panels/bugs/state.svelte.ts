@@ -1,6 +1,6 @@
 import type { AppState } from '../../page/app.svelte';
 import { retryWithBackoff } from '../../wire/retry';
-import { RequestError } from '../../wire/rest';
+import { errorText, RequestError } from '../../wire/request_error';
 import * as api from './api';
 import { story } from './story.svelte';
 
@@ -35,7 +35,7 @@ class BugsState {
       [this.switches, this.searches, this.workersMax] = [switches, listed.searches, listed.workers_max];
       this.failure = null;
     } catch (error) {
-      this.failure = errorMessage(error);
+      this.failure = errorText(error);
       this.#loadStarted = false;
     }
     this.traces = await retryWithBackoff(api.fetchTraces).catch(() => []);
@@ -172,10 +172,6 @@ function markStoppedIfGone(whatIf: api.WhatIfRuns, error: unknown): api.WhatIfRu
   return error instanceof RequestError && error.status === 404
     ? { ...whatIf, state: 'stopped', error: error.message }
     : whatIf;
-}
-
-function errorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 export const bugs = new BugsState();

@@ -1,10 +1,11 @@
 /** The current comparison. It keeps running while the dialog is closed. */
 import { sessionStore } from '../../wire/storage';
-import { retryWithBackoff } from '../../wire/retry';
+import { poll } from '../../wire/retry';
 import { deleteJson, getJson, postJson } from '../../wire/rest';
 import { ui } from '../../i18n';
 import type { RunMeta } from '../../history/types';
 import type { Comparison } from './scene';
+import { errorText } from '../../wire/request_error';
 
 const POLL_MS = 600;
 
@@ -32,15 +33,12 @@ export interface Params {
   workload: string;
 }
 
-const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
-
 class Comparisons {
   profiles = $state.raw<readonly Preset[]>([]);
   workloads = $state.raw<readonly Preset[]>([]);
   comparison = $state.raw<Comparison | null>(null);
   problem = $state('');
   busy = $state(false);
-  #timer: ReturnType<typeof setTimeout> | undefined;
 
   async load(): Promise<void> {
     try {
@@ -49,7 +47,7 @@ class Comparisons {
       this.workloads = workloads.workloads;
       await this.#restore();
     } catch (error) {
-      this.problem = errorMessage(error);
+      this.problem = errorText(error);
     }
   }
 
@@ -59,7 +57,7 @@ class Comparisons {
     try {
       this.#show(await postJson<Comparison>('/comparisons', params));
     } catch (error) {
-      this.problem = errorMessage(error);
+      this.problem = errorText(error);
     }
     this.busy = false;
   }
@@ -69,7 +67,7 @@ class Comparisons {
     try {
       this.comparison = (await deleteJson<Comparison>(`/comparisons/${this.comparison.comparison}`)) ?? this.comparison;
     } catch (error) {
-      this.problem = errorMessage(error);
+      this.problem = errorText(error);
     }
   }
 
@@ -80,7 +78,7 @@ class Comparisons {
     try {
       return (await postJson<RunMeta>(`/comparisons/${this.comparison.comparison}/open`, { side })).run;
     } catch (error) {
-      this.problem = errorMessage(error);
+      this.problem = errorText(error);
       return undefined;
     } finally {
       this.busy = false;
@@ -96,35 +94,17 @@ class Comparisons {
     if (found !== undefined) this.#show(await getJson<Comparison>(`/comparisons/${found.comparison}`));
   }
 
-  #show(comparison: Comparison): void {
-    this.comparison = comparison;
-    sessionStore.set(STORAGE_KEY, comparison.comparison);
-    this.#schedulePoll();
-  }
-
-  #schedulePoll(): void {
-    clearTimeout(this.#timer);
-    if (this.comparison?.state !== 'running') return;
-    this.#timer = setTimeout(() => void this.#poll(), POLL_MS);
-  }
-
-  async #poll(): Promise<void> {
-    const id = this.comparison?.comparison;
-    if (id === undefined) return;
-    let retried = false;
-    const isCurrent = () => this.comparison?.comparison === id && this.comparison.state === 'running';
-    try {
-      const found = await retryWithBackoff(() => getJson<Comparison>(`/comparisons/${id}`), isCurrent, () => {
-        retried = true;
-        this.problem = ui('compare-no-response');
-      });
-      if (retried) this.problem = '';
-      if (found === undefined) return;
-      this.comparison = found;
-      this.#schedulePoll();
-    } catch (error) {
-      this.problem = errorMessage(error);
-    }
+  #show(first: Comparison): void {
+    const id = first.comparison;
+    this.comparison = first;
+    sessionStore.set(STORAGE_KEY, id);
+    const isWanted = () => this.comparison?.comparison === id && this.comparison.state === 'running';
+    const onRetry = () => (this.problem = ui('compare-no-response'));
+    const isDone = (found: Comparison): boolean => {
+      if (this.problem === ui('compare-no-response')) this.problem = '';
+      return (this.comparison = found).state !== 'running';
+    };
+    poll(() => getJson<Comparison>(`/comparisons/${id}`), isDone, POLL_MS, { first, isWanted, onRetry }).catch((error: unknown) => (this.problem = errorText(error)));
   }
 }
 

@@ -3,6 +3,9 @@ import { getJson, postJson, RequestError } from '../../wire/rest';
 
 vi.mock('../../wire/rest', async (original) => ({ ...(await original<object>()), getJson: vi.fn(), postJson: vi.fn() }));
 
+// A fresh page must throw and catch the same error class as this file.
+vi.mock('../../wire/request_error', (original) => original());
+
 const get = vi.mocked(getJson);
 const report = (comparison: string, state: string) => ({ comparison, state, sides: [] });
 /** The mocked server responses, by path. */

@@ -2,6 +2,7 @@
 import type { Timeline } from '../../history/timeline';
 import { ProgramLog } from '../../model/program_log';
 import type { AppState } from '../../page/app.svelte';
+import { sleep } from '../../wire/retry';
 
 const PAGE_SIZE = 5_000;
 const RETRY_MS = 2_000;
@@ -33,7 +34,7 @@ export class LogLoader {
       for (const entry of page) this.#log.add(entry);
       if (page.length === 0) this.#log.skipTo(to + 1);
     } catch {
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      await sleep(RETRY_MS);
     }
     this.#fetching = false;
     pagesFetched++;

@@ -1,6 +1,7 @@
 /** Fetches suggestions for a pending pod, once per scheduling attempt. */
 import { getJson, runPath } from '../../wire/rest';
 import type { Suggestion } from './remedy';
+import { sleep } from '../../wire/retry';
 
 interface AdviceResponse {
   seq: number;
@@ -62,7 +63,7 @@ export class Advice {
       } catch (error) {
         if (params.key === this.#requestKey) this.#setResult('failed', [], error instanceof Error ? error.message : String(error));
       }
-      await new Promise((done) => setTimeout(done, PAUSE_MS));
+      await sleep(PAUSE_MS);
     }
     this.#busy = false;
   }
