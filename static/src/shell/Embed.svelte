@@ -1,6 +1,7 @@
 <!--
 @component
-A read-only view of one run with its caption and a time bar, for embedding in an iframe.
+A run's stage and timeline, for an iframe. A run that the URL names is read-only. Otherwise the reader gets their own copy of the run in
+the URL's fragment, or of the default cluster, with the usual actions.
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
@@ -22,6 +23,17 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   import LazyView from '../widgets/LazyView.svelte';
   import Toasts from './Toasts.svelte';
   import Waiting from './Waiting.svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import Dialogs from '../dialogs/Dialogs.svelte';
+  import FollowStrip from '../follow/FollowStrip.svelte';
+  import { importer } from '../page/imports.svelte';
+  import { blurClickedButton, keys } from '../page/keys.svelte';
+  import QuickActions from '../panels/overview/QuickActions.svelte';
+  import Status from '../panels/overview/Status.svelte';
+  import DetailsDialog from '../site/DetailsDialog.svelte';
+  import { publicUrl, routePath } from '../wire/root';
+  import { decodeRunLink } from '../wire/run_link';
+  import { stageKeys } from './stage_keys';
 
   interface Props {
     app: AppState;
@@ -30,8 +42,11 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   let { app }: Props = $props();
   // svelte-ignore state_referenced_locally
   provideApp(app);
+  const isOwn = routePath() === '/embed';
+  /** A narrow stage has the tasks below the replicas, and a short frame with actions has no room for them. */
+  const isCramped = new MediaQuery('(max-width: 1023px) and (max-height: 779px)');
   const parsed = parseEmbedUrl(location, ['overview', 'map', ...viewsOf('panel').map(({ id }) => id)]);
-  const params = typeof parsed === 'string' ? undefined : parsed;
+  const params = isOwn || typeof parsed === 'string' ? undefined : parsed;
   const fromUs = params?.fromUs ?? 0;
   const view = $derived(viewOnStage(app));
   const headUs = $derived((void app.tick, void app.beat, app.timeline.headUs));
@@ -39,9 +54,10 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   const playing = $derived((void app.tick, app.live ? app.playing : app.timeline.replaying));
 
   onMount(() => {
-    app.embedded = true;
+    app.embedded = !isOwn;
     app.theme = preferences.theme();
-    if (params === undefined) app.showFailure(String(parsed));
+    if (isOwn) openOwnRun().catch((error: Error) => app.showFailure(error.message));
+    else if (params === undefined) app.showFailure(String(parsed));
     else {
       app.panel = params.view;
       const at = params.fromUs ?? (params.toUs === undefined ? undefined : 0);
@@ -53,6 +69,16 @@ A read-only view of one run with its caption and a time bar, for embedding in an
       app.close();
     };
   });
+
+  onMount(() => (isOwn ? keys.add(stageKeys(app)) : undefined));
+
+  async function openOwnRun(): Promise<void> {
+    keys.setLoading(false);
+    const file = await decodeRunLink(location.hash);
+    const imported = file === undefined ? undefined : await importer.open(file);
+    const outcome = await app.navigate({ run: imported?.run, at: imported?.at, history: 'keep' });
+    if (outcome === 'ready' && imported && !imported.at && (await app.session.rebuilt()) && app.canAct) await app.pace({ playing: true });
+  }
 
   $effect(() => {
     document.documentElement.dataset.theme = app.theme;
@@ -110,11 +136,13 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   });
 </script>
 
-<svelte:window onmessage={onMessage} />
+<svelte:window onmessage={onMessage} onclick={blurClickedButton} onkeydown={(event) => isOwn && keys.handle(event)} />
 
-<main class="embed">
+<main class="embed" class:own={isOwn}>
   <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view?.label ?? ui('keys-cluster')} data-stage>
-    {#if app.loaded && app.failure === null}
+    {#if app.loaded && isOwn}
+      <Cluster topic={isCramped.current ? 'votes' : undefined} />
+    {:else if app.loaded && app.failure === null}
       <LazyView of={view ? componentOf(app, view) : Cluster} />
       {#if curves.visible && !app.isNeutral}<LazyView of={CURVES} fixed={!params?.follows} />{/if}
       <Caption />
@@ -125,10 +153,18 @@ A read-only view of one run with its caption and a time bar, for embedding in an
     {:else}
       <Waiting />
     {/if}
-    <Toasts />
+    {#if !isOwn}<Toasts />{/if}
   </section>
-  {#if app.loaded && !params?.follows}<div class="timeline"><Playback excerpt={{ fromUs, toUs, onplay: play }} /></div>{/if}
+  {#if isOwn}
+    <div class="controls">
+      {#if app.loaded}<Status /><FollowStrip /><QuickActions />{/if}
+      <a href={publicUrl('/') + location.hash} target="_blank">Synod</a>
+      <Toasts />
+    </div>
+  {/if}
+  {#if app.loaded && !params?.follows}<div class="timeline"><Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} /></div>{/if}
 </main>
+{#if isOwn}<DetailsDialog /><Dialogs />{/if}
 
 <style>
   .embed { height: 100dvh; display: flex; flex-direction: column; }
@@ -139,6 +175,13 @@ A read-only view of one run with its caption and a time bar, for embedding in an
   .behind > :global(:not(.loading)) { visibility: hidden; }
   .loading { position: absolute; inset: 0; display: flex; }
   /* Hide shortcut hints. The parent page handles keys. */
-  .embed :global(:is(kbd, [role='status'] > a[href$='runs'])) { display: none; }
+  .embed:not(.own) :global(kbd), .embed :global([role='status'] > a[href$='runs']) { display: none; }
   .embed :global(.toasts) { bottom: calc(38px * var(--zoom)); }
+  .own { background: var(--surface); font-size: var(--t-14); }
+  .own .r-map { overflow: auto; }
+  .own .timeline { height: 66px; }
+  .controls { position: relative; display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s-4); padding: 0 10px 8px; }
+  .controls > :global(:is(.status, .follow)) { flex: 1 1 100%; min-width: 0; }
+  .controls :global(.toasts) { bottom: 100%; }
+  .controls a { margin-left: auto; color: var(--ink-2); }
 </style>

@@ -16,7 +16,6 @@ Chooses the page for the URL and the backend. The site changes between them with
   /** The pages other than the dashboard. */
   const PAGES = {
     embed: () => import('./Embed.svelte'),
-    'live-embed': () => import('./LiveEmbed.svelte'),
     beside: () => import('./SideBySide.svelte'),
     class: () => import('../classroom/Start.svelte'),
     contents: () => import('./Site.svelte'),
@@ -26,7 +25,6 @@ Chooses the page for the URL and the backend. The site changes between them with
   const page = $derived.by((): keyof typeof PAGES | undefined => {
     if (!can('simulation')) return can('course') ? 'contents' : undefined;
     const segment = path.split('/')[1];
-    if (path === '/embed') return 'live-embed';
     return segment === 'embed' || segment === 'beside' || (segment === 'class' && can('network'))
       ? segment
       : undefined;
