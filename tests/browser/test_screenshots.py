@@ -63,7 +63,7 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str,
     ("part", "words"),
     [
         ("ui-keys-cluster", {text("ui-cluster-queue"), *text("ui-overview-leader", node="s1").split()}),
-        ("ui-view-log", {text("ui-log-slot"), text("ui-log-command"), text("ui-state-applied")}),
+        ("ui-view-log", {"s1", "s5"}),
     ],
 )
 def test_svg_contains_text_and_paths(dashboard: Page, part: str, words: set[str], tmp_path: Path) -> None:

@@ -25,8 +25,8 @@ def test_a_value_is_proposed_and_followed(dashboard: Page, shot: Shot) -> None:
     form.get_by_role("button", name=text("ui-ask-propose-value")).click()
     expect(ui.summary.locator("[data-stat=decision]")).to_contain_text("blue")
     expect(ui.summary.locator("[data-stat=attempt-p1]")).to_contain_text(text("ui-phase-done", count="2/2"))
-    expect(ui.log.locator("tbody tr")).to_have_count(1)
-    expect(ui.log.locator("tbody tr")).to_contain_text("blue")
+    expect(ui.log.locator("thead th")).to_have_count(1)
+    expect(ui.log.locator("tbody")).to_contain_text("blue")
     expect(dashboard.locator("[data-replica=l1]")).to_have_attribute("data-value", "blue")
     for step in (
         keywords("event-vote-opened", node="p1", ballot=..., of=5),

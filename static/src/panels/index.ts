@@ -10,7 +10,7 @@ import { Lazy } from '../page/lazy.svelte';
 import { registerPanels, type View } from '../page/views.svelte';
 import Events from './events/Events.svelte';
 import Inspector from './inspector/Inspector.svelte';
-import Log from './log/Log.svelte';
+import Log from './cluster/LogView.svelte';
 import Inputs from './program/Inputs.svelte';
 import Result from './program/Result.svelte';
 

@@ -12,7 +12,7 @@ import Term from '../i18n/Term.svelte';
 import Events from './events/Events.svelte';
 import './index';
 import Inspector from './inspector/Inspector.svelte';
-import Log from './log/Log.svelte';
+import Log from './cluster/LogView.svelte';
 import Properties from './properties/Properties.svelte';
 import Workloads from './workloads/Workloads.svelte';
 
@@ -40,27 +40,19 @@ function page(script: (run: ToyRun) => void): AppState {
 const onPage = (app: AppState) => ({ context: appContext(app) });
 
 describe('the log panel', () => {
-  it('is a table with a column per replica, marking the leader and replicas that are down', () => {
-    render(Log, onPage(page((run) => (run.until(3 * S), run.kill('s1')))));
-    const heads = screen.getAllByRole('columnheader').map((cell) => cell.textContent?.replace(/\s+/g, ' ').trim());
-    expect(heads.slice(2, 7)).toEqual(['s1down', 's2leader', 's3', 's4', 's5']);
-  });
-
-  it('shows every slot with a cell for each replica, and a click selects it', async () => {
+  it('reaches every slot a page at a time, and a click selects one', async () => {
     const app = page((run) => run.until(3 * S));
     render(Log, onPage(app));
-    const [row] = screen.getAllByRole('row').slice(-1);
-    const cells = within(row!).getAllByRole('cell');
-    expect(cells).toHaveLength(7);
-    expect(cells[0]!.textContent).toContain('put');
-    const slot = within(row!).getByRole('rowheader').textContent;
-    await userEvent.click(within(row!).getByRole('button'));
-    expect(app.selection).toEqual({ kind: 'slot', id: slot });
-  });
-
-  it('marks the votes dropped by a partition', () => {
-    render(Log, onPage(page((run) => (run.until(3 * S), run.cutZone('a'), run.until(3.3 * S)))));
-    expect(screen.getAllByText(/the last message for this slot was lost/).length).toBeGreaterThan(0);
+    const slots = () => screen.getAllByRole('columnheader').map((cell) => Number(cell.textContent));
+    const earlier = screen.getByRole<HTMLButtonElement>('button', { name: /earlier slot/ });
+    const seen = slots();
+    while (!earlier.disabled) {
+      await userEvent.click(earlier);
+      seen.push(...slots());
+    }
+    expect(new Set(seen)).toEqual(new Set([...app.kind('vote').values()].map(({ slot }) => slot)));
+    await userEvent.click(screen.getAllByRole('button', { name: /^s2, / })[0]!);
+    expect(app.selection).toEqual({ kind: 'slot', id: '481' });
   });
 });
 

@@ -134,21 +134,12 @@ raft-name-chosen = committed
 raft-name-promised = term
 raft-name-leads = leader, term
 raft-name-ballot = term
-raft-ui-cell-out = is not a voter at this index
 raft-ui-mark-campaign-started = { $node } requests votes
 raft-ui-key-holds = { $key } = { $value } (version { $version }, index { $slot })
 raft-ui-keys-as-of-alone = { $value } as of index { $slot }; it has not heard from a leader yet
 raft-ui-keys-as-of = { $value } as of index { $slot }, { $silent } after it last heard from a leader
 raft-ui-toast-forge-prepare = Sent { $target } a forged vote request claiming to be from { $claims }.
 raft-ui-action-forge = Forge a vote request
-raft-ui-hide-leases-why = Hide entries whose first commands only renew compute node leases
-raft-ui-why-quorums = The quorum is { $q2 } of { $replicas } copies, because every election needs { $q1 } { $q1 ->
-    [one] vote
-   *[other] votes
-  }: { $q1 } + { $q2 } = { $sum } is more than { $replicas }, so the two quorums always share a replica. The log survives the loss of { $spare }.
-raft-ui-why-majority = The quorum is { $needed } of { $replicas }. Any two majorities share a replica, so no other entry can be committed at this index, and the log survives the loss of { $spare }.
-raft-ui-cell-lost = the last message for this entry was lost
-raft-ui-state-chosen = committed
 raft-ui-field-chosen = committed
 raft-ui-node-status-leads = Leader in term { ROUND($ballot) }
 raft-ui-node-status-begins = Elected in term { ROUND($ballot) }; committing earlier entries
@@ -156,16 +147,6 @@ raft-ui-slot-title = entry { $slot }
 raft-ui-field-ballot = term
 raft-ui-field-promised = term, vote
 raft-ui-field-open = uncommitted entries
-raft-ui-cell-none = no entry
-raft-ui-cell-accepted = stored, term { ROUND($ballot) }
-raft-ui-cell-chosen = committed, term { ROUND($ballot) }
-raft-ui-cell-older = different entry, term { ROUND($ballot) }
-raft-ui-cell-flight-accept = entry in flight
-raft-ui-cell-flight-accepted = response in flight
-raft-ui-log-from-ballot = from term { ROUND($ballot) }
-raft-ui-log-slot = entry
-raft-ui-older-ballot = earlier term
-raft-ui-votes-head = stored, needs { $needed }
 raft-ui-votes-label = stored by { $votes } of { $replicas }, { $needed } needed
 raft-ui-log-earlier = { $count } earlier entr{ $count ->
     [one] y
@@ -175,7 +156,6 @@ raft-ui-log-later = { $count } newer entr{ $count ->
     [one] y
    *[other] ies
   }
-raft-ui-election-asks = requests votes in term
 raft-ui-election-runs = { $node } requests votes in term { ROUND($ballot) }: { $given } of { $of } received, { $needed } needed
 raft-ui-election-waits = Election delayed: { $nodes } cannot vote for another { $span }, because they may have granted leases
 raft-ui-election-waits-one = Election delayed: { $nodes } cannot vote for another { $span }, because it may have granted a lease
@@ -189,7 +169,6 @@ raft-ui-promised-ballot = { ROUND($ballot) }{ OPTIONAL(PROPOSER($ballot), before
 raft-ui-replicas-equal = replicas equal at index { $slot }
 raft-ui-replicas-differ = replicas differ at index { $slot }
 raft-ui-chart-behind = Entries behind
-raft-ui-election-has = elected; committing earlier entries in term
 raft-ui-nothing-selected = Select a machine, an entry, a message or a pod.
 raft-ui-grid-is-committed = Entry { $slot } is committed
 raft-grid-is-unannounced = Entry { $slot } is committed, but no running replica knows it yet

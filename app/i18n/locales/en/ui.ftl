@@ -505,17 +505,7 @@ ui-job-failures = { $count } failed { $count ->
    *[other] attempts
   }
 ui-job-pod-status = { $count } { $status }
-ui-cell-none = no vote
-ui-cell-accepted = accepted with ballot { $ballot }
-ui-cell-chosen = chosen with ballot { $ballot }
-ui-cell-applied = applied
-ui-cell-older = older vote with ballot { $ballot }
-ui-cell-flight-accept = accept in flight
-ui-cell-flight-accepted = vote in flight
-ui-cell-lost = the last message for this slot was lost
-ui-log-from-ballot = from { $ballot }
 ui-votes-label = { $votes } of { $replicas } votes, { $needed } needed
-ui-why-majority = The quorum is { $needed } of { $replicas }. Any two majorities share a replica, so no other value can be chosen, and the log survives the loss of { $spare }.
 ui-no-leader-yet = no leader yet
 ui-ops-answered = { $share } % of requests answered
 ui-no-ops-yet = no requests completed yet
@@ -611,17 +601,12 @@ ui-property-load-balance = Load balance
 ui-property-first-violation = Go to the first violation
 ui-properties-title = The seven properties
 ui-log-title = Log
-ui-log-key = Log legend
-ui-older-ballot = older ballot
-ui-hide-leases = hide leases
-ui-hide-leases-why = Hide slots whose first commands only renew compute node leases
-ui-log-slot = slot
-ui-log-command = command
+ui-hide-routine = hide routine entries
+ui-hide-routine-why = Hide lease renewals and status updates
 ui-mark-down = down
 ui-mark-paused = paused
 ui-mark-cut = cut
 ui-mark-leader = leader
-ui-votes-head = votes, needs { $needed }
 ui-log-earlier = { $count } earlier { $count ->
     [one] slot
    *[other] slots
@@ -630,11 +615,9 @@ ui-log-later = { $count } newer { $count ->
     [one] slot
    *[other] slots
   }
-ui-log-empty = Nothing decided yet: the first leader is being elected.
+ui-log-empty = No entries yet.
 ui-log-empty-leaderless = No votes yet. Select a proposer and propose a value.
-ui-log-only-leases = Only lease renewals so far.
-ui-state-applied = applied
-ui-state-chosen = chosen
+ui-log-only-routine = Only routine entries so far.
 ui-close = Close
 ui-tasks-title = Tasks
 ui-tasks-count = { $running } running, { $waiting } pending{ OPTIONAL($unrecorded, before: ", ", after: " stopped but not recorded yet") }{ OPTIONAL($unheard, before: ", ", after: " finished or not started but not recorded yet") }
@@ -1227,11 +1210,6 @@ ui-toast-rate-all = Every client now sends { $rate } { $rate ->
     [one] operation
    *[other] operations
   } per second.
-ui-why-quorums = The quorum is { $q2 } of { $replicas } votes, because every election needs { $q1 } { $q1 ->
-    [one] promise
-   *[other] promises
-  }: { $q1 } + { $q2 } = { $sum } is more than { $replicas }, so the two quorums always share a replica. The log survives the loss of { $spare }.
-ui-election-asks = requests promises for
 ui-election-runs = { $node } requests promises for { $ballot }: { $given } of { $of } received, { $needed } needed
 ui-election-waits = Election delayed: { $nodes } cannot promise for another { $span }, because they may have granted leases
 ui-election-waits-one = Election delayed: { $nodes } cannot promise for another { $span }, because it may have granted a lease
@@ -1287,7 +1265,6 @@ ui-part-voted = voted { $value }
 ui-part-learner = learner
 ui-part-unlearned = no value
 ui-part-learned = saved { $value }
-ui-cell-out = does not vote in this slot
 ui-checks-title = Checks
 ui-checks-violated = { $count } violated
 ui-checks-assumption = { $count } with a broken assumption
@@ -1457,7 +1434,6 @@ ui-what-if-run-open = Open as a run
 ui-any = any machine
 ui-mark-fault-began = { $fault }
 ui-message-unnamed = The message
-ui-election-has = elected; completing unfinished proposals:
 ui-why-short = Why?
 ui-why-here = Why this node?
 ui-why-find = Find a pod

@@ -4,6 +4,7 @@ The replicated log as an aligned grid: one row per replica, one column per slot,
 menu with its history. The grid is one tab stop, within which arrow keys move.
 -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
   import { ballotText, formatMessage, ui, type Ballot } from '../../i18n';
@@ -28,12 +29,16 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     unit: number;
     violations: Violations;
     /** Whether the heading continues that of the replicas beside it. */
-    continues: boolean;
+    continues?: boolean;
     /** Leave room for a task's name and a term on one line. */
     wideCells?: boolean;
+    /** Outside the stage: the slots for this number of columns, and a heading with this ID. */
+    page?: (count: number) => readonly number[];
+    heading?: Snippet<[count: number, id: string]>;
   }
 
-  let { unit, violations, continues, wideCells = false }: Props = $props();
+  let { unit, violations, continues, wideCells = false, page, heading }: Props = $props();
+  const id = $props.id();
   /** Widths and heights at a scale of 1. */
   const [CELL, CELL_MIN, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 78, 22, 17, 37];
   const COLUMNS_MAX = 16;
@@ -48,6 +53,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   /** The row and column of the cell that last had the focus. */
   let focused = $state.raw<readonly [number, number]>([0, Infinity]);
 
+  const showsRule = $derived(following.stepping && page === undefined);
   const inLesson = $derived(app.look !== null);
   const scale = $derived(inLesson ? unit : Math.min(unit, Math.max(UNIT_MAX, GROWTH * unit)));
   /** A lesson has a column for notes. Elsewhere a note takes the place of the entries that its replica lacks. */
@@ -79,6 +85,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     const snapshots = receivedSnapshots(landmarks, cursorSeq);
     const grid = logGrid(state, {
       columns: count,
+      slots: page?.(count),
       slot: slot || menu?.slot || followedSlot,
       pod,
       snapshots,
@@ -96,7 +103,10 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const rowHeight = $derived(Math.min(rowMax, (height - HEADER * scale) / Math.max(1, scene.rows.length)));
   /** A log that has no entry yet shows its first slots. */
   const unused = $derived(
-    scene.columns.length === 0 && scene.rows.every(({ note }) => note === '') && scene.log.commitIndex === 0
+    !page &&
+      scene.columns.length === 0 &&
+      scene.rows.every(({ note }) => note === '') &&
+      scene.log.commitIndex === 0
       ? Array.from({ length: count }, (_, index) => index + 1)
       : [],
   );
@@ -119,6 +129,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
   function toggleMenu(anchor: Element, node: string, slot: number): void {
     menu = facts && menu?.anchor === anchor ? undefined : { node, slot, anchor };
+    if (page) app.select('slot', String(slot));
   }
 
   function moveFocus(
@@ -143,13 +154,13 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
 <section
   class="layer log"
-  class:with-rule={following.stepping}
+  class:with-rule={showsRule}
   style:--rows-min="{1.6 * (scene.rows.length + 1)}em"
-  aria-labelledby="cluster-log"
+  aria-labelledby={id}
 >
-  <h2 id="cluster-log">
-    {ui(plain ? 'cluster-log-plain' : continues ? 'cluster-log-continued' : 'cluster-log')}
-  </h2>
+  {#if heading}{@render heading(count, id)}{:else}<h2 {id}>
+      {ui(plain ? 'cluster-log-plain' : continues ? 'cluster-log-continued' : 'cluster-log')}
+    </h2>{/if}
   <div
     class="drawing"
     class:squeezed={following.stepping && rowHeight < ROW_MIN * scale}
@@ -170,7 +181,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       {scale}
       {noteWidth}
       {unused}
-      labelledBy="cluster-log"
+      labelledBy={id}
     >
       {#snippet entry(row, index)}
         {@const { node, cells } = scene.rows[row]!}
@@ -198,10 +209,10 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       {/snippet}
     </LogTable>
   </div>
-  {#if following.stepping && app.isTest}
+  {#if showsRule && app.isTest}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="input" tabindex="0"><InputDetails node={following.step?.nodes[0] ?? ''} /></div>
-  {:else if following.stepping}<RuleCard />{:else if !plain}
+  {:else if showsRule}<RuleCard />{:else if !plain}
     <div class="summary">
       {#if scene.loss}<p class="loss" data-loss title={scene.loss}>{scene.loss}</p>
       {:else if scene.progress}

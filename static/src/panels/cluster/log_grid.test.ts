@@ -3,7 +3,6 @@ import { useProtocolTerms } from '../../i18n';
 import { stateOf } from '../../model/fixture';
 import { stageStyle } from '../../model/routine_messages';
 import type { Entities, Fields } from '../../model/state';
-import { logScene } from '../log/scene';
 import { entryLabel } from '../../model/entry_label';
 import { logGrid, nextCell, type GridOptions } from './log_grid';
 import { factsOf, lossOf, progressOf } from './log_summary';
@@ -192,14 +191,6 @@ describe('Raft', () => {
   ])('describes %j in term %d', (lines, term, expected) => {
     const state = cluster('raft', lines, [term, 's1']);
     expect(progressOf(state, logGrid(state, { columns: 4 }))?.text).toBe(expected);
-  });
-
-  it('does not call an entry of an earlier term committed in the Log panel because a majority stores it', () => {
-    const state = cluster('raft', ['| x=1', '| x=1', '|'], [3, 's1']);
-    expect(logScene(state, { rows: 1, hideRenewals: true }).rows[0]).toMatchObject({
-      state: 'open',
-      votes: 2,
-    });
   });
 
   it('predicts no loss when a faulty leader has committed an entry of an earlier term', () => {

@@ -59,6 +59,8 @@ export interface LogGrid {
 
 export interface GridOptions {
   columns: number;
+  /** Show exactly these slots, instead of choosing those that matter. */
+  slots?: readonly number[];
   /** A slot that a lesson refers to. */
   slot?: number;
   /** The slots in which a rule was violated. There, cells show only what is on the disks. */
@@ -207,7 +209,9 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   );
   // A run that shows every slot keeps them consecutive, unless an entry is about to be lost.
   const pinned = hidesRoutine(state) && !isManual(state) ? pinnedSlots(log, slots, lost) : [...lost.values()];
-  const columns = chooseColumns(slots, [...requested, ...pinned], options.columns);
+  const columns =
+    options.slots?.filter((slot) => log.slots.has(slot)).map((slot) => ({ slot, afterGap: false })) ??
+    chooseColumns(slots, [...requested, ...pinned], options.columns);
   const rows = log.nodes.map((node, index): GridRow => {
     const [commitIndex, above] = [log.commitIndexOf(node), log.nodes[index - 1] ?? node];
     return {
@@ -232,7 +236,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
     lost,
     podSlot,
     ballots: [...ballots.values()].sort(compareBallots),
-    foldsRoutine: hidden.length > 0,
+    foldsRoutine: hidden.length > 0 && options.slots === undefined,
   };
 }
 
