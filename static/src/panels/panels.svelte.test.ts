@@ -40,7 +40,7 @@ function page(script: (run: ToyRun) => void): AppState {
 const onPage = (app: AppState) => ({ context: appContext(app) });
 
 describe('the log panel', () => {
-  it('reaches every slot a page at a time, and a click selects one', async () => {
+  it('reaches every slot a page at a time, and its menu opens the inspector', async () => {
     const app = page((run) => run.until(3 * S));
     render(Log, onPage(app));
     const slots = () => screen.getAllByRole('columnheader').map((cell) => Number(cell.textContent));
@@ -52,6 +52,7 @@ describe('the log panel', () => {
     }
     expect(new Set(seen)).toEqual(new Set([...app.kind('vote').values()].map(({ slot }) => slot)));
     await userEvent.click(screen.getAllByRole('button', { name: /^s2, / })[0]!);
+    await userEvent.click(screen.getByText('Inspector'));
     expect(app.selection).toEqual({ kind: 'slot', id: '481' });
   });
 });

@@ -49,7 +49,8 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   const throttle = new Throttle(app, 200);
   let width = $state(0);
   let height = $state(0);
-  let menu = $state.raw<{ node: string; slot: number; anchor: Element }>();
+  /** An open menu keeps its page in view while the log grows. */
+  let menu = $state.raw<{ node: string; slot: number; anchor: Element; page?: readonly number[] }>();
   /** The row and column of the cell that last had the focus. */
   let focused = $state.raw<readonly [number, number]>([0, Infinity]);
 
@@ -85,7 +86,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     const snapshots = receivedSnapshots(landmarks, cursorSeq);
     const grid = logGrid(state, {
       columns: count,
-      slots: page?.(count),
+      slots: menu?.page ?? page?.(count),
       slot: slot || menu?.slot || followedSlot,
       pod,
       snapshots,
@@ -127,9 +128,12 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     );
   });
 
+  $effect(() => {
+    if (!facts) menu = undefined;
+  });
+
   function toggleMenu(anchor: Element, node: string, slot: number): void {
-    menu = facts && menu?.anchor === anchor ? undefined : { node, slot, anchor };
-    if (page) app.select('slot', String(slot));
+    menu = menu?.anchor === anchor ? undefined : { node, slot, anchor, page: page?.(count) };
   }
 
   function moveFocus(
@@ -245,7 +249,12 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         title={formatMessage('grid', 'menu-title', subject)}
         anchor={menu.anchor}
         items={facts.hasEntry
-          ? [{ label: formatMessage('grid', 'follow'), run: following.start.bind(following, app, subject) }]
+          ? [
+              { label: formatMessage('grid', 'follow'), run: following.start.bind(following, app, subject) },
+              ...(page && !app.embedded
+                ? [{ label: ui('inspector-title'), run: app.select.bind(app, 'slot', String(subject.slot)) }]
+                : []),
+            ]
           : []}
         onclose={() => (menu = undefined)}
       >
