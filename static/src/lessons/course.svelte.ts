@@ -394,7 +394,10 @@ class Course implements Steps {
   onFrame(app: AppState): void {
     const { timeline } = app;
     const nowUs = app.targetUs ?? Infinity;
-    const isPastSolution = this.#place?.mode === 'solution' && nowUs > this.step!.check!.until_us;
+    const wasPlaying =
+      timeline.replaying || app.navigator.state.current?.destination.replaySpeed !== undefined;
+    const isPastSolution =
+      wasPlaying && this.#place?.mode === 'solution' && nowUs > this.step!.check!.until_us;
     if (!isPastSolution && !(this.moving && nowUs >= this.step!.at_us)) return;
     // The end of playback is not an action of the reader, so it must not supersede one.
     if (!app.navigating) void (isPastSolution ? this.#endSolution(app) : this.goToStep(app, this.at));
