@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any
 
 import msgspec
 
-from app.experiments.execute import execute
 from app.scenarios import scenario_from
 from app.world.registry import decode_command
-from app.world.runner import CommandRejectedError, SimulationFailedError, Timed
+from app.world.replay import DivergenceError, Inputs, Replay
+from app.world.runner import Timed
 from app.world.scenario import ScenarioError
 from app.world.wire import Digest, encode_entry
 from app.world.world import World
@@ -52,21 +53,13 @@ def replay_wire_entries(scenario: str, seed: int, commands: list[Plain], until_u
     The entries end early if the run cannot continue, since one version may reject a command that another accepted.
     """
     # Include a command that was accepted at the very end.
-    last_us = max(until_us, commands[-1]["at_us"] if commands else 0)
-    timed: list[Timed] = []
-    for item in commands:
-        try:
-            timed += decode_commands([item])
-        except msgspec.ValidationError:
-            last_us = item["at_us"]
-            break
-    try:
-        world = World(scenario_from(msgspec.json.decode(scenario)), seed)
-        for batch in execute(world, timed, last_us):
-            for entry in batch:
-                yield encode_entry(entry)
-    except (ScenarioError, CommandRejectedError, SimulationFailedError):
-        return
+    last_us = max(until_us, 0, *(item["at_us"] for item in commands))
+    commands = [{"at_us": item["at_us"], "command": item["command"]} for item in commands]
+    with suppress(ScenarioError, DivergenceError):
+        replay = Replay(Inputs(scenario, commands), World(scenario_from(msgspec.json.decode(scenario)), seed))
+        yield from map(encode_entry, replay.start())
+        while replay.is_before(last_us + (replay.commands < len(commands))):
+            yield from map(encode_entry, replay.step(last_us))
 
 
 def decode_commands(commands: list[Plain]) -> list[Timed]:

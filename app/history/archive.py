@@ -317,9 +317,18 @@ class Archive:
                 )
             }
 
-    def snapshot(self, run: str) -> bytes | None:
-        """Return the latest validly signed snapshot of the run, or of an ancestor before the fork, or None."""
+    def snapshot_seqs(self, run: str) -> list[int]:
+        """Return the entries after which the run, or an ancestor before the fork, has a snapshot."""
+        query = select(Snapshot.seq)
+        with self.database.reading() as connection:
+            shared = [part.condition(Snapshot, Snapshot.seq + 1) for part in segments(connection, run)]
+            return sorted({seq for condition in shared for seq in connection.scalars(query.where(condition))})
+
+    def snapshot(self, run: str, seq: int | None = None) -> bytes | None:
+        """Return the validly signed snapshot after one of `snapshot_seqs`, by default the latest, or None."""
         last = select(Snapshot.data).order_by(Snapshot.seq.desc()).limit(1)
+        if seq is not None:
+            last = last.where(Snapshot.seq == seq)
         with self.database.reading() as connection:
             for part in reversed(segments(connection, run)):
                 # Skip a snapshot at the last shared entry: the ancestor's clock may already have been past the fork.

@@ -12,9 +12,10 @@ from app.cli.challenge import challenge as command
 from app.i18n.language import use_locale
 from app.teaching.challenges.attempt import challenge_of
 from app.teaching.challenges.challenge import Challenge, builtin_challenges
-from app.teaching.challenges.replay import ChallengeReplay, Replays
+from app.teaching.challenges.replay import Replays
 from app.teaching.challenges.score import MISSED, PLAYING, VOID, WON, score
 from app.teaching.challenges.summary import describe_score
+from app.teaching.script.attempt import untrusted_inputs
 from app.vocabulary.base import Entry, Refused
 from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
@@ -104,7 +105,7 @@ def test_polling_continues_the_previous_replay() -> None:
     score(challenge, challenge.commands(), 11 * SECOND, replays=replays)
     later = challenge.commands() + two_groups_too_small(challenge)
     assert (
-        replays.take(challenge, later, 20 * SECOND, lambda: ChallengeReplay(challenge)).world.now_us
+        replays.take(untrusted_inputs(challenge.id, later), 20 * SECOND, challenge).world.now_us
         == 11 * SECOND
     )
 

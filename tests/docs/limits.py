@@ -3,6 +3,7 @@
 from app.checking.linearizability import jsonl
 from app.consensus import keys as store_keys
 from app.consensus import protocol
+from app.experiments.follow import reading
 from app.experiments.measure import plan, trial
 from app.formats import text
 from app.history import run_file
@@ -13,7 +14,6 @@ from app.orchestration.manifests import DOCUMENTS_MAX, MANIFEST_MAX, config_data
 from app.orchestration.store import events, objects
 from app.scenarios import document, production_trace, yaml_text
 from app.server.files import imports
-from app.server.queries import explanations
 from app.simulation import cpu
 from app.teaching.audience import people, session
 from app.vocabulary.ids import SECOND
@@ -59,7 +59,7 @@ LIMITS = {
     "Run file, bytes": run_file.FILE_BYTES_MAX,
     "Run file, virtual days": run_file.UNTIL_US_MAX // (86_400 * SECOND),
     "Uploaded database, decompressed bytes": imports.DATABASE_BYTES_MAX,
-    "Entries in a run that is followed step by step": explanations.REPLAYED_ENTRIES_MAX,
+    "Steps of a followed write, election or task": reading.STEPS_MAX,
     "Participants in an audience session": session.PEOPLE_MAX,
     "Length of a participant's name": people.NAME_MAX,
 }

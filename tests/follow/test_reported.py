@@ -4,7 +4,6 @@ import pytest
 
 from app.consensus.events import ValueChosen, VoteCast
 from app.consensus.log_events import EntryStored, LogCut
-from app.experiments.follow.jobs import message_job
 from app.vocabulary.events import MessageSent
 from app.world.registry import plain_command
 from tests.nodes.reporting_raft import Style, run_raft
@@ -65,8 +64,7 @@ def test_removal_of_an_entry_is_a_step_even_after_its_commit():
 def test_message_has_the_fields_that_the_program_sent():
     run = FollowedTest(Style(), 2)
     at_us, sent = next(one for one in run.events(MessageSent) if one[1].label == ("program", "vote"))
-    result = message_job(run.source() | {"head_us": at_us}, sent.id)
-    assert dict(result["fields"]) == {"type": '"vote"', "term": "1"}
+    assert run.fields(sent.id, at_us) == {"type": '"vote"', "term": "1"}
 
 
 def test_election_of_a_program_is_not_a_subject():

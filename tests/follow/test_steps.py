@@ -2,7 +2,6 @@
 
 import pytest
 
-from app.experiments.follow import jobs, replay
 from tests.support.followed_run import FollowedRun, codes, find, partition, write
 
 BOTH = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
@@ -213,17 +212,6 @@ def test_a_run_that_this_code_does_not_reproduce_is_rejected():
     command = write(run)
     run.commands[0]["seq"] += 1
     assert run.follow(command=command + 1) == "run-other-code"
-
-
-def test_a_long_replay_returns_early_and_a_branch_reuses_it(monkeypatch):
-    monkeypatch.setattr(jobs, "BUDGET_S", -1)
-    monkeypatch.setattr(replay, "CHECKPOINT_ENTRIES", 1_500)
-    run = FollowedRun("explore", seed=7, start_s=100)
-    assert jobs.follow_job(run.source(), {})["state"] == "replaying"
-    expected = run.follow(command=write(run))
-    run.name += "-branch"
-    first = jobs.follow_job(run.source(), {"command": run.commands[0]["seq"]})
-    assert [step["seq"] for step in first["steps"]] == [step.seq for step in expected.steps]
 
 
 def test_messages_have_the_papers_field_names():

@@ -21,7 +21,7 @@ from app.history.batching import QueryThrottle
 from app.history.database import Database, DatabaseError
 from app.history.models import Base, Chunk, Keyframe, Snapshot
 from app.history.reader import EntryFilter, Reader
-from app.history.thinning import SNAPSHOTS_MAX
+from app.history.thinning import RECENT, SNAPSHOTS_MAX
 from app.history.verification import block_digests, compare, first_block_that_differs
 from app.vocabulary.state import fold
 from app.world.wire import Digest
@@ -350,7 +350,10 @@ def test_snapshots_are_evenly_spaced_and_count_towards_run_size(
     assert stored_bytes(archive) == before + sum(size for _, size in snapshots)
     seqs = [seq for seq, _ in snapshots]
     assert len(seqs) == SNAPSHOTS_MAX
-    assert max(after - before for before, after in pairwise([0, *seqs])) <= 2 * 1_000 / SNAPSHOTS_MAX
+    assert max(after - before for before, after in pairwise([0, *seqs])) <= 2 * 1_000 / (
+        SNAPSHOTS_MAX - RECENT
+    )
+    assert seqs[-RECENT:] == [970, 980, 990, 1_000]
     archive.delete("r1")
     with database.relaxed.connect() as connection:
         assert connection.execute(query).all() == []

@@ -18,9 +18,9 @@ from app.teaching.lessons.lesson import parse_lesson
 from app.teaching.lessons.recorder import record_lesson
 from app.teaching.lessons.shortcuts import find_shortcuts
 from app.teaching.script.errors import ScriptError
-from app.teaching.script.replay import ReplayCache
 from app.teaching.script.schema import Step
 from app.vocabulary.ids import SECOND
+from app.world.replay import ReplayCache
 
 WRONG = yaml.safe_load((Path(__file__).parent / "wrong_attempts.yaml").read_text("utf-8"))
 each = pytest.mark.parametrize("file", builtin_lessons(), ids=lambda file: file.lesson.id)

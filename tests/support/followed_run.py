@@ -7,8 +7,10 @@ import msgspec
 from app.experiments.follow.jobs import Followed, follow_job, message_job
 from app.experiments.search.finding import plant_bug
 from app.scenarios import load_scenario, to_plain, with_settings
+from app.simulation import pickles
 from app.vocabulary.base import Refused
 from app.world.registry import decode_command
+from app.world.wire import landmark_fields
 from app.world.world import World
 
 SECOND = 1_000_000
@@ -25,7 +27,11 @@ class FollowedRun:
         self.name, self.seed = f"run-{next(_names)}", seed
         self.world = World(self.scenario, seed)
         self.entries, self.commands = self.world.start(), []
+        self.snapshots, self.kept_us = {}, 0
         self.wait(start_s)
+
+    def snapshot(self):
+        self.snapshots[self.entries[-1].seq] = pickles.dumps([[self.world]])
 
     def wait(self, seconds):
         self.entries += self.world.advance(self.world.now_us + int(seconds * SECOND))
@@ -64,18 +70,37 @@ class FollowedRun:
 
     def source(self):
         text = msgspec.json.encode(to_plain(self.scenario)).decode()
-        head_us = self.world.now_us
         return {
             "run": self.name,
             "scenario": text,
             "seed": self.seed,
-            "commands": self.commands,
-            "head_us": head_us,
+            "commands": list(self.commands),
+            "logged_us": self.entries[-1].at_us,
+            "head_us": self.world.now_us,
+            "snapshots": list(self.snapshots),
         }
 
-    def _finish(self, job, argument):
-        while (result := job(self.source(), argument)).get("state") == "replaying":
-            pass
+    def _supply(self, kind, which):
+        if kind == "snapshot":
+            return self.snapshots[which]
+        rows = [
+            landmark_fields(one) for one in self.entries if one.event.LANDMARK and one.at_us >= self.kept_us
+        ]
+        return self.kept_us, [
+            [row["seq"], row["at_us"], row["kind"], msgspec.json.decode(row["fields"])]
+            for row in rows
+            if row["node"] == which
+        ]
+
+    def slices(self, job, *arguments):
+        """Yield each response of a job, and supply what it needs as the server does."""
+        result = {"state": "replaying", "need": None}
+        while result.get("state") == "replaying":
+            need = result["need"]
+            yield (result := job(self.source(), *arguments, need and [need, self._supply(*need)]))
+
+    def _finish(self, job, *arguments):
+        *_, result = self.slices(job, *arguments)
         # The result passes through a pipe.
         return msgspec.msgpack.decode(msgspec.msgpack.encode(result))
 
@@ -83,8 +108,8 @@ class FollowedRun:
         result = self._finish(follow_job, subject)
         return result["problem"] if "problem" in result else msgspec.convert(result, Followed)
 
-    def fields(self, message):
-        result = self._finish(message_job, message)
+    def fields(self, message, at_us=None):
+        result = self._finish(message_job, message, at_us)
         return result.get("problem") or dict(result["fields"])
 
 

@@ -25,6 +25,12 @@ spec:
 """
 
 
+def followed(host, run, query):
+    while (response := host.get(f"/runs/{run}/follow?{query}"))["state"] == "replaying":
+        pass
+    return response
+
+
 class HostContract:
     def test_viewer_receives_the_effect_of_its_command(self, host):
         run = host.paused_run()
@@ -78,7 +84,7 @@ class HostContract:
         run = host.paused_run("explore:raft", 10)
         seq = host.command(run, type="put-key", client="w1", key="x", value="1")["seq"]
         host.play_to(run, 14)
-        assert "def matches(" in host.download(f"/runs/{run}/follow?command={seq}").decode()
+        assert "def matches(" in str(followed(host, run, f"command={seq}")["sources"])
 
     def test_exercise_is_checked(self, host):
         eventually(lambda: host.post("/lessons/a-vote/open")["state"] == "done", "the lesson is open")

@@ -5,7 +5,6 @@ import pytest
 from app.runs.info import Origin
 from app.scenarios import load_scenario
 from app.server.common.scenario_text import text_of
-from app.server.queries import explanations
 
 SECOND = 1_000_000
 
@@ -50,8 +49,3 @@ def test_steps_continue_beyond_the_end_of_the_run(client, written):
 )
 def test_bad_requests_are_rejected(client, written, path, query, status):
     assert get(client, f"{written}/{path}", **query).status_code == status
-
-
-def test_a_run_past_the_limit_is_rejected(client, written, monkeypatch):
-    monkeypatch.setattr(explanations, "REPLAYED_ENTRIES_MAX", 10)
-    assert "run-too-long" in get(client, f"{written}/follow").text

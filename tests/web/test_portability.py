@@ -17,7 +17,7 @@ import pytest
 
 from app import create_app
 from app.environment.config import Settings
-from app.kubeapi.http.watching import _disconnect_detector
+from app.kubeapi.disconnects import disconnect_detector
 from app.web.open_files import raise_open_file_limit
 from tests.patience import PATIENCE_S, eventually
 from tests.support.server import ROOT, ApiError, ServerProcess
@@ -155,7 +155,7 @@ def test_idle_watch_notices_a_disconnect_on_a_high_descriptor() -> None:
     raise_open_file_limit()
     near, far = socket.socketpair()
     with near, far, socket.socket(fileno=fcntl.fcntl(near, fcntl.F_DUPFD, 1024)) as high:
-        is_disconnected = _disconnect_detector({"gunicorn.socket": high})
+        is_disconnected = disconnect_detector({"gunicorn.socket": high})
         assert not is_disconnected()
         far.close()
         assert is_disconnected()

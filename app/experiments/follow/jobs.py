@@ -1,8 +1,13 @@
-"""The worker's jobs: the steps of a subject, and the fields of a message."""
+"""The worker's jobs: the steps of a subject, and the fields of a message.
+
+A job works for one time slice. It returns its result, `{"problem": code}`, or the state "replaying", in which case the
+same call continues it. That response may have a `need` (see `Work`), which the next call passes as `[need, value]`.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import time
+from collections.abc import Callable, Hashable
 from typing import Any
 
 import msgspec
@@ -10,47 +15,24 @@ from msgspec import Struct
 
 from app.experiments.follow.entry import EntryStory
 from app.experiments.follow.messages import fields_of
-from app.experiments.follow.replay import DivergenceError, Replay, StoredCommand, replay_of
-from app.experiments.follow.reported import ReportedEntryStory
-from app.experiments.follow.story import Source, Step, Story, host_of, message_in
-from app.experiments.follow.task import TaskStory
-from app.experiments.follow.tracing import Tracer
-from app.vocabulary.ids import SECOND
-from app.world.world import World
+from app.experiments.follow.reading import read
+from app.experiments.follow.recording import RecordedRun, Recording, Work
+from app.experiments.follow.story import Source, Step, message_in
+from app.experiments.follow.subjects import Subject, locate
+from app.world.replay import DivergenceError
 
-BUDGET_S = 0.5
-"""The CPU time after which a job that is still catching up returns, so that other requests get their turn."""
-AHEAD_US, AHEAD_ENTRIES = 60 * SECOND, 20_000
-"""How far the run is continued beyond its end."""
-STORY_ENTRIES, STEPS_MAX = 100_000, 300
-"""A story is cut off after this many entries or steps."""
-PROPOSAL_US = 5 * SECOND
-"""How long before a value's first vote its proposal is looked for."""
+BUDGET_S = 0.1
+"""The CPU time after which a job returns, so that other requests get their turn."""
+SUSPENDED_MAX = 128
 
-CLIENT_COMMANDS = frozenset({"put-key", "get-key", "delete-key", "append-key", "compare-and-set", "transact"})
-ELECTION_COMMANDS = frozenset({"time-out-node", "propose-value"})
-TASK_COMMANDS = frozenset({"submit-tasks", "submit-computation"})
-
-
-class Subject(Struct, frozen=True):
-    """What to follow: a command, the value that `node` proposed in `slot` and `round`, a pod, or an election of `node`.
-
-    at_us: of several pods with this name or elections of this node, take the last that had begun by this time.
-    """
-
-    command: int | None = None
-    slot: int | None = None
-    round: int | None = None
-    node: str = ""
-    pod: str = ""
-    at_us: int | None = None
+Plain = dict[str, Any]
 
 
 class Followed(Struct):
     """The steps of a subject. Those beyond the run's last entry will happen unless another command is given.
 
     state: "replaying" (request it again), "finished", "open" (more may happen after `until_us`) or "cut" (too long).
-    replayed: the number of entries that have been re-executed.
+    replayed: the number of entries up to the point that the replay has reached.
     algorithm: "paxos", "raft" or "kubernetes".
     messages: the IDs of the messages that concern the subject.
     """
@@ -65,138 +47,94 @@ class Followed(Struct):
     until_us: int = 0
 
 
-def follow_job(run: dict[str, Any], subject: dict[str, Any]) -> dict[str, Any]:
-    """Return a `Followed`, or `{"problem": code}`. `run` has the arguments of `_with_replay`."""
-
-    def work(replay: Replay) -> dict[str, Any]:
-        followed = follow(replay, msgspec.convert(subject, Subject), run["head_us"])
-        return {"problem": "subject-unknown"} if followed is None else msgspec.to_builtins(followed)
-
-    return _with_replay(work, **run)
+def follow_job(run: Plain, subject: Plain, supplied: list[Any] | None = None) -> Plain:
+    """Work on the `Followed` of a `Subject` in a `RecordedRun`."""
+    return _resume(RecordedRun(**run), supplied, _follow, Subject(**subject))
 
 
-def message_job(run: dict[str, Any], message: int) -> dict[str, Any]:
-    """Return the fields of a message that is in flight at `run["head_us"]`, or `{"problem": code}`."""
-
-    def work(replay: Replay) -> dict[str, Any]:
-        replay.seek(run["head_us"] + 1)
-        found = message_in(replay.world, message)
-        if found is None:
-            return {"problem": "message-not-in-flight"}
-        return {"state": "finished", "replayed": replay.entries, "fields": list(fields_of(found).items())}
-
-    return _with_replay(work, **run)
+def message_job(run: Plain, message: int, at_us: int | None, supplied: list[Any] | None = None) -> Plain:
+    """Work on the fields of a message that is in flight at a time (None: now)."""
+    return _resume(RecordedRun(**run), supplied, _message_fields, message, at_us)
 
 
-def _with_replay(
-    work: Callable[[Replay], dict[str, Any]],
-    run: str,
-    scenario: str,
-    seed: int,
-    commands: list[Any],
-    head_us: int,
-) -> dict[str, Any]:
-    replay = replay_of(run, scenario, seed, msgspec.convert(commands, list[StoredCommand]))
-    try:
-        if not replay.index_to(head_us + 1, BUDGET_S):
-            result: dict[str, Any] = msgspec.to_builtins(Followed("replaying", replay.entries))
-            return result
-        return work(replay)
-    except (DivergenceError, msgspec.ValidationError):
-        return {"problem": "run-other-code"}
-
-
-def follow(replay: Replay, subject: Subject, head_us: int) -> Followed | None:
-    """Derive a subject's steps and their rules. Return None if the run, indexed up to `head_us`, has no such subject."""
+def _follow(recording: Recording, subject: Subject) -> Work[Plain]:
     if subject == Subject():
-        return Followed("finished", replay.entries)
-    found = _locate(replay, subject)
+        replay = yield from recording.seek(recording.run.logged_us)
+        return _plain(Followed("finished", replay.entries))
+    start = yield from locate(recording, subject)
+    if start is None:
+        return {"problem": "subject-unknown"}
+    reading = yield from read(recording, start)
+    story = reading.story
+    used = dict.fromkeys(source for step in story.steps if step.rule for source in step.rule.sources)
+    return _plain(
+        Followed(
+            reading.state,
+            reading.entries,
+            story.family if isinstance(story, EntryStory) else "kubernetes",
+            story.subject,
+            story.steps,
+            [*story.messages, *story.also_related],
+            [reading.sources[source] for source in used],
+            reading.world.now_us,
+        )
+    )
+
+
+def _message_fields(recording: Recording, message: int, at_us: int | None) -> Work[Plain]:
+    head_us = recording.run.head_us
+    replay = yield from recording.seek(1 + (head_us if at_us is None else min(at_us, head_us)))
+    found = message_in(replay.world, message)
     if found is None:
-        return None
-    start_us, create = found
-    replay.seek(start_us)
-    story = create(replay.world)
-    if replay.given is not None and start_us == 0:
-        story.add_instant([replay.given])
-    state = _read(replay, story, head_us)
-    until_us = replay.world.now_us
-    algorithm = story.family if isinstance(story, EntryStory) else "kubernetes"
-    related = [*story.messages, *story.also_related]
-    sources = _add_rules(replay, story)
-    return Followed(state, replay.entries, algorithm, story.subject, story.steps, related, sources, until_us)
+        return {"problem": "message-not-in-flight"}
+    return {"state": "finished", "replayed": replay.entries, "fields": list(fields_of(found).items())}
 
 
-def _locate(replay: Replay, subject: Subject) -> tuple[int, Callable[[World], Story]] | None:
-    """Return when a subject's story begins, and a function that creates it."""
-    if subject.command is not None:
-        return _locate_command(replay, subject.command)
-    if subject.slot is not None:
-        slot, mark = subject.slot, replay.marks.get((subject.slot, subject.round or 0, subject.node))
-        if mark is None or ("entry", slot, mark) not in replay.starts:
-            return None
-        start_us = max(0, replay.starts["entry", slot, mark][0] - PROPOSAL_US)
-        if replay.runs_programs:
-            cuts: list[Any] = [(key, at_us) for key, (at_us, _) in replay.starts.items() if key[0] == "cut"]
-            last_us = max((at_us for (_, first, last), at_us in cuts if first <= slot <= last), default=-1)
-            return start_us, lambda world: ReportedEntryStory(world, (slot, mark), last_us)
-        return start_us, lambda world: EntryStory(world, entry=(slot, mark))
-    if replay.runs_programs:
-        return None
-    prefix = ("pod", subject.pod) if subject.pod else ("election", subject.node)
-    matches = [
-        (at_us, key[2])
-        for key, (at_us, _) in replay.starts.items()
-        if key[:2] == prefix
-        and subject.round in (None, key[2])
-        and (subject.at_us is None or at_us <= subject.at_us)
-    ]
-    if not matches:
-        return None
-    start_us, detail = max(matches, key=lambda match: match[0])
-    if subject.pod:
-        return start_us, lambda world: TaskStory(world, uid=str(detail))
-    return start_us, lambda world: EntryStory(world, candidate=subject.node)
+def _plain(followed: Followed) -> Plain:
+    return dict(msgspec.to_builtins(followed))
 
 
-def _locate_command(replay: Replay, seq: int) -> tuple[int, Callable[[World], Story]] | None:
-    stored = next((one for one in replay.commands if one.seq == seq), None)
-    if stored is None:
-        return None
-    kind = stored.command["type"]
-    if kind in CLIENT_COMMANDS:
-        return stored.at_us, lambda world: EntryStory(world, command=seq)
-    if kind in ELECTION_COMMANDS and stored.command.get("timer", "") in ("", "election"):
-        return stored.at_us, lambda world: EntryStory(world, candidate=stored.command["node"])
-    return (stored.at_us, lambda world: TaskStory(world, command=seq)) if kind in TASK_COMMANDS else None
+class _Job:
+    """Work on a run that keeps changing. `run` is its latest state, and `recording` the one that is being read."""
+
+    def __init__(self, run: RecordedRun, work: Callable[[Recording], Work[Plain]]) -> None:
+        self.run, self.recording = run, Recording(run)
+        self.need: list[Any] | None = None
+        self.steps = self._until_current(work)
+
+    def _until_current(self, work: Callable[[Recording], Work[Plain]]) -> Work[Plain]:
+        """Catch up once with a run that has advanced meanwhile, and again whenever a command may change the steps."""
+        result = yield from work(self.recording)
+        is_outdated = self.run != self.recording.run
+        while is_outdated:
+            read_run, self.recording = self.run, Recording(self.run)
+            result = yield from work(self.recording)
+            added = [] if self.recording.runs_programs else self.run.commands[len(read_run.commands) :]
+            is_outdated = bool(added) and added[0]["at_us"] < result.get("until_us", 0)
+        return result
 
 
-def _read(replay: Replay, story: Story, head_us: int) -> str:
-    """Feed a story until it ends or a limit is reached, and return its state."""
-    world, limit = replay.world, replay.entries + STORY_ENTRIES
-    end_us = head_us + (1 if replay.runs_programs else AHEAD_US)
-    while not story.finished and world.now_us < end_us and world.failure is None:
-        if len(story.steps) >= STEPS_MAX or replay.entries >= limit:
-            return "cut" if world.now_us <= head_us or len(story.steps) >= STEPS_MAX else "open"
-        if world.now_us > head_us:
-            limit = min(limit, replay.entries + AHEAD_ENTRIES)
-        if entries := replay.advance(end_us):
-            story.add_instant(entries)
-    return "finished" if story.finished else "open"
+_suspended: dict[Hashable, _Job] = {}
 
 
-def _add_rules(replay: Replay, story: Story) -> list[Source]:
-    """Execute the steps again with tracing, and attach their rules. Return the source code that these refer to."""
-    tracer, traced_us = Tracer(), -1
-    for from_us, to_us in sorted(
-        (query.from_us, story.steps[at].at_us) for at, query in story.queries.items()
-    ):
-        if from_us > traced_us:
-            replay.seek(from_us)
-        with tracer.tracing(host_of(replay.world)):
-            while replay.world.now_us <= to_us and replay.world.failure is None:
-                replay.advance(to_us + 1, None)
-        traced_us = replay.world.now_us
-    sources: dict[str, Source] = {}
-    for at, query in story.queries.items():
-        story.steps[at].rule = tracer.applied(query, story.steps[at].at_us, sources)
-    return list(sources.values())
+def _resume(
+    run: RecordedRun, supplied: list[Any] | None, work: Callable[..., Work[Plain]], *arguments: Hashable
+) -> Plain:
+    key = run.run, run.scenario, run.seed, arguments
+    job = _suspended.pop(key, None) or _Job(run, lambda recording: work(recording, *arguments))
+    job.run, end_s = run, time.process_time() + BUDGET_S
+    need, value = supplied if supplied and job.need else (None, None)
+    try:
+        # Two viewers may poll for the same job, so what is supplied may no longer be what it needs.
+        if need == job.need:
+            job.need = job.steps.send(value)
+        while job.need is None and time.process_time() < end_s:
+            job.need = next(job.steps)
+    except StopIteration as end:
+        return dict(end.value)
+    except DivergenceError:
+        return {"problem": "run-other-code"}
+    _suspended[key] = job
+    if len(_suspended) > SUSPENDED_MAX:
+        del _suspended[next(iter(_suspended))]
+    return {**_plain(Followed("replaying", job.recording.reached)), "need": job.need}

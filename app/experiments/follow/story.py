@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Struct
 
 from app.faults.events import MessageEdited, MessageMoved, MessageReleased, MessageStopped, MessageSuspended
+from app.simulation import pickles
 from app.vocabulary.base import Entry, Event, Message
 from app.vocabulary.events import (
     CommandTaken,
@@ -21,8 +22,11 @@ from app.vocabulary.events import (
 from app.world.host import Host
 from app.world.world import World
 
+RECENT_ENTRIES = 10_000
+"""How many unrelated entries a story remembers as possible causes."""
 FAULT_TAGS = frozenset({"network-partitioned", "partition-healed", "link-cut", "link-healed"})
 NODE_TAGS = frozenset({"node-killed", "node-restarted", "node-paused", "node-resumed"})
+_HANDLER_BOUNDARIES = "timer-fired", "message-sent"
 _INTERFERENCE = (
     MessageDropped,
     MessageHeld,
@@ -143,7 +147,7 @@ class Story:
     finished: nothing more can happen to the subject.
     messages: ID -> the messages that concern it.
     also_related: the IDs of messages that turned out to matter on delivery, such as a heartbeat with the commit index.
-    queries: step index -> the rule to show.
+    queries: step index -> the rule to show, until it has been traced.
     """
 
     PHASES = 5
@@ -160,14 +164,31 @@ class Story:
         self.subject: dict[str, Any] = {}
         self.settled = self.finished = False
         self.handlers: dict[type[Event] | str, Callable[[Entry, Any], None]] = {}
-        self._entries: dict[int, Entry] = {}
+        self._recent: dict[int, Entry] = {}
+        self._related: dict[int, Entry] = {}
         self._note: _Note | None = None
         self._described: set[bytes] = set()
+
+    def __getstate__(self) -> dict[str, Any]:
+        return {**vars(self), "_recent": {}}
+
+    def copy(self) -> Story:
+        """Return an independent story with its own simulation. Entries never change, so the two share them."""
+        other: Story = pickles.loads(pickles.dumps(self))
+        other._recent = dict(self._recent)
+        return other
+
+    def skip_to(self, world: World, has_commands: bool) -> None:
+        """Continue with a later simulation. Nothing in between may concern the subject."""
+        self.world = world
+        self._recent.clear()
+        if has_commands:
+            self._described.clear()
 
     def add_instant(self, entries: Sequence[Entry]) -> None:
         """Read the entries of one instant or command, after which `world` has not advanced. Adds at most one step."""
         for entry in entries:
-            self._entries[entry.seq] = entry
+            self._remember(entry)
             self._dispatch(entry)
         note, self._note = self._note, None
         if note is None:
@@ -177,6 +198,16 @@ class Story:
         seq, at_us = entries[-1].seq, entries[-1].at_us
         state = list(self.progress), list(note.nodes), list(self.slots), self.pod, self.settled
         self.steps.append(Step(seq, at_us, note.code, note.fields, note.phase, *state))
+
+    def _remember(self, entry: Entry) -> None:
+        """Keep the handling of the subject's messages for good, since a slow disk can delay its effects."""
+        event = entry.event
+        self._recent[entry.seq] = entry
+        self._recent.pop(entry.seq - RECENT_ENTRIES, None)
+        if (type(event) is MessageDelivered and event.id in self.messages) or (
+            entry.cause in self._related and event.__struct_config__.tag not in _HANDLER_BOUNDARIES
+        ):
+            self._related[entry.seq] = entry
 
     def _dispatch(self, entry: Entry) -> None:
         event = entry.event
@@ -257,17 +288,16 @@ class Story:
         self._described.add(key)
 
     def cause_of(self, entry: Entry) -> Entry | None:
-        """Return an entry's cause, unless that precedes the story."""
-        return None if entry.cause is None else self._entries.get(entry.cause)
+        """Return an entry's cause, unless that precedes the story, or is old and unrelated."""
+        return (
+            None if entry.cause is None else self._recent.get(entry.cause) or self._related.get(entry.cause)
+        )
 
     def delivery_before(self, entry: Entry) -> Entry | None:
         """Return the delivery whose handler led to an entry, unless a timer or a command did."""
         cause: Entry | None = entry
         while cause is not None and type(cause.event) is not MessageDelivered:
-            is_boundary = cause is not entry and cause.event.__struct_config__.tag in (
-                "timer-fired",
-                "message-sent",
-            )
+            is_boundary = cause is not entry and cause.event.__struct_config__.tag in _HANDLER_BOUNDARIES
             cause = None if is_boundary else self.cause_of(cause)
         return cause
 

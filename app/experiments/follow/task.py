@@ -8,7 +8,8 @@ from typing import Any
 from app.consensus.events import ValueChosen, VoteCast
 from app.consensus.log_events import LeaderReady, LeaderSteppedDown
 from app.experiments.follow.entry import proposals_in
-from app.experiments.follow.story import Progress, RuleQuery, Sent, Story, host_of
+from app.experiments.follow.story import Progress, RuleQuery, Sent, Story, host_of, message_in
+from app.orchestration.kubelet.kubelet import Kubelet
 from app.orchestration.protocol.api_events import SubmissionFailed
 from app.orchestration.protocol.events import (
     ContainerFinished,
@@ -52,7 +53,7 @@ class TaskStory(Story):
         self._owners: set[str | None] = set()
         self._role: tuple[Any, Any] | None = None
         self._replaces: tuple[Any, Any] | None = None
-        self._node = self._phase = ""
+        self.node = self._phase = ""
         self._picked: set[int] = set()
         self._queued_us = 0
         self.handlers |= {
@@ -80,7 +81,28 @@ class TaskStory(Story):
             self.handlers[kind] = self._on_pod_event
 
     def depends_on(self, node: str) -> bool:
-        return node == self._node or (not self.settled and node not in self.world.scenario.of_role("compute"))
+        return node == self.node or (not self.settled and node not in self.world.scenario.of_role("compute"))
+
+    def is_idle(self) -> bool:
+        """Return whether the pod is running, and every replica knows it, so that no message about it will follow."""
+        if self._phase != "Running" or self._replaces or self.pod_state(self.world) is None:
+            return False
+        state, last_slot = self.world.view(), max(self.slots, default=0)
+        replicas = [node for node, fields in state["node"].items() if fields["role"] == "storage"]
+        is_known = all(state["memory"].get(node, {}).get("applied", 0) >= last_slot for node in replicas)
+        return is_known and not any(message_in(self.world, message) for message in self.messages)
+
+    def pod_state(self, world: World) -> object:
+        """Return the stored pod, which has a new version after any change, or None if its kubelet has more to report."""
+        machine = host_of(world).machines.get(self.node)
+        kubelet = machine.process if machine else None
+        if (
+            isinstance(kubelet, Kubelet)
+            and self.pod in kubelet.running
+            and self.pod not in kubelet.outbox.waiting
+        ):
+            return world.objects.get("Pod", self.pod)
+        return None
 
     def _on_command(self, entry: Entry, event: CommandTaken) -> None:
         api = api_process(host_of(self.world))
@@ -125,7 +147,7 @@ class TaskStory(Story):
             and message.KIND in ("accepted", "appended")
         )
         # The list of its pods that the leader sends to the kubelet.
-        return is_vote or (sent.dst == self._node and message.KIND == "kube" and not self.progress[RUN].done)
+        return is_vote or (sent.dst == self.node and message.KIND == "kube" and not self.progress[RUN].done)
 
     def _on_vote(self, entry: Entry, event: VoteCast | ValueChosen) -> None:
         for label in event.value:
@@ -163,17 +185,17 @@ class TaskStory(Story):
 
     def _begin(self, entry: Entry, event: ObjectStored, code: str) -> None:
         self.pod, self._uid = f"{event.namespace}/{event.name}", event.object["metadata"].get("uid")
-        self._node, self._phase = event.object["spec"].get("nodeName", ""), "Pending"
+        self.node, self._phase = event.object["spec"].get("nodeName", ""), "Pending"
         self._replaces, self._queued_us, self.settled = None, entry.at_us, False
-        self.progress[:] = Progress(True), Progress(bool(self._node)), Progress(), Progress()
-        self.describe("pinned" if self._node else code, SUBMIT, self._node, weight=2)
+        self.progress[:] = Progress(True), Progress(bool(self.node)), Progress(), Progress()
+        self.describe("pinned" if self.node else code, SUBMIT, self.node, weight=2)
 
     def _on_status(self, phase: str) -> None:
         if phase == self._phase:
             return
         self._phase, self.settled = phase, True
         self.progress[REPORT] = Progress(True, "state", {"state": phase})
-        self.describe("reported", REPORT, self._node, state=phase)
+        self.describe("reported", REPORT, self.node, state=phase)
         if phase == "Failed":
             self._replaces = self._role
         self.finished = phase == "Succeeded" or (phase == "Failed" and self._role is None)
@@ -181,11 +203,11 @@ class TaskStory(Story):
     def _on_deleted(self, entry: Entry, event: ObjectDeleted) -> None:
         if event.kind == "Pod" and f"{event.namespace}/{event.name}" == self.pod:
             self._replaces, self.settled, self.finished = self._role, True, self._role is None
-            self.describe("deleted", None, self._node)
+            self.describe("deleted", None, self.node)
 
     def _on_bound(self, entry: Entry, event: PodBound) -> None:
         if event.pod == self.pod:
-            self._node, self.slots[event.slot] = event.node, None
+            self.node, self.slots[event.slot] = event.node, None
             self.progress[SCHEDULE] = Progress(True, "node", {"node": event.node})
             self.describe(
                 "bound", SCHEDULE, event.node, self._scheduling(event.node), weight=2, slot=event.slot

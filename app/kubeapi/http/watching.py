@@ -5,16 +5,15 @@ Source: kubernetes.io, "Kubernetes API Concepts", watch bookmarks and streaming 
 
 from __future__ import annotations
 
-import selectors
-import socket
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from typing import Any
 
 import msgspec
 
 from app.kubeapi.cache import Change, StoredObject
 from app.kubeapi.client import Client, with_pauses
+from app.kubeapi.disconnects import disconnect_detector
 from app.kubeapi.http.kube_request import KubeRequest
 from app.kubeapi.http.responses import StreamResponse, watch_formatter
 from app.kubeapi.resources import Resource
@@ -61,7 +60,7 @@ class _Watcher:
         self.streaming = streaming
         self.namespace, self.selector = request.namespace, selector
         self.until_s = time.monotonic() + (request.number("timeoutSeconds") or 3_600)
-        self.is_disconnected = _disconnect_detector(request.request.environ)
+        self.is_disconnected = disconnect_detector(request.request.environ)
         self.first = True
 
     def lines(self, since: int | None) -> Iterator[bytes]:
@@ -137,28 +136,3 @@ class _Watcher:
 
 def _encode_event(kind: str, document: Document) -> bytes:
     return msgspec.json.encode({"type": kind, "object": document}) + b"\n"
-
-
-# select() fails for descriptors above 1023, and Windows has no poll().
-_Selector = getattr(selectors, "PollSelector", selectors.SelectSelector)
-
-
-def _disconnect_detector(environ: Any) -> Callable[[], bool]:
-    """Return a function that detects a disconnect, which an idle watch would otherwise never notice."""
-    connection = environ.get("werkzeug.socket") or environ.get("gunicorn.socket")
-    if connection is None:
-        raw = getattr(getattr(environ.get("wsgi.input"), "rfile", None), "raw", None)
-        connection = getattr(raw, "_sock", None)
-    if connection is None:
-        return lambda: False
-
-    def is_disconnected() -> bool:
-        try:
-            with _Selector() as selector:
-                selector.register(connection, selectors.EVENT_READ)
-                readable = selector.select(0)
-            return bool(readable) and connection.recv(1, socket.MSG_PEEK) == b""
-        except (OSError, ValueError):
-            return True
-
-    return is_disconnected

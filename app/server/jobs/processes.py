@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import threading
 import time
+from collections.abc import Callable
 from concurrent.futures import Future
 from typing import Any
 
@@ -18,6 +19,7 @@ from app.server.jobs.job import current_job
 from app.server.jobs.service import JOBS_MAX, Jobs
 from app.vocabulary.errors import SynodError
 
+ABANDONED_POLL_S = 0.05
 PRIVATE_MAX = 2
 """How many private workers run at a time. Students share a separate number, more than one can use."""
 STUDENT_SHARE = 4
@@ -92,12 +94,23 @@ class Processes:
 
     def call(self, job: str, **arguments: Any) -> Any:
         """Run a short job, and return its result. Raises RefusedError after the API timeout, or WorkerError."""
+        return self.call_unless(lambda: False, job, **arguments)
+
+    def call_unless(self, is_abandoned: Callable[[], bool], job: str, **arguments: Any) -> Any:
+        """Like `call`, but return None without running the job if it is abandoned before its turn."""
+        if is_abandoned():
+            return None
         future, limit_s = self.interactive(job).submit(job, **arguments), self._runs.settings.api_timeout_s
-        try:
-            return future.result(limit_s)
-        except TimeoutError:
-            future.cancel()
-            raise RefusedError("answer-overdue", 504, seconds=int(limit_s)) from None
+        until_s = time.monotonic() + limit_s
+        while True:
+            try:
+                return future.result(min(ABANDONED_POLL_S, limit_s))
+            except TimeoutError:
+                if is_abandoned() and future.cancel():
+                    return None
+                if time.monotonic() >= until_s:
+                    future.cancel()
+                    raise RefusedError("answer-overdue", 504, seconds=int(limit_s)) from None
 
     def call_private(self, job: str, **arguments: Any) -> Any:
         """Run `private` for the current request."""

@@ -19,14 +19,11 @@ from app.server.common.errors import RefusedError
 from app.server.common.scenario_text import runs_programs
 from app.server.control import RunControl
 from app.server.jobs.processes import Processes
-from app.world.scenario import unknown_protocol
 
 Plain = dict[str, Any]
 WINDOW = 20_000
 """The default number of log entries that are searched for operations."""
 OPERATION_ENTRIES_MAX = 20_000
-REPLAYED_ENTRIES_MAX = 3_000_000
-"""A longer run is not re-executed to follow a subject or to read a message."""
 
 
 def explain_pod(
@@ -57,44 +54,6 @@ def describe_suggestion(item: Plain) -> str:
         return translate_code("advice", item["code"], item["fields"])
     steps = [describe_suggestion(step) for step in item["fields"]["steps"]]
     return translate_code("advice", "together", {"steps": ", and ".join(steps)})
-
-
-def follow(runs: RunControl, processes: Processes, run: str, subject: Plain) -> Plain:
-    """Return the steps of a write, election or task. See `app.experiments.follow`. Raises RefusedError or WorkerError."""
-    return _replay_job(runs, processes, "follow", run, None, subject=subject)
-
-
-def message_fields(
-    runs: RunControl, processes: Processes, run: str, message: int, at_us: int | None
-) -> Plain:
-    """Return the fields of a message that is in flight at a time (None: now). Raises RefusedError or WorkerError."""
-    return _replay_job(runs, processes, "message", run, at_us, message=message)
-
-
-def _replay_job(
-    runs: RunControl, processes: Processes, job: str, run: str, until_us: int | None, **arguments: Any
-) -> Plain:
-    stored = runs.flush_run(run)
-    if unknown_protocol(msgspec.json.decode(stored.scenario_text)):
-        raise RefusedError("run-not-followed", 409, run=run)
-    if stored.core_version != runs.engine.core_version:
-        raise RefusedError("run-other-code", 409, run=run)
-    if stored.head_seq > REPLAYED_ENTRIES_MAX:
-        raise RefusedError("run-too-long", 409, run=run, limit=REPLAYED_ENTRIES_MAX)
-    commands: list[Plain] = [
-        {"at_us": item.at_us, "seq": item.seq, "command": item.command} for item in runs.archive.commands(run)
-    ]
-    # A command may have been stored since the log was flushed.
-    head_us = max(stored.head_us, stored.reached_us, commands[-1]["at_us"] if commands else 0)
-    source = {"run": run, "scenario": stored.scenario_text, "seed": stored.seed, "commands": commands}
-    result: Plain = processes.call(
-        job,
-        run={**source, "head_us": head_us if until_us is None else min(until_us, head_us)},
-        **arguments,
-    )
-    if problem := result.get("problem"):
-        raise RefusedError(problem, 409 if problem == "run-other-code" else 404, run=run)
-    return {**result, "last_command": commands[-1]["seq"] if commands else -1}
 
 
 def balance(runs: RunControl, processes: Processes, run: str, at_seq: int | None) -> Plain:

@@ -4,23 +4,25 @@ from __future__ import annotations
 
 from app.checking.invariants import Checker
 from app.teaching.challenges.challenge import Challenge
+from app.teaching.script.attempt import AttemptReplay
 from app.teaching.script.conditions import compile_conditions, first_mismatch
 from app.teaching.script.conditions.base import Result
-from app.teaching.script.replay import Replay, ReplayCache
 from app.teaching.script.scene import Scene
 from app.vocabulary.base import Entry
+from app.world.replay import Inputs, ReplayCache
 from app.world.world import World
 
 
-class ChallengeReplay(Replay):
+class ChallengeReplay(AttemptReplay):
     """An attempt at a challenge. It is decided by an early win."""
 
-    def __init__(self, challenge: Challenge) -> None:
+    def __init__(self, inputs: Inputs, challenge: Challenge) -> None:
         self._challenge = challenge
         self._scene = Scene(now_us=challenge.begins_us)
         # The checkers would slow down every replay, so run them only if the goal depends on them.
         self._checker = Checker() if challenge.measure == "broken" else None
-        super().__init__(challenge, World(challenge.cluster(), challenge.seed))
+        super().__init__(inputs, World(challenge.cluster(), challenge.seed))
+        self.start()
         (self._check,), *self._requirements = (
             compile_conditions(one, self._scene) for one in challenge.conditions
         )

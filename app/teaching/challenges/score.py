@@ -11,6 +11,7 @@ from msgspec import Struct
 from app.teaching.challenges.attempt import moves_in
 from app.teaching.challenges.challenge import Challenge, builtin_challenges
 from app.teaching.challenges.replay import ChallengeReplay, Replays
+from app.teaching.script.attempt import untrusted_inputs
 
 Plain = dict[str, Any]
 PLAYING, WON, MISSED, VOID = "playing", "won", "missed", "void"
@@ -60,11 +61,12 @@ def score(
     reason, fields = _rule_violation(challenge, player_commands, used)
     now_us = min(until_us, challenge.ends_us)
     replays = replays or Replays(0)
-    replay = replays.take(challenge, commands, now_us, lambda: ChallengeReplay(challenge))
-    reached_us = replay.advance(commands, now_us)
+    inputs = untrusted_inputs(challenge.id, commands)
+    replay = replays.take(inputs, now_us, challenge) or ChallengeReplay(inputs, challenge)
+    reached_us = replay.advance(now_us)
     reached, metric = replay.evaluate(now_us if reached_us is None else reached_us)
     unmet = replay.unmet_requirement() if metric >= challenge.reach else None
-    replays.put(replay)
+    replays.put(replay, challenge)
     if reason:
         state = VOID
     elif reached_us is not None:

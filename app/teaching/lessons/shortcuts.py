@@ -10,9 +10,10 @@ from itertools import pairwise
 from app.teaching.lessons.attempt import ExerciseReplay
 from app.teaching.lessons.lesson import LessonFile
 from app.teaching.lessons.recorder import MOVE_PAUSE_US, RecordedGoal, Recording
+from app.teaching.script.attempt import untrusted_inputs
 from app.teaching.script.errors import ScriptError
-from app.teaching.script.replay import TimedCommand
 from app.vocabulary.ids import SECOND
+from app.world.replay import TimedCommand
 
 EXTRA_WAIT_US = 10 * SECOND
 """A wrong attempt gets this much longer than the solution needs."""
@@ -24,14 +25,15 @@ def find_shortcuts(file: LessonFile, recording: Recording) -> Iterator[ScriptErr
         check = recording.steps[start.step].check
         assert check is not None
         before = [item for item in recording.commands if item["seq"] <= start.seq]
-        replay = ExerciseReplay(file, start)
-        replay.advance(before, start.at_us + 1)
+        replay = ExerciseReplay(untrusted_inputs("", before), file, start)
+        replay.advance(start.at_us + 1)
         # Restoring the replay is much faster than playing the lesson again for every attempt.
         saved = pickle.dumps(replay)
         for shortcut, commands in _wrong_attempts(check.goals):
             replay = pickle.loads(saved)
             end_us = max([check.until_us, *(item["at_us"] for item in commands)]) + EXTRA_WAIT_US
-            replay.advance([*before, *commands], end_us)
+            replay.inputs = untrusted_inputs("", [*before, *commands])
+            replay.advance(end_us)
             if replay.checklist is not None and replay.checklist.solved:
                 yield file.source.locate(shortcut.at("steps", start.step, "goals"))
 

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from typing import Any, Literal
 
-from flask import Response, jsonify
+from flask import Response, jsonify, request
 from pydantic import BaseModel, Field
 
 from app.experiments.follow.jobs import Followed
 from app.experiments.follow.story import AppliedRule, Progress, RuleLine, Source, Step
-from app.server.queries import explanations
+from app.kubeapi.disconnects import disconnect_detector
+from app.server.queries.following import run_job
 from app.server.service import Synod
 from app.web.access import run_readers
 from app.web.api import blueprint
@@ -88,18 +89,20 @@ def follow_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("follow", "The steps of a write, election or task, and the rules that the nodes applied.")
 
+    def respond(job: str, run: str, **arguments: Any) -> Response:
+        is_abandoned = disconnect_detector(request.environ)
+        return jsonify(run_job(synod.runs, synod.processes, is_abandoned, job, run, **arguments))
+
     @api.get("/runs/<run>/follow", responses={200: FollowedModel})
     @run_readers
     def follow(path: RunPath, query: FollowQuery) -> Response:
         """Get the steps of one write, election or task, each with the rule that the node applied."""
-        return jsonify(explanations.follow(synod.runs, synod.processes, path.run, query.model_dump()))
+        return respond("follow", path.run, subject=query.model_dump())
 
     @api.get("/runs/<run>/messages/<message>", responses={200: MessageFieldsModel})
     @run_readers
     def get_message(path: MessagePath, query: MessageQuery) -> Response:
         """Get the fields of a message."""
-        return jsonify(
-            explanations.message_fields(synod.runs, synod.processes, path.run, path.message, query.at_us)
-        )
+        return respond("message", path.run, message=path.message, at_us=query.at_us)
 
     return api
