@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import Any, TypeVar
+from functools import cache, partial
+from typing import Any, Generic, TypeVar
 
 import msgspec
 from msgspec import Struct
 
 from app.i18n import translate
+from app.vocabulary.ids import NodeId
+from app.vocabulary.replicated import RandomSource, StateMachine
 
 P = TypeVar("P")
-S = TypeVar("S", bound=Struct)
+M = TypeVar("M")
 
 
 class PlantedBug(Struct, frozen=True):
@@ -67,7 +70,32 @@ def planted(parts: P, bugs: Iterable[PlantedBug], enabled: Sequence[str]) -> P:
     return replace(parts, **plants) if plants else parts  # type: ignore[type-var]
 
 
-def overridden(settings: S, bugs: Iterable[PlantedBug], enabled: Sequence[str]) -> S:
-    """Return `settings` with the overrides of the wanted bugs."""
-    overrides = {name: value for bug in bugs if bug.id in enabled for name, value in bug.overrides.items()}
-    return msgspec.structs.replace(settings, **overrides) if overrides else settings
+class Assembly(Generic[P, M]):
+    """Builds a protocol's replicas from its correct `parts`, or with some of its `bugs`, given by their IDs.
+
+    member: selects the replica's class among the parts.
+    """
+
+    def __init__(self, parts: P, bugs: Sequence[PlantedBug], member: Callable[[P], Callable[..., M]]) -> None:
+        self._bugs, self._member = bugs, member
+        self._planted = cache(partial(planted, parts, bugs))
+
+    def parts_with(self, switches: tuple[str, ...] = ()) -> P:
+        """Return the parts with these bugs planted."""
+        return self._planted(switches)
+
+    def build(
+        self,
+        node: NodeId,
+        peers: tuple[NodeId, ...],
+        settings: Struct,
+        disk: Mapping[str, Any],
+        rng: RandomSource,
+        machine: StateMachine,
+        switches: tuple[str, ...] = (),
+    ) -> M:
+        """Build a replica from the contents of its disk."""
+        parts, bugs = self.parts_with(switches), [bug for bug in self._bugs if bug.id in switches]
+        if overrides := {name: value for bug in bugs for name, value in bug.overrides.items()}:
+            settings = msgspec.structs.replace(settings, **overrides)
+        return self._member(parts)(node, peers, settings, disk, rng, machine, parts)

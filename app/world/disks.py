@@ -7,7 +7,7 @@ makes. `cause` is the position (seq) of the causing log entry. A fault's `since`
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from app.faults.base import record_end
 from app.faults.editing import garble_value
@@ -130,8 +130,3 @@ def verify_checksums(host: Host, machine: Machine, cause: int) -> None:
         return damaged_keys
 
     apply_change(host, machine, "damaged", discard, cause)
-
-
-def corrupt_value(value: Any, host: Host) -> Any:
-    """Return a value as it reads after undetected corruption."""
-    return garble_value(value, host.network.fault_rng, host.machines)

@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass
-from functools import cache
 from typing import Any, cast
 
 from app.consensus.configuration import Configurations, first_of
-from app.consensus.planted_bug import overridden, planted
+from app.consensus.planted_bug import Assembly
 from app.consensus.raft.blocking_disk import BlockingServer
 from app.consensus.raft.broken import CONTROLS, SWITCHES
 from app.consensus.raft.parts import Parts
 from app.consensus.raft.server import Server
 from app.consensus.raft.settings import Settings
 from app.vocabulary.ids import NodeId
-from app.vocabulary.replicated import RandomSource, StateMachine
 
 
 @dataclass(frozen=True, slots=True)
@@ -27,28 +24,14 @@ class AllParts(Parts):
 
 PARTS = AllParts()
 """Raft without planted bugs."""
+_ASSEMBLY = Assembly(PARTS, (*SWITCHES, *CONTROLS), lambda parts: parts.server)
+parts_with = _ASSEMBLY.parts_with
 
 
-@cache
-def parts_with(switches: tuple[str, ...] = ()) -> AllParts:
-    """Return the parts with these bugs planted (IDs from `broken.SWITCHES` or `broken.CONTROLS`)."""
-    return planted(PARTS, (*SWITCHES, *CONTROLS), switches)
-
-
-def build(
-    node: NodeId,
-    peers: tuple[NodeId, ...],
-    settings: Settings,
-    disk: Mapping[str, Any],
-    rng: RandomSource,
-    machine: StateMachine,
-    switches: tuple[str, ...] = (),
-) -> Server:
-    """Build a server from the contents of its disk. See `Server` for the arguments."""
-    parts = parts_with(switches)
-    settings = overridden(settings, (*SWITCHES, *CONTROLS), switches)
-    server = parts.server(node, peers, settings, disk, rng, machine, parts)
-    return cast(Server, BlockingServer(server)) if settings.blocking_disk else server
+def build(*arguments: Any, **options: Any) -> Server:
+    """Build a server as `Assembly.build` does, with a blocking disk if its settings ask for one."""
+    server = _ASSEMBLY.build(*arguments, **options)
+    return cast(Server, BlockingServer(server)) if server.settings.blocking_disk else server
 
 
 def configurations(

@@ -59,14 +59,6 @@ class Status(Struct, frozen=True):
 SKIP = Status(Code.SKIP)
 
 
-class Cloneable(Protocol):
-    """Plugin data in the cycle state."""
-
-    def clone(self) -> Any:
-        """Return a copy that a dry run may modify."""
-        ...
-
-
 class CycleState:
     """Per-cycle plugin data.
 

@@ -159,12 +159,6 @@ class SchedulingQueue:
         self.waiting[waiting.key] = waiting
         self._activate(waiting)
 
-    def activate(self, key: str, now_us: int, why: str) -> None:
-        """Move a pod out of the unschedulable pool (Handle.Activate), e.g. once its preemption victims are gone."""
-        waiting = self.waiting.get(key)
-        if waiting is not None and waiting.queue == UNSCHEDULABLE:
-            self._move(waiting, now_us, why)
-
     def on_cluster_event(
         self, kind: str, action: Action, old: Any, new: Any, now_us: int, label: str
     ) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from app.consensus.broken.unconfirmed_reads import unconfirmed_reads
 from app.consensus.multipaxos.broken import (
     across_ballots,
     any_notice,
@@ -63,7 +64,6 @@ from app.consensus.multipaxos.broken import (
     welcomes_forgotten,
 )
 from app.consensus.planted_bug import PlantedBug
-from app.consensus.unconfirmed_reads import unconfirmed_reads
 
 SWITCHES: tuple[PlantedBug, ...] = (
     forgets_promise.SWITCH,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from app.consensus.broken.unconfirmed_reads import unconfirmed_reads
 from app.consensus.planted_bug import PlantedBug
 from app.consensus.raft.broken import (
     any_log,
@@ -20,7 +21,6 @@ from app.consensus.raft.broken import (
     two_votes,
     vote_before_disk,
 )
-from app.consensus.unconfirmed_reads import unconfirmed_reads
 
 SWITCHES: tuple[PlantedBug, ...] = (
     older_terms.SWITCH,

@@ -1,0 +1,1 @@
+"""The planted bugs that Raft and Multi-Paxos share."""
