@@ -106,6 +106,7 @@ class Classes:
 
     def __init__(self, database: Database) -> None:
         self._database = database
+        self.snapshot = database.snapshot
 
     def get(self, number: int | None = None) -> StoredClass | None:
         """Return a class, by default the current one, or None."""

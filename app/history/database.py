@@ -7,7 +7,7 @@ import os
 import shutil
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from contextvars import ContextVar
 from functools import wraps
 from pathlib import Path
@@ -90,6 +90,7 @@ class Database:
 
     def __init__(self, url: str) -> None:
         self.url = url
+        self._snapshot: ContextVar[Connection | None] = ContextVar("snapshot", default=None)
         self.durable = _engine(url, durable=True)
         self.relaxed = _engine(url, durable=False)
         event.listen(self.durable, "begin", lambda _connection: self.check_ownership())
@@ -150,8 +151,25 @@ class Database:
     @contextmanager
     def reading(self) -> Iterator[Connection]:
         """Open a connection for short queries, safe to use in the run loop. Raises DatabaseUnavailableError."""
-        with query_timeout(), self.relaxed.connect() as connection:
+        shared = self._snapshot.get()
+        with query_timeout(), nullcontext(shared) if shared else self.relaxed.connect() as connection:
             yield connection
+
+    @contextmanager
+    def snapshot(self) -> Iterator[None]:
+        """Let every `reading` in the block see the same committed state. Writers are not held up."""
+        with self.reading() as connection:
+            if self._snapshot.get() is None:
+                # SQLite's driver begins no transaction for a query, and PostgreSQL's default takes a snapshot for each.
+                is_sqlite = connection.dialect.name == "sqlite"
+                connection.exec_driver_sql(
+                    "BEGIN" if is_sqlite else "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ"
+                )
+            token = self._snapshot.set(connection)
+            try:
+                yield
+            finally:
+                self._snapshot.reset(token)
 
     @contextmanager
     def writing(self) -> Iterator[Connection]:

@@ -71,7 +71,7 @@ class Searches:
     """The tables `search` and `finding`. Only the newest `SEARCHES_KEPT` searches are kept."""
 
     def __init__(self, database: Database) -> None:
-        self._engine = database.relaxed
+        self._engine, self._reading, self.snapshot = database.relaxed, database.reading, database.snapshot
 
     @with_retry(REQUEST_RETRY_S)
     def create(self, **columns: Any) -> StoredSearch:
@@ -93,7 +93,7 @@ class Searches:
     def newest(self, limit: int = 50) -> list[StoredSearch]:
         """Return recent searches, newest first."""
         query = select(*COLUMNS).order_by(Search.created_at.desc()).limit(limit)
-        with self._engine.connect() as connection:
+        with self._reading() as connection:
             return [StoredSearch(*row) for row in connection.execute(query)]
 
     def unfinished(self, scenario_text: str, switch: str, core_version: str) -> StoredSearch | None:
@@ -118,7 +118,7 @@ class Searches:
         return self._first(query)
 
     def _first(self, query: Any) -> StoredSearch | None:
-        with self._engine.connect() as connection:
+        with self._reading() as connection:
             row = connection.execute(query).one_or_none()
         return None if row is None else StoredSearch(*row)
 
@@ -158,13 +158,13 @@ class Searches:
     def findings(self, search: str, limit: int = 100) -> list[StoredFinding]:
         """Return a search's findings in seed order."""
         query = select(*FINDING_COLUMNS).where(Finding.search == search).order_by(Finding.seed).limit(limit)
-        with self._engine.connect() as connection:
+        with self._reading() as connection:
             return [_finding(row) for row in connection.execute(query)]
 
     def finding(self, finding: str) -> StoredFinding | None:
         """Return a finding, or None."""
         query = select(*FINDING_COLUMNS).where(Finding.finding == finding)
-        with self._engine.connect() as connection:
+        with self._reading() as connection:
             row = connection.execute(query).one_or_none()
         return None if row is None else _finding(row)
 

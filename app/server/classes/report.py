@@ -77,22 +77,20 @@ def question_results(
 
 def class_results(store: Classes, classroom: int) -> tuple[list[StudentResults], list[StoredQuestion]]:
     """Return the results of every student, in the order of joining, and the questions that they answered."""
-    # A question is saved with its first answers. Reading it first leaves out all of a poll that is saved meanwhile.
-    questions = store.questions(classroom)
-    known = {question.question for question in questions}
     lessons: dict[str, dict[str, StoredProgress]] = defaultdict(dict)
-    for progress in store.progress(classroom):
-        lessons[progress.student][progress.lesson] = progress
     attempts: dict[str, dict[str, list[StoredAttempt]]] = defaultdict(lambda: defaultdict(list))
-    for attempt in store.attempts(classroom):
-        attempts[attempt.student][attempt.challenge].append(attempt)
     answers: dict[str, dict[str, int]] = defaultdict(dict)
-    for answer in store.answers(classroom):
-        if answer.question in known:
-            answers[answer.student][answer.question] = answer.choice
     exercises: dict[str, dict[str, bool]] = defaultdict(dict)
-    for exercise in store.exercises(classroom):
-        exercises[exercise.student][f"{exercise.lesson}:{exercise.step}"] = exercise.solved
+    with store.snapshot():
+        members, questions = store.students(classroom), store.questions(classroom)
+        for progress in store.progress(classroom):
+            lessons[progress.student][progress.lesson] = progress
+        for attempt in store.attempts(classroom):
+            attempts[attempt.student][attempt.challenge].append(attempt)
+        for answer in store.answers(classroom):
+            answers[answer.student][answer.question] = answer.choice
+        for exercise in store.exercises(classroom):
+            exercises[exercise.student][f"{exercise.lesson}:{exercise.step}"] = exercise.solved
     students = [
         StudentResults(
             student.student,
@@ -104,7 +102,7 @@ def class_results(store: Classes, classroom: int) -> tuple[list[StudentResults],
             answers[student.student],
             exercises[student.student],
         )
-        for student in store.students(classroom)
+        for student in members
     ]
     return students, questions
 

@@ -134,13 +134,14 @@ def finding_details(stored: StoredFinding) -> Plain:
 
 def report(searches: Searches, search: str) -> Plain:
     """Format a search and its findings for the command line and the REST API. Raises KeyError."""
-    stored = searches.get(search)
+    with searches.snapshot():
+        stored, found = searches.get(search), searches.findings(search, FINDINGS_MAX)
     if stored is None:
         raise KeyError(search)
     rate = stored.seeds_done / (stored.wall_ms / 1_000) if stored.wall_ms else 0.0
     remaining = stored.first_seed + stored.seeds - stored.next_seed
     running = stored.state == "running"
-    findings = [finding_summary(finding) for finding in searches.findings(search, FINDINGS_MAX)]
+    findings = [finding_summary(finding) for finding in found]
     return {
         "search": stored.search,
         "state": stored.state,
