@@ -1,35 +1,9 @@
 """Following starts from snapshots, works in slices and continues earlier work, without changing its results."""
 
-from collections import Counter
-
 import pytest
 
 from app.experiments.follow import jobs, reading, recording, story
-from app.world.replay import Checkpoints, Replay, ReplayCache
-from tests.support.followed_run import SECOND, FollowedRun, codes, find, partition, write
-
-
-@pytest.fixture
-def restart_worker(monkeypatch):
-    """Return a function that empties the caches, and returns a count of the entries that are executed from then on."""
-    executed, step = Counter(), Replay.step
-
-    def counted_step(*arguments):
-        entries = step(*arguments)
-        executed["entries"] += len(entries)
-        return entries
-
-    def restart():
-        monkeypatch.setattr(recording, "_checkpoints", Checkpoints())
-        monkeypatch.setattr(reading, "_readings", ReplayCache(8))
-        monkeypatch.setattr("app.experiments.follow.subjects._starts", {})
-        executed.clear()
-        return executed
-
-    monkeypatch.setattr(Replay, "step", counted_step)
-    monkeypatch.setattr(reading, "AHEAD_US", 5 * SECOND)
-    monkeypatch.setattr(recording, "CHECKPOINT_ENTRIES", 1_500)
-    return restart
+from tests.support.followed_run import FollowedRun, codes, find, partition, write
 
 
 def age(run, periods, seconds):
