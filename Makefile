@@ -26,7 +26,7 @@ run: .venv/.installed  ## Start the server and print its URL (OPEN=1 opens a bro
 
 .PHONY: site
 site: .venv/.installed static/dist/manifest.json manual  ## Write the simulator as a static website into .build/site
-	@$(PY) -m synod site .build/site
+	@$(PY) -m synod site .build/site $(SITE_OPTIONS)
 
 .PHONY: test
 test:  ## Run the static checks and the quick tests of every feature (STAGES="mypy pytest" selects stages)

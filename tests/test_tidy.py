@@ -111,8 +111,6 @@ FORBIDDEN_TEXT = {
     "a download address in a lock file": re.compile('"resolved"' + r': "http'),
     "an index in a lock file": re.compile(r"^--(?:extra-)?" + r"index-url|^--find" + "-links", re.MULTILINE),
 }
-PUBLIC_DEFAULTS = ("the host of a package registry", "app/site/registries.py")
-"""`synod site` downloads from the public registries unless the user has configured others."""
 
 
 @pytest.mark.parametrize("what", FORBIDDEN_TEXT)
@@ -120,8 +118,6 @@ def test_tracked_files_have_no_machine_specific_text(what: str) -> None:
     pattern = FORBIDDEN_TEXT[what]
     found = []
     for path in tracked_files():
-        if (what, relative(path)) == PUBLIC_DEFAULTS:
-            continue
         try:
             text = path.read_text()
         except UnicodeDecodeError:

@@ -21,12 +21,9 @@ jobs:
         with:
           persist-credentials: false
       - name: Build the site
-        run: make site
+        run: make site SITE_OPTIONS=--require-simulator
         env:
           SYNOD_LESSONS: ${{ vars.SYNOD_LESSONS }}
-      - name: Keep the published site if the simulator could not be included
-        run: |
-          if grep --quiet '"engine": null' .build/site/index.html; then exit 1; fi
       - uses: actions/upload-pages-artifact@v4
         with:
           path: .build/site

@@ -24,12 +24,15 @@ if TYPE_CHECKING:
 @click.argument("directory", metavar="DIR", type=click.Path(file_okay=False, path_type=Path))
 @click.option("--lessons", metavar="DIR")
 @click.option("--recordings-only", is_flag=True)
-def site(directory: Path, lessons: str | None, recordings_only: bool) -> None:
+@click.option("--require-simulator", is_flag=True)
+def site(directory: Path, lessons: str | None, recordings_only: bool, require_simulator: bool) -> None:
     """Write Synod as a static website."""
     from app.site.files import SiteError
     from app.teaching.lessons import known_lessons
     from app.teaching.script.errors import ScriptError
 
+    if recordings_only and require_simulator:
+        raise click.UsageError(translate("cli-site-conflict"))
     if lessons and not Path(lessons).is_dir():
         raise CliError(translate("cli-site-no-lessons", directory=lessons))
     settings = load_settings()
@@ -37,7 +40,7 @@ def site(directory: Path, lessons: str | None, recordings_only: bool) -> None:
     if errors:
         raise CliError("\n".join(errors))
     try:
-        _write(directory, list(files.values()), settings, recordings_only)
+        _write(directory, list(files.values()), settings, recordings_only, require_simulator)
     except (SiteError, ScriptError) as error:
         raise CliError(error.sentence) from None
     except OSError as error:
@@ -46,7 +49,13 @@ def site(directory: Path, lessons: str | None, recordings_only: bool) -> None:
     click.echo(f"  python3 -m http.server --bind 127.0.0.1 --directory {shlex.quote(str(directory))}")
 
 
-def _write(directory: Path, lessons: list[LessonFile], settings: Settings, recordings_only: bool) -> None:
+def _write(
+    directory: Path,
+    lessons: list[LessonFile],
+    settings: Settings,
+    recordings_only: bool,
+    require_simulator: bool,
+) -> None:
     from app.site.build import FirstRun, check_front_end, write_site
     from app.site.cache import Cache
     from app.site.files import SiteFiles
@@ -56,7 +65,7 @@ def _write(directory: Path, lessons: list[LessonFile], settings: Settings, recor
     check_front_end()
     SiteFiles(directory)
     cache, first_run = Cache(), FirstRun(settings.scenario, settings.seed)
-    engine = None if recordings_only else _engine(settings, cache)
+    engine = None if recordings_only else _engine(settings, cache, require_simulator)
     demos, label = list(known_demos().values()), translate("cli-site-recording")
     with click.progressbar(length=len(lessons) + len(demos), label=label, file=sys.stderr) as bar:
         size = write_site(
@@ -72,10 +81,10 @@ def _write(directory: Path, lessons: list[LessonFile], settings: Settings, recor
     click.echo(translate(message, directory=str(directory), **counts))
 
 
-def _engine(settings: Settings, cache: Cache) -> Engine | None:
+def _engine(settings: Settings, cache: Cache, required: bool) -> Engine | None:
     """Build the engine, or say why the site will have only recordings."""
     from app.scenarios import ScenarioError, load_scenario
-    from app.site.downloads import EngineError
+    from app.site.clients import EngineError
     from app.site.engine import build_engine
 
     try:
@@ -90,6 +99,8 @@ def _engine(settings: Settings, cache: Cache) -> Engine | None:
     except ScenarioError as error:
         raise CliError(f"SYNOD_SCENARIO: {error}") from None
     except EngineError as error:
+        if required:
+            raise
         _note(translate("cli-site-no-engine", reason=error.sentence))
         return None
 

@@ -122,7 +122,10 @@ def test_without_a_registry_the_site_has_only_recordings(
     recordings, result = contents(), write(live=True)
     assert (result.exit_code, contents()) == (0, recordings)
     assert "will only play recordings" in result.output
-    assert f"from http://{closed_address}/npm/: Connection refused." in result.output
+    assert "pip could not download" in result.output
+    required = CliRunner().invoke(root(), ["site", "other", "--require-simulator"])
+    assert (required.exit_code, Path("other/index.html").exists()) == (2, False)
+    assert "pip could not download" in required.output
     assert b'"engine": null' in recordings[Path("out/index.html")]
 
 

@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 import hashlib
+import io
+import json
 import os
+import tarfile
 import threading
+import zipfile
 from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -24,6 +28,8 @@ def forget_registries(monkeypatch: pytest.MonkeyPatch, home: Path) -> None:
     monkeypatch.setenv("HOME", str(home))
     monkeypatch.setenv("XDG_CONFIG_HOME", str(home / ".config"))
     monkeypatch.setenv("PIP_CONFIG_FILE", os.devnull)
+    monkeypatch.setenv("PIP_RETRIES", "0")
+    monkeypatch.setenv("npm_config_fetch_retries", "0")
 
 
 def use_registry(url: str, monkeypatch: pytest.MonkeyPatch, home: Path) -> None:
@@ -34,51 +40,49 @@ def use_registry(url: str, monkeypatch: pytest.MonkeyPatch, home: Path) -> None:
 
 
 class MockRegistry(ThreadingHTTPServer):
-    """Serves `files` by path.
-
-    faults: what goes wrong with the next requests for archives: "cut", "corrupt" or an HTTP status.
-    requests: the path and the Authorization header of each request.
-    """
+    """Serves `files` by path."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"http://127.0.0.1:{self.server_port}/"
         self.files: dict[str, bytes] = {}
-        self.redirects: dict[str, str] = {}
-        self.faults: list[str | int] = []
-        self.requests: list[tuple[str, str | None]] = []
 
-    def publish(self, file: str, data: bytes) -> Pin:
-        """Add a wheel or an npm tarball."""
-        name = file.partition("-")[0]
+    def publish(self, file: str, contents: dict[str, str] | None = None) -> Pin:
+        """Add version 1.0.0 of an npm tarball, or of a wheel with these contents."""
+        name, archive = file.partition("-")[0], io.BytesIO()
         if file.endswith(".whl"):
-            links = (f"{name}-0.1.tar.gz", f"old{file}", file)
-            page = "".join(f'<a href="../../files/{link}#sha256=0">{link}</a>' for link in links)
-            self.files |= {f"/simple/{name}/": page.encode(), f"/files/{file}": data}
+            with zipfile.ZipFile(archive, "w") as wheel:
+                wheel.writestr(
+                    f"{name}-1.0.0.dist-info/METADATA", f"Metadata-Version: 2.1\nName: {name}\nVersion: 1.0.0"
+                )
+                wheel.writestr(f"{name}-1.0.0.dist-info/WHEEL", f"Wheel-Version: 1.0\nGenerator: {file}")
+                for path, text in (contents or {}).items():
+                    wheel.writestr(path, text)
+            page = f"/simple/{name}/"
+            self.files[page] = self.files.get(page, b"") + f'<a href="/files/{file}">{file}</a>'.encode()
         else:
-            self.files[f"/npm/{name}/-/{file}"] = data
-        return Pin(name, "1", file, f"sha256:{hashlib.sha256(data).hexdigest()}")
+            with tarfile.open(fileobj=archive, mode="w:gz") as tar:
+                tar.addfile(tarfile.TarInfo("package/index.js"))
+            release = {"name": name, "version": "1.0.0", "dist": {"tarball": f"{self.url}files/{file}"}}
+            self.files[f"/npm/{name}"] = json.dumps({"name": name, "versions": {"1.0.0": release}}).encode()
+        data = self.files[f"/files/{file}"] = archive.getvalue()
+        return Pin(name, "1.0.0", file, f"sha256:{hashlib.sha256(data).hexdigest()}")
 
 
 class _Handler(BaseHTTPRequestHandler):
     server: MockRegistry
 
     def do_GET(self) -> None:
-        registry = self.server
-        registry.requests.append((self.path, self.headers["Authorization"]))
-        data = registry.files.get(self.path)
-        fault = registry.faults.pop(0) if registry.faults and not self.path.endswith("/") else None
-        if self.path in registry.redirects:
-            self.send_response(302)
-            self.send_header("Location", registry.redirects[self.path])
-            self.end_headers()
-        elif data is None or isinstance(fault, int):
-            self.send_error(fault if isinstance(fault, int) else 404)
-        else:
-            self.send_response(200)
-            self.send_header("Content-Length", str(len(data)))
-            self.end_headers()
-            self.wfile.write({"cut": data[:-1], "corrupt": data[::-1], None: data}[fault])
+        if (data := self.server.files.get(self.path)) is None:
+            self.send_error(404)
+            return
+        self.send_response(200)
+        self.send_header(
+            "Content-Type", "text/html" if self.path.endswith("/") else "application/octet-stream"
+        )
+        self.send_header("Content-Length", str(len(data)))
+        self.end_headers()
+        self.wfile.write(data)
 
     def log_message(self, format: str, *args: object) -> None:
         pass

@@ -334,6 +334,7 @@ cli-site-written = Wrote { $lessons } lessons and { $demos } demos to { $directo
 cli-site-written-live = Wrote the simulator, with { $lessons } lessons and { $demos } demos, to { $directory } ({ $megabytes } MB). Upload the directory to any static host, or preview it:
 cli-site-downloading = Downloading packages for the browser: { $count }
 cli-site-compiling = Compiling modules for the browser: { $count }
+cli-site-conflict = --recordings-only and --require-simulator cannot be used together.
 cli-site-no-engine = The site will only play recordings, because the simulator cannot be included. { $reason }
 cli-site-no-plugins = SYNOD_PLUGINS are not included in the site, so runs that need them cannot be changed there.
 cli-site-uncached = Cannot write the cache { $directory }: { $reason }. The next run will repeat this work.

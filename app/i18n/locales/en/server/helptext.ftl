@@ -332,6 +332,7 @@ helptext-conformance = Each case has input objects and the result that Kubernete
 helptext-conformance--paths = JSON file of cases, or a directory of such files.
 helptext-site = The site runs the simulator in the visitor's browser, with every lesson and demo in both languages, and works on any static host. The first run downloads Pyodide and its libraries. Running the command again updates it, and keeps other files in DIR. Exits with status 2, leaving the site as it was, if a lesson is invalid.
 helptext-site--directory = The output directory. It is created if necessary.
+helptext-site--require-simulator = Fail, and write nothing, if the simulator cannot be included.
 helptext-site--recordings-only = Write only the recorded lessons and demos, without the simulator. Nothing is downloaded.
 helptext-site--lessons = A directory with your own lessons. Defaults to SYNOD_LESSONS.
 helptext-lesson = Exits with status 1 if a claim in a lesson is false, and 2 if a lesson cannot be read.

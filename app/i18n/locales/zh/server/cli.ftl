@@ -293,6 +293,7 @@ cli-site-written = 已将 { $lessons } 节课和 { $demos } 个演示写入 { $d
 cli-site-written-live = 已将模拟器连同 { $lessons } 节课和 { $demos } 个演示写入 { $directory }（{ $megabytes } MB）。可将该目录上传到任何静态托管服务，或在本机预览：
 cli-site-downloading = 正在下载浏览器所需的软件包：{ $count } 个
 cli-site-compiling = 正在为浏览器编译模块：{ $count } 个
+cli-site-conflict = --recordings-only 和 --require-simulator 不能同时使用。
 cli-site-no-engine = 无法加入模拟器，网站将只能播放录制内容。{ $reason }
 cli-site-no-plugins = 网站不包含 SYNOD_PLUGINS 中的插件，因此无法在网站上修改依赖这些插件的运行。
 cli-site-uncached = 无法写入缓存 { $directory }：{ $reason }。下次运行将重复这些工作。

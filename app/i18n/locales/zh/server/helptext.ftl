@@ -332,6 +332,7 @@ helptext-conformance = 每个用例包含输入对象和 Kubernetes 给出的结
 helptext-conformance--paths = 用例的 JSON 文件，或包含此类文件的目录。
 helptext-site = 模拟器在访客的浏览器中运行，首次执行此命令时会下载 Pyodide 及其依赖库。网站包含全部课程和演示的中英文版本，可部署到任何静态托管服务。再次运行会更新网站，并保留 DIR 中的其他文件。若有课程无效，则以状态 2 退出，网站保持不变。
 helptext-site--directory = 输出目录，不存在时自动创建。
+helptext-site--require-simulator = 如果无法加入模拟器，则报错退出，不写入任何内容。
 helptext-site--recordings-only = 只写入录制好的课程和演示，不包含模拟器，也不下载任何内容。
 helptext-site--lessons = 自编课程所在的目录。默认为 SYNOD_LESSONS。
 helptext-lesson = 若课程中的某项陈述不成立，则以状态 1 退出；课程无法读取时为 2。
