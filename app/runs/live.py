@@ -174,6 +174,11 @@ class LiveRun:
         """The run's checker, in its current state."""
         return self._monitor.checker
 
+    @property
+    def recent_snapshots(self) -> dict[int, bytes]:
+        """See `Snapshots.recent`. It is replaced as a whole, so it can be read outside the loop."""
+        return self._snapshots.recent
+
     def meta(self) -> dict[str, Any]:
         """Return the run's metadata for the API. During a rebuild, only `rebuilding` shows the progress."""
         position = {
@@ -247,6 +252,7 @@ class LiveRun:
             return self._responses.get(id) or Refused("run-failed", {"run": self.run})
 
     def _submit_now(self, id: str, command: Command, check_target: bool) -> CommandAccepted | Refused:
+        self._snapshots.keep_recent()
         safe, sealed = self.secrets.seal_command(command, literal=True)
         entries = safe if isinstance(safe, Refused) else self.run_state.world.take(safe, check_target)
         if isinstance(entries, Refused):

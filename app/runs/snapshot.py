@@ -17,16 +17,22 @@ COST_PER_MACHINE_S = 0.0004
 MIN_SAVED_S = 0.5
 """A closing run takes a snapshot only if that saves at least this much CPU time."""
 SLOW_S = 0.1
+RECENT_COST_MAX_S = 0.04
+"""A command does not wait for a copy of a run whose snapshots take longer."""
+RECENT_ENTRIES_PER_S = 200_000
+"""Copies are at least this many entries apart for each second that a snapshot takes."""
 
 
 class Snapshots:
     """Takes and restores the snapshots of one run. Call its methods only between simulation steps.
 
     is_slow: a snapshot is expected to take too long for the loop.
+    recent: the latest copy from `keep_recent`, by the entry after which it was made.
     """
 
     def __init__(self, run_state: RunState, monitor: InvariantMonitor) -> None:
         self._run_state, self._monitor = run_state, monitor
+        self.recent: dict[int, bytes] = {}
         self._update_interval(COST_PER_MACHINE_S * run_state.machines)
 
     def due(self, closing: bool = False) -> bool:
@@ -48,7 +54,19 @@ class Snapshots:
         self._update_interval(lane.cpu_s() - started_s)
         return data
 
+    def keep_recent(self) -> None:
+        """Copy the simulation before a command, so that following the command has little to re-execute.
+
+        The copy stays in memory. It has the layout of a snapshot, without the other parts.
+        """
+        run_state, cost_s = self._run_state, self._cost_s
+        seq = run_state.tail.head_seq
+        if cost_s <= RECENT_COST_MAX_S and seq - max(self.recent, default=0) > cost_s * RECENT_ENTRIES_PER_S:
+            state = [run_state.snapshot_state()[:1]]
+            self.recent = {seq: run_state.lane.compute(lambda: pickles.dumps(state))}
+
     def _update_interval(self, cost_s: float) -> None:
+        self._cost_s = cost_s
         self.is_slow = cost_s > SLOW_S
         self._interval_s = max(INTERVAL_S, MIN_COST_RATIO * cost_s)
 

@@ -71,14 +71,14 @@ def measure(folder: Path, old: str) -> list[Row]:
 
 
 def follow_ms(host: ServerClient, name: str) -> float:
-    """Write a key, and return the CPU time that the server and its workers need for the steps."""
+    """Write a key, and return the CPU time that the server and its workers need for it and its steps."""
     assert host.server.process is not None
     process = psutil.Process(host.server.process.pid)
 
     def cpu_s() -> float:
         return float(sum(sum(one.cpu_times()[:2]) for one in (process, *process.children())))
 
-    seq = host.command(name, type="put-key", client="w1", key="x", value="7")["seq"]
     before_s = cpu_s()
+    seq = host.command(name, type="put-key", client="w1", key="x", value="7")["seq"]
     assert followed(host, name, f"command={seq}")["state"] == "finished"
     return 1_000 * (cpu_s() - before_s)

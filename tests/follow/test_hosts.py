@@ -57,6 +57,19 @@ def test_branches_files_and_restarted_runs_are_followed_from_snapshots(
     assert [results(name) for name in (run, branch, reopened)] == [expected] * 3
 
 
+def test_a_new_write_is_followed_from_just_before_it(host, restart_worker, monkeypatch):
+    monkeypatch.setattr(Snapshots, "due", lambda self, closing=False: False)
+    run = host.paused_run("explore", 40)
+    seq = host.command(run, type="put-key", client="w1", key="x", value="1")["seq"]
+    executed = restart_worker()
+    found = followed(host, run, f"command={seq}")
+    assert executed.total() < seq / 4
+    restart_worker()
+    host.engine.synod.runs.registry.live[run].recent_snapshots.clear()
+    assert followed(host, run, f"command={seq}") == found
+    assert executed.total() > seq
+
+
 def test_request_of_a_client_that_has_left_does_not_run(host, monkeypatch):
     synod, run, queued = host.engine.synod, host.paused_run("explore", 1), Future()
     client, connection = socket.socketpair()

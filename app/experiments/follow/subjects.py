@@ -132,7 +132,7 @@ def _last_slot(world: World) -> int:
     state = world.view()
     stored = [vote["slot"] for vote in state.get("vote", {}).values()]
     applied = [memory.get("applied", 0) for memory in state.get("memory", {}).values()]
-    return max(getattr(host_of(world).observer, "applied", 0), 0, *stored, *applied)
+    return int(max([getattr(host_of(world).observer, "applied", 0), *stored, *applied]))
 
 
 class _Cuts(Replay):

@@ -54,7 +54,7 @@ def _recorded(runs: RunControl, run: str) -> RecordedRun:
     if stored.core_version != runs.engine.core_version:
         raise RefusedError("run-other-code", 409, run=run)
     # The commands are read last, so that they include all that the log and the snapshots have taken.
-    snapshots = runs.archive.snapshot_seqs(run)
+    snapshots = sorted({*runs.archive.snapshot_seqs(run), *_in_memory(runs, run)})
     commands = runs.archive.commands(run)
     plain = [{"at_us": item.at_us, "seq": item.seq, "command": item.command} for item in commands]
     logged_us = max(stored.head_us, commands[-1].at_us if commands else 0)
@@ -62,9 +62,14 @@ def _recorded(runs: RunControl, run: str) -> RecordedRun:
     return RecordedRun(run, stored.scenario_text, stored.seed, plain, logged_us, head_us, snapshots)
 
 
+def _in_memory(runs: RunControl, run: str) -> dict[int, bytes]:
+    live = runs.registry.live.get(run)
+    return {} if live is None else live.recent_snapshots
+
+
 def _supply(runs: RunControl, run: str, kind: str, which: Any) -> object:
     if kind == "snapshot":
-        return runs.archive.snapshot(run, which)
+        return _in_memory(runs, run).get(which) or runs.archive.snapshot(run, which)
     reader = runs.reader
     events, _ = reader.landmarks(run, node=which, limit=sys.maxsize, budget=reader.throttle.begin(math.inf))
     stored = runs.stored(run)
