@@ -11,6 +11,7 @@ MAKEFLAGS += --no-print-directory
 unexport PYTHONPATH PYTHONHOME VIRTUAL_ENV PYTHONDONTWRITEBYTECODE
 
 PY := .venv/bin/python
+RUN_STAGES = since=$$(date +%s); $(MAKE) --jobs=2 .venv/.installed-dev manual; exec $(PY) .ci/stages.py --since $$since
 FRONT_END := $(shell find static/src -type f 2>/dev/null) $(wildcard app/i18n/locales/*/*.ftl static/*.ts static/svelte.config.js static/tsconfig.json)
 SERVER := $(shell find app -name '*.py' -o -name '*.yaml' -o -name '*.json*' -o -name '*.ftl' -o -name '*.txt' 2>/dev/null)
 MANUAL := $(shell find docs manual static/pictures -type f 2>/dev/null; find app tests -name '*.md' 2>/dev/null) $(wildcard *.md)
@@ -29,16 +30,23 @@ site: .venv/.installed static/dist/manifest.json manual  ## Write the simulator 
 	@$(PY) -m synod site .build/site $(SITE_OPTIONS)
 
 .PHONY: test
-test:  ## Run the static checks and the quick tests of every feature (STAGES="mypy pytest" selects stages)
-	@since=$$(date +%s); $(MAKE) .venv/.installed-dev manual; exec $(PY) .ci/stages.py --since $$since $(STAGES)
+test: stages  ## Run the static checks and the quick tests of every feature (STAGES="mypy pytest" selects stages)
 
 .PHONY: test-slow
-test-slow:  ## Run the other tests: more seeds, real servers, installation, most browser tests and type checks for other platforms
-	@since=$$(date +%s); $(MAKE) .venv/.installed-dev manual; exec $(PY) .ci/stages.py --since $$since go etcd actionlint "mypy win32" "mypy darwin" "slow pytest" "slow browser"
+test-slow: stages  ## Run the other tests: more seeds, real servers, installation, most browser tests and type checks for other platforms
+
+# `make test test-slow` runs both as one queue.
+.PHONY: stages
+stages:
+	@$(RUN_STAGES) $(addprefix --target=,$(filter test test-slow,$(MAKECMDGOALS))) $(STAGES)
+
+.PHONY: test-seeds
+test-seeds:  ## Run the wide seed ranges that CI leaves out, after a change to the simulation core
+	@$(RUN_STAGES) seeds
 
 .PHONY: check
 check:  ## Run the Python linters, the type checker and the quick Python tests
-	@since=$$(date +%s); $(MAKE) .venv/.installed-dev manual; exec $(PY) .ci/stages.py --since $$since ruff format imports mypy pytest
+	@$(RUN_STAGES) ruff format imports mypy pytest
 
 .PHONY: soak
 soak: .venv/.installed-dev static/dist/manifest.json  ## Inject server and database failures for an hour; check durability and linearizability
@@ -110,16 +118,20 @@ clean:  ## Remove dependencies, build output and caches; keep recorded runs
 .build/:
 	@mkdir -p .build
 
-.venv/.installed: requirements.txt | .build/
+# A target of its own, so that parallel jobs do not each create it.
+.build/uv/bin/uv: | .build/
+	@./.ci/uv.sh --version >/dev/null
+
+.venv/.installed: requirements.txt | .build/uv/bin/uv
 	@./.ci/python.sh requirements.txt
 	@touch $@
 
 # The development lock file includes the server's dependencies, at the same versions.
-.venv/.installed-dev: requirements-dev.txt requirements.txt | .build/
+.venv/.installed-dev: requirements-dev.txt requirements.txt | .build/uv/bin/uv
 	@./.ci/python.sh requirements-dev.txt
 	@touch $@ .venv/.installed
 
-.build/node-path: .ci/requirements-node.txt static/package-lock.json | .build/
+.build/node-path: .ci/requirements-node.txt static/package-lock.json | .build/uv/bin/uv
 	@./.ci/node.sh
 
 static/node_modules/.installed: static/package-lock.json static/.npmrc | .build/node-path
@@ -133,7 +145,7 @@ static/dist/manifest.json: static/node_modules/.installed $(FRONT_END)
 	@touch $@
 
 # The generator has an environment of its own, because the server does not need it.
-.build/manual/.installed: .ci/requirements-manual.txt | .build/
+.build/manual/.installed: .ci/requirements-manual.txt | .build/uv/bin/uv
 	@./.ci/uv.sh venv --quiet --clear --python .build/uv/bin/python .build/manual
 	@./.ci/install.sh .build/manual .ci/requirements-manual.txt
 	@touch $@

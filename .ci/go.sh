@@ -23,7 +23,7 @@ fi
 if conda=$(command -v micromamba || command -v mamba || command -v conda); then
     for _ in 1 2 3; do
         rm -rf .build/go
-        "$conda" create --yes --quiet --prefix "$PWD/.build/go" --override-channels --channel conda-forge 'go-nocgo>=1.21' || continue
+        "$conda" create --yes --quiet --prefix "$PWD/.build/go" --override-channels --channel conda-forge go-nocgo=1.26.3 || continue
         use_if_supported "$PWD/.build/go/bin/go"
     done
 fi

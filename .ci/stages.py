@@ -1,4 +1,4 @@
-"""Run the stages of `make test`, `make test-slow` and `make check` on two cores, and print their times.
+"""Run the stages of `make test`, `make test-slow` and `make check` in parallel, and print their times.
 
 A failed stage does not stop the others. Its output is printed; the output of every stage is in `.build/stages/`.
 The processes that a stage starts are terminated when it ends, or when this program is interrupted.
@@ -10,6 +10,7 @@ from __future__ import annotations
 import argparse
 import os
 import re
+import runpy
 import signal
 import subprocess
 import sys
@@ -19,12 +20,16 @@ import uuid
 from dataclasses import dataclass, field
 from pathlib import Path
 
-CORES = 2
+CPUS = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+WORKERS = min(CPUS + 1, 8)
+"""One more than the CPUs, because many tests wait for a server. The limit bounds memory: each has its own browser."""
 LOGS = Path(".build/stages")
+DURATIONS = "durations.jsonl"
 BIN = ".venv/bin/"
 MARK = "STAGE_MARK"
 """Environment variable that identifies a stage's processes, even those that have moved to another session."""
 GRACE_S = 10
+QUICK, SLOW = "test", "test-slow"
 SEED = 1
 """Fixes the order of the tests and of their sets, so that a failure can be repeated. Plain `pytest` draws new seeds."""
 
@@ -33,18 +38,18 @@ SEED = 1
 class Stage:
     """A named command.
 
-    cores:   the number of `CORES` that it occupies.
-    after:   stages that must pass first; otherwise this one is not run.
-    quiet_s: the stage is stopped and fails after this many seconds without output.
-    default: whether it runs when no stage is named, as in `make test`.
+    after:     stages that must pass first; otherwise this one is not run.
+    waits_for: stages that must end first if they are selected, with any outcome.
+    quiet_s:   the stage is stopped and fails after this many seconds without output.
+    targets:   the make targets that run it when no stage is named.
     """
 
     name: str
     command: list[str]
-    cores: int = 1
     after: tuple[str, ...] = ()
-    quiet_s: float = 1_500
-    default: bool = True
+    waits_for: tuple[str, ...] = ()
+    quiet_s: float = 1_000
+    targets: tuple[str, ...] = (QUICK,)
     outcome: str = "waiting"
     seconds: float = 0.0
     output: str = ""
@@ -52,53 +57,50 @@ class Stage:
     tests: dict[str, int] = field(default_factory=dict)
 
 
-def pytest(*arguments: str) -> list[str]:
-    return [f"{BIN}python", "-m", "pytest", "-q", "--durations=5", f"--randomly-seed={SEED}", *arguments]
+def pytest(markers: str, *arguments: str) -> list[str]:
+    """Return the command that runs tests from one queue of modules, in the order that tests/conftest.py gives."""
+    return [
+        *(f"{BIN}python", "-m", "pytest", "-q", f"--randomly-seed={SEED}", "--maxfail=5", "-m", markers),
+        *("-n", str(WORKERS), "--dist", "loadfile", "--no-loadscope-reorder"),
+        *("-p", "tests.durations", f"--record-durations={LOGS / DURATIONS}", *arguments),
+    ]
 
 
-def python_tests(name: str, markers: str, default: bool = True) -> Stage:
-    # Three workers, because many tests wait for a server or a subprocess. With worksteal, each worker starts with
-    # consecutive tests, which share their module's fixtures. Taking both cores, this starts after `system` has installed
-    # PostgreSQL and `go` and `etcd` their tools, but it also runs if that failed.
-    command = pytest("-n", "3", "--dist", "worksteal", "-m", markers, "--ignore", "tests/browser")
-    return Stage(name, command, cores=2, after=("front end", "collect"), default=default)
-
-
-def browser_tests(name: str, markers: str, default: bool = True) -> Stage:
-    command = pytest("-n", "2", "--dist", "worksteal", "-m", markers, "tests/browser")
-    return Stage(name, command, cores=2, after=("system", "front end"), default=default)
-
-
-# The longer one-core stages come first, so that both cores finish them at about the same time.
-STAGES = [
-    Stage("ruff", [f"{BIN}ruff", "check", "."]),
-    Stage("format", [f"{BIN}ruff", "format", "--check", "."]),
-    Stage("system", [".ci/system.sh"]),
-    Stage("go", [".ci/go.sh"], default=False),
-    Stage("etcd", [".ci/etcd_raft.sh", "--only-in-ci"], default=False),
-    Stage("actionlint", [".ci/actionlint.sh"], default=False),
-    Stage("front end", ["make", "static/dist/manifest.json"]),
-    # Compile the tests and what they import once, instead of once in each worker.
-    Stage("collect", pytest("--collect-only", "-qq")),
-    Stage("vitest", [".ci/npm.sh", "run", "test"], after=("front end",)),
-    Stage("svelte-check", [".ci/npm.sh", "run", "check"], after=("front end",)),
-    Stage("lint", [".ci/npm.sh", "run", "lint"], after=("front end",)),
-    Stage("mypy", [f"{BIN}mypy"]),
-    *(
+def all_stages(targets: set[str]) -> list[Stage]:
+    """Return the stages in the order in which they start. The make targets decide which tests they select."""
+    markers = (
+        "not wide" + ("" if QUICK in targets else " and slow") + ("" if SLOW in targets else " and not slow")
+    )
+    built, tools = ("front end",), ("system", "go", "etcd")
+    return [
+        Stage("ruff", [f"{BIN}ruff", "check", "."]),
+        Stage("format", [f"{BIN}ruff", "format", "--check", "."]),
+        Stage("system", [".ci/system.sh"], targets=(QUICK, SLOW)),
+        Stage("front end", ["make", "static/dist/manifest.json"]),
+        Stage("go", [".ci/go.sh"], targets=(SLOW,)),
+        Stage("etcd", [".ci/etcd_raft.sh", "--only-in-ci"], targets=(SLOW,)),
+        Stage("vitest", [".ci/npm.sh", "run", "test"], after=built),
+        Stage("svelte-check", [".ci/npm.sh", "run", "check"], after=built),
+        Stage("lint", [".ci/npm.sh", "run", "lint"], after=built),
+        Stage("mypy", [f"{BIN}mypy"]),
+        *(
+            Stage(
+                f"mypy {platform}",
+                [f"{BIN}mypy", "--platform", platform, "--cache-dir", f".mypy_cache/{platform}"],
+                targets=(SLOW,),
+            )
+            for platform in ("win32", "darwin")
+        ),
+        Stage("actionlint", [".ci/actionlint.sh"], waits_for=("go",), targets=(SLOW,)),
+        Stage("imports", [f"{BIN}lint-imports", "--no-logo"]),
+        Stage("deptry", [f"{BIN}deptry", "."]),
+        Stage("tests", pytest(markers), after=built, waits_for=tools, targets=(QUICK, SLOW)),
         Stage(
-            f"mypy {platform}",
-            [f"{BIN}mypy", "--platform", platform, "--cache-dir", f".mypy_cache/{platform}"],
-            default=False,
-        )
-        for platform in ("win32", "darwin")
-    ),
-    Stage("imports", [f"{BIN}lint-imports", "--no-logo"]),
-    Stage("deptry", [f"{BIN}deptry", "."]),
-    python_tests("pytest", "not slow"),
-    browser_tests("browser", "not slow"),
-    python_tests("slow pytest", "slow", default=False),
-    browser_tests("slow browser", "slow", default=False),
-]
+            "pytest", pytest(markers, "--ignore", "tests/browser"), after=built, waits_for=tools, targets=()
+        ),
+        Stage("browser", pytest(markers, "tests/browser"), after=("system", *built), targets=()),
+        Stage("seeds", pytest("wide", "--ignore", "tests/browser"), targets=()),
+    ]
 
 
 def main() -> int:
@@ -106,40 +108,45 @@ def main() -> int:
     parser.add_argument(
         "--since", type=float, default=time.time(), help="start of the set-up, as a Unix time"
     )
-    parser.add_argument("names", nargs="*", metavar="STAGE", help=", ".join(stage.name for stage in STAGES))
+    parser.add_argument("--target", action="append", choices=(QUICK, SLOW), help=f"default: {QUICK}")
+    parser.add_argument("names", nargs="*", metavar="STAGE")
     arguments = parser.parse_args()
     setup = Stage("set-up", [], outcome="passed", seconds=time.time() - arguments.since)
-    stages = select_stages(arguments.names, parser)
+    stages = select_stages(arguments.names, set(arguments.target or [QUICK]), parser)
     LOGS.mkdir(parents=True, exist_ok=True)
+    (LOGS / DURATIONS).unlink(missing_ok=True)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     signal.signal(signal.SIGHUP, signal.default_int_handler)
     try:
         Runner(stages).run()
     except KeyboardInterrupt:
         return 130
+    if (LOGS / DURATIONS).exists():
+        runpy.run_path("tests/durations.py")["print_totals"](LOGS / DURATIONS)
     report([setup, *stages], time.time() - arguments.since)
     return int(any(stage.outcome != "passed" for stage in stages))
 
 
-def select_stages(names: list[str], parser: argparse.ArgumentParser) -> list[Stage]:
-    by_name = {stage.name: stage for stage in STAGES}
+def select_stages(names: list[str], targets: set[str], parser: argparse.ArgumentParser) -> list[Stage]:
+    stages = all_stages(targets)
+    by_name = {stage.name: stage for stage in stages}
     for name in names:
         if name not in by_name:
             parser.error(f"unknown stage {name!r}; available: {', '.join(by_name)}")
-    selected = set(names or [stage.name for stage in STAGES if stage.default])
-    for stage in reversed(STAGES):
+    selected = set(names or [stage.name for stage in stages if targets & set(stage.targets)])
+    for stage in reversed(stages):
         if stage.name in selected:
             selected.update(stage.after)
-    return [stage for stage in STAGES if stage.name in selected]
+    return [stage for stage in stages if stage.name in selected]
 
 
 class Runner:
-    """Starts stages in order, as soon as enough cores are free and their prerequisites have passed."""
+    """Starts stages in order, as soon as a CPU is free and their prerequisites have passed."""
 
     def __init__(self, stages: list[Stage]) -> None:
         self.stages = stages
         self.change = threading.Condition()
-        self.free = CORES
+        self.free = CPUS
         self.interrupted = False
 
     def run(self) -> None:
@@ -158,10 +165,11 @@ class Runner:
             while any(stage.outcome == "waiting" for stage in self.stages):
                 stage = self.next_ready()
                 if stage is None:
-                    self.change.wait()
+                    if self.free < CPUS:  # Otherwise the remaining stages have just become "not run".
+                        self.change.wait()
                     continue
                 stage.outcome = "running"
-                self.free -= stage.cores
+                self.free -= 1
                 threads.append(threading.Thread(target=self.perform, args=(stage,), daemon=True))
                 threads[-1].start()
         for thread in threads:
@@ -175,7 +183,7 @@ class Runner:
             needs = [outcomes[name] for name in stage.after]
             if any(outcome in {"FAILED", "not run"} for outcome in needs):
                 stage.outcome = outcomes[stage.name] = "not run"
-            elif all(outcome == "passed" for outcome in needs) and stage.cores <= self.free:
+            elif self.free and not {"waiting", "running"} & {*needs, *map(outcomes.get, stage.waits_for)}:
                 return stage
         return None
 
@@ -188,7 +196,7 @@ class Runner:
         stage.tests = counts(stage.output)
         with self.change:
             stage.outcome = "passed" if passed else "FAILED"
-            self.free += stage.cores
+            self.free += 1
             print(
                 f"{stage.outcome}  {stage.name:<13} {stage.seconds:6.1f} s  {summary_line(stage.output)}",
                 flush=True,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import gc
+import json
 import os
 import socket
 from collections.abc import Iterator
@@ -20,10 +21,12 @@ from app.orchestration.scheduler.plugins import PLUGINS
 from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
 from app.world.plugin_protocols import unregister_all
 from tests.api_schema import VIOLATION, ResponseChecker
+from tests.durations import SAVED, module_of
 
 pytest.register_assert_rewrite("tests.support")
 
 from tests.postgres.rig import postgres_server, postgres_url  # noqa: E402
+from tests.support.required import missing  # noqa: E402
 
 __all__ = ["postgres_server", "postgres_url"]
 
@@ -61,9 +64,16 @@ def pytest_itemcollected(item: pytest.Item) -> None:
         sweeps.add(function)
 
 
+@pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Start the longest tests first. At the end, one of them would leave the other workers idle."""
-    items.sort(key=lambda item: item.get_closest_marker("early") is None)
+    """Start the longest modules first. At the end, one of them would leave the other workers idle.
+
+    Browser tests come after all others, because Playwright's event loop occupies its thread until the session ends.
+    """
+    seconds = json.loads(SAVED.read_text("utf-8"))
+    items.sort(
+        key=lambda item: (item.nodeid.startswith("tests/browser/"), -seconds.get(module_of(item.nodeid), 0))
+    )
 
 
 def pytest_collection_finish() -> None:
@@ -161,8 +171,5 @@ def shared_dir() -> Path:
     """
     folder = ROOT.parent / "shared"
     if not folder.is_dir():
-        message = "needs the folder `shared` next to the checkout"
-        if os.environ.get("TEST_REQUIRE_ALL"):
-            pytest.fail(message)
-        pytest.skip(message)
+        missing("needs the folder `shared` next to the checkout")
     return folder

@@ -1,46 +1,102 @@
-"""A pytest plugin that records each test's wall and CPU time: `pytest --record-durations FILE`.
+"""A pytest plugin that records each test's wall and CPU time: `pytest -p tests.durations --record-durations FILE`.
 
 The CPU time includes the servers, workers and browsers that the test process started.
+`python -m tests.durations FILE` saves the times of the longest modules, by which later runs are ordered.
 """
 
 import json
+import sys
 import time
+from collections import Counter
+from collections.abc import Callable, Generator
 from contextlib import suppress
+from pathlib import Path
+from typing import NamedTuple
 
 import psutil
 import pytest
 
+SAVED = Path(__file__).with_suffix(".json")
+SAVED_MIN_S = 10
+SCAN_MIN_S = 0.05
+"""Listing processes costs more than most tests do, so it is skipped after shorter tests."""
+DESCENDANTS_CPU_S = pytest.StashKey[float]()
 
-def pytest_addoption(parser):
-    parser.addoption("--record-durations", metavar="FILE", help="append each test's times as a line of JSON")
+
+class Duration(NamedTuple):
+    """The cost of one test, including the fixtures that it set up."""
+
+    test: str
+    slow: bool
+    wall_s: float
+    cpu_s: float
 
 
-def tree_cpu_s():
-    """Return the CPU time of this process and of its descendants, running or finished."""
-    root, total = psutil.Process(), 0.0
-    for process in [root, *root.children(recursive=True)]:
+def module_of(test: str) -> str:
+    return test.partition("::")[0]
+
+
+def folder_of(test: str) -> str:
+    return "/".join(module_of(test).split("/")[:-1][:2])
+
+
+def totals(path: Path, group: Callable[[str], str], field: str) -> Counter[str]:
+    """Sum a field of the recorded durations by group."""
+    sums: Counter[str] = Counter()
+    for record in map(json.loads, path.read_text("utf-8").splitlines()):
+        sums[group(record["test"])] += record[field]
+    return sums
+
+
+def descendants_cpu_s() -> float:
+    """Return the CPU time of this process's descendants, running or finished."""
+    root = psutil.Process()
+    total = sum(root.cpu_times()[2:4])
+    for process in root.children(recursive=True):
         with suppress(psutil.Error):
             total += sum(process.cpu_times()[:4])
     return total
 
 
-CPU_S = pytest.StashKey[float]()
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption(
+        "--record-durations", metavar="FILE", type=Path, help="append each test's times as a line of JSON"
+    )
 
 
 @pytest.hookimpl(wrapper=True)
-def pytest_runtest_protocol(item):
+def pytest_runtest_protocol(item: pytest.Item) -> Generator[None, object, object]:
     path, stash = item.config.getoption("record_durations"), item.config.stash
     if path is None:
         return (yield)
-    started, cpu_before = time.monotonic(), stash.get(CPU_S, None) or tree_cpu_s()
+    started_s, cpu_before_s = time.monotonic(), time.process_time()
     result = yield
-    stash[CPU_S] = tree_cpu_s()
-    record = {
-        "test": item.nodeid,
-        "slow": item.get_closest_marker("slow") is not None,
-        "wall_s": round(time.monotonic() - started, 3),
-        "cpu_s": round(max(0, stash[CPU_S] - cpu_before), 3),
-    }
-    with open(path, "a", encoding="utf-8") as file:
-        file.write(json.dumps(record) + "\n")
+    wall_s, cpu_s = time.monotonic() - started_s, time.process_time() - cpu_before_s
+    if wall_s >= SCAN_MIN_S:
+        before_s, stash[DESCENDANTS_CPU_S] = stash.get(DESCENDANTS_CPU_S, 0), descendants_cpu_s()
+        cpu_s += max(0, stash[DESCENDANTS_CPU_S] - before_s)
+    slow = item.get_closest_marker("slow") is not None
+    record = Duration(item.nodeid, slow, round(wall_s, 3), round(cpu_s, 3))
+    with path.open("a", encoding="utf-8") as file:
+        file.write(json.dumps(record._asdict()) + "\n")
     return result
+
+
+def print_totals(path: Path) -> None:
+    """Print the times of every folder and of the ten most expensive modules."""
+    for title, group, count in (("folder", folder_of, None), ("module", module_of, 10)):
+        cpu_s, wall_s = totals(path, group, "cpu_s"), totals(path, group, "wall_s")
+        print(f"\n{title:<52}{'CPU s':>8}{'wall s':>8}")
+        for name, seconds in cpu_s.most_common(count):
+            print(f"{name:<52}{seconds:8.0f}{wall_s[name]:8.0f}")
+    print(f"{'all tests':<52}{cpu_s.total():8.0f}{wall_s.total():8.0f}")
+
+
+def save(path: Path) -> None:
+    modules = totals(path, module_of, "wall_s").most_common()
+    longest = {name: round(seconds) for name, seconds in modules if seconds >= SAVED_MIN_S}
+    SAVED.write_text(json.dumps(longest, indent=2) + "\n", "utf-8")
+
+
+if __name__ == "__main__":
+    save(Path(sys.argv[1]))

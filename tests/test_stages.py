@@ -55,6 +55,14 @@ def test_silent_stage_is_killed_with_its_children(stages):
     assert stage.output.endswith("stopped: it had printed nothing for 5 s\n")
 
 
+def test_failure_stops_only_the_stages_that_need_it(stages):
+    failing = stages.Stage("tool", ["false"])
+    tolerant = stages.Stage("tolerant", ["false"], waits_for=("tool", "not selected"))
+    dependent = stages.Stage("dependent", ["true"], after=("tolerant",))
+    stages.Runner([failing, tolerant, dependent]).run()
+    assert [stage.outcome for stage in (failing, tolerant, dependent)] == ["FAILED", "FAILED", "not run"]
+
+
 def test_report_ends_with_failed_test_names(stages, capsys):
     """The names must be visible even if only the end of a long output is kept."""
     lines = [
@@ -84,7 +92,7 @@ signal.signal(signal.SIGINT, signal.default_int_handler)
 sys.path.insert(0, {str(STAGES.parent)!r})
 import stages
 stages.LOGS = pathlib.Path({str(tmp_path)!r})
-stages.STAGES = [{stage}]
+stages.all_stages = lambda targets: [{stage}]
 sys.argv = ["stages.py"]
 sys.exit(stages.main())
 """

@@ -1,8 +1,7 @@
-import os
-
 import pytest
 
 from tests.nodes.rig import install, path_with_go
+from tests.support.required import missing
 
 
 @pytest.fixture
@@ -15,7 +14,7 @@ def folder(tmp_path):
 def go(tmp_path_factory, monkeypatch):
     """Put Go into PATH, and keep compiled modules out of the user's cache."""
     if (path := path_with_go()) is None:
-        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs Go 1.21 or newer")
+        missing("needs Go 1.21 or newer")
     monkeypatch.setenv("PATH", path)
     monkeypatch.setattr(
         "platformdirs.user_cache_path", lambda *_, **__: tmp_path_factory.getbasetemp() / "cache"

@@ -3,13 +3,12 @@
 `tests/bench/etcd_raft.py` tries more seeds.
 """
 
-import os
-
 import pytest
 
 from app.nodes.harness.local import LocalRun
 from app.nodes.harness.report import report
 from tests.nodes.etcd import MISSING, build_etcd, etcd_options, verdict_code
+from tests.support.required import missing
 
 SEEDS_MAX = 60
 """Far more than are needed, because another version of Go gives other runs."""
@@ -20,7 +19,7 @@ def test_the_library_passes_and_an_unsaved_vote_and_a_missing_fsync_are_found(tm
     """One test, so that only one worker compiles the module."""
     monkeypatch.setattr("platformdirs.user_cache_path", lambda *_, **__: tmp_path / "cache")
     if (module := build_etcd(tmp_path)) is None:
-        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)(MISSING)
+        missing(MISSING)
 
     options = etcd_options(module, "correct")
     for seed in range(1, SEEDS_MAX):

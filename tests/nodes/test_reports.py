@@ -1,7 +1,6 @@
 """State reports: their way from stderr to the cluster state, their limits, and the libraries' helpers."""
 
 import json
-import os
 import random
 import subprocess
 
@@ -16,6 +15,7 @@ from app.vocabulary.commands import KillNode, RestartNode
 from tests.nodes.rig import command, path_with_go
 from tests.nodes.scripted import Cluster
 from tests.patience import PATIENCE_S
+from tests.support.required import missing
 
 WRITE = {"type": "write", "key": 1, "value": 2}
 
@@ -206,7 +206,7 @@ def test_helpers_print_only_what_changed(folder, name, monkeypatch):
     program = command(folder, name)
     if name.endswith(".go"):
         if (path := path_with_go()) is None:
-            (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs Go 1.21 or newer")
+            missing("needs Go 1.21 or newer")
         monkeypatch.setenv("PATH", path)
         program = ["go", "run", name, "synod_node.go"]
     a, b, c = ([1, {"key": value}] for value in "abc")

@@ -20,6 +20,7 @@ from app.nodes.harness.wasm.go import build
 from app.vocabulary.ids import MS, SECOND
 from tests.nodes.rig import path_with_go, synod_test
 from tests.nodes.scripted import synod
+from tests.support.required import missing
 
 BROADCAST = "-w broadcast --node-count 3 --time-limit 3 --nemesis"
 IDS = "-w unique-ids --node-count 3 --time-limit 2"
@@ -43,7 +44,7 @@ def in_empty_folder(tmp_path, tmp_path_factory, monkeypatch):
 @pytest.fixture
 def go(monkeypatch):
     if (path := path_with_go()) is None:
-        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs Go 1.21 or newer")
+        missing("needs Go 1.21 or newer")
     monkeypatch.setenv("PATH", path)
 
 

@@ -18,6 +18,7 @@ import psycopg
 import pytest
 
 from tests.support.ports import reserve_port
+from tests.support.required import missing
 
 INSTALL_HINT = (
     "PostgreSQL is not installed: apt install postgresql (make test installs it if it has permission)"
@@ -95,9 +96,7 @@ def postgres_server() -> Iterator[Server]:
     """Start a server for this worker alone, because some tests crash it."""
     bin_dir = binaries()
     if bin_dir is None:
-        if os.environ.get("TEST_REQUIRE_ALL"):
-            pytest.fail(INSTALL_HINT)
-        pytest.skip(INSTALL_HINT)
+        missing(INSTALL_HINT)
     server = start(bin_dir)
     yield server
     stop(bin_dir, server)

@@ -18,6 +18,7 @@ from app.runs.engine import core_version
 from tests.nodes.rig import path_with_go
 from tests.patience import PATIENCE_S, eventually
 from tests.support.protocol_tutorial import write_tutorial_files
+from tests.support.required import missing
 
 ROOT = Path(__file__).parents[2]
 UV = ROOT / ".ci" / "uv.sh"
@@ -137,10 +138,9 @@ def test_installed_server_runs_a_job(installed, home):
     assert list(home.rglob("synod.sqlite"))
 
 
-@pytest.mark.early
 def test_readme_command_installs_with_the_latest_pipx_and_its_advice_leads_to_a_go_program(tmp_path, home):
     if (path := path_with_go()) is None:
-        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs Go 1.21 or newer")
+        missing("needs Go 1.21 or newer")
     (command,) = re.findall(r"^pipx install .*", (ROOT / "README.md").read_text("utf-8"), re.M)
     assert command in (ROOT / "README.zh.md").read_text("utf-8")
     install_with_uv(tmp_path / "pipx", "pipx")

@@ -142,7 +142,6 @@ def server(tmp_path: Path) -> Iterator[ServerProcess]:
 
 
 @pytest.mark.slow
-@pytest.mark.early
 @pytest.mark.parametrize("seed", SEEDS, ids="seed={}".format)
 @pytest.mark.parametrize("scenario", ["classroom", "raft"], ids=["multipaxos", "raft"])
 def test_clients_see_a_linearizable_history(server: ServerProcess, scenario: str, seed: int) -> None:

@@ -1,16 +1,16 @@
 """The fixture `built_manual`. Import it into a test module to use it."""
 
-import os
 from pathlib import Path
 
 import pytest
 
 from app.environment import manual
+from tests.support.required import missing
 
 
 @pytest.fixture(scope="session")
 def built_manual() -> Path:
     """Return the manual's folder, which `make test` builds first."""
     if not manual.is_built():
-        (pytest.fail if os.environ.get("TEST_REQUIRE_ALL") else pytest.skip)("needs `make manual`")
+        missing("needs `make manual`")
     return manual.BUILT

@@ -35,7 +35,6 @@ CHECKS: list[Any] = [
 
 
 @pytest.mark.slow
-@pytest.mark.early
 def test_every_operation_conforms_to_the_schema(app: Flask, client: FlaskClient) -> None:
     schema = schemathesis.openapi.from_wsgi("/api/docs/openapi.json", app)
     operations = [result.ok() for result in schema.get_all_operations() if not isinstance(result, Err)]

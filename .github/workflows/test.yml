@@ -1,0 +1,38 @@
+# Runs the static checks and the quick tests. Those that need ../shared are skipped.
+name: Test
+
+on:
+  push:
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: test-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    # `make test` installs Debian's Chromium and PostgreSQL. Ubuntu packages Chromium only as a snap.
+    container:
+      image: python:3.11-bookworm
+      options: --init --shm-size=1g
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Let the tests run git in a checkout that another user owns
+        run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
+      - run: make test
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs
+          include-hidden-files: true
+          path: |
+            .build/stages
+            tests/browser/artefacts

@@ -1,0 +1,13 @@
+"""Split a range of seeds between CI and `make test-seeds`."""
+
+from collections.abc import Iterable
+
+import pytest
+
+
+def wide(seeds: Iterable[int], in_ci: int) -> list[object]:
+    """Return seeds as parameters, of which CI runs the first `in_ci`. List a seed that has found a bug separately."""
+    return [
+        pytest.param(seed, marks=() if index < in_ci else pytest.mark.wide)
+        for index, seed in enumerate(seeds)
+    ]
