@@ -1,6 +1,7 @@
 """Backward compatibility, checked with the databases, API surfaces and scripts in `shared/compat`."""
 
 import gzip
+import json
 import os
 import subprocess
 import sys
@@ -15,7 +16,7 @@ from tests.support.server import ROOT, ServerProcess
 
 
 def run_check(folder: Path, *command):
-    """Run a check script and return its exit status and output. The last line counts what is missing.
+    """Run a check script and fail with its output if something is missing.
 
     `folder` holds the database if the script starts its own server.
     """
@@ -24,7 +25,7 @@ def run_check(folder: Path, *command):
     done = subprocess.run(
         [sys.executable, *map(str, command)], cwd=ROOT, env=environment, capture_output=True, text=True
     )
-    return done.returncode, done.stdout + done.stderr
+    assert done.returncode == 0, done.stdout + done.stderr
 
 
 def releases(shared_dir: Path):
@@ -40,9 +41,13 @@ def all_rebuilt(server):
 
 @pytest.mark.slow
 def test_released_interfaces_still_exist(shared_dir, tmp_path):
-    for release in releases(shared_dir):
-        status, output = run_check(tmp_path, shared_dir / "compat/surface.py", release / "surface.json")
-        assert status == 0, output
+    names = {
+        name
+        for release in releases(shared_dir)
+        for name in json.loads((release / "surface.json").read_bytes())
+    }
+    (tmp_path / "surface.json").write_text(json.dumps(sorted(names)))
+    run_check(tmp_path, shared_dir / "compat/surface.py", tmp_path / "surface.json")
 
 
 @contextmanager
@@ -62,26 +67,16 @@ def serving(release: Path, folder: Path, class_mode: bool = False):
 
 
 @pytest.mark.slow
-def test_released_databases_still_open(shared_dir, tmp_path):
+def test_released_databases_and_files_still_work(shared_dir, tmp_path):
     for release in releases(shared_dir):
         with serving(release, tmp_path / release.name) as url:
-            status, output = run_check(
-                tmp_path, shared_dir / "compat/check.py", url, release / "expected.json"
-            )
-            assert status == 0, output
+            run_check(tmp_path, shared_dir / "compat/check.py", url, release / "expected.json")
             if (release / "measurements.py").exists():
-                status, output = run_check(tmp_path, release / "measurements.py", url)
-                assert status == 0, output
-
-
-@pytest.mark.slow
-def test_files_saved_by_a_release_still_work(shared_dir, tmp_path):
-    with_files = [release for release in releases(shared_dir) if (release / "files.json").exists()]
-    assert with_files
-    for release in with_files:
-        with serving(release, tmp_path / release.name) as url:
-            status, output = run_check(tmp_path, shared_dir / "compat/files.py", url, release)
-        assert status == 0, output
+                run_check(tmp_path, release / "measurements.py", url)
+            if (release / "files.json").exists():
+                run_check(tmp_path, shared_dir / "compat/files.py", url, release)
+            if (release / "hands_on.py").exists():
+                run_check(tmp_path, release / "hands_on.py", url)
 
 
 @pytest.mark.slow
@@ -90,5 +85,4 @@ def test_class_of_a_release_still_works(shared_dir, tmp_path):
     assert with_class
     for release in with_class:
         with serving(release, tmp_path / release.name, class_mode=True) as url:
-            status, output = run_check(tmp_path, shared_dir / "compat/classes.py", url, release)
-        assert status == 0, output
+            run_check(tmp_path, shared_dir / "compat/classes.py", url, release)

@@ -21,6 +21,7 @@ from app.vocabulary.ids import SECOND
 from app.world.variants import in_protocol, with_size
 from app.world.world import World
 from tests.checking.health_experiment import do
+from tests.support.seeds import wide
 
 PROTOCOLS = ["multipaxos", "raft"]
 
@@ -153,7 +154,7 @@ def test_isolation_counts_in_a_cluster_too_large_to_list_its_links():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", wide(range(6), in_ci=2))
 def test_a_correct_protocol_is_never_reported_as_stalled_whatever_the_faults(protocol, seed):
     run = ObservedRun("spares" if seed % 2 else "classroom", protocol, seed)
     nemesis = Nemesis(seed, DRAWABLE, only_inside=True)

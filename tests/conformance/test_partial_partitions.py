@@ -18,6 +18,7 @@ import pytest
 
 from app.vocabulary.ids import MS, SECOND
 from tests.conformance.lab import KvCluster
+from tests.support.seeds import wide
 
 BOUND_US = 3 * SECOND
 Directions = list[tuple[str, str]]
@@ -113,7 +114,7 @@ second, a 70 ms gap is normal.
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(4), ids=lambda seed: f"seed-{seed}")
+@pytest.mark.parametrize("seed", wide(range(4), in_ci=1), ids=lambda seed: f"seed-{seed}")
 @pytest.mark.parametrize(
     ("topology", "changes", "observed_us"), OBSERVED, ids=[row[0].__name__ for row in OBSERVED]
 )

@@ -11,11 +11,9 @@ def folder(tmp_path):
 
 
 @pytest.fixture
-def go(tmp_path_factory, monkeypatch):
-    """Put Go into PATH, and keep compiled modules out of the user's cache."""
+def go(common_directory, monkeypatch):
+    """Put Go into PATH, and share compiled modules between workers, outside the user's cache."""
     if (path := path_with_go()) is None:
         missing("needs Go 1.21 or newer")
     monkeypatch.setenv("PATH", path)
-    monkeypatch.setattr(
-        "platformdirs.user_cache_path", lambda *_, **__: tmp_path_factory.getbasetemp() / "cache"
-    )
+    monkeypatch.setattr("platformdirs.user_cache_path", lambda *_, **__: common_directory / "go-modules")

@@ -18,9 +18,8 @@ from app.nodes.harness.wasm import fork_server
 from app.nodes.harness.wasm.build import prepare
 from app.nodes.harness.wasm.go import build
 from app.vocabulary.ids import MS, SECOND
-from tests.nodes.rig import path_with_go, synod_test
+from tests.nodes.rig import synod_test
 from tests.nodes.scripted import synod
-from tests.support.required import missing
 
 BROADCAST = "-w broadcast --node-count 3 --time-limit 3 --nemesis"
 IDS = "-w unique-ids --node-count 3 --time-limit 2"
@@ -39,13 +38,6 @@ def in_empty_folder(tmp_path, tmp_path_factory, monkeypatch):
     monkeypatch.setattr(
         "platformdirs.user_cache_path", lambda *_, **__: tmp_path_factory.getbasetemp() / "cache"
     )
-
-
-@pytest.fixture
-def go(monkeypatch):
-    if (path := path_with_go()) is None:
-        missing("needs Go 1.21 or newer")
-    monkeypatch.setenv("PATH", path)
 
 
 @pytest.mark.slow
@@ -129,9 +121,8 @@ def test_go_exit_is_explained(go, folder, variant, words):
 
 
 @pytest.mark.slow
-def test_go_starter_passes_and_a_compile_error_is_shown(go):
+def test_go_compile_error_is_shown(go):
     _, *words = shlex.split(synod("init", "--language", "go").stdout.splitlines()[-1])
-    assert synod(*words, "--program-timeout", "300").exit_code == 0
     Path("node.go").write_text("package main\nfunc main() { missing() }\n")
     result = synod(*words)
     assert result.exit_code == 2

@@ -6,21 +6,15 @@ import pytest
 
 from app.consensus.events import BallotPromised
 from app.world.wire import tag_of
+from tests.support.seeds import wide
 from tests.world.runs import Follower, difference, plain, run_with_faults
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("seed", "steps", "every"),
-    [
-        *(pytest.param(seed, 7, 1, id=f"seed {seed}, every instant") for seed in range(8, 16)),
-        *(
-            pytest.param(seed, 14, 20, id=f"seed {seed}, longer, busy and every 20th instant")
-            for seed in range(8)
-        ),
-    ],
-)
-def test_fold_equals_view_at_the_end_of_every_instant(seed, steps, every):
+@pytest.mark.parametrize("number", wide(range(8), in_ci=2))
+@pytest.mark.parametrize(("first_seed", "steps", "every"), [(8, 7, 1), (0, 14, 20)], ids=["short", "long"])
+def test_fold_equals_view_at_the_end_of_every_instant(first_seed, steps, every, number):
+    seed = first_seed + number
     follower = Follower()
     for count, (world, entries) in enumerate(run_with_faults(seed, steps)):
         assert world.failure is None, world.failure

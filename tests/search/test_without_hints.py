@@ -53,8 +53,9 @@ def test_planted_bug_is_found_within_500_seeds(bug):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("control", CONTROLS, ids=lambda control: control.id)
-def test_harmless_variant_is_not_reported(control):
-    assert first_violation(control.id, 40) is None
+@pytest.mark.parametrize("seeds", [8, pytest.param(40, marks=pytest.mark.wide)])
+def test_harmless_variant_is_not_reported(control, seeds):
+    assert first_violation(control.id, seeds) is None
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""Synod works without a checkout when installed from a wheel built from the sdist, or with the README's command."""
+"""Synod works without a checkout when installed with the README's command. That installs the last commit."""
 
 import json
 import os
@@ -6,12 +6,12 @@ import re
 import shlex
 import signal
 import subprocess
+import tarfile
 import threading
 import urllib.request
 from pathlib import Path
 
 import pytest
-from filelock import FileLock
 
 from app.environment.release import release
 from app.runs.engine import core_version
@@ -23,7 +23,9 @@ from tests.support.required import missing
 ROOT = Path(__file__).parents[2]
 UV = ROOT / ".ci" / "uv.sh"
 
-pytestmark = pytest.mark.slow
+PIPX = "pipx==1.21.8"
+
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(3 * PATIENCE_S)]
 
 
 def run(*command, **options):
@@ -31,7 +33,7 @@ def run(*command, **options):
         list(map(str, command)),
         capture_output=True,
         text=True,
-        **{"cwd": ROOT, "timeout": PATIENCE_S, **options},
+        **{"cwd": ROOT, **options},
     )
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
@@ -44,22 +46,36 @@ def write_pins(folder):
     return pins
 
 
-def install_with_uv(environment, *arguments):
-    run(UV, "venv", "--quiet", environment)
-    run(UV, "pip", "install", "--quiet", "--python", environment / "bin/python", *arguments)
+@pytest.fixture(scope="module")
+def pipx_environment(tmp_path_factory):
+    """Install Synod with pipx, and return the environment variables of its user."""
+    folder = tmp_path_factory.mktemp("installed")
+    (command,) = re.findall(r"^pipx install .*", (ROOT / "README.md").read_text("utf-8"), re.M)
+    assert command in (ROOT / "README.zh.md").read_text("utf-8")
+    run(UV, "venv", "--quiet", folder / "pipx")
+    run(UV, "pip", "install", "--quiet", "--python", folder / "pipx/bin/python", PIPX)
+    path = path_with_go() or os.environ["PATH"]
+    # HOME stays, for the user's package index and caches.
+    settings = {
+        **environment(Path.home()),
+        "PATH": os.pathsep.join([str(folder / "pipx/bin"), str(folder / "bin"), path]),
+        "PIPX_HOME": str(folder / "apps"),
+        "PIPX_BIN_DIR": str(folder / "bin"),
+        "PIPX_MAN_DIR": str(folder / "man"),
+        "PIPX_DEFAULT_BACKEND": "pip",
+        "PIP_CACHE_DIR": str(folder / "cache"),
+        "PIP_CONSTRAINT": str(write_pins(folder)),
+    }
+    # pipx installs twice, first to learn the name. Given a commit, pip reuses the wheel instead of building it again.
+    clone = f"{ROOT}@{run('git', 'rev-parse', 'HEAD').strip()}"
+    run(*shlex.split(command.replace("/PATH/TO/CLONE", clone)), cwd=folder, env=settings)
+    return settings
 
 
 @pytest.fixture
-def installed(common_directory):
-    """Install the wheel into an empty virtual environment, once for all workers, and return its `bin` directory."""
-    folder = common_directory / "installed"
-    with FileLock(folder.with_suffix(".lock")):
-        if not folder.exists():
-            folder.mkdir()
-            # This builds the sdist, and the wheel from the sdist, as installing the sdist would.
-            run(UV, "build", "--quiet", "--out-dir", folder)
-            install_with_uv(folder / "venv", "--constraints", write_pins(folder), *folder.glob("*.whl"))
-    return folder / "venv/bin"
+def installed(pipx_environment):
+    """Return the `bin` directory of the installation."""
+    return Path(pipx_environment["PIPX_HOME"], "venvs/synod/bin")
 
 
 @pytest.fixture
@@ -138,33 +154,19 @@ def test_installed_server_runs_a_job(installed, home):
     assert list(home.rglob("synod.sqlite"))
 
 
-def test_readme_command_installs_with_the_latest_pipx_and_its_advice_leads_to_a_go_program(tmp_path, home):
-    if (path := path_with_go()) is None:
+def test_sdist_contains_what_only_a_checkout_can_build(tmp_path):
+    run(UV, "build", "--quiet", "--sdist", "--out-dir", tmp_path)
+    with tarfile.open(next(tmp_path.glob("*.tar.gz"))) as archive:
+        names = {name.partition("/")[2] for name in archive.getnames()}
+    assert {"build.json", "static/dist/manifest.json", "static/manual/index.html"} <= names
+    sources = run("git", "ls-files", "app", "migrations", "templates", ":(glob)*.py").splitlines()
+    assert set(sources) - names == set()
+
+
+def test_advice_leads_to_a_passing_go_starter(pipx_environment, home):
+    if path_with_go() is None:
         missing("needs Go 1.21 or newer")
-    (command,) = re.findall(r"^pipx install .*", (ROOT / "README.md").read_text("utf-8"), re.M)
-    assert command in (ROOT / "README.zh.md").read_text("utf-8")
-    install_with_uv(tmp_path / "pipx", "pipx")
-    # HOME stays, for the user's package index and caches.
-    settings = {
-        **environment(Path.home()),
-        "PATH": os.pathsep.join([str(tmp_path / "pipx/bin"), str(tmp_path / "bin"), path]),
-        "PIPX_HOME": str(tmp_path / "apps"),
-        "PIPX_BIN_DIR": str(tmp_path / "bin"),
-        "PIPX_MAN_DIR": str(tmp_path / "man"),
-        "PIPX_DEFAULT_BACKEND": "pip",
-        "PIP_CACHE_DIR": str(tmp_path / "cache"),
-        "PIP_CONSTRAINT": str(write_pins(tmp_path)),
-    }
-    options = {"cwd": home, "env": settings}
-    # pipx installs twice, first to learn the name. Given a commit, pip reuses the wheel instead of building it again.
-    clone = f"{ROOT}@{run('git', 'rev-parse', 'HEAD').strip()}"
-    run(*shlex.split(command.replace("/PATH/TO/CLONE", clone)), **options, timeout=3 * PATIENCE_S)
-    server = Server(tmp_path / "bin", home)
-    try:
-        assert "<script" in server.get("/")
-        assert "Getting started" in server.get("/manual/")
-    finally:
-        server.stop()
+    options = {"cwd": home, "env": pipx_environment}
     test = shlex.split(run("synod", "init", "--language", "go", **options).splitlines()[-1])
     advice = subprocess.run(test, capture_output=True, text=True, **options).stderr
     run(*shlex.split(advice.partition("Add it with: ")[2]), **options)

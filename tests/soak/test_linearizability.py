@@ -43,7 +43,8 @@ class Cluster:
     """
 
     def __init__(self, server: ServerProcess, scenario: str, seed: int) -> None:
-        self.server, self.random = server, Random(f"{scenario} {seed}")
+        self.server, self.name = server, f"{scenario} {seed}"
+        self.random = Random(self.name)
         self.run = server.request("POST", "/api/v1/runs", {"scenario": scenario, "seed": seed})["run"]
         self.path, self.endpoint = f"/api/v1/runs/{self.run}", Endpoint(server.url, self.run)
         self.checkpoints: list[tuple[int, dict[str, Any], Any]] = []
@@ -51,6 +52,16 @@ class Cluster:
         # The scenario's key-value clients would only make every replay longer.
         self._command({"type": "set-rate", "per_1000_s": 0})
         eventually(lambda: len(self._nodes()) == 6, "all nodes have registered")
+
+    def check_round(self, number: int, fault: Callable[[Cluster, Round], None], totals: Totals) -> None:
+        """Run clients through one fault, and check their history."""
+        print(f"round {number}: {fault.__name__}")
+        clients = Round(self.endpoint, self.name, number)
+        with clients.running():
+            clients.wait_for(self.random.randrange(50, 80))
+            fault(self, clients)
+            clients.wait_for(60)
+        clients.check(totals)
 
     def kill_leader(self, clients: Round) -> None:
         self._fault(clients, 40, {"type": "kill-node", "node": self._leader()})
@@ -143,10 +154,20 @@ def server(tmp_path: Path) -> Iterator[ServerProcess]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS, ids="seed={}".format)
-@pytest.mark.parametrize("scenario", ["classroom", "raft"], ids=["multipaxos", "raft"])
-def test_clients_see_a_linearizable_history(server: ServerProcess, scenario: str, seed: int) -> None:
+def test_history_is_linearizable_with_raft(server: ServerProcess, seed: int) -> None:
+    """Inject the faults that reach the consensus protocol. The next test has the others."""
+    cluster, totals = Cluster(server, "raft", seed), Totals()
+    for number, fault in enumerate((Cluster.kill_leader, Cluster.isolate_leader, Cluster.lose_quorum)):
+        cluster.check_round(number, fault, totals)
+    assert any(totals.succeeded.values())
+    assert any(totals.overlapped.values())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", SEEDS, ids="seed={}".format)
+def test_clients_see_a_linearizable_history(server: ServerProcess, seed: int) -> None:
     print(f"TEST_SEEDS={seed}; the server's log is {server.log}")
-    cluster, totals = Cluster(server, scenario, seed), Totals()
+    cluster, totals = Cluster(server, "classroom", seed), Totals()
     faults = cluster.random.sample(FAULTS, len(FAULTS))
     if faults[-1] is Cluster.pause:
         faults.reverse()  # Check one history before saving: older servers cannot save Secrets.
@@ -154,13 +175,7 @@ def test_clients_see_a_linearizable_history(server: ServerProcess, scenario: str
         if not faults and not missing_coverage(totals):
             break
         fault = faults.pop() if faults else Cluster.no_fault
-        print(f"round {number}: {fault.__name__}")
-        clients = Round(cluster.endpoint, f"{scenario} {seed}", number)
-        with clients.running():
-            clients.wait_for(cluster.random.randrange(50, 80))
-            fault(cluster, clients)
-            clients.wait_for(60)
-        clients.check(totals)
+        cluster.check_round(number, fault, totals)
     print(totals)
     assert not missing_coverage(totals)
     assert totals.indeterminate_writes

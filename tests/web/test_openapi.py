@@ -35,12 +35,14 @@ CHECKS: list[Any] = [
 
 
 @pytest.mark.slow
-def test_every_operation_conforms_to_the_schema(app: Flask, client: FlaskClient) -> None:
+@pytest.mark.parametrize("examples", [4, pytest.param(12, marks=pytest.mark.wide)])
+def test_every_operation_conforms_to_the_schema(app: Flask, client: FlaskClient, examples: int) -> None:
     schema = schemathesis.openapi.from_wsgi("/api/docs/openapi.json", app)
     operations = [result.ok() for result in schema.get_all_operations() if not isinstance(result, Err)]
     assert len(operations) >= 15
+    limits = settings(max_examples=examples, database=None, suppress_health_check=list(HealthCheck))
     for operation in operations:
-        given(case=operation.as_strategy())(check)()
+        limits(given(case=operation.as_strategy())(check))()
         if operation.method == "post":
             stop_background_work(client)
 
@@ -55,7 +57,6 @@ def stop_background_work(client: FlaskClient) -> None:
         client.post(f"/api/v1/runs/{run}/pace", json={"playing": False})
 
 
-@settings(max_examples=12, derandomize=True, database=None, suppress_health_check=list(HealthCheck))
 def check(case: schemathesis.Case) -> None:
     """Send and validate one generated request."""
     case.call_and_validate(checks=CHECKS, headers={"Accept-Encoding": "identity"})
