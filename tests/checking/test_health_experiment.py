@@ -24,6 +24,7 @@ from tests.checking.health_experiment import (
     health_of,
     single_decree,
 )
+from tests.support.seeds import wide
 
 protocols = pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
 
@@ -47,7 +48,7 @@ def test_each_fault_once_then_three_times_at_full_strength(fault, protocol):
 
 @pytest.mark.sweep
 @protocols
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.parametrize("seed", wide(range(60), in_ci=10))
 def test_seeded_combinations(protocol, seed):
     world, commands = combination(protocol, seed)
     assert disagreements(world) == [], commands
@@ -55,7 +56,7 @@ def test_seeded_combinations(protocol, seed):
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("quorums", [(4, 2), (2, 4)])
-@pytest.mark.parametrize("seed", [*range(10), 70])
+@pytest.mark.parametrize("seed", [*wide(range(10), in_ci=2), 70])
 def test_flexible_quorums(quorums, seed):
     world, commands = combination("multipaxos", seed, quorums=quorums)
     assert disagreements(world) == [], commands

@@ -16,6 +16,7 @@ from app.vocabulary.commands import HealNetwork, SetRate
 from app.vocabulary.ids import MS, SECOND
 from tests.conformance.lab import KvCluster
 from tests.conftest import ROOT
+from tests.support.seeds import wide
 
 LOSS_PPM = 200_000
 WAIT_US = 2 * SECOND
@@ -103,7 +104,7 @@ def test_progress(isolated: int) -> None:
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("reads", READS)
-@pytest.mark.parametrize("seed", range(4), ids=lambda seed: f"seed-{seed}")
+@pytest.mark.parametrize("seed", wide(range(4), in_ci=1), ids=lambda seed: f"seed-{seed}")
 def test_no_progress_in_a_minority(seed: int, reads: str) -> None:
     """05, 21: a client that reaches only two of five servers gets no response."""
     lab = KvCluster(5, 1, seed, reads=reads)

@@ -25,6 +25,7 @@ from app.vocabulary.base import Message, Moment
 from app.vocabulary.ids import Ballot
 from tests.consensus.cluster import QUICK, Cluster
 from tests.support.fault_trial import Trial
+from tests.support.seeds import wide
 
 
 @pytest.mark.parametrize("members", range(1, 6))
@@ -136,7 +137,7 @@ def test_flexible_quorums_commit_with_two_and_elect_with_three() -> None:
     [(4, 3, 2), (5, 4, 2), (5, 2, 4)],
     ids=["3+2 of 4", "4+2 of 5", "2+4 of 5"],
 )
-@pytest.mark.parametrize("seed", range(8), ids=lambda seed: f"seed-{seed}")
+@pytest.mark.parametrize("seed", wide(range(8), in_ci=2), ids=lambda seed: f"seed-{seed}")
 def test_flexible_quorums_are_safe_under_random_faults(
     seed: int, size: int, quorum1: int, quorum2: int
 ) -> None:

@@ -17,6 +17,7 @@ from app.consensus.session import SessionSettings
 from app.simulation.randomness import Stream, stream
 from tests.consensus.clocks import ClockedCluster
 from tests.consensus.cluster import QUICK
+from tests.support.seeds import wide
 
 DRIFT_PPM_MAX = 100_000
 """10%, large enough to expose anything that depends on the bound."""
@@ -120,7 +121,7 @@ class Trial:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("reads", ["log", "read-index", "lease"])
-@pytest.mark.parametrize("seed", range(20), ids=lambda seed: f"seed-{seed}")
+@pytest.mark.parametrize("seed", wide(range(20), in_ci=3), ids=lambda seed: f"seed-{seed}")
 def test_reads_are_linearizable_under_random_faults(seed: int, reads: str) -> None:
     trial = Trial(seed, reads)
     trial.run(faults=40)
@@ -131,7 +132,7 @@ def test_reads_are_linearizable_under_random_faults(seed: int, reads: str) -> No
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("sizes", [(2, 4), (4, 2)], ids=["q1-2-q2-4", "q1-4-q2-2"])
-@pytest.mark.parametrize("seed", range(5), ids=lambda seed: f"seed-{seed}")
+@pytest.mark.parametrize("seed", wide(range(5), in_ci=1), ids=lambda seed: f"seed-{seed}")
 @pytest.mark.parametrize("reads", ["read-index", "lease"])
 def test_reads_are_linearizable_with_flexible_quorums(reads: str, seed: int, sizes: tuple[int, int]) -> None:
     # Half of the seeds use a network so slow that messages of different campaigns overlap. Leadership is unstable

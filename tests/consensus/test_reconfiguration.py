@@ -23,6 +23,7 @@ from app.vocabulary.base import Moment
 from app.vocabulary.effects import Effect
 from tests.consensus.cluster import QUICK
 from tests.support.fault_trial import Trial
+from tests.support.seeds import wide
 
 NARROW = msgspec.structs.replace(QUICK, window=4, keep_slots=5, hold_back_slots=30)
 
@@ -131,7 +132,7 @@ class ReconfigurationTrial(Trial):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("size", "spares"), [(3, 2), (4, 2), (1, 3)], ids=["3+2", "4+2", "1+3"])
-@pytest.mark.parametrize("seed", range(20), ids=lambda seed: f"seed-{seed}")
+@pytest.mark.parametrize("seed", wide(range(20), in_ci=3), ids=lambda seed: f"seed-{seed}")
 def test_reconfiguration_is_safe_under_random_faults(seed: int, size: int, spares: int) -> None:
     trial = ReconfigurationTrial(seed, size, spares, settings=NARROW)
     trial.run(faults=60)

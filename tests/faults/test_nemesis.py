@@ -17,6 +17,7 @@ from app.faults.set_nemesis import SetNemesis
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.ids import SECOND
 from tests.faults.harness import Run, assert_healthy
+from tests.support.seeds import wide
 
 
 def run_with_nemesis(
@@ -116,7 +117,7 @@ def test_invalid_settings_are_rejected(faults, rate, message):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(10))
+@pytest.mark.parametrize("seed", wide(range(10), in_ci=3))
 def test_heal_everything_always_works(seed):
     """From any state, healing removes every fault, restarts every node and restores progress."""
     run, _ = run_with_nemesis(seed, 15 + 3 * seed)

@@ -18,6 +18,7 @@ from tests.orchestration.apply import apply, cluster_of
 from tests.orchestration.harness import Cluster
 from tests.orchestration.manifest_builders import autoscaler, make_object, pod, workload
 from tests.support.full_simulation import Run
+from tests.support.seeds import wide
 
 NAMESPACE = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
 WEB = {**workload("Deployment"), "metadata": {"name": "web", "namespace": "shop"}}
@@ -84,7 +85,7 @@ def test_kinds_without_effect_are_listed_once() -> None:
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", wide(range(5), in_ci=2))
 def test_order_is_preserved_in_a_full_simulation(seed: int) -> None:
     run = Run(seed).until(12)
     run.submit(SubmitManifest(json.dumps([NAMESPACE, WEB])))

@@ -14,6 +14,7 @@ from app.vocabulary.base import Command
 from app.vocabulary.commands import KillNode, RestartNode, SubmitManifest
 from app.vocabulary.ids import SECOND
 from tests.orchestration.manifest_builders import TEMPLATE, autoscaler, make_object, workload
+from tests.support.seeds import wide
 from tests.world.runs import Follower, difference, plain, world
 
 DEVICES = "resource.k8s.io/v1"
@@ -105,7 +106,7 @@ def random_object_command(rng: random.Random) -> Command:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", wide(range(4), in_ci=2))
 def test_fold_equals_view_under_random_commands(seed):
     rng, simulation, follower = random.Random(seed), world(seed=seed), Follower()
     follower.follow(simulation.start())

@@ -27,9 +27,10 @@ from app.vocabulary.commands import (
 from app.vocabulary.ids import SECOND
 from app.world.scenario import ScenarioError, scenario_from, to_plain
 from tests.support.checked_run import CheckedRun
+from tests.support.seeds import wide
 
 both_protocols = pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
-SEEDS = [1, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(2, 12))]
+SEEDS = wide(range(1, 12), in_ci=2)
 
 
 def settled(protocol: str, seed: int = 42, **settings: object) -> CheckedRun:
@@ -105,6 +106,7 @@ def test_a_full_session_table_still_applies_each_write_once():
     assert len(run.events(KeyWritten)) > 10
 
 
+@pytest.mark.sweep
 @both_protocols
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_failed_node_is_evicted_within_the_grace_period_and_toleration(protocol, seed):
@@ -118,6 +120,7 @@ def test_a_failed_node_is_evicted_within_the_grace_period_and_toleration(protoco
     assert seconds_until(run, NodeReachable) < 5
 
 
+@pytest.mark.sweep
 @both_protocols
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_new_leader_notices_a_node_that_failed_before_it_was_elected(protocol, seed):
@@ -132,6 +135,7 @@ def test_a_new_leader_notices_a_node_that_failed_before_it_was_elected(protocol,
     assert [event.node for event in run.events(NodeUnreachable)] == [node]
 
 
+@pytest.mark.sweep
 @both_protocols
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("fault", ["minority", "minority with a node", "no quorum", "paused leader"])
@@ -153,6 +157,7 @@ def test_a_partitioned_control_plane_evicts_nothing(protocol, seed, fault):
     assert not run.events(PodEvicted)
 
 
+@pytest.mark.sweep
 @both_protocols
 @pytest.mark.parametrize("seed", SEEDS)
 def test_a_timeout_makes_the_chosen_replica_the_leader(protocol, seed):

@@ -27,6 +27,7 @@ from app.scenarios import load_scenario
 from app.vocabulary.commands import KillNode, PauseNode, PutKey, RestartNode
 from app.world.runner import Timed
 from app.world.scenario import ScenarioError
+from tests.support.seeds import wide
 
 SCENARIO = load_scenario("search")
 QUICK = "forgets-promise-on-restart"
@@ -35,7 +36,7 @@ SURVIVED = range(150)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", SEARCHABLE_PROTOCOLS)
-@pytest.mark.parametrize("first", range(SURVIVED.start, SURVIVED.stop, 25))
+@pytest.mark.parametrize("first", wide(SURVIVED[::25], in_ci=2))
 def test_the_correct_protocol_survives(first: int, protocol: str) -> None:
     scenario = load_scenario(f"search:{protocol}")
     broken = {seed: trial(scenario, seed).violations for seed in range(first, first + 25)}

@@ -14,7 +14,9 @@ import pytest
 from app.site.downloads import read_lock
 
 ROOT = Path(__file__).parents[2]
-LOCKS = sorted(path.name for path in ROOT.glob("requirements*.txt"))
+LOCKS = sorted(
+    folder + path.name for folder in ("", ".ci/") for path in (ROOT / folder).glob("requirements*.txt")
+)
 
 
 @pytest.fixture

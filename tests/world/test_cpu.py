@@ -18,6 +18,7 @@ from app.vocabulary.ids import MS, SECOND
 from app.world import messaging
 from app.world.scenario import CpuSetting, scenario_from, to_plain
 from app.world.world import World
+from tests.support.seeds import wide
 from tests.world.runs import Follower, difference, plain, run_with_faults
 
 COST_US = 500
@@ -135,7 +136,7 @@ def test_cost_is_stored_only_when_set():
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", wide(range(6), in_ci=2))
 def test_folded_log_equals_the_state_under_random_faults(seed):
     follower = Follower()
     scenario = costly("classroom:raft" if seed % 2 else "classroom", 60 * MS)

@@ -18,6 +18,7 @@ from app.vocabulary.ids import MS, SECOND
 from app.world.runner import Runner
 from app.world.scenario import to_plain
 from app.world.world import World
+from tests.support.seeds import wide
 
 IDLE = {"compute_nodes": 0, "clients.per_1000_s": 0}
 
@@ -101,7 +102,7 @@ def test_unused_settings_are_not_stored() -> None:
 
 
 @pytest.mark.sweep
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", wide(range(12), in_ci=3))
 def test_the_settings_are_safe_and_live_under_faults(seed: int) -> None:
     settings = {f"consensus.{name}": True for name in ETCD_SETTINGS}
     assert trial(with_settings(load_scenario("search:raft"), settings), seed).violation is None

@@ -10,8 +10,6 @@ from unittest.mock import patch
 
 import numpy as np
 import pytest
-from hypothesis import given, settings
-from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from app.orchestration.objects.affinity import (
@@ -49,6 +47,7 @@ from tests.orchestration.scheduler.random_clusters import (
     some_pod,
     surroundings,
 )
+from tests.support.seeds import wide
 
 ROWS = 3
 """Clusters with more nodes than this use the vectorised path."""
@@ -182,8 +181,7 @@ class Cluster:
 @pytest.mark.parametrize("few", [0, 48], ids=["in arrays", "one by one"])
 @pytest.mark.parametrize("short", [False, True], ids=["long logs", "short logs"])
 @pytest.mark.parametrize("full", [False, True], ids=["spare capacity", "full"])
-@settings(max_examples=30, deadline=None)
-@given(seed=st.integers(0, 1 << 32))
+@pytest.mark.parametrize("seed", wide(range(30), in_ci=10))
 def test_vectorised_scheduler_matches_plain_plugins(few, short, full, seed):
     with ExitStack() as stack:
         stack.enter_context(patch.object(table, "FEW", few))
