@@ -31,9 +31,11 @@ site: .venv/.installed static/dist/manifest.json manual  ## Write the simulator 
 
 .PHONY: test
 test: stages  ## Run the static checks and the quick tests of every feature (STAGES="mypy pytest" selects stages)
+	@:
 
 .PHONY: test-slow
 test-slow: stages  ## Run the other tests: more seeds, real servers, installation, most browser tests and type checks for other platforms
+	@:
 
 # `make test test-slow` runs both as one queue.
 .PHONY: stages

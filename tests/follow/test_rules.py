@@ -154,7 +154,6 @@ def lagging_follower():
 
 
 @pytest.mark.slow
-@pytest.mark.early
 def test_every_condition_is_shown_with_each_outcome_and_agrees_with_the_log():
     stories = [
         one for name, count in SEEDS.items() for seed in range(count) for one in checked_stories(name, seed)
