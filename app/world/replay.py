@@ -65,6 +65,7 @@ class Replay:
 
     def __init__(self, inputs: Inputs, world: World, commands: int = 0, entries: int = 0) -> None:
         self.inputs, self.world, self.commands, self.entries = inputs, world, commands, entries
+        self._history = inputs.histories[commands]
         self._runner = Runner(world, self._on_entries)
         self._batch: list[Entry] = []
 
@@ -73,7 +74,7 @@ class Replay:
 
     @property
     def position(self) -> Position:
-        return Position(self.entries, self.world.now_us, self.commands, self.inputs.histories[self.commands])
+        return Position(self.entries, self.world.now_us, self.commands, self._history)
 
     def is_before(self, until_us: int) -> bool:
         """Return whether anything before this time remains to be executed."""
@@ -98,6 +99,7 @@ class Replay:
 
     def _take(self, item: TimedCommand) -> list[Entry]:
         self.commands += 1
+        self._history = self.inputs.histories[self.commands]
         try:
             command = decode_command(item["command"])
         except msgspec.ValidationError as error:
@@ -169,6 +171,8 @@ class ReplayCache(Generic[R]):
         return furthest
 
     def put(self, replay: R, subject: object = None) -> None:
+        """Keep a replay without its inputs, which can be much larger than the simulation."""
+        del replay.inputs
         self._recent.append((subject, replay))
         if len(self._recent) > self._size:
             del self._recent[0]

@@ -99,6 +99,7 @@ def _look_ahead(recording: Recording, past: Reading) -> Work[Reading]:
         ahead = past.ahead = Reading(past, past.story.copy(), dict(past.sources))
     ahead.inputs = past.inputs
     yield from _feed(recording, ahead, end_us, past.entries + AHEAD_ENTRIES, at_least_us=head_us + 1)
+    del ahead.inputs
     return ahead
 
 
