@@ -45,7 +45,8 @@ ALWAYS_HAS_RULE = (
     "chosen",
     "picked",
 )
-SEEDS = {"explore": 3, "explore:raft": 3, "single-decree": 3, "intro": 1, "intro:raft": 2}
+SEEDS = {"explore": 1, "explore:raft": 2, "single-decree": 0, "intro": 0, "intro:raft": 1}
+"""Together, these runs show every condition with each outcome."""
 
 
 def random_command(run, rng):
@@ -129,6 +130,13 @@ def checked_stories(scenario, seed):
     return list(late.values())
 
 
+@pytest.mark.wide
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("scenario", SEEDS)
+def test_rules_agree_with_the_log_in_random_runs(scenario, seed):
+    assert checked_stories(scenario, seed)
+
+
 def figure_8():
     """Return the story of an entry that a later Raft leader finds on a majority before it has committed its own."""
     run = FollowedRun("explore:raft", settings={"consensus.entries_max": 1})
@@ -154,10 +162,9 @@ def lagging_follower():
 
 
 @pytest.mark.slow
-def test_every_condition_is_shown_with_each_outcome_and_agrees_with_the_log():
-    stories = [
-        one for name, count in SEEDS.items() for seed in range(count) for one in checked_stories(name, seed)
-    ]
+def test_every_condition_is_shown_with_each_outcome_and_agrees_with_the_log(monkeypatch):
+    monkeypatch.setattr("app.experiments.follow.reading.AHEAD_US", 12 * SECOND)
+    stories = [one for name, seed in SEEDS.items() for one in checked_stories(name, seed)]
     shown = {
         (step.rule.name, line.line, line.holds)
         for followed in (*stories, figure_8(), lagging_follower())

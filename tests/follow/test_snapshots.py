@@ -12,6 +12,7 @@ def age(run, periods, seconds):
         run.snapshot()
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
 def test_results_from_snapshots_equal_those_from_the_start(scenario, restart_worker):
     run = FollowedRun(scenario)
@@ -55,6 +56,7 @@ def test_recent_subjects_execute_nothing_before_the_last_snapshots(restart_worke
         assert executed.total() < min(run.snapshots) / 2, subject
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("fault", ["kill-node", "pause-node", "partition"])
 def test_an_old_task_has_all_its_steps_without_its_idle_time(fault, restart_worker, monkeypatch):
     run = FollowedRun("explore")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from functools import cache
 
 import msgspec
 import pytest
@@ -21,6 +20,7 @@ from app.teaching.script.schema import Translations, translations
 from app.vocabulary.events import MessageSent
 from app.world.registry import decode_command
 from app.world.world import World
+from tests.support.recorded_lessons import recording_of
 
 COURSE = builtin_lessons()
 each = pytest.mark.parametrize("file", COURSE, ids=lambda file: file.lesson.id)
@@ -58,11 +58,6 @@ CAPTION_WORDS_MAX = 48
 BOLD = re.compile(r"\*\*(.+?)\*\*")
 
 
-@cache
-def recording_of(lesson: str) -> Recording:
-    return record_lesson(COURSE[IDS.index(lesson)])
-
-
 def all_texts(recording: Recording) -> Iterator[Translations]:
     for step in recording.steps:
         texts = [step.title, step.watch, step.say, step.exercise]
@@ -91,13 +86,13 @@ def test_every_claim_holds(file: LessonFile) -> None:
     assert recording.until_us > positions[-1][0]
 
 
-@pytest.mark.sweep
+@pytest.mark.wide
 @each
 def test_recording_is_deterministic(file: LessonFile) -> None:
     assert record_lesson(file) == recording_of(file.lesson.id)
 
 
-@pytest.mark.sweep
+@pytest.mark.wide
 @each
 @pytest.mark.parametrize("seed", [101, 102])
 def test_answers_do_not_depend_on_the_seed(file: LessonFile, seed: int) -> None:
@@ -106,17 +101,6 @@ def test_answers_do_not_depend_on_the_seed(file: LessonFile, seed: int) -> None:
 
     other = replace(file, lesson=replace(file.lesson, seed=seed))
     assert correct_answers(record_lesson(other)) == correct_answers(recording_of(file.lesson.id))
-
-
-@pytest.mark.sweep
-@each
-def test_recorded_commands_replay_at_the_same_log_positions(file: LessonFile) -> None:
-    recording = recording_of(file.lesson.id)
-    world = World(file.scenario, file.lesson.seed)
-    world.start()
-    for one in recording.commands:
-        world.advance(one["at_us"])
-        assert world.take(decode_command(one["command"]))[0].seq == one["seq"]
 
 
 @each
@@ -153,12 +137,13 @@ def test_captions_are_short_and_contain_no_step_numbers(file: LessonFile) -> Non
 
 @pytest.mark.sweep
 @each
-def test_labelled_messages_are_in_flight_during_their_step(file: LessonFile) -> None:
+def test_replay_has_the_recorded_positions_and_the_labelled_messages(file: LessonFile) -> None:
     recording = recording_of(file.lesson.id)
     world = World(file.scenario, file.lesson.seed)
     entries = world.start()
     for one in recording.commands:
         entries += world.advance(one["at_us"])
+        assert len(entries) == one["seq"]
         entries += world.take(decode_command(one["command"]))
     entries += world.advance(recording.until_us)
     sent = [entry.event for entry in entries if isinstance(entry.event, MessageSent)]

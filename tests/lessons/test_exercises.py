@@ -21,6 +21,7 @@ from app.teaching.script.errors import ScriptError
 from app.teaching.script.schema import Step
 from app.vocabulary.ids import SECOND
 from app.world.replay import ReplayCache
+from tests.support.recorded_lessons import recording_of
 
 WRONG = yaml.safe_load((Path(__file__).parent / "wrong_attempts.yaml").read_text("utf-8"))
 each = pytest.mark.parametrize("file", builtin_lessons(), ids=lambda file: file.lesson.id)
@@ -35,6 +36,10 @@ def up_to_exercise(file):
     return with_steps(file, file.lesson.steps[: index + 1])
 
 
+def recorded_exercise(file):
+    return next(step for step in recording_of(file.lesson.id).steps if step.check)
+
+
 def checked(file, start, commands, until_us):
     replays = ReplayCache(1)
     while (result := check_attempt(file, start, commands, until_us, replays)).state == "checking":
@@ -42,41 +47,41 @@ def checked(file, start, commands, until_us):
     return result
 
 
-def attempted(file, steps, rest_s=25):
+def attempted(file, steps, rest_s=25, recording=None):
     """Check the attempt that `steps` make in place of the solution."""
     file = up_to_exercise(file)
     *before, exercise = file.lesson.steps
     played = [*before, replace(exercise, goals=[], ask=""), *msgspec.convert(steps, list[Step])]
     run = record_lesson(with_steps(file, played))
-    return checked(file, record_lesson(file).exercises[0], run.commands, run.until_us + rest_s * SECOND)
+    return checked(
+        file, (recording or record_lesson(file)).exercises[0], run.commands, run.until_us + rest_s * SECOND
+    )
 
 
 @pytest.mark.sweep
 @each
-def test_solution_passes_at_any_pace_with_the_same_outcome(file, monkeypatch):
-    file, answers = up_to_exercise(file), set()
-    for pause_s in (0.2, 0.5, 2):
-        monkeypatch.setattr(recorder, "MOVE_PAUSE_US", int(pause_s * SECOND))
-        run = record_lesson(file)
-        step = run.steps[-1]
-        expected = AttemptResult("solved", [goal.met_us for goal in step.check.goals])
-        assert checked(file, run.exercises[0], run.commands, run.until_us) == expected
-        answers.add(step.question.right)
-    assert len(answers) == 1
+@pytest.mark.parametrize("pause_s", [0.2, *(pytest.param(one, marks=pytest.mark.wide) for one in (0.5, 2))])
+def test_solution_passes_at_any_pace_with_the_same_outcome(file, pause_s, monkeypatch):
+    file, right = up_to_exercise(file), recorded_exercise(file).question.right
+    monkeypatch.setattr(recorder, "MOVE_PAUSE_US", int(pause_s * SECOND))
+    run = record_lesson(file)
+    step = run.steps[-1]
+    expected = AttemptResult("solved", [goal.met_us for goal in step.check.goals])
+    assert checked(file, run.exercises[0], run.commands, run.until_us) == expected
+    assert step.question.right == right
 
 
 @pytest.mark.sweep
 @each
 def test_omitting_reordering_or_hurrying_the_solution_does_not_pass(file):
-    file = up_to_exercise(file)
-    assert [str(shortcut) for shortcut in find_shortcuts(file, record_lesson(file))] == []
+    assert [str(shortcut) for shortcut in find_shortcuts(file, recording_of(file.lesson.id))] == []
 
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("wrong", WRONG, ids=lambda wrong: wrong["lesson"])
 def test_attempt_that_misses_the_point_does_not_pass(wrong):
     file = next(file for file in builtin_lessons() if file.lesson.id == wrong["lesson"])
-    result = attempted(file, wrong["steps"])
+    result = attempted(file, wrong["steps"], recording=recording_of(file.lesson.id))
     assert (result.state, len(result.met_us)) == (wrong["state"], wrong["met"])
 
 
@@ -87,7 +92,7 @@ def test_buttons_offer_every_command_of_the_solution(file):
         """One button both kills and restarts a node."""
         return command | {"type": command["type"].replace("restart-", "kill-")}
 
-    check = record_lesson(up_to_exercise(file)).steps[-1].check
+    check = recorded_exercise(file).check
     offered = [button(command) for command in check.actions]
     assert [
         move for goal in check.goals for move in goal.solution if button(move["command"]) not in offered
@@ -198,6 +203,14 @@ def test_result_does_not_depend_on_when_it_was_polled(monkeypatch):
     assert check_attempt(file, start, run.commands, run.until_us, ReplayCache(0)).state == "checking"
     assert polled.state == "solved"
     assert polled == checked(file, start, run.commands, run.until_us)
+
+
+def test_later_attempts_start_at_the_exercise_with_the_same_result(monkeypatch):
+    monkeypatch.setattr(attempt, "_STARTS", attempt.Checkpoints())
+    file = lesson(f"while: {{down: $one}}, for_s: 2, {SOLUTION}")
+    first = attempted(file, [KILL])
+    monkeypatch.setattr(attempt, "World", lambda *_: pytest.fail("replayed from the start"))
+    assert (first.state, attempted(file, [KILL]), attempted(file, []).state) == ("solved", first, "open")
 
 
 def test_attempt_expires_at_the_time_limit(monkeypatch):

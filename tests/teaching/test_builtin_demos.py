@@ -36,7 +36,7 @@ def test_every_file_loads_under_its_own_name() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("wait_s", [0, 20])
+@pytest.mark.parametrize("wait_s", [0, pytest.param(20, marks=pytest.mark.wide)])
 def test_generic_demos_play_on_the_first_run(wait_s: int) -> None:
     run = SimulatedRun("intro")
     run.checker.on_entries(run.world.advance(run.world.now_us + wait_s * SECOND))
@@ -101,15 +101,19 @@ def test_demo_has_a_subject_and_its_continuation_exists(file: DemoFile) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("file", SHARED.values(), ids=SHARED)
-def test_demo_finishes_within_a_minute_and_any_demo_can_follow(file: DemoFile) -> None:
+@pytest.mark.parametrize("successors", [1, pytest.param(None, marks=pytest.mark.wide)])
+def test_demo_finishes_within_a_minute_and_any_demo_can_follow(
+    file: DemoFile, successors: int | None
+) -> None:
     run = SimulatedRun(file.demo.scenario or DEFAULT_SCENARIO)
     assert file.demo.can_play_on(run.world.view())
     started_us = run.world.now_us
     play_and_check(run, file)
     assert run.world.now_us - started_us <= 60 * SECOND
-    for following in known_demos().values():
-        if following.demo.can_play_on(run.world.view()):
-            play_and_check(pickle.loads(pickle.dumps(run)), following)
+    playable = [other for other in known_demos().values() if other.demo.can_play_on(run.world.view())]
+    # Start with the next one by name, so that each demo has another successor.
+    for following in sorted(playable, key=lambda other: other.demo.id <= file.demo.id)[:successors]:
+        play_and_check(pickle.loads(pickle.dumps(run)), following)
 
 
 @each_demo
