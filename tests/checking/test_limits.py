@@ -38,7 +38,7 @@ def log_of(scenario_name, seed):
     return [entry for entries in execute(world, outcome.steps, outcome.until_us) for entry in entries]
 
 
-@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 30), marks=pytest.mark.slow)], ids=str)
+@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 30), marks=pytest.mark.wide)], ids=str)
 @pytest.mark.parametrize("scenario", ["search", "search:raft"])
 def test_correct_protocol_is_never_accused(scenario, seeds, monkeypatch, format_verdict):
     unknown = set()

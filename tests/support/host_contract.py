@@ -59,9 +59,9 @@ class HostContract:
         assert expected["digests"] == {meta["head_seq"]: meta["digest"]}
 
     def test_large_cluster_is_scheduled_alike_with_and_without_numpy(self, host):
-        run = host.post("/runs", scenario="datacenter", settings={"compute_nodes": "60"}, seed=7, speed=0.05)[
-            "run"
-        ]
+        run = host.post(
+            "/runs", scenario="datacenter", settings={"compute_nodes": "60"}, seed=7, playing=False
+        )["run"]
         host.play_to(run, 2)
         command = {"type": "submit-manifest", "manifest": read_manifest(PODS)}
         commands = [{"at_us": host.command(run, **command)["at_us"], "command": command}]

@@ -48,7 +48,7 @@ class HostClient:
         return self.get(f"/runs/{run}")
 
     def paused_run(self, scenario="classroom", seconds=3):
-        run = self.post("/runs", scenario=scenario, seed=7, speed=0.05)["run"]
+        run = self.post("/runs", scenario=scenario, seed=7, playing=False)["run"]
         self.play_to(run, seconds)
         return run
 
