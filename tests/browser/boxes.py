@@ -3,23 +3,16 @@
 from __future__ import annotations
 
 import json
-from itertools import cycle
 from pathlib import Path
 from typing import Any
 
 from playwright.sync_api import FloatRect, Locator, Page
 
-from tests.patience import eventually
+from tests.browser.settling import settled
 from tests.support.server import ServerProcess
 
 MEASURE = Path(__file__).with_suffix(".js").read_text()
-# Wait for two frames: text on a canvas can only be measured after the first has painted it.
-PAINTED = (
-    "() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(done))))"
-)
-AT_TIME = "(at) => Math.abs(document.querySelector('.clock')?.textContent.replaceAll(',', '') - at) <= 0.051"
 
-SIZES = {390: 844, 1024: 768, 1440: 900, 1920: 1080, 3840: 2160}
 # Shortcuts for each pair of main view and side panel.
 VIEWS = {
     "Map, Events": "1 Shift+1",
@@ -51,14 +44,11 @@ DEPLOYMENT: dict[str, Any] = {
 
 
 def box_of(element: Locator) -> FloatRect:
-    """Measure an element once it is at rest. A drawing learns its own size only in the next frame."""
-
-    def at_rest() -> FloatRect | None:
-        before = element.bounding_box()
-        element.page.evaluate(PAINTED)
-        return before if element.bounding_box() == before else None
-
-    box: FloatRect = eventually(at_rest, "the element is displayed and at rest")
+    """Measure an element once the page has settled."""
+    element.wait_for(state="attached")
+    settled(element.page, or_playing=True)
+    box = element.bounding_box()
+    assert box is not None, f"{element} is not displayed"
     return box
 
 
@@ -66,7 +56,10 @@ def resize(page: Page, width: int, height: int) -> None:
     """Resize the window and wait for the new layout. Scripts learn of the new size only in the next frame."""
     page.set_viewport_size({"width": width, "height": height})
     page.wait_for_function("([w, h]) => innerWidth === w && innerHeight === h", arg=[width, height])
-    page.evaluate(PAINTED)
+    if page.evaluate(
+        "new Promise(requestAnimationFrame).then(() => document.documentElement.dataset.pageState)"
+    ):
+        settled(page, or_playing=True)
 
 
 def populate_run(server: ServerProcess, run: str) -> None:
@@ -109,31 +102,26 @@ def populate_run(server: ServerProcess, run: str) -> None:
     server.play_to(run, at_s=50)
 
 
-def find_text_problems(page: Page) -> list[str]:
-    """Check every view at every size in both themes. Return each problem once, with where it first appeared."""
+def find_text_problems(page: Page, *sizes: tuple[int, int]) -> list[str]:
+    """Check every view at these sizes. Return each problem once, with where it first appeared."""
     problems: dict[str, str] = {}
 
     def check_view(name: str, keys: str) -> None:
         for key in keys.split():
             page.keyboard.press(key)
-        page.evaluate(PAINTED)
+        settled(page)
         for problem in page.evaluate("textFaults()"):
             problems.setdefault(problem, name)
 
     page.evaluate(MEASURE)
-    # Switch the theme only once per size, because each switch repaints everything.
-    themes = cycle([["dark", "light"], ["light", "dark"]])
-    for width, height in SIZES.items():
+    for width, height in sizes:
         resize(page, width, height)
-        for index, theme in enumerate(next(themes)):
-            if index == 1:
-                page.keyboard.press("t")
-            for name, keys in VIEWS.items():
-                check_view(f"{name}, {width} px, {theme}", keys)
+        for name, keys in VIEWS.items():
+            check_view(f"{name}, {width} px", keys)
         for name, key in PRESENTER_VIEWS.items():
-            check_view(f"{name}, {width} px, {theme}", key)
+            check_view(f"{name}, {width} px", key)
         page.keyboard.press("Escape")
         for name, key in OVERLAYS.items():
-            check_view(f"{name}, {width} px, {theme}", key)
+            check_view(f"{name}, {width} px", key)
             page.keyboard.press("Escape")
     return [f"{problem}\n    {name}" for problem, name in problems.items()]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
 from typing import Any
 
 from playwright.sync_api import Locator, Page, expect
@@ -30,32 +29,6 @@ OPEN_VIEW = """([tab, view, label]) => {
     [...document.querySelectorAll('[data-panel] > .views button')].find((one) => one.textContent.trim() === label)?.click();
     return false;
 }"""
-
-# Record every caption: each is shown for about a second, which polling could miss on a busy machine.
-CAPTIONS = """() => {
-    const told = window.told = [];
-    new MutationObserver(() => {
-        const caption = document.querySelector('p.caption[aria-live]');
-        if (caption === null || told.at(-1)?.text === caption.textContent) return;
-        told.push({text: caption.textContent, cut: caption.scrollHeight > caption.clientHeight});
-    }).observe(document.body, {subtree: true, childList: true, characterData: true});
-}"""
-
-
-@dataclass(frozen=True)
-class NodeRow:
-    """A row of the node list. `chosen` is the length of the node's gap-free log prefix."""
-
-    role: str
-    zone: str
-    state: str
-    promised: str
-    log: str
-    tasks: str
-
-    @property
-    def chosen(self) -> int:
-        return int(self.log.split("+")[0])
 
 
 class Dashboard:
@@ -125,25 +98,11 @@ class Dashboard:
         """Wait until a JavaScript predicate is true."""
         self.page.wait_for_function(condition, arg=arg)
 
-    def wait_done(self, status: Locator, fragment: str | re.Pattern[str]) -> None:
-        """Wait until a progress line matches `fragment`. Each change of the line restarts the timeout."""
-        while not re.search(fragment, content := status.inner_text()):
-            expect(status).not_to_have_text(content)
-
     def set_speed(self, speed: int) -> None:
         """Set the playback speed with the keyboard, to 1, 2, 5, 10, 20, 50 or 100."""
         while (now := float(self.speed.get_attribute("aria-valuenow") or 0)) != speed:
             self.page.keyboard.press("]" if now < speed else "[")
             expect(self.speed).not_to_have_attribute("aria-valuenow", f"{now:g}")
-
-    def pause(self) -> None:
-        self.page.keyboard.press("Space")
-        expect(self.playback.get_by_role("button", name=text("ui-play"), exact=True)).to_be_visible()
-        # The button changes at once, but frames may arrive until the server has paused the run.
-        self.page.wait_for_function(
-            f"() => {{ const was = window.wasAt; window.wasAt = {NOW}; return was === window.wasAt; }}",
-            polling=200,
-        )
 
     # Cluster
 
@@ -192,18 +151,7 @@ class Dashboard:
             self.page.keyboard.press("m")
         expect(self.table).to_be_visible()
 
-    def machines(self) -> dict[str, NodeRow]:
-        """Read the node list, which must be open."""
-        rows = self.table.locator("tbody tr").evaluate_all(
-            "(rows) => rows.map((row) => [...row.cells].map((cell) => cell.innerText.trim()))"
-        )
-        return {row[0]: NodeRow(*row[1:7]) for row in rows}
-
-    def click_action(self, click_action: str, node: str) -> None:
-        """Click an action button in the node list."""
-        self.table.get_by_role("button", name=f"{click_action} {node}", exact=True).click()
-
-    # Toasts, events and captions
+    # Toasts and events
 
     def toast(self, message: str | re.Pattern[str]) -> Locator:
         """Locate a toast that contains `message`."""
@@ -246,24 +194,6 @@ class Dashboard:
             fragment.lower().split(),
         )
         return field
-
-    def play_demo(self, title: str) -> None:
-        """Start a demo from the gallery, and return from presenter mode to Explore."""
-        self.header.get_by_role("button", name=text("ui-present")).click()
-        self.page.get_by_role("button", name=text("ui-picker-play-demo", title=title), exact=True).click()
-        expect(self.page.locator(".present .demo")).to_be_visible()
-        self.header.get_by_role("button", name=text("ui-nav-explore")).click()
-
-    def record_captions(self) -> None:
-        """Record captions for `wait_for_caption`, until the page is reloaded."""
-        self.page.evaluate(CAPTIONS)
-
-    def wait_for_caption(self, fragment: str) -> list[str]:
-        """Wait for a caption that contains `fragment`, check that none was clipped, and return all captions so far."""
-        self.wait_for("(words) => window.told.some((one) => one.text.includes(words))", fragment)
-        result = self.page.evaluate("window.told")
-        assert [one["text"] for one in result if one["cut"]] == [], "captions are cut"
-        return [one["text"] for one in result]
 
     def property(self, name: str, *expected: str | re.Pattern[str]) -> Locator:
         """Locate a scoreboard tile, such as `security`, once it shows all of `expected` in that order."""

@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.boxes import box_of
 from tests.browser.messages import text
+from tests.browser.settling import advance, caught_up
 from tests.support.server import ServerProcess
 
 Point = tuple[float, float]
@@ -19,13 +20,12 @@ class Stage:
 
     def __init__(self, page: Page, server: ServerProcess, scenario: str, **settings: int) -> None:
         self.page, self.server = page, server
-        body = {"scenario": scenario, "seed": 42, "settings": settings}
-        self.run = server.request("POST", "/api/v1/runs", body)["run"]
+        self.run = server.create_run(scenario=scenario, seed=42, settings=settings)
         server.play_to(self.run, 12)
         page.goto(f"{server.url}/r/{self.run}?view=overview")
         self.menu = page.locator(".menu")
         self.network = page.get_by_role("button", name=text("stage-network"), exact=True)
-        expect(self.network).to_be_visible()
+        caught_up(page, server, self.run)
 
     def replicas(self, state: str) -> list[str]:
         found = self.page.locator(f"[data-replica][data-state={state}]")
@@ -46,7 +46,7 @@ class Stage:
         self.server.set_playback(self.run, playing=True, speed=speed)
 
     def advance(self, seconds: float) -> None:
-        self.server.play_for(self.run, seconds)
+        advance(self.page, self.server, seconds)
 
     def between(self, one: str, other: str, share: float = 0.5) -> Point:
         (x0, y0), (x1, y1) = centre(self.node(one)), centre(self.node(other))

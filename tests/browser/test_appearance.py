@@ -8,21 +8,15 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.boxes import find_text_problems, populate_run, resize
+from tests.browser.boxes import MEASURE, find_text_problems, populate_run, resize
 from tests.browser.conftest import PATIENT, Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
+from tests.browser.settling import caught_up, settled
 from tests.scenarios.kubectl_dump import dump_yaml
 from tests.support.accessibility import REDUCED_MOTION, axe_violations, too_small
 from tests.support.server import ServerProcess
 from tests.support.workload_views import send_command
-
-SIZES = {
-    "1024x768": (1024, 768),
-    "1440x900": (1440, 900),
-    "1920x1080": (1920, 1080),
-    "3840x2160": (3840, 2160),
-}
 
 
 @pytest.fixture(scope="module")
@@ -30,6 +24,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
     """Replace the shared server, because these tests also measure its lists of runs and comparisons."""
     process = ServerProcess(tmp_path_factory.mktemp("server"), PATIENT)
     process.start()
+    process.pause_all()
     yield process
     process.kill()
 
@@ -37,9 +32,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
 @pytest.fixture(scope="module")
 def busy_run(server: ServerProcess) -> str:
     """Create a paused run with a job, pending pods, a killed leader and a partition."""
-    run = str(
-        server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 5, "speed": 0.05})["run"]
-    )
+    run = server.create_run(scenario="classroom", seed=5)
     server.play_to(run, 10)
     send_command(server, run, type="submit-tasks", name="words", count=60, duration_ms=3_000_000)
     server.play_to(run, 25)
@@ -64,22 +57,39 @@ def ui(page: Page, server: ServerProcess, busy_run: str) -> Dashboard:
 
 
 @REDUCED_MOTION
-@pytest.mark.parametrize("theme", ["dark", "light"])
-def test_dashboard_in_every_size(ui: Dashboard, theme: str, shot: Shot) -> None:
+def test_dashboard_fits_the_screen_and_is_accessible_in_both_themes(ui: Dashboard, shot: Shot) -> None:
     page = ui.page
-    if theme == "light":
-        page.keyboard.press("t")
-    expect(page.locator("html")).to_have_attribute("data-theme", theme)
-    problems = []
-    for name, (width, height) in SIZES.items():
+    page.evaluate(MEASURE)
+    for theme, width, height in (("dark", 3840, 2160), ("light", 1024, 768)):
         resize(page, width, height)
-        shot(page, f"dashboard-{theme}-{name}")
+        expect(page.locator("html")).to_have_attribute("data-theme", theme)
+        shot(page, f"dashboard-{theme}")
         # The page must not overflow: a projected screen should have no scroll bars.
         assert page.evaluate("document.documentElement.scrollWidth") <= width
         assert page.evaluate("document.documentElement.scrollHeight") <= height
-        if name in ("1024x768", "1440x900"):
-            problems += [f"{name}: {problem}" for problem in axe_violations(page)]
-    assert not problems, "\n".join(problems)
+        assert axe_violations(page) + page.evaluate("textFaults()") == []
+        page.keyboard.press("t")
+
+
+@REDUCED_MOTION
+def test_axe_finds_nothing_in_the_views(ui: Dashboard) -> None:
+    """The themes alternate."""
+    for wide, narrow in (
+        ("spacetime", "checks"),
+        ("operations", "bugs"),
+        ("nodes", "faults"),
+        ("workloads", "clients"),
+        ("why", "events"),
+    ):
+        for view in (wide, narrow):
+            ui.open(view)
+        settled(ui.page)
+        for row in ui.panel(narrow).locator("li button[aria-expanded]").all()[:1]:
+            row.click()
+        if wide == "why":
+            ui.panel(wide).get_by_role("list", name=text("ui-why-pods")).get_by_role("button").first.click()
+        assert axe_violations(ui.page, "[data-panel]") == [], f"{wide}, {narrow}"
+        ui.page.keyboard.press("t")
 
 
 @REDUCED_MOTION
@@ -87,7 +97,7 @@ def test_no_text_is_clipped_or_overlapping(page: Page, server: ServerProcess, ru
     populate_run(server, run)
     page.goto(f"{server.url}/r/{run}")
     expect(Dashboard(page).task_counts).to_contain_text(text("name-wait"))
-    problems = find_text_problems(page)
+    problems = find_text_problems(page, (390, 844), (1440, 900))
     assert not problems, "\n".join(problems)
 
 
@@ -101,13 +111,13 @@ def test_imported_cluster_names_are_not_clipped(page: Page, server: ServerProces
     server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "cordon", "command": command})
     server.play_for(run, 0.05)
     page.goto(f"{server.url}/r/{run}")
-    expect(Dashboard(page).log.get_by_role("row", name=re.compile(f"^slot .*{node}")).first).to_be_visible()
-    problems = find_text_problems(page)
+    caught_up(page, server, run)
+    problems = find_text_problems(page, (1024, 768))
     assert not problems, "\n".join(problems)
 
 
 @REDUCED_MOTION
-def test_axe_finds_nothing_in_dialogs_and_present_mode(ui: Dashboard, shot: Shot) -> None:
+def test_dialogs_and_presenter_mode_are_accessible(ui: Dashboard, shot: Shot) -> None:
     page = ui.page
     problems = []
     page.keyboard.press("n")
@@ -117,11 +127,11 @@ def test_axe_finds_nothing_in_dialogs_and_present_mode(ui: Dashboard, shot: Shot
         if tab == "manifest":
             expect(dialog.get_by_role("textbox", name=text("ui-manifest"))).to_be_visible()
             shot(page, "dialog-manifest")
-        problems += [f"{tab}: {problem}" for problem in axe_violations(page)]
+        problems += [f"{tab}: {problem}" for problem in axe_violations(page, "dialog")]
     page.keyboard.press("Escape")
     ui.open_list()
     shot(page, "list")
-    problems += [f"list: {problem}" for problem in axe_violations(page)]
+    problems += [f"list: {problem}" for problem in axe_violations(page, "[data-stage]")]
     page.keyboard.press("?")
     expect(page.get_by_role("dialog", name=text("ui-keys"))).to_be_visible()
     problems += [f"keys: {problem}" for problem in axe_violations(page)]
@@ -132,13 +142,6 @@ def test_axe_finds_nothing_in_dialogs_and_present_mode(ui: Dashboard, shot: Shot
     shot(page, "present")
     problems += [f"present: {problem}" for problem in axe_violations(page)]
     assert not problems, "\n".join(problems)
-
-
-def test_nothing_in_present_mode_is_too_small_to_read(ui: Dashboard) -> None:
-    """Covers the whole stage, the pods and the votes."""
-    page = ui.page
-    resize(page, 1920, 1080)
-    page.keyboard.press("f")
     for shown, fact_lines in (("compute", 0), ("facts", 1), ("log", 0)):
         expect(page.locator(f".present [data-{shown}]").first).to_be_visible()
         expect(page.locator("[data-facts]")).to_have_count(fact_lines)

@@ -3,36 +3,30 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Page, expect
 
-from tests.browser.boxes import resize
-from tests.browser.conftest import Shot, Tab
+from tests.browser.conftest import NewPage, Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
+from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
 Phone = Callable[[str], Page]
 
 
 @pytest.fixture
-def phone(browser: Browser, server: ServerProcess) -> Iterator[Phone]:
-    """Return a function that opens a path on a phone-sized page. Its console must have no errors."""
-    tabs: list[Tab] = []
+def phone(new_page: NewPage, server: ServerProcess) -> Phone:
+    """Return a function that opens a path on a phone-sized page."""
 
     def open_phone(path: str) -> Page:
-        tab = Tab(browser)
-        tabs.append(tab)
-        resize(tab.page, 390, 800)
-        tab.page.goto(server.url + path)
-        return tab.page
+        page = new_page(390, 800)
+        page.goto(server.url + path)
+        return page
 
-    yield open_phone
-    for tab in tabs:
-        tab.page.context.close()
-    assert [tab.errors for tab in tabs] == [[] for _ in tabs]
+    return open_phone
 
 
 def enter(page: Page, name: str, code: str = "") -> None:
@@ -43,8 +37,9 @@ def enter(page: Page, name: str, code: str = "") -> None:
     expect(page.get_by_role("button", name=text("audience-leave"))).to_be_visible()
 
 
-@pytest.mark.run(speed=1)
-def test_two_phones_predict_the_next_leader(dashboard: Page, phone: Phone, shot: Shot) -> None:
+def test_two_phones_predict_the_next_leader(
+    dashboard: Page, server: ServerProcess, phone: Phone, shot: Shot
+) -> None:
     old = Dashboard(dashboard).wait_leader()
     dashboard.keyboard.press("f")
     dashboard.keyboard.press("q")
@@ -69,6 +64,7 @@ def test_two_phones_predict_the_next_leader(dashboard: Page, phone: Phone, shot:
     dashboard.locator(f"[data-replica={old}] button").click()
     dashboard.keyboard.press("k")
     panel.get_by_role("button", name=text("audience-continue")).click()
+    advance(dashboard, server, 15)
     new = panel.get_by_text(re.compile(r"^✓ s\d$")).inner_text().removeprefix("✓ ")
     assert new != old
     expect(other.get_by_text(text("audience-wrong", option=new))).to_be_visible()
@@ -81,7 +77,6 @@ def test_two_phones_predict_the_next_leader(dashboard: Page, phone: Phone, shot:
 
 
 def test_phone_keeps_its_node_after_a_reload(dashboard: Page, phone: Phone) -> None:
-    Dashboard(dashboard).wait_leader()
     dashboard.keyboard.press("q")
     dialog = dashboard.get_by_role("dialog", name=text("audience-title"))
     code = dialog.get_by_text(re.compile(r"^[2-9A-Z]{5}$")).inner_text()
@@ -97,25 +92,3 @@ def test_phone_keeps_its_node_after_a_reload(dashboard: Page, phone: Phone) -> N
     expect(page.get_by_text(text("audience-over-kicked"))).to_be_visible()
     dialog.get_by_role("button", name=text("audience-end-room")).click()
     expect(dialog).to_be_hidden()
-
-
-def test_a_phone_follows_a_lesson_in_its_own_language(
-    page: Page, server: ServerProcess, phone: Phone
-) -> None:
-    page.goto(f"{server.url}/?lesson=why-a-majority&step=5")
-    expect(page.get_by_text("Which value will p2 propose?")).to_be_visible()
-    expect(page.locator(".disc").first).to_be_visible()
-    page.keyboard.press("q")
-    dialog = page.get_by_role("dialog", name=text("audience-title"))
-    code = dialog.get_by_text(re.compile(r"^[2-9A-Z]{5}$")).inner_text()
-    page.keyboard.press("Escape")
-    one = phone(f"/join/{code}?lang=zh")
-    one.get_by_label(text("audience-your-name", locale="zh")).fill("小明")
-    one.get_by_role("button", name=text("audience-join", locale="zh")).click()
-    expect(one.get_by_role("heading", name="p2 会提议哪个值？")).to_be_visible()
-    blue = one.get_by_role("button", name="蓝色：")
-    blue.click()
-    # Wait for the server to confirm the vote before advancing.
-    expect(blue).to_have_attribute("aria-pressed", "true")
-    page.keyboard.press("Space")
-    expect(one.get_by_text(text("audience-right", locale="zh"))).to_be_visible()

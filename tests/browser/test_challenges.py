@@ -7,14 +7,15 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.boxes import MEASURE, resize
 from tests.browser.conftest import Shot
 from tests.browser.messages import pattern, text
+from tests.browser.settling import advance
 from tests.browser.stage import centre
 from tests.support.accessibility import REDUCED_MOTION, axe_violations
 from tests.support.server import ServerProcess
 
 
+@pytest.mark.patient
 def test_challenge_can_be_started_and_won(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     page = dashboard
     page.get_by_role("button", name=text("ui-nav-learn"), exact=True).click()
@@ -22,7 +23,6 @@ def test_challenge_can_be_started_and_won(dashboard: Page, server: ServerProcess
     band = page.get_by_role("region", name=text("ui-challenge", title="Silence the cluster with two faults"))
     expect(band).to_contain_text(text("ui-challenge-left", left="120 s", used=0, most=2))
     shot(page, "challenge")
-    run = page.url.rpartition("/r/")[2].partition("?")[0]
     expect(page.locator("[data-compute]")).to_have_count(0)
     cut = band.get_by_role("button", name=pattern("ui-challenge-partition", label=...))
     victim = next(node for node in ("s1", "s2", "s3") if node not in cut.inner_text())
@@ -32,7 +32,7 @@ def test_challenge_can_be_started_and_won(dashboard: Page, server: ServerProcess
     page.locator(f"[data-replica={victim}]").get_by_role("button").click()
     page.keyboard.press("r")
     expect(page.get_by_text(text("ui-challenge-not-allowed")).first).to_be_visible()
-    server.set_playback(run, playing=True, speed=50)
+    advance(page, server, 70)
     expect(band.get_by_role("status")).to_contain_text(
         pattern("challenge-won", seconds=..., used=2, most=2, reached=re.compile("60 s"))
     )
@@ -45,26 +45,7 @@ def test_challenge_can_be_started_and_won(dashboard: Page, server: ServerProcess
     ).to_be_visible()
 
 
-@REDUCED_MOTION
-@pytest.mark.parametrize("theme", ["dark", "light"])
-def test_chinese_page_is_accessible(page: Page, server: ServerProcess, theme: str, shot: Shot) -> None:
-    run = server.request("POST", "/api/v1/challenges/make-room/open", {})["run"]
-    page.goto(f"{server.url}/r/{run}?view=overview&lang=zh&theme={theme}")
-    expect(
-        page.get_by_role("region", name=text("ui-challenge", locale="zh", title="四个节点放十个 Pod"))
-    ).to_be_visible()
-    expect(page.locator("[data-compute]")).to_have_count(4)
-    page.evaluate(MEASURE)
-    problems = []
-    for width, height in ((1440, 900), (390, 800)):
-        resize(page, width, height)
-        shot(page, f"chinese-{theme}-{width}")
-        problems += [
-            f"{width}: {problem}" for problem in (*axe_violations(page), *page.evaluate("textFaults()"))
-        ]
-    assert not problems, "\n".join(problems)
-
-
+@pytest.mark.patient
 @REDUCED_MOTION
 def test_broken_pod_is_explained_and_repaired(page: Page, server: ServerProcess, shot: Shot) -> None:
     run = server.request("POST", "/api/v1/challenges/bad-image/open", {})["run"]
@@ -80,7 +61,7 @@ def test_broken_pod_is_explained_and_repaired(page: Page, server: ServerProcess,
         page.keyboard.press(key)
     page.get_by_role("dialog").get_by_role("button", name=text("ui-manifest-apply")).click()
     expect(page.get_by_role("dialog")).to_have_count(0)
-    server.set_playback(run, playing=True, speed=10)
+    advance(page, server, 60)
     expect(page.locator(".score")).to_contain_text(pattern("challenge-solved", seconds=..., reached=...))
     expect(page.locator(".task.running")).to_have_count(4)
 

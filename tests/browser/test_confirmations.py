@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import json
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
+from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 from tests.support.workload_views import WEB, open_view, send_command, web_is_ready
 
@@ -20,14 +20,13 @@ spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
 """
 
 
-@pytest.mark.run(speed=10)
 def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     dashboard: Page, server: ServerProcess, run: str
 ) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     for manifest in (json.dumps(WEB[0]), BUDGET):
         send_command(server, run, type="submit-manifest", manifest=manifest)
+    advance(dashboard, server, 20)
     workloads = open_view(ui, text("ui-view-workloads"))
     row = workloads.get_by_role("button", name=web_is_ready(2))
     expect(row).to_be_visible()
@@ -38,7 +37,8 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     old = pods.all_inner_texts()
     workloads.get_by_role("button", name=text("ui-rollout-restart"), exact=True).dblclick()
     expect(ui.toast(text("ui-toast-restart-rollout", kind="Deployment", name="web"))).to_have_count(1)
-    # Wait for the rollout to finish, so that the node chosen below keeps its pod.
+    advance(dashboard, server, 45)
+    # The rollout has finished, so that the node chosen below keeps its pod.
     for name in old:
         expect(pods.filter(has_text=name)).to_have_count(0)
     expect(pods).to_have_count(2)
@@ -69,6 +69,7 @@ def test_node_actions_need_confirmation_and_a_blocked_drain_names_its_budget(
     expect(
         ui.toast(text("ui-toast-drain-node", node=name)).get_by_role("button", name=text("ui-undo-drain"))
     ).to_be_visible()
+    advance(dashboard, server, 10)
     expect(node_row).to_contain_text(text("ui-node-draining"))
     expect(node_row).to_contain_text(
         pattern("ui-drain-held", budget="all-stay", allowed=0, healthy=..., desired=2)

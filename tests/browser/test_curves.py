@@ -2,21 +2,18 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
-from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
+from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
 
-@pytest.mark.run(speed=1)
 def test_charts_are_shown_in_every_view_and_in_side_by_side_runs(
     dashboard: Page, server: ServerProcess, run: str, shot: Shot
 ) -> None:
-    ui = Dashboard(dashboard)
-    ui.wait_leader()
+    advance(dashboard, server, 5)
     dashboard.keyboard.press("y")
     dashboard.get_by_role("combobox", name=text("ui-chart-figure")).select_option(text("ui-chart-sent"))
     dashboard.get_by_role("combobox", name=text("ui-chart-of"), exact=True).select_option("s2")

@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.messages import text
+from tests.browser.settling import pause
 from tests.support.server import ServerProcess
 
 
@@ -28,6 +29,5 @@ def test_nine_replicas_in_three_regions(page: Page, server: ServerProcess, run: 
     start.click()
     expect(page.locator("[data-replica]")).to_have_count(9)
     expect(page.locator("[data-region]")).to_have_text(["us-east", "us-west", "europe"])
-    created = page.url.rpartition("/")[2].partition("?")[0]
+    created = pause(page, server)
     assert server.request("GET", f"/api/v1/runs/{created}")["speed"] == 0.2
-    server.set_playback(created, playing=False)

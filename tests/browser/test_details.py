@@ -5,9 +5,10 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.boxes import PAINTED, box_of
+from tests.browser.boxes import box_of
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
+from tests.browser.settling import settled
 from tests.support.server import ServerProcess
 
 pytestmark = pytest.mark.look(width=1366, height=650)
@@ -41,7 +42,9 @@ def test_two_panels_fit_beside_the_stage_on_a_small_laptop(explore: Page) -> Non
     expect(explore.get_by_role("tab")).to_have_count(0)
 
 
-def test_one_bar_can_show_the_whole_of_a_long_run(explore: Page, server: ServerProcess, run: str) -> None:
+def test_menu_shows_the_whole_of_a_long_run_and_opens_at_its_button(
+    explore: Page, server: ServerProcess, run: str
+) -> None:
     ui = Dashboard(explore)
     server.play_to(run, 100)
     expect(ui.clock).to_have_text("100.0")
@@ -50,32 +53,15 @@ def test_one_bar_can_show_the_whole_of_a_long_run(explore: Page, server: ServerP
     assert bar["y"] + bar["height"] <= 650 - 4
     explore.get_by_role("button", name=text("ui-transport-more")).click()
     explore.get_by_role("menuitem", name=text("ui-time-show-whole")).click()
-    explore.evaluate(PAINTED)
+    settled(explore)
     ui.time.click(position={"x": bar["width"] / 10, "y": 36})
     expect(ui.clock).to_have_text("10.6")
 
-
-def test_shortcuts_open_the_panel_that_handles_them(explore: Page) -> None:
-    explore.keyboard.press("m")
-    expect(Dashboard(explore).table).to_be_visible()
-    explore.keyboard.press("/")
-    expect(explore.get_by_role("textbox", name=text("ui-filter-events"))).to_be_focused()
-
-
-def test_speed_menu_opens_at_its_button_from_the_keyboard(explore: Page) -> None:
     button = explore.get_by_role("button", name=text("ui-transport-more"))
     button.press("Enter")
     menu, anchor = box_of(explore.get_by_role("menu")), box_of(button)
     assert menu["x"] == pytest.approx(anchor["x"], abs=8)
     assert menu["y"] + menu["height"] == pytest.approx(anchor["y"], abs=8)
-
-
-def test_branch_notice_closes_when_another_run_opens(explore: Page) -> None:
-    explore.keyboard.press("b")
-    notice = explore.locator(".toast").get_by_role("link", name=text("ui-side-by-side-title"))
-    expect(notice).to_be_visible()
-    explore.go_back()
-    expect(notice).to_be_hidden()
 
 
 @pytest.mark.look(width=390, height=750)

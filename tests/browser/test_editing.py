@@ -6,25 +6,28 @@ from playwright.sync_api import expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, text
+from tests.browser.settling import advance
 from tests.kubeapi.conftest import APPS, config_map, container, deployment
-from tests.patience import eventually
-from tests.support.workload_views import open_view
+from tests.support.workload_views import open_view, send_command
 
 
 def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, new_run):
-    run = new_run("datacenter", speed=1)
+    run = new_run("datacenter")
     path = f"/k8s/{run}{APPS}/deployments"
-    created = server.request(
-        "POST", path, deployment("web", {**container(MODE="test"), "workingDir": "/srv"})
+    web = deployment("web", {**container(MODE="test"), "workingDir": "/srv"})
+    send_command(
+        server,
+        run,
+        type="submit-manifest",
+        manifest=json.dumps([web, config_map("notes", text="whole " * 50 + "end")]),
     )
-    (expected,) = created["spec"]["template"]["spec"]["containers"]
+    server.play_for(run, 2)
+
+    def containers():
+        return server.request("GET", f"{path}/web")["spec"]["template"]["spec"]["containers"]
+
+    (expected,) = containers()
     del expected["workingDir"]
-    manifest = json.dumps([config_map("notes", text="whole " * 50 + "end")])
-    server.request(
-        "POST",
-        f"/api/v1/runs/{run}/commands",
-        {"id": "notes", "command": {"type": "submit-manifest", "manifest": manifest}},
-    )
     page.goto(f"{server.url}/r/{run}")
     workloads = open_view(Dashboard(page), text("ui-view-workloads"))
 
@@ -40,8 +43,5 @@ def test_field_deleted_in_the_editor_is_removed_from_the_object(page, server, ne
     page.get_by_role("button", name=text("ui-preview")).click()
     expect(page.get_by_role("dialog")).to_contain_text(text("ui-would-configured"))
     page.get_by_role("dialog").get_by_role("button", name=text("ui-manifest-apply")).click()
-
-    def containers():
-        return server.request("GET", f"{path}/web")["spec"]["template"]["spec"]["containers"]
-
-    eventually(lambda: containers() == [expected], "only workingDir is removed")
+    advance(page, server, 2)
+    assert containers() == [expected]

@@ -9,12 +9,9 @@ from base64 import b64decode
 import msgspec
 import pytest
 
-from tests.patience import eventually
+from tests.patience import PATIENCE_S, eventually
 from tests.support.host_contract import HostContract
 from tests.support.hosts import WorkerClient
-from tests.support.static_site import live_site, live_site_folder
-
-__all__ = ["live_site", "live_site_folder"]
 
 START = """([manifest, site]) => new Promise((resolve, reject) => {
     const base64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
@@ -75,6 +72,7 @@ class PageWorker(WorkerClient):
 @pytest.fixture(scope="module")
 def host(browser, live_site):
     with browser.new_context() as context:
+        context.set_default_timeout(1_000 * PATIENCE_S)
         yield PageWorker(context, live_site)
 
 
@@ -96,16 +94,15 @@ class TestPyodide(HostContract):
         assert host.command(run, type="submit-manifest", manifest=json.dumps(definition))["seq"]
 
 
-def test_only_the_latest_of_two_workers_saves(browser, live_site):
-    with browser.new_context() as context:
-        first = PageWorker(context, live_site)
-        first.name_a_run("before")
-        second = PageWorker(context, live_site)
-        first.name_a_run("lost")
-        second.name_a_run("after")
-        assert (first.storage(), first.names()) == ("taken", {"before", "lost"})
-        second.crash()
-        assert (second.storage(), second.names()) == ("saving", {"before", "after"})
+def test_only_the_latest_of_two_workers_saves(host, live_site):
+    host.name_a_run("before")
+    second = PageWorker(host.page.context, live_site)
+    host.name_a_run("lost")
+    second.name_a_run("after")
+    assert (host.storage(), "lost" in host.names()) == ("taken", True)
+    second.page.close()
+    host.crash()
+    assert (host.storage(), host.names() & {"before", "lost", "after"}) == ("saving", {"before", "after"})
 
 
 def test_full_storage_is_reported_and_catches_up_later(host, live_site):

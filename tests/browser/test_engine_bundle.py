@@ -6,24 +6,25 @@ import gzip
 import json
 import re
 import shutil
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 import zstandard
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Page, expect
 
 from app.site.build import write_site
 from app.site.contents import PACKAGES
 from app.site.downloads import read_lock
 from app.site.engine import pack
 from app.teaching.lessons.lesson import parse_lesson
-from tests.browser.conftest import Tab
+from tests.browser.conftest import NewPage
 from tests.browser.messages import text
 from tests.patience import eventually
-from tests.support.static_site import PREFIX, live_site, live_site_folder, serve  # noqa: F401
+from tests.support.static_site import PREFIX, serve
 from tests.support.valid_lesson import VALID_LESSON
+
+pytestmark = [pytest.mark.patient, pytest.mark.console_errors("ERR_FAILED", "ERR_CONNECTION_REFUSED")]
 
 TRANSFER_BYTES_MAX = 16_000_000
 SERVER_LIBRARIES = {
@@ -77,12 +78,8 @@ IS_CONTROLLED = (
 
 
 @pytest.fixture
-def visitor(browser: Browser) -> Iterator[Page]:
-    tab = Tab(browser)
-    tab.page.context.add_init_script("localStorage['synod-layout'] = 'overview'")
-    yield tab.page
-    tab.page.context.close()
-    assert tab.unexpected(("ERR_FAILED", "ERR_CONNECTION_REFUSED")) == []
+def visitor(new_page: NewPage) -> Page:
+    return new_page(layout="overview")
 
 
 def catalog_of(folder: Path) -> Any:
@@ -96,7 +93,7 @@ def wait_until_stored(page: Page) -> None:
 
 def test_trimming_leaves_everything_that_the_engine_uses(
     visitor: Page,
-    live_site_folder: Path,  # noqa: F811
+    live_site_folder: Path,
     tmp_path: Path,
 ) -> None:
     shutil.copytree(live_site_folder / "synod-assets", tmp_path / "synod-assets")
@@ -116,13 +113,14 @@ def test_trimming_leaves_everything_that_the_engine_uses(
 
 def test_one_visit_within_the_budget_is_enough_to_work_offline(
     visitor: Page,
-    live_site_folder: Path,  # noqa: F811
+    live_site_folder: Path,
 ) -> None:
     urls: list[str] = []
     visitor.context.on("request", lambda request: urls.append(request.url))
     with serve(live_site_folder.parents[PREFIX.count("/")]) as host:
         site = host.url(PREFIX)
         visitor.goto(site)
+        visitor.get_by_role("button", name=text("ui-pause"), exact=True).click()
         wait_until_stored(visitor)
     assert sum(size for _, size in host.sent) < TRANSFER_BYTES_MAX
 
@@ -132,6 +130,7 @@ def test_one_visit_within_the_budget_is_enough_to_work_offline(
     visitor.get_by_role("button", name=text("ui-overview-partition"), exact=True).click()
     expect(visitor.get_by_role("button", name=text("stage-heal-network"), exact=True)).to_be_visible()
     assert [url for url in urls if not url.startswith((site, "blob:", "data:"))] == []
+    visitor.close()
 
 
 def test_republishing_replaces_only_that_site(visitor: Page, tmp_path: Path) -> None:
@@ -161,7 +160,7 @@ def test_republishing_replaces_only_that_site(visitor: Page, tmp_path: Path) -> 
         expect(visitor.locator(".lesson")).to_contain_text(title)
 
 
-def test_licenses_cover_the_bundle(live_site_folder: Path) -> None:  # noqa: F811
+def test_licenses_cover_the_bundle(live_site_folder: Path) -> None:
     licenses = (live_site_folder / catalog_of(live_site_folder)["licenses"]).read_text("utf-8").lower()
     names = [
         "pyodide",

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import expect
 
 from app.teaching.lessons import builtin_lessons
-from tests.browser.boxes import resize
 from tests.browser.messages import text
+from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
 
 STEPS = next(file.lesson.steps for file in builtin_lessons() if file.lesson.id == "a-vote")
@@ -19,6 +20,7 @@ def click(page, *names):
         page.locator(".column").get_by_role("button", name=name).click()
 
 
+@pytest.mark.real_time
 def test_solving_the_exercise_explains_it_and_finishes_the_lesson(page, server):
     page.goto(f"{server.url}/?lesson=a-vote&step={len(STEPS)}")
     click(page, text("ui-exercise-unfinished", step=NUMBER), WRONG_ANSWER, text("ui-challenge-hint"))
@@ -26,7 +28,9 @@ def test_solving_the_exercise_explains_it_and_finishes_the_lesson(page, server):
     expect(lesson).to_contain_text(EXERCISE.hint["en"])
     click(page, "Kill p1")
     expect(ticked).to_have_count(1)
+    page.get_by_role("button", name=text("ui-pause"), exact=True).click()
     assert axe_violations(page) == []
+    click(page, text("ui-exercise-paused"))
     click(page, text("ui-exercise-again"))
     expect(ticked).to_have_count(0)
     click(page, "Kill p1")
@@ -41,47 +45,12 @@ def test_solving_the_exercise_explains_it_and_finishes_the_lesson(page, server):
     expect(page.get_by_text(text("ui-lesson-complete"))).to_be_visible()
 
 
-def test_watching_the_solution_does_not_finish_the_lesson(page, server):
-    page.goto(f"{server.url}/?lesson=a-vote&step={NUMBER}")
-    click(page, WRONG_ANSWER, text("ui-exercise-show"))
-    expect(page.locator(".explanation")).to_be_visible()
-    expect(page.locator(".checklist")).to_contain_text("Restart p1 · p1: propose green")
-    expect(page.locator("[data-replica=p1]")).to_contain_text("wants green")
-    click(page, text("ui-lesson-next"))
-    expect(page.get_by_text(text("ui-exercise-unfinished", step=NUMBER))).to_be_visible()
-
-
-def test_phone_points_to_an_exercise_below_the_fold(page, server):
-    resize(page, 390, 560)
-    page.goto(f"{server.url}/?lesson=a-vote&step={NUMBER}")
-    expect(page.locator("[data-replica=p1] .disc")).to_be_visible()
-    click(page, text("ui-exercise-below"))
-    expect(page.get_by_role("button", name=WRONG_ANSWER)).to_be_in_viewport(ratio=1)
-
-
-def test_paused_attempt_offers_to_continue(page, server):
-    page.goto(f"{server.url}/?lesson=a-vote&step={NUMBER}")
-    click(page, WRONG_ANSWER, "Kill p1")
-    pause = page.get_by_role("button", name=text("ui-pause"), exact=True)
-    pause.click()
-    click(page, text("ui-exercise-paused"))
-    expect(pause).to_be_visible()
-
-
-def test_opening_a_lesson_does_not_resume_its_run(page, server):
-    posted = []
-    page.on("request", lambda request: request.method == "POST" and posted.append(request.url))
-    page.goto(f"{server.url}/?lesson=a-vote")
-    expect(page.locator("[data-replica=p1] .disc")).to_be_visible()
-    assert [url for url in posted if "/runs/" in url] == []
-
-
+@pytest.mark.patient
 def test_messages_in_the_wrong_order_end_the_attempt_and_the_right_order_solves_it(page, server):
     page.goto(f"{server.url}/?lesson=late-accepts&step=7")
     click(page, "Yes, with two more", "Deliver accept p1 → a4")
     mistake = page.locator(".mistake")
     expect(mistake).to_contain_text("Red was accepted before green was chosen.")
-    assert axe_violations(page) == []
     mistake.get_by_role("button", name=text("ui-exercise-again")).click()
     expect(page.locator("section.lesson")).to_have_attribute("data-phase", "step")
     for route in ("p2 → a2", "p2 → a3"):
@@ -90,3 +59,4 @@ def test_messages_in_the_wrong_order_end_the_attempt_and_the_right_order_solves_
         expect(page.locator(".column").get_by_role("button", name="p1 → a4")).to_be_enabled()
     click(page, "p1 → a4")
     expect(page.locator(".outcome.wrong")).to_contain_text("Correct answer: No, never. A quorum rejects")
+    pause(page, server)

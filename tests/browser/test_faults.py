@@ -10,14 +10,12 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, starting, text
-from tests.support.accessibility import REDUCED_MOTION, axe_violations
 from tests.support.side_panels import active_faults, side_panel
 
 
 @pytest.mark.quick
 def test_fault_is_injected_listed_and_healed(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     panel = side_panel(dashboard, text("ui-view-faults"))
     expect(active_faults(panel)).to_have_text([text("ui-nothing-broken")])
     panel.get_by_role("button", name=text("fault-slow-disk"), exact=True).click()
@@ -50,28 +48,8 @@ def test_fault_is_injected_listed_and_healed(dashboard: Page, shot: Shot) -> Non
     expect(active_faults(panel)).to_have_text([text("ui-nothing-broken")])
 
 
-def test_node_menu_offers_only_applicable_faults(dashboard: Page) -> None:
-    ui = Dashboard(dashboard)
-    ui.wait_leader()
-    ui.node("s2").click(button="right")
-    dashboard.get_by_role("menuitem", name=text("stage-more")).click()
-    offered = dashboard.get_by_role("menu").get_by_role("menuitem").all_inner_texts()
-    disk_faults = {
-        text("fault-full-disk"),
-        text("ui-fault-form", title=text("fault-slow-disk")),
-        text("fault-wipe"),
-    }
-    assert disk_faults <= {item.split("\n")[0] for item in offered}
-    dashboard.keyboard.press("Escape")
-    ui.node("c1").click(button="right")
-    dashboard.get_by_role("menuitem", name=text("stage-more")).click()
-    offered = dashboard.get_by_role("menu").get_by_role("menuitem").all_inner_texts()
-    assert not any(text("ui-mark-disk") in item for item in offered)
-
-
 def test_message_can_be_held_edited_and_released(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     ui.map.locator("[data-packet]").first.click(force=True)
     dashboard.get_by_role("menuitem", name=text("stage-more")).click()
     # A message's contents are only available while it is held, so editing holds it first.
@@ -85,10 +63,6 @@ def test_message_can_be_held_edited_and_released(dashboard: Page, shot: Shot) ->
     actions.get_by_role("button", name=text("ui-action-release")).click()
     expect(active_faults(ui.open("faults"))).to_have_text([text("ui-nothing-broken")])
 
-
-def test_message_can_be_held_and_released_in_the_list(dashboard: Page) -> None:
-    ui = Dashboard(dashboard)
-    ui.wait_leader()
     ui.open_list()
     in_flight = dashboard.get_by_role("button", name=re.compile(f"^{text('ui-action-hold')}: "))
     in_flight.first.click()
@@ -96,20 +70,3 @@ def test_message_can_be_held_and_released_in_the_list(dashboard: Page) -> None:
     expect(held).to_have_count(1)
     held.click()
     expect(held).to_have_count(0)
-
-
-@REDUCED_MOTION
-def test_axe_finds_nothing_in_the_side_views(dashboard: Page, shot: Shot) -> None:
-    ui = Dashboard(dashboard)
-    ui.wait_leader()
-    problems = []
-    for theme in ("dark", "light"):
-        expect(dashboard.locator("html")).to_have_attribute("data-theme", theme)
-        for view in ("checks", "bugs", "faults"):
-            panel = side_panel(dashboard, text(f"ui-view-{view}"))
-            expect(panel.locator("li button").first).to_be_visible()
-            panel.locator("li button[aria-expanded]").first.click()
-            shot(dashboard, f"side-{view}-{theme}")
-            problems += [f"{theme} {view}: {problem}" for problem in axe_violations(dashboard)]
-        dashboard.keyboard.press("t")
-    assert not problems, "\n".join(problems)

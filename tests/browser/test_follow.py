@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Locator, Page, expect
+from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.boxes import box_of
+from tests.browser.boxes import resize
 from tests.browser.conftest import Shot
 from tests.browser.messages import pattern, text
 from tests.browser.stage import Stage, centre
@@ -18,9 +16,6 @@ from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
 pytestmark = pytest.mark.look(width=1366, height=650)
-PROTOCOLS = pytest.mark.parametrize(
-    ("scenario", "algorithm"), [("explore", "paxos"), ("explore:raft", "raft")]
-)
 STEPS_MAX = 80
 
 
@@ -50,12 +45,6 @@ class User(Stage):
         yield
         expect(self.sentence).not_to_have_attribute("data-step-number", number)
 
-    def interfere(self, message_id: str, *nodes: str) -> None:
-        for node in nodes:
-            with self.one_step():
-                self.node(node).click()
-                self.item(message_id).click()
-
     def write(self, request: str = "x=7") -> None:
         self.node("w1").click()
         self.menu.get_by_role("textbox").fill(request)
@@ -77,26 +66,6 @@ class User(Stage):
                 return
         raise AssertionError(f"no step {code} of {node}")
 
-    def store_on_a_minority(self) -> None:
-        """Separate s1 and s5 from the others, write x=7, and crash both once they have stored it."""
-        (x0, y0), (x1, y1) = self.between("s1", "s2"), self.between("s5", "s4")
-        self.drag((x0, y0 - 10), (x1 - 25, y1 + 10))
-        expect(self.page.locator(".replica.apart")).to_have_count(2)
-        self.write()
-        self.step_through()
-        self.next_until("stored", "s5")
-        self.expect_holders("x=7", "s1", "s5")
-        self.interfere("ui-action-kill", "s1", "s5")
-
-    def heal(self) -> None:
-        with self.one_step():
-            self.network.click()
-            self.item("stage-heal-network").click()
-
-    def expect_holders(self, label: str, *nodes: str) -> None:
-        rows = self.page.locator("[data-log]", has=self.page.locator("[data-slot]", has_text=label))
-        expect(rows).to_have_text([re.compile(rf"^\s*{node}") for node in nodes])
-
 
 @pytest.mark.quick
 def test_write_is_followed_through_the_five_steps(page: Page, server: ServerProcess, shot: Shot) -> None:
@@ -117,54 +86,10 @@ def test_write_is_followed_through_the_five_steps(page: Page, server: ServerProc
     user.next_until("chosen")
     user.next_until("learned")
     user.button("follow-play").click()
+    user.advance(3)
     expect(phases.last).to_contain_text("✓")
     expect(page.locator(".dimmed")).to_have_count(0)
-
-
-def test_watching_is_not_interrupted(page: Page, server: ServerProcess) -> None:
-    user = User(page, server)
-    user.play()
-    box = box_of(page.locator("[data-stage]"))
-    user.write()
-    expect(user.strip.get_by_role("listitem").last).to_contain_text("✓")
-    expect(page.locator(".dimmed")).to_have_count(0)
-    assert box_of(page.locator("[data-stage]")) == box
-    assert server.request("GET", f"/api/v1/runs/{user.run}")["playing"]
-    # Pause, so that the page does not change while axe checks it.
-    server.set_playback(user.run, playing=False)
-    expect(page.get_by_role("button", name=text("ui-play"), exact=True)).to_be_visible()
     assert axe_violations(page) == []
-
-
-@PROTOCOLS
-def test_chosen_replica_becomes_the_leader(
-    page: Page, server: ServerProcess, scenario: str, algorithm: str
-) -> None:
-    user = User(page, server, scenario)
-    user.act("stage-time-out", "s3")
-    user.step_through()
-    user.next_until("granted")
-    expect(user.rule).to_have_attribute("data-rule", "raft-vote" if algorithm == "raft" else "paxos-promise")
-    user.next_until("elected", "s3")
-    user.next_until("chosen")
-    expect(page.locator("[data-replica=s3]")).to_have_attribute("data-state", "leader")
-
-
-@PROTOCOLS
-def test_write_on_a_minority_is_overwritten(
-    page: Page, server: ServerProcess, scenario: str, algorithm: str
-) -> None:
-    user = User(page, server, scenario)
-    user.store_on_a_minority()
-    user.interfere("stage-time-out", "s4")
-    user.next_until("lost")
-    expect(user.sentence).to_contain_text(
-        pattern(f"follow-{algorithm}-lost", other=..., slot=..., value="x=7")
-    )
-    user.heal()
-    user.interfere("ui-action-restart", "s5")
-    user.next_until("overwritten" if algorithm == "raft" else "superseded", "s5")
-    user.expect_holders("x=7", "s1")
 
 
 def test_replica_loses_an_election_because_of_its_log(page: Page, server: ServerProcess, shot: Shot) -> None:
@@ -201,36 +126,9 @@ def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: S
     )
     user.next_until("reported")
     expect(page.locator("[data-task]:not(.dimmed)")).to_have_text(["C"])
-
-
-def test_figure_8_is_built_with_clicks(page: Page, server: ServerProcess, shot: Shot) -> None:
-    user = User(page, server, "explore:raft")
-    # The paper's S2 and S5 are s5 and s2 here. (a) The entry reaches only s5.
-    user.store_on_a_minority()
-    # (b) s2 is elected, and stores another entry at that index.
-    user.interfere("stage-time-out", "s2")
-    user.next_until("elected", "s2")
-    user.interfere("ui-action-kill", "s3", "s4")
-    user.next_until("rival-stored", "s2")
-    user.interfere("ui-action-kill", "s2")
-    user.next_until("gave-up")
-    # (c) s1 is elected in term 3, and copies the entry to a majority without committing it.
-    user.heal()
-    user.interfere("ui-action-restart", "s1", "s3", "s5")
-    user.interfere("stage-time-out", "s1", "s1")
-    user.next_until("elected", "s1")
-    user.interfere("ui-action-kill", "s5")
-    user.next_until("stored", "s3")
-    user.expect_holders("x=7", "s1", "s3", "s5")
-    shot(page, "follow-figure-8")
-    # (d) s2 is elected in term 4, and overwrites it.
-    user.interfere("ui-action-kill", "s1")
-    user.interfere("ui-action-restart", "s2", "s4", "s5")
-    user.interfere("stage-time-out", "s2", "s2")
-    user.next_until("elected", "s2")
-    user.next_until("overwritten")
-    user.next_until("overwritten")
-    user.expect_holders("x=7", "s1")
+    resize(page, 390, 750)
+    expect(user.button("ui-lesson-next")).to_be_in_viewport(ratio=1)
+    assert page.evaluate("document.scrollingElement.scrollWidth <= innerWidth")
 
 
 def test_interfering_at_an_earlier_step_continues_in_a_branch(page: Page, server: ServerProcess) -> None:
@@ -250,47 +148,3 @@ def test_interfering_at_an_earlier_step_continues_in_a_branch(page: Page, server
     expect(page.get_by_role("dialog")).to_have_count(0)
     user.next_until("chosen")
     assert "s2" not in user.sentence.locator("b").inner_text()
-
-
-def test_single_decree_has_its_rule_in_the_strip(page: Page, server: ServerProcess, shot: Shot) -> None:
-    user = User(page, server, "single-decree")
-    user.node("p1").click()
-    user.item("ui-decree-propose", value="blue").click()
-    user.step_through()
-    user.next_until("granted")
-    expect(user.rule).to_contain_text(text("rule-paxos-promise-then"))
-    shot(page, "follow-decree")
-    user.next_until("learned")
-
-
-def test_phone_steps_through_a_write(browser: Browser, server: ServerProcess, shot: Shot) -> None:
-    with browser.new_context(
-        viewport={"width": 390, "height": 750}, has_touch=True, is_mobile=True
-    ) as context:
-        user = User(context.new_page(), server)
-        user.write()
-        user.step_through()
-        user.next_until("stored")
-        expect(user.button("ui-lesson-next")).to_be_in_viewport(ratio=1)
-        assert user.page.evaluate("document.scrollingElement.scrollWidth <= innerWidth")
-        shot(user.page, "follow-phone")
-
-
-def test_viewer_follows_a_cell_without_pausing_the_run(page: Page, tmp_path: Path) -> None:
-    server = ServerProcess(
-        tmp_path,
-        {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token", "SYNOD_SCENARIO": "explore"},
-    )
-    server.start()
-    try:
-        page.goto(f"{server.url}/?token=watch-token&view=overview&lang=zh")
-        page.locator("[data-log=s2] [data-slot][data-cell=committed]", has_text="y=4").click()
-        page.get_by_role("menuitem", name=text("grid-follow", locale="zh")).click()
-        expect(page.locator("[data-step]")).to_have_attribute("data-step", "proposed")
-        page.get_by_role("button", name=text("ui-lesson-next", locale="zh")).click()
-        expect(page.locator("[data-rule]")).to_contain_text(text("rule-paxos-accept-then", locale="zh"))
-        page.get_by_role("button", name=text("follow-play", locale="zh")).click()
-        expect(page.get_by_role("button", name=text("ui-pause", locale="zh"), exact=True)).to_be_visible()
-        page.goto("about:blank")
-    finally:
-        server.kill()

@@ -27,6 +27,7 @@ def drop(page: Page, data: bytes, name: str) -> None:
     page.evaluate(DROP, [base64.b64encode(data).decode(), name])
 
 
+@pytest.mark.patient
 @pytest.mark.console_errors("422")
 def test_dropped_run_file_opens_at_its_cursor_and_a_database_imports_every_run(
     page: Page, dedicated_server: ServerProcess, tmp_path: Path
@@ -59,11 +60,10 @@ def test_dropped_run_file_opens_at_its_cursor_and_a_database_imports_every_run(
 
 
 def test_secret_values_are_saved_on_request_and_their_absence_is_reported(
-    page: Page, dedicated_server: ServerProcess
+    page: Page, server: ServerProcess, run: str
 ) -> None:
-    run = dedicated_server.request("GET", "/api/v1/runs")["default"]
-    dedicated_server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "a", "command": SUBMIT})
-    page.goto(f"{dedicated_server.url}/r/{run}")
+    server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "a", "command": SUBMIT})
+    page.goto(f"{server.url}/r/{run}")
     page.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
     expect(page.get_by_text(text("ui-save-secrets-omitted", names="login"))).to_be_visible()
     link = page.get_by_role("textbox", name=text("ui-share-whole")).input_value()
@@ -77,6 +77,6 @@ def test_secret_values_are_saved_on_request_and_their_absence_is_reported(
     report = page.get_by_role("dialog", name=text("ui-replay-title"))
     expect(report).to_contain_text(text("replay-secrets", names="login"))
     report.get_by_role("button", name=text("ui-close")).click()
-    page.goto(f"{dedicated_server.url}/runs")
-    page.get_by_role("button", name=text("ui-replay-warnings", count=1)).click()
+    page.goto(f"{server.url}/runs")
+    page.get_by_role("button", name=text("ui-replay-warnings", count=1)).first.click()
     expect(page.get_by_text(text("replay-secrets", names="login"))).to_be_visible()

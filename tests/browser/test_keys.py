@@ -2,17 +2,16 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, pattern, text
+from tests.browser.settling import advance, settled
+from tests.support.server import ServerProcess
 
 
-@pytest.mark.run(speed=1)
 def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     keys = dashboard.keyboard
     ui.select("c3")
     c3, down = ui.node("c3"), pattern("ui-cluster-crashed")
@@ -38,15 +37,16 @@ def test_keys_act_on_what_is_selected(dashboard: Page) -> None:
     expect(c3).not_to_have_accessible_name(pattern("ui-load-cut"))
     # A clicked node does not capture the space bar.
     ui.node("c4").click()
-    ui.pause()
+    for shown in ("ui-pause", "ui-play"):
+        keys.press("Space")
+        expect(ui.playback.get_by_role("button", name=text(shown), exact=True)).to_be_visible()
+    settled(dashboard)
     keys.press("Escape")
     expect(ui.inspector).to_contain_text(text("ui-nothing-selected"))
 
 
-@pytest.mark.run(speed=1)
-def test_view_and_playback_shortcuts(dashboard: Page) -> None:
+def test_view_and_playback_shortcuts(dashboard: Page, server: ServerProcess) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     keys = dashboard.keyboard
     keys.press("?")
     help_ = dashboard.get_by_role("dialog", name=text("ui-keys"))
@@ -97,25 +97,16 @@ def test_view_and_playback_shortcuts(dashboard: Page) -> None:
     keys.press("t")
     expect(dashboard.locator("html")).to_have_attribute("data-theme", "light")
 
-    keys.press("Space")
-    expect(ui.playback.get_by_role("button", name=text("ui-play"), exact=True)).to_be_visible()
-    keys.press("ArrowLeft")
-    expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
-    keys.press("l")
-    expect(ui.playback).to_contain_text(text("ui-live"))
-    keys.press("Space")
-    expect(ui.playback.get_by_role("button", name=text("ui-pause"), exact=True)).to_be_visible()
-
     before = dashboard.url
     keys.press("Shift+R")
     dashboard.wait_for_url(lambda url: url != before)
     expect(ui.header).to_contain_text(f"{text('name-seed')} 42")
+    advance(dashboard, server, 10)
     ui.wait_event(keywords("event-leader-ready", node=..., ballot=...))
 
 
 def test_list_is_usable_by_keyboard(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     ui.node("s1").focus()
     dashboard.keyboard.press("ArrowRight")
     dashboard.keyboard.press("Enter")

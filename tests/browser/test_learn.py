@@ -10,6 +10,7 @@ from playwright.sync_api import Page, expect
 from app.teaching.practice import generate
 from tests.browser.conftest import Shot
 from tests.browser.messages import pattern, text
+from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -51,3 +52,4 @@ def test_question_is_answered_and_played(page: Page, server: ServerProcess, shot
     page.get_by_role("button", name=text("learn-play")).click()
     expect(page).to_have_url(re.compile("/r/"))
     expect(page.get_by_text(question.text)).to_be_visible()
+    pause(page, server)

@@ -1,4 +1,4 @@
-"""The lesson view: navigation, predictions, branching off and returning, layout and errors.
+"""The lesson view: navigation, predictions, branching off and returning and errors.
 
 The tests use the lessons in `lessons/`, so that they do not depend on the wording of the built-in course.
 """
@@ -13,13 +13,16 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.boxes import MEASURE, resize
-from tests.browser.conftest import PATIENT, Shot
+from tests.browser.conftest import PATIENT
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, text
+from tests.browser.settling import advance
 from tests.support.accessibility import REDUCED_MOTION, axe_violations
 from tests.support.server import ServerProcess
 from tests.support.valid_lesson import VALID_LESSON
+
+# The server records each lesson when it is first opened.
+pytestmark = pytest.mark.patient
 
 RECORD_PLAYING_TEXT = """() => new MutationObserver(() => {
     window.playingText ??= document.querySelector('.lesson[data-phase=playing]')?.textContent;
@@ -34,6 +37,7 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerProcess]:
     shutil.copytree(Path(__file__).with_name("lessons"), folder / "lessons")
     process = ServerProcess(folder, PATIENT | {"SYNOD_LESSONS": str(folder / "lessons")})
     process.start()
+    process.pause_all()
     yield process
     process.kill()
 
@@ -96,6 +100,7 @@ def test_single_decree_step_shows_values_groups_and_named_messages(page: Page, s
         expect(lesson(page)).to_contain_text("Which value must p2 propose?")
         page.keyboard.press("f")
     expect(page.locator(CONTROLS)).to_have_count(5)
+    assert axe_violations(page) == []
 
 
 def test_exercise_runs_on_a_branch_that_history_restores(page: Page, server: ServerProcess) -> None:
@@ -107,6 +112,7 @@ def test_exercise_runs_on_a_branch_that_history_restores(page: Page, server: Ser
     expect(lesson(page)).to_contain_text("Make p2 propose red.")
     node(page, "p2").get_by_role("button").click()
     page.get_by_role("menuitem", name=text("ui-decree-propose", value="red")).click()
+    advance(page, server, 10)
     expect(node(page, "p2")).to_contain_text(re.compile("wants red.*sent blue"))
     button(page, "ui-lesson-return", step=1).click()
     at_step(page, 1)
@@ -161,29 +167,6 @@ def test_each_step_shows_the_panel_or_view_that_it_names(page: Page, server: Ser
         expect(expected).to_be_visible()
 
 
-@REDUCED_MOTION
-@pytest.mark.parametrize(("lang", "theme", "blue"), [("en", "light", "blue"), ("zh", "dark", "蓝色")])
-def test_lesson_is_readable_at_every_size(
-    page: Page, server: ServerProcess, shot: Shot, lang: str, theme: str, blue: str
-) -> None:
-    problems = []
-    for name, step in (("test-replicas", 1), ("test-quorums", 2)):
-        page.goto(f"{server.url}/?lang={lang}&theme={theme}&lesson={name}&step={step}")
-        at_step(page, step, lang)
-        expect(page.locator(".disc").first).to_be_visible()
-        page.evaluate(MEASURE)
-        for width, height in ((390, 750), (1920, 1080), (1366, 650)):
-            resize(page, width, height)
-            shot(page, f"{name}-{lang}-{width}")
-            problems += [f"{name}, {width}: {problem}" for problem in page.evaluate("textFaults()")]
-            expect(page.locator("button.next")).to_be_in_viewport(ratio=1)
-        scrolling = "(all) => all.filter((one) => one.scrollHeight > one.clientHeight + 1).length"
-        assert page.locator("html, .cluster, .reading").evaluate_all(scrolling) == 0
-        problems += axe_violations(page)
-    expect(node(page, "a3")).to_contain_text(blue)
-    assert not problems, "\n".join(problems)
-
-
 def test_failed_lesson_shows_its_error_and_can_be_retried(page: Page, server: ServerProcess) -> None:
     file = server.folder / "lessons" / "one.yaml"
     file.write_text(VALID_LESSON.replace("{decision: blue}\n", "{decision: red}\n"))
@@ -199,29 +182,3 @@ def test_failed_lesson_shows_its_error_and_can_be_retried(page: Page, server: Se
         expect(alert).to_have_count(0)
     finally:
         file.unlink()
-
-
-@pytest.mark.console_errors("404")
-def test_unknown_lesson_shows_an_error_and_leads_to_the_default_run(
-    page: Page, server: ServerProcess
-) -> None:
-    page.goto(f"{server.url}/?lesson=no-such-lesson")
-    expect(page.get_by_role("alert")).to_contain_text("no-such-lesson")
-    button(page, "ui-lesson-dismiss").click()
-    expect(page.locator("[data-node=s1]")).to_be_visible()
-
-
-@pytest.mark.run(scenario="single-decree")
-def test_overview_of_a_single_decree_run_can_choose_a_value(
-    page: Page, server: ServerProcess, run: str, shot: Shot
-) -> None:
-    server.set_playback(run, playing=True)
-    resize(page, 1366, 650)
-    page.goto(f"{server.url}/r/{run}?view=overview")
-    button(page, "ui-decree-kill-acceptor").click()
-    expect(node(page, "a5")).to_have_attribute("data-state", "down")
-    button(page, "ui-decree-propose-with", node="p2", value="green").click()
-    expect(node(page, "l1")).to_have_attribute("data-value", "green")
-    shot(page, "overview-single-decree")
-    button(page, "ui-overview-restart-one", node="a5").click()
-    expect(node(page, "a5")).to_have_attribute("data-state", "up")

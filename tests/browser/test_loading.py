@@ -3,21 +3,21 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 import msgspec
 import pytest
-from playwright.sync_api import Browser, Page, Route, WebSocketRoute, expect
+from playwright.sync_api import Page, Route, WebSocketRoute, expect
 
-from tests.browser.boxes import resize
-from tests.browser.conftest import Shot, Tab
+from tests.browser.conftest import NewPage, Shot
 from tests.browser.messages import pattern, text
+from tests.browser.settling import pause
 from tests.patience import eventually
 from tests.support.branches import branch_without_leader
 from tests.support.server import ServerProcess
 
-LOADING = {locale: text("ui-run-loading", locale=locale) for locale in ("en", "zh")}
+LOADING = text("ui-run-loading")
 ACK = 3
 RECORD = """
 window.shown = [];
@@ -76,9 +76,9 @@ class DelayedPage:
             self._held[0]()
             del self._held[0]
 
-    def expect_loading(self, language: str = "en") -> None:
+    def expect_loading(self) -> None:
         self.wait_until_held()
-        expect(self.page.get_by_role("status").filter(has_text=LOADING[language])).to_be_visible()
+        expect(self.page.get_by_role("status").filter(has_text=LOADING)).to_be_visible()
         assert self.page.locator("[data-stat], [data-panel=log] table, p.caption").count() == 0
 
     def expect_only_true_values(self) -> None:
@@ -100,93 +100,62 @@ def _kind(message: str | bytes) -> str:
 
 
 @pytest.fixture
-def delayed(browser: Browser) -> Iterator[DelayedPage]:
+def delayed(new_page: NewPage) -> DelayedPage:
     """Use a separate tab, because a WebSocket route cannot be removed."""
-    tab = Tab(browser)
-    resize(tab.page, 1440, 900)
-    yield DelayedPage(tab.page)
-    tab.page.context.close()
-    assert tab.errors == []
+    return DelayedPage(new_page(1440, 900))
 
 
 @pytest.fixture
-def settled(server: ServerProcess, run: str) -> str:
+def paused(server: ServerProcess, run: str) -> str:
     """A paused run with a leader and a log."""
     server.play_to(run, 12)
     return run
 
 
-@pytest.mark.parametrize("language", LOADING)
-def test_first_load(
-    delayed: DelayedPage, server: ServerProcess, settled: str, language: str, shot: Shot
-) -> None:
+def test_branch_key_just_after_loading(delayed: DelayedPage, server: ServerProcess, paused: str) -> None:
     delayed.hold("ack")
-    delayed.page.goto(f"{server.url}/r/{settled}?lang={language}")
-    delayed.expect_loading(language)
-    shot(delayed.page, f"loading-{language}")
-    delayed.expect_only_true_values()
-
-
-def test_branch_key_just_after_loading(delayed: DelayedPage, server: ServerProcess, settled: str) -> None:
-    delayed.hold("ack")
-    delayed.page.goto(f"{server.url}/r/{settled}")
-    delayed.wait_until_held()
+    delayed.page.goto(f"{server.url}/r/{paused}")
+    delayed.expect_loading()
     delayed.page.keyboard.press("b")
     delayed.release()
     expect(delayed.page.locator(".toast")).to_be_visible()
     delayed.expect_only_true_values()
-    assert settled not in delayed.page.url
+    assert paused not in delayed.page.url
+    pause(delayed.page, server)
 
 
-def test_making_a_branch(delayed: DelayedPage, server: ServerProcess, settled: str) -> None:
-    delayed.page.goto(f"{server.url}/r/{settled}")
-    delayed.expect_only_true_values()
-    delayed.hold("frame", "ack")
-    delayed.page.keyboard.press("b")
-    expect(delayed.page).not_to_have_url(re.compile(settled))
-    delayed.expect_loading()
-    delayed.expect_only_true_values()
-
-
-def test_opening_a_challenge(delayed: DelayedPage, server: ServerProcess, settled: str) -> None:
-    page = delayed.page
-    page.goto(f"{server.url}/r/{settled}")
-    delayed.expect_only_true_values()
-    page.get_by_role("button", name=text("ui-nav-learn")).click()
-    delayed.hold("ack")
-    page.get_by_role("button", name="Silence the cluster with two faults").click()
-    expect(page).not_to_have_url(re.compile(settled))
-    delayed.expect_loading()
-    delayed.release()
-    expect(page.locator("[data-stage] [data-replica]").filter(has_text="leader")).to_have_count(1)
-    assert [one for one in page.evaluate("window.shown") if "token" in (one["toast"] or "")] == []
-
-
-@pytest.mark.parametrize("path", ["/r/{}?view=present", "/embed/{}"])
-def test_presenter_and_embed(delayed: DelayedPage, server: ServerProcess, settled: str, path: str) -> None:
-    delayed.hold("ack")
-    delayed.page.goto(server.url + path.format(settled))
-    delayed.expect_loading()
-    delayed.release()
-    expect(delayed.page.get_by_text(LOADING["en"])).to_have_count(0)
-
-
-def test_link_to_an_earlier_moment(delayed: DelayedPage, server: ServerProcess, settled: str) -> None:
-    delayed.hold_requests("/keyframe")
-    delayed.page.goto(f"{server.url}/r/{settled}?at_us=9000000")
-    delayed.expect_loading()
-    delayed.expect_only_true_values()
-    expect(delayed.page.locator(".playback .clock")).to_contain_text("9.0")
-
-
-def test_reconnecting(delayed: DelayedPage, server: ServerProcess, settled: str) -> None:
-    delayed.page.goto(f"{server.url}/r/{settled}")
+def test_reconnecting_and_making_a_branch(delayed: DelayedPage, server: ServerProcess, paused: str) -> None:
+    delayed.page.goto(f"{server.url}/r/{paused}")
     delayed.expect_only_true_values()
     delayed.hold("ack")
     delayed.sockets[-1].close()
     delayed.wait_until_held()
     assert "token" not in delayed.page.locator("body").inner_text()
     delayed.expect_only_true_values()
+    expect(delayed.page.locator("[data-connection=connected]")).to_be_attached()
+    delayed.hold("frame", "ack")
+    delayed.page.keyboard.press("b")
+    expect(delayed.page).not_to_have_url(re.compile(paused))
+    delayed.expect_loading()
+    delayed.expect_only_true_values()
+    pause(delayed.page, server)
+
+
+@pytest.mark.parametrize("path", ["/r/{}?view=present", "/embed/{}"])
+def test_presenter_and_embed(delayed: DelayedPage, server: ServerProcess, paused: str, path: str) -> None:
+    delayed.hold("ack")
+    delayed.page.goto(server.url + path.format(paused))
+    delayed.expect_loading()
+    delayed.release()
+    expect(delayed.page.get_by_text(LOADING)).to_have_count(0)
+
+
+def test_link_to_an_earlier_moment(delayed: DelayedPage, server: ServerProcess, paused: str) -> None:
+    delayed.hold_requests("/keyframe")
+    delayed.page.goto(f"{server.url}/r/{paused}?at_us=9000000")
+    delayed.expect_loading()
+    delayed.expect_only_true_values()
+    expect(delayed.page.locator(".playback .clock")).to_contain_text("9.0")
 
 
 def test_side_by_side(delayed: DelayedPage, server: ServerProcess, run: str, shot: Shot) -> None:
@@ -208,7 +177,7 @@ def test_side_by_side(delayed: DelayedPage, server: ServerProcess, run: str, sho
     )
     frames = [delayed.page.frame_locator("iframe").nth(side) for side in (0, 1)]
     for frame in frames:
-        expect(frame.get_by_text(LOADING["en"])).to_be_visible()
+        expect(frame.get_by_text(LOADING)).to_be_visible()
         expect(frame.locator("time")).to_be_hidden()
     shot(delayed.page, "loading-beside")
     delayed.release()

@@ -1,6 +1,5 @@
 """Help leads to the manual, whose search works without requests to other hosts, on a server and on the static site."""
 
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -8,23 +7,12 @@ from playwright.sync_api import Browser, Page, expect
 
 from app.environment.manual import Topic, manual_url
 from app.site.build import write_site
-from tests.browser.boxes import resize
-from tests.browser.conftest import Tab
+from tests.browser.conftest import NewPage
 from tests.support.manual import built_manual  # noqa: F401
 from tests.support.server import ServerProcess
 from tests.support.static_site import PREFIX, serve
 
 pytestmark = pytest.mark.usefixtures("built_manual")
-
-
-@pytest.fixture
-def tab(browser: Browser) -> Iterator[Tab]:
-    """Provide a phone's page. A console error, such as a violation of the security policy, fails the test."""
-    tab = Tab(browser)
-    resize(tab.page, 390, 760)
-    yield tab
-    tab.page.context.close()
-    assert tab.errors == []
 
 
 def search_and_return(page: Page, manual: str, dashboard: str) -> None:
@@ -40,17 +28,17 @@ def search_and_return(page: Page, manual: str, dashboard: str) -> None:
     assert [url for url in urls if not url.startswith(f"{dashboard}manual/")] == []
 
 
-def test_help_opens_the_servers_manual(dashboard: Page, server: ServerProcess, tab: Tab) -> None:
+def test_help_opens_the_servers_manual(dashboard: Page, server: ServerProcess, new_page: NewPage) -> None:
     dashboard.get_by_role("button", name="Help", exact=True).click()
     link = dashboard.get_by_role("link", name="Contents and search").evaluate("link => link.href")
-    search_and_return(tab.page, link, f"{server.url}/")
+    search_and_return(new_page(390, 760), link, f"{server.url}/")
 
 
-def test_site_under_a_prefix_has_the_manual(tmp_path: Path, tab: Tab) -> None:
+def test_site_under_a_prefix_has_the_manual(tmp_path: Path, new_page: NewPage) -> None:
     write_site(tmp_path / PREFIX, [], [])
     with serve(tmp_path) as host:
         site = host.url(PREFIX)
-        search_and_return(tab.page, f"{site}manual/", site)
+        search_and_return(new_page(390, 760), f"{site}manual/", site)
 
 
 def test_link_of_the_command_line_needs_no_server(browser: Browser) -> None:

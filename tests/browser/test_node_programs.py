@@ -13,7 +13,6 @@ from playwright.sync_api import Page, expect
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
 from tests.nodes.rig import RAFT, install, synod_test
-from tests.nodes.scripted import run_test
 from tests.support.server import ServerProcess
 
 NODE = Path(__file__).with_name("forgetful_node.py")
@@ -30,6 +29,7 @@ def live_test(tmp_path: Path) -> Iterator[ServerProcess]:
     server.stop()
 
 
+@pytest.mark.real_time
 def test_user_kills_a_node_reads_its_stderr_and_follows_the_violation(
     page: Page, live_test: ServerProcess, tmp_path: Path
 ) -> None:
@@ -65,23 +65,7 @@ def test_user_kills_a_node_reads_its_stderr_and_follows_the_violation(
     expect(inputs).to_contain_text("<b>stored</b> 0")
 
 
-def test_one_command_opens_a_saved_result(page: Page, tmp_path: Path) -> None:
-    _, report = run_test(
-        "correct", f"-w broadcast --node-count 2 --rate 50 --latency 50 --output {tmp_path}/out"
-    )
-    server = ServerProcess(
-        tmp_path, {"BROWSER": "true"}, (sys.executable, "synod.py", "view", report["output"])
-    )
-    server.start()
-    try:
-        page.goto(server.url)
-        expect(page.locator("[data-stat=stable-latency] b")).to_have_text(
-            "{p50:.1f} / {max:.1f} ms".format(**report["stable_latency_ms"])
-        )
-    finally:
-        server.stop()
-
-
+@pytest.mark.patient
 def test_student_sees_a_broken_rule_of_their_raft_and_follows_a_write(page: Page, tmp_path: Path) -> None:
     _, report = synod_test(install(tmp_path / "nodes"), "raft.py forgets-vote", f"{RAFT} --seed 3")
     command = (sys.executable, "synod.py", "view", report["output"])

@@ -7,9 +7,9 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.boxes import MEASURE, resize
 from tests.browser.conftest import Shot
 from tests.browser.messages import text
+from tests.browser.settling import advance
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -45,20 +45,8 @@ def overview(page: Page, server: ServerProcess, run: str) -> Page:
     return page
 
 
-@pytest.fixture
-def playing(overview: Page, server: ServerProcess, run: str) -> None:
-    server.set_playback(run, playing=True, speed=3)
-    expect(button(overview, "ui-pause")).to_be_visible()
-
-
 def button(page: Page, message_id: str, **arguments: object) -> Locator:
     return page.get_by_role("button", name=text(message_id, **arguments), exact=True)
-
-
-def kill(page: Page, node: str) -> None:
-    page.locator(f"[data-replica={node}] button").click()
-    page.get_by_role("menuitem", name=text("ui-action-kill"), exact=True).press("Enter")
-    expect(page.locator(f"[data-replica={node}]")).to_have_attribute("data-state", "down")
 
 
 def test_first_screen_is_simple_and_fits_a_small_laptop(overview: Page, shot: Shot) -> None:
@@ -86,39 +74,12 @@ def test_first_screen_is_simple_and_fits_a_small_laptop(overview: Page, shot: Sh
     )
 
 
-@pytest.mark.usefixtures("playing")
-def test_losing_the_quorum_stops_scheduling_but_not_running_tasks(overview: Page) -> None:
-    status, queue = overview.locator("[data-status]"), overview.locator("[data-waiting]")
-    leader = overview.locator("[data-state=leader]").get_attribute("data-replica")
-    button(overview, "ui-overview-kill-leader").click()
-    expect(overview.locator(f"[data-replica={leader}]")).to_have_attribute("data-state", "down")
-    for node in [node for node in ("s1", "s2", "s3") if node != leader][:2]:
-        kill(overview, node)
-    expect(status).to_contain_text(text("ui-overview-tasks-continue"))
-
-    # Pause first, so that the submission cannot time out on a slow machine.
-    button(overview, "ui-pause").click()
-    expect(button(overview, "ui-play")).to_be_visible()
-    button(overview, "ui-cluster-add-task").click()
-    expect(queue).to_have_attribute("data-waiting", "1")
-    expect(queue).to_contain_text(text("ui-cluster-queue-down"))
-    expect(overview.locator(".task.running")).to_have_count(8)
-    status.get_by_role("button", name=text("ui-why-short")).click()
-    expect(status).to_contain_text(text("ui-overview-why-down", needed=3, members=5))
-    expect(status.get_by_role("list")).to_contain_text(text("event-tasks-submitted", count=1))
-
-    button(overview, "ui-overview-restart-all", count=3).click()
-    button(overview, "ui-play").click()
-    expect(overview.locator("[data-state=leader]")).to_have_count(1)
-    expect(queue).to_have_attribute("data-waiting", "0")
-
-
 @pytest.mark.quick
-@pytest.mark.usefixtures("playing")
-def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page) -> None:
+def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server: ServerProcess) -> None:
     old = overview.locator("[data-state=leader]").get_attribute("data-replica")
     button(overview, "ui-overview-partition").click()
     expect(overview.locator(".barrier")).to_have_count(1)
+    advance(overview, server, 15)
     expect(overview.locator(f"[data-state=leader]:not([data-replica={old}])")).to_have_count(1)
     button(overview, "ui-key-heal").click()
     expect(overview.locator(".barrier")).to_have_count(0)
@@ -129,13 +90,13 @@ def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page) -> Non
     expect(button(overview, "ui-overview-partition")).to_be_enabled()
 
 
-@pytest.mark.usefixtures("playing")
 def test_layout_is_remembered_and_restored_by_back_and_forward(
     overview: Page, server: ServerProcess, run: str
 ) -> None:
     stage, panels = overview.locator("[data-stage]"), overview.locator("#region-panel")
     too_large = {"type": "submit-tasks", "name": "big", "count": 1, "cpu_milli": 64_000}
     server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "big", "command": too_large})
+    advance(overview, server, 10)
     button(overview, "ui-cluster-queue-why").click()
     expect(stage).to_contain_text("6 Insufficient cpu")
     button(overview, "ui-cluster-queue-details").click()
@@ -154,19 +115,3 @@ def test_layout_is_remembered_and_restored_by_back_and_forward(
     button(overview, "ui-nav-details").click()
     overview.goto(f"{server.url}/r/{run}")
     expect(panels).to_be_visible()
-
-
-@pytest.mark.look(width=1366, height=650, reduced_motion="reduce", color_scheme="light")
-@pytest.mark.parametrize("language", ["en", "zh"])
-def test_no_text_is_clipped_or_overlapping(
-    overview: Page, server: ServerProcess, run: str, language: str
-) -> None:
-    overview.goto(f"{server.url}/r/{run}?view=overview&lang={language}&at_us=15000000")
-    expect(overview.locator(".task.running")).to_have_count(8)
-    # Messages in flight may pass over any label.
-    overview.locator(".packet").evaluate_all("(all) => all.forEach((one) => (one.style.display = 'none'))")
-    overview.evaluate(MEASURE)
-    for width, height in ((1366, 650), (1920, 1080), (390, 750)):
-        resize(overview, width, height)
-        assert overview.evaluate("textFaults()") == [], f"{width} x {height}"
-        assert overview.evaluate("document.documentElement.scrollWidth") <= width

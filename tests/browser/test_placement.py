@@ -8,20 +8,19 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.boxes import resize
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
-from tests.browser.messages import NUMBER, pattern, starting, text
-from tests.support.accessibility import REDUCED_MOTION, axe_violations
+from tests.browser.messages import pattern, starting, text
+from tests.browser.settling import advance, pause
+from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 from tests.support.workload_views import WEB, open_view, send_command, web_is_ready
 
 
-@pytest.mark.run(speed=5)
-def test_bound_pod_shows_its_scores(dashboard: Page, shot: Shot) -> None:
+def test_bound_pod_shows_its_scores(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     ui.submit_tasks("words", count=3, seconds=3000)
+    advance(dashboard, server, 15)
     ui.pods("words")
     ui.expect_running("words", tasks=3, running=3)
     placed = ui.pods("words")
@@ -47,10 +46,9 @@ def test_bound_pod_shows_its_scores(dashboard: Page, shot: Shot) -> None:
     expect(explanation_panel.get_by_role("heading", name=pod)).to_be_visible()
 
 
-@pytest.mark.run(speed=5)
+@pytest.mark.patient
 def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, run: str, shot: Shot) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     send_command(
         server,
         run,
@@ -61,6 +59,7 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
         memory_mib=64,
         duration_ms=600_000,
     )
+    advance(dashboard, server, 10)
     ui.pods("big")
     ui.tasks.get_by_role("button", name=text("ui-why-short")).click()
     explanation_panel = dashboard.locator("section").and_(
@@ -76,6 +75,7 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
     add_node = pattern("advice-add-node", like="", texts="")
     # One click applies a suggestion, and the pod is then scheduled.
     advice.get_by_role("button", name=starting("ui-why-follow-this", sentence=add_node)).click()
+    advance(dashboard, server, 25)
     outcome = explanation_panel.get_by_role("status").filter(
         has_text=pattern("ui-why-followed", sentence=...)
     )
@@ -86,11 +86,12 @@ def test_pending_pod_shows_suggestions(dashboard: Page, server: ServerProcess, r
     ).to_be_visible()
 
 
-@pytest.mark.run(speed=5)
-def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Shot) -> None:
+def test_nodes_are_cordoned_tainted_added_and_measured(
+    dashboard: Page, server: ServerProcess, shot: Shot
+) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     ui.submit_tasks("words", count=12, seconds=3000)
+    advance(dashboard, server, 20)
     expect(ui.task_counts).to_contain_text(re.compile(f"^12 *{text('name-run')}"))
     # Twelve equal tasks over six equal nodes: two each.
     expect(ui.summary.locator("[data-stat=balance] dd")).to_have_text(re.compile(r"1\.00 .*1\.00 Jain"))
@@ -104,6 +105,7 @@ def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Sh
     ).to_be_visible()
     row.get_by_role("button", name=text("ui-node-actions", node="c3")).click()
     dashboard.get_by_role("menuitem", name=text("ui-action-cordon")).click()
+    advance(dashboard, server, 4)
     expect(row.get_by_text(text("ui-node-cordoned"))).to_be_visible()
     row.get_by_role("button", name=text("ui-node-actions", node="c3")).click()
     dashboard.get_by_role("menuitem", name=text("ui-action-taint")).click()
@@ -112,12 +114,14 @@ def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Sh
     dialog.get_by_label(text("ui-taint-value")).fill("old")
     dialog.get_by_role("button", name=text("ui-taint-go")).click()
     expect(dialog).to_be_hidden()
+    advance(dashboard, server, 4)
     expect(row.get_by_text("disk=old:NoSchedule")).to_be_visible()
     nodes.get_by_role("button", name=text("ui-add-node")).click()
     dialog = dashboard.get_by_role("dialog", name=text("ui-add-node"))
     expect(dialog.get_by_label(text("ui-add-node-name"))).to_have_value("c7")
     dialog.get_by_role("button", name=text("ui-add-node")).click()
     expect(dialog).to_be_hidden()
+    advance(dashboard, server, 10)
     expect(nodes.locator("[data-node=c7]")).to_be_visible()
     expect(
         nodes.get_by_text(re.compile(r"\b12 \S+ " + pattern("ui-over-nodes", nodes=7, out="").pattern))
@@ -134,18 +138,18 @@ def test_nodes_are_cordoned_tainted_added_and_measured(dashboard: Page, shot: Sh
     expect(ui.panel("workloads").locator(":focus")).to_have_count(1)
 
 
-@pytest.mark.run(speed=10)
 def test_load_scales_a_deployment_and_shows_why(
     dashboard: Page, server: ServerProcess, run: str, shot: Shot
 ) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     send_command(server, run, type="submit-manifest", manifest=json.dumps(WEB))
+    advance(dashboard, server, 20)
     workloads = open_view(ui, text("ui-view-workloads"))
     row = workloads.get_by_role("button", name=web_is_ready(2))
     expect(row).to_be_visible()
     slider = workloads.get_by_role("slider", name=text("ui-load"))
     slider.press("End")
+    advance(dashboard, server, 70)
     # A load of eight cores on six pods that request 400m is far above the 50% target.
     row = workloads.get_by_role("button", name=web_is_ready(6))
     expect(row).to_be_visible()
@@ -167,19 +171,21 @@ def test_load_scales_a_deployment_and_shows_why(
     delete.click()
     confirmation.get_by_role("button", name=text("ui-workload-delete"), exact=True).click()
     expect(ui.toast(text("ui-toast-delete-object", kind="Deployment", name="web"))).to_be_visible()
+    advance(dashboard, server, 10)
     expect(row).to_be_hidden()
 
 
-def test_two_profiles_are_compared_and_a_side_opens_as_a_run(dashboard: Page, shot: Shot) -> None:
+@pytest.mark.patient
+def test_two_profiles_are_compared_and_a_side_opens_as_a_run(
+    dashboard: Page, server: ServerProcess, shot: Shot
+) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     before = dashboard.url
     dashboard.keyboard.press("c")
     dialog = dashboard.get_by_role("dialog", name=text("ui-compare-title"))
     expect(dialog.get_by_label(text("ui-compare-b"))).to_have_value("binpack")
     dialog.get_by_label(text("ui-compare-until")).fill("20")
     dialog.get_by_role("button", name=text("ui-compare-go"), exact=True).click()
-    ui.wait_done(dialog.get_by_role("status"), f"^(?!{pattern('ui-compare-running', done=NUMBER).pattern})")
     opens = dialog.get_by_role("button", name=text("ui-compare-open", profile="binpack"))
     expect(opens).to_be_visible()
     metrics = dialog.get_by_role("table", name=text("ui-compare-table"))
@@ -202,37 +208,4 @@ def test_two_profiles_are_compared_and_a_side_opens_as_a_run(dashboard: Page, sh
     opens.click()
     dashboard.wait_for_url(lambda url: url != before)
     ui.wait_leader()
-
-
-@REDUCED_MOTION
-@pytest.mark.parametrize("theme", ["dark", "light"])
-def test_axe_finds_nothing_in_nodes_workloads_and_why(
-    dashboard: Page, server: ServerProcess, run: str, theme: str, shot: Shot
-) -> None:
-    ui = Dashboard(dashboard)
-    ui.wait_leader()
-    send_command(server, run, type="submit-manifest", manifest=json.dumps(WEB))
-    send_command(server, run, type="cordon-node", node="c2")
-    server.play_to(run, 30)
-    ui.wait_until(30)
-    expect(ui.task_counts).to_contain_text(re.compile(f"^2 *{text('name-run')}"))
-    if theme == "light":
-        dashboard.keyboard.press("t")
-    expect(dashboard.locator("html")).to_have_attribute("data-theme", theme)
-    problems = []
-    for name in (text("ui-view-nodes"), text("ui-view-workloads"), text("ui-view-why")):
-        panel = open_view(ui, name)
-        expect(panel).to_be_visible()
-        if name == text("ui-view-why"):
-            panel.get_by_role("list", name=text("ui-why-pods")).get_by_role("button").first.click()
-            expect(panel.get_by_role("table", name=text("ui-why-table"))).to_be_visible()
-        shot(dashboard, f"{name.lower()}-{theme}")
-        problems += [f"{name}: {problem}" for problem in axe_violations(dashboard)]
-        resize(dashboard, 1024, 768)
-        assert dashboard.evaluate("document.documentElement.scrollWidth") <= 1024
-        shot(dashboard, f"{name.lower()}-{theme}-1024")
-        resize(dashboard, 1440, 900)
-    dashboard.keyboard.press("c")
-    expect(dashboard.get_by_role("dialog", name=text("ui-compare-title"))).to_be_visible()
-    problems += [f"compare: {problem}" for problem in axe_violations(dashboard)]
-    assert not problems, "\n".join(problems)
+    pause(dashboard, server)

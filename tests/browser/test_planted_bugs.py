@@ -4,19 +4,24 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import NOW, Dashboard
 from tests.browser.messages import NUMBER, pattern, starting, text
+from tests.browser.settling import pause
+from tests.support.server import ServerProcess
 from tests.support.side_panels import side_panel
 
 AT_THE_STEP = f"() => Math.abs({NOW} - parseFloat(document.querySelector('.story time').textContent)) < 0.002"
 
 
-def test_builtin_counterexample_is_shown_step_by_step(dashboard: Page, shot: Shot) -> None:
+@pytest.mark.patient
+def test_builtin_counterexample_is_shown_step_by_step(
+    dashboard: Page, server: ServerProcess, shot: Shot
+) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     panel = side_panel(dashboard, text("ui-view-bugs"))
     panel.get_by_role("searchbox", name=text("ui-filter-bugs")).fill("C01")
     panel.get_by_role("button", name=re.compile(text("ui-bug-has-story") + "$")).click()
@@ -54,11 +59,11 @@ def test_builtin_counterexample_is_shown_step_by_step(dashboard: Page, shot: Sho
     _, result, *_ = banner.locator("p").inner_text().split(". ")
     banner.get_by_role("button", name=text("ui-violation-resume")).click()
     expect(banner.filter(has_text=result)).to_be_visible()
+    pause(dashboard, server)
 
 
+@pytest.mark.patient
 def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) -> None:
-    ui = Dashboard(dashboard)
-    ui.wait_leader()
     panel = side_panel(dashboard, text("ui-view-bugs"))
     panel.get_by_role("searchbox", name=text("ui-filter-bugs")).fill("C06")
     panel.get_by_role("button", name=re.compile("promise but does not record it")).click()
@@ -76,22 +81,19 @@ def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) 
     expect(dashboard).to_have_url(re.compile("side=bugs"))
 
 
+@pytest.mark.run(scenario="explore")
+@pytest.mark.patient
 def test_what_if_runs_are_summarised_and_can_be_opened(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     original_url = dashboard.url
-    panel = side_panel(dashboard, text("ui-view-bugs"))
-    futures = panel.get_by_role("region", name=text("ui-what-if"))
-    futures.get_by_label(text("ui-what-if-count")).select_option("500")
-    futures.get_by_label(text("ui-what-if-horizon")).select_option("300")
-    futures.get_by_role("button", name=text("ui-what-if-from-now")).click()
-    futures.get_by_role("button", name=text("ui-search-stop")).click()
-    expect(futures.get_by_role("progressbar")).to_have_count(0)
+    ui.playback.get_by_role("button", name=text("ui-transport-more")).click()
+    dashboard.get_by_role("menuitem", name=text("ui-what-if-open")).click()
+    futures = dashboard.get_by_role("region", name=text("ui-what-if"))
+    expect(futures.get_by_label(text("ui-what-if-count"))).to_be_focused()
     futures.get_by_label(text("ui-what-if-count")).select_option("20")
     futures.get_by_label(text("ui-what-if-horizon")).select_option("20")
     futures.get_by_role("button", name=text("ui-what-if-from-now")).click()
-    ui.wait_done(
-        futures.get_by_role("status"),
+    expect(futures.get_by_role("status")).to_contain_text(
         starting("search-futures", count=20, unsafe=..., stalled=..., after=..., worst=""),
     )
     strip = futures.get_by_role("listbox", name=text("ui-what-if-strip"))

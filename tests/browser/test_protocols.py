@@ -1,4 +1,4 @@
-"""The dashboard uses each protocol's terms and compares protocols under the same faults."""
+"""The dashboard compares protocols under the same faults."""
 
 from __future__ import annotations
 
@@ -6,22 +6,11 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
-from tests.browser.dashboard import Dashboard
-from tests.browser.messages import keywords, pattern, text
+from tests.browser.messages import pattern, text
 from tests.support.server import ServerProcess
 
 
-@pytest.mark.run(scenario="classroom:raft", speed=1)
-def test_raft_terminology(dashboard: Page, shot: Shot) -> None:
-    ui = Dashboard(dashboard)
-    ui.wait_event(keywords("event-leader-ready", protocol="raft", node=..., ballot=...))
-    expect(ui.map).to_contain_text(text("name-ballot", protocol="raft"))
-    expect(ui.log.locator("thead")).to_contain_text(text("ui-log-slot", protocol="raft"))
-    expect(ui.log).to_contain_text(text("ui-state-chosen", protocol="raft"))
-    expect(ui.log).not_to_contain_text(text("name-ballot"))
-    shot(dashboard, "raft")
-
-
+@pytest.mark.patient
 def test_protocols_are_compared_side_by_side_under_the_same_faults(
     page: Page, server: ServerProcess, run: str, shot: Shot
 ) -> None:

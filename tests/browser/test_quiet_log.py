@@ -9,6 +9,7 @@ from playwright.sync_api import expect
 
 from tests.browser.boxes import resize
 from tests.browser.messages import text
+from tests.browser.settling import settled
 
 pytestmark = pytest.mark.look(width=1366, height=650)
 CLIPPED = (
@@ -16,13 +17,14 @@ CLIPPED = (
 )
 
 
-@pytest.fixture(params=["explore", "explore:raft"])
-def idle(request, page, server, new_run):
+@pytest.fixture
+def idle(page, server, new_run):
     """The ID of a run that has been idle for minutes, and is open in the page."""
-    run = new_run(request.param)
+    run = new_run("explore")
     server.play_to(run, 200)
     page.goto(f"{server.url}/r/{run}?view=overview")
     expect(page.locator("[data-log=s1] b").last).to_have_text("y=4")
+    settled(page)
     return run
 
 
@@ -30,7 +32,9 @@ def slots(page) -> list[int]:
     return [int(slot) for slot in page.locator(".log thead th").all_inner_texts()]
 
 
-def test_slots_are_consecutive_and_fill_the_width(page, idle):
+def test_idle_cluster_shows_its_last_writes_and_their_cost(page, idle):
+    expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
+    expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")
     shown = slots(page)
     assert len(shown) >= 8
     assert shown == list(range(shown[0], shown[-1] + 1))
@@ -39,23 +43,7 @@ def test_slots_are_consecutive_and_fill_the_width(page, idle):
     expect(page.locator(".log thead th").nth(len(shown))).to_be_visible()
 
 
-def test_a_lagging_replica_has_room_for_its_note(page, server, idle):
-    for number, command in enumerate(
-        ({"type": "kill-node", "node": "s5"}, {"type": "put-key", "client": "w1", "key": "x", "value": "7"})
-    ):
-        server.request("POST", f"/api/v1/runs/{idle}/commands", {"id": f"lag-{number}", "command": command})
-    server.play_to(idle, 205)
-    note = page.locator("[data-log=s5] .note")
-    expect(note).to_have_text(text("ui-grid-behind", count=1))
-    expect(note).to_have_css("overflow-x", "visible")
-
-
-def test_idle_cluster_shows_the_cost_of_its_last_writes(page, idle):
-    expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
-    expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")
-
-
-def test_cell_opens_its_history_by_keyboard(page, idle):
+def test_cell_opens_by_keyboard_and_the_switch_adds_traffic(page, server, idle):
     stop = page.locator(".entry[tabindex='0']")
     expect(stop).to_have_count(1)
     stop.focus()
@@ -68,8 +56,6 @@ def test_cell_opens_its_history_by_keyboard(page, idle):
     page.keyboard.press("Escape")
     expect(page.locator("[data-log=s2] .entry", has_text="x=1")).to_be_focused()
 
-
-def test_switch_adds_background_traffic(page, server, idle):
     last = slots(page)[-1]
     switch = page.get_by_role("switch", name=text("grid-traffic"))
     switch.click()

@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
-from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
+from tests.browser.settling import pause
 from tests.scenarios.small_clusters import as_text, budget, deployment, node
+from tests.support.server import ServerProcess
 
 
-def test_dump_gives_a_prediction_and_a_run(dashboard: Page, shot: Shot) -> None:
+@pytest.mark.patient
+def test_dump_gives_a_prediction_and_a_run(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     dump = as_text(
         [
             node("n1"),
@@ -20,7 +23,6 @@ def test_dump_gives_a_prediction_and_a_run(dashboard: Page, shot: Shot) -> None:
             budget("db", minAvailable=1),
         ]
     )
-    Dashboard(dashboard).wait_leader()
     dashboard.keyboard.press("n")
     dialog = dashboard.get_by_role("dialog", name=text("ui-submit-work"))
     dialog.get_by_role("tab", name=text("ui-submit-cluster")).click()
@@ -31,3 +33,4 @@ def test_dump_gives_a_prediction_and_a_run(dashboard: Page, shot: Shot) -> None:
     shot(dashboard, "dialog-cluster")
     dialog.get_by_role("button", name=text("ui-cluster-start")).click()
     expect(dashboard.get_by_role("dialog", name=text("ui-cluster-imported"))).to_contain_text("n9")
+    pause(dashboard, server)

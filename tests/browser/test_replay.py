@@ -6,12 +6,13 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Page, expect
 
 from app.history.exports.replay import page as written
-from tests.browser.conftest import Shot
+from tests.browser.conftest import NewPage, Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
+from tests.browser.settling import settled
 from tests.support.replay_export import KILLED_S, count_key_events, time_range
 from tests.support.spacetime_diagram import DIAGRAM
 
@@ -19,23 +20,19 @@ FROM_S, TO_S = 10, 30
 
 
 @pytest.fixture
-def replay(browser: Browser, tmp_path: Path) -> Iterator[Page]:
-    """Open the exported file. Afterwards, check that there were no other requests and no errors."""
+def replay(new_page: NewPage, tmp_path: Path) -> Iterator[Page]:
+    """Open the exported file. Afterwards, check that there were no other requests."""
     file = tmp_path / "replay.html"
     file.write_text("".join(written(time_range(FROM_S, TO_S))), "utf-8")
-    context = browser.new_context(offline=True, viewport={"width": 1440, "height": 900})
-    page = context.new_page()
+    page = new_page(1440, 900, offline=True)
     requests: list[str] = []
-    errors: list[str] = []
     page.on("request", lambda request: requests.append(request.url))
     page.on("websocket", lambda socket: requests.append(socket.url))
-    page.on("pageerror", lambda error: errors.append(str(error)))
-    page.on("console", lambda message: errors.append(message.text) if message.type == "error" else None)
     url = f"{file.as_uri()}?view=panels"
+    page.clock.install()
     page.goto(url)
     yield page
-    context.close()
-    assert (requests, errors) == ([url], [])
+    assert requests == [url]
 
 
 def test_exported_replay_plays_offline_and_is_read_only(replay: Page, shot: Shot) -> None:
@@ -60,12 +57,15 @@ def test_exported_replay_plays_offline_and_is_read_only(replay: Page, shot: Shot
     ui.wait_until(FROM_S + 0.001)
     assert ui.now_s() < FROM_S + 1
     replay.keyboard.press(" ")
+    replay.clock.run_for(1_200)
     ui.wait_until(FROM_S + 1)
+    replay.keyboard.press(" ")
     shot(replay, "replay")
 
     ui.open("spacetime")
     expect(replay.get_by_role("img", name=DIAGRAM)).to_be_visible()
     replay.keyboard.press("End")
     ui.wait_until(TO_S)
+    settled(replay)
     assert ui.leader() == leader
     expect(ui.log.get_by_role("row").last).to_be_visible()

@@ -37,8 +37,7 @@ def test_own_run_comes_first_with_its_leaders_and_outage(
 
 
 def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, server: ServerProcess) -> None:
-    params = {"scenario": "single-decree", "demo": "duelling-proposers"}
-    demo = server.request("POST", "/api/v1/runs", params)["run"]
+    demo = server.create_run(scenario="single-decree", demo="duelling-proposers")
     page.goto(f"{server.url}/runs")
     row = page.get_by_role("row").filter(has_text=demo)
     recordings = page.get_by_label(pattern("ui-runs-show-teaching", count=re.compile(r"\d+")))

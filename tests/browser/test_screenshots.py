@@ -35,18 +35,16 @@ CANCEL_WHEN_RECORDING = """([recording, cancel]) => {
 @pytest.fixture
 def run(server: ServerProcess) -> str:
     """Return a run that is paused at a fixed virtual time, so that each export has the same content every time."""
-    run = str(server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 42})["run"])
+    run = server.create_run(scenario="classroom", seed=42)
     server.play_to(run, PAUSED_AT_S)
     return run
 
 
-@pytest.mark.parametrize("view", ["ui-keys-cluster", "ui-view-spacetime"])
-def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str, tmp_path: Path) -> None:
+def test_png_is_double_size_and_includes_the_caption(dashboard: Page, tmp_path: Path) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     ui.open("spacetime")
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
-    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text(view))
+    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text("ui-view-spacetime"))
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-image-save")).click()
     assert saved.value.suggested_filename.endswith("s.png")
@@ -54,22 +52,16 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, view: str,
     data = (tmp_path / "slide.png").read_bytes()
     assert data.startswith(b"\x89PNG")
     width, height = struct.unpack(">II", data[16:24])
-    drawn = box_of(ui.map if view == "ui-keys-cluster" else ui.panel("spacetime").locator("[data-drawn]"))
+    drawn = box_of(ui.panel("spacetime").locator("[data-drawn]"))
     assert width == round(2 * drawn["width"])
     assert height > 2 * drawn["height"] + 20
 
 
-@pytest.mark.parametrize(
-    ("part", "words"),
-    [
-        ("ui-keys-cluster", {text("ui-cluster-queue"), *text("ui-overview-leader", node="s1").split()}),
-        ("ui-view-log", {"s1", "s5"}),
-    ],
-)
-def test_svg_contains_text_and_paths(dashboard: Page, part: str, words: set[str], tmp_path: Path) -> None:
-    expect(Dashboard(dashboard).log).to_be_visible()
+def test_svg_contains_text_and_paths(dashboard: Page, tmp_path: Path) -> None:
+    words = {text("ui-cluster-queue"), *text("ui-overview-leader", node="s1").split()}
+    Dashboard(dashboard).open("log")
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
-    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text(part))
+    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text("ui-keys-cluster"))
     with dashboard.expect_download() as saved:
         dashboard.get_by_role("button", name=text("ui-share-svg-save")).click()
     saved.value.save_as(tmp_path / "slide.svg")
@@ -80,9 +72,9 @@ def test_svg_contains_text_and_paths(dashboard: Page, part: str, words: set[str]
     assert words <= {word for line in svg.itertext() for word in line.split()}
 
 
+@pytest.mark.patient
 def test_video_and_gif_export_and_cancellation(dashboard: Page, tmp_path: Path) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
     duration = dashboard.get_by_role("spinbutton", name=text("ui-share-video"))
     duration.fill("100")

@@ -10,6 +10,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.boxes import box_of
 from tests.browser.messages import text
+from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -55,3 +56,4 @@ def test_overview_is_shared_in_every_format(page: Page, server: ServerProcess, r
             expect(page.get_by_role("alert")).to_have_text(text("ui-runs-link-invalid"))
     expect(search).to_have_count(0)
     expect(page).not_to_have_url(re.compile(run))
+    pause(page, server)

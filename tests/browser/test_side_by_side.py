@@ -13,7 +13,6 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
-from PIL import Image
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
@@ -32,6 +31,7 @@ RECORD_TEXT = """(map) => {
 HAS_SHOWN = "(map, words) => [...window.shown].some((caption) => caption.includes(words))"
 
 
+@pytest.mark.real_time
 def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: str, shot: Shot) -> None:
     branch, leader = branch_without_leader(server, run)
     page.goto(f"{server.url}/runs")
@@ -74,12 +74,6 @@ def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: s
     (width,) = struct.unpack(">I", saved.value.path().read_bytes()[16:20])
     assert width == pytest.approx(2 * page.evaluate("innerWidth"), abs=4), "both sides at twice their size"
 
-    page.get_by_label(text("ui-share-video"), exact=True).fill("1")
-    with page.expect_download() as saved:
-        page.get_by_role("button", name=text("ui-share-gif-save")).click()
-    with Image.open(saved.value.path()) as animation:
-        assert (animation.format, animation.width, animation.n_frames) == ("GIF", 1280, 8)
-    expect(time).to_have_attribute("aria-valuetext", "0.000 s")
     embed = page.get_by_role("textbox", name=text("ui-side-by-side-embed"))
     expect(embed).to_have_value(re.compile(f"/embed/{run}.*/embed/{branch}"))
     second_file = page.get_by_role("link", name=text("ui-side-by-side-download", file=".synod", side=2))

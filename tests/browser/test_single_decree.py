@@ -8,12 +8,13 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import keywords, text
+from tests.browser.settling import advance
+from tests.support.server import ServerProcess
 
-pytestmark = pytest.mark.run(scenario="single-decree", speed=2)
+pytestmark = pytest.mark.run(scenario="single-decree")
 
 
-@pytest.mark.quick
-def test_a_value_is_proposed_and_followed(dashboard: Page, shot: Shot) -> None:
+def test_a_value_is_proposed_and_followed(dashboard: Page, server: ServerProcess, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     expect(ui.summary.locator("[data-stat=decision]")).to_contain_text(text("ui-stat-undecided"))
     expect(ui.summary.locator("[data-stat=leader]")).to_have_count(0)
@@ -23,6 +24,7 @@ def test_a_value_is_proposed_and_followed(dashboard: Page, shot: Shot) -> None:
     form = ui.inspector.get_by_role("form", name=text("ui-ask-propose-value"))
     form.get_by_label(text("ui-field-value")).fill("blue")
     form.get_by_role("button", name=text("ui-ask-propose-value")).click()
+    advance(dashboard, server, 10)
     expect(ui.summary.locator("[data-stat=decision]")).to_contain_text("blue")
     expect(ui.summary.locator("[data-stat=attempt-p1]")).to_contain_text(text("ui-phase-done", count="2/2"))
     expect(ui.log.locator("thead th")).to_have_count(1)

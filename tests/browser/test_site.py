@@ -3,56 +3,38 @@
 from __future__ import annotations
 
 import re
-import threading
 from collections.abc import Iterator
-from functools import partial
-from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
-from pathlib import Path
-from urllib.parse import quote
 
 import pytest
-from playwright.sync_api import Browser, Page, Response, expect
+from playwright.sync_api import Page, Response, expect
 
 from app.site.build import write_site
 from app.teaching.demos.library import known_demos
-from app.teaching.lessons.lesson import parse_lesson
 from app.teaching.lessons.library import builtin_lessons
 from app.teaching.script.schema import localize
-from tests.browser.conftest import Tab
-from tests.support.valid_lesson import VALID_LESSON
+from tests.browser.conftest import NewPage
+from tests.support.static_site import PREFIX, serve
 
-PREFIX = "class/分布式 systems"
-"""Its first segment is also a page of the server."""
 FIRST = builtin_lessons()[0].lesson
-OWN = parse_lesson(VALID_LESSON, "one.yaml")
 
 
 @pytest.fixture(scope="module")
-def root(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    folder = tmp_path_factory.mktemp("host")
-    write_site(folder / PREFIX, [*builtin_lessons(), OWN], list(known_demos().values()))
-    return folder
-
-
-@pytest.fixture(scope="module")
-def site(root: Path) -> Iterator[str]:
-    with ThreadingHTTPServer(("127.0.0.1", 0), partial(SimpleHTTPRequestHandler, directory=root)) as host:
-        threading.Thread(target=host.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{host.server_port}/{quote(PREFIX)}/"
-        host.shutdown()
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    """Serve a site without the simulator."""
+    root = tmp_path_factory.mktemp("host")
+    write_site(root / PREFIX, builtin_lessons()[:2], [known_demos()["kill-the-leader"]])
+    with serve(root) as host:
+        yield host.url(PREFIX)
 
 
 @pytest.fixture
-def reader(browser: Browser, site: str) -> Iterator[Page]:
+def reader(new_page: NewPage, site: str) -> Iterator[Page]:
     """Provide a page with an empty cache. A request that fails or leaves the site fails the test."""
-    tab, urls = Tab(browser), []
-    tab.page.emulate_media(reduced_motion="reduce")
+    page, urls = new_page(1280, 720, reduced_motion="reduce"), []
     # A service worker would answer requests that a test counts or intercepts.
-    tab.page.context.add_init_script("delete Navigator.prototype.serviceWorker")
-    tab.page.on("request", lambda request: urls.append(request.url))
-    yield tab.page
-    tab.page.context.close()
-    assert tab.errors == []
+    page.context.add_init_script("delete Navigator.prototype.serviceWorker")
+    page.on("request", lambda request: urls.append(request.url))
+    yield page
     assert [url for url in urls if not url.startswith(site)] == []
 
 
@@ -64,29 +46,17 @@ def expect_step(page: Page, number: int) -> None:
     expect(page.locator(".lesson[data-phase=step]")).to_contain_text(f"Step {number} of")
 
 
-@pytest.mark.parametrize("language", ["en", "zh"])
-def test_first_lesson_loads_under_one_megabyte(reader: Page, site: str, language: str) -> None:
+def test_first_lesson_loads_under_one_megabyte(reader: Page, site: str) -> None:
     responses: list[Response] = []
     reader.on("response", lambda response: responses.append(response))
-    reader.goto(f"{site}?lang={language}")
+    reader.goto(f"{site}?lang=zh")
     reader.get_by_role("link").first.click()
-    expect(reader.locator(".lesson")).to_contain_text(localize(FIRST.title, language))
+    expect(reader.locator(".lesson")).to_contain_text(localize(FIRST.title, "zh"))
     reader.evaluate("document.fonts.ready")
     assert sum(len(response.body()) for response in responses) < 1_000_000
 
 
-def test_every_lesson_and_demo_opens_at_its_last_step(reader: Page, site: str) -> None:
-    reader.goto(site)
-    links = reader.locator("li a")
-    expect(links).to_have_count(len(builtin_lessons()) + 1 + len(known_demos()))
-    for url in links.evaluate_all("links => links.map(link => link.href)"):
-        reader.goto(url.replace("step=1", "step=999"))
-        expect(reader.locator(".lesson")).to_contain_text(re.compile(r"Step (\d+) of \1"))
-        expect(reader.locator("[data-stage]").locator("svg, canvas, button").first).to_be_attached()
-        expect(reader.locator("button:disabled:visible")).to_have_count(0)
-
-
-def test_answers_and_position_survive_a_reload(reader: Page, site: str) -> None:
+def test_answers_survive_a_reload_and_a_solution_completes_the_lesson(reader: Page, site: str) -> None:
     number = next(number for number, step in enumerate(FIRST.steps, 1) if step.ask and not step.goals)
     reader.goto(f"{site}index.html?lesson={FIRST.id}&step={number}")
     reader.locator(".answers button").first.click()
@@ -101,8 +71,6 @@ def test_answers_and_position_survive_a_reload(reader: Page, site: str) -> None:
     reader.go_back()
     expect(reader.get_by_role("heading", name="Demos")).to_be_visible()
 
-
-def test_exercise_shows_its_solution_and_completes_the_lesson(reader: Page, site: str) -> None:
     number = next(number for number, step in enumerate(FIRST.steps, 1) if step.goals)
     reader.goto(f"{site}?lesson={FIRST.id}&step={number}")
     reader.locator(".answers button").first.click()
@@ -113,8 +81,7 @@ def test_exercise_shows_its_solution_and_completes_the_lesson(reader: Page, site
     expect(reader.locator("li a").first).to_contain_text("completed")
 
 
-def test_demo_plays_rewinds_and_changes_language(reader: Page, site: str) -> None:
-    reader.emulate_media(reduced_motion="no-preference")
+def test_demo_advances_rewinds_and_changes_language(reader: Page, site: str) -> None:
     reader.goto(f"{site}?demo=kill-the-leader&step=2")
     click(reader, "Next")
     expect_step(reader, 3)

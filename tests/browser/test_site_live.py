@@ -12,16 +12,18 @@ import pytest
 from playwright.sync_api import Browser, FrameLocator, Locator, Page, Route, expect
 
 from app.teaching.lessons import builtin_lessons
-from tests.browser.boxes import resize
-from tests.browser.conftest import Tab
+from tests.browser.conftest import NewPage, Tab
 from tests.browser.messages import text
 from tests.support.server import ServerProcess
-from tests.support.static_site import live_site, live_site_folder, serve  # noqa: F401
+from tests.support.static_site import serve
+
+pytestmark = [pytest.mark.patient, pytest.mark.console_errors("ERR_FAILED")]
 
 STEPS = next(file.lesson.steps for file in builtin_lessons() if file.lesson.id == "a-vote")
 NUMBER, EXERCISE = next((number, step) for number, step in enumerate(STEPS, 1) if step.goals)
 BLOCKED_STORAGE = """for (const name of ['localStorage', 'sessionStorage', 'indexedDB', 'caches'])
     Object.defineProperty(window, name, { get() { throw new DOMException('Denied', 'SecurityError'); } });"""
+NAVIGATE = "(url) => { history.pushState(null, '', url); dispatchEvent(new PopStateEvent('popstate')); }"
 NOTE_TEXT = """(text) => new MutationObserver(() => {
     window.wasShown ||= document.querySelector('.column')?.textContent.includes(text);
 }).observe(document, { childList: true, subtree: true })"""
@@ -32,35 +34,33 @@ COUNT_REPLICAS = """() => {
 
 
 @pytest.fixture(scope="module")
-def site(live_site: str) -> str:  # noqa: F811
+def site(live_site: str) -> str:
     return live_site
 
 
-def visit(browser: Browser) -> Iterator[Page]:
-    """Provide a first-time visitor's page. An error in its console fails the test."""
-    tab = Tab(browser)
-    tab.page.context.add_init_script("try { localStorage['synod-layout'] = 'overview'; } catch {}")
-    resize(tab.page, 1366, 650)
-    yield tab.page
-    tab.page.context.close()
-    assert tab.unexpected(("ERR_FAILED",)) == []
-
-
 @pytest.fixture
-def visitor(browser: Browser) -> Iterator[Page]:
-    yield from visit(browser)
+def visitor(new_page: NewPage) -> Page:
+    return new_page(layout="overview")
 
 
 @pytest.fixture(scope="module")
-def running(browser: Browser, site: str) -> Iterator[Page]:
-    """Provide a page whose simulator keeps running. Loading the page again fails the last test."""
-    for page in visit(browser):
-        page.goto(site)
-        page.evaluate("window.loadedOnce = true")
-        expect(page.locator("[data-replica] .disc").first).to_be_visible()
-        expect(page.locator("[data-engine]")).to_have_count(0)
-        yield page
-        assert page.evaluate("window.loadedOnce")
+def started(browser: Browser, site: str) -> Iterator[Tab]:
+    """Start the simulator once, and pause its first run."""
+    tab = Tab(browser, "overview", viewport={"width": 1366, "height": 650})
+    with tab.context:
+        tab.page.goto(site)
+        tab.page.evaluate("window.loadedOnce = true")
+        button(tab.page, "ui-overview-kill-leader").click(trial=True)
+        button(tab.page, "ui-pause").click()
+        tab.page.locator("[data-engine]").wait_for(state="detached")
+        yield tab
+
+
+@pytest.fixture
+def running(started: Tab, request: pytest.FixtureRequest) -> Iterator[Page]:
+    """Provide the page whose simulator has started. Loading it again fails the test."""
+    yield started.lend(request.node)
+    assert started.page.evaluate("window.loadedOnce")
 
 
 def button(within: Page | Locator | FrameLocator, message: str) -> Locator:
@@ -104,6 +104,23 @@ def open_link(page: Page, link: str) -> str:
     return str(re.findall(r"(?:/r/|run=)(\w+)", page.url)[0])
 
 
+def hand_over_to_a_second_tab(first: Page) -> None:
+    """Check that a second tab shares the partitioned run, and takes the simulator over when the first closes."""
+    second = first.context.new_page()
+    second.goto(first.url)
+    button(second, "stage-heal-network").click()
+    # The other tab shows a command at once. Its confirmation follows when it is saved.
+    expect(second.locator(".toast")).to_contain_text(text("ui-toast-heal-network"))
+    expect(button(first, "ui-overview-partition")).to_be_visible()
+    assert second.workers == []
+    with second.expect_worker():
+        first.close()
+    button(second, "ui-overview-partition").click()
+    expect(button(second, "stage-heal-network")).to_be_visible()
+    second.close()
+
+
+@pytest.mark.real_time
 def test_partition_pass_an_exercise_reload_and_open_it_on_a_server(
     visitor: Page, site: str, page: Page, server: ServerProcess
 ) -> None:
@@ -111,6 +128,7 @@ def test_partition_pass_an_exercise_reload_and_open_it_on_a_server(
     route_worker(visitor, site, lambda route: held.append(route))
     visitor.goto(site)
     expect(button(visitor, "ui-overview-kill-leader")).to_be_enabled()
+    expect(visitor.locator(".clock")).to_have_text(re.compile(r"^[1-9]"))
     visitor.evaluate(COUNT_REPLICAS)
     button(visitor, "ui-overview-partition").dblclick()
     expect(visitor.get_by_role("progressbar", name=text("site-engine-kept"))).to_be_visible()
@@ -124,7 +142,7 @@ def test_partition_pass_an_exercise_reload_and_open_it_on_a_server(
     go_to(visitor, "ui-nav-learn")
     visitor.get_by_role("link", name=re.compile(r"^1\. ")).click()
     expect(visitor).to_have_url(re.compile(r"/\?lesson=[\w-]+&step=1$"))
-    visitor.goto(f"{site}?lesson=a-vote&step={NUMBER}")
+    visitor.evaluate(NAVIGATE, f"{site}?lesson=a-vote&step={NUMBER}")
     column = visitor.locator(".column")
     for name in (EXERCISE.answers[0].say["en"], "Kill p1"):
         column.get_by_role("button", name=name).click()
@@ -144,6 +162,7 @@ def test_partition_pass_an_exercise_reload_and_open_it_on_a_server(
     go_to(visitor, "ui-nav-explore")
     expect(button(visitor, "stage-heal-network")).to_be_visible()
 
+    hand_over_to_a_second_tab(visitor)
     page.goto(f"{server.url}/runs")
     run = open_link(page, link)
     assert last_digest(server.request("GET", f"/api/v1/runs/{run}/file")) == last_digest(file)
@@ -190,6 +209,16 @@ def test_a_branch_is_compared_and_left_without_a_page_load(running: Page) -> Non
     expect(button(running, "ui-overview-partition")).to_be_enabled()
 
 
+def test_first_screen_loads_under_one_megabyte(visitor: Page, site: str) -> None:
+    route_worker(visitor, site, lambda route: None)
+    visitor.goto(f"{site}?lang=zh")
+    expect(visitor.locator("[data-replica] .disc").first).to_be_visible()
+    visitor.evaluate("document.fonts.ready")
+    sizes = "performance.getEntries().map(entry => entry.encodedBodySize ?? 0)"
+    assert 0 < sum(visitor.evaluate(sizes)) < 1_000_000
+    visitor.close()
+
+
 def test_the_address_of_another_browsers_run_is_explained(running: Page, site: str) -> None:
     other = running.context.new_page()
     other.goto(f"{site}?run=elsewhere&lesson=a-vote&step=2&try=on")
@@ -199,6 +228,7 @@ def test_the_address_of_another_browsers_run_is_explained(running: Page, site: s
     other.close()
 
 
+@pytest.mark.real_time
 def test_two_embeds_on_another_origin_are_independent_without_storage(
     running: Page, visitor: Page, site: str, tmp_path: Path
 ) -> None:
@@ -230,13 +260,3 @@ def test_lessons_remain_readable_if_the_simulator_fails(visitor: Page, site: str
     button(visitor, "site-contents").click()
     visitor.get_by_role("link", name="Kill the leader").click()
     expect(visitor.locator(".lesson[data-phase=step]")).to_contain_text("Step 1 of")
-
-
-@pytest.mark.parametrize("language", ["en", "zh"])
-def test_first_screen_plays_under_one_megabyte(visitor: Page, site: str, language: str) -> None:
-    route_worker(visitor, site, lambda route: None)
-    visitor.goto(f"{site}?lang={language}")
-    expect(visitor.locator(".clock")).to_have_text(re.compile(r"^[1-9]"))
-    visitor.evaluate("document.fonts.ready")
-    sizes = "performance.getEntries().map(entry => entry.encodedBodySize ?? 0)"
-    assert 0 < sum(visitor.evaluate(sizes)) < 1_000_000

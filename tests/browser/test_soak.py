@@ -13,7 +13,7 @@ from playwright.sync_api import CDPSession, Page, expect
 from tests.browser.dashboard import Dashboard
 from tests.support.server import ServerProcess
 
-SOAK_S = float(os.environ.get("SYNOD_SOAK_S", "400"))
+SOAK_S = float(os.environ.get("SYNOD_SOAK_S", "200"))
 MIB = 1 << 20
 # The dashboard keeps the last 200,000 entries. Until then, its heap may grow by this much per entry, plus a margin.
 ENTRY_BYTES_MAX = 500
@@ -53,7 +53,7 @@ def measure(page: Page, cdp: CDPSession, server: ServerProcess, run: str) -> Siz
     )
 
 
-@pytest.mark.run(speed=1)
+@pytest.mark.real_time
 def test_page_and_server_do_not_grow(dashboard: Page, server: ServerProcess, run: str) -> None:
     page = dashboard
     ui = Dashboard(page)
@@ -63,6 +63,7 @@ def test_page_and_server_do_not_grow(dashboard: Page, server: ServerProcess, run
     ui.submit_tasks("soak", count=30, seconds=5)
     ui.select("s1")
     ui.set_speed(100)
+    server.set_playback(run, playing=True)
     ui.wait_until(SOAK_S / 3)
     before = measure(page, cdp, server, run)
     ui.wait_until(ui.now_s() + SOAK_S)

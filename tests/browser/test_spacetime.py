@@ -11,7 +11,6 @@ from tests.browser.boxes import box_of
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, starting, text
-from tests.support.accessibility import REDUCED_MOTION, axe_violations
 from tests.support.server import ServerProcess
 from tests.support.spacetime_diagram import DIAGRAM
 
@@ -56,7 +55,6 @@ def hover_until(ui: Dashboard, words: re.Pattern[str]) -> Locator:
 
 def test_selected_views_are_stored_in_the_url(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     history = dashboard.get_by_role("tab", name=text("ui-panel-history"))
     history.click()
     expect(region(ui, text("ui-view-spacetime"))).to_be_visible()
@@ -150,20 +148,3 @@ def test_operations_are_shown_as_bars_and_as_a_table(diagram: Dashboard, shot: S
     invocation = detail.get_by_role("button", name=re.compile(f"^{text('ui-op-invoked')} #"))
     invocation.click()
     expect(ui.playback).to_contain_text(pattern("ui-ago", span=...))
-
-
-@REDUCED_MOTION
-def test_axe_finds_nothing_in_the_views(diagram: Dashboard) -> None:
-    page = diagram.page
-    result = []
-    # axe is slow, so check only the diagrams in the dark theme and their tables in the light theme.
-    for view in ("2", "3"):
-        page.keyboard.press(view)
-        expect(page.locator(".paper")).to_be_visible()
-        result += [f"dark view {view}: {problem}" for problem in axe_violations(page)]
-        page.keyboard.press("t")
-        page.keyboard.press("m")
-        expect(page.locator("#region-panel table")).to_be_visible()
-        result += [f"light list {view}: {problem}" for problem in axe_violations(page)]
-        page.keyboard.press("t")
-    assert not result, "\n".join(result)

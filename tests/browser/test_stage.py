@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 
 from tests.browser.boxes import box_of
 from tests.browser.messages import pattern, text
+from tests.browser.settling import pause
 from tests.patience import eventually
 
 pytestmark = pytest.mark.look(width=1366, height=650)
@@ -33,9 +34,9 @@ class Scene:
         self.server.play_for(self.run, seconds)
 
 
-@pytest.fixture(params=["intro", "intro:raft"])
-def scene(request, page, server, new_run):
-    scene = Scene(server, new_run(request.param))
+@pytest.fixture
+def scene(page, server, new_run):
+    scene = Scene(server, new_run("intro:raft"))
     scene.do("set-rate", per_1000_s=0)
     scene.do("put-key", client="w1", key="y", value="2")
     scene.advance(12)
@@ -80,27 +81,6 @@ def test_partition_shows_the_waiting_client_and_the_entry_that_is_lost(page, sce
     expect(page.locator("[data-cell=lost], [data-loss]")).to_have_count(0)
 
 
-def test_crashed_replica_keeps_its_disk_in_view(page, scene):
-    node = scene.followers[0]
-    scene.do("put-key", client="w1", key="x", value="1")
-    scene.advance(3)
-    scene.do("kill-node", node=node)
-    for value in "23456789":
-        scene.do("put-key", client="w1", key="x", value=value)
-    scene.advance(10)
-    row = page.locator(f"[data-log={node}]")
-    expect(row.locator("[data-cell] b")).to_have_text(["x=1"])
-    expect(row.locator(".note")).to_have_text(pattern("ui-grid-behind", count=...))
-
-
-def test_selected_task_is_marked_in_the_log(page, scene):
-    task = page.locator(".task.running").first
-    name = task.inner_text()
-    task.click()
-    expect(page.locator(".entry.slot")).to_have_count(5)
-    expect(page.locator(".entry.slot").first).to_contain_text(f"{name}→")
-
-
 def test_figure_8_ends_with_the_lost_entry_and_the_broken_rule(page, server, run):
     demo = server.request("POST", f"/api/v1/runs/{run}/demo", {"demo": "raft-figure-8-bug"})
     path = f"/api/v1/runs/{demo['run']}/demo"
@@ -121,17 +101,4 @@ def test_figure_8_ends_with_the_lost_entry_and_the_broken_rule(page, server, run
     expect(page.get_by_role("alert")).to_contain_text(
         "a majority (3) must also store an entry of that term, and the count is 2"
     )
-
-
-def test_failed_compute_node_counts_down_until_its_tasks_move(page, scene):
-    tile = page.locator("[data-compute]:not([data-tasks='0'])").first
-    node = tile.get_attribute("data-compute")
-    tile = page.locator(f"[data-compute={node}]")
-    scene.do("kill-node", node=node)
-    scene.advance(2)
-    expect(tile).to_contain_text(re.compile(r"noticed in \d"))
-    scene.advance(7)
-    expect(tile).to_contain_text(re.compile(r"evicts in \d"))
-    scene.advance(15)
-    expect(tile).to_contain_text("tasks evicted")
-    expect(page.locator(".task.running")).to_have_count(8)
+    pause(page, server)

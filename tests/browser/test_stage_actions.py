@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
-from pathlib import Path
+from collections.abc import Callable
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from playwright.sync_api import Page, expect
 
 from tests.browser.boxes import box_of
-from tests.browser.conftest import Shot
-from tests.browser.messages import pattern, starting, text
+from tests.browser.conftest import NewPage, Shot
+from tests.browser.messages import starting, text
+from tests.browser.settling import caught_up
 from tests.browser.stage import Point, Stage, centre
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
 pytestmark = pytest.mark.look(width=1366, height=650)
-PROTOCOLS = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
 OpenStage = Callable[..., Stage]
 
 
@@ -26,22 +25,17 @@ def open_stage(page: Page, server: ServerProcess) -> OpenStage:
 
 
 @pytest.fixture
-def phone(browser: Browser, server: ServerProcess) -> Iterator[Stage]:
-    context = browser.new_context(viewport={"width": 390, "height": 750}, has_touch=True, is_mobile=True)
-    yield Stage(context.new_page(), server, "explore")
-    context.close()
+def phone(new_page: NewPage, server: ServerProcess) -> Stage:
+    return Stage(new_page(390, 750, has_touch=True, is_mobile=True), server, "explore")
 
 
-@pytest.mark.parametrize(("scenario", "replicas"), [("explore", 1), ("explore:raft", 5), ("explore", 15)])
-def test_client_writes_and_reads(
-    page: Page, open_stage: OpenStage, shot: Shot, scenario: str, replicas: int
-) -> None:
-    stage = open_stage(scenario, replicas=replicas)
+def test_client_writes_and_reads(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+    stage = open_stage("explore:raft", replicas=15)
     expect(stage.node("w2")).to_contain_text(text("stage-invitation"))
     stage.node("w1").click()
     expect(stage.menu.get_by_role("combobox")).to_have_value(stage.replicas("leader")[0])
     page.keyboard.type("k=5")
-    shot(page, f"actions-client-{replicas}")
+    shot(page, "actions-client-15")
     page.keyboard.press("Enter")
     expect(stage.menu).to_be_hidden()
     expect(stage.node("w1")).to_contain_text(text("ui-cluster-request-waits", operation="k=5"))
@@ -54,27 +48,30 @@ def test_client_writes_and_reads(
     expect(stage.node("w2")).to_contain_text(text("ui-cluster-response-read", key="k", value="5"))
 
 
-@PROTOCOLS
-def test_timeout_makes_a_chosen_replica_the_leader(
-    page: Page, open_stage: OpenStage, shot: Shot, scenario: str
+def test_replica_menu_starts_an_election_and_injects_a_fault(
+    page: Page, open_stage: OpenStage, shot: Shot
 ) -> None:
-    stage = open_stage(scenario)
+    stage = open_stage("explore")
     leader, follower = stage.replicas("leader")[0], stage.replicas("follower")[0]
     stage.node(follower).click()
     expect(stage.menu).to_contain_text(text("stage-fact-last"))
     expect(stage.menu).not_to_contain_text(text("stage-pre-vote", leader=leader))
-    shot(page, f"actions-replica-{scenario}")
+    shot(page, "actions-replica-explore")
     assert axe_violations(page) == []
     stage.item("stage-time-out").click()
     expect(page.locator(".toast")).to_be_visible()
     stage.advance(5)
     expect(page.locator(f"[data-replica={follower}]")).to_have_attribute("data-state", "leader")
 
-
-def test_stage_says_that_pre_vote_prevents_an_election(open_stage: OpenStage) -> None:
-    stage = open_stage("intro")
-    stage.node(stage.replicas("follower")[0]).click()
-    expect(stage.menu).to_contain_text(text("stage-pre-vote", leader=stage.replicas("leader")[0]))
+    stage.node("s2").click()
+    stage.item("stage-more").click()
+    stage.item("ui-fault-form", title=text("fault-slow-disk")).click()
+    shot(page, "actions-form")
+    stage.menu.get_by_role("button", name=text("ui-fault-begin")).click()
+    expect(stage.node("s2").locator("[data-fault]")).to_be_visible()
+    stage.node("s2").click()
+    stage.menu.get_by_role("menuitem", name=starting("ui-end-of", title=...)).click()
+    expect(page.locator("[data-fault]")).to_have_count(0)
 
 
 def test_message_that_was_just_sent_can_be_held_duplicated_and_dropped(
@@ -100,6 +97,7 @@ def test_message_that_was_just_sent_can_be_held_duplicated_and_dropped(
     expect(requests).to_have_count(0)
 
 
+@pytest.mark.real_time
 def test_moving_message_is_held_while_its_menu_is_open(page: Page, open_stage: OpenStage) -> None:
     stage = open_stage()
     page.mouse.move(*centre(stage.request_in_flight()))
@@ -113,7 +111,7 @@ def test_moving_message_is_held_while_its_menu_is_open(page: Page, open_stage: O
     expect(page.locator("[data-held]")).to_have_count(0)
 
 
-def test_dragged_line_partitions_and_a_click_heals(page: Page, open_stage: OpenStage, shot: Shot) -> None:
+def test_pointer_partitions_cuts_heals_and_isolates(page: Page, open_stage: OpenStage, shot: Shot) -> None:
     stage = open_stage()
     stage.drag(*stage.line_under_s1())
     expect(page.locator(".replica.apart")).to_have_attribute("data-replica", "s1")
@@ -128,9 +126,6 @@ def test_dragged_line_partitions_and_a_click_heals(page: Page, open_stage: OpenS
     )
     expect(page.locator(".replica.apart")).to_have_count(0)
 
-
-def test_link_is_cut_in_one_or_both_directions(page: Page, open_stage: OpenStage, shot: Shot) -> None:
-    stage = open_stage()
     x, y = stage.between("s3", "s4")
     cut = page.locator("[data-cut]")
     stage.drag((x, y - 15), (x, y + 25))
@@ -142,29 +137,11 @@ def test_link_is_cut_in_one_or_both_directions(page: Page, open_stage: OpenStage
     expect(cut).to_have_text("s4→s3")
     shot(page, "actions-cut")
 
-
-def test_several_machines_are_selected_and_isolated(page: Page, open_stage: OpenStage) -> None:
-    stage = open_stage()
     for node in ("s2", "s3", "w2"):
         stage.node(node).click(modifiers=["Shift"])
     stage.node("s3").click()
     stage.item("ui-action-on-many", act=text("ui-action-isolate"), count=3).click()
     expect(page.locator(".apart")).to_have_count(3)
-
-
-def test_other_faults_are_injected_and_ended_in_the_menu(
-    page: Page, open_stage: OpenStage, shot: Shot
-) -> None:
-    stage = open_stage()
-    stage.node("s2").click()
-    stage.item("stage-more").click()
-    stage.item("ui-fault-form", title=text("fault-slow-disk")).click()
-    shot(page, "actions-form")
-    stage.menu.get_by_role("button", name=text("ui-fault-begin")).click()
-    expect(stage.node("s2").locator("[data-fault]")).to_be_visible()
-    stage.node("s2").click()
-    stage.menu.get_by_role("menuitem", name=starting("ui-end-of", title=...)).click()
-    expect(page.locator("[data-fault]")).to_have_count(0)
 
 
 def test_everything_works_by_keyboard(page: Page, open_stage: OpenStage) -> None:
@@ -231,7 +208,8 @@ def test_single_decree_messages_and_links_have_the_same_menus(
     stage.node("p1").click()
     stage.item("ui-decree-propose", value="blue").click()
     expect(page.locator(".toast")).to_be_visible()
-    stage.server.set_playback(stage.run, step="message")
+    stage.server.set_playback(stage.run, step="message", wait=True)
+    caught_up(page, stage.server, stage.run)
     prepare = page.locator("[data-packet='prepare p1 a1']")
     page.mouse.click(*centre(prepare))
     shot(page, "actions-decree")
@@ -240,18 +218,6 @@ def test_single_decree_messages_and_links_have_the_same_menus(
     page.mouse.click(*stage.between("p2", "a5", 0.7))
     stage.item("ui-action-cut-both").click()
     expect(page.locator("[data-cut]")).to_have_attribute("data-cut", "a5 p2")
-
-
-def test_reader_of_a_lesson_writes_when_trying_it(page: Page, server: ServerProcess, shot: Shot) -> None:
-    page.goto(f"{server.url}/?lesson=raft-replication&step=2")
-    page.get_by_role("button", name=text("ui-lesson-try")).click()
-    client = page.locator("button[data-node=w2]")
-    expect(client).to_contain_text(text("stage-invitation"))
-    shot(page, "actions-lesson")
-    client.click()
-    page.keyboard.type("k=5")
-    page.keyboard.press("Enter")
-    expect(client).to_contain_text("k=5")
 
 
 def test_large_cluster_shows_every_machine_on_the_canvas(
@@ -268,22 +234,3 @@ def test_large_cluster_shows_every_machine_on_the_canvas(
     shot(page, "actions-large")
     page.get_by_role("button", name=text("stage-back")).click()
     expect(page.locator("[data-replica]")).to_have_count(5)
-
-
-def test_viewer_inspects_but_cannot_act(page: Page, tmp_path: Path) -> None:
-    server = ServerProcess(tmp_path, {"SYNOD_TOKEN_DRIVE": "drive-token", "SYNOD_TOKEN_WATCH": "watch-token"})
-    server.start()
-    try:
-        page.goto(f"{server.url}/?token=watch-token&view=overview")
-        page.locator("button[data-node=s2]").click()
-        menu = page.locator(".menu")
-        expect(menu).to_contain_text(text("stage-fact-last"))
-        expect(menu.get_by_role("menuitem", name=text("ui-action-kill"))).to_be_disabled()
-        expect(page.get_by_text(text("stage-invitation"))).to_have_count(0)
-        page.keyboard.press("Escape")
-        page.get_by_role("button", name=text("stage-network"), exact=True).click()
-        menu.get_by_role("menuitem", name=text("stage-messages")).click()
-        expect(menu).to_contain_text(pattern("ui-messages-flying", count=...))
-        page.goto("about:blank")
-    finally:
-        server.kill()

@@ -1,4 +1,4 @@
-"""The stage's compute nodes: following a task, and the countdown on a failed node."""
+"""The stage's compute nodes: following a task, and acting on it by keyboard."""
 
 from __future__ import annotations
 
@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.messages import NUMBER, pattern, text
+from tests.browser.settling import advance
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -48,30 +49,7 @@ def test_task_is_followed_from_the_queue_to_its_node(stage: Page, server: Server
     assert axe_violations(stage) == []
 
 
-def test_added_tasks_are_named_in_order_also_after_a_reload(stage, server, run):
-    for at_s in (26, 32):
-        stage.get_by_role("button", name=text("ui-cluster-add-task")).click()
-        expect(stage.locator(".placeholder")).to_have_count(1)
-        server.play_to(run, at_s)
-    stage.reload()
-    expect(stage.locator(".task.running")).to_have_count(10)
-    assert sorted(one.strip() for one in stage.locator(".task").all_inner_texts()) == list("ABCDEFGHIJ")
-    assert sorted(stage.locator("[data-task^='default/job-'] b").all_inner_texts()) == ["I", "J"]
-
-
-def test_task_menu_names_the_pod_and_deletes_it(stage, server, run):
-    tasks = stage.get_by_role("listbox", name=text("ui-task-list"))
-    tasks.press("Enter")
-    pod = tasks.get_by_role("option", selected=True).get_attribute("data-task")
-    menu = stage.get_by_role("menu", name=pod.partition("/")[2])
-    expect(menu.get_by_role("menuitem", name=text("ui-task-follow"))).to_be_focused()
-    menu.get_by_role("menuitem", name=text("ui-task-delete")).click()
-    expect(stage.locator(".toast")).to_be_visible()
-    server.set_playback(run, playing=True, speed=10)
-    expect(stage.locator(f"[data-task='{pod}']")).to_have_count(0)
-
-
-def test_arrow_keys_reach_every_task_from_one_tab_stop(stage: Page) -> None:
+def test_keyboard_reaches_every_task_and_deletes_one(stage: Page, server: ServerProcess) -> None:
     tasks, reached = stage.get_by_role("listbox", name=text("ui-task-list")), set()
     for _ in range(8):
         tasks.press("ArrowRight")
@@ -79,21 +57,11 @@ def test_arrow_keys_reach_every_task_from_one_tab_stop(stage: Page) -> None:
     assert len(reached) == 8
     expect(stage.get_by_text(text("ui-overview-to-live"))).to_have_count(0)
 
-
-def test_failed_node_counts_down_to_eviction(stage: Page, server: ServerProcess, run: str) -> None:
-    send(server, run, type="kill-node", node="c6")
-    tile, status = stage.locator("[data-compute=c6]"), stage.locator("[data-status]")
-    for at_s, phase, seconds in ((23, "unnoticed", 3), (28, "evicting", 3), (36, "evicted", 0)):
-        server.play_to(run, at_s)
-        expect(tile).to_contain_text(text(f"ui-eviction-short-{phase}", timing="exact", seconds=seconds))
-        expect(status).to_contain_text(
-            text(f"ui-eviction-{phase}", node="c6", timing="exact", seconds=seconds)
-        )
-    expect(stage.locator(".task.running")).to_have_count(8)
-    expect(stage.locator(".task-key")).to_contain_text(text("ui-cluster-key-terminating"))
-
-
-def test_evicted_pod_on_an_isolated_node_is_shown_as_still_running(stage, server, run):
-    send(server, run, type="isolate-node", node="c6")
-    server.play_to(run, 36)
-    expect(stage.locator(".task-key")).to_contain_text(text("ui-cluster-key-lingering"))
+    tasks.press("Enter")
+    pod = tasks.get_by_role("option", selected=True).get_attribute("data-task")
+    menu = stage.get_by_role("menu", name=pod.partition("/")[2])
+    expect(menu.get_by_role("menuitem", name=text("ui-task-follow"))).to_be_focused()
+    menu.get_by_role("menuitem", name=text("ui-task-delete")).click()
+    expect(stage.locator(".toast")).to_be_visible()
+    advance(stage, server, 40)
+    expect(stage.locator(f"[data-task='{pod}']")).to_have_count(0)

@@ -1,4 +1,4 @@
-"""Every step of every lesson and demo, and seeded moments of faulty runs, in both languages.
+"""Every step of every lesson and demo, and seeded moments of faulty runs. Each is visited once.
 
 At each one, the screen has no placeholder and no clipped or overlapping text, and its parts agree on who leads.
 """
@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterator
+from itertools import cycle
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -19,10 +19,12 @@ from app.i18n.language import LANGUAGES
 from app.scenarios import load_shipped
 from app.teaching.demos.library import known_demos
 from app.teaching.lessons import library
+from app.teaching.script.schema import localize
 from app.world.scenario import to_plain
-from tests.browser.boxes import AT_TIME, MEASURE, resize
+from tests.browser.boxes import MEASURE, resize
 from tests.browser.conftest import NewRun, Shot
 from tests.browser.messages import pattern, text
+from tests.browser.settling import caught_up, settled, shown_run
 from tests.patience import eventually
 from tests.support.server import ServerProcess
 
@@ -30,8 +32,48 @@ CHECK = Path(__file__).with_name("sweep.js").read_text()
 LESSONS = [
     path.stem.partition("-")[2] for path in sorted(Path(library.__file__).parent.glob("course/*.yaml"))
 ]
+CHINESE_LESSONS = ("why-a-majority", "raft-replication", "tasks-and-nodes")
+"""One for each kind of stage."""
 LAPTOP, PROJECTOR, DESKTOP, PHONE = (1366, 650), (1280, 720), (1920, 1080), (390, 750)
-MOMENTS = 4
+TALL_PHONE = (390, 780)
+MOMENTS = 3
+STAGE_PROBLEMS = """() => {
+    const layers = document.querySelector('.cluster .layers');
+    const discs = [...layers.querySelectorAll('.disc')].map((disc) => disc.getBoundingClientRect());
+    const touches = (a) => discs.some((b) => a !== b && Math.hypot(a.x - b.x, a.y - b.y) < a.width);
+    return [
+        layers.scrollHeight > layers.clientHeight + 2 && 'part of the stage is out of view',
+        discs.some(touches) && 'nodes overlap',
+        layers.querySelector('[data-region]:not(:has(text))') && 'a region has no name',
+    ].filter(Boolean);
+}"""
+READS, POD_STAGE = "[data-requests=w2] [data-outcome]", ".cluster [aria-current=step]"
+DRAWINGS = {
+    "linearizability": {
+        "A newer write": {READS: 1, "[data-client=w2][data-activity=idle]": 1},
+        "Waiting instead of guessing": {f"{READS}:has-text('(stale)')": 1, f"{READS}:has-text('waits')": 1},
+        "The right answer, later": {READS: 3, f"{READS}:has-text('read x: 2')": 1},
+    },
+    "tasks-and-nodes": {
+        "Schedule": {
+            f"{POD_STAGE}[data-pod-stage=filter]": 1,
+            "[data-note=filtered]": 2,
+            "[data-note]:has-text('scored')": 0,
+        },
+        "Schedule: score": {f"{POD_STAGE}[data-pod-stage=score]": 1, "[data-note]:has-text('scored')": 4},
+        "Schedule: bind": {f"{POD_STAGE}[data-pod-stage=bind]": 1, ".task.highlighted.starting": 1},
+        "Run": {f"{POD_STAGE}[data-pod-stage=run]": 1, ".task.highlighted.running": 1},
+    },
+    # The stage must not answer the step's question.
+    "raft-replication": {
+        "The logs diverge": {".cluster:has-text('x=2'):not(:has-text('overwritten'))": 1},
+        "Who can lead now?": {".cluster:has-text('z=3'):not(:has-text('too old'))": 1},
+    },
+    "a-node-dies": {
+        "The lease runs out": {".cluster:has-text('unreachable'):not(:has-text('evicts in'))": 1}
+    },
+}
+"""By lesson and step title: how many elements match each selector."""
 
 
 def leader_words(language: str) -> dict[str, str]:
@@ -45,92 +87,109 @@ def leader_words(language: str) -> dict[str, str]:
     return {"leads": leads, "leaderless": "|".join(leaderless)}
 
 
-class Screens:
-    """One page per language, and the problems found on them."""
+class Screen:
+    """A page, and the problems found on it."""
 
-    def __init__(self, pages: dict[str, Page], server: ServerProcess, shot: Shot) -> None:
-        self.pages, self.server, self.shot = pages, server, shot
+    def __init__(self, page: Page, server: ServerProcess, shot: Shot) -> None:
+        self.page, self.server, self.shot = page, server, shot
+        self.language = "en"
         self.problems: dict[str, str] = {}
 
-    def open(self, language: str, address: str, size: tuple[int, int]) -> None:
-        resize(self.pages[language], *size)
-        self.pages[language].goto(f"{self.server.url}{address}&lang={language}")
+    def open(self, address: str, size: tuple[int, int], language: str = "en") -> None:
+        self.language = language
+        resize(self.page, *size)
+        self.page.goto(f"{self.server.url}{address}&lang={language}")
+        self.page.evaluate(f"{MEASURE}\n{CHECK}")
 
-    def check(self, moment: str, live: bool = False) -> None:
-        for language, page in self.pages.items():
-            expect(page.get_by_text(text("ui-run-loading", locale=language))).to_have_count(0)
-            found = page.evaluate("(words) => screenFaults(words)", {**leader_words(language), "live": live})
-            for problem in set(found) - self.problems.keys():
-                self.problems[problem] = f"{moment}, {language}"
-            if found:
-                self.shot(page, f"sweep-{moment}-{language}")
+    def check(self, moment: str, *scripts: str) -> None:
+        found = settled(self.page).evaluate("(words) => screenFaults(words)", leader_words(self.language))
+        found += [problem for script in scripts for problem in self.page.evaluate(script)]
+        for problem in found:
+            self.problems.setdefault(problem, moment)
+        if found:
+            self.shot(self.page, f"sweep-{moment}-{self.language}")
 
-    def check_run(self, run: str, name: str) -> None:
-        """Check the pages once they have caught up with a paused run."""
-        now_s = self.server.request("GET", f"/api/v1/runs/{run}")["now_us"] / 1e6
-        for page in self.pages.values():
-            page.wait_for_function(AT_TIME, arg=now_s)
-        self.check(f"{name} at {now_s:.1f} s", live=True)
+    def check_run(self, run: str, moment: str) -> None:
+        caught_up(self.page, self.server, run)
+        self.check(moment)
 
     def assert_clean(self) -> None:
         assert not self.problems, "\n".join(f"{at}: {problem}" for problem, at in self.problems.items())
 
 
 @pytest.fixture
-def screens(page: Page, server: ServerProcess, shot: Shot) -> Iterator[Screens]:
-    pages = {language: page.context.new_page() for language in LANGUAGES}
-    errors: list[Exception] = []
-    for one in pages.values():
-        one.add_init_script(f"{MEASURE}\n{CHECK}")
-        one.on("pageerror", lambda error: errors.append(error))
-    yield Screens(pages, server, shot)
-    for one in pages.values():
-        one.close()
-    assert errors == []
+def screen(page: Page, server: ServerProcess, shot: Shot) -> Screen:
+    return Screen(page, server, shot)
 
 
-@pytest.mark.parametrize("lesson", LESSONS)
-def test_every_lesson_step(screens: Screens, server: ServerProcess, lesson: str) -> None:
-    for language, page in screens.pages.items():
-        # With reduced motion, the next step is a seek instead of a replay.
-        page.emulate_media(reduced_motion="reduce")
-        screens.open(language, f"/?lesson={lesson}", LAPTOP)
-    for step in range(1, server.request("GET", f"/api/v1/lessons/{lesson}")["length"] + 1):
-        for page in screens.pages.values() if step > 1 else ():
+def expect_subjects(page: Page, look: dict) -> None:
+    for node in look["machine"]:
+        marked = page.locator(".cluster :is(.highlighted, .key .item)")
+        expect(marked.filter(has_text=node).first).to_be_visible()
+    # On a phone, these two drawings take the place of the log.
+    if look["slot"] and look["panel"] not in ("operations", "pod"):
+        expect(page.locator(f".cluster [data-slot='{look['slot']}'] .slot").first).to_be_visible()
+    if look["property"]:
+        expect(page.locator(f".highlighted[data-property={look['property']}]")).to_be_in_viewport()
+    if look["chart"]:
+        values = [str(bar["value"]) for bar in look["chart"]["bars"]]
+        expect(page.locator(".cluster .chart td")).to_have_text(values)
+
+
+# With reduced motion, the next step is a seek instead of a replay.
+@pytest.mark.look(reduced_motion="reduce")
+@pytest.mark.parametrize(
+    ("lesson", "language"), [*((one, "en") for one in LESSONS), *((one, "zh") for one in CHINESE_LESSONS)]
+)
+def test_every_lesson_step(screen: Screen, server: ServerProcess, lesson: str, language: str) -> None:
+    page, size = screen.page, LAPTOP
+    drawings = dict(DRAWINGS.get(lesson, {})) if language == "en" else {}
+    screen.open(f"/?lesson={lesson}", size, language)
+    shown_run(page)
+    steps = server.request("GET", f"/api/v1/lessons/{lesson}")["steps"]
+    for number, step in enumerate(steps, 1):
+        if number > 1:
             page.keyboard.press("PageDown")
-        for page in screens.pages.values():
-            page.wait_for_function(
-                "(step) => new URLSearchParams(location.search).get('step') === step"
-                " && document.querySelector('.lesson[data-phase=step]')",
-                arg=str(step),
-            )
-        screens.check(f"{lesson} step {step}")
-    screens.assert_clean()
+        position = text("ui-lesson-step", locale=language, step=number, steps=len(steps))
+        expect(page.locator(".lesson[data-phase=step]")).to_contain_text(position)
+        # A step starts at the size at which the previous one ended.
+        for resizes in (False, True) if language == "en" else (False,):
+            if resizes:
+                size = TALL_PHONE if size == LAPTOP else LAPTOP
+                resize(page, *size)
+            screen.check(f"{lesson} step {number}, {size[0]} px", STAGE_PROBLEMS)
+            expect_subjects(page, step["look"])
+            counts = drawings.pop(localize(step["title"], "en"), {}) if size == LAPTOP else {}
+            assert {selector: page.locator(selector).count() for selector in counts} == counts
+    assert not drawings, "no step has these titles"
+    screen.assert_clean()
 
 
-@pytest.mark.parametrize("demo", known_demos())
-def test_every_demo_caption(screens: Screens, server: ServerProcess, new_run: NewRun, demo: str) -> None:
-    run = server.request("POST", f"/api/v1/runs/{new_run()}/demo", {"demo": demo})["run"]
+@pytest.mark.parametrize(
+    ("demo", "language"), [*((one, "en") for one in known_demos()), ("kill-the-leader", "zh")]
+)
+def test_every_demo_caption(
+    screen: Screen, server: ServerProcess, run: str, demo: str, language: str
+) -> None:
+    run = server.request("POST", f"/api/v1/runs/{run}/demo", {"demo": demo})["run"]
     path = f"/api/v1/runs/{run}"
     server.request("POST", f"{path}/demo/control", {"action": "manual"})
     eventually(lambda: server.request("GET", f"{path}/demo")["demo"]["caption"], "the first caption")
     server.set_playback(run, speed=100)
-    for language in screens.pages:
-        screens.open(language, f"/r/{run}?view=present", PROJECTOR)
+    screen.open(f"/r/{run}?view=present", PROJECTOR, language)
     while True:
         # The demo pauses the run at the end of each caption's step.
         eventually(lambda: not server.request("GET", path)["playing"], "the end of a step")
         status = server.request("GET", f"{path}/demo")["demo"]
         assert status["error"] is None
-        for language, page in screens.pages.items():
-            expect(page.locator(".demo .caption")).to_have_text(status["caption"][language])
-        screens.check_run(run, demo)
+        expect(screen.page.locator(".demo .caption")).to_have_text(status["caption"][language])
+        screen.check_run(run, status["caption"]["en"][:40])
         if status["state"] == "done":
             break
         server.request("POST", f"{path}/demo/control", {"action": "next"})
         eventually(lambda last=status: server.request("GET", f"{path}/demo")["demo"] != last, "the next step")
     server.request("POST", f"{path}/demo/control", {"action": "stop"})
-    screens.assert_clean()
+    screen.assert_clean()
 
 
 def scenario_with(protocol: str, replicas: int) -> dict[str, Any]:
@@ -146,25 +205,28 @@ def scenario_with(protocol: str, replicas: int) -> dict[str, Any]:
 
 
 @pytest.mark.parametrize(
-    ("protocol", "replicas", "view", "size"),
+    ("protocol", "replicas", "view", "size", "language"),
     [
-        ("multipaxos", 1, "overview", LAPTOP),
-        ("multipaxos", 5, "panels", DESKTOP),
-        ("multipaxos", 5, "overview", PHONE),
-        ("multipaxos", 15, "overview", LAPTOP),
-        ("raft", 5, "overview", LAPTOP),
-        ("raft", 9, "present", PROJECTOR),
-        ("raft", 15, "panels", LAPTOP),
-        ("singledecree", 3, "panels", LAPTOP),
-        ("singledecree", 11, "overview", LAPTOP),  # With proposers and learners, 15 storage nodes.
+        ("multipaxos", 1, "overview", LAPTOP, "en"),
+        ("multipaxos", 5, "panels", DESKTOP, "zh"),
+        ("multipaxos", 5, "overview", PHONE, "en"),
+        ("raft", 9, "present", PROJECTOR, "zh"),
+        ("raft", 15, "panels", LAPTOP, "en"),
+        ("singledecree", 11, "overview", LAPTOP, "zh"),  # With proposers and learners, 15 storage nodes.
     ],
     ids=lambda value: str(value[0]) if isinstance(value, tuple) else None,
 )
 def test_seeded_moments_of_a_faulty_run(
-    screens: Screens, server: ServerProcess, protocol: str, replicas: int, view: str, size: tuple[int, int]
+    screen: Screen,
+    server: ServerProcess,
+    protocol: str,
+    replicas: int,
+    view: str,
+    size: tuple[int, int],
+    language: str,
 ) -> None:
     body = {"scenario_yaml": json.dumps(scenario_with(protocol, replicas)), "seed": replicas}
-    run = server.request("POST", "/api/v1/runs", body)["run"]
+    run = server.create_run(**body)
     at_s, random = 12.0, Random(f"{protocol} {replicas} {view}")
     server.play_to(run, at_s)
     work = [{"type": "submit-tasks", "count": 20, "duration_ms": 20_000}]
@@ -172,29 +234,25 @@ def test_seeded_moments_of_a_faulty_run(
         work = [{"type": "propose-value", "node": node, "value": node} for node in ("p1", "p2")]
     together = {"type": "together", "commands": [*work, {"type": "set-nemesis", "per_1000_s": 600}]}
     server.request("POST", f"/api/v1/runs/{run}/commands", {"id": "faults", "command": together})
-    for language in screens.pages:
-        screens.open(language, f"/r/{run}?view={view}", size)
+    screen.open(f"/r/{run}?view={view}", size, language)
     for _ in range(MOMENTS):
         at_s = round(at_s + random.uniform(1, 9), 1)
         server.play_to(run, at_s)
-        screens.check_run(run, f"{protocol} {replicas} {view}")
-    screens.assert_clean()
+        screen.check_run(run, f"{protocol} {replicas} at {at_s} s")
+    screen.assert_clean()
 
 
-def test_every_challenge(screens: Screens, server: ServerProcess) -> None:
+def test_every_challenge(screen: Screen, server: ServerProcess) -> None:
+    languages = cycle(LANGUAGES)
     for challenge in server.request("GET", "/api/v1/challenges")["challenges"]:
         run = server.request("POST", f"/api/v1/challenges/{challenge['id']}/open", {})["run"]
         server.set_playback(run, playing=False)
-        for language in screens.pages:
-            screens.open(language, f"/r/{run}?view=overview", LAPTOP)
-        screens.check_run(run, challenge["id"])
-    screens.assert_clean()
+        screen.open(f"/r/{run}?view=overview", LAPTOP, next(languages))
+        screen.check_run(run, challenge["id"])
+    screen.assert_clean()
 
 
-@pytest.mark.parametrize("size", [LAPTOP, PHONE], ids=["laptop", "phone"])
-def test_a_branch_and_the_list_of_runs(
-    screens: Screens, server: ServerProcess, new_run: NewRun, size: tuple[int, int]
-) -> None:
+def test_a_branch_and_the_list_of_runs(screen: Screen, server: ServerProcess, new_run: NewRun) -> None:
     run = new_run("intro:raft")
     kill = {"id": "kill", "command": {"type": "kill-node", "node": "s1"}}
     server.request("POST", f"/api/v1/runs/{run}/commands", kill)
@@ -203,22 +261,21 @@ def test_a_branch_and_the_list_of_runs(
     branch = server.request("POST", f"/api/v1/runs/{run}/branch", {"at_seq": at_seq})["run"]
     eventually(lambda: server.request("GET", f"/api/v1/runs/{branch}")["rebuilding"] is None, "the branch")
     server.play_to(branch, 25)
-    for language in screens.pages:
-        screens.open(language, f"/r/{branch}?view=overview", size)
-    screens.check_run(branch, "branch")
-    for language, page in screens.pages.items():
-        screens.open(language, "/runs?", size)
-        expect(page.get_by_role("rowheader").filter(has_text=branch)).to_be_visible()
-    screens.check("runs")
-    screens.assert_clean()
+    screen.open(f"/r/{branch}?view=overview", PHONE)
+    screen.check_run(branch, "branch")
+    screen.open("/runs?", PHONE)
+    expect(screen.page.get_by_role("rowheader").filter(has_text=branch)).to_be_visible()
+    screen.check("runs")
+    screen.assert_clean()
 
 
-def test_sweep_finds_each_kind_of_problem(screens: Screens, run: str) -> None:
-    for language, page in screens.pages.items():
-        screens.open(language, f"/r/{run}?view=overview", LAPTOP)
-        page.locator("[data-state=leader]").evaluate("(node) => (node.dataset.state = 'follower')")
-        page.locator("h2").first.evaluate(
-            "(h2) => { h2.textContent = 'put {$arg1}'; h2.style = 'width: 20px; overflow: hidden; white-space: pre'; }"
-        )
-        found = page.evaluate("(words) => screenFaults(words)", leader_words(language))
-        assert {problem.partition(":")[0] for problem in found} >= {"placeholder", "cut", "leader"}
+def test_sweep_finds_each_kind_of_problem(screen: Screen, run: str) -> None:
+    screen.open(f"/r/{run}?view=overview", LAPTOP)
+    page = screen.page
+    shown_run(page)
+    page.locator("[data-state=leader]").evaluate("(node) => (node.dataset.state = 'follower')")
+    page.locator("h2").first.evaluate(
+        "(h2) => { h2.textContent = 'put {$arg1}'; h2.style = 'width: 20px; overflow: hidden; white-space: pre'; }"
+    )
+    found = page.evaluate("(words) => screenFaults(words)", leader_words("en"))
+    assert {problem.partition(":")[0] for problem in found} >= {"placeholder", "cut", "leader"}

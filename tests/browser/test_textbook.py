@@ -5,6 +5,7 @@ from __future__ import annotations
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.messages import text
+from tests.browser.settling import advance
 from tests.support.server import ServerProcess
 
 
@@ -51,5 +52,5 @@ def test_teacher_enters_logs_and_a_student_plays_the_link(page: Page, server: Se
 
     page.get_by_role("switch", name=text("stage-delivery")).click()
     expect(page.locator("[data-delivery]")).to_have_count(0)
+    advance(page, server, 5)
     expect(page.locator("[data-status]")).to_contain_text(text("ui-overview-leader", node="s2"))
-    server.set_playback(page.url.rpartition("/")[2].partition("?")[0], playing=False)

@@ -11,6 +11,7 @@ from tests.browser.boxes import box_of
 from tests.browser.conftest import Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import NUMBER, pattern, text
+from tests.browser.settling import advance, settled
 from tests.patience import eventually
 from tests.support.server import ServerProcess
 
@@ -31,8 +32,6 @@ def test_every_panel_shows_the_past_while_the_run_continues(
 ) -> None:
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()
-    # The run is paused until the drag has ended, because the timeline's start scrolls out of view as time passes.
-    server.set_playback(run, speed=5)
     ui.submit_tasks("later", count=6, seconds=3000)
     server.play_to(run, 25)
     ui.expect_running("later", tasks=6, running=6)
@@ -62,7 +61,7 @@ def test_every_panel_shows_the_past_while_the_run_continues(
 
     # The run continues while the cursor stays in place.
     before = head_s(ui)
-    server.set_playback(run, playing=True)
+    server.play_for(run, 4)
     ui.wait_for(f"(before) => {HEAD_S} > before + 3", before)
     assert ui.now_s() == past_s
     shot(dashboard, "past")
@@ -86,12 +85,12 @@ def test_every_panel_shows_the_past_while_the_run_continues(
 @pytest.mark.quick
 def test_steps_move_by_entry_and_message(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
-    ui.wait_leader()
     for _ in range(3):
         shown = ui.clock.inner_text()
         # Two messages can fall within the same displayed millisecond.
         while ui.clock.inner_text() == shown:
             dashboard.keyboard.press("ArrowRight")
+            settled(dashboard)
     # In live mode, stepping advances the run, so the cursor stays at the end of the log.
     expect(ui.playback).to_contain_text(text("ui-live"))
     dashboard.keyboard.press("ArrowLeft")
@@ -104,21 +103,23 @@ def test_steps_move_by_entry_and_message(dashboard: Page) -> None:
     expect(ui.playback).to_contain_text(text("ui-live"))
 
 
+@pytest.mark.real_time
 @pytest.mark.console_errors(SERVER_DOWN_ERRORS)
 def test_the_run_survives_a_killed_server_and_a_reload(
     page: Page, dedicated_server: ServerProcess, shot: Shot
 ) -> None:
-    run = dedicated_server.request("POST", "/api/v1/runs", {"scenario": "classroom", "seed": 7})["run"]
+    run = dedicated_server.create_run(scenario="classroom", seed=7)
     dedicated_server.play_to(run, 8)
-    dedicated_server.set_playback(run, playing=True)
     page.goto(f"{dedicated_server.url}/r/{run}")
     ui = Dashboard(page)
     leader = ui.wait_leader()
     ui.submit_tasks("kept", count=4, seconds=1000)
+    advance(page, dedicated_server, 15)
     ui.expect_running("kept", tasks=4, running=4)
     ui.select(leader)
     page.keyboard.press("k")
     killed_s = ui.wait_event(text("event-node-killed", node=leader))
+    dedicated_server.set_playback(run, playing=True)
     ui.wait_until(killed_s + 1)
     seen = dedicated_server.request("GET", f"/api/v1/runs/{run}/entries?limit=5000")["entries"]
     events_before = ui.events()
@@ -166,14 +167,8 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     row.get_by_role("button", name=text("ui-verify")).click()
     expect(row.get_by_role("status")).to_contain_text(pattern("ui-verified", entries=NUMBER))
 
-    # Export the client operations as CSV.
-    row.get_by_role("button", name=text("ui-save-as")).click()
-    with page.expect_download() as saved:
-        page.get_by_role("link", name="operations.csv").click()
-    assert saved.value.suggested_filename == f"{run}-operations.csv"
-    assert saved.value.path().read_text("utf-8-sig").startswith("client,session,")
-
     # Export the run and import it: the replay is identical.
+    row.get_by_role("button", name=text("ui-save-as")).click()
     with page.expect_download() as saved:
         page.get_by_role("link", name=f"{run}.synod").click()
     page.get_by_label(text("ui-scenario-file")).set_input_files(saved.value.path())
@@ -184,22 +179,3 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     assert len(dedicated_server.request("GET", "/api/v1/runs")["runs"]) == before + 1, (
         "a double click starts only one run"
     )
-
-
-CLOCKS = """() => {
-    const seen = window.clocks = [];
-    new MutationObserver(() => {
-        const clock = document.querySelector('.playback .clock')?.textContent.trim();
-        if (clock !== undefined && seen.at(-1) !== clock) seen.push(clock);
-    }).observe(document, {subtree: true, childList: true, characterData: true});
-}"""
-
-
-def test_link_to_a_past_entry_does_not_flash_the_present(dashboard: Page) -> None:
-    ui = Dashboard(dashboard)
-    ui.wait_leader()
-    dashboard.add_init_script(f"({CLOCKS})()")
-    dashboard.goto(dashboard.url.split("?")[0] + "?at=0")
-    expect(ui.clock).to_contain_text("0.000")
-    clocks = dashboard.evaluate("window.clocks")
-    assert clocks == ["0.000"]

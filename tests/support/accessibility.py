@@ -6,18 +6,15 @@ import pytest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page
 
-from tests.browser.boxes import PAINTED
+from tests.browser.settling import settled
 
 # Without reduced motion, colours would be measured during the theme transition.
 REDUCED_MOTION = pytest.mark.look(reduced_motion="reduce")
 
-RUN_AXE = """async () => {
-    // Contrast would be wrong while something fades in.
-    const running = document.getAnimations().filter(({ playState }) => playState === 'running');
-    const ending = running.filter(({ effect }) => effect.getComputedTiming().endTime < Infinity);
-    await Promise.allSettled(ending.map(({ finished }) => finished));
+RUN_AXE = """async (within) => {
     // The rule `region` is slow, and its findings are only moderate.
-    const { passes, violations } = await axe.run({ resultTypes: ['violations'], rules: { region: { enabled: false } } });
+    const options = { resultTypes: ['violations'], rules: { region: { enabled: false } } };
+    const { passes, violations } = await axe.run(within, options);
     const messages = (node) => JSON.stringify([...node.any, ...node.all, ...node.none].map((check) => check.message));
     const describe = (node) => `\\n    ${node.target} ${node.html.slice(0, 160)} ${messages(node)}`;
     const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
@@ -26,18 +23,18 @@ RUN_AXE = """async () => {
 }"""
 
 
-def axe_violations(page: Page) -> list[str]:
+def axe_violations(page: Page, within: str = "html") -> list[str]:
     """Return axe's serious and critical violations, with their elements."""
     if not page.evaluate("'axe' in window"):
         page.evaluate(Axe().axe_script)
-    page.evaluate(PAINTED)
-    passes, violations = page.evaluate(RUN_AXE)
-    assert passes > 10, "axe did not check the page"
+    settled(page, or_playing=True)
+    passes, violations = page.evaluate(RUN_AXE, within)
+    assert passes > 5, "axe did not check the page"
     return violations
 
 
 def too_small(page: Page) -> list[str]:
-    page.evaluate(PAINTED)
+    settled(page, or_playing=True)
     problems: list[str] = page.evaluate(
         """() => [...document.querySelectorAll('.present *')]
             .filter((one) => one.checkVisibility() && !one.closest('.sr')

@@ -1,7 +1,4 @@
-"""The live static site, built once per test session, on a file server that neither compresses nor rewrites.
-
-Import the fixtures `live_site` (its URL) and `live_site_folder` into a test module to use them.
-"""
+"""The live static site, built once per test session, on a file server that neither compresses nor rewrites."""
 
 from __future__ import annotations
 

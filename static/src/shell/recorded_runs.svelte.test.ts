@@ -1,0 +1,120 @@
+/** What Explore says at moments of the simulator's runs, which tests/support/dashboard_cases.py scripts. */
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { fireEvent, render } from '@testing-library/svelte';
+import { beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { ToyRun } from '../history/testing';
+import { Timeline } from '../history/timeline';
+import type { WireEntry } from '../history/types';
+import { formatMessage, ui, useProtocolTerms } from '../i18n';
+import { AppState, appContext } from '../page/app.svelte';
+import Cluster from '../panels/cluster/Cluster.svelte';
+import Summary from '../panels/header/Summary.svelte';
+import Status from '../panels/overview/Status.svelte';
+import Properties from '../panels/properties/Properties.svelte';
+
+let runs: Record<string, { entries: WireEntry[] }>;
+
+beforeAll(() => {
+  const options = { cwd: join(import.meta.dirname, '../../..'), encoding: 'utf8', maxBuffer: 1 << 30 } as const;
+  runs = JSON.parse(execFileSync('.venv/bin/python', ['-m', 'tests.support.dashboard_cases'], options)) as typeof runs;
+  return () => useProtocolTerms('');
+});
+
+beforeEach(() => {
+  vi.stubGlobal('fetch', () => Promise.reject(new Error('no server')));
+  // happy-dom has no layout, and a drawing without a size is empty.
+  for (const size of ['clientWidth', 'offsetWidth', 'clientHeight', 'offsetHeight'] as const)
+    vi.spyOn(HTMLElement.prototype, size, 'get').mockReturnValue(size.endsWith('Width') ? 1200 : 500);
+});
+
+/** Render a run that is paused at this virtual time. */
+function show(name: string, atS: number): void {
+  const [toy, timeline, app] = [new ToyRun(), new Timeline(), new AppState()];
+  const entries = runs[name]!.entries.filter((entry) => entry[1] < atS * 1e6);
+  timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, toy.meta(), 0);
+  timeline.receive({ ...toy.frame(0, { playing: false }), entries, head_us: atS * 1e6 }, 0);
+  timeline.advance(10_000);
+  app.use(timeline);
+  const options = { context: appContext(app), props: {} };
+  render(Cluster, options);
+  render(Summary, options);
+  render(Status, options);
+  render(Properties, options);
+}
+
+const all = (selector: string): Element[] => [...document.querySelectorAll(selector)];
+const textOf = (selector: string): string => all(selector).map((one) => one.textContent.replace(/\s+/g, ' ').trim()).join('\n');
+const tile = (name: string) => all(`[data-property=${name}] button`)[0]!.getAttribute('aria-label');
+
+it('reports full disks as an outage in every part', () => {
+  show('full disks', 30);
+  const cause = ui('problem-full-disk', { nodes: ['s1', 's2', 's3'] });
+  expect(textOf('[data-status] > p')).toContain(ui('health-quorum', { voters: 2, members: 5, needed: 3 }));
+  expect(textOf('[data-status] > p')).toContain(ui('health-cause', { cause }));
+  expect(tile('availability')).toContain(ui('status-down'));
+  expect(tile('fault-tolerance')).toMatch(new RegExp(`${ui('no-quorum')}.*${cause}`));
+  expect(tile('performance')).toContain(ui('no-commits'));
+  expect(textOf('[data-stat=storage] dd')).toBe(`2/5${ui('stat-needed', { needed: 3 })}`);
+});
+
+it('is healthy after healing, with the same latency in the summary and the tile', () => {
+  show('full disks', 70);
+  expect(tile('availability')).toContain(ui('status-healthy'));
+  expect(tile('fault-tolerance')).toContain(`2 ${ui('unit-may-fail')}`);
+  expect(all('[data-status] .alarming')).toEqual([]);
+  expect(tile('performance')).toContain(`p50 / p99: ${/\d+ \/ \d+/.exec(textOf('[data-stat=latency] dd'))![0]} ms`);
+});
+
+it('says who is cut off and who is down', () => {
+  show('cut off', 15);
+  const problems = [ui('problem-cut-off', { nodes: ['s1', 's2'] }), ui('problem-down', { nodes: 's4' })];
+  expect(textOf('[data-status] > p')).toContain(problems.join(ui('health-separator')));
+  expect(textOf('[data-stat=compute]')).toContain(`2 ${formatMessage('name', 'cut-off')}`);
+});
+
+it.each([
+  [23, 'unnoticed', 3],
+  [28, 'evicting', 3],
+  [36, 'evicted', 0],
+])('at %d s, a crashed node is %s on the stage and in the status', (atS, phase, seconds) => {
+  show('crashed node', atS);
+  const fields = { node: 'c6', timing: 'exact', seconds };
+  expect(textOf('[data-compute=c6]')).toContain(ui(`eviction-short-${phase}`, fields));
+  expect(textOf('[data-status]')).toContain(ui(`eviction-${phase}`, fields));
+});
+
+it.each([
+  ['crashed node', 'terminating'],
+  ['isolated node', 'lingering'],
+])('replaces the pods of a %s, and shows them as %s', (name, state) => {
+  show(name, 36);
+  expect(textOf('.task-key')).toContain(ui(`cluster-key-${state}`));
+  expect(all('.task.running')).toHaveLength(8);
+});
+
+it('keeps tasks running without a quorum, and explains why a new one waits', async () => {
+  show('no quorum', 22);
+  expect(textOf('[data-status]')).toContain(ui('overview-tasks-continue'));
+  expect(textOf('[data-waiting="1"]')).toContain(ui('cluster-queue-down'));
+  expect(all('.task.running')).toHaveLength(8);
+  await fireEvent.click(all('[data-status] button')[0]!);
+  expect(textOf('[data-status]')).toContain(ui('overview-why-down', { needed: 3, members: 5 }));
+  expect(textOf('[data-status] ol')).toContain(formatMessage('event', 'tasks-submitted', { count: 1 }));
+});
+
+it("shows a crashed replica's disk and lag, in Raft's terms", () => {
+  show('lagging replica', 25);
+  expect(textOf('[data-log=s5] [data-cell] b')).toMatch(/y=4$/);
+  expect(textOf('[data-log=s5] .note')).toBe(ui('grid-behind', { count: 1 }));
+  expect(textOf('.cluster')).toContain('term');
+  expect(textOf('.cluster')).not.toContain('ballot');
+});
+
+it("names tasks in order, and marks the selected one's binding in every log", async () => {
+  show('crashed node', 20);
+  expect(textOf('.task').split('\n').sort().join('')).toBe('ABCDEFGH');
+  const task = all('.task.running')[0]!;
+  await fireEvent.click(task);
+  expect(textOf('.entry.slot').split('\n')).toEqual(Array(5).fill(expect.stringContaining(`${task.textContent.trim()}→`)));
+});
