@@ -46,6 +46,7 @@ function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: read
     case 'put':
       return [`${a}=${b}`, `${a}=…${b.slice(-3)}`, `${a}=…${b.slice(-2)}`, ...named(code, a)];
     case 'command':
+    case 'propose':
       return [a];
     case 'cas':
       return [`${a}:${b}→${c}`, ...named(code, a)];
