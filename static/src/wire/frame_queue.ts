@@ -24,6 +24,7 @@ export class FrameQueue {
   #queue: QueuedFrame[] = [];
   #pace: Pace | undefined;
   #lastResponse: RunMeta | undefined;
+  #lastFrame: Frame | undefined;
 
   /** `emit` receives frames or parts of frames, in order. `complete` is true for a frame's last part. */
   constructor(private emit: (frame: Frame, complete: boolean) => void) {}
@@ -36,10 +37,20 @@ export class FrameQueue {
   /** Record the playback state from a server response. It overrides older frames, whether queued or in flight. */
   applyResponse(run: RunMeta): void {
     this.#lastResponse = run;
+    this.#lastFrame = undefined;
     if (this.#pace !== undefined) this.#pace = { ...this.#pace, playing: run.playing, speed: run.speed };
   }
 
+  /** Return the run of a response to a playback change, with the playback of any frame that has overtaken it. */
+  acknowledge(run: RunMeta): RunMeta {
+    const frame = this.#lastFrame;
+    if (frame?.pace_changes !== undefined && frame.pace_changes >= changesOf(run)) return { ...run, playing: frame.playing, speed: frame.speed };
+    this.applyResponse(run);
+    return run;
+  }
+
   push(frame: Frame): void {
+    this.#lastFrame = frame;
     const { true_speed, viewers } = frame;
     const { playing, speed } = this.#lastResponse !== undefined && changesOf(frame) < changesOf(this.#lastResponse) ? this.#lastResponse : frame;
     const paceChanged = this.#pace !== undefined && (this.#pace.playing !== playing || this.#pace.speed !== speed);
@@ -76,7 +87,7 @@ export class FrameQueue {
   /** Discard the queue when the run or the connection changes. */
   clear(): void {
     this.#queue = [];
-    this.#pace = this.#lastResponse = undefined;
+    this.#pace = this.#lastResponse = this.#lastFrame = undefined;
   }
 }
 

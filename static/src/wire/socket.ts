@@ -159,7 +159,7 @@ export class LiveSocket {
     });
     if (response.refused !== undefined && isTransient(response.refused) && !isWanted()) return { ok: true };
     // Ignore the response if the dashboard has switched to another run.
-    if (response.run !== undefined && this.#isCurrentRun(response.run.run)) this.queue.applyResponse(response.run);
+    if (response.run !== undefined && this.#isCurrentRun(response.run.run)) return { ...response, run: this.queue.acknowledge(response.run) };
     return response;
   }
 
