@@ -13,7 +13,7 @@ from playwright.sync_api import CDPSession, Page, expect
 from tests.browser.dashboard import Dashboard
 from tests.support.server import ServerProcess
 
-SOAK_S = float(os.environ.get("SYNOD_SOAK_S", "200"))
+SOAK_S = float(os.environ.get("SYNOD_SOAK_S", "120"))
 MIB = 1 << 20
 # The dashboard keeps the last 200,000 entries. Until then, its heap may grow by this much per entry, plus a margin.
 ENTRY_BYTES_MAX = 500

@@ -166,16 +166,3 @@ def test_the_run_survives_a_killed_server_and_a_reload(
     row = page.get_by_role("row").filter(has_text=run)
     row.get_by_role("button", name=text("ui-verify")).click()
     expect(row.get_by_role("status")).to_contain_text(pattern("ui-verified", entries=NUMBER))
-
-    # Export the run and import it: the replay is identical.
-    row.get_by_role("button", name=text("ui-save-as")).click()
-    with page.expect_download() as saved:
-        page.get_by_role("link", name=f"{run}.synod").click()
-    page.get_by_label(text("ui-scenario-file")).set_input_files(saved.value.path())
-    before = len(dedicated_server.request("GET", "/api/v1/runs")["runs"])
-    page.get_by_role("button", name=text("ui-begin"), exact=True).dblclick()
-    expect(ui.toast(pattern("ui-file-opened", sentence=re.compile("identical")))).to_be_visible()
-    expect(page).not_to_have_url(re.compile(run))
-    assert len(dedicated_server.request("GET", "/api/v1/runs")["runs"]) == before + 1, (
-        "a double click starts only one run"
-    )

@@ -49,6 +49,7 @@ export function begin(work: Work): () => void {
   const item = { work };
   pending.add(item);
   wake();
+  if (frame !== undefined && work !== 'refresh') publish(work);
   return () => void (pending.delete(item) && wake());
 }
 
