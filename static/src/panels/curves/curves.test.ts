@@ -91,3 +91,14 @@ describe('drawing', () => {
   it.each([[[], 1], [[0.4], 1], [[3], 5], [[12], 20], [[1000], 1000]])('the y maximum for %j is %i', (values, high) => expect(sparkline(values, 'rate').high).toBe(high));
   it.each([[undefined, '–'], [7, '7'], [6.25, '6.3'], [1234.5, '1,235']] as const)('%s is formatted as %s', (value, text) => expect(valueText(value, 'ms')).toBe(text));
 });
+
+it('finishes sampling a run whose first second is in view', () => {
+  const [run, timeline] = [new ToyRun(), new Timeline()];
+  run.until(3_000_000);
+  timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, run.meta(), 0);
+  timeline.receive(run.frame(0, { playing: false }), 10);
+  timeline.advance(10);
+  let samples = 0;
+  new Sampler(timeline).sample(new Map([['count', () => ++samples]]), () => samples > 10);
+  expect(samples).toBe(3);
+});

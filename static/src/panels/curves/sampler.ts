@@ -78,7 +78,7 @@ export class Sampler {
   /** Return the first unsampled step between the checkpoint and `step`, so that nothing is folded twice. */
   #firstMissingFromCheckpoint(first: number, step: number): number {
     const base = this.log.checkpointBefore(justBefore(step));
-    let next = base === undefined ? step : Math.max(first, Math.floor(base.atUs / STEP_US) + 1);
+    let next = base === undefined ? step : Math.min(step, Math.max(first, Math.floor(base.atUs / STEP_US) + 1));
     while (next < step && !this.#isMissing(next)) next++;
     return next;
   }
