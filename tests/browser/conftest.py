@@ -58,7 +58,7 @@ PATIENT = {"SYNOD_API_TIMEOUT_S": str(PATIENCE_S)}
 LEADERLESS = ("single-decree",)
 TIMEOUT_S = 20
 """How long an expectation waits, unless its test is marked `patient` or `real_time`."""
-PATIENT_TIMEOUT_S = 180
+PATIENT_TIMEOUT_S = 120
 REAL_TIME_TESTS_MAX = 12
 NOT_REAL_TIME = "only a test marked `real_time` may let a run play: use advance() or pause() from settling.py"
 TABS = pytest.StashKey[list["Tab"]]()

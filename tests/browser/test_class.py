@@ -134,6 +134,7 @@ class Lecture:
         expect(poll(self.ana)).to_contain_text(text("audience-right"))
         expect(poll(self.ben)).to_contain_text(pattern("audience-wrong", option=...))
         self.lecturer.keyboard.press("Escape")
+        self.lecturer.get_by_role("button", name=text("ui-pause"), exact=True).click()
 
     def project_a_sandbox_while_a_follower_is_offline(self) -> None:
         follow(self.ben)
@@ -148,6 +149,7 @@ class Lecture:
         expect_owner(self.ben, view_only(text("ui-owner-student", name="Ana")))
         button(self.lecturer, "ui-owner-action-unproject").click()
         expect_owner(self.ben, view_only(text("ui-owner-lecturer")))
+        button(self.lecturer, "ui-nav-explore").click()
 
     def ask_a_lesson_question_across_a_restart(self) -> None:
         self.lecturer.get_by_role("button", name=text("ui-nav-learn"), exact=True).click()

@@ -23,7 +23,8 @@ RECORD = """
 window.shown = [];
 new MutationObserver(() => {
     const text = (selector) => document.querySelector(selector)?.textContent ?? null;
-    const now = {leader: text('[data-stat=leader] dd'), emptyLog: text('[data-panel=log] .scroll > p'), toast: text('.toast')};
+    const emptyLog = text('[data-panel=log] .scroll > p');
+    const now = {leader: text('[data-stat=leader] dd'), emptyLog, toast: text('.toast')};
     if (JSON.stringify(now) !== JSON.stringify(window.shown.at(-1))) window.shown.push(now);
 }).observe(document, {subtree: true, childList: true, characterData: true});
 """

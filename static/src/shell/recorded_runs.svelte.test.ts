@@ -16,8 +16,14 @@ import Properties from '../panels/properties/Properties.svelte';
 let runs: Record<string, { entries: WireEntry[] }>;
 
 beforeAll(() => {
-  const options = { cwd: join(import.meta.dirname, '../../..'), encoding: 'utf8', maxBuffer: 1 << 30 } as const;
-  runs = JSON.parse(execFileSync('.venv/bin/python', ['-m', 'tests.support.dashboard_cases'], options)) as typeof runs;
+  const options = {
+    cwd: join(import.meta.dirname, '../../..'),
+    encoding: 'utf8',
+    maxBuffer: 1 << 30,
+  } as const;
+  runs = JSON.parse(
+    execFileSync('.venv/bin/python', ['-m', 'tests.support.dashboard_cases'], options),
+  ) as typeof runs;
   return () => useProtocolTerms('');
 });
 
@@ -44,7 +50,10 @@ function show(name: string, atS: number): void {
 }
 
 const all = (selector: string): Element[] => [...document.querySelectorAll(selector)];
-const textOf = (selector: string): string => all(selector).map((one) => one.textContent.replace(/\s+/g, ' ').trim()).join('\n');
+const textOf = (selector: string): string =>
+  all(selector)
+    .map((one) => one.textContent.replace(/\s+/g, ' ').trim())
+    .join('\n');
 const tile = (name: string) => all(`[data-property=${name}] button`)[0]!.getAttribute('aria-label');
 
 it('reports full disks as an outage in every part', () => {
@@ -63,7 +72,9 @@ it('is healthy after healing, with the same latency in the summary and the tile'
   expect(tile('availability')).toContain(ui('status-healthy'));
   expect(tile('fault-tolerance')).toContain(`2 ${ui('unit-may-fail')}`);
   expect(all('[data-status] .alarming')).toEqual([]);
-  expect(tile('performance')).toContain(`p50 / p99: ${/\d+ \/ \d+/.exec(textOf('[data-stat=latency] dd'))![0]} ms`);
+  expect(tile('performance')).toContain(
+    `p50 / p99: ${/\d+ \/ \d+/.exec(textOf('[data-stat=latency] dd'))![0]} ms`,
+  );
 });
 
 it('says who is cut off and who is down', () => {
@@ -87,7 +98,7 @@ it.each([
 it.each([
   ['crashed node', 'terminating'],
   ['isolated node', 'lingering'],
-])('replaces the pods of a %s, and shows them as %s', (name, state) => {
+])('replaces the pods of the %s, and shows them as %s', (name, state) => {
   show(name, 36);
   expect(textOf('.task-key')).toContain(ui(`cluster-key-${state}`));
   expect(all('.task.running')).toHaveLength(8);
@@ -116,5 +127,7 @@ it("names tasks in order, and marks the selected one's binding in every log", as
   expect(textOf('.task').split('\n').sort().join('')).toBe('ABCDEFGH');
   const task = all('.task.running')[0]!;
   await fireEvent.click(task);
-  expect(textOf('.entry.slot').split('\n')).toEqual(Array(5).fill(expect.stringContaining(`${task.textContent.trim()}→`)));
+  expect(textOf('.entry.slot').split('\n')).toEqual(
+    Array(5).fill(expect.stringContaining(`${task.textContent.trim()}→`)),
+  );
 });

@@ -205,3 +205,17 @@ describe('entries', () => {
     ['one after another', new Uint8Array([...encode(entry), ...encode(entry)])],
   ])('sent %s', (_name, sent) => expect([...entriesOf(sent)][0]).toEqual(entry));
 });
+
+it.each([
+  [0, true],
+  [1, false],
+  [2, false],
+])('after a paused frame of playback change %d, the response to change 1 says playing: %s', async (changes, playing) => {
+  const { live } = connect();
+  live.open('r1');
+  socket.answers.push(async () => {
+    socket.fire('frame', frame({ playing: false, pace_changes: changes }));
+    return { ok: true, run: { ...META, playing: true, pace_changes: 1 } };
+  });
+  expect((await live.pace({ playing: true })).run?.playing).toBe(playing);
+});
