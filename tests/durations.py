@@ -1,7 +1,7 @@
 """A pytest plugin that records each test's wall and CPU time: `pytest -p tests.durations --record-durations FILE`.
 
 The CPU time includes the servers, workers and browsers that the test process started.
-`python -m tests.durations FILE` saves the times of the longest modules, by which later runs are ordered.
+`python -m tests.durations FILE` saves the CPU times of the longest modules, by which later runs are ordered.
 """
 
 import json
@@ -93,7 +93,7 @@ def print_totals(path: Path) -> None:
 
 
 def save(path: Path) -> None:
-    modules = totals(path, module_of, "wall_s").most_common()
+    modules = totals(path, module_of, "cpu_s").most_common()
     longest = {name: round(seconds) for name, seconds in modules if seconds >= SAVED_MIN_S}
     SAVED.write_text(json.dumps(longest, indent=2) + "\n", "utf-8")
 

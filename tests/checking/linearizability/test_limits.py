@@ -40,7 +40,7 @@ LIMITS = {
     "no early checks": {(live, "PROBE_BUDGET"): 2, (live, "WAITING_MAX"): 6},
     "all": {**states(8), (frontier, "INDETERMINATE_MAX"): 2, (live, "WAITING_MAX"): 6},
 }
-SIZES = [40, pytest.param(500, marks=pytest.mark.slow)]
+SIZES = [40, pytest.param(500, marks=pytest.mark.wide)]
 
 
 @pytest.fixture(params=LIMITS)
