@@ -81,7 +81,7 @@ it('says who is cut off and who is down', () => {
   show('cut off', 15);
   const problems = [ui('problem-cut-off', { nodes: ['s1', 's2'] }), ui('problem-down', { nodes: 's4' })];
   expect(textOf('[data-status] > p')).toContain(problems.join(ui('health-separator')));
-  expect(textOf('[data-stat=compute]')).toContain(`2 ${formatMessage('name', 'cut-off')}`);
+  expect(textOf('[data-stat=compute]')).toContain('2 cut off');
 });
 
 it.each([
