@@ -2,7 +2,7 @@
 import type { Landmark } from '../../history/types';
 import { ballotText, compareBallots, formatMessage, ui, type Ballot } from '../../i18n';
 import { replicaMarksOf } from '../../model/health';
-import { canReach, isManual, number, text, type Entities } from '../../model/state';
+import { canReach, hasLeaders, isManual, number, text, type Entities } from '../../model/state';
 import { ballotName } from '../../model/terms';
 import { bindsPod, entryLabel, entryText, isRoutine } from '../../model/entry_label';
 import { hidesRoutine, isRoutineSlot, ReplicatedLog, type Copy } from '../../model/replicated_log';
@@ -168,7 +168,7 @@ function noteOf(state: Entities, log: ReplicatedLog, node: string, lag: number):
   const mark = replicaMarksOf(state)(node);
   if (mark === 'blank') return ui('mark-blank');
   if (!log.quorumOf(Infinity).members.includes(node) && state.get('learner', node) === undefined)
-    return ui('mark-spare');
+    return hasLeaders(state) ? ui('mark-spare') : '';
   return lag > 0 ? ui('grid-behind', { count: lag }) : mark === 'down' ? ui('grid-on-disk') : '';
 }
 
