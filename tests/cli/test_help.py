@@ -44,7 +44,7 @@ def test_every_help_message_exists_and_is_used(monkeypatch: pytest.MonkeyPatch) 
 
 
 def test_every_output_message_exists_and_is_used() -> None:
-    source = "".join(path.read_text("utf-8") for path in (ROOT / "app/cli").rglob("*.py"))
+    source = "".join(path.read_text("utf-8") for path in (ROOT / "app").rglob("*.py"))
     named = set(re.findall(r"""["'](cli-[a-z0-9-]*[a-z0-9])["']""", source))
     prefixes = tuple(re.findall(r"""["'](cli-[a-z-]+-)[{"']""", source))
     assert {name for name in named if not has_message(name)} == set()

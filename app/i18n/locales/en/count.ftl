@@ -6,10 +6,6 @@ count-pod = { $count } { $count ->
     [one] pod
    *[other] pods
   }
-count-replica = { $count } { $count ->
-    [one] replica
-   *[other] replicas
-  }
 count-more-of-its-like = { $count } more similar { $count ->
     [one] action
    *[other] actions

@@ -1,5 +1,4 @@
 count-other = { $count } 个 { $one }
-count-replica = { $count } 个副本
 count-word = { $count } 个词
 count-pod = { $count } 个 Pod
 count-link = { $count } 条链路
