@@ -406,7 +406,7 @@ class Course implements Steps {
 
   /** Record the reader's prediction and play on to show the outcome, unless an exercise comes first. */
   answer(app: AppState, number: number): void {
-    if (this.step?.question == null || this.moving) return;
+    if (!this.step?.question || this.moving) return;
     this.answers = { ...this.answers, [this.at]: number };
     saveProgress(this.lesson!, this);
     if (!this.step.check) this.next(app);
