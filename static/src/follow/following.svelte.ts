@@ -148,7 +148,11 @@ class Following implements Steps {
     const command = app.isTest ? undefined : this.#nextCommand(app, story.last_command);
     if (command !== undefined) this.#invalidate(app, command);
     else if (this.#needsMore(app, story)) void this.#refresh(app);
-    if (!live || cursorSeq >= this.#targetSeq) this.#targetSeq = -1;
+    if (this.#targetSeq >= 0 && (!live || cursorSeq >= this.#targetSeq)) {
+      this.#targetSeq = -1;
+      // On a slow machine, throttled panels would contradict the step's sentence for a while.
+      app.jumps++;
+    }
     const position = Math.max(cursorSeq, Math.min(this.#targetSeq, headSeq));
     this.index = story.steps.findLastIndex(({ seq }) => seq <= position && seq < this.#staleSeq);
     if (live && playing) this.stepping = false;
