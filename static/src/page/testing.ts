@@ -5,6 +5,7 @@ import type { LessonModel, LessonStep } from '../contract/rest.gen';
 import type { Channel } from '../engine/types';
 import { emptyKeyframe, ToyRun } from '../history/testing';
 import type { RunMeta } from '../history/types';
+import { pageUrl, setUrl } from '../wire/root';
 import { serverBackend } from '../wire/server';
 import { AppState } from './app.svelte';
 
@@ -71,7 +72,7 @@ export class FakeServer {
   #frameMs = performance.now();
 
   constructor() {
-    history.replaceState(null, '', '/');
+    setUrl(pageUrl('/'));
     const channel: Channel = {
       connected: true,
       connect() {},
