@@ -95,6 +95,8 @@ def _manage(
     missing: list[str] = []
     writes: list[Operation] = []
     retry_us: int | None = None
+    strategy = owner.spec.update_strategy
+    surges = strategy.type == ROLLING_UPDATE and limits(strategy, 1)[0] > 0
     for node, start, stay, pods in placement.nodes:
         alive = [pod for pod in pods if workload.is_active(pod)]
         ended = [pod for pod in pods if pod.finished]
@@ -111,7 +113,8 @@ def _manage(
                 writes.append(_delete_finished(ctx, owner, pod))
         if start and not pods:
             missing.append(node.metadata.name)
-        writes += [workload.delete_pod(ctx, owner, pod, SOURCE) for pod in _duplicates(placement, alive)]
+        extra = _duplicates(placement, alive) if surges else sorted(alive, key=_seniority)[1:]
+        writes += [workload.delete_pod(ctx, owner, pod, SOURCE) for pod in extra]
     writes += [
         workload.delete_pod(ctx, owner, pod, SOURCE) for pod in placement.stray if workload.is_active(pod)
     ]
@@ -119,6 +122,11 @@ def _manage(
     creations = _creations(ctx, owner, placement, missing[:count])
     workload.record_batch(ctx, owner.key, creations)
     return [*writes, *creations], workload.earliest(wake_us, retry_us)
+
+
+def _seniority(pod: Pod) -> tuple[bool, int, str]:
+    """Order scheduled pods first, and then older ones (podByCreationTimestampAndPhase)."""
+    return not pod.spec.node_name, pod.metadata.creation_timestamp or 0, pod.metadata.name
 
 
 def _duplicates(placement: Placement, alive: list[Pod]) -> list[Pod]:
@@ -216,16 +224,11 @@ def _status(ctx: ReconcileContext, owner: DaemonSet, placement: Placement) -> Da
         if not alive:
             continue
         current += 1
-        # Prefer a pod of the current template, else take the first.
-        pod = next(
-            (it for it in alive if it.metadata.labels.get(REVISION_HASH) == placement.digest), alive[0]
-        )
+        # During a surge, a node counts as its oldest scheduled pod.
+        pod = min(alive, key=_seniority)
         updated += pod.metadata.labels.get(REVISION_HASH) == placement.digest
-        any_ready = [it for it in alive if it.ready]
-        ready += bool(any_ready)
-        available += any(
-            workload.is_available(it, owner.spec.min_ready_seconds, ctx.now_us) for it in any_ready
-        )
+        ready += pod.ready
+        available += workload.is_available(pod, owner.spec.min_ready_seconds, ctx.now_us)
     return replace(
         owner.status,
         observed_generation=owner.metadata.generation,
