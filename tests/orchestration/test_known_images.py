@@ -92,3 +92,16 @@ def test_job_with_a_server_completes_only_if_it_is_a_sidecar(others, sidecars, p
     apply(cluster, make_object("batch/v1", "Job", spec={"template": {"spec": spec}}))
     cluster.run(30)
     assert pods(cluster)[0].status.phase == phase
+
+
+@pytest.mark.parametrize(
+    ("image", "intended"),
+    [
+        ("ngnix", "nginx"),
+        ("reddis:7", "redis"),
+        ("docker.io/library/busybx", "busybox"),
+        ("mongodb", "mongo"),
+    ],
+)
+def test_misspelt_image_of_a_new_pod_gets_a_warning(image, intended):
+    assert f'"{image}" (did you mean "{intended}"?)' in SinglePod({"image": image}).run(1).warning

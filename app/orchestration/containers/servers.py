@@ -42,6 +42,7 @@ _OFFICIAL = {
 }
 _LANGUAGE_IMAGES = ("golang", "node", "python", "ruby", "rust")
 """Their default command is a shell or an interactive interpreter."""
+KNOWN_IMAGES = (*_OFFICIAL, *BASE_IMAGES, *_LANGUAGE_IMAGES, "mariadb")
 _MYSQL_VARIABLES = ("MYSQL_ROOT_PASSWORD", "MYSQL_ALLOW_EMPTY_PASSWORD", "MYSQL_RANDOM_ROOT_PASSWORD")
 _PASSWORD_VARIABLES = {
     "mariadb": (

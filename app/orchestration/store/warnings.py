@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from app.orchestration.containers.behaviour import command_warnings
+from app.orchestration.containers.misspellings import intended_image
 from app.orchestration.containers.registry import BUILT_IN_IMAGES
 from app.orchestration.containers.start_problems import is_valid_image
 from app.orchestration.containers.unsimulated import unsimulated_fields
@@ -50,19 +51,23 @@ def write_warnings(store: Tables, old: KubeObject | None, new: KubeObject) -> li
     fields = unsimulated_fields(template.spec)
     if fields and (before is None or fields != unsimulated_fields(before.spec)):
         warnings.append(f"these fields are stored but not simulated: {', '.join(fields)}")
-    return warnings + ([] if before is None else _image_warnings(before.spec, template.spec))
+    return warnings + _image_warnings(None if before is None else before.spec, template.spec)
 
 
-def _image_warnings(old: PodSpec, new: PodSpec) -> list[str]:
-    """Warn about changed images, since a mistyped one rolls out like any other."""
-    known = {one.image for one in (*old.init_containers, *old.containers)}
-    images = dict.fromkeys(one.image for one in (*new.init_containers, *new.containers))
-    return [
-        f'Synod does not look up the image "{image}". To simulate that it does not exist, run'
-        f' "synod fault remove-image {image}" first'
-        for image in images
-        if image not in known and image not in BUILT_IN_IMAGES and is_valid_image(image)
-    ]
+def _image_warnings(old: PodSpec | None, new: PodSpec) -> list[str]:
+    """Warn about changed images and probable misspellings, since a mistyped image runs like any other."""
+    known = set() if old is None else {one.image for one in (*old.init_containers, *old.containers)}
+    warnings = []
+    for image in dict.fromkeys(one.image for one in (*new.init_containers, *new.containers)):
+        if image in known or image in BUILT_IN_IMAGES or not is_valid_image(image):
+            continue
+        hint = f' (did you mean "{intended}"?)' if (intended := intended_image(image)) else ""
+        if hint or old is not None:
+            warnings.append(
+                f'Synod does not look up the image "{image}"{hint}. To simulate that it does not exist, run'
+                f' "synod fault remove-image {image}" first'
+            )
+    return warnings
 
 
 def leniency_warnings(
