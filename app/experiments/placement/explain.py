@@ -8,10 +8,12 @@ from typing import Any
 
 from app.experiments.placement.balance import retained_attempts
 from app.experiments.placement.recorded_state import cluster_of, objects_of, read_object
+from app.experiments.placement.rollouts import advise_rollout
+from app.orchestration.objects.deployment import Deployment
 from app.orchestration.objects.meta import condition_of
 from app.orchestration.objects.pod import POD_SCHEDULED, Pod
 from app.orchestration.objects.pod_group import PodGroup
-from app.orchestration.scheduler.advice import advise
+from app.orchestration.scheduler.advice import Trial, advise
 from app.orchestration.scheduler.advice_group import advise_group, with_group_placed
 from app.orchestration.scheduler.configuration import read_configuration
 from app.vocabulary.base import ClusterState
@@ -143,4 +145,7 @@ def _suggestions(cluster_state: ClusterState, profiles: Mapping[str, Any], pod: 
         if group_advice is None:
             snapshot = with_group_placed(pod, cluster.pods, snapshot, profile, nominator)
     suggestions = (group_advice,) if group_advice is not None else advise(pod, snapshot, profile, nominator)
+    if group_advice is None and not pod.spec.scheduling_gates:
+        trial = Trial(pod, snapshot, profile, nominator)
+        suggestions = (*advise_rollout(trial, objects_of(cluster_state, Deployment).values()), *suggestions)
     return [{"code": suggestion.code, "fields": dict(suggestion.fields)} for suggestion in suggestions]

@@ -34,6 +34,7 @@ Each code has a message in the "advice" catalogue. `format_pods` is `pods`, shor
 | make-group | group | create the pod's PodGroup |
 | more-pods | group, missing | add this many pods to reach minCount |
 | others-first | group, pods, who | the pod fits, but these pods of its group must fit too |
+| no-surge | kind, node, pods, who | update the workload without a surge, so that this old pod is deleted first |
 | together | node, steps | several steps, because one is not enough |
 
 No step evicts a pod that a PodDisruptionBudget protects. Preemption may, and `budgets` then names the violated
@@ -74,7 +75,7 @@ EVICTED_MAX = 8
 LIFECYCLE = "node.kubernetes.io/"
 """Prefix of the taints that the node lifecycle controller manages."""
 
-IDENTITY_LABELS = frozenset((HOSTNAME_LABEL, *LEGACY_LABELS, *LEGACY_LABELS.values()))
+IDENTITY_LABELS = frozenset((*LEGACY_LABELS, *LEGACY_LABELS.values()))
 """Labels that identify a node. Changing one is a last resort."""
 
 
@@ -99,7 +100,12 @@ def remedies(status: Status, at: Rejection) -> list[Step]:
     """Return the steps that may resolve this rejection, cheapest first."""
     known = REMEDIES.get(status.plugin)
     steps = sorted(known(at), key=lambda step: step.cost) if known else []
-    return [step for step in steps if _can_evict(step.fields.get("pods", ()), at)]
+    return [step for step in steps if _can_evict(step.fields.get("pods", ()), at) and not _renames(step)]
+
+
+def _renames(step: Step) -> bool:
+    """Check whether a step changes a node's host name label, which must stay unique."""
+    return HOSTNAME_LABEL in step.fields.get("labels", ())
 
 
 def _can_evict(keys: Iterable[str], at: Rejection) -> bool:
@@ -148,6 +154,8 @@ def _affinity(at: Rejection) -> list[Step]:
     pod, node = at.info, at.node
     if required_match(pod, node):
         return []  # rejected by the profile's addedAffinity, which the pod cannot change
+    if at.pod.controller and at.pod.controller.kind == "DaemonSet":
+        return []  # the controller generates the affinity that ties the pod to its node
     wanted: dict[str, str | None] = {
         key: value for key, value in pod.node_selector.items() if node.labels.get(key) != value
     }

@@ -7,6 +7,10 @@ advice-free = free { $texts } on { $node }{ OPTIONAL($who, before: " (for exampl
 advice-free-slot = run one pod fewer on { $node }{ OPTIONAL($who, before: " (for example by stopping ", after: ")") }
 advice-free-port = free port { $port }/{ $protocol } on { $node }, which is used by { $who }
 advice-other-port = use a host port other than { $port }/{ $protocol }
+advice-no-surge = set maxSurge: 0 and maxUnavailable: 1 in its { $kind }{ $kind ->
+    [Deployment] , or use the Recreate strategy
+   *[other] {""}
+  }: the older revision's pod { $who } is in the way on { $node }, and the rollout starts the new pod before it deletes that one
 advice-grow = add { $texts } to { $node }
 advice-toleration = add a toleration for { $key }{ OPTIONAL($value, before: "=") }:{ $effect }
 advice-untaint = remove the taint { $key }{ OPTIONAL($value, before: "=") }:{ $effect } from { $node }

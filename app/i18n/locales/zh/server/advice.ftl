@@ -7,6 +7,10 @@ advice-free = 在 { $node } 上释放 { $texts }{ OPTIONAL($who, before: "（例
 advice-free-slot = 在 { $node } 上少运行一个 Pod{ OPTIONAL($who, before: "（例如停止 ", after: "）") }
 advice-free-port = 释放 { $node } 上被 { $who } 占用的端口 { $port }/{ $protocol }
 advice-other-port = 改用 { $port }/{ $protocol } 以外的主机端口
+advice-no-surge = 在它的 { $kind } 中设置 maxSurge: 0 和 maxUnavailable: 1{ $kind ->
+    [Deployment] ，或改用 Recreate 策略
+   *[other] {""}
+  }：旧版本的 Pod { $who } 占着 { $node } 上的位置，而滚动更新要先启动新 Pod 才会删除它
 advice-grow = 给 { $node } 增加 { $texts }
 advice-toleration = 添加对 { $key }{ OPTIONAL($value, before: "=") }:{ $effect } 的容忍度
 advice-untaint = 移除 { $node } 的污点 { $key }{ OPTIONAL($value, before: "=") }:{ $effect }
