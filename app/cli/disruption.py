@@ -97,6 +97,7 @@ def _lines(prediction: Prediction, list_moves: bool) -> Iterator[str]:
     moves = [
         translate("whatif-move", pod=one.pod, to=one.to, preempted=one.preempted) for one in prediction.moved
     ]
+    empty_budgets = dict.fromkeys(key for one in prediction.outages for key in one.empty_budgets)
     sections = {
         "unknown": prediction.unknown,
         "accepted": prediction.accepted,
@@ -111,7 +112,8 @@ def _lines(prediction: Prediction, list_moves: bool) -> Iterator[str]:
         "outages": [
             translate("whatif-outage", workload=one.workload, recovers=one.recovers)
             for one in prediction.outages
-        ],
+        ]
+        + [translate("whatif-empty-budget", budget=key) for key in empty_budgets],
         "data": [
             translate("whatif-problem", pod=one.pod, reason=one.reason) for one in prediction.local_data
         ],

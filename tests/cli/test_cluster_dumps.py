@@ -16,7 +16,7 @@ from app.cli.groups import root
 from app.scenarios.cluster_import.dump import DUMP_COMMAND
 from tests.cli.serving import serving
 from tests.patience import PATIENCE_S
-from tests.scenarios.small_clusters import as_text, deployment, item, node, pod
+from tests.scenarios.small_clusters import as_text, budget, deployment, item, node, pod
 from tests.web.conftest import settings
 
 GATED = as_text(
@@ -75,6 +75,14 @@ def test_unknown_verdict_names_the_option_that_accepts_it(directory: Path) -> No
     option = synod("what-if dump/gated.json --drain n1", 3).stdout.splitlines()[-1].partition(" with ")[2]
     verdict = synod(f"what-if dump/gated.json --drain n1 {option}").stdout.splitlines()[0]
     assert "safe. 1 pod moves. Accepted: readiness-gate." in verdict
+
+
+def test_outage_names_the_budget_that_selects_no_pod(directory: Path) -> None:
+    workloads = [*deployment("web", "n1"), *deployment("api", "n1"), *deployment("db", "n2")]
+    budgets = [budget("wbe", minAvailable=1), budget("db", minAvailable=1)]
+    (directory / "all.json").write_text(as_text([node("n1"), node("n2"), *workloads, *budgets]))
+    (line,) = (one for one in synod("what-if dump --drain n1").stdout.splitlines() if "matches no pod" in one)
+    assert "PodDisruptionBudget wbe " in line
 
 
 def test_help_shows_the_command_for_a_complete_dump() -> None:

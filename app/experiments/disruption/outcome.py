@@ -195,10 +195,26 @@ class Outcome:
         if ready and ready <= {pod.metadata.uid for pod in departed} - self.trial.delayed:
             serving = filter(_is_serving, _pods_under(self.trial.store, owners[-1]))
             recovers = any(pod.key not in self._never_ready for pod in serving)
-            self.prediction.outages.append(Outage(workload, len(ready), recovers))
+            is_drain = self.prediction.action == DRAIN
+            budgets = _empty_budgets(self.before, departed[0].metadata.namespace) if is_drain else ()
+            self.prediction.outages.append(Outage(workload, len(ready), recovers, budgets))
 
     def _problem(self, pod: Pod, reason: str, budgets: tuple[str, ...] = ()) -> Problem:
         return Problem(pod.key, workload_of(self.before, pod), pod.spec.node_name, reason, budgets)
+
+
+def _empty_budgets(store: ObjectStore, namespace: str) -> tuple[str, ...]:
+    """Return the keys of a namespace's budgets that select no pod."""
+    return tuple(
+        key
+        for key, budget in store.budgets.items()
+        if budget.metadata.namespace == namespace
+        and not budget.status.current_healthy
+        and not any(
+            pod.metadata.namespace == namespace and selects(budget.spec.selector, pod.metadata.labels)
+            for pod in store.pods.values()
+        )
+    )
 
 
 def _pods_under(store: ObjectStore, top: KubeObject) -> list[Pod]:

@@ -41,11 +41,13 @@ class Outage(Struct, frozen=True):
 
     Attributes:
         recovers: It has ready replicas again in the end.
+        empty_budgets: The PodDisruptionBudgets in its namespace that select no pod. Listed only for a drain.
     """
 
     workload: str
     replicas: int
     recovers: bool
+    empty_budgets: tuple[str, ...] = ()
 
 
 class Prediction(Struct):

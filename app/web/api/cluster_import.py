@@ -89,11 +89,15 @@ class PodProblem(BaseModel):
 
 
 class WorkloadOutage(BaseModel):
-    """A workload that loses all its ready replicas. recovers: it has ready replicas again in the end."""
+    """A workload that loses all its ready replicas. recovers: it has ready replicas again in the end.
+
+    empty_budgets: for a drain, the PodDisruptionBudgets in its namespace that select no pod.
+    """
 
     workload: str
     replicas: int
     recovers: bool
+    empty_budgets: list[str]
 
 
 class ClusterPrediction(BaseModel):

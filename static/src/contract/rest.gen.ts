@@ -1894,8 +1894,13 @@ export interface WorkloadModel {
   until_s: number;
 }
 
-/** A workload that loses all its ready replicas. recovers: it has ready replicas again in the end. */
+/**
+ * A workload that loses all its ready replicas. recovers: it has ready replicas again in the end.
+ *
+ * empty_budgets: for a drain, the PodDisruptionBudgets in its namespace that select no pod.
+ */
 export interface WorkloadOutage {
+  empty_budgets: readonly string[];
   recovers: boolean;
   replicas: number;
   workload: string;

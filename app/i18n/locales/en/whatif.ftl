@@ -28,6 +28,7 @@ whatif-move =
         [yes] { $pod } → { $to } (preempted)
        *[no] { $pod } → { $to }
     }
+whatif-empty-budget = PodDisruptionBudget { $budget } does not prevent this, because its selector matches no pod.
 whatif-outage =
     { $recovers ->
         [yes] { $workload }, until a replacement is ready

@@ -20,6 +20,7 @@ whatif-move =
         [yes] { $pod } → { $to }（被抢占）
        *[no] { $pod } → { $to }
     }
+whatif-empty-budget = PodDisruptionBudget { $budget } 无法阻止这种情况，因为它的选择算符没有匹配任何 Pod。
 whatif-outage =
     { $recovers ->
         [yes] { $workload }，直到替代的 Pod 就绪
