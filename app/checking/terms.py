@@ -56,6 +56,7 @@ class Terms:
       violation. A paused node is exempt until it resumes, and must then step down in the same instant. Pre-votes
       play no part in this argument: a prepare may be delayed, and a voter may hear from its old leader meanwhile.
       With `periodic_quorum_check` there is no deadline, because any late reply prolongs the leadership.
+      Nor is there one if `check_quorum` is off.
       Manual delivery stops the clocks, so the deadline restarts when it ends.
     - A lease is stronger: while it lasts, no other candidate can get a phase-1 quorum. So a lease read after a
       newer leader is ready is a violation, even if the value happens to be current.
@@ -112,7 +113,7 @@ class Terms:
         }
 
     def _on_run_started(self, seq: int, event: Any) -> list[Verdict]:
-        if not event.constants.get("periodic_quorum_check"):
+        if not event.constants.get("periodic_quorum_check") and event.constants.get("check_quorum", True):
             self._step_down_us = int(event.constants.get("election_us_min", NEVER_US))
         self.uses_terms = bool(event.constants.get("terms", False))
         return []

@@ -236,7 +236,7 @@ class Member(ABC, Generic[L]):
 
     def watch_quorum(self, at: Moment, leader: L) -> list[Effect]:
         """Set a timer for the end of the leadership lease, attributed to the peers that have not replied."""
-        if leader.lease_us == NEVER_US:
+        if leader.lease_us == NEVER_US or self.settings.check_quorum is False:
             return []
         needed = leader.configurations.current.q2 - 1
         return [SetTimer(QUORUM, max(0, leader.lease_us - at.now_us), Quorum(leader.voters(), needed))]

@@ -56,6 +56,9 @@ class LogSettings(Protocol):
     def pre_vote(self) -> bool | None: ...
 
     @property
+    def check_quorum(self) -> bool | None: ...
+
+    @property
     def grant_us(self) -> int: ...
 
     @property

@@ -49,4 +49,11 @@ class LeadershipTallied(Event, frozen=True, tag="leadership-tallied"):
         return [("tally", "leadership", tally)]
 
 
-EVENTS: tuple[type[Event], ...] = (OperationsTallied, LeadershipTallied)
+class ControlPlaneResumed(Event, frozen=True, tag="control-plane-resumed"):
+    """A leader without check-quorum has regained its quorum, and has restarted the scheduler and the controllers."""
+
+    LANDMARK = True
+    node: NodeId
+
+
+EVENTS: tuple[type[Event], ...] = (OperationsTallied, LeadershipTallied, ControlPlaneResumed)

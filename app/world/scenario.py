@@ -572,8 +572,9 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
         for name in names:
             if name in section and not section[name]:
                 del section[name]
-    if plain["consensus"].get("pre_vote", False) is None:
-        del plain["consensus"]["pre_vote"]
+    for name in ("pre_vote", "check_quorum"):
+        if plain["consensus"].get(name, False) is None:
+            del plain["consensus"][name]
     if not scenario.cpu.message_us:
         del plain["cpu"]
     return plain

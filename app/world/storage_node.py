@@ -6,14 +6,17 @@ The control plane is the Kubernetes scheduler and controllers. `replica.news` li
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import Any
 
+from app.consensus.member import Member
 from app.consensus.protocol import Replica
 from app.orchestration import MESSAGES as KUBE_MESSAGES
 from app.orchestration.control_plane.plane import ControlPlane, is_renewal
 from app.orchestration.protocol.effects import Propose
-from app.vocabulary.base import Command, Message, Moment
-from app.vocabulary.effects import Effect
-from app.vocabulary.ids import NodeId
+from app.vocabulary.base import Command, Message, Moment, Operation
+from app.vocabulary.effects import Effect, Emit
+from app.vocabulary.ids import Ballot, NodeId
+from app.world.events import ControlPlaneResumed
 
 _KUBE = frozenset(KUBE_MESSAGES)
 CONTROL_PLANE = "cp:"
@@ -21,20 +24,41 @@ CONTROL_PLANE = "cp:"
 
 
 class StorageNode:
-    """A composite `Process`. The replica handles its messages and timers, then the control plane is notified."""
+    """A composite `Process`. The replica handles its messages and timers, then the control plane is notified.
 
-    __slots__ = ("_renews_leases", "_was_leading", "control", "replica")
+    A leader without check-quorum lingers after losing its quorum. Its control plane must stop, like a controller manager
+    that cannot renew its lease. Otherwise it would evict the pods of every node that it no longer hears.
+    """
+
+    __slots__ = (
+        "_last_proposal",
+        "_lingers",
+        "_renews_leases",
+        "_stopped_ballot",
+        "_was_leading",
+        "control",
+        "replica",
+    )
 
     def __init__(self, replica: Replica, control: ControlPlane) -> None:
         self.replica = replica
         self.control = control
         self._was_leading = False
         self._renews_leases = bool(control.settings.unlogged_leases)
+        self._lingers = self.member is not None and self.member.settings.check_quorum is False
+        self._last_proposal: Operation | None = None  # Until it is applied.
+        self._stopped_ballot: Ballot | None = None
 
     @property
     def leading(self) -> bool:
         """Whether the replica may propose, schedule and serve clients."""
         return self.replica.leading
+
+    @property
+    def member(self) -> Member[Any] | None:
+        """The replica without the wrapper for a blocking disk, or None if its protocol has no log."""
+        replica = getattr(self.replica, "server", self.replica)
+        return replica if isinstance(replica, Member) else None
 
     def on_start(self, at: Moment) -> list[Effect]:
         return self.after_replica(at, self.replica.on_start(at))
@@ -52,6 +76,8 @@ class StorageNode:
 
     def on_timer(self, at: Moment, name: str) -> list[Effect]:
         if name.startswith(CONTROL_PLANE):
+            if self._lingers and not self._may_control(at):
+                return self.after_replica(at, [])  # The timer may have waited through a pause.
             return self.after_replica(at, self._route_proposals(at, self.control.on_timer(at, name)))
         return self.after_replica(at, self.replica.on_timer(at, name))
 
@@ -65,14 +91,24 @@ class StorageNode:
         if not self._was_leading and not replica.leading:
             newly_applied.clear()
             return effects
-        while newly_applied or replica.leading is not self._was_leading:
-            applied, is_leading, was_leading = tuple(newly_applied), replica.leading, self._was_leading
+        while True:
+            is_leading, was_leading = (
+                self._may_control(at) if self._lingers else replica.leading,
+                self._was_leading,
+            )
+            if not newly_applied and is_leading is was_leading:
+                break
+            applied = tuple(newly_applied)
             newly_applied.clear()
             if is_leading and not was_leading:
+                self._last_proposal = None
                 # It reads the current store, which already includes the applied slots.
                 control_effects = self.control.on_lead(at, replica.ballot)
+                if replica.ballot == self._stopped_ballot:
+                    control_effects.insert(0, Emit(ControlPlaneResumed(self.control.node)))
             elif was_leading and not is_leading:
                 control_effects = self.control.on_step_down(at)
+                self._stopped_ballot = replica.ballot if replica.leading else None
             elif is_leading:
                 control_effects = self.control.on_applied(at, applied)
             else:
@@ -81,12 +117,26 @@ class StorageNode:
             effects = effects + self._route_proposals(at, control_effects)
         return effects
 
+    def _may_control(self, at: Moment) -> bool:
+        """Return whether a lingering leader's control plane may run.
+
+        It resumes only when its earlier writes are applied, because it has forgotten them and would repeat them.
+        """
+        replica = self.member
+        assert replica is not None, "no other protocol has check-quorum"
+        if any(request.op == self._last_proposal for _, value, _ in replica.news for request in value):
+            self._last_proposal = None
+        if not replica.leading or replica.leader is None or replica.leader.lease_us <= at.now_us:
+            return False
+        return self._was_leading or replica.ballot != self._stopped_ballot or self._last_proposal is None
+
     def _route_proposals(self, at: Moment, effects: Iterable[Effect]) -> list[Effect]:
         """Return effects that the host can perform, by routing the control plane's proposals through the replica."""
         host_effects: list[Effect] = []
         for effect in effects:
             if type(effect) is Propose:
                 because = at if effect.because is None else Moment(at.now_us, effect.because, at.wall_us)
+                self._last_proposal = effect.op
                 host_effects += self.replica.propose(because, effect.op)
             else:
                 host_effects.append(effect)

@@ -127,7 +127,7 @@ class Replica(Member[Leader]):
         if handler is None:
             return []
         leader = self.leader
-        if leader is not None and leader.lease_us <= at.now_us:
+        if leader is not None and leader.lease_us <= at.now_us and self.settings.check_quorum is not False:
             # Messages queued during a pause must not be handled by a leader whose lease has expired.
             return self.step_down(at, "no-quorum") + handler(self, at, sender, message)
         return handler(self, at, sender, message)

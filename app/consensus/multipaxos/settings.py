@@ -49,6 +49,8 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     it, and are unsafe beyond it.
     pre_vote: if false, a replica campaigns as soon as its election timer expires, as in the paper, and can depose a
     working leader. By default it first asks whether a majority has lost the leader too.
+    check_quorum: if false, a leader that has lost its quorum stays until it hears of a newer one, as in the paper. It
+    stores writes that it cannot commit. By default it steps down.
 
     Raises: ValueError if a value is out of range.
     """
@@ -75,6 +77,7 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     sessions_max: int = SESSIONS_MAX
     drift_ppm_max: int = 10_000
     pre_vote: bool | None = None
+    check_quorum: bool | None = None
 
     def __post_init__(self) -> None:
         check_numbers(self, _FROM_ZERO)

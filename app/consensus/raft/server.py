@@ -191,7 +191,7 @@ class Server(Member[Leader]):
         return leader.ready and self.learner.applied >= leader.ready_slot
 
     def watch_quorum(self, at: Moment, leader: Leader) -> list[Effect]:
-        if not self.settings.periodic_quorum_check:
+        if not self.settings.periodic_quorum_check or self.settings.check_quorum is False:
             return super().watch_quorum(at, leader)
         awaited = Quorum(leader.voters(), leader.configurations.current.q2 - 1)
         return [SetTimer(QUORUM, max(0, leader.check_us - at.now_us), awaited)]
@@ -319,7 +319,12 @@ class Server(Member[Leader]):
         if handler is None:
             return []
         leader = self.leader
-        if leader is not None and leader.lease_us <= at.now_us and not self.settings.periodic_quorum_check:
+        if (
+            leader is not None
+            and leader.lease_us <= at.now_us
+            and not self.settings.periodic_quorum_check
+            and self.settings.check_quorum is not False
+        ):
             # Messages queued during a pause must not be handled by a leader whose lease has expired.
             return self.step_down(at, "no-quorum") + handler(self, at, sender, message)
         return handler(self, at, sender, message)

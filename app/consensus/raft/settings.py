@@ -35,6 +35,8 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     interval, so timeouts and the rejection of pre-votes end up to one tick early.
     pre_vote: if false, a replica campaigns as soon as its election timer expires, as in the paper, and can depose a
     working leader. By default it first asks whether a majority has lost the leader too.
+    check_quorum: if false, a leader that has lost its quorum stays until it hears of a newer one, as in the paper. It
+    stores writes that it cannot commit. By default it steps down.
     periodic_quorum_check: a leader checks once per `election_us_min` whether a majority has replied since the last
     check, and steps down only then, as in etcd. It tolerates longer round trips, but may outlast its successor's election.
     blocking_disk: a server sends nothing and counts no time towards its timeouts while it syncs its disk, as in etcd.
@@ -64,6 +66,7 @@ class Settings(Tuning, frozen=True, forbid_unknown_fields=True):
     pre_vote: bool | None = None
     periodic_quorum_check: bool | None = None
     blocking_disk: bool | None = None
+    check_quorum: bool | None = None
 
     @property
     def pulse_us(self) -> int:

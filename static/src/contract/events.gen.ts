@@ -23,6 +23,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'container-killed': ['node', 'pod', 'running'],
   'container-lost': ['node', 'pod', 'restarting'],
   'container-started': ['node', 'pod', 'container', 'restarts', 'running'],
+  'control-plane-resumed': ['node'],
   'cordon-requested': ['node', 'requests', 'target'],
   'decision-known': ['node', 'ballot', 'saved'],
   'decision-saved': ['node', 'ballot', 'value'],
@@ -150,6 +151,7 @@ export const LANDMARKS: readonly string[] = [
   'configuration-proposed',
   'conflicting-accept-seen',
   'container-lost',
+  'control-plane-resumed',
   'cordon-requested',
   'decision-known',
   'decision-saved',
@@ -389,6 +391,11 @@ export interface ContainerStartedEvent {
   container: string;
   restarts: number;
   running: readonly (readonly [string, number, number | null, string, number | null])[];
+}
+
+/** A leader without check-quorum has regained its quorum, and has restarted the scheduler and the controllers. */
+export interface ControlPlaneResumedEvent {
+  node: string;
 }
 
 /** Cordoning a node was requested. */
@@ -1290,6 +1297,7 @@ export interface EventFields {
   'container-killed': ContainerKilledEvent;
   'container-lost': ContainerLostEvent;
   'container-started': ContainerStartedEvent;
+  'control-plane-resumed': ControlPlaneResumedEvent;
   'cordon-requested': CordonRequestedEvent;
   'decision-known': DecisionKnownEvent;
   'decision-saved': DecisionSavedEvent;

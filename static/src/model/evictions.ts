@@ -105,7 +105,10 @@ class Lifecycle {
     const { state, landmarks, cursorSeq } = history;
     const lastUs = (matches: (mark: Landmark) => boolean) =>
       landmarks.findLast((mark) => mark.seq <= cursorSeq && matches(mark))?.atUs;
-    const readyUs = lastUs(({ tag, fields }) => tag === 'leader-ready' && fields.node === leader);
+    const readyUs = lastUs(
+      ({ tag, fields }) =>
+        (tag === 'leader-ready' || tag === 'control-plane-resumed') && fields.node === leader,
+    );
     this.#state = state;
     this.#startUs = healthOf(state).members.some((node) => hasChangedClock(state, node))
       ? undefined

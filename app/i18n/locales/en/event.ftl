@@ -18,6 +18,7 @@ event-operations-tallied = { $ok } of { $invoked } client { $invoked ->
    *[other] operations
   } served so far
 event-leadership-tallied = The active leader changed{ OPTIONAL($leader, before: ": ") }
+event-control-plane-resumed = { $node } has a quorum again, and restarted the scheduler and the controllers
 event-message-refused = { $dst } rejected a { $reason } { $kind } claiming to be from { $claims }
 event-network-partitioned = The network was partitioned{ OPTIONAL($label, before: ": ") }
 event-partition-healed = The partition{ OPTIONAL($label, before: " (", after: ")") } was healed

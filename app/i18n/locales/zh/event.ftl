@@ -21,6 +21,7 @@ event-node-resumed = { $node } 继续运行；期间积压了 { $waiting } 条�
 event-clock-changed = { $node } 的时钟已改变：漂移 { $drift_ppm }，墙上时钟偏差 { $offset_us }
 event-operations-tallied = 目前 { $invoked } 个客户端操作中已完成 { $ok } 个
 event-leadership-tallied = 可提交的领导者已变更{ OPTIONAL(NAME($leader), before: "：") }
+event-control-plane-resumed = { NAME($node) } 恢复了法定人数，并重新启动了调度器和控制器
 event-message-refused = { $dst } 拒绝了冒充 { $claims } 的{ NAME($kind) }消息（{ NAME($reason) }）
 event-network-partitioned = 发生网络分区{ OPTIONAL(ZONE($label), before: "：") }
 event-partition-healed = 网络分区{ OPTIONAL(ZONE($label), before: "（", after: "）") }已恢复
