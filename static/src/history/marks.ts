@@ -26,6 +26,25 @@ export function collectMarks(newEntries: readonly WireEntry[], landmarks: Landma
   for (const marks of [landmarks, leaderChanges]) if (marks.length > MARKS_MAX) marks.splice(0, marks.length - MARKS_MAX);
 }
 
+/** How far the report of a new leader can be from its cause, in entries. */
+export const LOOKAHEAD = 200;
+
+/**
+ * Return the change of leader that the entries up to `seq` have caused, but that is logged only at the end of their instant. Without it,
+ * a cursor on a key event would show a leader that is ready beside "No leader".
+ */
+export function pendingLeadership(entryAt: (seq: number) => WireEntry | undefined, seq: number): WireEntry[4] {
+  for (let at = seq + 1; at <= seq + LOOKAHEAD; at++) {
+    const entry = entryAt(at);
+    if (entry === undefined || entry[1] !== entryAt(seq)?.[1]) break;
+    if (entry[3][0] !== LEADERSHIP_TAG) continue;
+    // One command can heal several faults, and the report names only the last.
+    const isSameCommand = entryAt(entry[2]!)?.[2] === entryAt(seq)![2] && entryAt(entryAt(seq)![2] ?? -1)?.[3][0] === 'command-taken';
+    return entry[2]! <= seq || isSameCommand ? entry[4] : [];
+  }
+  return [];
+}
+
 export function leaderChangeOf(entry: WireEntry): LeaderChange {
   return { seq: entry[0], atUs: entry[1], leader: String(fieldsOf(entry[3]).leader ?? '') };
 }

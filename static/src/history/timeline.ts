@@ -3,7 +3,7 @@ import { PlayoutClock } from './clock';
 import { declareEventTypes } from './event_types';
 import { fetchRange, NO_SOURCE, PAGE_SIZE } from './fetch';
 import { EntryLog, type EntryRange } from './log';
-import { endsMessage, appendNewer, collectMarks, leaderChangesFromKeyframe, leaderChangesInGap } from './marks';
+import { endsMessage, appendNewer, collectMarks, leaderChangesFromKeyframe, leaderChangesInGap, LOOKAHEAD, pendingLeadership } from './marks';
 import { ClusterState } from './state';
 export { UNKNOWN_LEADER } from './marks';
 import type { Frame, HistorySource, Keyframe, Landmark, LeaderChange, RunMeta, WireEntry, PlaybackRequest } from './types';
@@ -83,6 +83,11 @@ export class Timeline {
   /** Whether the state can be shown: it is neither empty nor an old keyframe whose entries are still to come. */
   get ready(): boolean {
     return this.headSeq >= 0 && (!this.live || this.#liveSeq >= this.#presentSeq);
+  }
+
+  /** The state at the live end, wherever the cursor is. */
+  get latestState(): ClusterState {
+    return this.#liveState;
   }
 
   subscribe(listener: () => void): () => void {
@@ -344,7 +349,7 @@ export class Timeline {
     await this.#withLoading(async (isLatest) => {
       const keyframe = await this.source.keyframe({ seq });
       this.#checkpoints.add(keyframe.seq, keyframe.at_us, ClusterState.of(keyframe.view));
-      await this.#fetchRange(keyframe.seq, seq, isLatest);
+      await this.#fetchRange(keyframe.seq, Math.min(this.headSeq, seq + LOOKAHEAD), isLatest);
       if (!isLatest()) return;
       // A later keyframe means that retention has removed this entry.
       if (keyframe.seq > seq) this.#moveCursor(keyframe.seq, keyframe.at_us);
@@ -363,6 +368,7 @@ export class Timeline {
     const atUs = this.#log.at(seq)?.[1] ?? (base.seq === seq ? base.atUs : this.nowUs);
     const state = base.state === this.state && !this.live ? this.state : base.state.snapshot();
     for (let at = base.seq + 1; at <= seq; at++) state.apply(this.#log.at(at)![4]);
+    state.apply(pendingLeadership((at) => this.#log.at(at), seq));
     this.#seekToken++;
     this.loading = false;
     this.live = false;
