@@ -17,9 +17,12 @@ it('reads a paused run as soon as its entries arrive, and older entries later', 
 });
 
 it('counts the replication messages of the commits in the window', () => {
-  const sent = (kind: string) => Object.assign(['message-sent'], { [fieldAt('message-sent', 'kind')]: kind });
-  const round = [...['accept', 'accept', 'heartbeat', 'accepted', 'accepted'].map(sent), ['value-chosen']];
-  const entries = [...round, ...round, ...round].map(
+  const round = (slot: number) => [
+    ...['accept', 'accept', 'heartbeat', 'accepted', 'accepted'].map((kind) =>
+      Object.assign(['message-sent'], { [fieldAt('message-sent', 'kind')]: kind, [fieldAt('message-sent', 'label')]: [kind, slot] })),
+    Object.assign(['value-chosen'], { [fieldAt('value-chosen', 'slot')]: slot }),
+  ];
+  const entries = [1, 2, 3].flatMap(round).map(
     (event, seq) => [seq, seq, null, event as unknown as WireEntry[3], []] as WireEntry,
   );
   const log = { cursorSeq: 0, nowUs: 0, entry: (seq: number) => entries[seq] };

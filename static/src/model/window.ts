@@ -61,6 +61,10 @@ const AT = {
   digest: fieldAt('value-applied', 'digest'),
   id: fieldAt('message-sent', 'id'),
   kind: fieldAt('message-sent', 'kind'),
+  src: fieldAt('message-sent', 'src'),
+  dst: fieldAt('message-sent', 'dst'),
+  label: fieldAt('message-sent', 'label'),
+  leader: fieldAt('value-chosen', 'node'),
   op: fieldAt('operation-invoked', 'op'),
   invokedBy: fieldAt('operation-invoked', 'session'),
   endedBy: fieldAt('operation-ended', 'session'),
@@ -220,7 +224,15 @@ interface Log {
 
 /** How many slots behind the newest one to keep, so that lagging replicas can be compared. */
 const SLOTS_BEHIND = 300;
+/** How long after a commit the reply of a distant replica can take. */
+const SLOWEST_REPLY_US = 300_000;
 const READS: ReadonlySet<unknown> = new Set(['get', 'get-as-is', 'range']);
+
+/** The messages for one entry. Those after `untilUs` repair a lagging replica, and are not part of the commit. */
+interface Replication {
+  messages: number;
+  untilUs: number;
+}
 
 /** A sliding window that follows the cursor and examines each entry only once. */
 export class SlidingWindow {
@@ -228,13 +240,14 @@ export class SlidingWindow {
   #counted: WireEntry[] = [];
   #applied = new Map<number, WireEntry[]>();
   #sent: WireEntry | undefined;
-  /** For each commit, the replication messages since the one before. The messages themselves are too many to keep. */
-  #messagesBefore = new WeakMap<WireEntry, number>();
-  #messagesSinceCommit = 0;
+  /** The replication messages by leader and slot, for the newest slots and for each commit. The messages themselves are too many to keep. */
+  #replications = new Map<string, Replication>();
+  #replicationOf = new WeakMap<WireEntry, Replication>();
   /** Whether each session's operation in progress is a read, and the same for each ended one whose start was seen. */
   #reading = new Map<unknown, boolean>();
   #wasRead = new WeakMap<WireEntry, boolean>();
   #first: WireEntry | undefined;
+  #scannedFromUs = 0;
   #lastSeq = -1;
   #truncated = false;
 
@@ -265,8 +278,8 @@ export class SlidingWindow {
     let messages = 0;
     for (const entry of this.#counted) {
       const [event, wasRead] = [entry[3], this.#wasRead.get(entry)];
-      if (event[0] === 'value-chosen') slots.add(valueAt(event, AT.slot));
-      messages += this.#messagesBefore.get(entry) ?? 0;
+      if (this.#replicationOf.has(entry)) slots.add(valueAt(event, AT.slot));
+      messages += this.#replicationOf.get(entry)?.messages ?? 0;
       if (wasRead !== undefined && valueAt(event, AT.status) !== 'unknown')
         (wasRead ? reads : writes).push(numberAt(event, AT.latencyUs) ?? 0);
     }
@@ -302,9 +315,10 @@ export class SlidingWindow {
     [this.#log, this.#counted, this.#sent, this.#first] = [log, [], undefined, undefined];
     this.#applied.clear();
     this.#reading.clear();
-    this.#messagesSinceCommit = 0;
+    this.#replications.clear();
     this.#lastSeq = log.cursorSeq;
     const entries = lastEntries(log.cursorSeq, fromUs, (seq) => log.entry(seq), this.scanLimit);
+    this.#scannedFromUs = entries[0]?.[1] ?? log.nowUs;
     this.#truncated = entries.length >= this.scanLimit;
     for (const entry of entries) this.#add(entry);
     this.#lastSeq = log.cursorSeq;
@@ -332,13 +346,27 @@ export class SlidingWindow {
 
   #send(entry: WireEntry): void {
     this.#sent = entry;
-    if (stepOf(String(valueAt(entry[3], AT.kind)))?.startsWith('accept')) this.#messagesSinceCommit += 1;
+    const step = stepOf(String(valueAt(entry[3], AT.kind)));
+    if (!step?.startsWith('accept')) return;
+    const leader = valueAt(entry[3], step === 'accept' ? AT.src : AT.dst);
+    const replication = this.#replication(leader, list(valueAt(entry[3], AT.label)).at(-1));
+    if (entry[1] <= replication.untilUs) replication.messages += 1;
+  }
+
+  #replication(leader: unknown, slot: unknown): Replication {
+    const [all, key] = [this.#replications, `${leader} ${slot}`];
+    if (!all.has(key)) all.set(key, { messages: 0, untilUs: Infinity });
+    if (all.size > this.most) all.delete(all.keys().next().value!);
+    return all.get(key)!;
   }
 
   #commit(entry: WireEntry): void {
     this.#counted.push(entry);
-    this.#messagesBefore.set(entry, this.#messagesSinceCommit);
-    this.#messagesSinceCommit = 0;
+    const tookUs = numberAt(entry[3], AT.tookUs) ?? 0;
+    if (entry[1] - tookUs < this.#scannedFromUs) return; // Some of its messages were not seen.
+    const replication = this.#replication(valueAt(entry[3], AT.leader), valueAt(entry[3], AT.slot));
+    replication.untilUs = entry[1] + Math.max(tookUs, SLOWEST_REPLY_US);
+    this.#replicationOf.set(entry, replication);
   }
 
   /** Record an applied slot. Keep only the newest slots and those where replicas differ. */
