@@ -9,9 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from app.checking.health import TRACKED_TAGS, Health, StateTracker, assess
+from app.checking.health import TRACKED_TAGS, Health, assess
 from app.checking.health.model import leader_of
 from app.checking.health.replicas import Replicas
+from app.checking.health.responses import RESPONSE_TAGS, Responses
 from app.checking.verdict import STALLED, Verdict
 from app.vocabulary.ids import SECOND, NodeId
 
@@ -20,7 +21,7 @@ TIMEOUTS_MAX = 8
 
 
 class Progress:
-    """Reports a cluster that should commit but does not, and clients that wait for a leader they cannot reach.
+    """Reports a cluster that should commit or answer but does not, and clients that wait for a leader they cannot reach.
 
     now_us: to be set before each entry.
     bound_us: how long is too long; 0 for a protocol without election timeouts.
@@ -31,7 +32,9 @@ class Progress:
     def __init__(self) -> None:
         self.now_us = 0
         self.bound_us = 0
-        self._tracker = StateTracker()
+        self._responses = Responses()
+        self._tracker = self._responses.tracker
+        self._unanswered_reported_us: int | None = None
         self._health: Health | None = None
         self._well_connected: dict[NodeId, bool] = {}
         # Each of these is (time, seq).
@@ -40,6 +43,7 @@ class Progress:
         self._leaders: dict[NodeId, None] = {}
         self._stall_reported = self._clients_reported = self._is_manual = False
         self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = {
+            **dict.fromkeys(RESPONSE_TAGS, self._read),
             **dict.fromkeys(TRACKED_TAGS, self._on_state_changed),
             "delivery-set": self._on_delivery_set,
             "value-chosen": self._on_progress,
@@ -51,8 +55,12 @@ class Progress:
             "campaign-started": self._check_stall,
         }
 
+    def _read(self, seq: int, event: Any) -> list[Verdict]:
+        self._responses.apply(event.__struct_config__.tag, event, self.now_us)
+        return []
+
     def _on_state_changed(self, seq: int, event: Any) -> list[Verdict]:
-        self._tracker.apply(event)
+        self._read(seq, event)
         self._health, self._well_connected = None, {}
         self._changed, self._clients_reported = (self.now_us, seq), False
         tag = event.__struct_config__.tag
@@ -65,6 +73,7 @@ class Progress:
 
     def _on_delivery_set(self, seq: int, event: Any) -> list[Verdict]:
         """Expect no progress under manual delivery, and restart the wait when it ends."""
+        self._read(seq, event)
         self._is_manual, self._changed = event.manual, (self.now_us, seq)
         return self._on_progress(seq, event)
 
@@ -88,6 +97,7 @@ class Progress:
         return []
 
     def _on_invoked(self, seq: int, event: Any) -> list[Verdict]:
+        self._responses.apply("operation-invoked", event, self.now_us)
         if self._requested is None and self._is_well_connected(event.client):
             self._requested = (self.now_us, seq)
         return self._check_stall(seq, event)
@@ -104,9 +114,31 @@ class Progress:
         return self._well_connected[client]
 
     def _on_ended(self, seq: int, event: Any) -> list[Verdict]:
+        self._responses.apply("operation-ended", event, self.now_us)
         if event.status != "unknown":
             return self._on_progress(seq, event)
-        return self._check_stall(seq, event) + self._check_clients(seq, event.client)
+        verdicts = self._check_stall(seq, event) + self._check_clients(seq, event.client)
+        verdicts += self._check_responses(seq)
+        if not self._responses.has_demand():
+            # Nothing is decided while nothing is requested.
+            self._responses.reset(self.now_us)
+            self._requested = None
+        return verdicts
+
+    def _check_responses(self, seq: int) -> list[Verdict]:
+        """Report a leader that answers nobody, although no fault is in the way."""
+        since_us = self._responses.since_us
+        if since_us is None or since_us == self._unanswered_reported_us or self._stall_reported:
+            return []
+        waited_us = self.now_us - max(since_us, self._changed[0])
+        if not self.bound_us or waited_us < self.bound_us:
+            return []
+        health = self._assess()
+        if not health.leader or health.degraded_by or health.cut_off_clients:
+            return []
+        self._unanswered_reported_us = since_us
+        fields: dict[str, str | int] = {"leader": health.leader, "waited_s": waited_us // SECOND}
+        return [Verdict("progress", STALLED, seq, (self._changed[1], seq), "nobody-answered", fields)]
 
     def _check_stall(self, seq: int, event: Any) -> list[Verdict]:
         since = self._requested if self._leaders else self._progressed

@@ -6,14 +6,18 @@ state machine and logs the resulting events, so they appear once. `seq` and `cau
 
 from __future__ import annotations
 
+from copy import deepcopy
+from typing import Any
+
 from msgspec import Struct
 from msgspec.structs import replace
 
 from app.checking.health import TRACKED_TAGS, StateTracker, can_commit
 from app.consensus.client import OperationEnded, OperationInvoked
-from app.consensus.configuration import Configurations, Reconfigure
+from app.consensus.configuration import Reconfigure
 from app.consensus.events import ValueChosen
 from app.consensus.keys import KeyValueStore
+from app.consensus.log_events import LeaderReady
 from app.consensus.state import SessionTable
 from app.orchestration.api.application import steps_of
 from app.orchestration.api.writes import response_event, write_operation
@@ -33,22 +37,19 @@ from app.protocols import PROTOCOLS
 from app.vocabulary.base import ClusterState, Command, Event, Fields, Refused
 from app.vocabulary.commands import SubmitManifest
 from app.vocabulary.effects import Announce
-from app.vocabulary.ids import NodeId
+from app.vocabulary.ids import ZERO, NodeId
 from app.vocabulary.replicated import Completion, Outcome, Request
 from app.vocabulary.state import fold
-from app.world import commits, fleet, task_numbers
+from app.world import commits, fleet, outages, task_numbers
 from app.world.events import LeadershipTallied, OperationsTallied
 from app.world.host import Host
 from app.world.registry import EVENTS
+from app.world.scenario import Scenario
 
 # The observer emits LeadershipTallied itself, and does not need it back.
 _TRACKED = frozenset(EVENTS[tag] for tag in TRACKED_TAGS) - {LeadershipTallied}
-_WATCHED: frozenset[type[Event]] = _TRACKED | {
-    OperationInvoked,
-    OperationEnded,
-    ValueChosen,
-    *(event for spec in PROTOCOLS.values() for event in spec.leadership),
-}
+_AFFECT_LEADERSHIP = _TRACKED | {event for spec in PROTOCOLS.values() for event in spec.leadership}
+_WATCHED: frozenset[type[Event]] = _AFFECT_LEADERSHIP | {ValueChosen, *outages.WATCHED}
 
 
 class DryRunResult(Struct, frozen=True):
@@ -83,15 +84,18 @@ class Observer:
 
     watched = _WATCHED
 
-    def __init__(self, state: SessionTable, configurations: Configurations) -> None:
+    def __init__(self, state: SessionTable, scenario: Scenario) -> None:
         self.state = state
         self.applied = 0
-        self.configurations = configurations
+        self.configurations = scenario.configurations()
         self.operations: OperationsTallied | None = None
         self.leadership: LeadershipTallied | None = None
         self._invoked = 0
         self._task_numbers = task_numbers.TaskNumbers()
         self._commits = commits.Commits()
+        self._outages = outages.Outages(scenario.clients.session.timeout_us)
+        self._leaders_linger = getattr(scenario.consensus, "check_quorum", None) is False
+        self._newest = ZERO  # The highest ballot that has had a ready leader, if leaders linger.
         self._tracker = StateTracker()
         self._lost_us: int | None = None
         self.pending_seq: int | None = None
@@ -157,6 +161,8 @@ class Observer:
 
     def observe(self, host: Host, event: Event, seq: int) -> None:
         """Handle a watched event, which may change a counter."""
+        if not host.terse:
+            self._outages.observe(host, event)
         if type(event) is ValueChosen:
             if not host.terse:
                 self._commits.publish(host, event, seq)
@@ -164,9 +170,11 @@ class Observer:
             self._invoked += 1
         elif type(event) is OperationEnded:
             self._tally_operation(host, event, seq)
-        else:
+        elif type(event) in _AFFECT_LEADERSHIP:
             if type(event) in _TRACKED:
                 self._tracker.apply(event)
+            elif self._leaders_linger and type(event) is LeaderReady:
+                self._newest = max(self._newest, event.ballot)
             self.pending_seq = seq
 
     def settle(self, host: Host) -> None:
@@ -208,7 +216,7 @@ class Observer:
         keys, objects = self.state.stores
         assert isinstance(keys, KeyValueStore), "see composite_state"
         assert isinstance(objects, ObjectStore), "see composite_state"
-        tallies: ClusterState = {}
+        tallies = deepcopy(self._outages.state)
         for tally in (self.operations, self.leadership):
             if tally is not None:
                 fold(tallies, tally.changes())
@@ -248,7 +256,11 @@ class Observer:
     def effective_leader(self, host: Host) -> NodeId:
         """Return the replica that is a ready leader and can commit according to the health model, or ""."""
         for node in self.configurations.current.nodes:
-            leading = getattr(host.machines[node].process, "leading", False)
-            if leading and can_commit(self._tracker.state, node):
+            process: Any = host.machines[node].process
+            # When a partition heals, a deposed leader reaches a quorum again, which will reject it.
+            is_current = getattr(process, "leading", False) and (
+                not self._leaders_linger or process.replica.ballot >= self._newest
+            )
+            if is_current and can_commit(self._tracker.state, node):
                 return node
         return ""

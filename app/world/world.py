@@ -70,7 +70,7 @@ class World:
                 machines[spec.node].cpu = Cpu(scenario.cpu.message_us, first)
         programs = Programs(scenario)
         observed_state = composite_state(scenario, programs.steps, listened=True)
-        self._observer = Observer(observed_state, scenario.configurations())
+        self._observer = Observer(observed_state, scenario)
         self._host = Host(Loop(), network, machines, programs, self._observer)
         self._host.rules = scenario.rules(seed)
         self._host.terse = terse

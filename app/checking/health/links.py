@@ -33,6 +33,11 @@ class Links:
             fault for fault in faults if effect_of(fault["fault"]) in ("degrades", "drops-messages")
         ]
 
+    @property
+    def is_irregular(self) -> bool:
+        """Whether links may be cut in one direction, or otherwise than into separate groups."""
+        return bool(self._cuts or self._blocking)
+
     def connected(self, one: NodeId, other: NodeId) -> bool:
         """Return whether messages can pass in both directions."""
         if one == other:

@@ -15,7 +15,17 @@ from app.checking.health.tolerance import smallest_fatal_set
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import NodeId
 
-Status = Literal["down", "no-proposer", "no-leader", "unreachable", "degraded", "reduced", "healthy"]
+Status = Literal[
+    "down",
+    "no-proposer",
+    "no-leader",
+    "unreachable",
+    "overloaded",
+    "stalled",
+    "degraded",
+    "reduced",
+    "healthy",
+]
 CLIENT_ROLES = ("client", "api")
 
 
@@ -23,8 +33,8 @@ class Health(Struct, frozen=True):
     """The health of a cluster at one moment.
 
     status: the first that applies of "down" (no quorum), "no-proposer", "no-leader", "unreachable" (no client reaches
-        the leader), "degraded" (the outcome depends on chance or timing),
-        "reduced" (it works, with some fault) and "healthy".
+        the leader), "overloaded" or "stalled" (requests time out and none is answered, with or without a backlog),
+        "degraded" (the outcome depends on chance or timing), "reduced" (it works, with some fault) and "healthy".
     leader: the replica that can commit, or "".
     members: the replicas of the current configuration.
     voters: the most members that can persist a vote and are connected to one replica.
@@ -101,6 +111,8 @@ def assess(state: ClusterState) -> Health:
         status = "no-leader"
     elif cut_off and cut_off == clients:
         status = "unreachable"
+    elif (cause := state.get("tally", {}).get("service", {}).get("cause")) in ("overloaded", "stalled"):
+        status = cause
     elif degraded_by:
         status = "degraded"
     else:

@@ -107,6 +107,7 @@ class Replicas:
             q2=self.q2,
             leader=self.mask([leader] if leader else []),
             needs_clique=bool(self.constants.get("terms")),
+            leader_lingers=self.constants.get("check_quorum") is False and links.is_irregular,
         )
 
     def _adjacency(self, linked: Callable[[NodeId, NodeId], bool]) -> tuple[int, ...]:

@@ -23,6 +23,7 @@ class Topology(Struct, frozen=True):
     links, reliable_links: for each replica, the replicas it is connected to, including itself.
     leader: the current leader, or 0. It needs only `q2` votes, and need not vote itself.
     needs_clique: a candidate can be refused for an outdated log, as in Raft.
+    leader_lingers: a leader that has lost its quorum may stay, and prevent an election with its heartbeats.
     """
 
     candidates: int
@@ -35,6 +36,7 @@ class Topology(Struct, frozen=True):
     q2: int
     leader: int
     needs_clique: bool
+    leader_lingers: bool = False
 
     def may_commit(self, failed: int) -> bool:
         """Return whether commits are possible, at best, after these replicas fail."""
@@ -48,6 +50,8 @@ class Topology(Struct, frozen=True):
         reliable = self.reliable & self.voters & ~failed
         if _has_hub(self.leader & (reliable | self.stuck & ~failed), reliable, self.reliable_links, self.q2):
             return True
+        if self.leader_lingers and not self.leader & failed:
+            return False
         if self.candidates == self.voters and self._allows_useless_leader(failed):
             return False
         needed = max(self.q1, self.q2)

@@ -47,7 +47,7 @@ export const currentNodeFailures: (app: AppState) => NodeFailures = perPage((app
 /** Return the status line and the duration of the current outage. */
 export const currentStatus: (app: AppState) => { line: StatusLine | undefined; outage: string } = perPage((app) => () => {
   const { state, leaderChanges, nowUs } = app.timeline;
-  return { line: statusLine(state, leaderChanges, nowUs), outage: outageText(leaderChanges, nowUs) };
+  return { line: statusLine(state, leaderChanges, nowUs), outage: outageText(state, leaderChanges, nowUs) };
 }, true);
 
 /** Return the commit rate and latency. */

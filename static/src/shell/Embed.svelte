@@ -34,6 +34,7 @@ the URL's fragment, or of the default cluster, with the usual actions.
   import { publicUrl, routePath } from '../wire/root';
   import { decodeRunLink } from '../wire/run_link';
   import { stageKeys } from './stage_keys';
+  import { serviceChanges } from '../model/health/outages';
 
   interface Props {
     app: AppState;
@@ -122,7 +123,7 @@ the URL's fragment, or of the default cluster, with the usual actions.
 
   function reportStatus(): void {
     const { headUs, leaderChanges, landmarks } = app.timeline;
-    const spans = spansOf(leaderChanges, headUs).map((span) => ({ ...span, colour: spanColour(span, landmarks) }));
+    const spans = spansOf(serviceChanges(app.timeline.latestState, leaderChanges), headUs).map((span) => ({ ...span, colour: spanColour(span, landmarks) }));
     parent.postMessage({ us: reportedUs, headUs, live: app.meta?.state === 'live' && app.driver, spans }, location.origin);
   }
 

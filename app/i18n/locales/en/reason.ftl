@@ -101,4 +101,5 @@ reason-linearizability-overdue = No violation was found, but correctness was not
 reason-linearizability-stopped = No violation was found, but correctness was not proved either.
 reason-not-checked = No violation was found, but correctness was not proved either.
 reason-nothing-decided = They form a quorum but make no progress. Every client is waiting, possibly forever.
+reason-nobody-answered = Every request times out first, for example behind a backlog. For the clients, this is an outage.
 reason-clients-cut-off = The cluster still commits. Followers redirect a client to the leader and do not forward its request.

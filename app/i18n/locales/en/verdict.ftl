@@ -65,6 +65,7 @@ verdict-not-checked = The check "{ $check }" is incomplete: it remembers only th
    *[operations] operations
 }
 verdict-nothing-decided = { $nodes } are connected but have decided nothing for { $waited_s } s
+verdict-nobody-answered = { $leader } has a quorum, but has answered no client in time for { $waited_s } s
 verdict-clients-cut-off = { $clients } cannot reach the leader { $leader }, and have not been served for { $waited_s } s
 verdict-workload-valid = The { $workload } history has no anomalies
 verdict-workload-invalid = The { $workload } history has { $count ->

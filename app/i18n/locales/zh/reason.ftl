@@ -99,4 +99,5 @@ reason-linearizability-overdue = 没有发现错误，但也没有得到证明�
 reason-linearizability-stopped = 没有发现错误，但也没有得到证明。
 reason-not-checked = 没有发现错误，但也没有得到证明。
 reason-nothing-decided = 它们已达到法定人数，却没有任何进展。所有客户端都在等待，可能永远等不到结果。
+reason-nobody-answered = 每个请求都先超时了，例如因为排在积压的消息之后。对客户端来说，这就是服务中断。
 reason-clients-cut-off = 集群仍在提交。跟随者只会把客户端重定向到领导者，不会转发请求。

@@ -52,6 +52,7 @@ verdict-not-checked = 检查“{ $check }”不完整：它只保留最近 { $li
    *[operations] 个操作
 }
 verdict-nothing-decided = { $nodes } 彼此连通，却已有 { $waited_s } s 没有产生决议
+verdict-nobody-answered = { NAME($leader) } 拥有法定人数，却已有 { $waited_s } s 没有及时响应任何客户端
 verdict-clients-cut-off = { $clients } 无法连接领导者 { NAME($leader) }，已有 { $waited_s } s 得不到服务
 verdict-workload-valid = { $workload } 的历史没有异常
 verdict-workload-invalid = { $workload } 的历史有 { $count } 处异常，第一处为：{ $anomaly }

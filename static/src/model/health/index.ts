@@ -11,7 +11,7 @@ import { linksOf } from './links';
 import { Replicas } from './replicas';
 import { bitCount, fatalSets } from './tolerance';
 
-export type Status = 'down' | 'no-proposer' | 'no-leader' | 'unreachable' | 'degraded' | 'reduced' | 'healthy';
+export type Status = 'down' | 'no-proposer' | 'no-leader' | 'unreachable' | 'overloaded' | 'stalled' | 'degraded' | 'reduced' | 'healthy';
 
 export interface Health {
   status: Status;
@@ -65,6 +65,8 @@ function statusOf(state: Entities, health: Omit<Health, 'status'>, clients: numb
   if (proposers?.length === 0) return 'no-proposer';
   if (health.leader === '' && hasLeaders(state)) return 'no-leader';
   if (clients > 0 && health.cutOffClients.length === clients) return 'unreachable';
+  const cause = state.get('tally', 'service')?.cause;
+  if (cause === 'overloaded' || cause === 'stalled') return cause;
   if (health.degradedBy.length > 0) return 'degraded';
   return health.toleratesAtMost < members.length - Math.max(q1, q2) || health.cutOffClients.length > 0 ? 'reduced' : 'healthy';
 }

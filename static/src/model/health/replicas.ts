@@ -68,6 +68,7 @@ export class Replicas {
       q2: this.q2,
       leader: this.mask(leader === '' ? [] : [leader]),
       needsClique: record(this.state.get('run', 'run')?.constants).terms === true,
+      leaderLingers: record(this.state.get('run', 'run')?.constants).check_quorum === false && links.isIrregular,
     };
   }
 }

@@ -2,14 +2,15 @@
 import type { LeaderChange } from '../../history/types';
 import { listText, spanText, ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
-import type { Entities } from '../state';
+import { isUp, nodesOf, number, type Entities } from '../state';
 import { healthOf, type Health } from '.';
+import { serviceChanges } from './outages';
 
-/** Return for how long no leader has been able to commit, or "" while that is not known. */
-export function outageText(leaderChanges: readonly LeaderChange[], nowUs: number): string {
-  const last = leaderChanges.findLast(({ atUs }) => atUs <= nowUs);
+/** Return for how long no client has been served, or "" while that is not known. */
+export function outageText(state: Entities, leaderChanges: readonly LeaderChange[], nowUs: number): string {
+  const last = serviceChanges(state, leaderChanges).findLast(({ atUs }) => atUs <= nowUs);
   // A negative seq is a placeholder until the run's history has loaded.
-  return last === undefined || last.seq < 0 || last.leader !== '' ? '' : spanText(nowUs - last.atUs);
+  return last === undefined || last.seq < 0 || last.leader !== '' || last.atUs === nowUs ? '' : spanText(nowUs - last.atUs);
 }
 
 /** Return why replicas do not count, for example "disk full on s1, s2 and s3; s4 down". */
@@ -23,6 +24,10 @@ export const degradationText = ({ degradedBy }: Health): string => listText(degr
 
 export const quorumText = ({ voters, members, needed }: Health): string => ui('health-quorum', { voters: voters.length, members: members.length, needed });
 
+/** Return the running replicas that still act as leaders, although they cannot commit. */
+export const staleLeaders = (state: Entities): string[] =>
+  nodesOf(state, 'storage').filter((node) => state.get('memory', node)?.leading === true && isUp(state, node) && node !== healthOf(state).leader);
+
 export interface StatusLine {
   state: string;
   cause: string;
@@ -34,7 +39,7 @@ export interface StatusLine {
 export function statusLine(cluster: Entities, leaderChanges: readonly LeaderChange[], nowUs: number): StatusLine | undefined {
   const health = healthOf(cluster);
   const { status, members, leader, cutOffClients } = health;
-  const span = outageText(leaderChanges, nowUs);
+  const span = outageText(cluster, leaderChanges, nowUs);
   const asSentence = (text: string): string => (text === '' ? '' : text + punctuation('stop'));
   const degraded = health.degradedBy.length === 0 ? '' : asSentence(ui('health-degraded', { faults: degradationText(health) }));
   if (members.length === 0) return undefined;
@@ -42,11 +47,19 @@ export function statusLine(cluster: Entities, leaderChanges: readonly LeaderChan
     return { state: asSentence(ui('health-down', { span, quorum: quorumText(health) })), cause: asSentence(ui('health-cause', { cause: problemsText(health) })), outage: true };
   }
   if (status === 'no-proposer') return { state: asSentence(ui('health-no-proposer')), cause: '', outage: true };
-  if (cutOffClients.length > 0) {
-    const state = asSentence(ui('health-clients-cut-off', { clients: listText(cutOffClients), leader }));
-    return { state, cause: status === 'unreachable' ? asSentence(ui('health-no-forwarding')) : '', outage: status === 'unreachable' };
+  const cutOff = cutOffClients.length === 0 ? '' : asSentence(ui('health-clients-cut-off', { clients: listText(cutOffClients), leader }));
+  if (status === 'overloaded' || status === 'stalled') {
+    const own = asSentence(ui(`health-${status}`, { leader, backlog: number(cluster.get('tally', 'service')?.backlog) }));
+    return { state: asSentence(ui('health-unanswered', { span })), cause: degraded || (status === 'stalled' && cutOff) || own, outage: true };
+  }
+  const stale = staleLeaders(cluster);
+  if (leader !== '' && stale.length > 0 && status !== 'unreachable') {
+    return { state: asSentence(ui('health-leaders', { nodes: listText([...stale, leader]), leader })), cause: cutOff || degraded, outage: false };
+  }
+  if (cutOff !== '') {
+    return { state: cutOff, cause: status === 'unreachable' ? asSentence(ui('health-no-forwarding')) : '', outage: status === 'unreachable' };
   }
   // The first election is not an outage.
-  if (status === 'no-leader' && cluster.get('tally', 'leadership') !== undefined) return { state: asSentence(ui('health-no-leader', { span })), cause: degraded, outage: false };
+  if (status === 'no-leader' && cluster.get('tally', 'leadership') !== undefined) return { state: asSentence(ui(stale.length > 0 ? 'health-stale-leader' : 'health-no-leader', { span })), cause: degraded, outage: false };
   return degraded === '' ? undefined : { state: degraded, cause: '', outage: false };
 }

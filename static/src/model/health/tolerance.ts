@@ -11,6 +11,7 @@ export interface Topology {
   q2: number;
   leader: number;
   needsClique: boolean;
+  leaderLingers: boolean;
 }
 
 export function bitCount(bits: number): number {
@@ -51,6 +52,7 @@ function willCommit(topology: Topology, failed: number): boolean {
   const { candidates, voters, leader, stuck, reliableLinks, q1, q2, needsClique } = topology;
   const reliable = topology.reliable & voters & ~failed;
   if (hasHub(leader & (reliable | (stuck & ~failed)), reliable, reliableLinks, q2)) return true;
+  if (topology.leaderLingers && (leader & failed) === 0) return false;
   if (candidates === voters && allowsUselessLeader(topology, failed)) return false;
   const needed = Math.max(q1, q2);
   return needsClique ? hasClique(reliable, reliableLinks, needed) : hasHub(candidates & topology.reliable & ~failed, reliable, reliableLinks, needed);

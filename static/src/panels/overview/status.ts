@@ -5,11 +5,11 @@ import { punctuation } from '../../i18n/language';
 import { failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { healthOf } from '../../model/health';
-import { problemsText, type StatusLine } from '../../model/health/text';
+import { problemsText, staleLeaders, type StatusLine } from '../../model/health/text';
 import { loadOf } from '../../model/load';
 import { configurationsOf } from '../../model/quorums';
 import { decisionOf } from '../../model/roles';
-import { hasLeaders, isManual, record, type Entities } from '../../model/state';
+import { canReach, hasLeaders, isManual, isUp, nodesOf, record, type Entities } from '../../model/state';
 import { electionOf } from '../log/election';
 
 export interface Status {
@@ -35,6 +35,8 @@ function electionProgress(state: Entities): string {
   // A pre-vote changes no state, so it shows only in its messages.
   const prevote = [...state.kind('message').values()].find(({ kind }) => kind === 'prevote' || kind === 'prevote-reply');
   if (prevote === undefined && isManual(state)) return formatMessage('stage', 'timers-wait');
+  const heard = staleLeaders(state).find((node) => healthOf(state).voters.every((voter) => canReach(state, node, voter) && state.get('memory', voter)?.leader === node));
+  if (heard !== undefined) return ui('overview-heartbeats-block', { node: heard });
   return prevote === undefined ? ui('overview-timers-running') : ui('overview-candidate', { node: prevote.kind === 'prevote' ? prevote.src : prevote.dst });
 }
 
@@ -50,10 +52,21 @@ function computeText(state: Entities, { failures, count, nowUs }: NodeFailures):
 export function statusOf(state: Entities, line: StatusLine | undefined, compute = NO_FAILURES): Status {
   const status = consensusStatus(state, line);
   const health = healthOf(state);
-  if (compute.count === 0 || health.leader === '' || status.alarming) return status;
+  const api = nodesOf(state, 'api').some((node) => !isUp(state, node)) ? ui('overview-api-down') : '';
+  if ((compute.count === 0 && api === '') || health.leader === '' || status.alarming) return status;
   const routine = line === undefined && problemsText(health) === '';
+  const detail = join(routine ? '' : status.detail, api);
+  if (compute.count === 0) return { ...status, detail };
   const explanation = ui('overview-why-eviction', record(state.get('run', 'run')?.constants));
-  return { ...status, detail: join(routine ? '' : status.detail, computeText(state, compute)), explanation: routine ? explanation : join(status.explanation, explanation) };
+  return { ...status, detail: join(detail, computeText(state, compute)), explanation: routine ? explanation : join(status.explanation, explanation) };
+}
+
+function explanationCode(state: Entities): string {
+  const { status } = healthOf(state);
+  if (status === 'down') return 'overview-why-down';
+  if (status === 'overloaded' || status === 'stalled') return 'overview-why-unanswered';
+  if (!hasLeaders(state)) return 'overview-why-leaderless';
+  return staleLeaders(state).length > 0 ? 'overview-why-leaders' : 'overview-why-leader';
 }
 
 function consensusStatus(state: Entities, line: StatusLine | undefined): Status {
@@ -64,7 +77,7 @@ function consensusStatus(state: Entities, line: StatusLine | undefined): Status 
   if (health.status === 'no-leader') {
     return { headline: isManual(state) ? formatMessage('stage', 'no-leader') : (line?.state ?? ui('overview-starting')), detail: join(electionProgress(state), line?.cause ?? '', tasks), explanation: ui('overview-why-election', quorum), alarming: line !== undefined && !isManual(state) };
   }
-  const explanation = ui(health.status === 'down' ? 'overview-why-down' : hasLeaders(state) ? 'overview-why-leader' : 'overview-why-leaderless', quorum);
+  const explanation = ui(explanationCode(state), quorum);
   if (line !== undefined) return { headline: line.state, detail: join(line.cause, health.status === 'down' ? tasks : ''), explanation, alarming: line.outage };
   if (!hasLeaders(state)) {
     const value = decisionOf(state);

@@ -19,6 +19,7 @@ acts as a slider for keyboards and screen readers.
   import { barScene } from './scene';
   import { step } from '../../page/steps';
   import { stableWindow, liveWindow, spanUs, zoomWindow, type Window } from './window';
+  import { serviceChanges } from '../../model/health/outages';
 
   interface Props {
     /** The scale relative to 12 px text. Defaults to the page's zoom. */
@@ -117,7 +118,7 @@ acts as a slider for keyboards and screen readers.
   function visibleLeaderChanges(): readonly LeaderChange[] {
     const { timeline } = app;
     return hasLeaders(timeline.state) || app.reportsRaft
-      ? visibleOnly(timeline.leaderChanges)
+      ? visibleOnly(serviceChanges(timeline.latestState, timeline.leaderChanges))
       : [{ seq: -1, atUs: 0, leader: UNKNOWN_LEADER }];
   }
 

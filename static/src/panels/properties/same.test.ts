@@ -8,7 +8,7 @@ import type { WireEntry } from '../../history/types';
 import { number } from '../../model/state';
 import { healthOf, mayFail } from '../../model/health';
 import { loadOf } from '../../model/load';
-import { responseShare, leaderShare } from './scene';
+import { responseShare, uptimeShare } from './scene';
 import { windowStats } from '../../model/window';
 
 interface Sample {
@@ -38,7 +38,7 @@ it('the dashboard and properties.py compute the same metrics under faults', () =
     const load = loadOf(state);
     const leadership = state.get('tally', 'leadership');
     const page: Record<string, number> = {
-      availability_leader_ppm: parts(leaderShare(state, nowUs, leaderChanges), 1e6),
+      availability_leader_ppm: parts(uptimeShare(state, nowUs, leaderChanges), 1e6),
       availability_ops_ppm: parts(responseShare(state), 1e6),
       fault_tolerance_may_fail: mayFail(healthOf(state)),
       fault_tolerance_recovered_us: number(leadership?.recovered_us, NONE),

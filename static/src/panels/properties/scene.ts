@@ -12,6 +12,7 @@ import { hasEnoughData } from '../../model/last_valid_stats';
 import { UNKNOWN_LEADER } from '../../history/marks';
 import { leaderUptimeShares } from './leader_uptime';
 import type { Costs, WindowStats } from '../../model/window';
+import { servedUs, serviceChanges } from '../../model/health/outages';
 
 export type Sign = 'ok' | 'warn' | 'bad' | 'idle';
 
@@ -58,6 +59,9 @@ const RECENT_S = 3;
 /** The window for an available cluster whose requests are so rare that the recent window has none. */
 const LIGHT_TRAFFIC_S = 12;
 
+/** If most requests in this many of the newest bins got no response, the tile says so instead of the uptime. */
+const RECENT_BINS = 5;
+
 function percentText(share: number): string {
   const percent = share * 100;
   if (percent === 100 || percent === 0) return String(percent);
@@ -70,8 +74,8 @@ function rateText(perSecond: number): string {
   return perSecond < 10 ? perSecond.toFixed(1) : countText(Math.round(perSecond));
 }
 
-/** Return the fraction of time with a leader that could commit, measured from the first one. The first election is not an outage. */
-export function leaderShare(
+/** Return the fraction of time without an outage, measured from the first leader. The first election is not an outage. */
+export function uptimeShare(
   state: Entities,
   nowUs: number,
   leaderChanges: readonly LeaderChange[],
@@ -83,7 +87,7 @@ export function leaderShare(
     return undefined;
   const since = tally.since_us;
   const led = number(tally.led_us) + (typeof since === 'number' ? Math.max(0, nowUs - since) : 0);
-  return Math.min(1, led / (nowUs - first.atUs));
+  return Math.min(1, servedUs(state, led) / (nowUs - first.atUs));
 }
 
 /** Return the fraction of completed client operations that got a response. */
@@ -104,6 +108,8 @@ const SIGNS: Readonly<Record<Status, Sign>> = {
   'no-proposer': 'bad',
   'no-leader': 'bad',
   unreachable: 'bad',
+  overloaded: 'bad',
+  stalled: 'bad',
   degraded: 'warn',
   reduced: 'ok',
   healthy: 'ok',
@@ -115,12 +121,12 @@ function availability({
   nowUs,
   stats,
   leaderChanges = [],
-  outage: span = outageText(leaderChanges, nowUs),
+  outage: span = outageText(state, leaderChanges, nowUs),
 }: TileInput): Tile {
   const { status, members } = healthOf(state);
   const chart: Chart = {
     kind: 'line',
-    values: leaderUptimeShares(leaderChanges, stats.fromUs, nowUs, stats.bins.served.length),
+    values: leaderUptimeShares(serviceChanges(state, leaderChanges), stats.fromUs, nowUs, stats.bins.served.length),
     low: 0,
     high: 1,
   };
@@ -136,13 +142,17 @@ function availability({
       chart,
     };
   }
-  const [uptime, answered] = [leaderShare(state, nowUs, leaderChanges), responseShare(state)];
+  const [uptime, answered] = [uptimeShare(state, nowUs, leaderChanges), responseShare(state)];
   const average = uptime === undefined ? '' : ui('uptime', { share: percentText(uptime) });
   const tile = { code: 'availability', sign: SIGNS[status], value: ui(`status-${status}`), chart };
-  if (status === 'down' || status === 'no-leader')
+  if (tile.sign === 'bad' && hasLeaders(state) || status === 'down')
     return { ...tile, unit: span && ui('outage-for', { span }), line: average };
   const line =
     answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
+  const recent = (counts: readonly number[]): number => counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);
+  const [served, unknown] = [recent(stats.bins.served), recent(stats.bins.unknown)];
+  if (served > 0 && unknown > served)
+    return { ...tile, sign: 'warn', unit: ui('recently-answered', { share: percentText(served / (served + unknown)) }), line };
   return { ...tile, unit: tile.sign === 'ok' ? average : '', line };
 }
 

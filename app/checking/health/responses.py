@@ -1,0 +1,119 @@
+"""Detects periods in which the cluster has a leader that can commit, but answers no client."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec.structs import asdict
+
+from app.checking.health.links import Links
+from app.checking.health.tracker import TRACKED_TAGS, StateTracker
+from app.vocabulary.ids import NodeId
+
+RESPONSE_TAGS = (
+    *TRACKED_TAGS,
+    "command-taken",
+    "delivery-set",
+    "client-started",
+    "rate-changed",
+    "operation-invoked",
+    "operation-ended",
+)
+
+
+class Responses:
+    """Reads the events in `RESPONSE_TAGS`.
+
+    A period begins with a request that times out although no client was answered meanwhile, unless something else
+    explains the timeout: see `_is_unexplained`. Stale reads need no leader, so they count neither way.
+
+    timeout_us: the clients' timeout, if it is known. A request that ends sooner has had a reply.
+    since_us: when the current period began, or None. A response ends it.
+    led_before_us: the total time with a leader before that.
+    """
+
+    def __init__(self, timeout_us: int = 0) -> None:
+        self.timeout_us = timeout_us
+        self.tracker = StateTracker()
+        self.leader: NodeId = ""
+        self.since_us: int | None = None
+        self.led_before_us = 0
+        self._led_us = self._led_since_us = 0
+        self._evidence_from_us = 0  # Requests that began earlier prove nothing.
+        self._is_manual = False
+        self._rates: dict[NodeId, int] = {}
+        self._busy: dict[NodeId, int] = {}
+        self._next_via: dict[NodeId, NodeId] = {}
+        # Client -> session -> (start time, time with a leader until then, the replica that the user chose).
+        self._open: dict[NodeId, dict[str, tuple[int, int, NodeId]]] = {}
+
+    def led_us(self, now_us: int) -> int:
+        """Return the total time with a leader."""
+        return self._led_us + (now_us - self._led_since_us if self.leader else 0)
+
+    def has_demand(self) -> bool:
+        """Return whether a client is waiting, or will send another request by itself."""
+        return any(self._busy.get(node) or self._rates.get(node) for node in self.running("client"))
+
+    def running(self, *roles: str) -> list[NodeId]:
+        """Return the running machines with one of these roles."""
+        nodes = self.tracker.state.get("node", {}).items()
+        return [node for node, fields in nodes if fields.get("role") in roles and fields["state"] == "up"]
+
+    def are_cut_off(self, nodes: list[NodeId]) -> bool:
+        """Return whether there is a leader that none of these machines reaches. False if there are none."""
+        links = Links(self.tracker.state)
+        return bool(self.leader and nodes) and not any(links.connected(node, self.leader) for node in nodes)
+
+    def reset(self, now_us: int) -> None:
+        """End the current period."""
+        self.since_us, self._evidence_from_us = None, now_us
+
+    def apply(self, tag: str, event: Any, now_us: int) -> None:
+        """Read an event."""
+        if tag == "operation-invoked":
+            self._busy[event.client] = event.busy
+            via = self._next_via.pop(event.client, "")
+            if event.op[0] != "get-as-is":
+                self._open.setdefault(event.client, {})[event.session] = (now_us, self.led_us(now_us), via)
+        elif tag == "operation-ended":
+            self._on_ended(event, now_us)
+        elif tag == "command-taken":
+            command = event.command if isinstance(event.command, dict) else asdict(event.command)
+            if command.get("via"):
+                self._next_via[command["client"]] = command["via"]
+        elif tag in ("client-started", "rate-changed"):
+            self._rates[event.client] = event.per_1000_s
+            if tag == "client-started":
+                self._busy[event.client], self._open[event.client] = 0, {}
+        elif tag == "delivery-set":
+            self._is_manual = event.manual
+            self.reset(now_us)
+        else:
+            self.tracker.apply(event)
+            if tag == "leadership-tallied":
+                self.leader, self._led_us, self._led_since_us = event.leader, event.led_us, now_us
+            else:
+                self._evidence_from_us = now_us
+
+    def _on_ended(self, event: Any, now_us: int) -> None:
+        self._busy[event.client] = event.busy
+        request = self._open.get(event.client, {}).pop(event.session, None)
+        if request is None:
+            return
+        if event.status != "unknown":
+            self.reset(now_us)
+        elif self.since_us is None and event.latency_us >= self.timeout_us:
+            began_us, led_before_us, via = request
+            if self._is_unexplained(event.client, via, began_us, now_us, self.led_us(now_us) - led_before_us):
+                self.since_us, self.led_before_us = began_us, led_before_us
+
+    def _is_unexplained(self, client: NodeId, via: NodeId, began_us: int, now_us: int, led_us: int) -> bool:
+        """Return whether a request that timed out had a fair chance, with a leader for `led_us` of its time."""
+        if self._is_manual or not self.leader or began_us < self._evidence_from_us:
+            return False
+        if via and (via != self.leader or began_us < self._led_since_us):
+            return False  # It was sent only once, and not to this leader.
+        if 2 * led_us < now_us - began_us:
+            return False
+        return not self.are_cut_off([client]) or self.are_cut_off(self.running("client"))
