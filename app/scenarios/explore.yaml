@@ -5,6 +5,7 @@ about: The classroom cluster with two keys and two tasks. After that, nothing is
 
 consensus:
   pre_vote: false # a timeout starts an election, as in the papers
+  check_quorum: false # a leader that is cut off stays, so a partition has two
   batch_us: 1us   # what the controllers write at one instant shares an entry
 
 kube:

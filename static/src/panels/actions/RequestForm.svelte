@@ -69,7 +69,9 @@ A client's next request. Enter writes "x=7" and reads "x".
     {stage('via')}
     <select bind:value={via} disabled={!app.canAct}>
       <option value="">{stage('via-any')}</option>
-      {#each nodesOf(app.timeline.state, 'storage') as node (node)}<option>{optionOf(node)}</option>{/each}
+      {#each nodesOf(app.timeline.state, 'storage') as node (node)}<option value={node}>
+          {optionOf(node)}
+        </option>{/each}
     </select>
   </label>
 </div>

@@ -102,10 +102,18 @@ function roleItems(app: AppState, node: string): MenuItem[] {
   );
 }
 
-/** Expire a replica's election timer. If that will start no election, the confirmation says why. */
+/**
+ * Expire a replica's election timer. If that will start no election, the confirmation says why. A crashed replica restarts in the same
+ * instant, so that it runs for leader before it can catch up.
+ */
 function timeOut(app: AppState, node: string): void {
   const obstacle = electionObstacle(app.timeline.state, node);
-  void app.send({ type: 'time-out-node', node }, obstacle === '' ? {} : { text: obstacle, icon: 'warning' });
+  const restarts = app.timeline.state.get('node', node)?.state === 'down';
+  const confirmation = restarts ? { text: stage('restarted-timed-out', { node }) } : {};
+  void app.sendAll(
+    [...(restarts ? [{ type: 'restart-node', node }] : []), { type: 'time-out-node', node }],
+    obstacle === '' ? confirmation : { text: obstacle, icon: 'warning' },
+  );
 }
 
 /** Return the machines that a node's menu acts on: the whole selection, if the node is part of it. */
@@ -143,7 +151,7 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
     ...(canPropose(state, node) ? PROPOSED_VALUES : []).flatMap((value) =>
       sending(app, ui('decree-propose', { value: valueName(value) }), { type: 'propose-value', node, value }),
     ),
-    ...(elects && !leads
+    ...(elects && !leads && fields.state !== 'down'
       ? acting(app, 'time-out-node', {
           label: stage('time-out'),
           disabled: !isUp,
@@ -158,6 +166,9 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
         })
       : []),
     ...(role === 'client' && !app.isNeutral && isUp ? secondary(power) : power),
+    ...(elects && fields.state === 'down' && allows(app, 'restart-node')
+      ? acting(app, 'time-out-node', { label: stage('restart-time-out'), run: () => timeOut(app, node) })
+      : []),
     ...healItems(app, (groups) => groups.some((group) => group.includes(node))),
     ...endItems(app, (fault) => fault.end.type === 'end-fault' && fault.nodes.includes(node)),
     ...(elects && (leads || state.get('memory', node)?.role === 'candidate') ? [follow] : []),

@@ -13,13 +13,20 @@ export interface QuickAction {
   command: Command | undefined;
 }
 
-/** Cut off the largest minority of the replicas that includes the leader, so that the others can elect a new one. */
+/**
+ * Cut off the largest minority of the voters that includes the leader, so that the others can elect a new one. If there are several
+ * clients, the minority keeps the one that is drawn beside it.
+ */
 export function partitionCommand(state: Entities): Command | undefined {
-  const { members, leader, needed } = healthOf(state);
-  const first = Math.max(0, members.indexOf(leader));
-  const minority = Array.from({ length: Math.max(1, members.length - needed) }, (_, index) => members[(first + index) % members.length]!);
-  const rest = [...state.kind('node').keys()].filter((node) => !minority.includes(node));
-  return members.length < 2 ? undefined : { type: 'partition', groups: [minority, rest], label: minority.join(', ') };
+  const { voters, leader, needed } = healthOf(state);
+  if (voters.length < 2) return undefined;
+  const first = Math.max(0, voters.indexOf(leader));
+  const minority = Array.from({ length: Math.max(1, voters.length - needed) }, (_, index) => voters[(first + index) % voters.length]!);
+  const [replicas, clients] = [nodesOf(state, 'storage'), nodesOf(state, 'client')];
+  // The replicas are drawn clockwise from the top, and the clients from left to right.
+  const isLeft = minority.some((node) => 2 * replicas.indexOf(node) > replicas.length);
+  const side = clients.length < 2 ? minority : [...minority, clients[isLeft || clients.length > 2 ? 0 : 1]!];
+  return { type: 'partition', groups: [side, [...state.kind('node').keys()].filter((node) => !side.includes(node))], label: minority.join(', ') };
 }
 
 /** Return the actions of a single-decree run: each of the first proposers proposes its own colour, and an acceptor can be killed. */
@@ -34,7 +41,7 @@ function decreeActions(state: Entities): QuickAction[] {
 
 export function quickActions(state: Entities): QuickAction[] {
   const { leader } = healthOf(state);
-  const crashed = [...nodesOf(state, 'storage'), ...nodesOf(state, 'compute')].filter((node) => state.get('node', node)?.state === 'down');
+  const crashed = (['storage', 'compute', 'api', 'client'] as const).flatMap((role) => nodesOf(state, role)).filter((node) => state.get('node', node)?.state === 'down');
   const actions: (QuickAction | false)[] = [
     ...(hasLeaders(state) ? [] : decreeActions(state)),
     hasLeaders(state) && { id: 'kill', label: ui('overview-kill-leader'), command: leader === '' ? undefined : { type: 'kill-node', node: leader } },

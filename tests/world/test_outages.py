@@ -1,0 +1,93 @@
+"""A leader that answers nobody is an outage. A request that fails for a reason of its own is not."""
+
+from __future__ import annotations
+
+import pytest
+
+from app.scripting import Run
+from app.vocabulary.state import fold
+
+both_protocols = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
+REPLICAS = ["s1", "s2", "s3", "s4", "s5"]
+
+
+def started(scenario, **settings):
+    run = Run(scenario, settings=settings)
+    run.advance(12)
+    return run
+
+
+def outages(run):
+    folded = {}
+    for entry in run.entries:
+        fold(folded, entry.changes())
+    assert folded.get("outage") == run.picture.get("outage")
+    return [(one["from_us"], one["to_us"]) for one in folded.get("outage", {}).values()]
+
+
+@pytest.mark.slow
+def test_an_overload_is_an_outage_from_the_last_response_to_the_next():
+    run = started("etcd", replicas=3, message_cost="5ms", **{"clients.sessions": 64})
+    run.do("set-rate", per_1000_s=100_000)
+    run.advance(25)
+    assert run.health.status == "overloaded"
+    assert run.picture["tally"]["service"]["backlog"] > 100
+    assert "stalled" in {verdict.status for verdict in run.verdicts}
+    run.do("set-rate", per_1000_s=500)
+    run.advance(120)
+    assert run.health.status == "healthy"
+    answered = [entry.at_us for entry in run.entries_of("operation-ended") if entry.event.status != "unknown"]
+    from_us, to_us = max(outages(run), key=lambda span: span[1] - span[0])
+    assert to_us == min(at_us for at_us in answered if at_us > from_us)
+    assert from_us - max(at_us for at_us in answered if at_us <= from_us) < 1e6
+
+
+@both_protocols
+@pytest.mark.parametrize(
+    ("clients", "status"),
+    [(["w1", "w2", "api1"], "unreachable"), (["w1", "w2"], "stalled"), (["w1"], "reduced")],
+)
+def test_cutting_off_clients_is_an_outage_only_if_none_is_left(scenario, clients, status):
+    run = started(scenario)
+    run.do("set-rate", per_1000_s=300)
+    run.do("partition", groups=[clients, REPLICAS])
+    run.advance(30)
+    assert run.health.status == status
+    run.do("heal-network")
+    run.advance(10)
+    assert run.health.status == "healthy"
+    assert len(outages(run)) == (status != "reduced")
+
+
+@both_protocols
+def test_writes_to_a_crashed_replica_are_neither_an_outage_nor_a_stall(scenario):
+    run = started(scenario)
+    run.do("kill-node", node="s5")
+    for seconds in (3, 70, 20):
+        run.do("put-key", client="w1", key="x", value="7", via="s5")
+        run.advance(seconds)
+    assert (outages(run), run.verdicts) == ([], [])
+
+
+@both_protocols
+@pytest.mark.parametrize("delay_s", [0.5, 1, 1.5, 2, 2.5, 3])
+def test_a_leader_that_regains_its_quorum_creates_each_pod_once(scenario, delay_s):
+    run = started(scenario)
+    run.do("submit-tasks", name="late", count=2, duration_ms=600_000)
+    run.advance(delay_s)
+    for command in ("kill-node", "restart-node"):
+        for node in REPLICAS[2:]:
+            run.do(command, node=node)
+        run.advance(25)
+    assert run.entries_of("control-plane-resumed")
+    assert len(run.entries_of("pod-bound")) == len(run.picture["Pod"]) == 4
+    assert (run.entries_of("pod-evicted"), run.verdicts) == ([], [])
+
+
+@both_protocols
+def test_no_commit_is_promised_while_a_leader_that_hears_nobody_prevents_an_election(scenario):
+    run = started(scenario)
+    for node in REPLICAS[1:]:
+        run.do("cut-link", src=node, dst="s1", both=False)
+    run.advance(30)
+    assert (run.health.status, run.health.tolerates) == ("no-leader", -1)
