@@ -37,7 +37,7 @@ it.each([
   [['put', 'x', '3'], 'ok', null, 'x=3 ✓'],
   [['get', 'x'], 'ok', '3', 'read x: 3'],
   [['get-as-is', 'x', 's2'], 'ok', { value: '1' }, 'read x: 1'],
-  [['put', 'x', '3'], 'unknown', null, 'timed out: x=3'],
+  [['put', 'x', '3'], 'unknown', null, 'x=3 unknown'],
 ])('describes the response to %j (%s)', (operation, status, result, expected) => {
   const entries = [invoked(1, 1, operation), ended(2, 1, status, result)];
   expect(clientOf(cluster(0), 'w1', entries, SECOND).text).toBe(expected);

@@ -4,6 +4,7 @@ import { formatLabel, formatMessage, formatValue, ui } from '../../i18n';
 import { healthOf } from '../../model/health';
 import { list, number, record, text, type Entities } from '../../model/state';
 import { isTest } from '../../model/test_run';
+import { reachedLeader } from '../../model/replica_facts';
 
 export interface Client {
   node: string;
@@ -57,7 +58,7 @@ function activityOf(
   node: string,
   entries: readonly WireEntry[],
   nowUs: number,
-): Pick<Client, 'state' | 'text'> & { isRelevant?: boolean } {
+): Pick<Client, 'state' | 'text'> & { isRelevant?: boolean; ended?: WireEntry } {
   const open = new Map<string, WireEntry>();
   let last: { ended: WireEntry; operation: readonly unknown[] } | undefined;
   for (const entry of entries) {
@@ -83,13 +84,27 @@ function activityOf(
     : {
         ...responseOf(last.operation, last.ended[3][4], last.ended[3][5]),
         isRelevant: isFresh || last.operation[0] === 'get-as-is',
+        ended: last.ended,
       };
 }
 
 function problemOf(state: Entities, node: string): string {
   const { status, leader, cutOffClients } = healthOf(state);
+  // A client with a leader of its own sees no problem until it writes.
+  const reached = reachedLeader(state, node);
+  if (cutOffClients.includes(node) && reached !== '' && reached !== leader) return '';
   if (cutOffClients.includes(node)) return ui('cluster-client-cut-off', { leader });
-  return status === 'down' || status === 'no-leader' ? ui(`cluster-client-${status}`) : '';
+  return status === 'down' || status === 'no-leader' || status === 'overloaded'
+    ? ui(`cluster-client-${status}`)
+    : '';
+}
+
+/** Say why a request's outcome is unknown, from the entry that ended it. */
+function unknownReason(ended: WireEntry, entryAt: (seq: number) => WireEntry | undefined): string {
+  const cause = entryAt(ended[2]!);
+  if (cause === undefined) return '';
+  if (cause[3][0] === 'timer-fired') return ui('cluster-client-timed-out');
+  return list(entryAt(cause[2]!)?.[3].at(-1)).includes('redirect') ? ui('cluster-client-redirected') : '';
 }
 
 /** Describe a client. `entries` are the recent ones up to the cursor. */
@@ -98,6 +113,7 @@ export function clientOf(
   node: string,
   entries: readonly WireEntry[],
   nowUs: number,
+  entryAt: (seq: number) => WireEntry | undefined = () => undefined,
 ): Client {
   const power = text(state.get('node', node)?.state);
   if (power !== 'up')
@@ -115,5 +131,6 @@ export function clientOf(
   // An earlier response would contradict the problem below it. Only a local read succeeds despite the problem.
   if (problem !== '' && activity.state === 'answered' && !activity.isRelevant)
     return { node, state: 'idle', text: '', problem };
-  return { node, state: activity.state, text: activity.text, problem };
+  const reason = activity.ended?.[3][4] === 'unknown' ? unknownReason(activity.ended, entryAt) : '';
+  return { node, state: activity.state, text: activity.text, problem: reason || problem };
 }

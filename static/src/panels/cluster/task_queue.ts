@@ -39,9 +39,9 @@ const LOOKBACK = 500;
 /** The start of the name that the API server gives to a Job submitted without one. */
 const GENERATED_PREFIX = 'job-';
 
-/** Count the submitted tasks whose pods do not exist yet. */
-function uncommittedTasks(state: Entities, landmarks: readonly Landmark[]): number {
-  let submissions: { name: string; count: number }[] = [];
+/** Count the submitted tasks whose pods do not exist yet, and those that a crash has lost since the last submission. */
+function uncommittedTasks(state: Entities, landmarks: readonly Landmark[]): [waiting: number, lost: number] {
+  let submissions: { name: string; count: number; isLost?: boolean }[] = [];
   const created: { key: string; count: number }[] = [];
   const take = (job: string): number => {
     const index = submissions.findIndex(
@@ -52,18 +52,24 @@ function uncommittedTasks(state: Entities, landmarks: readonly Landmark[]): numb
   for (const { tag, fields } of landmarks) {
     const job = text(fields.job);
     const [, kind, name] = list(fields.operation);
-    if (tag === 'tasks-submitted') submissions.push({ name: job, count: number(fields.count) });
+    if (tag === 'tasks-submitted')
+      submissions = [
+        ...submissions.filter(({ isLost }) => !isLost),
+        { name: job, count: number(fields.count) },
+      ];
     else if (tag === 'job-started') created.push({ key: job, count: take(job.split('/').at(-1)!) });
     else if (tag === 'submission-failed' && kind === 'Job') take(text(name));
-    // A crashed API server loses the requests that it was holding.
-    else if (tag === 'node-killed' && state.get('node', text(fields.node))?.role === 'api') submissions = [];
+    // A crashed API server loses the requests that it was holding, unless they were already on their way.
+    else if (tag === 'node-killed' && state.get('node', text(fields.node))?.role === 'api')
+      submissions = submissions.map((one) => ({ ...one, isLost: true }));
   }
   // The Job controller creates the pods in a later log entry, when it first sees the Job.
   const withPods = new Set(podsOf(state).map((pod) => pod.job));
   const isNew = (job: Fields | undefined): boolean =>
     job !== undefined && !at(job, 'status', 'startTime') && !withPods.has(text(at(job, 'metadata', 'name')));
-  const waiting = [...submissions, ...created.filter(({ key }) => isNew(state.get('Job', key)))];
-  return waiting.reduce((sum, { count }) => sum + count, 0);
+  const total = (jobs: { count: number }[]): number => jobs.reduce((sum, { count }) => sum + count, 0);
+  const lost = total(submissions.filter(({ isLost }) => isLost));
+  return [total(submissions) - lost + total(created.filter(({ key }) => isNew(state.get('Job', key)))), lost];
 }
 
 /** Return the bindings that the leader has stored but not applied, by pod. The state lists only the start of a batch. */
@@ -133,10 +139,11 @@ export function queueOf(
   const pods = podsOf(state).filter((pod) => pod.node === '' && !pod.deleting && pod.phase === 'Pending');
   const shown = pods.sort(byAge).filter(({ id }, index) => index < TASKS_MAX || id === followed);
   const { status } = healthOf(state);
+  const [uncommitted, lost] = uncommittedTasks(state, recent);
   const queue = {
     tasks: shown.map((pod) => taskOf(state, pod)),
     pending: pods.length,
-    uncommitted: uncommittedTasks(state, recent),
+    uncommitted,
     blocked: status === 'down' || status === 'no-leader',
     unschedulable: undefined,
   };
@@ -144,6 +151,9 @@ export function queueOf(
   const subject = pods.filter(({ id }) => id === followed);
   if (pods.length > 0)
     return { ...queue, ...explainWait(state, subject.length > 0 ? subject : pods, hideWinner) };
+  if (lost > 0) return { ...queue, reason: ui('cluster-queue-lost', { count: lost }) };
+  if (nodesOf(state, 'api').some((node) => !isUp(state, node)))
+    return { ...queue, blocked: true, reason: ui('cluster-queue-api-down') };
   return {
     ...queue,
     reason: queue.uncommitted > 0 ? submissionText(state) : idleText(state, recent, followed),

@@ -62,7 +62,7 @@ describe('the task queue', () => {
 
   it.each([
     [[], 'Pods are created when their Job commits', false],
-    [['api1'], 'The API server cannot reach the leader', false],
+    [['api1'], 'The API server is not running', true],
     [['s1'], 'Waiting for a leader', true],
     [['s1', 's2', 's3'], 'No quorum: scheduling has stopped', true],
   ])('with %j down, says "%s"', (down, reason, blocked) => {

@@ -7,6 +7,7 @@ One sentence about the state of the cluster. "Why?" opens an explanation and the
   import { ui } from '../../i18n';
   import { currentNodeFailures, currentStatus } from '../../model/shared.svelte';
   import { useApp } from '../../page/app.svelte';
+  import { isRecorded } from '../../page/steps';
   import Popover from '../../widgets/Popover.svelte';
   import { captionOf } from '../caption/latest';
   import { recentCauses, statusOf } from './status';
@@ -15,9 +16,11 @@ One sentence about the state of the cluster. "Why?" opens an explanation and the
   let open = $state(false);
   const status = $derived(statusOf(app.timeline.state, currentStatus(app).line, currentNodeFailures(app)));
   const causes = $derived((void app.beat, void app.jumps, recentCauses(app.timeline.landmarks, app.timeline.cursorSeq)));
+  const paused = $derived(app.live && !app.playing && !isRecorded(app));
 </script>
 
 <div class="status" data-status>
+  {#if paused}<b class="paused" data-paused>{ui('overview-paused')}</b>{/if}
   <p><b class:alarming={status.alarming}>{status.headline}</b> {status.detail}</p>
   <Popover bind:open label={ui('why-short')} placement="above">
     {#snippet trigger()}<span class="why">{ui('why-short')}</span>{/snippet}
@@ -36,6 +39,7 @@ One sentence about the state of the cluster. "Why?" opens an explanation and the
 
 <style>
   .status { position: relative; display: flex; align-items: center; gap: var(--s-3); min-height: 2.25em; font-size: var(--t-16); line-height: 1.125; }
+  .paused { flex: none; max-width: min-content; padding: 1px var(--s-2); border-radius: var(--r-2); background: var(--ink); color: var(--surface); font-size: var(--t-14); text-align: center; word-break: keep-all; }
   .alarming { color: var(--bad); }
   .why { color: var(--ink-2); text-decoration: underline; text-underline-offset: 3px; white-space: nowrap; }
   h3 { margin: var(--s-3) 0 var(--s-1); color: var(--ink-3); }
