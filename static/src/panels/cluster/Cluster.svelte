@@ -58,6 +58,8 @@ the list.
   const SHRINK = 0.71;
   /** From this width, a violation fits on one line. */
   const BANNER_WIDTH = 1000;
+  /** Beside Details, the log loses columns before the replicas lose room. */
+  const RING_WIDTH_MIN = '23em';
   const STACKED_WIDTH = 700;
 
   const app = useApp();
@@ -168,7 +170,10 @@ the list.
       style:--replicas={replicas}
       style:grid-template-columns={widths
         .slice(0, columns)
-        .map((one) => `minmax(0, ${one}fr)`)
+        .map(
+          (one) =>
+            `minmax(${one === BASE.replicas && columns > 1 && app.view === 'dash' && app.look === null ? RING_WIDTH_MIN : 0}, ${one}fr)`,
+        )
         .join(' ')}
       bind:this={root}
     >

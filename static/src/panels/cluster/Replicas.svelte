@@ -20,7 +20,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import Regions from './Regions.svelte';
   import Replica from './Replica.svelte';
   import { DETAILED_MAX, markText, partitionSides, radiusOf, replicasOf, timerLeft } from './replicas';
-  import { pairsOf, ringOf, withClientInside } from './ring';
+  import { pairsOf, ringOf, scaleToFit, withClientInside, withClientsOutside } from './ring';
   import { routeBetween } from './traffic';
   import { TILES_MAX } from './tasks';
   import Traffic from './Traffic.svelte';
@@ -34,7 +34,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     violated: readonly string[];
   }
 
-  let { unit, continued, violated }: Props = $props();
+  let { unit: stageUnit, continued, violated }: Props = $props();
   const CLIENT = { width: 122, widthMin: 104, height: 58 };
   const API_SERVER = { width: 92, height: 26 };
   /** Finer steps would be invisible, and each one costs a style recalculation. */
@@ -56,6 +56,13 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const apiServer = $derived((app.kind('node'), nodesOf(app.timeline.state, 'api')[0]));
   const hasApiServer = $derived(apiServer !== undefined);
   const large = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length > TILES_MAX));
+  /** Details and banners take room from Explore's stage. The other views reserve enough. */
+  const scale = $derived(
+    app.view === 'dash' && app.look === null
+      ? scaleToFit(nodes.length, clientNodes.length, width / stageUnit, height / stageUnit)
+      : 1,
+  );
+  const unit = $derived(stageUnit * scale);
   const detailed = $derived(nodes.length <= DETAILED_MAX);
   const radius = $derived(radiusOf(nodes.length) * unit);
   const plain = $derived(app.look?.plain === true);
@@ -127,7 +134,10 @@ The consensus layer: the storage nodes with their roles, terms and election time
       const replica = nodes.find((node) => side >= 0 && side !== placed.largest && sideOf(node) === side);
       if (replica) placed = withClientInside(placed, box, placed.places.get(replica)!, 1.3 * radius);
     });
-    return placed;
+    const centres = boxes.map(
+      ({ x, w, h }, index) => [clientNodes[index]!, { x: x + w / 2, y: h / 2 }] as const,
+    );
+    return withClientsOutside(placed, new Map(centres), sideOf, 1.45 * radius);
   });
   const apiBox = $derived({
     x: width - API_SERVER.width * unit,
@@ -209,7 +219,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
         : app.timeline
             .between(nowUs - RESPONSE_US, nowUs)
             .filter(([seq, , , event]) => seq <= cursorSeq && shown.includes(event[1] as string));
-    return shown.map((node) => clientOf(state, node, recent, nowUs));
+    return shown.map((node) => clientOf(state, node, recent, nowUs, (seq) => app.timeline.entry(seq)));
   });
   /** Nodes keep their places, so a band joins each replica or client that is cut off to the others on its side. */
   const apart = $derived.by(() => {
@@ -240,7 +250,13 @@ The consensus layer: the storage nodes with their roles, terms and election time
     {#if plain}{ui('cluster-consensus-plain')}
     {:else}{ui('cluster-consensus', { protocol: ui(`protocol-${protocol}`) })}{continued ? '…' : ''}{/if}
   </h2>
-  <div class="drawing" bind:clientWidth={width} bind:clientHeight={height} style:--radius="{radius}px">
+  <div
+    class="drawing"
+    bind:clientWidth={width}
+    bind:clientHeight={height}
+    style:--radius="{radius}px"
+    style:font-size="{scale}em"
+  >
     {#if height > 0}
       {#if regions.length > 0}<Regions {regions} />{/if}
       <Outlines {outlines} />
@@ -327,8 +343,8 @@ The consensus layer: the storage nodes with their roles, terms and election time
 </section>
 
 <style>
-  .drawing {
-    margin-top: 0.4em;
+  h2 {
+    margin-bottom: 0.35em;
   }
   .box {
     position: absolute;

@@ -26,6 +26,8 @@ export interface Ellipse extends Point {
 const OVERHANG = 30;
 /** The largest distance of a barrier's tip from the centre, as a share of the radius. */
 const TIP_MAX = 0.6;
+/** Text is then 11 px. */
+const SCALE_MIN = 0.79;
 const OPEN_LINKS_MAX = 21;
 
 /** Place nodes clockwise from the top. They keep their places: a barrier surrounds each arc outside the largest side. */
@@ -67,6 +69,30 @@ export function withClientInside(ring: Ring, box: Rect, replica: Point, clearanc
     return isBelow && [...ring.places.values()].every((place) => distanceToSegment(place, tip, corner) > clearance) ? [tip, corner] : barrier;
   });
   return { ...ring, barriers };
+}
+
+/** Close each barrier around its replicas if a client of another side is drawn within it. */
+export function withClientsOutside(ring: Ring, clients: ReadonlyMap<string, Point>, sideOf: (node: string) => number, clearance: number): Ring {
+  const angleOf = (from: Point, to: Point): number => Math.atan2(to.y - from.y, to.x - from.x);
+  const closing = ring.barriers.flatMap(([tip, start], index) => {
+    if (index % 2 === 1) return [];
+    const end = ring.barriers[index + 1]![1];
+    const turn = (point: Point): number => (angleOf(tip, point) - angleOf(tip, start) + 2 * Math.PI) % (2 * Math.PI);
+    const within = (places: ReadonlyMap<string, Point>) => [...places].filter(([, at]) => turn(at) < turn(end)).sort(([, a], [, b]) => turn(a) - turn(b));
+    const replicas = within(ring.places);
+    if (!within(clients).some(([client]) => replicas.some(([node]) => sideOf(node) !== sideOf(client)))) return [];
+    const around = replicas.flatMap(([, at]) =>
+      [-1.5, -0.75, 0, 0.75, 1.5].map((by) => ({ x: at.x + clearance * Math.cos(angleOf(tip, at) + by), y: at.y + clearance * Math.sin(angleOf(tip, at) + by) })));
+    return [start, ...around].map((from, step): Segment => [from, around[step] ?? end]);
+  });
+  return { ...ring, barriers: [...ring.barriers, ...closing] };
+}
+
+/** Return the scale, at most 1, at which replicas, their roles and the clients do not overlap in a drawing of this size. */
+export function scaleToFit(replicas: number, clients: number, width: number, height: number): number {
+  const clientRow = clients > 2 || (clients > 0 && replicas > 5) ? 60 : 0;
+  const needed = clientRow + (replicas <= 3 ? 250 : replicas <= 5 ? 310 : replicas <= 7 ? 330 : 90 + 14 * replicas);
+  return Math.max(SCALE_MIN, Math.min(1, width / 320, height / needed));
 }
 
 export const pairsOf = (nodes: readonly string[]): (readonly [string, string])[] => nodes.flatMap((a, index) => nodes.slice(index + 1).map((b) => [a, b] as const));
