@@ -155,6 +155,24 @@ export class ReplicatedLog {
     );
   }
 
+  /**
+   * Return the term of the last Raft entry from `slot` on that a majority stores and that no conflicting log can outvote, or
+   * undefined. Every later leader has that entry, and so the one in `slot`.
+   */
+  protectingTerm(slot: number): number | undefined {
+    const slots = [...this.slots.keys()].reverse();
+    const lastTerms = this.nodes.map(
+      (node) => this.copyOf(node, slots.find((one) => this.copyOf(node, one)) ?? 0)?.ballot[0] ?? 0,
+    );
+    for (const later of slots.filter((one) => one >= slot)) {
+      const copy = this.newest(later)!;
+      const [holders, [term]] = [this.holders(later, copy), copy.ballot];
+      const hasRival = this.nodes.some((node, at) => !holders.includes(node) && lastTerms[at]! > term);
+      if (holders.length >= this.quorumOf(later).needed && !hasRival) return term;
+    }
+    return undefined;
+  }
+
   #chosen(slot: number): Copy | undefined {
     const copies = [...(this.slots.get(slot)?.values() ?? [])].sort((a, b) =>
       compareBallots(b.ballot, a.ballot),

@@ -1,7 +1,7 @@
 /** The name and colour of a term or ballot, which are the same on nodes, log entries and the timeline. */
 import { ballotText, isBallot, termName, type Ballot } from '../i18n';
 
-const COLOURS = 5;
+const COLOURS = 8;
 
 /** Return "term 2" or "ballot 2.s4". */
 export const ballotName = (ballot: Ballot): string => `${termName('ballot')} ${ballotText(ballot)}`;

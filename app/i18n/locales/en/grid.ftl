@@ -5,6 +5,7 @@ grid-known-nowhere = committed, but no running replica knows it yet
 grid-key-stored = commit not yet known here
 grid-key-routine = Routine entries are hidden, and their messages are grey: lease renewals and status reports.
 grid-is-unannounced = Slot { $slot } is chosen, but no running replica knows it yet
+grid-on-majority = Entry { $slot } is on a majority, but no running replica has marked it as committed
 grid-menu-title = Slot { $slot } on { $node }
 grid-fact-entry = Entry
 grid-ballot = ballot { $round }

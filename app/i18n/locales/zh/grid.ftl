@@ -5,6 +5,7 @@ grid-known-nowhere = 已提交，但运行中的副本都还不知道
 grid-key-stored = 此副本尚不知已提交
 grid-key-routine = 例行条目（续租约和状态报告）已隐藏，其消息显示为灰色。
 grid-is-unannounced = 槽位 { $slot } 已选定，但运行中的副本都还不知道
+grid-on-majority = 条目 { $slot } 已保存在多数派上，但运行中的副本都还没有把它标为已提交
 grid-menu-title = { $node } 上的槽位 { $slot }
 grid-fact-entry = 条目
 grid-ballot = 编号 { $round }

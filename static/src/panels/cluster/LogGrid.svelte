@@ -8,6 +8,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
   import { ballotText, formatMessage, ui, type Ballot } from '../../i18n';
+  import type { Copy } from '../../model/replicated_log';
   import { isManual } from '../../model/state';
   import { ballotName, termColour } from '../../model/terms';
   import { Throttle } from '../../model/throttle.svelte';
@@ -17,7 +18,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import InputDetails from '../program/InputDetails.svelte';
   import Legend from './Legend.svelte';
   import { followedPod, isAsking } from './lesson.svelte';
-  import { logGrid, nextCell, receivedSnapshots } from './log_grid';
+  import { extentOf, isNoOp, isUnnamed, logGrid, nextCell, receivedSnapshots } from './log_grid';
   import { factsOf, lossOf, progressOf } from './log_summary';
   import LogTable, { NAME } from './LogTable.svelte';
   import Pips from './Pips.svelte';
@@ -40,7 +41,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   let { unit, violations, continues, wideCells = false, page, heading }: Props = $props();
   const id = $props.id();
   /** Widths and heights at a scale of 1. */
-  const [CELL, CELL_MIN, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 78, 22, 17, 37];
+  const [CELL, CELL_MIN, LETTER, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 12, 78, 22, 17, 37];
   const COLUMNS_MAX = 16;
   /** Beyond the scale of presenter mode, the grid grows more slowly than the stage, and gains columns instead. */
   const [UNIT_MAX, GROWTH] = [18 / 14, 0.8];
@@ -71,11 +72,15 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         Math.floor((width / scale - NAME - noteWidth) / (cell * (wideCells ? 1.45 : inLesson ? 1.12 : 1))),
       ),
     );
-  /** A textbook situation is about whole logs, so its cells shrink before any is left out. */
+  /** A textbook situation is about whole logs, so its cells shrink, as far as their labels allow, before any is left out. */
   const count = $derived.by(() => {
-    const slots = manual ? new Set([...app.kind('vote').values()].map((vote) => vote.slot)).size : 0;
-    return Math.max(roomFor(CELL), Math.min(slots, roomFor(CELL_MIN)));
+    if (!manual) return roomFor(CELL);
+    const { slots, labelLength } = (app.kind('vote'), extentOf(app.timeline.state));
+    return Math.max(roomFor(CELL), Math.min(slots, roomFor(Math.max(CELL_MIN, LETTER * labelLength))));
   });
+  /** Return whether a cell shows only its term, as in the papers. A lesson's text refers to entries by name. */
+  const showsTerm = (slot: number, copy: Copy): boolean =>
+    !inLesson && (isUnnamed(slot, copy) || (isNoOp(copy) && count > roomFor(CELL)));
   const slot = $derived(Number(app.look?.slot) || 0);
   const followedSlot = $derived(following.stepping ? (following.step?.slots.at(-1) ?? 0) : 0);
   const pod = $derived(followedPod(app));
@@ -189,8 +194,9 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     >
       {#snippet entry(row, index)}
         {@const { node, cells } = scene.rows[row]!}
-        {@const { state, label, description, ballot, startsBallot } = cells[index]!}
+        {@const { state, label, description, copy, ballot, startsBallot } = cells[index]!}
         {@const column = scene.columns[index]!}
+        {@const term = copy && showsTerm(column.slot, copy) ? copy.ballot[0] : undefined}
         <button
           class="entry {state}"
           class:dimmed={following.dims('slot', column.slot)}
@@ -205,8 +211,8 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
           onkeydown={(event) => moveFocus(event, [row, index])}
           aria-label="{node}, {description}"
         >
-          <b>{label}</b>
-          {#if ballot && !plain && (tall || inLesson || manual || scene.ballots.length > 1) && (startsBallot || manual || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
+          <b>{term ?? label}</b>
+          {#if ballot && !term && !plain && (tall || inLesson || manual || scene.ballots.length > 1) && (startsBallot || manual || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
               {tall && count <= roomFor(CELL) ? ballotLabel(ballot) : ballot[0]}
             </small>{/if}
         </button>

@@ -173,9 +173,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     new Map(
       [...ring.places].map(([node, { x, y }]) => {
         const around = (half: number): Rect => ({ x: x - half, y: y - half, w: 2 * half, h: 2 * half });
-        const lines = replicas.some(
-          (one) => one.node === node && (['stale', 'outdated'].includes(one.state) || one.tally),
-        )
+        const lines = replicas.some((one) => one.node === node && (one.state === 'stale' || one.tally))
           ? 2
           : 1;
         const isLong = replicas.some((one) => one.node === node && one.label.length > SHORT_LABEL_MAX);

@@ -4,7 +4,7 @@ import { stateOf } from '../../model/fixture';
 import { stageStyle } from '../../model/routine_messages';
 import type { Entities, Fields } from '../../model/state';
 import { entryLabel } from '../../model/entry_label';
-import { logGrid, nextCell, type GridOptions } from './log_grid';
+import { extentOf, logGrid, nextCell, type GridOptions } from './log_grid';
 import { factsOf, lossOf, progressOf } from './log_summary';
 
 const MARKS = { committed: '', stored: '?', lost: '!', learned: '*', snapshot: '', hole: '_', empty: '' };
@@ -185,7 +185,7 @@ describe('Raft', () => {
     [
       ['| x=1', '| x=1', '|'],
       3,
-      "Entry 1 has enough copies, but commits only with an entry of the leader's own term",
+      'Entry 1 is on a majority, but no running replica has marked it as committed',
     ],
     [['x=1 |', '| x=1', '|'], 1, 'Entry 1 is committed'],
   ])('describes %j in term %d', (lines, term, expected) => {
@@ -294,4 +294,30 @@ it.each([
 ] as const)('moves the focus from %j with "%s" to %j', (from, key, expected) => {
   const { rows } = logGrid(cluster('raft', ['a=1 b=2 c=3 |', '|', 'a=1 |']), { columns: 4 });
   expect(nextCell(rows, from, key)).toEqual(expected);
+});
+
+it.each([
+  [['| a@2 b@3 c@4', '| a@2 d@5', '| a@2 d@5'], '', 'is committed, but no running replica knows'],
+  [['| a@2 b@3', '| a@2', '|'], '', 'is on a majority'],
+  [['| a@2', '| a@2', '| b@3'], 's1', "only with an entry of the leader's own term"],
+  [['| a@2 c@4', '| a@2 c@4', '| b@3'], 's1', 'the leader does not know that yet'],
+])('describes the first entry of %j, led by "%s"', (lines, leader, expected) => {
+  const state = cluster('raft', lines, [4, leader]);
+  expect(progressOf(state, logGrid(state, { columns: 9 }))?.text).toContain(expected);
+});
+
+it('measures only the labels that a narrow cell must show', () => {
+  expect(extentOf(cluster('raft', ['| no-op x=1']))).toEqual({ slots: 2, labelLength: 3 });
+  expect(extentOf(cluster('raft', ['| deploy x=1'])).labelLength).toBe(6);
+});
+
+it.each([
+  ['raft', ['lost']],
+  ['external', ['stored']],
+])('predicts an overwrite only for a built-in protocol: %s', (protocol, states) => {
+  const run = { run: { constants: { heartbeat_us: 1, terms: true, protocol } } };
+  const state = cluster('raft', ['a@2 |', 'a@2 |', '| b@1'], [2, 's1'], { run });
+  const grid = logGrid(state, { columns: 4 });
+  expect(grid.rows[2]!.cells.map((cell) => cell.state)).toEqual(states);
+  expect(lossOf(state, grid) === '').toBe(protocol === 'external');
 });

@@ -2,10 +2,16 @@
 import type { Landmark } from '../../history/types';
 import { ballotText, compareBallots, formatMessage, ui, type Ballot } from '../../i18n';
 import { replicaMarksOf } from '../../model/health';
-import { canReach, hasLeaders, isManual, number, text, type Entities } from '../../model/state';
+import { canReach, hasLeaders, isManual, list, number, text, type Entities } from '../../model/state';
 import { ballotName } from '../../model/terms';
 import { bindsPod, entryLabel, entryText, isRoutine } from '../../model/entry_label';
-import { hidesRoutine, isRoutineSlot, ReplicatedLog, type Copy } from '../../model/replicated_log';
+import {
+  hidesRoutine,
+  isRoutineSlot,
+  isSameValue,
+  ReplicatedLog,
+  type Copy,
+} from '../../model/replicated_log';
 
 /**
  * committed: the replica knows that its entry is committed or, if it is down, the others know it.
@@ -83,6 +89,26 @@ export function receivedSnapshots(landmarks: readonly Landmark[], cursorSeq: num
   }
   return snapshots;
 }
+
+/** Return whether Synod named a given Raft entry, after its term and index, because no value was entered. */
+export function isUnnamed(slot: number, { ballot: [term], value }: Copy): boolean {
+  const letter = term <= 26 ? String.fromCharCode(96 + term) : `t${term}-`;
+  return isSameValue({ value }, { value: [['command', `${letter}${slot}`]] });
+}
+
+/** Return the number of slots, and the length of their longest label. A narrow cell shows only the term of a no-op. */
+export function extentOf(state: Entities): { slots: number; labelLength: number } {
+  const { slots } = new ReplicatedLog(state);
+  const lengths = [...slots].flatMap(([slot, copies]) =>
+    [...copies.values()].map((copy) =>
+      isNoOp(copy) || isUnnamed(slot, copy) ? 0 : entryLabel(state, copy.value).length,
+    ),
+  );
+  return { slots: slots.size, labelLength: Math.max(0, ...lengths) };
+}
+
+export const isNoOp = ({ value }: Copy): boolean =>
+  value.every((label) => ['no-op', 'leader-started'].includes(text(list(label)[0])));
 
 /** This many columns always show the end of the log. */
 const LATEST_MIN = 2;
@@ -194,10 +220,12 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
   const hidden = routine.size < all.length ? [...routine] : [];
   const slots = hidden.length > 0 ? all.filter((slot) => !routine.has(slot)) : all;
   const lostSlots = new Map(log.nodes.map((node) => [node, log.lostSlots(node, options.disputed)]));
+  // A node program may keep an entry that a correct Raft would overwrite.
+  const hideLosses = options.hideLosses || log.isReported;
   const lost = new Map<string, number>();
   for (const [node, own] of lostSlots) {
     const first = own.find((slot) => !isRoutine(log.copyOf(node, slot)!.value)) ?? own[0];
-    if (first !== undefined && !options.hideLosses) lost.set(node, first);
+    if (first !== undefined && !hideLosses) lost.set(node, first);
   }
   const { pod = '' } = options;
   const podSlot =
@@ -217,7 +245,7 @@ export function logGrid(state: Entities, options: GridOptions): LogGrid {
     return {
       node,
       down: state.get('node', node)?.state === 'down',
-      cells: cellsOf(state, log, node, columns, options.hideLosses ? [] : lostSlots.get(node)!, options),
+      cells: cellsOf(state, log, node, columns, hideLosses ? [] : lostSlots.get(node)!, options),
       committed:
         commitIndex === undefined ? undefined : columns.filter(({ slot }) => slot <= commitIndex).length,
       note: noteOf(state, log, node, log.lagOf(node, lostSlots.get(node)!, hidden)),

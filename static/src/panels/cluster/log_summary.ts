@@ -3,7 +3,7 @@ import { ballotText, firstNames, formatMessage, instantText, listText, ui } from
 import { healthOf } from '../../model/health';
 import { leaderOf, type Entities } from '../../model/state';
 import { entryLabel, entryText, isRoutine } from '../../model/entry_label';
-import { commitOf, isSameValue } from '../../model/replicated_log';
+import { commitOf, isSameValue, type ReplicatedLog } from '../../model/replicated_log';
 import { stateText, type Cell, type LogGrid } from './log_grid';
 
 export interface Progress {
@@ -19,6 +19,18 @@ export interface Progress {
 export interface Claim {
   slot: number;
   value: readonly unknown[];
+}
+
+/** Describe a Raft entry of `term` that a majority stores, and that no replica knows to be committed. */
+function majorityText(log: ReplicatedLog, slot: number, term: number, leaderTerm = 0): string {
+  // A node program need not follow Raft's rules.
+  if (log.isReported) return formatMessage('grid', 'on-majority', { slot });
+  const protecting = log.protectingTerm(slot);
+  if (leaderTerm === term || leaderTerm === protecting) return ui('grid-needs-responses', { slot });
+  if (protecting === undefined) return ui('grid-needs-term', { slot });
+  // An entry is committed if its own leader made the copies. A later leader may have made them instead.
+  const latest = Math.max(leaderTerm, ...[...log.slots.keys()].map((one) => log.newest(one)!.ballot[0]));
+  return formatMessage('grid', latest === protecting ? 'is-unannounced' : 'on-majority', { slot });
 }
 
 /** Describe `slot` if it is in view, or else the oldest entry that is not committed, or else the last one. */
@@ -37,19 +49,15 @@ export function progressOf(state: Entities, { log, columns }: LogGrid, slot = 0)
   if (copy === undefined) return undefined;
   const { members, needed } = log.quorumOf(slot);
   const votes = log.count(slot, copy);
-  const isOld = leader === undefined || leader.ballot[0] !== copy.ballot[0];
-  const message = isCommitted
-    ? 'is-committed'
-    : votes < needed
-      ? 'needs-votes'
-      : isOld
-        ? 'needs-term'
-        : 'needs-responses';
+  const count = { slot, votes, needed };
   return {
-    text:
-      isCommitted && slot > log.commitIndex
+    text: !isCommitted
+      ? votes < needed
+        ? ui('grid-needs-votes', count)
+        : majorityText(log, slot, copy.ballot[0], leader?.ballot[0])
+      : slot > log.commitIndex
         ? formatMessage('grid', 'is-unannounced', { slot })
-        : ui(`grid-${message}`, { slot, votes, needed }),
+        : ui('grid-is-committed', count),
     votes,
     needed,
     members: members.length,
