@@ -59,8 +59,7 @@ class Hook(BuildHookInterface[Any]):
         root, made = self.root_path, self.root_path / ".build" / "package" / PACKAGE
         if not self.is_unpacked:
             build_page(root)
-            if not is_built(root, MANUAL):
-                subprocess.run([sys.executable, str(root / "manual" / "build.py")], check=True)
+            build_manual(root)
         shutil.rmtree(made.parent, ignore_errors=True)
         made.mkdir(parents=True)
         number, commit = runpy.run_path(str(root / "app/environment/release.py"))["release"]()
@@ -79,7 +78,7 @@ def lay_out(root: Path, package: Path) -> None:
         source, target = root / part, package / part
         if source.is_dir():
             shutil.copytree(source, target, ignore=shutil.ignore_patterns("__pycache__", "*.pyc"))
-        else:
+        elif part != "static/manual":
             shutil.copy(source, target)
     shutil.copy(root / "synod.py", package / "__init__.py")
     for module in (root / "app" / "public").glob("*.py"):
@@ -130,6 +129,13 @@ def build_page(root: Path) -> None:
         run_npm(npm, static, "ci")
         installed.touch()
     run_npm(npm, static, "run", "build")
+
+
+def build_manual(root: Path) -> None:
+    """Build static/manual unless it is up to date. Synod works without it, so a failure is only a warning."""
+    command = [sys.executable, str(root / "manual" / "build.py")]
+    if not is_built(root, MANUAL) and subprocess.run(command).returncode:
+        sys.stderr.write("Warning: the manual could not be built. The installation continues.\n")
 
 
 def is_built(root: Path, target: str) -> bool:

@@ -24,7 +24,7 @@ jobs:
         run: make site SITE_OPTIONS=--require-simulator
         env:
           SYNOD_LESSONS: ${{ vars.SYNOD_LESSONS }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: .build/site
 
@@ -40,4 +40,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -94,12 +94,12 @@ def write_site(
     if engine is None:
         # Without pictures, because its first page lists the whole course, and must stay under 1 MB.
         return _write_page(files, catalog, licenses, on_demand=())
-    for row in catalog["lessons"]:
-        row |= _add_pictures(files, f"lesson-{row['id']}")
     for row in catalog["demos"]:
         row |= _add_pictures(files, row["id"].removeprefix(DEMO_PREFIX))
     # The engine plays lessons and demos itself, so it needs none of the files so far to work offline.
     on_demand = files.urls
+    for row in catalog["lessons"]:
+        row |= _add_pictures(files, f"lesson-{row['id']}")
     worker = SCRIPT.with_name("worker.js").read_bytes()
     catalog["engine"] = add_engine(files, engine, worker, course, environment, cache)
     catalog["explore"] = _add_first_run(files, first_run)

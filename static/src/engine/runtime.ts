@@ -33,7 +33,7 @@ export interface PyodideInterface {
   FS: FileSystem;
   pyimport<Module = unknown>(name: string): Module;
   runPython<Result = unknown>(code: string): Result;
-  toPy(value: unknown): unknown;
+  toPy(value: Uint8Array): { destroy(): void };
 }
 
 /** An archive whose memory the files in `paths` share. */
@@ -107,9 +107,9 @@ export async function loadRuntime(
   );
   const install = async (asset: Asset) => {
     const [pyodide, packed] = await Promise.all([python, readBytes(asset)]);
-    unpacked.push(
-      unpack(pyodide.runPython<(data: Uint8Array) => Uint8Array>(DECOMPRESS)(packed), pyodide.FS),
-    );
+    const decompress = pyodide.runPython<{ (data: Uint8Array): Uint8Array; destroy(): void }>(DECOMPRESS);
+    unpacked.push(unpack(decompress(packed), pyodide.FS));
+    decompress.destroy();
   };
   await Promise.all(archives.map(install));
   const pyodide = await python;

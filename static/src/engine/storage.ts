@@ -33,7 +33,7 @@ export class StoredFile {
   #owner = Math.random();
   #unsaved = new Map<number, Uint8Array>();
   #count = 0;
-  #retryAt = 0;
+  #awaitsRetry = false;
   /** Resolves when every save so far has finished or failed. */
   saved: Promise<void> = Promise.resolve();
 
@@ -82,7 +82,7 @@ export class StoredFile {
   }
 
   async #write(): Promise<void> {
-    if (this.#database === undefined || this.#unsaved.size === 0 || Date.now() < this.#retryAt) return;
+    if (this.#database === undefined || this.#unsaved.size === 0 || this.#awaitsRetry) return;
     const [pages, count] = [this.#unsaved, this.#count];
     this.#unsaved = new Map();
     try {
@@ -97,7 +97,11 @@ export class StoredFile {
     } catch {
       if (this.#database === undefined) return;
       this.#unsaved = new Map([...pages, ...this.#unsaved]);
-      this.#retryAt = Date.now() + RETRY_MS;
+      this.#awaitsRetry = true;
+      setTimeout(() => {
+        this.#awaitsRetry = false;
+        this.saved = this.saved.then(() => this.#write());
+      }, RETRY_MS);
       this.onState('full');
     }
   }

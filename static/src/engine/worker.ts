@@ -2,7 +2,7 @@
 import { decode, encode } from '@msgpack/msgpack';
 import { JobWorker } from './job_worker';
 import { DOWNLOADING, type FromEngine, type ToEngine } from './messages';
-import { loadRuntime, type EngineManifest } from './runtime';
+import { loadRuntime, type EngineManifest, type PyodideInterface } from './runtime';
 import { StoredFile, type Changes } from './storage';
 import type { EngineStatus } from './types';
 
@@ -45,6 +45,20 @@ function fail(error: unknown): void {
   close();
 }
 
+/** Call `use` with a Python copy of `bytes`. Python can free the copy only once its proxy is destroyed. */
+function withCopy<Result>(
+  python: PyodideInterface,
+  bytes: Uint8Array,
+  use: (copy: unknown) => Result,
+): Result {
+  const copy = python.toPy(bytes);
+  try {
+    return use(copy);
+  } finally {
+    copy.destroy();
+  }
+}
+
 /** Return a function that calls `turn` at once, and then whenever the seconds that it returns have passed. */
 function loop(turn: () => number): () => void {
   // Unlike a chain of timers, a message is not delayed by 4 ms.
@@ -85,7 +99,7 @@ async function serve(start: Start): Promise<void> {
       return worker;
     },
     (response) => {
-      engine.finish_job(python.toPy(response));
+      withCopy(python, response, (copy) => engine.finish_job(copy));
       wake();
     },
   );
@@ -118,7 +132,7 @@ async function serve(start: Start): Promise<void> {
   const wake = loop(() => engine.turn());
   onmessage = ({ data }: MessageEvent<ToEngine>) => {
     try {
-      engine.receive(python.toPy(encode(data, { ignoreUndefined: true })));
+      withCopy(python, encode(data, { ignoreUndefined: true }), (copy) => engine.receive(copy));
     } catch (error) {
       console.error(error);
       post({ kind: 'error', to: data.id ?? '', problem: summary(error) });
@@ -135,8 +149,11 @@ function runJobs({ manifest, site }: Start): void {
   onmessage = async ({ data }: MessageEvent<Uint8Array>) => {
     try {
       const python = await loading;
-      const jobs = python.pyimport<{ respond(request: unknown): PythonBytes }>('app.browser.jobs');
-      const response = jobs.respond(python.toPy(data));
+      const jobs = python.pyimport<{ respond(request: unknown): PythonBytes; destroy(): void }>(
+        'app.browser.jobs',
+      );
+      const response = withCopy(python, data, (copy) => jobs.respond(copy));
+      jobs.destroy();
       postMessage(response.toJs());
       response.destroy();
     } catch (error) {

@@ -1,5 +1,5 @@
 /** The address of a practice question, `/practice?kind=election&seed=7`, and the reader's score for each kind. */
-import { localStore } from '../wire/storage';
+import { progressStore } from '../wire/progress_store';
 
 export const KINDS = ['election', 'safe-entries', 'proposal'] as const;
 export type Kind = (typeof KINDS)[number];
@@ -12,11 +12,11 @@ export const queryOf = (kind: string, seed?: string): string =>
 export const newSeed = (): string => String(1 + Math.floor(Math.random() * NEW_SEED_MAX));
 
 export function scoreOf(kind: string): { right: number; asked: number } {
-  const [right = 0, asked = 0] = (localStore.get(`synod-practice-${kind}`) ?? '').split(' ').map(Number);
+  const [right = 0, asked = 0] = (progressStore.get(`synod-practice-${kind}`) ?? '').split(' ').map(Number);
   return { right: right || 0, asked: asked || 0 };
 }
 
 export function countAnswer(kind: string, isRight: boolean): void {
   const { right, asked } = scoreOf(kind);
-  localStore.set(`synod-practice-${kind}`, `${right + Number(isRight)} ${asked + 1}`);
+  progressStore.set(`synod-practice-${kind}`, `${right + Number(isRight)} ${asked + 1}`);
 }

@@ -19,10 +19,10 @@ import { isDemo, siteCatalog } from '../wire/catalog';
 import { errorText } from '../wire/request_error';
 import { poll, retryWithBackoff } from '../wire/retry';
 import { getJson, postJson, RequestError } from '../wire/rest';
-import { localStore } from '../wire/storage';
+import { requestPersistence } from '../wire/progress_store';
 import { plainSearch, redirected, type LessonPosition } from './address';
 import { speedFor, type Pace } from './pace';
-import { loadProgress, saveProgress } from './progress';
+import { addCompleted, addProgress, loadCompleted, loadProgress } from './progress';
 import { withoutMarkup } from './terms';
 
 /** language -> text */
@@ -63,7 +63,6 @@ interface Opening {
 const POLL_INTERVAL_MS = 150;
 const CHECK_INTERVAL_MS = 800;
 const NO_HIGHLIGHTS = { machine: [], groups: [], slot: '', pod: '' };
-const COMPLETED_KEY = 'synod-lessons';
 
 const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
@@ -105,7 +104,15 @@ class Course implements Steps {
   rechecking = $state(false);
   /** The auto-advance speed. */
   pace = $state<Pace>('off');
-  completed = $state.raw<readonly string[]>((localStore.get(COMPLETED_KEY) ?? '').split(' ').filter(Boolean));
+  completed = $state.raw<readonly string[]>(loadCompleted());
+
+  constructor() {
+    // Another tab has stored something.
+    globalThis.addEventListener?.('storage', () => {
+      this.completed = loadCompleted();
+      if (this.lesson) this.solved = loadProgress(this.lesson).solved;
+    });
+  }
 
   get step(): LessonStep | undefined {
     return this.lesson?.steps[this.at];
@@ -274,7 +281,7 @@ class Course implements Steps {
     if (mode === 'branch' || mode === 'solution') return this.#showExperiment(app, model);
     this.#show(app, { ...model.steps[step]!.look, ...(mode === 'playing' && NO_HIGHLIGHTS) });
     const isLast = mode === 'step' && step === model.steps.length - 1;
-    if (isLast && !model.steps.some(({ check }) => check)) this.#markCompleted(model.id);
+    if (isLast && !model.steps.some(({ check }) => check)) this.completed = addCompleted(model.id);
   }
 
   /** Jump to a step, returning from the reader's branch if necessary. */
@@ -381,9 +388,9 @@ class Course implements Steps {
 
   #markSolved(): void {
     if (this.lesson === null) return;
-    if (!this.solved.includes(this.at)) this.solved = [...this.solved, this.at];
-    saveProgress(this.lesson, this);
-    if (this.unfinished === undefined) this.#markCompleted(this.lesson.id);
+    this.solved = addProgress(this.lesson, { solved: [this.at] }).solved;
+    requestPersistence();
+    if (this.unfinished === undefined) this.completed = addCompleted(this.lesson.id);
   }
 
   back(app: AppState): void {
@@ -408,7 +415,7 @@ class Course implements Steps {
   answer(app: AppState, number: number): void {
     if (!this.step?.question || this.moving) return;
     this.answers = { ...this.answers, [this.at]: number };
-    saveProgress(this.lesson!, this);
+    addProgress(this.lesson!, { answers: { [this.at]: number } });
     if (!this.step.check) this.next(app);
   }
 
@@ -417,12 +424,6 @@ class Course implements Steps {
     const opened = app.navigate({ run: latestRun(), lesson: null, history: 'push', search: plainSearch() });
     restoreLayout(app);
     await opened;
-  }
-
-  #markCompleted(id: string): void {
-    if (this.completed.includes(id)) return;
-    this.completed = [...this.completed, id];
-    localStore.set(COMPLETED_KEY, this.completed.join(' '));
   }
 
   #openNextLesson(app: AppState): void {

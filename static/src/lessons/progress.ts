@@ -1,7 +1,7 @@
-/** A reader's answers and finished exercises in one lesson, kept in the browser. */
+/** A reader's answers and finished exercises and lessons, kept in the browser. */
 import type { LessonModel, LessonStep } from '../contract/rest.gen';
 import { list, record } from '../model/state';
-import { localStore } from '../wire/storage';
+import { progressStore } from '../wire/progress_store';
 
 export interface LessonProgress {
   /** Step index -> the answer given there. */
@@ -10,6 +10,7 @@ export interface LessonProgress {
   solved: readonly number[];
 }
 
+const COMPLETED_KEY = 'synod-lessons';
 const keyOf = (lesson: LessonModel): string => `synod-lesson-${lesson.id}`;
 // Questions and exercises are stored by their text, because a teacher may edit the lesson.
 const answerText = ({ question }: LessonStep, answer: number): string =>
@@ -17,7 +18,7 @@ const answerText = ({ question }: LessonStep, answer: number): string =>
 
 function read(lesson: LessonModel): Record<string, unknown> {
   try {
-    return record(JSON.parse(localStore.get(keyOf(lesson)) ?? '{}'));
+    return record(JSON.parse(progressStore.get(keyOf(lesson)) ?? '{}'));
   } catch {
     return {};
   }
@@ -37,11 +38,25 @@ export function loadProgress(lesson: LessonModel): LessonProgress {
   return { answers, solved };
 }
 
-export function saveProgress(lesson: LessonModel, { answers, solved }: LessonProgress): void {
-  const { steps } = lesson;
+/** Add to the stored progress, which another tab may have changed, and return the result. */
+export function addProgress(lesson: LessonModel, added: Partial<LessonProgress>): LessonProgress {
+  const [{ steps }, before] = [lesson, loadProgress(lesson)];
+  const answers = { ...before.answers, ...added.answers };
+  const solved = [...new Set([...before.solved, ...(added.solved ?? [])])];
   const stored = {
     answers: Object.entries(answers).map(([index, answer]) => answerText(steps[Number(index)]!, answer)),
     solved: solved.map((index) => steps[index]!.exercise.en),
   };
-  localStore.set(keyOf(lesson), JSON.stringify(stored));
+  progressStore.set(keyOf(lesson), JSON.stringify(stored));
+  return { answers, solved };
+}
+
+export const loadCompleted = (): string[] =>
+  (progressStore.get(COMPLETED_KEY) ?? '').split(' ').filter(Boolean);
+
+/** Add a lesson to the completed ones, and return their IDs. */
+export function addCompleted(id: string): string[] {
+  const completed = [...new Set([...loadCompleted(), id])];
+  progressStore.set(COMPLETED_KEY, completed.join(' '));
+  return completed;
 }

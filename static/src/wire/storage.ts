@@ -19,6 +19,7 @@ export function withMemoryFallback(storage: () => Storage): KeyValueStore {
     set(key, value) {
       try {
         storage().setItem(key, value);
+        fallback.delete(key);
       } catch {
         fallback.set(key, value);
       }

@@ -23,6 +23,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import SaveRun from './SaveRun.svelte';
   import { ui } from '../../i18n';
   import { isDatabase, readFileText } from '../../wire/files';
+  import { requestPersistence } from '../../wire/progress_store';
   import { exportLink, fetchExports, fetchRuns, fetchScenarios, renameRun, verifyRun, type ScenarioRow } from '../../wire/rest';
   import { decodeRunLink } from '../../wire/run_link';
   import { asTree, byPurpose, runRow, searchRuns, verifiedText, withAncestorsFirst } from './scene';
@@ -110,6 +111,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     if (runs?.find((one) => one.run === run)?.name === name.trim()) return;
     try {
       const renamed = await renameRun(run, name);
+      requestPersistence();
       runs = runs?.map((one) => (one.run === run ? { ...one, name: renamed.name ?? '' } : one)) ?? null;
     } catch (error) {
       problem = error instanceof Error ? error.message : String(error);

@@ -1,0 +1,19 @@
+/** A reader's progress. Tabs share it, so read a value again just before changing it. */
+import { siteCatalog } from './catalog';
+import { ROOT } from './root';
+import { localStore } from './storage';
+
+/** Sites and servers under different paths of one host have their own keys. */
+const scoped = (key: string): string =>
+  `${key} ${siteCatalog() ? new URL('.', location.href).pathname : `${ROOT}/`}`;
+
+export const progressStore = {
+  /** Earlier releases stored one value for the whole host, from which each site starts. */
+  get: (key: string): string | null => localStore.get(scoped(key)) ?? localStore.get(key),
+  set: (key: string, value: string): void => localStore.set(scoped(key), value),
+};
+
+/** Ask the browser not to evict a static site's data. Firefox asks the user, so call this only for work worth keeping. */
+export function requestPersistence(): void {
+  if (siteCatalog()) navigator.storage?.persist?.().catch(() => undefined);
+}
