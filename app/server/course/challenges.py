@@ -25,6 +25,7 @@ from app.vocabulary.ids import SECOND
 
 ATTEMPT_ORIGINS = ("challenge", "file", "branch")
 """Only runs of these origins are scored, because an ordinary run may have a challenge's seed by coincidence."""
+SLICE_S = 5
 CACHED_SCORES_MAX = 1_024
 
 
@@ -76,12 +77,18 @@ class Challenges:
         known = self._latest.get(run)
         if known is None or known[0] != key:
             job = {"challenge": attempt.challenge.id, "commands": commands, "until_us": stored.head_us + 1}
-            found = self._processes.call("score", **job, modified=attempt.modified)
-            known = self._latest[run] = key, msgspec.convert(found, Score)
+            known = self._latest[run] = key, self._score_in_slices(**job, modified=attempt.modified)
             if len(self._latest) > CACHED_SCORES_MAX:
                 self._latest.popitem(last=False)
         self.on_score(stored, known[1])
         return attempt, known[1]
+
+    def _score_in_slices(self, **job: Any) -> Score:
+        """Queue for the worker once per slice. Slices grow, so scoring ends even if the worker drops its replays."""
+        slice_s = SLICE_S
+        while not (found := self._processes.call("score", **job, slice_s=slice_s)):
+            slice_s += SLICE_S
+        return msgspec.convert(found, Score)
 
     def _root(self, run: StoredRun) -> StoredRun:
         """Return the oldest stored run that `run` was branched from, or `run` itself."""
