@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 SNAPSHOTS_MAX = 20
 RECENT = 4
-"""So many of the newest are deleted last, because users mostly return to what has just happened."""
+"""The number of recent snapshots that are deleted last, because users mostly return to what has just happened."""
 
 
 def snapshots_to_delete(snapshots: Sequence[tuple[int, int]], max_bytes: int) -> list[int]:

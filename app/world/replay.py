@@ -26,7 +26,7 @@ class DivergenceError(Exception):
 
 
 class Position(NamedTuple):
-    """A moment of a run, after so many entries and commands. `history` identifies the inputs that led to it."""
+    """A moment of a run, given by its number of entries and commands. `history` identifies the inputs that led to it."""
 
     entries: int
     now_us: int

@@ -17,7 +17,7 @@ from app.server.jobs.processes import Processes
 from app.world.scenario import unknown_protocol
 
 SLICES_PER_REQUEST = 8
-"""Each slice queues for the worker anew. After so many, the response reports the progress."""
+"""Each slice queues for the worker again. After this number of slices, the response reports the progress."""
 
 
 def run_job(

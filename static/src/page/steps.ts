@@ -4,7 +4,7 @@ import { formatMessage, ui } from '../i18n';
 import { isManual, waitingMessages, type Entities } from '../model/state';
 import type { AppState } from './app.svelte';
 
-/** Something that is told in steps, each a destination: a lesson, a followed write or a counterexample. `StepBar` is its controls. */
+/** A sequence of steps, each a destination: a lesson, a followed write or a counterexample. `StepBar` is its controls. */
 export interface Steps {
   canMove(app: AppState, by: 1 | -1): boolean;
   move(app: AppState, by: 1 | -1): void;

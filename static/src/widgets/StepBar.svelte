@@ -1,6 +1,6 @@
 <!--
 @component
-Back and Next for anything that is told in steps: a lesson, a followed write or a counterexample. The children go between the two.
+Back and Next for a sequence of steps: a lesson, a followed write or a counterexample. The children go between the two.
 -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
