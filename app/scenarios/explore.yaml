@@ -21,6 +21,8 @@ clients:
   cas_pct: 0
   session: {implicit: true}
 
+automatic_batches: true
+
 opening:
   - {at_us: 0s, command: {type: time-out-node, node: s1}}
   - {at_us: 6s, command: {type: put-key, client: w1, key: x, value: "1"}}

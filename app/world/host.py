@@ -119,6 +119,7 @@ class Host:
         self.logs_sends = True
         self.election_timers: ElectionTimers | None = None
         self.manual: manual.ManualDelivery | None = None
+        self.automatic_batches = False
 
     @property
     def now_us(self) -> int:

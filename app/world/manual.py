@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from app.consensus.member import BATCH
 from app.faults.editing import fields
 from app.faults.events import DeliverySet, MessageSuspended
 from app.faults.hold_message import release_if_held
@@ -55,6 +56,13 @@ def armed_timers(machine: Machine) -> list[str]:
     """Return the names of a node's armed timers, the earliest first."""
     armed = [(timer.deadline_us, name) for name, timer in machine.timers.items() if timer.item]
     return [name for _, name in sorted(armed)]
+
+
+def close_batches(host: Host) -> None:
+    """Fire the armed batch timers."""
+    for machine in host.machines.values():
+        if machine.state == UP and BATCH in armed_timers(machine):
+            timers.expire(host, machine, BATCH, machine.timers[BATCH].cause)
 
 
 def switch(host: Host, manual: bool, cause: int) -> None:

@@ -284,6 +284,7 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
     opening: commands that every run starts with. One that is rejected at its time is skipped.
     initial: replica -> the state that it starts from.
     manual_delivery: start with manual delivery, so that messages and timers wait until they are chosen.
+    automatic_batches: under manual delivery, a leader proposes at once instead of waiting for its `batch` timer.
     question: plain text that the dashboard shows above the cluster.
     """
 
@@ -308,6 +309,7 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
     initial: Annotated[dict[str, GivenReplica], Meta(max_length=STORAGE_MAX)] = {}
     manual_delivery: bool = False
     question: Annotated[str, Meta(max_length=300)] = ""
+    automatic_batches: bool = False
 
     def manifest(self) -> SubmitManifest:
         """Return the command that applies the initial objects."""
@@ -559,7 +561,7 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
     # Settings that were added after a release are omitted while unused, so that stored scenario texts still match.
     for section, names in (
         (plain, ("instead", "search", "show_election_timers", "objects", "objects_at_us", "opening")),
-        (plain, ("initial", "manual_delivery", "question")),
+        (plain, ("initial", "manual_delivery", "automatic_batches", "question")),
         (plain["clients"]["session"], ("implicit",)),
         ((plain["search"] or {}).get("session") or {}, ("implicit",)),
         (plain["kube"], ("unlogged_leases", "unreported_images")),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from app.consensus.candidacy import TIMER as ELECTION
 from app.consensus.commands import TimeOutNode
-from app.consensus.member import HEARTBEAT, QUORUM
+from app.consensus.member import BATCH, HEARTBEAT, QUORUM
 from app.faults.base import not_storage, unknown_node
 from app.simulation.machine import UP, Machine
 from app.vocabulary.base import Moment, Refused
@@ -32,6 +32,8 @@ def check(host: Host, command: TimeOutNode) -> Refused | None:
         return process.replica.timeout_refused(Moment(at.now_us + lease_us, 0, at.wall_us))
     if not is_manual:
         return Refused("needs-manual-delivery" if command.timer else "no-election-timer", {"node": node})
+    if name == BATCH and host.automatic_batches and isinstance(process, StorageNode):
+        return None  # A script may close a batch that has already closed by itself.
     if name not in (armed := armed_timers(machine)):
         return Refused("no-such-timer", {"node": node, "timer": name[:64], "allowed": ", ".join(armed)[:200]})
     return None
@@ -49,7 +51,8 @@ def perform(host: Host, command: TimeOutNode, cause: int) -> None:
             _let_time_pass(host, _lease_us(process) if name == ELECTION else 0, name == ELECTION)
         host.run(machine, process.on_command(machine.moment(host.now_us, cause), command), cause)
         return
-    timers.expire(host, machine, name, cause)
+    if name in armed_timers(machine):
+        timers.expire(host, machine, name, cause)
 
 
 def _timer(machine: Machine, command: TimeOutNode) -> str:

@@ -30,6 +30,7 @@ from app.world import initial
 from app.world.dispatch import api_process, perform, perform_if_valid, refusal
 from app.world.election_timers import ElectionTimers
 from app.world.host import CALL, Host
+from app.world.manual import close_batches
 from app.world.observer import DryRunResult, Observer
 from app.world.plugin_protocols import event_types
 from app.world.programs import Programs, composite_state
@@ -135,6 +136,7 @@ class World:
     def _boot(self, cause: int) -> None:
         """Start all nodes, from the scenario's initial state if it has one."""
         host, scenario = self._host, self.scenario
+        host.automatic_batches = scenario.automatic_batches
         if scenario.manual_delivery:
             host.set_delivery(True, cause)
         state = scenario.initial_state() if scenario.initial else None
@@ -236,6 +238,8 @@ class World:
     def _settle(self) -> None:
         """Update the timers and the leadership after the boot or a command."""
         host = self._host
+        if host.manual is not None and host.automatic_batches:
+            close_batches(host)
         if host.election_timers is not None:
             host.election_timers.publish_all(host)
         if host.manual is not None:

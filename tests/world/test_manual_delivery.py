@@ -102,3 +102,19 @@ def test_oldest_waiting_message_is_dropped_at_the_limit(monkeypatch: pytest.Monk
     run.do("time-out-node", node="s1")
     assert [(event.dst, event.reason) for event in run.events(MessageDropped)] == [("s2", "overload")]
     assert len(waiting(run)) == 3
+
+
+@pytest.mark.parametrize("automatic", [True, False])
+@pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
+def test_delivered_request_is_proposed_at_once_unless_batches_are_manual(
+    scenario: str, automatic: bool
+) -> None:
+    run = CheckedRun(scenario, {} if automatic else {"automatic_batches": False})
+    run.advance(10)
+    run.do("set-delivery", manual=True)
+    deliver_all(run)
+    run.do("put-key", client="w1", key="x", value="7", via="s1")
+    run.do("deliver-message", message={})
+    assert len(waiting(run)) == (4 if automatic else 0)
+    run.do("time-out-node", node="s1", timer="batch")
+    assert len(waiting(run)) == 4
