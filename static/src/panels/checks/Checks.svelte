@@ -22,6 +22,9 @@ each invariant from the literature is covered.
   let toggled = $state.raw<ReadonlySet<string>>(new Set());
   let keys = $state.raw<readonly KeyRow[] | null>(null);
   let keysFailure = $state<string | null>(null);
+  /** The keys that have no verdict yet, busiest first, and the moment at which they were listed. */
+  let unchecked = $state.raw<readonly string[]>([]);
+  let listed = { run: '', toSeq: 0 };
   let checking = $state(false);
 
   $effect(() => void checkTable.load());
@@ -47,19 +50,20 @@ each invariant from the literature is covered.
   const fetchOperations = (run: string, toSeq: number, key?: string) =>
     getJson<OperationsResponse>(`${runPath(run)}/operations?to_seq=${toSeq}${key === undefined ? '' : `&key=${encodeURIComponent(key)}`}`);
 
-  /** Check each key's history separately, up to the cursor. */
-  async function checkKeys(): Promise<void> {
+  /** Check the histories of the next KEYS_MAX keys separately. `restart` lists the keys again, up to the cursor. */
+  async function checkKeys(restart: boolean): Promise<void> {
     if (app.meta === null) return;
-    const { run } = app.meta;
-    const toSeq = Math.max(0, app.timeline.cursorSeq);
     checking = true;
     try {
-      const rows: KeyRow[] = [];
-      for (const key of keysOf(await fetchOperations(run, toSeq)).slice(0, KEYS_MAX)) {
-        rows.push(keyRow(key, await fetchOperations(run, toSeq, key)));
-        keys = sortKeyRows(rows);
+      if (restart) {
+        const moment = { run: app.meta.run, toSeq: Math.max(0, app.timeline.cursorSeq) };
+        unchecked = keysOf(await fetchOperations(moment.run, moment.toSeq));
+        [listed, keys] = [moment, unchecked.length > 0 ? null : []];
       }
-      keys = sortKeyRows(rows);
+      for (const key of unchecked.slice(0, KEYS_MAX)) {
+        const row = keyRow(key, await fetchOperations(listed.run, listed.toSeq, key));
+        [keys, unchecked] = [sortKeyRows([...(keys ?? []), row]), unchecked.slice(1)];
+      }
       keysFailure = null;
     } catch (error) {
       keysFailure = error instanceof Error ? error.message : String(error);
@@ -99,8 +103,11 @@ each invariant from the literature is covered.
   <h3>{ui('linearizability-title')}</h3>
   <div class="block">
     {#if keys === null}<p>{ui('linearizability-about')}</p>{/if}
-    <button class="btn" disabled={checking || app.meta === null} onclick={checkKeys}>{ui(keys === null ? 'linearizability-ask' : 'linearizability-again')}</button>
+    <button class="btn" disabled={checking || app.meta === null} onclick={() => checkKeys(true)}>{ui(keys === null ? 'linearizability-ask' : 'linearizability-again')}</button>
     {#if keysFailure !== null}<p class="none">{keysFailure}</p>{/if}
+    {#if unchecked.length > 0}
+      <p role="status">{ui('linearizability-unchecked', { count: unchecked.length })} <button class="btn" disabled={checking} onclick={() => checkKeys(false)}>{ui('linearizability-more')}</button></p>
+    {/if}
     {#if keys !== null}
       <table>
         <thead><tr><th scope="col">{ui('key')}</th><th scope="col" class="r">{ui('operations')}</th><th scope="col">{ui('verdict')}</th></tr></thead>
