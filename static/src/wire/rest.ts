@@ -199,9 +199,9 @@ interface Page {
 }
 
 /** Fetch all rows of a paginated response. `after` names the parameter that takes the previous page's `next`. */
-export async function getPages<Row>(path: string, name: string, after: string): Promise<Row[]> {
+export async function getPages<Row>(path: string, name: string, after: string, first: number | null = null): Promise<Row[]> {
   const rows: Row[] = [];
-  let next: string | number | null = null;
+  let next: string | number | null = first;
   do {
     const pageQuery: string = next === null ? '' : `${path.includes('?') ? '&' : '?'}${after}=${encodeURIComponent(next)}`;
     const page: Page = await getJson<Page>(path + pageQuery);

@@ -1,6 +1,6 @@
 <!--
 @component
-The key events, newest first, each with its cause and a link to its moment. A toggle shows the raw log instead.
+The key events and the users' reads and writes, newest first, each with its cause and a link to its moment. A toggle shows the raw log instead.
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
@@ -16,6 +16,7 @@ The key events, newest first, each with its cause and a link to its moment. A to
   import { Causes } from './causes.svelte';
   import EventGlyph from './EventGlyph.svelte';
   import RawEntries from './RawEntries.svelte';
+  import { UserRequests } from './requests.svelte';
   import { eventRows, rowOf, type EventRow } from './scene';
 
   const PAGE = 40;
@@ -39,12 +40,20 @@ The key events, newest first, each with its cause and a link to its moment. A to
   let atTop = $state(true);
 
   const causes = $derived(new Causes(app.timeline));
+  const run = $derived(app.meta?.run ?? '');
+  const requests = $derived(new UserRequests(app.timeline, run));
+  $effect(() => {
+    void [throttle.stamp, requests];
+    // The commands of a test are its programs' output.
+    if (app.loaded && !app.isTest) untrack(() => void requests.update());
+  });
   const rows = $derived.by(() => {
     // Refresh as soon as the history loads, or the list would wrongly appear empty.
     void [throttle.stamp, app.historyLoaded];
     const { landmarks, cursorSeq } = app.timeline;
     const highRate = rateDetector.update(landmarks.length, performance.now()) && app.playing && untrack(() => atTop && rowLimit === PAGE);
-    const found = eventRows(landmarks, cursorSeq, filter, highRate ? visibleRows : rowLimit);
+    const limit = highRate ? visibleRows : rowLimit;
+    const found = [landmarks, requests.found].flatMap((marks) => eventRows(marks, cursorSeq, filter, limit)).sort((a, b) => b.seq - a.seq).slice(0, limit);
     // At a high rate, reuse the DOM rows: changing text costs a tenth as much as creating a row.
     return found.map((row, at) => ({ row, highRate, key: highRate ? -1 - at : row.seq }));
   });
@@ -97,7 +106,7 @@ The key events, newest first, each with its cause and a link to its moment. A to
           <div>
             <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
             <p onclick={() => go(row)}><Sentence of={row.parts} quiet /></p>
-            {#if !highRate}<CausalChain seq={row.seq} {causes} eager={at < EAGER} />{/if}
+            {#if !highRate && row.tag !== 'command-taken'}<CausalChain seq={row.seq} {causes} eager={at < EAGER} />{/if}
           </div>
         </li>
       {:else}

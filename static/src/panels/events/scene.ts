@@ -64,7 +64,7 @@ const rows = new WeakMap<Landmark, EventRow>();
 export function rowOf(landmark: Landmark): EventRow {
   const known = rows.get(landmark);
   if (known !== undefined) return known;
-  const parts = eventParts(landmark.tag, landmark.fields);
+  const parts = landmark.tag === 'command-taken' ? entryParts(landmark) : eventParts(landmark.tag, landmark.fields);
   const row: EventRow = {
     seq: landmark.seq,
     atUs: landmark.atUs,
@@ -100,7 +100,7 @@ export function eventRows(landmarks: readonly Landmark[], cursorSeq: number, fil
 const PROGRAM_TEXT_MAX = 200;
 
 /** Return an entry's fields, with a program's message named by its type and a program's text shortened. */
-function readableFields({ tag, fields }: NamedEntry): Fields {
+function readableFields({ tag, fields }: Landmark): Fields {
   if (tag === 'program-input') return { ...fields, body: shorten(text(fields.body), PROGRAM_TEXT_MAX) };
   if (tag === 'stale-served') return { ...fields, ...Object.fromEntries(['key', 'value', 'latest'].map((name) => [name, shorten(text(fields[name]) || 'null', PROGRAM_TEXT_MAX)])) };
   if (tag === 'program-logged') return { ...fields, text: shorten(text(fields.text), PROGRAM_TEXT_MAX) };
@@ -109,7 +109,7 @@ function readableFields({ tag, fields }: NamedEntry): Fields {
 }
 
 /** Format an entry of a causal chain or the raw log. */
-export function entryParts(entry: NamedEntry): readonly Part[] {
+export function entryParts(entry: Landmark): readonly Part[] {
   if (entry.tag !== 'command-taken') return eventParts(entry.tag, readableFields(entry));
   const command = entry.fields.command as Fields | undefined;
   const commandParts = messageParts('command', text(command?.type), command ?? {});
