@@ -1,5 +1,5 @@
 /** A replica's state in plain words. Pure. */
-import { compareBallots, formatMessage, isBallot, type FieldsOf } from '../i18n';
+import { ballotText, compareBallots, formatMessage, isBallot, type FieldsOf } from '../i18n';
 import { healthOf } from './health';
 import { isNeutral } from './neutral';
 import { at, canReach, hasLeaders, nodesOf, number, type Entities } from './state';
@@ -18,8 +18,10 @@ function logFacts(state: Entities, node: string): [name: string, value: string][
   const promised = state.get('node', node)?.promised;
   const [round, vote] = isBallot(promised) ? promised : [0, ''];
   const [unit, none] = [usesTerms(state) ? 'raft' : 'paxos', stage('fact-none')];
+  const named = (ballot: unknown) =>
+    usesTerms(state) && isBallot(ballot) ? String(ballot[0]) : ballotText(ballot);
   const facts: [string, string][] = [
-    [stage(`fact-${unit}-round`), round === 0 ? none : String(round)],
+    [stage(`fact-${unit}-round`), round === 0 ? none : named(promised)],
     [stage(`fact-${unit}-vote`), round === 0 || vote === '' ? stage('fact-nobody') : vote],
   ];
   const memory = state.get('memory', node);
@@ -28,7 +30,7 @@ function logFacts(state: Entities, node: string): [name: string, value: string][
   const last = Math.max(number(memory.last), isNeutral(state) ? 0 : committed);
   const ballot = state.get('vote', `${last}/${node}`)?.ballot;
   const lastText = isBallot(ballot)
-    ? stage(`fact-${unit}-entry`, { slot: last, round: ballot[0] })
+    ? stage(`fact-${unit}-entry`, { slot: last, round: named(ballot) })
     : String(last);
   return [
     ...facts,

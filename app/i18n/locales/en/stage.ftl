@@ -39,7 +39,6 @@ stage-via-any = any replica, with retries
 
 ## Messages
 
-stage-paxos-message = { $message }, ballot { $round }
 stage-deliver-message = Deliver now
 stage-drop-message = Drop
 stage-delay-message = Delay by 1 s

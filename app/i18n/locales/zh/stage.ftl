@@ -39,7 +39,6 @@ stage-via-any = 任一副本，失败时重试
 
 ## Messages
 
-stage-paxos-message = { $message }，编号 { $round }
 stage-deliver-message = 立即送达
 stage-drop-message = 丢弃
 stage-delay-message = 延迟 1 s

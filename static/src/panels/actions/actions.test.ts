@@ -143,10 +143,10 @@ describe('a replica', () => {
     expect(states.map((state) => electionObstacle(state, 's2') !== '')).toEqual([true, false, false]);
   });
 
-  it("names its ballot's proposer only if another has the same round", () => {
+  it("names its ballot's proposer", () => {
     const node = replicas((id) => ({ s4: [3, 's4'], s5: [3, 's5'] })[id] ?? [2, 's1']);
     const labels = replicasOf(cluster({}, { node })).map(({ ballotLabel }) => ballotLabel);
-    expect(labels.slice(2)).toEqual(['ballot 2', 'ballot 3 (s4)', 'ballot 3 (s5)']);
+    expect(labels.slice(2)).toEqual(['ballot 2.s1', 'ballot 3.s4', 'ballot 3.s5']);
   });
 
   it.each([

@@ -7,7 +7,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   import type { Snippet } from 'svelte';
   import { following } from '../../follow/following.svelte';
   import RuleCard from '../../follow/RuleCard.svelte';
-  import { ballotText, formatMessage, ui, type Ballot } from '../../i18n';
+  import { ballotText, formatMessage, ui } from '../../i18n';
   import type { Copy } from '../../model/replicated_log';
   import { isManual } from '../../model/state';
   import { ballotName, termColour } from '../../model/terms';
@@ -118,11 +118,6 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   );
   const isMarked = (column: number): boolean => column === slot || column === scene.podSlot;
   const tall = $derived(rowHeight >= TWO_LINES * scale);
-  /** A lesson's text refers to whole ballots, such as 2.s4. */
-  const ballotLabel = (ballot: Ballot): string =>
-    inLesson
-      ? ui('stat-ballot', { ballot: ballotText(ballot) })
-      : formatMessage('grid', 'ballot', { round: ballot[0] });
   const tabStop = $derived(nextCell(scene.rows, focused));
   const facts = $derived.by(() => {
     const column = scene.columns.findIndex((one) => one.slot === menu?.slot);
@@ -213,7 +208,9 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         >
           <b>{term ?? label}</b>
           {#if ballot && !term && !plain && (tall || inLesson || manual || scene.ballots.length > 1) && (startsBallot || manual || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
-              {tall && count <= roomFor(CELL) ? ballotLabel(ballot) : ballot[0]}
+              {tall && count <= roomFor(CELL)
+                ? ui('stat-ballot', { ballot: ballotText(ballot) })
+                : ballotText(ballot)}
             </small>{/if}
         </button>
       {/snippet}
@@ -234,9 +231,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
       <ul>
         {#each scene.ballots.slice(count < 5 ? -2 : -4) as ballot (ballotText(ballot))}
           <li>
-            <i style:--term="var(--{termColour(ballot)})"></i>{inLesson
-              ? ballotName(ballot)
-              : ballotLabel(ballot)}
+            <i style:--term="var(--{termColour(ballot)})"></i>{ballotName(ballot)}
           </li>
         {/each}
         <li><i class="stored"></i>{formatMessage('grid', 'key-stored')}</li>

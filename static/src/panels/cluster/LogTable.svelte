@@ -272,6 +272,11 @@ The drawing of the log grid: one row per replica and one column per slot. The ca
     background: color-mix(in srgb, var(--term) 20%, var(--surface));
     color: var(--ink);
   }
+  td > :global(.committed.dimmed) {
+    border-color: transparent;
+    background: var(--surface-3);
+    color: var(--ink-3);
+  }
   td > :global(.snapshot) {
     border-color: transparent;
     background: var(--surface-3);

@@ -7,7 +7,6 @@ Its `Surface` makes them respond to the pointer.
   import { MediaQuery } from 'svelte/reactivity';
   import type { MessageEntity } from '../../contract/entities.gen';
   import { following } from '../../follow/following.svelte';
-  import { formatMessage } from '../../i18n';
   import { shortMessageLabel } from '../../i18n/message_labels';
   import { GLYPH_STROKE, glyphPath } from '../../model/message_shapes';
   import { stepOf } from '../../model/message_styles';
@@ -55,7 +54,7 @@ Its `Surface` makes them respond to the pointer.
     unit,
     inset,
     throttle,
-    describe = plainLabel,
+    describe = ({ label }) => shortMessageLabel(label),
   }: Props = $props();
   /** Above this speed, messages are too fast to follow, so their links light up instead. */
   const SPEED_MAX = 5;
@@ -70,13 +69,6 @@ Its `Surface` makes them respond to the pointer.
     for (const kind of ['cut', 'fault', 'partition']) app.kind(kind);
     return linksOf(app.timeline.state, ring, pairs);
   });
-
-  /** Write "prepare 2.s4" as "prepare, ballot 2". A lesson's text refers to whole ballots, so it keeps them. */
-  function plainLabel({ label }: MessageEntity): string {
-    const text = shortMessageLabel(label);
-    const [, message, round] = (app.look === null && /^(\S+) (\d+)\.[a-z]\w*$/.exec(text)) || [];
-    return round === undefined ? text : formatMessage('stage', 'paxos-message', { message, round });
-  }
 
   const isMuted = ({ id }: Packet): boolean => following.dims('message', id);
 

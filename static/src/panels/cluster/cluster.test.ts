@@ -102,6 +102,6 @@ describe('replicas', () => {
       node: Object.fromEntries(Object.entries(promised).map(([node, ballot]) => [node, { role: 'storage', state: 'up', promised: ballot }])),
       memory: { s1: { role: 'candidate', ballot: [2, 's1'] }, s3: { role: 'candidate', ballot: [2, 's3'] } },
     });
-    expect(replicasOf(state).map(({ ballotLabel, tally }) => [ballotLabel, tally?.votes])).toEqual([['ballot 2 (s1)', 2], ['ballot 2 (s1)', undefined], ['ballot 2 (s3)', 1], ['ballot 1', undefined], ['ballot 1', undefined]]);
+    expect(replicasOf(state).map(({ ballotLabel, tally }) => [ballotLabel, tally?.votes])).toEqual([['ballot 2.s1', 2], ['ballot 2.s1', undefined], ['ballot 2.s3', 1], ['ballot 1.s5', undefined], ['ballot 1.s5', undefined]]);
   });
 });

@@ -100,7 +100,7 @@ describe.each(['raft', 'multipaxos'] as const)('%s', (protocol) => {
         .map(([, value]) => value)
         .slice(1),
     ).toEqual([
-      protocol === 'raft' ? 's1, in term 1' : 's1, in ballot 1',
+      protocol === 'raft' ? 's1, in term 1' : 's1, in ballot 1.s1',
       's1 and s2 (2 needed)',
       'at 7.250 s, when s1 had heard from s1 and s2',
       'committed, but no running replica knows it yet',

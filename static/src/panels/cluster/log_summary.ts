@@ -90,7 +90,7 @@ export function lossOf(state: Entities, { log, lost }: LogGrid, claims: readonly
     entry: firstNames((written.length > 0 ? written : [copy]).map(({ value }) => entryLabel(state, value))),
     nodes: firstNames(holders.map(([holder]) => holder)),
     slot: conflict,
-    ballot: log.decided(conflict)!.ballot[0],
+    ballot: ballotText(log.decided(conflict)!.ballot),
   });
 }
 

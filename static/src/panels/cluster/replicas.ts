@@ -1,5 +1,5 @@
 /** What the consensus drawing shows of each replica: its role, its term or ballot, and a candidate's votes. Pure. */
-import { compareBallots, formatMessage, isBallot, termName, ui, type Ballot } from '../../i18n';
+import { ballotText, compareBallots, formatMessage, isBallot, termName, ui, type Ballot } from '../../i18n';
 import { healthOf, replicaMarksOf, type ReplicaMark } from '../../model/health';
 import { linksOf } from '../../model/health/links';
 import { configurationsOf } from '../../model/quorums';
@@ -20,9 +20,9 @@ export interface Replica {
   label: string;
   /** The highest ballot or term on its disk. */
   ballot: Ballot | undefined;
-  /** "ballot 2". If another replica has another ballot of that round, its proposer is added: "ballot 2 (s4)". */
+  /** "ballot 2.s4" or "term 2". */
   ballotLabel: string;
-  /** The same where there is little room: "2", or "2 (s4)". */
+  /** The same where there is little room: "2.s4" or "2". */
   ballotNumber: string;
   /** A candidate's votes. */
   tally: { votes: number; needed: number; members: number } | undefined;
@@ -89,12 +89,10 @@ function tallyOf(state: Entities, node: string, drawnAsCandidate: boolean): Repl
 /** Describe the replicas. Without `forecasts`, none is marked as unable to win an election. */
 export function replicasOf(state: Entities, forecasts = true): Replica[] {
   const hasTerms = usesTerms(state);
-  const ballots = nodesOf(state, 'storage').map((node) => state.get('node', node)?.promised).filter(isBallot);
   return nodesOf(state, 'storage').map((node) => {
     const promised = state.get('node', node)?.promised;
     const ballot = isBallot(promised) && promised[0] > 0 ? promised : undefined;
-    const isTied = !hasTerms && ballots.some(([round, proposer]) => round === ballot?.[0] && proposer !== ballot[1]);
-    const ballotNumber = ballot === undefined ? '' : isTied ? `${ballot[0]} (${ballot[1]})` : String(ballot[0]);
+    const ballotNumber = ballot === undefined ? '' : hasTerms ? String(ballot[0]) : ballotText(ballot);
     const ballotLabel = ballotNumber && formatMessage('stage', hasTerms ? 'raft-round' : 'paxos-round', { round: ballotNumber });
     const role = roleOf(state, node, forecasts);
     return { node, ...role, ballot, ballotLabel, ballotNumber, tally: tallyOf(state, node, role.state === 'candidate') };
