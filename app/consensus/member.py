@@ -31,6 +31,7 @@ from app.vocabulary.base import Command, Message, Moment, Refused
 from app.vocabulary.effects import CancelTimer, Effect, Emit, Quorum, Send, SetTimer
 from app.vocabulary.ids import Ballot, NodeId
 from app.vocabulary.replicated import ClientReply, ClientRequest, Outcome, Request, Value
+from app.vocabulary.rules import rule
 
 HEARTBEAT = "heartbeat"
 CAMPAIGN = "campaign"
@@ -107,10 +108,26 @@ class Member(ABC, Generic[L]):
             return "blank" if self.membership.blank else "follower"
         return "leader" if self.leader.elected else "candidate"
 
+    @rule("step-down", 1, "Raft, 5.1; Paxos Made Simple, 2.2", seen="ballot", own="leader.ballot")
+    def is_outbid(self, leader: L, ballot: Ballot) -> bool:
+        """Return whether a ballot supersedes the one in which this replica leads or campaigns."""
+        return ballot > leader.ballot
+
+    @rule(
+        "check-quorum",
+        1,
+        "Ongaro's dissertation, 6.2",
+        silent_us="at.now_us - leader.answered_us()",
+        limit_us="leader.lease_us - leader.answered_us()",
+    )
+    def has_lost_quorum(self, at: Moment, leader: L) -> bool:
+        """Return whether no quorum has replied for so long that another leader may have been elected."""
+        return leader.lease_us <= at.now_us
+
     def yield_to(self, at: Moment, ballot: Ballot) -> list[Effect]:
         """Step down or stop campaigning if `ballot` is higher than this replica's."""
         leader = self.leader
-        if leader is None or ballot <= leader.ballot:
+        if leader is None or not self.is_outbid(leader, ballot):
             return []
         if leader.elected:
             return self.step_down(at, "outbid")
@@ -245,7 +262,7 @@ class Member(ABC, Generic[L]):
         leader = self.leader
         if leader is None or not leader.elected:
             return []
-        if leader.lease_us <= at.now_us:
+        if self.has_lost_quorum(at, leader):
             return self.step_down(at, "no-quorum")
         return self.watch_quorum(at, leader)
 

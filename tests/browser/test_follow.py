@@ -54,6 +54,7 @@ class User(Stage):
     def step_through(self) -> None:
         self.button("follow-step-through").click()
         expect(self.sentence).to_have_attribute("data-step-number", "1")
+        expect(self.button("ui-lesson-next")).to_be_focused()
 
     def next_until(self, code: str, node: str = "") -> None:
         """Press Next until the step has this code, and starts with this node's name."""
@@ -79,6 +80,7 @@ def test_write_is_followed_through_the_five_steps(page: Page, server: ServerProc
     expect(user.rule.locator("[data-state=taken]")).to_have_text(text("rule-paxos-accept-then"))
     expect(page.locator("[data-slot] .dimmed").first).to_be_visible()
     shot(page, "follow-write")
+    assert axe_violations(page) == []
     assert page.evaluate("document.scrollingElement.scrollHeight <= innerHeight")
     user.rule.get_by_role("button", name=text("rule-source")).click()
     expect(page.get_by_role("dialog")).to_contain_text("return ballot < self.promised")
@@ -98,8 +100,7 @@ def test_replica_loses_an_election_because_of_its_log(page: Page, server: Server
     user.write()
     user.step_through()
     user.next_until("chosen")
-    user.act("ui-action-restart", "s5")
-    user.act("stage-time-out", "s5")
+    user.act("stage-restart-time-out", "s5")
     expect(user.strip).to_contain_text(text("follow-election-of", node="s5"))
     expect(user.sentence).to_have_attribute("data-step", "campaign")
     user.next_until("refused")
@@ -148,3 +149,33 @@ def test_interfering_at_an_earlier_step_continues_in_a_branch(page: Page, server
     expect(page.get_by_role("dialog")).to_have_count(0)
     user.next_until("chosen")
     assert "s2" not in user.sentence.locator("b").inner_text()
+
+
+def test_read_is_followed_in_either_language_and_listed_in_events(page: Page, server: ServerProcess) -> None:
+    user = User(page, server)
+    user.node("w1").click()
+    user.menu.get_by_role("button", name=text("stage-read")).click()
+    user.step_through()
+    user.next_until("read")
+    page.locator("button[lang=zh]").click()
+    expect(user.sentence).to_contain_text("x 的值是 1")
+    page.goto(f"{server.url}/r/{user.run}?side=events&lang=en")
+    expect(page.get_by_role("group", name=text("ui-events-title"))).to_contain_text("get x as w1")
+
+
+@pytest.mark.console_errors("409")
+@pytest.mark.parametrize(("code", "offer"), [("run-other-code", "branch"), ("run-not-followed", "fresh")])
+def test_refusal_offers_a_run_that_can_be_followed(
+    page: Page, server: ServerProcess, code: str, offer: str
+) -> None:
+    user = User(page, server)
+    refusal = {"error": {"code": code, "sentence": "Refused", "fields": {}}}
+    page.route(f"**/runs/{user.run}/follow?*", lambda route: route.fulfill(status=409, json=refusal))
+    user.node("s1").click()
+    user.item("stage-follow-election").click()
+    user.button(f"follow-{offer}").click()
+    page.wait_for_url(lambda url: user.run not in url)
+    if offer == "branch":
+        expect(user.sentence).to_have_attribute("data-step", "campaign")
+    else:
+        expect(user.strip).to_have_count(0)

@@ -31,6 +31,9 @@ APPLIES = {
     "reply-arrived": False,
     "chosen": True,
     "lost": True,
+    "stepped-down": True,
+    "stored-already": True,
+    "vote-repeated": False,
     "adopted": True,
     "adopted-other": True,
 }
@@ -173,8 +176,8 @@ def test_every_condition_is_shown_with_each_outcome_and_agrees_with_the_log(monk
         if line.values is not None
     }
     computed = {"schedule", "raft-learn"}
-    # A value that a proposer passes over, or that a replica fetches, is not a step of its own.
-    only_true = {"paxos-adopt", "paxos-learn"}
+    # A value that a proposer passes over, or that a replica fetches, is not a step of its own. Nor is staying leader.
+    only_true = {"paxos-adopt", "paxos-learn", "step-down", "check-quorum"}
     expected = {
         (one.rule, one.line, holds)
         for one in CONDITIONS

@@ -69,7 +69,7 @@ def test_a_write_on_a_minority_is_lost(scenario):
     followed = run.follow(command=command)
     assert in_order(followed, "stored", "campaign", "elected", "lost")
     assert "chosen" not in codes(followed)
-    assert {"gave-up", "overwritten" if "raft" in scenario else "superseded"} <= set(codes(followed))
+    assert {"stepped-down", "overwritten" if "raft" in scenario else "superseded"} <= set(codes(followed))
     assert followed.state == "finished"
 
 
@@ -160,7 +160,7 @@ def test_a_cell_has_the_steps_of_its_write(scenario):
     by_cell = run.follow(slot=slot, round=1, node="s1")
     assert by_cell.subject["value"] == {"commands": [["put", "x", "7"]]}
     assert [step.seq for step in by_cell.steps] == [
-        step.seq for step in by_command.steps if step.phase is not None
+        step.seq for step in by_command.steps if step.code != "sent"
     ]
 
 

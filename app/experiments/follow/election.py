@@ -19,12 +19,14 @@ from app.experiments.follow.messages import plain
 from app.experiments.follow.story import Progress, RuleQuery, Sent, Story, host_of
 from app.simulation.machine import UP
 from app.vocabulary.base import Entry
+from app.vocabulary.events import NodeKilled
 from app.vocabulary.ids import ZERO, Ballot
 from app.world.world import World
 
 PREPARE, PROMISE, ACCEPT, DECIDE, LEARN = range(5)
 
 _REQUESTS = "prepare", "request-vote"
+_STEP_DOWN_RULES = {"outbid": "step-down", "no-quorum": "check-quorum"}
 _REPLIES = "promise", "vote", "nack"
 
 
@@ -34,6 +36,7 @@ class ElectionStory(Story):
     family: "raft" or "paxos", the prefix of the protocol's rules.
     ballot: the ballot of the latest election that was followed.
     grants: ballot -> voter -> whether it granted its vote, for the elections in progress.
+    elections: ballot -> its first two phases, while its replica campaigns or leads.
     """
 
     def __init__(self, world: World, candidate: str = "") -> None:
@@ -42,8 +45,8 @@ class ElectionStory(Story):
         self.family = "raft" if world.scenario.protocol == "raft" else "paxos"
         self.is_single = world.scenario.protocol == "singledecree"
         self.ballot = ZERO
-        # Another subject's phases do not advance with the elections that happen to it.
-        self._phases = self.progress if candidate else list(self.progress)
+        self.elections: dict[Ballot, tuple[Progress, Progress]] = {}
+        self._arrived: set[tuple[Ballot, str]] = set()
         self.grants: dict[Ballot, dict[str, bool]] = {}
         self._refusals: dict[Ballot, set[str]] = {}
         self._prevote_refusals: set[str] = set()
@@ -64,6 +67,7 @@ class ElectionStory(Story):
             "vote-abandoned": self._on_failed,
             LeaderSteppedDown: self._on_stepped_down,
             LeaderBelieved: self._on_leader_believed,
+            NodeKilled: self.on_killed,
         }
 
     def depends_on(self, node: str) -> bool:
@@ -97,7 +101,7 @@ class ElectionStory(Story):
         elif self._follows(event.node):
             self.ballot = event.ballot
             self.grants[event.ballot] = {}
-            self._phases[:ACCEPT] = Progress(), Progress()
+            self._advance(event.ballot, Progress(), Progress())
             self.describe("campaign", PREPARE, event.node, weight=3, ballot=plain(event.ballot))
         elif self.steps and not self.settled:
             self.describe_event(entry, event.node)
@@ -126,7 +130,7 @@ class ElectionStory(Story):
 
     def _on_request_sent(self, sent: Sent, ballot: Ballot) -> None:
         is_first = not any(one.message == sent.message for one in self.messages.values())
-        self._phases[PREPARE] = Progress(True)
+        self._advance(ballot, Progress(True), self.elections[ballot][PROMISE])
         # In the log protocols, a candidate's own vote is on its disk before it asks the others.
         if not self.is_single:
             self._count(ballot, sent.src, True)
@@ -138,9 +142,25 @@ class ElectionStory(Story):
         grants = self.grants.get(ballot)
         if grants is not None:
             grants[voter] = granted or grants.get(voter, False)
-            self._phases[PROMISE] = Progress(
-                False, "votes", {"count": sum(grants.values()), "needed": self.q1}
-            )
+            votes = Progress(False, "votes", {"count": sum(grants.values()), "needed": self.q1})
+            self._advance(ballot, Progress(True), votes)
+
+    def _advance(self, ballot: Ballot, prepare: Progress, promise: Progress) -> None:
+        self.elections[ballot] = prepare, promise
+        if self.candidate:
+            self.progress[:ACCEPT] = prepare, promise
+
+    def end_ballots(self, node: str) -> None:
+        """Record that a replica neither campaigns nor leads any more."""
+        for ballot in [one for one in self.elections if node_of(one) == node]:
+            del self.elections[ballot]
+            self.grants.pop(ballot, None)
+
+    def on_killed(self, entry: Entry, event: NodeKilled) -> None:
+        if event.node == self.candidate and self.grants:
+            self.progress[PROMISE] = Progress(False, "failed")
+            self.settled = self.finished = not self.is_single and not self.slots
+        self.end_ballots(event.node)
 
     def on_delivered(self, entry: Entry, sent: Sent) -> None:
         message: Any = sent.message
@@ -155,20 +175,22 @@ class ElectionStory(Story):
     def _on_reply(self, entry: Entry, sent: Sent, ballot: Ballot) -> None:
         if _is_granted(sent.message):
             query = self.rule_before(f"{self.family}-elect", sent.dst, entry)
-            self.describe("vote-arrived", PROMISE, sent.dst, query, sender=sent.src, ballot=plain(ballot))
+            code = "vote-repeated" if (ballot, sent.src) in self._arrived else "vote-arrived"
+            self._arrived.add((ballot, sent.src))
+            self.describe(code, PROMISE, sent.dst, query, sender=sent.src, ballot=plain(ballot))
             return
         refusals = self._refusals.setdefault(ballot, set())
         refusals.add(sent.src)
         if self.family == "raft" and len(refusals) > len(self.members) - self.q1:
-            del self.grants[ballot]
             self._lose("cannot-win", PROMISE, sent.dst, refusers=sorted(refusals), ballot=plain(ballot))
-            self.finished = self.settled
+            self.finished |= sent.dst == self.candidate
         else:
             self.describe("refusal-arrived", PROMISE, sent.dst, sender=sent.src, ballot=plain(ballot))
 
     def _lose(self, code: str, phase: int, node: str, **fields: Any) -> None:
-        self._phases[phase] = Progress(False, "failed")
-        self.settled = node == self.candidate
+        self.end_ballots(node)
+        if node == self.candidate:
+            self.progress[phase], self.settled = Progress(False, "failed"), True
         self.describe(code, phase, node, weight=4, **fields)
 
     def _on_deferred(self, entry: Entry, event: PrepareDeferred) -> None:
@@ -179,13 +201,14 @@ class ElectionStory(Story):
         if event.ballot in self.grants:
             self.elect(entry, event.node, event.ballot)
         elif self.steps and not self.settled:
+            self.elections[event.ballot] = Progress(True), Progress(True)
             self.describe_event(entry, event.node)
 
     def elect(self, entry: Entry, node: str, ballot: Ballot) -> None:
         """Record that a candidate has a quorum."""
         del self.grants[ballot]
         self.ballot = ballot
-        self._phases[:ACCEPT] = Progress(True), Progress(True)
+        self._advance(ballot, Progress(True), Progress(True))
         query = RuleQuery(f"{self.family}-elect", node, entry.at_us, where={"holds": True})
         self.describe("elected", PROMISE, node, query, weight=3, ballot=plain(ballot))
 
@@ -193,18 +216,29 @@ class ElectionStory(Story):
         is_followed = self.grants.pop(event.ballot, None) is not None
         if is_followed and not self.is_single:
             self._lose(f"failed-{event.reason}", PROMISE, event.node, ballot=plain(event.ballot))
-            self.finished = self.settled
+            self.finished |= event.node == self.candidate
         elif self.is_single and self.steps and not self.settled:
             self.describe_event(entry, event.node, weight=2)
+        self.end_ballots(event.node)
 
     def _on_stepped_down(self, entry: Entry, event: LeaderSteppedDown) -> None:
-        if self.steps and not self.settled:
-            self.describe_event(entry, event.node)
+        if self.steps and (not self.settled or event.ballot in self.elections):
+            describe_step_down(self, entry, event)
+        self.end_ballots(event.node)
 
     def _on_leader_believed(self, entry: Entry, event: LeaderBelieved) -> None:
         # During a pre-vote, nothing but the leader's next message tells the replica to stop.
         if event.node == self.candidate and self.steps and self.ballot == ZERO:
             self.describe("prevote-ended", PREPARE, event.node, leader=event.leader)
+
+
+def describe_step_down(story: Story, entry: Entry, event: LeaderSteppedDown) -> None:
+    """Describe why a leader stepped down, with the rule if it applied one."""
+    rule = _STEP_DOWN_RULES.get(event.reason)
+    query = RuleQuery(rule, event.node, entry.at_us, where={"holds": True}) if rule else None
+    # A node program reports its term, but not its reasons.
+    is_known = event.reason == "outbid" or story.world.scenario.protocol != "external"
+    story.describe("stepped-down", None, event.node, query, weight=3, reason=event.reason if is_known else "")
 
 
 def _is_granted(reply: Any) -> bool:

@@ -32,7 +32,7 @@ class Followed(Struct):
     """The steps of a subject. Those beyond the run's last entry will happen unless another command is given.
 
     state: "replaying" (request it again), "finished", "open" (more may happen after `until_us`) or "cut" (too long).
-    replayed: the number of entries up to the point that the replay has reached.
+    replayed: the number of entries up to the furthest point that the replay has reached.
     algorithm: "paxos", "raft" or "kubernetes".
     messages: the IDs of the messages that concern the subject.
     """
@@ -100,6 +100,7 @@ class _Job:
     def __init__(self, run: RecordedRun, work: Callable[[Recording], Work[Plain]]) -> None:
         self.run, self.recording = run, Recording(run)
         self.need: list[Any] | None = None
+        self.reached = 0
         self.steps = self._until_current(work)
 
     def _until_current(self, work: Callable[[Recording], Work[Plain]]) -> Work[Plain]:
@@ -135,6 +136,7 @@ def _resume(
     except DivergenceError:
         return {"problem": "run-other-code"}
     _suspended[key] = job
+    job.reached = max(job.reached, job.recording.reached)
     if len(_suspended) > SUSPENDED_MAX:
         del _suspended[next(iter(_suspended))]
-    return {**_plain(Followed("replaying", job.recording.reached)), "need": job.need}
+    return {**_plain(Followed("replaying", job.reached)), "need": job.need}

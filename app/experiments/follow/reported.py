@@ -9,7 +9,7 @@ from typing import Any
 
 import msgspec
 
-from app.consensus.client import OperationEnded, OperationInvoked
+from app.consensus.client import OperationInvoked
 from app.consensus.events import ValueApplied, ValueChosen, VoteCast
 from app.consensus.log_events import StateReceived
 from app.experiments.follow.election import ACCEPT, DECIDE
@@ -35,7 +35,6 @@ class ReportedEntryStory(EntryStory):
     def __init__(self, world: World, entry: tuple[int, int], last_cut_us: int) -> None:
         super().__init__(world, entry=entry)
         self.family, self._last_cut_us = "raft", last_cut_us
-        self._ended: set[tuple[str, int]] = set()
 
     def add_instant(self, entries: Sequence[Entry]) -> None:
         """Read the state reports first and the messages sent after them second, so that each can be a step."""
@@ -52,10 +51,6 @@ class ReportedEntryStory(EntryStory):
 
     def _is_first_copy(self, entry: Entry, event: VoteCast) -> bool:
         return (event.slot, event.mark) == self._entry
-
-    def _on_ended(self, entry: Entry, event: OperationEnded) -> None:
-        self._ended.add((event.session, event.number))
-        super()._on_ended(entry, event)
 
     def _on_stored(self, entry: Entry, event: VoteCast) -> None:
         is_first = not self._placements
@@ -102,7 +97,7 @@ class ReportedEntryStory(EntryStory):
         request = next((one.event for one in causes if type(one.event) is OperationInvoked), None)
         if request is None or not labels or _arguments(request) != labels[0][1:]:
             return
-        self._request, self._waiting = request, (request.session, request.number) not in self._ended
+        self._await(request.client, request.session, request.number, request.op)
         for cause in causes:
             if type(cause.event) is MessageSent and cause.event.src != cause.event.dst:
                 self._insert(cause, cause.event, None)

@@ -193,6 +193,7 @@ class Story:
         note, self._note = self._note, None
         if note is None:
             return
+        self.update_progress()
         if note.query is not None:
             self.queries[len(self.steps)] = note.query
         seq, at_us = entries[-1].seq, entries[-1].at_us
@@ -200,7 +201,7 @@ class Story:
         self.steps.append(Step(seq, at_us, note.code, note.fields, note.phase, *state))
 
     def _remember(self, entry: Entry) -> None:
-        """Keep the handling of the subject's messages for good, since a slow disk can delay its effects."""
+        """Keep the handling of the subject's messages permanently, since a slow disk can delay its effects."""
         event = entry.event
         self._recent[entry.seq] = entry
         self._recent.pop(entry.seq - RECENT_ENTRIES, None)
@@ -215,7 +216,7 @@ class Story:
         if type(event) is MessageSent:
             self._on_sent(entry, event)
         elif type(event) is MessageDelivered and event.id in self.messages:
-            self.on_delivered(entry, self.messages[event.id])
+            self._on_delivered(entry, self.messages[event.id])
         elif isinstance(event, _INTERFERENCE) and event.id in self.messages:
             # Under manual delivery every message waits, and its arrival matters more than its release.
             if type(event) is not MessageSuspended:
@@ -242,6 +243,15 @@ class Story:
             self.describe("duplicated", None, sent.src, kind=event.kind, to=sent.dst)
         elif self.on_sent(entry, sent):
             self.messages[event.id] = sent
+
+    def _on_delivered(self, entry: Entry, sent: Sent) -> None:
+        if self._note is not None and self._note.fields.get("tag") == "message-released":
+            self._note = None
+            self.describe("delivered", None, sent.dst, weight=0, kind=sent.message.KIND, sender=sent.src)
+        self.on_delivered(entry, sent)
+
+    def update_progress(self) -> None:
+        """Bring `progress` up to date before it is copied into a step."""
 
     def on_sent(self, entry: Entry, sent: Sent) -> bool:
         """Handle a message that was sent, and return whether it concerns the subject."""
@@ -278,8 +288,8 @@ class Story:
 
     @property
     def has_description(self) -> bool:
-        """Whether the current instant is already a step."""
-        return self._note is not None
+        """Whether the current instant is already a step, other than the mere release or arrival of a message."""
+        return self._note is not None and self._note.weight > 0
 
     def _offer(self, note: _Note) -> None:
         key = msgspec.json.encode((note.code, note.fields))

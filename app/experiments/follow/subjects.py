@@ -88,9 +88,11 @@ def _command(recording: Recording, seq: int) -> Start | None:
     at_us, command = stored["at_us"], stored["command"]
     if command["type"] in CLIENT_COMMANDS:
         return Start(at_us, EntryStory, {"command": seq})
+    if command["type"] == "together":
+        command = command["commands"][-1]  # A replica can restart and time out at one instant.
     if command["type"] in ELECTION_COMMANDS and command.get("timer", "") in ("", "election"):
         return Start(at_us, EntryStory, {"candidate": command["node"]})
-    return Start(at_us, TaskStory, {"command": seq}) if command["type"] in TASK_COMMANDS else None
+    return Start(at_us, TaskStory, {"command": seq}) if stored["command"]["type"] in TASK_COMMANDS else None
 
 
 def _entry(recording: Recording, slot: int, ballot: Ballot) -> Work[Start | None]:

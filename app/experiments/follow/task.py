@@ -7,6 +7,7 @@ from typing import Any
 
 from app.consensus.events import ValueChosen, VoteCast
 from app.consensus.log_events import LeaderReady, LeaderSteppedDown
+from app.experiments.follow.election import describe_step_down
 from app.experiments.follow.entry import proposals_in
 from app.experiments.follow.story import Progress, RuleQuery, Sent, Story, host_of, message_in
 from app.orchestration.kubelet.kubelet import Kubelet
@@ -26,8 +27,8 @@ from app.orchestration.protocol.events import (
     ReportIgnored,
 )
 from app.vocabulary.base import Entry
-from app.vocabulary.events import CommandTaken
-from app.vocabulary.replicated import ClientRequest
+from app.vocabulary.events import CommandTaken, MessageDropped, NodeKilled
+from app.vocabulary.replicated import ClientReply, ClientRequest
 from app.world.dispatch import api_process
 from app.world.world import World
 
@@ -42,6 +43,10 @@ class TaskStory(Story):
     command: the position of the command.
     uid: the pod's UID.
     _role: the pod's owner and completion index, which its replacement shares. `_replaces` is the same once it has ended.
+    _containers: the pod's running containers.
+    _end: "evicted" or "deleted", once the pod is.
+    _api: the API server, until the submission is committed. `_is_orphaned`: it crashed before then.
+    _futile: the IDs of the messages that were lost or turned away.
     """
 
     PHASES = 4
@@ -56,8 +61,14 @@ class TaskStory(Story):
         self.node = self._phase = ""
         self._picked: set[int] = set()
         self._queued_us = 0
+        self._containers: set[str] = set()
+        self._end = self._api = ""
+        self._is_orphaned = False
+        self._futile: set[int] = set()
         self.handlers |= {
             CommandTaken: self._on_command,
+            NodeKilled: self._on_killed,
+            MessageDropped: self._on_dropped,
             SubmissionFailed: self._on_failed,
             ObjectStored: self._on_stored,
             ObjectDeleted: self._on_deleted,
@@ -108,7 +119,41 @@ class TaskStory(Story):
         api = api_process(host_of(self.world))
         if entry.seq == self._command and api is not None:
             self._owners = {_uid_in(op) for op, seq in api.open_operations() if seq == entry.seq} - {None}
+            self._api = api.node
             self.describe("submitted", SUBMIT, api.node)
+
+    def update_progress(self) -> None:
+        if self._end:
+            self.progress[REPORT] = Progress(False, self._end)
+        elif self._phase == "Running" and not self._containers and self.progress[RUN] != Progress():
+            self.progress[REPORT] = Progress(False, "outdated")
+        elif self._phase not in ("", "Pending"):
+            self.progress[REPORT] = Progress(True, "state", {"state": self._phase})
+
+    def _on_killed(self, entry: Entry, event: NodeKilled) -> None:
+        if event.node == self.node:
+            self._stop()
+        elif event.node == self._api and not self._is_orphaned:
+            self._is_orphaned = self.settled = True
+            self.progress[SUBMIT] = Progress(False, "unknown")
+            self.describe("submission-unknown", SUBMIT, event.node, weight=2)
+            self._check_submission()
+
+    def _stop(self) -> None:
+        if self._containers:
+            self._containers.clear()
+            self.progress[RUN] = Progress(False, "stopped")
+
+    def _on_dropped(self, entry: Entry, event: MessageDropped) -> None:
+        if event.id in self.messages:
+            self._futile.add(event.id)
+            self._check_submission()
+
+    def _check_submission(self) -> None:
+        """End the story if the API server has crashed, and none of its requests can still be committed."""
+        if self._api and self._is_orphaned and self._futile.issuperset(self.messages):
+            self.progress[SUBMIT], self.finished = Progress(False, "lost"), True
+            self.describe("submission-lost", SUBMIT, self._api, weight=3)
 
     def _on_failed(self, entry: Entry, event: SubmissionFailed) -> None:
         if event.command == self._command:
@@ -136,6 +181,8 @@ class TaskStory(Story):
             elif not self.has_description:
                 self.describe("submission-retried", SUBMIT, sent.src, to=sent.dst)
             return True
+        if isinstance(message, ClientReply):
+            self._on_reply_sent(entry, message)
         for slot, value, _ in proposals_in(message):
             if any(self._concerns(request.op) for request in value):
                 self.slots[slot] = None
@@ -147,7 +194,15 @@ class TaskStory(Story):
             and message.KIND in ("accepted", "appended")
         )
         # The list of its pods that the leader sends to the kubelet.
-        return is_vote or (sent.dst == self.node and message.KIND == "kube" and not self.progress[RUN].done)
+        return is_vote or (
+            sent.dst == self.node and message.KIND == "kube" and self.progress[RUN] == Progress()
+        )
+
+    def _on_reply_sent(self, entry: Entry, reply: ClientReply) -> None:
+        delivery = self.delivery_before(entry)
+        if delivery and reply.status in ("redirect", "busy") and self.request_before(entry):
+            self._futile.add(getattr(delivery.event, "id", -1))
+            self._check_submission()
 
     def _on_vote(self, entry: Entry, event: VoteCast | ValueChosen) -> None:
         for label in event.value:
@@ -168,6 +223,7 @@ class TaskStory(Story):
         uid, owners = metadata.get("uid"), [one.get("uid") for one in metadata.get("ownerReferences", ())]
         if event.kind != "Pod":
             if not self.pod and uid in self._owners:
+                self._api, self.settled, self.progress[SUBMIT] = "", False, Progress()
                 self.describe("object-stored", SUBMIT, "", kind=event.kind)
             elif not self.pod and not self._owners.isdisjoint(owners):
                 self._owners.add(uid)
@@ -182,11 +238,15 @@ class TaskStory(Story):
             self._role = role
         elif self.pod and uid == self._uid:
             self._on_status(event.object.get("status", {}).get("phase", ""))
+            if metadata.get("deletionTimestamp") and not self._end:
+                self._end, self._replaces = "deleted", self._role
+                self.describe("terminating", None, self.node)
 
     def _begin(self, entry: Entry, event: ObjectStored, code: str) -> None:
         self.pod, self._uid = f"{event.namespace}/{event.name}", event.object["metadata"].get("uid")
         self.node, self._phase = event.object["spec"].get("nodeName", ""), "Pending"
         self._replaces, self._queued_us, self.settled = None, entry.at_us, False
+        self._containers, self._end, self._api = set(), "", ""
         self.progress[:] = Progress(True), Progress(bool(self.node)), Progress(), Progress()
         self.describe("pinned" if self.node else code, SUBMIT, self.node, weight=2)
 
@@ -194,7 +254,6 @@ class TaskStory(Story):
         if phase == self._phase:
             return
         self._phase, self.settled = phase, True
-        self.progress[REPORT] = Progress(True, "state", {"state": phase})
         self.describe("reported", REPORT, self.node, state=phase)
         if phase == "Failed":
             self._replaces = self._role
@@ -203,6 +262,7 @@ class TaskStory(Story):
     def _on_deleted(self, entry: Entry, event: ObjectDeleted) -> None:
         if event.kind == "Pod" and f"{event.namespace}/{event.name}" == self.pod:
             self._replaces, self.settled, self.finished = self._role, True, self._role is None
+            self._end = self._end or "deleted"
             self.describe("deleted", None, self.node)
 
     def _on_bound(self, entry: Entry, event: PodBound) -> None:
@@ -221,19 +281,30 @@ class TaskStory(Story):
 
     def _on_started(self, entry: Entry, event: ContainerStarted) -> None:
         if event.pod == self.pod:
+            self._containers.add(event.container)
             self.progress[RUN] = Progress(True)
             self.describe("restarted" if event.restarts else "started", RUN, event.node, weight=2)
 
     def _on_pod_event(self, entry: Entry, event: Any) -> None:
         if event.pod == self.pod:
             if type(event) is PodEvicted:
-                self._replaces = self._role
+                self._end, self._replaces = "evicted", self._role
+            elif type(event) is ContainerKilled:
+                self._stop()
+            elif type(event) is ContainerFinished:
+                self._containers.discard(event.container)
+            if type(event) is PodRejected or (getattr(event, "exit_code", 0) != 0 and not self._containers):
+                self.progress[RUN] = Progress(False, "failed")
             self.describe_event(entry, event.node, phase=RUN, weight=2)
 
     def _on_cluster_event(
         self, entry: Entry, event: NodeUnreachable | LeaderReady | LeaderSteppedDown
     ) -> None:
-        if self.steps and self.depends_on(event.node):
+        if not (self.steps and self.depends_on(event.node)):
+            return
+        if isinstance(event, LeaderSteppedDown):
+            describe_step_down(self, entry, event)
+        else:
             self.describe_event(entry, event.node)
 
 

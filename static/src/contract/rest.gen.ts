@@ -490,7 +490,7 @@ export interface FirstDifference {
  * The steps of a subject. Those beyond the run's last entry will happen unless another command is given.
  *
  * state: "replaying" (request it again), "finished", "open" (more may happen after `until_us`) or "cut" (too long).
- * replayed: the number of entries up to the point that the replay has reached.
+ * replayed: the number of entries up to the furthest point that the replay has reached.
  * algorithm: "paxos", "raft" or "kubernetes".
  * messages: the IDs of the messages that concern the subject.
  */

@@ -4,13 +4,14 @@ The steps of the followed write, election or task. It is one line while the user
 Next and Back.
 -->
 <script lang="ts">
-  import { untrack } from 'svelte';
+  import { tick, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { formatMessage, type FieldsOf } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import Icon from '../widgets/Icon.svelte';
   import StepBar from '../widgets/StepBar.svelte';
   import { following } from './following.svelte';
+  import Refusal from './Refusal.svelte';
   import RuleCard from './RuleCard.svelte';
   import { phasesOf, reasonOf, sentenceOf, titleOf } from './scene';
 
@@ -39,6 +40,12 @@ Next and Back.
     if (app.selection !== null) untrack(() => following.prepare(app));
   });
 
+  // The button or menu item that began the stepping is gone, and the focus with it.
+  let bar = $state<StepBar>();
+  $effect(() => {
+    if (bar) void tick().then(() => bar?.focus());
+  });
+
   // A presenter's clicker sends PageDown and PageUp.
   const shortcuts = Object.entries({ ArrowRight: 1, PageDown: 1, ArrowLeft: -1, PageUp: -1 } as const).map(
     ([key, by]) => ({ key, by, label: text(by > 0 ? 'key-next' : 'key-back'), first: true as const }),
@@ -60,7 +67,8 @@ Next and Back.
   >
     {#if story === null}
       <p class="title" role="status">
-        {following.problem || text('loading', { done_ppm: Math.floor(following.replayed * 100) * 10_000 })}
+        {#if following.problem}<Refusal error={following.problem} />
+        {:else}{text('loading', { done_ppm: Math.floor(following.replayed * 100) * 10_000 })}{/if}
       </p>
     {:else}
       <h2 class="title" {title}>{stepping && !narrow.current ? text('title', { subject: title }) : title}</h2>
@@ -77,7 +85,7 @@ Next and Back.
     {/if}
     <div class="buttons">
       {#if stepping}
-        <StepBar steps={following} {shortcuts} />
+        <StepBar bind:this={bar} steps={following} {shortcuts} />
         <button class="big-button" onclick={() => following.play(app, true)}>{text('play')}</button>
       {:else if story?.steps.length}
         <button class="big-button next" onclick={() => following.goTo(app, 0)}>{text('step-through')}</button>
@@ -190,6 +198,7 @@ Next and Back.
     min-height: 2.15em;
     font-size: 1.07em;
     line-height: 1.075;
+    overflow-wrap: anywhere;
   }
   .sentence b {
     font-weight: 600;

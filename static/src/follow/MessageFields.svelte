@@ -8,6 +8,7 @@ A message's fields, under the names that its protocol's paper uses.
   import { ui } from '../i18n';
   import { number } from '../model/state';
   import { useApp } from '../page/app.svelte';
+  import Refusal from './Refusal.svelte';
   import { getReplayed } from './requests';
   import { fieldText } from './scene';
 
@@ -15,7 +16,7 @@ A message's fields, under the names that its protocol's paper uses.
   const app = useApp();
   const message = $derived(String(id));
   let fields = $state.raw<MessageFieldsModel['fields']>();
-  let problem = $state('');
+  let problem = $state.raw<Error>();
 
   $effect(() => {
     const path = `messages/${message}`;
@@ -24,16 +25,17 @@ A message's fields, under the names that its protocol's paper uses.
     const arrivesUs = number(timeline.state.get('message', message)?.arrives_us);
     const query = { at_us: timeline.nowUs - Number(timeline.nowUs === arrivesUs) };
     let wanted = true;
-    [fields, problem] = [undefined, ''];
+    [fields, problem] = [undefined, undefined];
     getReplayed<MessageFieldsModel>(meta?.run ?? '', path, query, () => wanted).then(
       (response) => wanted && (fields = response?.fields),
-      (error: Error) => wanted && (problem = error.message),
+      (error: Error) => wanted && (problem = error),
     );
     return () => (wanted = false);
   });
 </script>
 
-{#if fields === undefined}<p>{problem || ui('run-loading')}</p>
+{#if problem}<p><Refusal error={problem} /></p>
+{:else if fields === undefined}<p>{ui('run-loading')}</p>
 {:else}
   <dl data-message-fields>
     {#each fields as [name, value] (name)}<dt>{name}</dt>

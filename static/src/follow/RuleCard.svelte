@@ -118,6 +118,7 @@ The rule that a node applied in the selected step, as pseudocode with the actual
     margin-left: auto;
     font-weight: 600;
     text-align: right;
+    overflow-wrap: anywhere;
   }
   .indented {
     padding-left: 1.8em;
@@ -125,7 +126,10 @@ The rule that a node applied in the selected step, as pseudocode with the actual
   .skipped {
     color: var(--ink-3);
   }
+  /* The conclusion stays in view when the conditions have to scroll. */
   .taken {
+    position: sticky;
+    bottom: -0.25em;
     background: var(--highlight-soft);
     font-weight: 600;
   }

@@ -1,9 +1,11 @@
 /** The write, task or election that this viewer follows. */
 import type { FollowedModel, FollowedStep } from '../contract/rest.gen';
 import { isBallot } from '../i18n';
+import { isKeyCommand } from '../model/key_commands';
 import { nodesOf } from '../model/state';
 import type { Accepted, AppState } from '../page/app.svelte';
 import { isRecorded, type Steps } from '../page/steps';
+import { sessionStore } from '../wire/storage';
 import { getReplayed } from './requests';
 
 export type Subject =
@@ -14,7 +16,7 @@ export type Subject =
 type Query = Readonly<Record<string, string | number>>;
 
 const ELECTIONS = ['time-out-node', 'propose-value'];
-const WRITES = ['put-key', 'delete-key', 'append-key', 'compare-and-set', 'submit-tasks'];
+const SAVED_KEY = 'synod-following';
 /** An unfinished story is requested again when the run comes this close to its end. */
 const MARGIN_US = 1_000_000;
 
@@ -32,8 +34,8 @@ class Following implements Steps {
   /** Whether anything is followed. */
   active = $state(false);
   story = $state.raw<FollowedModel | null>(null);
-  /** Why there is no story, or "". */
-  problem = $state('');
+  /** Why there is no story. */
+  problem = $state.raw<Error | null>(null);
   /** The share of the run that the server has re-executed, while it is catching up. */
   replayed = $state(0);
   /** The user moves by Next and Back. Otherwise they watch, and nothing is dimmed. */
@@ -63,12 +65,15 @@ class Following implements Steps {
   #preparedRun = '';
   #offered: Accepted | null = null;
   #machines: ReadonlySet<string> = new Set();
+  /** The crashed machines, separated by spaces. They often explain a step, so they are never dimmed. */
+  #crashed = $state('');
+  #hasRestored = false;
   #related = $derived.by(() => {
     const { story, step } = this;
     if (!this.stepping || story === null || step === undefined) return null;
     const actors = story.steps.slice(0, this.index + 1).flatMap(({ nodes }) => nodes);
     return {
-      node: new Set([...this.#machines, ...actors]),
+      node: new Set([...this.#machines, ...actors, ...this.#crashed.split(' ')]),
       message: new Set(story.messages.map(String)),
       slot: new Set(step.slots.map(String)),
       pod: new Set([step.pod]),
@@ -85,15 +90,36 @@ class Following implements Steps {
     const related = this.#related?.[kind];
     // An election compares whole logs.
     if (kind === 'slot' && related?.size === 0 && this.story?.subject.kind === 'election') return false;
+    // The scheduler compares all nodes.
+    if (kind === 'node' && this.step?.code === 'unschedulable') return false;
     return related !== undefined && !related.has(String(id));
   }
 
   /** Follow something on the stage, from its first step. */
   start(app: AppState, subject: Subject): void {
-    const query = queryOf(app, subject);
+    this.#openAt(app, queryOf(app, subject), 0);
+  }
+
+  /** Follow a subject from one of its steps, or only watch it if `index` is -1. */
+  #openAt(app: AppState, query: Query, index: number): void {
     void this.#open(app, query).then(() =>
-      this.#query === query && !app.navigating ? this.goTo(app, 0) : undefined,
+      this.#query === query && !app.navigating ? this.goTo(app, index) : undefined,
     );
+  }
+
+  /** Remember the subject and the step, because the page is about to reload. */
+  save(): void {
+    if (this.active)
+      sessionStore.set(SAVED_KEY, JSON.stringify([this.#run, this.#query, this.stepping ? this.index : -1]));
+  }
+
+  #restore(app: AppState): void {
+    const saved = sessionStore.get(SAVED_KEY);
+    this.#hasRestored = true;
+    if (!saved) return;
+    sessionStore.remove(SAVED_KEY);
+    const [run, query, index] = JSON.parse(saved) as [string, Query, number];
+    if (run === app.meta?.run) this.#openAt(app, query, index);
   }
 
   #open(app: AppState, query: Query): Promise<void> {
@@ -123,15 +149,15 @@ class Following implements Steps {
     const request: Promise<void> = getReplayed(this.#run, 'follow', this.#query, isWanted, onProgress)
       .then((story) => {
         if (story === undefined) return;
-        [this.story, this.problem, this.#staleSeq, this.#request] = [story, '', Infinity, undefined];
+        [this.story, this.problem, this.#staleSeq, this.#request] = [story, null, Infinity, undefined];
         this.sync(app);
       })
       .catch((error: unknown) => {
         if (this.#request !== request) return;
         [this.story, this.#request] = [null, undefined];
-        this.problem = error instanceof Error ? error.message : String(error);
+        this.problem = error instanceof Error ? error : new Error(String(error));
       });
-    this.problem = '';
+    this.problem = null;
     return (this.#request = request);
   }
 
@@ -139,6 +165,7 @@ class Following implements Steps {
   sync(app: AppState): void {
     // While a branch is being rebuilt, its cursor is still in the distant past.
     if (!app.loaded || app.meta === null || app.stallReason !== '') return;
+    if (!this.#hasRestored) this.#restore(app);
     if (this.active && app.meta.run !== this.#run) this.#changeRun(app, app.meta.run, app.meta.parent);
     if (app.accepted !== this.#offered) this.#onAccepted(app, (this.#offered = app.accepted));
     const { story } = this;
@@ -156,6 +183,12 @@ class Following implements Steps {
     const position = Math.max(cursorSeq, Math.min(this.#targetSeq, headSeq));
     this.index = story.steps.findLastIndex(({ seq }) => seq <= position && seq < this.#staleSeq);
     if (live && playing) this.stepping = false;
+    this.#highlight(app);
+  }
+
+  #highlight(app: AppState): void {
+    const machines = this.stepping ? [...app.timeline.state.kind('node')] : [];
+    this.#crashed = machines.flatMap(([node, { state }]) => (state === 'down' ? node : [])).join(' ');
     const nodes = this.stepping ? (this.step?.nodes ?? []) : null;
     if (nodes?.join() !== app.spotlight?.join()) app.spotlight = nodes;
   }
@@ -179,6 +212,7 @@ class Following implements Steps {
 
   /** A branch shares the subject if it starts after the subject's first step. */
   #changeRun(app: AppState, run: string, parent: string | undefined): void {
+    if (parent === this.#run && this.problem !== null) return this.#openAt(app, this.#query, 0);
     if (parent !== this.#run || this.index < 0) return this.close(app);
     this.#run = run;
     this.#targetSeq = -1;
@@ -207,7 +241,8 @@ class Following implements Steps {
     const isOpen = this.story !== null && this.step?.settled === false;
     // Under manual delivery, timeouts are routine, and most of them start no election.
     const elects = ELECTIONS.includes(type) && app.kind('delivery').size === 0;
-    const starts = WRITES.includes(type) ? !(isOpen && this.stepping) : elects && !isOpen;
+    const starts =
+      isKeyCommand(type) || type === 'submit-tasks' ? !(isOpen && this.stepping) : elects && !isOpen;
     if (starts && !app.isNeutral) {
       void this.#open(app, { command: seq });
     } else if (this.story !== null && seq > this.story.last_command) this.#invalidate(app, seq);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { AppliedRuleModel } from '../contract/rest.gen';
+import type { AppliedRuleModel, FollowedModel, FollowedStep } from '../contract/rest.gen';
 import { ClusterState } from '../history/state';
-import { codeOf, fieldText, reasonOf } from './scene';
+import { codeOf, fieldText, reasonOf, sentenceOf } from './scene';
 
 const state = ClusterState.of({});
 const free = { term: 3, currentTerm: 2, votedFor: 's1' };
@@ -62,11 +62,21 @@ describe('a rule', () => {
 });
 
 it.each([
-  [[2, 's4'], '2 (s4)'],
+  [[2, 's4'], '2.s4'],
   [[0, ''], 'none'],
   [[], 'none'],
   [false, 'false'],
   [[{ index: 9, term: 2, value: { commands: [['put', 'x', '<b>']] } }], 'index 9, term 2, value x=<b>'],
 ])('the field %j reads %s', (value, text) => {
   expect(fieldText(state, value)).toBe(text);
+});
+
+it.each(['sent', 'read', 'overwritten'])('shortens long keys and values in the step %s', (code) => {
+  const [key, result] = ['k'.repeat(64), 'v'.repeat(256)];
+  const value = { commands: [['put', key, result]] };
+  const story = { algorithm: 'raft', subject: { value } } as unknown as FollowedModel;
+  const fields = { node: 's1', to: 's2', slot: 1, other: value, key, result };
+  const sentence = sentenceOf(state, story, { code, fields } as unknown as FollowedStep);
+  expect(sentence).toContain('vvv … vvv');
+  expect(sentence).not.toMatch(/\w{21}/);
 });

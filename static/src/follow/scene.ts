@@ -1,8 +1,9 @@
 /** Words the steps of a followed subject and the rules that the nodes applied. Pure. */
 import type { AppliedRuleModel, FollowedModel, FollowedStep, RuleLineModel } from '../contract/rest.gen';
-import { formatMessage, formatValue, has, isBallot, termName, type FieldsOf } from '../i18n';
+import { ballotText, formatMessage, formatValue, has, isBallot, termName, type FieldsOf } from '../i18n';
 import { eventText } from '../i18n/faults';
 import { entryLabel, entryText } from '../model/entry_label';
+import { shorten } from '../model/program_log';
 import { valueText } from '../model/roles';
 import { hasLeaders, list, type Entities } from '../model/state';
 import { taskName } from '../model/task_names';
@@ -28,6 +29,11 @@ export interface CodeLine {
 const PHASES = { paxos: 5, raft: 5, kubernetes: 4 } as Readonly<Record<string, number>>;
 /** The most nodes that the scheduling rule lists. */
 const NODES_MAX = 6;
+/** The most characters of a key or a value that a sentence shows. */
+const TEXT_MAX = 20;
+const FAILURES = ['failed', 'lost', 'unschedulable', 'stopped', 'evicted', 'deleted'];
+
+const short = (value: unknown): string => shorten(String(value), TEXT_MAX);
 
 const follow = (code: string, fields: FieldsOf = {}): string => formatMessage('follow', code, fields);
 const rule = (code: string, fields: FieldsOf = {}): string => formatMessage('rule', code, fields);
@@ -40,20 +46,22 @@ const isValue = (value: unknown): value is { commands: readonly unknown[] } =>
   typeof value === 'object' && value !== null && 'commands' in value;
 
 /** Name a value as the log grid does. */
-function valueName(state: Entities, commands: readonly unknown[]): string {
+function valueName(state: Entities, commands: readonly unknown[], show = short): string {
   const [code, key, value] = list(commands[0]);
   if (code === 'leader-started') return formatMessage('follow', 'rival-entry');
-  if (code === 'propose') return valueText(commands);
+  if (code === 'propose') return show(valueText(commands));
+  if ((code === 'get' || code === 'get-as-is') && commands.length === 1)
+    return follow('read-of', { key: show(key) });
   return code === 'put' && commands.length === 1
-    ? `${String(key)}=${String(value)}`
+    ? `${show(key)}=${show(value)}`
     : entryLabel(state, commands);
 }
 
 /** Format a message's field or a rule's value. */
 export function fieldText(state: Entities, value: unknown): string {
-  if (isBallot(value)) return value[0] === 0 ? rule('none') : `${value[0]} (${value[1]})`;
+  if (isBallot(value)) return value[0] === 0 ? rule('none') : ballotText(value);
   if (isValue(value))
-    return value.commands.length > 1 ? entryText(value.commands) : valueName(state, value.commands);
+    return value.commands.length > 1 ? entryText(value.commands) : valueName(state, value.commands, String);
   if (value === null || value === '' || (Array.isArray(value) && value.length === 0)) return rule('none');
   if (Array.isArray(value)) return value.map((item) => fieldText(state, item)).join('; ');
   if (typeof value !== 'object') return String(value);
@@ -85,7 +93,7 @@ export function phasesOf({ algorithm }: FollowedModel, step?: FollowedStep): Pha
       note: code === '' ? '' : worded(algorithm, `note-${code}`, fields),
       done,
       current: step?.phase === index,
-      failed: ['failed', 'lost', 'unschedulable'].includes(code),
+      failed: FAILURES.includes(code),
       ...(isBallot(ballot) ? { election: { node: ballot[1].replace(/\W.*/, ''), round: ballot[0] } } : {}),
     };
   });
@@ -97,14 +105,19 @@ export function sentenceOf(
   story: FollowedModel,
   { code, fields, ...step }: FollowedStep,
 ): string {
-  const value = subjectName(state, story, { code, fields, ...step });
+  const name = isValue(fields.request)
+    ? valueName(state, fields.request.commands)
+    : subjectName(state, story, { code, fields, ...step });
+  const value = fields.attempt ? follow('attempt', { value: name, attempt: fields.attempt }) : name;
+  const shown: Record<string, unknown> = { ...fields };
+  for (const field of ['key', 'result']) if (field in fields) shown[field] = short(fields[field]);
+  if (typeof fields.kind === 'string' && code !== 'object-stored') shown.kind = termName(fields.kind);
   // Names such as `s1` and `x=7` keep their case.
   const capitalize = (text: string): string =>
     text.replace(/^(a|the|task) /, (word) => word[0]!.toUpperCase() + word.slice(1));
   if (code === 'event') {
-    const kind = typeof fields.kind === 'string' ? { kind: termName(fields.kind) } : {};
     const tag = String(fields.tag);
-    const all = { ...fields, ...kind, pod: value };
+    const all = { ...shown, pod: value };
     return capitalize(has('follow', tag) ? follow(tag, all) : follow('event', { text: eventText(tag, all) }));
   }
   const other = isValue(fields.other)
@@ -112,13 +125,17 @@ export function sentenceOf(
     : fieldText(state, fields.other ?? '');
   // Single-decree Paxos has neither slots nor a leader.
   const log = hasLeaders(state);
-  return capitalize(worded(story.algorithm, code, { ...fields, log, value, other }));
+  return capitalize(worded(story.algorithm, code, { ...shown, log, value, other }));
 }
 
 function valuesOf(state: Entities, { values }: RuleLineModel): FieldsOf {
   const entries = Object.entries(values ?? {}).map(([name, value]) => [
     name,
-    typeof value === 'number' || typeof value === 'boolean' ? value : fieldText(state, value),
+    typeof value === 'number' || typeof value === 'boolean'
+      ? value
+      : isValue(value)
+        ? valueName(state, value.commands)
+        : fieldText(state, value),
   ]);
   return Object.fromEntries(entries) as FieldsOf;
 }
@@ -141,7 +158,7 @@ export function codeOf(state: Entities, { name, lines, applies }: AppliedRuleMod
     return [
       ...line('on', 'plain'),
       ...line('filter', rejected === '' ? 'skipped' : 'fails', rejected, true),
-      ...line('score', scores === '' ? 'skipped' : 'plain', scores, true),
+      ...(node === '' ? [] : line('score', scores === '' ? 'skipped' : 'plain', scores, true)),
       ...(node === '' ? line('else', 'taken') : line('then', 'taken', node)),
     ];
   }

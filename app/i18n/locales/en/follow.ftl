@@ -3,6 +3,8 @@ follow-title = Following { $subject }
 follow-loading = Replaying the run ({ $done_ppm })…
 follow-step-through = Step through
 follow-play = Just play
+follow-branch = Continue in a branch
+follow-fresh = Start a fresh cluster
 follow-close = Stop following
 follow-key-next = Next step of what you follow
 follow-key-back = Previous step of what you follow
@@ -11,6 +13,8 @@ follow-end-finished = That was the last step.
 follow-end-open = Nothing else will happen to it soon, unless you act.
 follow-end-cut = Later steps are not shown, because there are too many events.
 follow-end-waiting = The next step has not happened yet.
+follow-attempt = { $value } (attempt { $attempt })
+follow-read-of = the read of { $key }
 follow-task = task { $name }
 follow-new-task = the new task
 follow-election-of = { $node }'s election
@@ -42,6 +46,12 @@ follow-note-replies = { $count } of { $needed } replies
 follow-note-learned = { $count } of { $of }
 follow-note-failed = failed
 follow-note-lost = lost
+follow-note-skipped = not needed
+follow-note-unknown = unknown
+follow-note-stopped = stopped
+follow-note-outdated = out of date
+follow-note-evicted = evicted
+follow-note-deleted = deleted
 follow-note-node = on { $node }
 follow-note-unschedulable = no node fits
 follow-note-state = { NAME($state) }
@@ -56,6 +66,9 @@ follow-message-dropped = The { $kind } message from { $src } to { $dst } was los
     [crash] {" "}when { $dst } crashed
    *[other] {""}
   }.
+follow-delivered = { $node } receives the { $kind } message from { $sender }.
+follow-message-released = The { $kind } message from { $src } is on its way to { $dst } again.
+follow-message-held = The { $kind } message from { $src } waits at { $dst }, which is paused.
 follow-message-moved = The { $kind } message from { $src } to { $dst } will arrive at another time.
 follow-message-stopped = The { $kind } message from { $src } to { $dst } is held until you release it.
 
@@ -67,7 +80,18 @@ follow-retried = Client { $node } sends { $value } again, to { $to }.
 follow-redirect = { $node } is not the leader, so it turns { $to } away{ OPTIONAL($leader, before: " and refers it to ") }.
 follow-busy = { $node } cannot take { $value } yet, and tells { $to } to try again.
 follow-answered = Client { $node } receives the response to { $value }: { NAME($status) }.
-follow-gave-up = Client { $node } stops waiting. It cannot know whether { $value } will take effect.
+follow-read = Client { $node } receives the response: { $key } is { $result }.
+follow-read-nothing = Client { $node } receives the response: { $key } has no value.
+follow-client-crashed = Client { $node } crashes before it has a response to { $value }.
+follow-unknown-redirect = Client { $node } hears that { $sender } is not the leader and knows of none. { $read ->
+    [yes] The read has no result.
+   *[no] The outcome is unknown: { $sender } may have proposed { $value } earlier.
+  }
+follow-unknown-expired = Client { $node } hears that its session has expired, so the outcome of { $value } is unknown.
+follow-gave-up = Client { $node } stops waiting. { $read ->
+    [yes] The read has no result.
+   *[no] It cannot know whether { $value } will take effect.
+  }
 
 ## Elections
 
@@ -76,27 +100,37 @@ follow-prevote-granted = { $node } would vote for { $to }.
 follow-prevote-refused = { $node } would not vote for { $to }.
 follow-prevote-lost = Too many replicas refused { $node }'s pre-vote, so it starts no election.
 follow-prevote-ended = { $node } hears from the leader { $leader }, and abandons its pre-vote.
-follow-paxos-campaign = { $node } chooses the new ballot { ROUND($ballot) }, and starts saving it to its disk.
+follow-paxos-campaign = { $node } chooses the new ballot { $ballot }, and starts saving it to its disk.
 follow-raft-campaign = { $node } becomes a candidate, and starts saving the new term { ROUND($ballot) } to its disk.
-follow-paxos-asked = { $node } has saved ballot { ROUND($ballot) }, and sends prepare to the acceptors.
+follow-paxos-asked = { $node } has saved ballot { $ballot }, and sends prepare to the acceptors.
 follow-raft-asked = { $node } has voted for itself, and sends RequestVote to the others.
 follow-paxos-asked-again = { $node } sends prepare again to those that have not promised.
 follow-raft-asked-again = { $node } sends RequestVote again to those that have not voted for it.
-follow-paxos-granted = { $node } promises ballot { ROUND($ballot) } to { $to }.
+follow-paxos-granted = { $node } promises ballot { $ballot } to { $to }.
 follow-raft-granted = { $node } votes for { $to } in term { ROUND($ballot) }.
-follow-paxos-refused = { $node } rejects ballot { ROUND($ballot) } of { $to }.
+follow-paxos-refused = { $node } rejects ballot { $ballot } of { $to }.
 follow-raft-refused = { $node } refuses to vote for { $to }.
 follow-paxos-vote-arrived = { $node } receives { $sender }'s promise.
 follow-raft-vote-arrived = { $node } receives { $sender }'s vote.
+follow-vote-repeated = { $node } receives { $sender }'s reply again. Each replica counts only once.
 follow-refusal-arrived = { $node } receives { $sender }'s refusal.
+follow-stepped-down = { $node } steps down, because { $reason ->
+    [outbid] it has learned of a newer election
+    [no-quorum] too few replicas have replied to it in time
+    [not-recovered] it could not commit its first entry in time
+    [behind] the membership has changed since its election
+    [removed] it was removed from the cluster
+    [transferred] it was asked to hand over the leadership
+   *[other] its program decided to
+  }.
 follow-cannot-reach = { $node } starts an election, but reaches too few replicas to win it.
 follow-cannot-win = { $node } has lost the election in term { ROUND($ballot) }: { $refusers } refused it. Go back to see why.
-follow-paxos-failed-outbid = { $node } learns of a higher ballot, and gives up ballot { ROUND($ballot) }.
+follow-paxos-failed-outbid = { $node } learns of a higher ballot, and gives up ballot { $ballot }.
 follow-raft-failed-outbid = { $node } learns of a later term or another leader, and gives up its election.
-follow-paxos-failed-no-quorum = { $node } did not get enough promises for ballot { ROUND($ballot) } in time.
+follow-paxos-failed-no-quorum = { $node } did not get enough promises for ballot { $ballot } in time.
 follow-raft-failed-no-quorum = { $node } did not get enough votes in term { ROUND($ballot) } in time.
 follow-paxos-elected = { $log ->
-    [yes] { $node } becomes the leader of ballot { ROUND($ballot) }.
+    [yes] { $node } becomes the leader of ballot { $ballot }.
    *[no] { $node } has enough promises, and asks the acceptors to accept { $value }.
   }
 follow-raft-elected = { $node } becomes the leader of term { ROUND($ballot) }.
@@ -106,7 +140,9 @@ follow-raft-elected = { $node } becomes the leader of term { ROUND($ballot) }.
 follow-given = In the given state, { $value } is stored on { $nodes }.
 follow-paxos-proposed = { $node } proposes { $value } for slot { $slot }, and sends accept to the others.
 follow-raft-proposed = { $node } gives { $value } index { $slot }, and sends AppendEntries to the others.
-follow-paxos-adopted = The new leader { $node } finds { $value } in slot { $slot }, and proposes it again with ballot { ROUND($ballot) }.
+follow-paxos-proposed-late = { $node } proposes { $value } for slot { $slot }. It does not know that a newer leader has had another value chosen there.
+follow-raft-proposed-late = { $node } gives { $value } index { $slot }. It does not know that a newer leader has committed another entry there.
+follow-paxos-adopted = The new leader { $node } finds { $value } in slot { $slot }, and proposes it again with ballot { $ballot }.
 follow-raft-adopted = { $node }, the leader of term { ROUND($ballot) }, has { $value } in its log and sends it on.
 follow-paxos-adopted-other = { $node } has enough promises, but must propose { $other } instead of { $value }.
 follow-resent = { $node } has no confirmation from { $to }, and sends { $value } again.
@@ -117,18 +153,25 @@ follow-paxos-stored = { $log ->
 follow-raft-stored = { $node } stores { $value } at index { $slot }.
 follow-program-requested = A client sends { $value } to { $to }.
 follow-program-sent = { $node } sends { $type } to { $to }.
+follow-stored-already = { $node } already has { $value }, and confirms it again.
 follow-rejected = { $node } rejects { $to }'s request to store { $value }.
-follow-reply-arrived = { $node } learns that { $sender } has stored it.
+follow-reply-arrived = { $node } learns that { $sender } has stored { $log ->
+    [yes] { $value }
+   *[no] it
+  }.
+follow-reply-repeated = { $node } receives { $sender }'s confirmation again, and ignores it: each replica counts only once.
 follow-paxos-chosen = { $log ->
     [yes] { $value } is chosen in slot { $slot }: { $node } has the votes of { $voters }.
    *[no] The value is chosen: { $node } has the votes of { $voters }.
   }
 follow-raft-chosen = { $node } commits { $value }: it is on { $voters }.
+follow-chosen-again = { $value } is decided too. The replicas recognise the retry, so it takes effect only once.
 follow-paxos-lost = { $other } is chosen in slot { $slot } instead, so { $value } is lost there.
 follow-raft-lost = { $other } is committed at index { $slot } instead, so { $value } is lost there.
 follow-contradicted = { $node } decides on { $other } where { $value } was already decided. That breaks the protocol's guarantee.
 follow-rival-stored = { $node } stores { $other } in the position of { $value }.
 follow-overwritten = { $node } overwrites { $value } with { $other }.
+follow-raft-overwritten = { $node } overwrites { $value } at index { $slot } with { $other }.
 follow-removed = { $node } removes { $value }, because its log conflicts with the leader's.
 follow-superseded = { $node } learns of the value that was decided instead, and ignores its copy of { $value }.
 follow-paxos-learned = { $log ->
@@ -143,6 +186,8 @@ follow-learned-snapshot = { $node } receives a snapshot that includes { $value }
 
 follow-submitted = The API server receives the task, and passes it to the storage nodes.
 follow-submission-retried = The API server has not reached a working leader yet, and tries { $to }.
+follow-submission-unknown = The API server crashes, and will not retry. The task is lost unless a request that it has already sent is committed.
+follow-submission-lost = The task is lost: it was only in the API server's memory when that crashed, and no leader has taken it. Add it again.
 follow-object-stored = The storage nodes have committed the task's { $kind }. Its controller creates a pod next.
 follow-queued = { $value } is committed to the log, and joins the scheduler's queue.
 follow-pinned = { $value } is committed to the log. It names { $node }, so it skips the scheduler.
@@ -154,4 +199,5 @@ follow-started = The kubelet on { $node } starts { $value }.
 follow-restarted = The kubelet on { $node } restarts a container of { $value }.
 follow-reporting = The kubelet on { $node } reports the state of { $value } to { $to }.
 follow-reported = The state of { $value } is committed to the log: { NAME($state) }.
+follow-terminating = The deletion of { $value } is committed to the log.
 follow-deleted = { $value } is deleted.

@@ -112,6 +112,19 @@ rule-raft-prevote-else = else: reply no
 rule-raft-prevote-1-no = The candidate's term or log is behind its own.
 rule-raft-prevote-2-no = A replica refuses while it has a working leader.
 
+## Both protocols
+
+rule-step-down-on = on any message, as the leader:
+rule-step-down-1 = if its ballot > my ballot:
+rule-step-down-1-values = { $seen } > { $own }
+rule-step-down-then = become a follower; turn waiting clients away
+rule-step-down-else = else: keep leading
+rule-check-quorum-on = while leading:
+rule-check-quorum-1 = if no quorum has replied for a timeout:
+rule-check-quorum-1-values = { $silent_us } ≥ { $limit_us }
+rule-check-quorum-then = become a follower; turn waiting clients away
+rule-check-quorum-else = else: keep leading
+
 ## Kubernetes
 
 rule-schedule-on = for each node:

@@ -3,6 +3,8 @@ follow-title = 跟踪 { $subject }
 follow-loading = 正在重放运行（{ $done_ppm }）…
 follow-step-through = 逐步查看
 follow-play = 直接播放
+follow-branch = 在分支中继续
+follow-fresh = 启动新集群
 follow-close = 停止跟踪
 follow-key-next = 跟踪对象的下一步
 follow-key-back = 跟踪对象的上一步
@@ -11,6 +13,8 @@ follow-end-finished = 这是最后一步。
 follow-end-open = 除非你采取操作，它短时间内不会再有变化。
 follow-end-cut = 事件太多，之后的步骤不再显示。
 follow-end-waiting = 下一步还没有发生。
+follow-attempt = { $value }（第 { $attempt } 次尝试）
+follow-read-of = 对 { $key } 的读取
 follow-task = 任务 { $name }
 follow-new-task = 新任务
 follow-election-of = { $node } 的选举
@@ -42,6 +46,12 @@ follow-note-replies = 响应 { $count }/{ $needed }
 follow-note-learned = { $count }/{ $of }
 follow-note-failed = 失败
 follow-note-lost = 已丢失
+follow-note-skipped = 不需要
+follow-note-unknown = 未知
+follow-note-stopped = 已停止
+follow-note-outdated = 已过时
+follow-note-evicted = 已驱逐
+follow-note-deleted = 已删除
 follow-note-node = 在 { $node } 上
 follow-note-unschedulable = 没有合适的节点
 follow-note-state = { NAME($state) }
@@ -56,6 +66,9 @@ follow-message-dropped = { $src } 发给 { $dst } 的“{ $kind }”消息已丢
     [crash] ，因为 { $dst } 在处理前宕机
    *[other] {""}
   }。
+follow-delivered = { $node } 收到 { $sender } 的“{ $kind }”消息。
+follow-message-released = { $src } 发给 { $dst } 的“{ $kind }”消息继续传输。
+follow-message-held = { $dst } 已暂停，{ $src } 的“{ $kind }”消息在那里等待处理。
 follow-message-moved = { $src } 发给 { $dst } 的“{ $kind }”消息改变了到达时间。
 follow-message-stopped = { $src } 发给 { $dst } 的“{ $kind }”消息已被拦截，直到你放行。
 
@@ -67,7 +80,18 @@ follow-retried = 客户端 { $node } 再次发送 { $value }，这次发给 { $t
 follow-redirect = { $node } 不是领导者，因此拒绝了 { $to }{ OPTIONAL($leader, before: "，并让它去找 ") }。
 follow-busy = { $node } 暂时无法处理 { $value }，让 { $to } 稍后重试。
 follow-answered = 客户端 { $node } 收到 { $value } 的响应：{ NAME($status) }。
-follow-gave-up = 客户端 { $node } 不再等待。它无法知道 { $value } 是否会生效。
+follow-read = 客户端 { $node } 收到响应：{ $key } 的值是 { $result }。
+follow-read-nothing = 客户端 { $node } 收到响应：{ $key } 没有值。
+follow-client-crashed = 客户端 { $node } 在收到 { $value } 的响应之前宕机。
+follow-unknown-redirect = 客户端 { $node } 得知 { $sender } 不是领导者，也不知道谁是领导者。{ $read ->
+    [yes] 这次读取没有结果。
+   *[no] 结果未知：{ $sender } 此前可能已经提议了 { $value }。
+  }
+follow-unknown-expired = 客户端 { $node } 得知会话已过期，因此 { $value } 的结果未知。
+follow-gave-up = 客户端 { $node } 不再等待。{ $read ->
+    [yes] 这次读取没有结果。
+   *[no] 它无法知道 { $value } 是否会生效。
+  }
 
 ## Elections
 
@@ -76,27 +100,37 @@ follow-prevote-granted = { $node } 愿意投票给 { $to }。
 follow-prevote-refused = { $node } 不愿投票给 { $to }。
 follow-prevote-lost = 太多副本拒绝了 { $node } 的预投票，所以它不会发起选举。
 follow-prevote-ended = { $node } 收到领导者 { $leader } 的消息，放弃了预投票。
-follow-paxos-campaign = { $node } 选择新的提案编号 { ROUND($ballot) }，开始把它写入磁盘。
+follow-paxos-campaign = { $node } 选择新的提案编号 { $ballot }，开始把它写入磁盘。
 follow-raft-campaign = { $node } 成为候选人，开始把新任期 { ROUND($ballot) } 写入磁盘。
-follow-paxos-asked = { $node } 已保存提案编号 { ROUND($ballot) }，向接受者发送准备请求。
+follow-paxos-asked = { $node } 已保存提案编号 { $ballot }，向接受者发送准备请求。
 follow-raft-asked = { $node } 已投票给自己，向其他副本发送 RequestVote。
 follow-paxos-asked-again = { $node } 向尚未承诺的接受者重发准备请求。
 follow-raft-asked-again = { $node } 向尚未投票给它的副本重发 RequestVote。
-follow-paxos-granted = { $node } 向 { $to } 承诺提案编号 { ROUND($ballot) }。
+follow-paxos-granted = { $node } 向 { $to } 承诺提案编号 { $ballot }。
 follow-raft-granted = { $node } 在任期 { ROUND($ballot) } 投票给 { $to }。
-follow-paxos-refused = { $node } 拒绝了 { $to } 的提案编号 { ROUND($ballot) }。
+follow-paxos-refused = { $node } 拒绝了 { $to } 的提案编号 { $ballot }。
 follow-raft-refused = { $node } 拒绝投票给 { $to }。
 follow-paxos-vote-arrived = { $node } 收到 { $sender } 的承诺。
 follow-raft-vote-arrived = { $node } 收到 { $sender } 的选票。
+follow-vote-repeated = { $node } 再次收到 { $sender } 的响应。每个副本只计一次。
 follow-refusal-arrived = { $node } 收到 { $sender } 的拒绝。
+follow-stepped-down = { $node } 卸任，因为{ $reason ->
+    [outbid] 它得知有更新的选举
+    [no-quorum] 及时响应它的副本太少
+    [not-recovered] 它没能及时提交首个条目
+    [behind] 它当选后成员发生了变更
+    [removed] 它已被移出集群
+    [transferred] 它被要求移交领导权
+   *[other] 它的程序作出了这个决定
+  }。
 follow-cannot-reach = { $node } 发起了选举，但能联系到的副本太少，无法当选。
 follow-cannot-win = { $node } 在任期 { ROUND($ballot) } 落选：{ $refusers } 拒绝了它。返回上一步可以查看原因。
-follow-paxos-failed-outbid = { $node } 得知有更高的提案编号，放弃了编号 { ROUND($ballot) }。
+follow-paxos-failed-outbid = { $node } 得知有更高的提案编号，放弃了编号 { $ballot }。
 follow-raft-failed-outbid = { $node } 得知有更新的任期或其他领导者，放弃了选举。
-follow-paxos-failed-no-quorum = { $node } 的提案编号 { ROUND($ballot) } 没有及时得到足够的承诺。
+follow-paxos-failed-no-quorum = { $node } 的提案编号 { $ballot } 没有及时得到足够的承诺。
 follow-raft-failed-no-quorum = { $node } 在任期 { ROUND($ballot) } 没有及时得到足够的选票。
 follow-paxos-elected = { $log ->
-    [yes] { $node } 成为提案编号 { ROUND($ballot) } 的领导者。
+    [yes] { $node } 成为提案编号 { $ballot } 的领导者。
    *[no] { $node } 得到了足够的承诺，请求接受者接受 { $value }。
   }
 follow-raft-elected = { $node } 成为任期 { ROUND($ballot) } 的领导者。
@@ -106,7 +140,9 @@ follow-raft-elected = { $node } 成为任期 { ROUND($ballot) } 的领导者。
 follow-given = 在给定状态中，{ $value } 保存在 { $nodes } 上。
 follow-paxos-proposed = { $node } 为槽位 { $slot } 提议 { $value }，向其他副本发送接受请求。
 follow-raft-proposed = { $node } 为 { $value } 分配索引 { $slot }，向其他副本发送 AppendEntries。
-follow-paxos-adopted = 新领导者 { $node } 在槽位 { $slot } 发现 { $value }，以提案编号 { ROUND($ballot) } 再次提议它。
+follow-paxos-proposed-late = { $node } 为槽位 { $slot } 提议 { $value }。它不知道新的领导者已在该槽位选定了另一个值。
+follow-raft-proposed-late = { $node } 为 { $value } 分配索引 { $slot }。它不知道新的领导者已在该位置提交了另一个条目。
+follow-paxos-adopted = 新领导者 { $node } 在槽位 { $slot } 发现 { $value }，以提案编号 { $ballot } 再次提议它。
 follow-raft-adopted = 任期 { ROUND($ballot) } 的领导者 { $node } 的日志中有 { $value }，于是继续复制它。
 follow-paxos-adopted-other = { $node } 得到了足够的承诺，但必须提议 { $other }，而不是 { $value }。
 follow-resent = { $node } 没有得到 { $to } 的确认，再次发送 { $value }。
@@ -117,18 +153,25 @@ follow-paxos-stored = { $log ->
 follow-raft-stored = { $node } 把 { $value } 保存在索引 { $slot }。
 follow-program-requested = 客户端把 { $value } 发送给 { $to }。
 follow-program-sent = { $node } 向 { $to } 发送 { $type }。
+follow-stored-already = { $node } 已经保存了 { $value }，于是再次确认。
 follow-rejected = { $node } 拒绝了 { $to } 让它保存 { $value } 的请求。
-follow-reply-arrived = { $node } 得知 { $sender } 已保存该值。
+follow-reply-arrived = { $node } 得知 { $sender } 已保存{ $log ->
+    [yes] {" "}{ $value }
+   *[no] 该值
+  }。
+follow-reply-repeated = { $node } 再次收到 { $sender } 的确认，并忽略它：每个副本只计一次。
 follow-paxos-chosen = { $log ->
     [yes] { $value } 在槽位 { $slot } 被选定：{ $node } 得到了 { $voters } 的投票。
    *[no] 该值被选定：{ $node } 得到了 { $voters } 的投票。
   }
 follow-raft-chosen = { $node } 提交了 { $value }：它已保存在 { $voters } 上。
+follow-chosen-again = { $value } 也被确定。副本能识别这是重试，因此它只生效一次。
 follow-paxos-lost = 槽位 { $slot } 选定的是 { $other }，该槽位中的 { $value } 已丢失。
 follow-raft-lost = 索引 { $slot } 提交的是 { $other }，该位置的 { $value } 已丢失。
 follow-contradicted = { $node } 在已经确定为 { $value } 的位置又确定了 { $other }。这违反了协议的保证。
 follow-rival-stored = { $node } 在 { $value } 的位置上保存了 { $other }。
 follow-overwritten = { $node } 用 { $other } 覆盖了 { $value }。
+follow-raft-overwritten = { $node } 用 { $other } 覆盖了索引 { $slot } 处的 { $value }。
 follow-removed = { $node } 的日志与领导者冲突，于是删除了 { $value }。
 follow-superseded = { $node } 得知最终确定的是另一个值，不再理会自己保存的 { $value }。
 follow-paxos-learned = { $log ->
@@ -143,6 +186,8 @@ follow-learned-snapshot = { $node } 收到包含 { $value } 的快照。
 
 follow-submitted = API 服务器收到任务，把它交给存储节点。
 follow-submission-retried = API 服务器还没有联系到可用的领导者，于是尝试 { $to }。
+follow-submission-unknown = API 服务器宕机，不会再重试。除非它已发出的请求得到提交，否则任务就会丢失。
+follow-submission-lost = 任务已丢失：API 服务器宕机时，它只存在于其内存中，没有领导者接收过它。请重新添加。
 follow-object-stored = 存储节点已提交该任务的 { $kind }。接下来由它的控制器创建 Pod。
 follow-queued = { $value } 已提交到日志，进入调度队列。
 follow-pinned = { $value } 已提交到日志。它指定了 { $node }，因此不经过调度器。
@@ -154,4 +199,5 @@ follow-started = { $node } 上的 kubelet 启动了{ $value }。
 follow-restarted = { $node } 上的 kubelet 重启了{ $value } 的一个容器。
 follow-reporting = { $node } 上的 kubelet 向 { $to } 上报{ $value } 的状态。
 follow-reported = { $value } 的状态已提交到日志：{ NAME($state) }。
+follow-terminating = { $value } 的删除操作已提交到日志。
 follow-deleted = { $value } 已被删除。

@@ -112,6 +112,19 @@ rule-raft-prevote-else = 否则：回复拒绝
 rule-raft-prevote-1-no = 候选人的任期或日志落后于它。
 rule-raft-prevote-2-no = 领导者仍在工作时，副本会拒绝。
 
+## Both protocols
+
+rule-step-down-on = 领导者收到任何消息：
+rule-step-down-1 = 如果它的提案编号 > 我的提案编号：
+rule-step-down-1-values = { $seen } > { $own }
+rule-step-down-then = 成为跟随者；让等待的客户端另找领导者
+rule-step-down-else = 否则：继续担任领导者
+rule-check-quorum-on = 担任领导者期间：
+rule-check-quorum-1 = 如果超时前没有得到多数派的响应：
+rule-check-quorum-1-values = { $silent_us } ≥ { $limit_us }
+rule-check-quorum-then = 成为跟随者；让等待的客户端另找领导者
+rule-check-quorum-else = 否则：继续担任领导者
+
 ## Kubernetes
 
 rule-schedule-on = 对每个节点：

@@ -4,6 +4,7 @@ The header of every view: the destinations, the current run, and the switches fo
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { following } from '../../follow/following.svelte';
   import { attempt } from '../../challenges/attempt.svelte';
   import { openClass } from '../../classroom/open';
   import Ownership from '../../classroom/Ownership.svelte';
@@ -114,7 +115,7 @@ The header of every view: the destinations, the current run, and the switches fo
     class="ib"
     lang={otherLanguage}
     aria-label={LANGUAGES[otherLanguage]}
-    onclick={() => switchLanguage(otherLanguage)}
+    onclick={() => (following.save(), switchLanguage(otherLanguage))}
   >
     {otherLanguage === 'en' ? 'EN' : LANGUAGES[otherLanguage]}
   </button>
