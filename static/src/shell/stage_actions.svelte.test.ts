@@ -4,6 +4,9 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import fc from 'fast-check';
 import { afterAll, expect, it, vi } from 'vitest';
+import type { FollowedModel } from '../contract/rest.gen';
+import { expectSteps } from '../follow/steps.testing';
+import { landmarkOf } from '../history/entry';
 import { ToyRun } from '../history/testing';
 import { Timeline } from '../history/timeline';
 import type { WireEntry } from '../history/types';
@@ -80,6 +83,12 @@ class Stage {
     this.timeline.receive({ ...this.#toy.frame(0, { playing: false }), ...frame }, this.#realMs);
     this.timeline.advance((this.#realMs += 100_000));
     return rejected;
+  }
+
+  /** Return the steps of every action that can be followed. */
+  async stories(): Promise<FollowedModel[]> {
+    python.stdin.write(`${JSON.stringify({ follow: true, seconds: 0 })}\n`);
+    return (JSON.parse(String((await responses.next()).value)) as { stories: FollowedModel[] }).stories;
   }
 
   buttons() {
@@ -238,6 +247,10 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
     const stage = await Stage.open(`explore:${PROTOCOLS[seed % 2]}`, seed, settings);
     const { timeline } = stage;
     await playSeededActions(stage, seed);
+    const stories = await stage.stories();
+    const events = Array.from({ length: timeline.headSeq + 1 }, (_, seq) => landmarkOf(timeline.entry(seq)!));
+    expect(stories).not.toEqual([]);
+    for (const story of stories) expectSteps(timeline.state, story, events);
     const [log, keyEvents] = [new LogReading(), new Set(timeline.landmarks.map(({ seq }) => seq))];
     for (let [seq, dueUs] = [0, 0]; seq <= timeline.headSeq; seq++) {
       const entry = timeline.entry(seq)!;
