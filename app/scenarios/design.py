@@ -25,6 +25,8 @@ LABEL_MAX = 200
 SPEEDS = (1.0, 0.5, 0.2, 0.1, 0.05)
 FLIGHT_US, ELECTION_US_MIN, ELECTION_US_MAX = 200 * MS, 2_500 * MS, 10 * SECOND
 """How long a message between regions and an election timeout should last on the screen."""
+ETCD_HEARTBEATS_MIN, ETCD_TIMEOUT_US_MAX = 5, 50 * SECOND
+"""The limits of the election timeout that etcd checks when it starts."""
 _FIELDS = ("quorum1", "quorum2", "heartbeat", "message_cost", "batch_size", "reads")
 """The short settings that are the value of one field."""
 
@@ -39,7 +41,7 @@ def short_values(scenario: Scenario) -> dict[str, str]:
         "compute_nodes": str(len(scenario.of_role("compute"))),
         "regions" if regions else "zones": "+".join(counts),
         "round_trip": _round_trip_text(scenario),
-        "disk_sync": _range_text(scenario.disk.fsync_us[0], scenario.disk.fsync_us[-1]),
+        "disk_sync": _disk_sync_text(scenario),
     }
     consensus = scenario.consensus
     if hasattr(consensus, "election_us_min") and hasattr(consensus, "election_us_max"):
@@ -52,8 +54,11 @@ def short_values(scenario: Scenario) -> dict[str, str]:
     return {name: values[name] for name in SETTINGS if values.get(name)}
 
 
-def _range_text(low_us: int, high_us: int) -> str:
-    return "-".join(map(duration_text, dict.fromkeys((low_us, high_us))))
+def _disk_sync_text(scenario: Scenario) -> str:
+    spans, ranks = list(map(duration_text, scenario.disk.fsync_us)), scenario.disk.fsync_ranks_ppm
+    if not ranks:
+        return "-".join(dict.fromkeys((spans[0], spans[-1])))
+    return "{" + ", ".join(f"p{ppm / 10_000:g}: {span}" for ppm, span in zip(ranks, spans, strict=True)) + "}"
 
 
 def _round_trip_text(scenario: Scenario) -> str:
@@ -124,12 +129,28 @@ def watch_speed(scenario: Scenario) -> float:
 
 
 def timeout_warning(scenario: Scenario) -> str:
+    """Return what is wrong with the election timeout, or ""."""
+    return " ".join(filter(None, (_etcd_warning(scenario), _slowness_warning(scenario))))
+
+
+def _etcd_warning(scenario: Scenario) -> str:
+    """Warn if a design that counts time in ticks, as etcd does, has timings that etcd rejects."""
+    consensus = scenario.consensus
+    if not getattr(consensus, "count_ticks", None):
+        return ""
+    timeout_us, heartbeat_us = consensus.election_us_min, consensus.heartbeat_us
+    if ETCD_HEARTBEATS_MIN * heartbeat_us <= timeout_us <= ETCD_TIMEOUT_US_MAX:
+        return ""
+    return translate("design-etcd-rejects", timeout_us=timeout_us, heartbeat_us=heartbeat_us)
+
+
+def _slowness_warning(scenario: Scenario) -> str:
     """Warn if the network or the disk is too slow for the election timeout, or return ""."""
     consensus, fsync_us = scenario.consensus, scenario.disk.fsync_us
     timeout_us = getattr(consensus, "election_us_min", None)
     if timeout_us is None or len(scenario.members()) == 1:
         return ""
-    sync_us = round(median(fsync_us))
+    sync_us = scenario.disk_model().median_fsync_us()
     reply_us = longest_round_trip_us(scenario) + sync_us
     if not getattr(consensus, "periodic_quorum_check", None):
         # A new leader's lease counts from the start of its campaign, and must last until a heartbeat is answered.

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from difflib import get_close_matches
 from typing import Any
 
 from app.i18n import translate, with_full_stop, without_full_stop
 from app.scenarios.document import BYTES_MAX, read_document
+from app.simulation.percentiles import ALL_PPM
 from app.vocabulary.durations import duration_to_us
 from app.world.scenario import ScenarioError
 
@@ -18,6 +19,8 @@ SHOWN_MAX = 60
 _RANGE = re.compile(r"\s*(?:-|\u2013|~|\.\.|to)\s*")
 _DAYS = re.compile(r"\s*([0-9.]+)\s*d(?:ays?)?\s*(.*)")
 _UNIT = re.compile(r"[a-zµμ]+$")
+_PERCENTILE = re.compile(r"p(100|[0-9]{1,2}(?:\.[0-9]{1,4})?)")
+_RANK_NAMES = {"min": "p0", "median": "p50", "p999": "p99.9", "p9999": "p99.99", "max": "p100"}
 
 
 class SettingError(ScenarioError):
@@ -33,6 +36,10 @@ class SettingError(ScenarioError):
     @property
     def fields(self) -> dict[str, Any]:
         return {"setting": self.setting}
+
+
+class ConflictError(SettingError):
+    """A well-formed value that is impossible together with the other settings."""
 
 
 def as_text(value: object) -> str:
@@ -58,6 +65,7 @@ def unknown(name: str, known: Iterable[str]) -> SettingError:
         [other for other in names if other.rpartition(".")[2] in (last, f"{last}_us")]
         or get_close_matches(shown, names, 1, 0.7)
         or [other for other in names if last and last in other]
+        or [other for other in names if other in last.split("_")]
     )
     hint = translate("error-did-you-mean", name=matches[0]) if matches else translate("error-setting-list")
     return SettingError(name, translate("error-setting-unknown", setting=repr(shown), hint=hint))
@@ -102,6 +110,23 @@ def parse_range(name: str, value: object, low_us: int, high_us: int) -> tuple[in
     if spans_us[0] > spans_us[-1]:
         raise invalid(name, value, translate("error-setting-form-ascending"))
     return spans_us
+
+
+def parse_percentiles(
+    name: str, value: Mapping[Any, object], low_us: int, high_us: int
+) -> tuple[tuple[int, ...], tuple[int, ...]]:
+    """Parse `{p50: 4ms, p99.9: 1s, max: 4s}` into ascending durations, and their ranks in parts per million."""
+    points = {}
+    for key, text in value.items():
+        rank = str(key).lower()
+        if match := _PERCENTILE.fullmatch(_RANK_NAMES.get(rank, rank)):
+            points[round(float(match[1]) * ALL_PPM / 100)] = parse_duration(name, text, low_us, high_us)
+    ranks = sorted(points)
+    spans_us = [points[rank] for rank in ranks]
+    if not ranks or len(ranks) < len(value) or 2 * ranks[0] > ALL_PPM or spans_us != sorted(spans_us):
+        example = "{p50: 4ms, p99.9: 1s, max: 4s}"
+        raise invalid(name, value, translate("error-setting-form-percentiles", example=example))
+    return tuple(spans_us), tuple(ranks)
 
 
 def _to_us(value: object) -> int | None:

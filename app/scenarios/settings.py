@@ -15,12 +15,14 @@ from app.protocols import PROTOCOLS
 from app.scenarios.document import Where, locate_error, split_path
 from app.scenarios.fields import assign, assignments, dotted, field_types
 from app.scenarios.setting_values import (
+    ConflictError,
     SettingError,
     as_text,
     duration_text,
     invalid,
     parse_count,
     parse_duration,
+    parse_percentiles,
     parse_range,
     parse_text,
     shorten,
@@ -57,6 +59,12 @@ class Setting:
 def _election_timeout(name: str, value: Any) -> tuple[int, ...]:
     spans_us = parse_range(name, value, MS, HOUR)
     return spans_us if len(spans_us) == 2 else (spans_us[0], 2 * spans_us[0])
+
+
+def _disk_sync(name: str, value: Any) -> tuple[tuple[int, ...], tuple[int, ...]]:
+    if isinstance(value, Mapping):
+        return parse_percentiles(name, value, 1, 60 * SECOND)
+    return parse_range(name, value, 1, 60 * SECOND), ()
 
 
 def _quorum(name: str, value: Any) -> tuple[int]:
@@ -118,11 +126,11 @@ SETTINGS: dict[str, Setting] = {
         lambda name, value: (parse_duration(name, value, 100, HOUR),),
     ),
     "disk_sync": Setting(
-        "range list",
-        "The duration of an fsync, or a range from which it is drawn uniformly.",
+        "range list pairs",
+        "The duration of an fsync, a uniform range, or percentiles such as `{p50: 4ms, p99.9: 1s, max: 4s}`.",
         "1ms",
-        ("disk.fsync_us",),
-        lambda name, value: (parse_range(name, value, 1, 60 * SECOND),),
+        ("disk.fsync_us", "disk.fsync_ranks_ppm"),
+        _disk_sync,
     ),
     "message_cost": Setting(
         "duration zero",
@@ -194,7 +202,8 @@ def with_settings(scenario: Scenario, settings: Mapping[str, object]) -> Scenari
     changes += [(name, (section,), None) for name in topology for section in ("machines", "network")]
     derived = _convert(plain, changes, settings)
     for where, problem in check(derived):
-        raise _blame(where, problem, changes, settings)
+        error = _blame(where, problem, changes, settings)
+        raise ConflictError(error.setting, str(error))
     return derived
 
 
@@ -218,10 +227,10 @@ def _short_changes(scenario: Scenario, short: Mapping[str, Any]) -> Iterator[Cha
                 yield name, where, item
             elif setting.parse is not _quorum:
                 fields = {"setting": name, "protocol": scenario.protocol}
-                raise SettingError(name, translate("error-setting-protocol", **fields))
+                raise ConflictError(name, translate("error-setting-protocol", **fields))
             elif item:
                 fields = {"setting": name, "protocol": scenario.protocol}
-                raise SettingError(name, translate("error-setting-majority", **fields))
+                raise ConflictError(name, translate("error-setting-majority", **fields))
 
 
 def _path_changes(scenario: Scenario, settings: Mapping[str, object]) -> Iterator[Change]:
@@ -242,6 +251,8 @@ def _apply(plain: dict[str, Any], changes: list[Change]) -> dict[str, Any]:
         for name, fields in inherited.items()
     }
     plain = plain | {"instead": {name: fields for name, fields in kept.items() if fields}}
+    if any(where == ("disk", "fsync_us") for _, where, _ in changes):
+        assign(plain, ("disk", "fsync_ranks_ppm"), None)  # Inherited ranks belong to the old quantiles.
     for _, where, value in changes:
         assign(plain, where, value)
     return plain
@@ -256,7 +267,7 @@ def _check_heartbeat(plain: Mapping[str, Any], changes: list[Change]) -> None:
     beat_us, timeout_us = consensus.get("heartbeat_us"), consensus.get("election_us_min")
     if type(beat_us) is int and type(timeout_us) is int and beat_us >= timeout_us > 0:
         fields = {"heartbeat": duration_text(beat_us), "timeout": duration_text(timeout_us)}
-        raise SettingError(names[-1], translate("error-setting-heartbeat", **fields))
+        raise ConflictError(names[-1], translate("error-setting-heartbeat", **fields))
 
 
 def _convert(plain: dict[str, Any], changes: list[Change], settings: Mapping[str, object]) -> Scenario:

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from statistics import mean, median
 from typing import Any
 
 from msgspec import Struct
 
+from app.simulation import percentiles
 from app.simulation.randomness import Stream
 from app.vocabulary.effects import Effect
 
@@ -16,10 +18,27 @@ PendingWrite = tuple[Writes, Sequence[Effect], int]
 
 
 class DiskModel(Struct, frozen=True):
-    """Disk latencies: `write_us` per key, and `fsync_us` quantiles per fsync (see `Stream.delay_us`)."""
+    """Disk latencies: `write_us` per key, and `fsync_us` quantiles per fsync (see `Stream.delay_us`).
+
+    fsync_curve: replaces `fsync_us` if the quantiles are not evenly spaced.
+    """
 
     write_us: int
     fsync_us: tuple[int, ...]
+    fsync_curve: percentiles.Curve = ()
+
+    def draw_fsync_us(self, rng: Stream) -> int:
+        if self.fsync_curve:
+            return percentiles.latency_us(self.fsync_curve, rng.uniform_int(0, percentiles.ALL_PPM - 1))
+        return rng.delay_us(self.fsync_us)
+
+    def median_fsync_us(self) -> int:
+        if self.fsync_curve:
+            return percentiles.latency_us(self.fsync_curve, percentiles.ALL_PPM // 2)
+        return round(median(self.fsync_us))
+
+    def mean_fsync_us(self) -> int:
+        return percentiles.mean_us(self.fsync_curve) if self.fsync_curve else round(mean(self.fsync_us))
 
 
 class Disk:
@@ -93,7 +112,7 @@ class Disk:
         self._syncing, self.waiting = self.waiting, []
         self.busy = True
         keys = sum(len(writes) for writes, _, _ in self._syncing)
-        return (keys * self._model.write_us + self._rng.delay_us(self._model.fsync_us)) * self.latency_factor
+        return (keys * self._model.write_us + self._model.draw_fsync_us(self._rng)) * self.latency_factor
 
     def end_sync(self) -> list[PendingWrite]:
         """Complete the running fsync and return its writes in order.

@@ -27,6 +27,7 @@ from app.orchestration.settings import IMAGE_PATTERN, KubeSettings
 from app.protocols import DEFAULT, PROTOCOLS, DefaultSettings
 from app.simulation.conditions import FaultRates, NetworkConditions
 from app.simulation.disk import DiskModel
+from app.simulation.percentiles import curve_through
 from app.vocabulary.base import Command
 from app.vocabulary.commands import PutKey, SubmitManifest
 from app.vocabulary.errors import SynodError
@@ -157,11 +158,13 @@ class DiskSetting(Struct, frozen=True, forbid_unknown_fields=True):
     write_us: the latency per written key.
     fsync_us: quantiles of the fsync latency.
     checksums: damaged values are detected when they are read.
+    fsync_ranks_ppm: the rank of each of `fsync_us`, such as 999000 for p99.9. By default they are evenly spaced.
     """
 
     write_us: Annotated[int, Meta(ge=0, le=1_000_000)]
     fsync_us: Quantiles
     checksums: bool = True
+    fsync_ranks_ppm: tuple[Ppm, ...] = ()
 
 
 class CpuSetting(Struct, frozen=True, forbid_unknown_fields=True):
@@ -375,7 +378,9 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
         )
 
     def disk_model(self) -> DiskModel:
-        return DiskModel(self.disk.write_us, self.disk.fsync_us)
+        disk = self.disk
+        curve = curve_through(disk.fsync_ranks_ppm, disk.fsync_us) if disk.fsync_ranks_ppm else ()
+        return DiskModel(disk.write_us, disk.fsync_us, curve)
 
     def constants(self) -> dict[str, int | str | bool]:
         """Return all settings as a flat mapping for the dashboard. Quantiles become a minimum and a maximum."""
@@ -538,6 +543,9 @@ def _check_delays(scenario: Scenario) -> Iterator[tuple[tuple[str | int, ...], s
     for path, table in tables:
         if list(table) != sorted(table):
             yield path, translate("error-quantiles", field=path[-1], value=str(list(table)))
+    ranks = list(scenario.disk.fsync_ranks_ppm)
+    if ranks and (len(ranks) != len(scenario.disk.fsync_us) or ranks != sorted(set(ranks))):
+        yield ("disk", "fsync_ranks_ppm"), translate("error-quantile-ranks")
 
 
 def scenario_from(document: Any) -> Scenario:
@@ -568,6 +576,7 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
         (plain["clients"], ("key_names", "value_max", "closed_loop")),
         (plain["network"], ("regions",)),
         (plain["consensus"], ("steady_heartbeat", "count_ticks", "periodic_quorum_check", "blocking_disk")),
+        (plain["disk"], ("fsync_ranks_ppm",)),
         (plain["cpu"], ("requests_first",)),
         *((machine, ("allocatable", "pressure")) for machine in plain["machines"]),
     ):

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import random
+import re
 
 import pytest
 
-from app.experiments.measure import MeasureError, run
+from app.experiments.measure import report, run
 from app.experiments.measure.estimates import NEVER
+from app.experiments.measure.plan import unused_settings
 from app.experiments.measure.questions.throughput import PROBES_MAX, TOLERANCE, Probe, next_sessions
 from tests.support.measurements import measured, plan_of
 
@@ -145,13 +147,10 @@ VALUES = {
 
 @pytest.mark.sweep
 @pytest.mark.parametrize("question", BRIEF)
-def test_varied_setting_changes_the_result_or_is_refused(question):
+def test_varied_setting_changes_the_result_or_gets_a_warning(question):
     for name, values in VALUES.items():
-        try:
-            plan = plan_of(question, "three-zones", vary={name: values}, **BRIEF[question])
-        except MeasureError as error:
-            assert (error.setting, "cannot affect" in str(error)) == (name, True)  # noqa: PT017
-        else:
+        plan = plan_of(question, "three-zones", vary={name: values}, **BRIEF[question])
+        if name not in unused_settings(plan):
             one, other = run(plan).rows
             assert one.summary != other.summary, name
 
@@ -174,16 +173,16 @@ def test_varied_setting_changes_the_result_or_is_refused(question):
             {"failure": "region", "seeds": 3, "vary": {"mttr": ["1s", "1h"]}},
             "failure=crashes",
         ),
-        ("availability", {"vary": {"replicas": [3, 5], "batch_size": [1, 8]}}, "idle"),
+        ("availability", {"vary": {"replicas": [3, 5], "batch_size": [1, 8]}}, "Use load"),
         ("throughput", {"clients.sessions": 1}, "Use concurrency"),
         ("throughput", {"concurrency": 8, "latency": "5ms"}, "concurrency=auto"),
         ("failover", {"vary": {"batch_size": [1, 8]}}, "Use load"),
         ("failover", {"kube.lease_us": "5s"}, "tasks"),
     ],
 )
-def test_refusal_names_the_setting_to_use(question, request_, advice):
-    with pytest.raises(MeasureError, match=f"cannot affect.*{advice}"):
-        plan_of(question, **request_)
+def test_warning_names_the_setting_to_use(question, request_, advice):
+    (warning,) = report(run(plan_of(question, **request_), cancelled=lambda: True))["warnings"]
+    assert re.search(f"does not depend on.*{advice}", warning)
 
 
 def test_setting_that_only_some_rows_use_is_accepted():
@@ -192,4 +191,6 @@ def test_setting_that_only_some_rows_use_is_accepted():
 
 def test_unused_part_of_a_design_is_reported():
     shown = measured("failover", observe=0, compute_nodes=9, replicas=5)
-    assert shown["warnings"] == ["This measurement does not depend on compute_nodes."]
+    assert shown["warnings"] == [
+        "This measurement does not depend on compute_nodes. Only the question tasks has compute nodes."
+    ]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice
 from math import prod
 from typing import Any
@@ -14,15 +14,22 @@ from msgspec.structs import replace
 from app.experiments.measure.questions import QUESTIONS
 from app.experiments.measure.results import Plan
 from app.experiments.measure.trial import MeasureError, Setup
-from app.experiments.measure.usage import essentials, no_effect
+from app.experiments.measure.usage import essentials
 from app.i18n import translate
 from app.protocols import PROTOCOLS
-from app.scenarios import SettingError, scenario_from, with_settings
-from app.scenarios.setting_values import as_text, parse_count, parse_text, shorten
-from app.scenarios.settings import SETTINGS
+from app.scenarios import ScenarioError, SettingError, scenario_from, with_settings
+from app.scenarios.setting_values import ConflictError, as_text, parse_count, parse_text, shorten
 from app.world.scenario import CpuSetting, Scenario, to_plain
 
-__all__ = ["Plan", "command_line", "make_plan", "row_label", "row_setup", "unused_settings"]
+__all__ = [
+    "Plan",
+    "command_line",
+    "invalid_combinations",
+    "make_plan",
+    "row_label",
+    "row_setup",
+    "unused_settings",
+]
 
 VARIED_MAX = 2
 ROWS_MAX = 24
@@ -59,44 +66,68 @@ def make_plan(
     first_seed = parse_count("first_seed", first_seed, 0, SEED_MAX - seeds)
     document = msgspec.json.encode(to_plain(scenario)).decode()
     plan = Plan(question, name or scenario.name, document, fixed, varied, seeds, first_seed)
-    setups = [row_setup(plan, row) for row in range(rows)]
+    plan, setups = _without_invalid_rows(plan)
     if seeds < (needed := max(map(QUESTIONS[question].seeds_min, setups))):
         raise MeasureError("seeds", translate("error-minimum", field="seeds", low=needed, value=seeds))
-    _check_effects(plan, setups)
     return plan
 
 
-def _check_effects(plan: Plan, setups: list[Setup]) -> None:
-    """Refuse a setting that cannot affect any row. A fixed short setting is part of the design, and is only reported."""
-    question = QUESTIONS[plan.question]
-    found = [essentials(question, setup) for setup in setups]
-    for name in (name for name, values in plan.vary.items() if len(values) > 1):
-        others = [tuple(value for key, value in row.items() if key != name) for row in plan.rows]
-        if len(set(zip(others, found, strict=True))) == len(set(others)):
-            raise no_effect(name, question, setups[0])
-    for name in plan.settings:
-        if name not in SETTINGS and _is_unused(plan, name):
-            raise no_effect(name, question, setups[0])
+def _without_invalid_rows(plan: Plan) -> tuple[Plan, list[Setup]]:
+    """Leave out the impossible combinations. Raises SettingError if none remains, or a value is wrong in itself."""
+    setups, errors = [], []
+    for varied in plan.rows:
+        try:
+            setups.append(_setup(plan, plan.settings | varied))
+        except SettingError as error:
+            errors.append((varied, error))
+    plan = replace(plan, invalid=tuple(varied for varied, _ in errors))
+    usable = {pair for varied in plan.rows for pair in varied.items()}
+    for varied, problem in errors:
+        is_usable = (
+            problem.setting,
+            varied.get(problem.setting),
+        ) in usable or problem.setting in plan.settings
+        if not (setups and (is_usable or isinstance(problem, ConflictError) or varied.items() <= usable)):
+            raise problem
+    return plan, setups
+
+
+def invalid_combinations(plan: Plan) -> Iterator[tuple[str, str]]:
+    """Yield the label of each combination that has no row, and the reason in the current language."""
+    for varied in plan.invalid:
+        try:
+            _setup(plan, plan.settings | varied)
+        except ScenarioError as error:
+            yield _label(varied), str(error)
 
 
 def unused_settings(plan: Plan) -> tuple[str, ...]:
-    """Return the fixed short settings that cannot affect any row."""
-    return tuple(name for name in plan.settings if name in SETTINGS and _is_unused(plan, name))
+    """Return the settings that cannot affect any row."""
+    question, rows = QUESTIONS[plan.question], [plan.settings | varied for varied in plan.rows]
+    ignored = set.intersection(*(set(question.ignored(_setup(plan, row))) for row in rows))
+    return tuple(
+        name
+        for name in rows[0]
+        if name in ignored or (name not in question.parameters and _is_unused(plan, name, rows))
+    )
 
 
-def _is_unused(plan: Plan, name: str) -> bool:
-    """Return whether a fixed setting changes the request, but nothing that a trial depends on."""
+def _is_unused(plan: Plan, name: str, rows: list[dict[str, str]]) -> bool:
+    """Return whether a setting changes the scenario, but nothing that a trial depends on."""
     question, changes = QUESTIONS[plan.question], False
-    without = replace(plan, settings={key: text for key, text in plan.settings.items() if key != name})
-    for row in range(len(plan.rows)):
+    for row in rows:
+        baseline = {key: text for key, text in row.items() if key != name}
+        if len({one[name] for one in rows}) > 1:
+            baseline[name] = rows[0][name]
         try:
-            requests = [_row_request(one, row) for one in (plan, without)]
+            requests = [_request(plan, settings) for settings in (row, baseline)]
             if len({essentials(question, question.prepare(*request)) for request in requests}) > 1:
                 return False
         except SettingError:
             return False  # Another setting needs it.
-        described, other = ((replace(scenario, name="", about=""), given) for scenario, given in requests)
-        changes |= described != other
+        described, other = (replace(scenario, name="", about="") for scenario, _ in requests)
+        # With one region, the scenario has no trace of a round trip.
+        changes |= described != other or (name in plan.vary and name in ("name", "about", "round_trip"))
     return changes
 
 
@@ -122,7 +153,11 @@ def _values(name: str, values: object, fixed: Mapping[str, str]) -> tuple[str, .
 
 def row_setup(plan: Plan, row: int) -> Setup:
     """Return what the trials of a row simulate. Raises SettingError."""
-    scenario, given = _row_request(plan, row)
+    return _setup(plan, plan.settings | plan.rows[row])
+
+
+def _setup(plan: Plan, settings: dict[str, str]) -> Setup:
+    scenario, given = _request(plan, settings)
     if scenario.cpu.message_us:
         # In order of arrival, requests would queue behind a fast disk's replies, so a slower disk would lower latency.
         scenario = replace(scenario, cpu=replace(scenario.cpu, requests_first=True))
@@ -130,9 +165,9 @@ def row_setup(plan: Plan, row: int) -> Setup:
     return replace(setup, values=setup.values | {"first_seed": plan.first_seed})
 
 
-def _row_request(plan: Plan, row: int) -> tuple[Scenario, dict[str, Any]]:
+def _request(plan: Plan, settings: dict[str, str]) -> tuple[Scenario, dict[str, Any]]:
     """Return a row's scenario, and the values of its question's parameters."""
-    question, settings = QUESTIONS[plan.question], plan.settings | plan.rows[row]
+    question, settings = QUESTIONS[plan.question], dict(settings)
     given = {name: parse_text(name, settings.pop(name, text)) for name, text in question.parameters.items()}
     for name in settings:
         if others := [other.name for other in QUESTIONS.values() if name in other.parameters]:
@@ -150,7 +185,11 @@ def _row_request(plan: Plan, row: int) -> tuple[Scenario, dict[str, Any]]:
 
 def row_label(plan: Plan, row: int) -> str:
     """Name a row by its varied settings, or by the scenario if there are none."""
-    return ", ".join(f"{name}={shorten(value)}" for name, value in plan.rows[row].items()) or plan.scenario
+    return _label(plan.rows[row]) or plan.scenario
+
+
+def _label(varied: Mapping[str, str]) -> str:
+    return ", ".join(f"{name}={shorten(value)}" for name, value in varied.items())
 
 
 def command_line(plan: Plan) -> str:

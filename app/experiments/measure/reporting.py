@@ -8,11 +8,12 @@ from typing import Any
 
 from app.experiments.measure.chart import chart
 from app.experiments.measure.estimates import NEVER
-from app.experiments.measure.plan import command_line, row_setup
+from app.experiments.measure.plan import command_line, invalid_combinations, row_setup
 from app.experiments.measure.questions import QUESTIONS
-from app.experiments.measure.questions.base import cause_text
+from app.experiments.measure.questions.base import cause_text, sentences
 from app.experiments.measure.results import METHODS, Result, Row, Summary
 from app.experiments.measure.units import UNKNOWN, plain, span_text
+from app.experiments.measure.usage import advice
 from app.i18n import show, translate, translate_code
 from app.i18n.values import with_unit
 from app.scenarios import ScenarioError
@@ -95,12 +96,17 @@ def table(result: Result) -> Plain:
     columns = dict.fromkeys(column for *_, cells in lines for column in cells if column in known)
     shown = [column for column in columns if not column.startswith(("censored", "trials"))] + counts
     headings = [translate_code("measure", f"column-{column}") for column in shown]
+    marks = [UNKNOWN if position else translate("measure-invalid") for position in range(len(shown))]
+    invalid: list[Plain] = [
+        {"row": None, "region": "", "cells": [*map(shorten, one.values()), *marks]} for one in plan.invalid
+    ]
     return {
         "columns": [*(plan.vary or [translate("measure-column-design")]), *headings],
         "lines": [
             {"row": index, "region": region, "cells": [*names, *(cells.get(one, UNKNOWN) for one in shown)]}
             for index, region, names, cells in lines
-        ],
+        ]
+        + invalid,
     }
 
 
@@ -115,11 +121,26 @@ def warnings(result: Result, finding: str) -> list[str]:
         text if len(names) == len(result.rows) else translate("measure-warning-rows", labels=names, text=text)
         for text, names in labels.items()
     ]
-    if result.unused:
-        found.append(translate("measure-warning-unused", settings=list(result.unused)))
+    for label, reason in invalid_combinations(result.plan):
+        found.append(translate("measure-warning-invalid", label=label, reason=reason))
+    found += _unused_warnings(result)
     if result.methods < METHODS:
         found.append(translate("measure-warning-outdated"))
     return found
+
+
+def _unused_warnings(result: Result) -> list[str]:
+    """Name the settings without an effect, grouped by what to use instead."""
+    groups: dict[str, list[str]] = {}
+    for name in result.unused:
+        try:
+            text = advice(name, QUESTIONS[result.plan.question], row_setup(result.plan, 0))
+        except ScenarioError:
+            text = ""  # A stored result may need a plugin that is not loaded.
+        groups.setdefault(text, []).append(shorten(name))
+    return [
+        sentences(translate("measure-warning-unused", settings=names), text) for text, names in groups.items()
+    ]
 
 
 def _design_warning(result: Result, row: int) -> str:

@@ -18,6 +18,7 @@ class Plan(Struct, frozen=True):
     settings: name -> value, for all rows.
     vary: name -> values. There is a row for each combination, and the last setting changes fastest.
     seeds: the number of trials in each row. Every row uses the same seeds, from `first_seed`.
+    invalid: the combinations that are impossible, and have no row.
     """
 
     question: str
@@ -27,11 +28,13 @@ class Plan(Struct, frozen=True):
     vary: dict[str, tuple[str, ...]]
     seeds: int
     first_seed: int
+    invalid: tuple[dict[str, str], ...] = ()
 
     @property
     def rows(self) -> list[dict[str, str]]:
         """The varied settings of each row."""
-        return [dict(zip(self.vary, values, strict=True)) for values in product(*self.vary.values())]
+        combinations = (dict(zip(self.vary, values, strict=True)) for values in product(*self.vary.values()))
+        return [varied for varied in combinations if varied not in self.invalid]
 
     @property
     def trials(self) -> int:
@@ -85,7 +88,7 @@ class Row(Struct, frozen=True):
 class Result(Struct, frozen=True):
     """A plan with its rows. It is not `complete` if the measurement was cancelled.
 
-    unused: the settings of the design that could not affect it.
+    unused: the settings that could not affect it.
     methods: the value of `METHODS` when it was measured.
     """
 

@@ -1,4 +1,4 @@
-"""Find what a row's trials depend on, so that a setting that cannot affect them is refused."""
+"""Find what a row's trials depend on, so that a setting that cannot affect them gets a warning."""
 
 from __future__ import annotations
 
@@ -7,9 +7,8 @@ from typing import Any
 import msgspec
 
 from app.experiments.measure.questions.base import Question, links
-from app.experiments.measure.trial import MeasureError, Setup
-from app.i18n import translate, translate_code
-from app.scenarios.setting_values import shorten
+from app.experiments.measure.trial import Setup
+from app.i18n import translate_code
 from app.world.scenario import to_plain
 
 NEVER_USED = (
@@ -52,12 +51,10 @@ def essentials(question: Question, setup: Setup) -> bytes:
     return msgspec.json.encode([plain, delays, values])
 
 
-def no_effect(name: str, question: Question, setup: Setup) -> MeasureError:
-    """Return the error for a setting that cannot affect a measurement, with the one to use instead."""
+def advice(name: str, question: Question, setup: Setup) -> str:
+    """Return what to use instead of a setting that cannot affect a measurement, or ""."""
     hint = _hint(name, question, setup)
-    fields = {"setting": shorten(name), "question": question.name}
-    advice = translate_code("measure", f"instead-{hint}") if hint else ""
-    return MeasureError(name, translate("measure-error-no-effect", advice=advice, **fields))
+    return translate_code("measure", f"instead-{hint}") if hint else ""
 
 
 def _hint(name: str, question: Question, setup: Setup) -> str:

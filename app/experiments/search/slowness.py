@@ -6,8 +6,6 @@ and names the setting that takes most of that time.
 
 from __future__ import annotations
 
-from statistics import mean
-
 from msgspec.structs import replace
 
 from app.checking.verdict import UNKNOWN, Verdict
@@ -37,7 +35,7 @@ def short_timeout(scenario: Scenario) -> dict[str, str | int]:
     consensus = scenario.consensus
     exchange_us = {
         "round_trip" if scenario.network.regions else "network": longest_round_trip_us(scenario),
-        "disk_sync": round(mean(scenario.disk.fsync_us)),
+        "disk_sync": scenario.disk_model().mean_fsync_us(),
         "disk.write_us": scenario.disk.write_us * consensus.window,
         "message_cost": 2 * len(scenario.members()) * scenario.cpu.message_us,
     }

@@ -68,9 +68,9 @@ class MeasuredRow(BaseModel):
 
 
 class ResultLine(BaseModel):
-    """row: an index into `rows`. region: "" for the row as a whole."""
+    """row: an index into `rows`, or null for an invalid combination. region: "" for the row as a whole."""
 
-    row: int
+    row: int | None
     region: str
     cells: list[str]
 

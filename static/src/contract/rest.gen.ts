@@ -1355,11 +1355,11 @@ export interface ResultChart {
   y: ResultAxis;
 }
 
-/** row: an index into `rows`. region: "" for the row as a whole. */
+/** row: an index into `rows`, or null for an invalid combination. region: "" for the row as a whole. */
 export interface ResultLine {
   cells: readonly string[];
   region: string;
-  row: number;
+  row: number | null;
 }
 
 /**

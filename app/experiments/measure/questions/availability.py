@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from app.experiments.measure.estimates import MEAN_SAMPLES_MIN, NEVER, mean_interval
 from app.experiments.measure.questions.base import (
     AUTO,
+    BACKGROUND_LOAD_MAX,
     DAY,
     Estimate,
     Mark,
@@ -21,6 +22,7 @@ from app.experiments.measure.questions.base import (
     survives_a_crash,
     voting_zones,
     with_idle_clients,
+    with_load,
     without_kubernetes,
 )
 from app.experiments.measure.questions.quorum_formula import elections_per_mtbf, quorum_loss
@@ -31,7 +33,7 @@ from app.experiments.measure.units import percent_text, plain, span_text, value_
 from app.faults import pairs
 from app.i18n import show, translate
 from app.i18n.values import with_unit
-from app.scenarios.setting_values import parse_duration
+from app.scenarios.setting_values import parse_count, parse_duration
 from app.scenarios.tolerance import tolerance
 from app.vocabulary.ids import MS, SECOND, NodeId
 from app.world.scenario import Scenario
@@ -40,6 +42,8 @@ CRASHES, REGION = "crashes", "region"
 YEAR_S = 365 * 86_400
 MEAN_MAX_US = 36_500 * DAY
 FATAL_ROWS_NAMED = 3
+ELECTION_MARGIN = 5
+"""With too few trials for an interval, the true mean election is taken to be at most this many times the measured one."""
 WARM_UP_TIMEOUTS = 5
 """The crashes begin this many election timeouts before the measured part."""
 
@@ -106,11 +110,14 @@ class Availability(Question):
     """
 
     name, seeds = "availability", 30
-    parameters: ClassVar = {"failure": CRASHES, "mtbf": "100s", "mttr": "10s", "duration": AUTO}
+    parameters: ClassVar = {"failure": CRASHES, "mtbf": "100s", "mttr": "10s", "duration": AUTO, "load": "0"}
 
     def prepare(self, scenario: Scenario, given: Mapping[str, Any]) -> Setup:
-        zones, tolerated = voting_zones(scenario), tolerance(scenario)
-        failure = parse_choice("failure", given["failure"], [CRASHES, *([REGION] if zones else []), *zones])
+        named = list(
+            dict.fromkeys(one.zone for one in scenario.machines if one.role == "storage" and one.zone)
+        )
+        zones, tolerated = voting_zones(scenario) or named, tolerance(scenario)
+        failure = parse_choice("failure", given["failure"], [CRASHES, *([REGION] if zones else []), *named])
         lost = [] if failure == CRASHES else zones if failure == REGION else [failure]
         mtbf_us, mttr_us = (parse_duration(name, given[name], MS, MEAN_MAX_US) for name in ("mtbf", "mttr"))
         short_us, long_us = (max(span_s * SECOND, patience_us(scenario)) for span_s in (60, 300))
@@ -125,7 +132,12 @@ class Availability(Question):
         }
         if not lost:
             values |= {"mtbf_us": mtbf_us, "mttr_us": mttr_us, "rare": is_rare}
+        if load := parse_count("load", given["load"], 0, BACKGROUND_LOAD_MAX):
+            return Setup(with_load(scenario, load), values | {"load": load})
         return Setup(with_idle_clients(without_kubernetes(scenario)), values)
+
+    def ignored(self, setup: Setup) -> tuple[str, ...]:
+        return ("mtbf", "mttr") if setup.values["lost"] else ()
 
     def seeds_min(self, setup: Setup) -> int:
         return max(1, len(setup.values["lost"]))
@@ -207,7 +219,8 @@ class Availability(Question):
         }
 
     def methods(self, row: Row) -> list[str]:
-        return [REGION if row.conditions["lost"] else "rare" if row.conditions.get("rare") else CRASHES]
+        method = REGION if row.conditions["lost"] else "rare" if row.conditions.get("rare") else CRASHES
+        return [method, "loaded" if "load" in row.conditions else "idle"]
 
     def estimate(self, summary: Summary) -> Estimate:
         """Return the downtime per year. Results of earlier releases have only the availability."""
@@ -262,7 +275,18 @@ class Availability(Question):
         unseen = [row.label for row in rows if self.estimate(row.summary).value is None]
         seen = [row for row in rows if row.label not in unseen]
         missing = translate("measure-finding-no-outage", labels=unseen) if unseen else ""
-        return sentences(super().sum_up(seen) if seen else "", missing)
+        estimates = {row.label: self._bounded(row) for row in seen}
+        lacks_interval = any(self.estimate(row.summary).interval is None for row in seen)
+        return sentences(self.compare(estimates, lacks_interval) if seen else "", missing)
+
+    def _bounded(self, row: Row) -> Estimate:
+        """Return a row's estimate. Without an interval, the formula bounds it: only the rest depends on the seeds."""
+        estimate, formula_s = self.estimate(row.summary), row.summary.figures.get("quorum_loss_per_year")
+        if estimate.interval or estimate.value is None or formula_s is None:
+            return estimate
+        is_steady = row.conditions.get("rare") and not row.summary.cause
+        high_s = formula_s + ELECTION_MARGIN * (estimate.value - formula_s) if is_steady else YEAR_S
+        return estimate._replace(interval=(formula_s, high_s))
 
 
 def _per_year(share: float | None) -> float | None:

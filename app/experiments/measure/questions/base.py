@@ -23,6 +23,7 @@ from app.world.scenario import MachineSetting, Scenario
 
 AUTO = "auto"
 DAY = 86_400 * SECOND
+BACKGROUND_LOAD_MAX = 1_000
 
 
 class Estimate(NamedTuple):
@@ -76,6 +77,10 @@ class Question(ABC):
         """Return the results other than the statistics of the trials' values."""
         return {}
 
+    def ignored(self, setup: Setup) -> tuple[str, ...]:
+        """Return the parameters that have no effect, given the others."""
+        return ()
+
     def seeds_min(self, setup: Setup) -> int:
         return 1
 
@@ -125,8 +130,11 @@ class Question(ABC):
         """Return the finding for rows in which most trials finished."""
         return self.compare({row.label: self.estimate(row.summary) for row in rows})
 
-    def compare(self, estimates: Mapping[str, Estimate]) -> str:
-        """State the one estimate, or the lowest and the highest with their labels if they surely differ."""
+    def compare(self, estimates: Mapping[str, Estimate], is_rough: bool = False) -> str:
+        """State the one estimate, or the lowest and the highest with their labels if they surely differ.
+
+        is_rough: some intervals are only bounds, which more seeds would narrow.
+        """
         ranked = sorted(
             estimates, key=lambda label: inf if (value := estimates[label].value) is None else value
         )
@@ -137,7 +145,7 @@ class Question(ABC):
         if low.interval is None or high.interval is None:
             return translate("measure-finding-uncertain", **values)
         if low.interval[1] >= high.interval[0]:
-            return translate("measure-finding-overlap", **values)
+            return translate("measure-finding-uncertain" if is_rough else "measure-finding-overlap", **values)
         labels = {"lowest": ranked[0], "highest": ranked[-1]}
         return translate_code("measure", f"range-{self.name}", values | labels)
 
@@ -183,6 +191,13 @@ def with_clients(scenario: Scenario, per_region: int, **settings: Any) -> Scenar
     names = [name for n in range(len(zones) + len(taken)) if (name := f"w{n + 1}") not in taken]
     clients = [MachineSetting(name, "client", zone) for name, zone in zip(names, zones, strict=False)]
     return with_idle_clients(without_kubernetes(scenario, clients), **settings)
+
+
+def with_load(scenario: Scenario, per_s: int) -> Scenario:
+    """Return the replicas with clients that together send this many requests per second from the start."""
+    scenario = with_clients(scenario, 1, closed_loop=None)
+    per_1000_s = per_s * 1_000 // len(scenario.of_role("client"))
+    return replace(scenario, clients=replace(scenario.clients, per_1000_s=per_1000_s))
 
 
 def with_idle_clients(scenario: Scenario, **settings: Any) -> Scenario:

@@ -8,7 +8,14 @@ from typing import Any, ClassVar
 from msgspec.structs import replace
 
 from app.experiments.measure.estimates import NEVER, count_interval, count_of_none_max
-from app.experiments.measure.questions.base import AUTO, DAY, Question, survives_a_crash, with_clients
+from app.experiments.measure.questions.base import (
+    AUTO,
+    BACKGROUND_LOAD_MAX,
+    DAY,
+    Question,
+    survives_a_crash,
+    with_load,
+)
 from app.experiments.measure.results import Row, Summary
 from app.experiments.measure.tally import Tally
 from app.experiments.measure.trial import Outcome, Setup, Trial, election_us, patience_us
@@ -20,7 +27,6 @@ from app.vocabulary.ids import MS, SECOND
 from app.world.scenario import Scenario
 
 HOUR = 3_600 * SECOND
-LOAD_MAX = 1_000
 OBSERVERS = 10
 """The number of trials in a row that count needless elections before the crash."""
 OBSERVE_MIN_US, OBSERVE_US, OBSERVED_REQUESTS = 10 * SECOND, 60 * SECOND, 3_000
@@ -36,14 +42,12 @@ class Failover(Question):
     def prepare(self, scenario: Scenario, given: Mapping[str, Any]) -> Setup:
         limit = given["limit"]
         limit_us = patience_us(scenario) if limit == AUTO else parse_duration("limit", limit, MS, DAY)
-        load = parse_count("load", given["load"], 0, LOAD_MAX)
-        scenario = with_clients(scenario, 1, closed_loop=None)
-        clients = replace(scenario.clients, per_1000_s=load * 1_000 // len(scenario.of_role("client")))
+        load = parse_count("load", given["load"], 0, BACKGROUND_LOAD_MAX)
         observe_us = max(OBSERVE_MIN_US, min(OBSERVE_US, OBSERVED_REQUESTS // max(1, load) * SECOND))
         if given["observe"] != AUTO:
             observe_us = parse_duration("observe", given["observe"], 0, DAY)
         values = {"limit_us": limit_us, "load": load, "observe_us": observe_us, "observers": OBSERVERS}
-        return Setup(replace(scenario, clients=clients), values)
+        return Setup(with_load(scenario, load), values)
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
         has_leader, totals = trial.settle(), {}

@@ -183,6 +183,9 @@ class Throughput(Question):
         values["reads"] = scenario.clients.get_pct
         return Setup(with_clients(scenario, 1, sessions=sessions, session=session, closed_loop=True), values)
 
+    def ignored(self, setup: Setup) -> tuple[str, ...]:
+        return ("latency",) if "concurrency" in setup.values else ()
+
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
         if "limit_us" in values:
             best = self._search(trial, values["limit_us"])

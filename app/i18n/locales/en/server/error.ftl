@@ -446,6 +446,7 @@ error-program-not-wasi = Cannot start { $path }: it is not a WASI preview 1 prog
 error-program-no-wasmtime = Cannot start { $path }: WebAssembly needs Synod's extra wasm. Add it with: { $command }
 error-program-wasm-real-time = { $path } runs as WebAssembly, which is always deterministic. For --real-time, build a native executable, as with go build.
 error-quantiles = { $field } must list its quantiles in increasing order (got { $value })
+error-quantile-ranks = fsync_ranks_ppm must have one rank for each of fsync_us, in increasing order
 
 error-protocol-roles = The protocol { $protocol } cannot replace { $current }, whose nodes have different roles.
 error-file-problem = The file { $path } { $problem }.
@@ -507,6 +508,7 @@ error-setting-form-count = an integer from { $low } to { $high }
 error-setting-form-duration = a duration with a unit (us, ms, s, min, h or d), such as 150ms or 2s
 error-setting-form-between = between { $low_us } and { $high_us }
 error-setting-form-range = a duration or a range with a unit, such as 1s or 150ms-300ms
+error-setting-form-percentiles = increasing percentiles that include p50 or a lower one, such as { $example }
 error-setting-form-ascending = a range that starts with the shorter duration
 error-setting-form-split = a number from 1 to { $high }, or a placement with such a total, such as 2+2+1
 error-setting-form-zones = a number from 1 to { $high }, or a list of different names of up to 16 lower-case letters, digits and hyphens

@@ -254,7 +254,7 @@ helptext-compare = Only the profile differs: the cluster, seed and commands are 
 helptext-compare--names = Built-in profile, or path of a KubeSchedulerConfiguration. Give 2 to 4 profiles.
 helptext-compare--workload = Built-in workload. Defaults to mixed.
 helptext-compare--listing = List the built-in profiles and workloads, then exit.
-helptext-measure = Besides the scenario's settings, --set and --vary take the question's own: load, limit and observe (failover); load and leader (latency); latency or concurrency (throughput); failure, mtbf, mttr and duration (availability); tasks and task_duration (tasks). The result is stored in the database, for the Measure page. Ctrl-C prints the trials so far and exits with status 130.
+helptext-measure = Besides the scenario's settings, --set and --vary take the question's own: load, limit and observe (failover); load and leader (latency); latency or concurrency (throughput); failure, mtbf, mttr, duration and load (availability); tasks and task_duration (tasks). The result is stored in the database, for the Measure page. Ctrl-C prints the trials so far and exits with status 130.
 helptext-measure--question = What to measure: failover, latency, throughput, availability or tasks.
 helptext-measure--vary = Measure each of these values of a setting, such as replicas=3,5,7. Can be given twice.
 helptext-measure--seeds = Number of trials for each value. The default depends on the question: 200 for failover.

@@ -42,6 +42,7 @@ measure-column-censored-throughput = No load sustained
 measure-column-censored-availability = No leader
 measure-column-censored-tasks = Unfinished
 measure-censored = over the limit
+measure-invalid = invalid
 measure-not-observed = not observed
 measure-no-recovery = no recovery
 measure-count-in = { $count } in { $span }
@@ -89,6 +90,7 @@ measure-cause-slow-election = Enough replicas survived, but no election finished
 measure-cause-too-slow = Even one request at a time misses the latency limit: raise latency.
 measure-warning-rows = With { $labels }: { $text }
 measure-warning-unused = This measurement does not depend on { $settings }.
+measure-warning-invalid = { $label } is invalid and was not measured: { $reason }
 measure-warning-outdated = An earlier release measured this result, with methods that have since been corrected. Measure it again.
 
 measure-method-failover = { $load ->
@@ -102,9 +104,11 @@ measure-method-leader-moved = The leadership did not always move to the intended
 measure-method-observe = Before the crash, each of the first { $observers } trials counts the leaders that the settled cluster loses in { $observe } (observe). The rate per hour is given with its 95% interval, or as an upper bound.
 measure-method-throughput = Each trial searches for the number of outstanding requests that gives the highest rate, while 99% of them finish within { $limit } (latency). { $reads }% are reads. The intervals include the search's tolerance of 3%. Compute nodes are left out.
 measure-method-concurrency = Clients keep { $concurrency } requests outstanding whatever their latency, of which { $reads }% are reads, and each trial times { $requests } requests. The cluster's capacity may be higher. Compute nodes are left out.
-measure-method-crashes = Each replica crashes independently after { $mtbf } on average, and restarts with its disk after { $mttr } on average. Each trial lasts { $duration }. The cluster is available while a leader can commit; the formula ignores the time that elections take. Clients are idle, so outages that only a load causes, such as elections after disk stalls, are left out; measure failover with a load to count those.
-measure-method-rare = Each replica crashes independently after { $mtbf } on average, and restarts with its disk after { $mttr } on average. That is too rare to simulate, so the downtime is the formula's time without a quorum, plus the number of elections times their measured mean, plus any downtime in { $duration } without faults in each trial. Failures that hit several replicas at once are left out. Clients are idle, so outages that only a load causes, such as elections after disk stalls, are left out; measure failover with a load to count those.
+measure-method-crashes = Each replica crashes independently after { $mtbf } on average, and restarts with its disk after { $mttr } on average. Each trial lasts { $duration }. The cluster is available while a leader can commit; the formula ignores the time that elections take.
+measure-method-rare = Each replica crashes independently after { $mtbf } on average, and restarts with its disk after { $mttr } on average. That is too rare to simulate, so the downtime is the formula's time without a quorum, plus the number of elections times their measured mean, plus any downtime in { $duration } without faults in each trial. Failures that hit several replicas at once are left out.
 measure-method-region = Each trial crashes all nodes of one region or zone for { $duration }. The cluster is available while a leader can commit.
+measure-method-loaded = Clients offer { $load } ops/s (load). A disk stall counts only if the leader loses office. Stalls that are too rare to occur in the trials are left out; raise duration to include them.
+measure-method-idle = With load=0, clients are idle, so outages that only a load causes, such as elections after disk stalls, are left out.
 measure-method-tasks = Each trial submits a batch of size { $tasks }. A task needs half a core and 256 MiB for { $task }. A task that found no room waits out the scheduler's whole back-off (kube.queue_backoff_max_us). Kubernetes retries it early when the scheduler is idle, so short tasks that queue finish sooner there: in about half the time, for five waves of 1 s.
 measure-assumes-cpu = Assumes { $message } of a replica's CPU time for each message that it sends or receives (message_cost).
 measure-assumes-no-cpu = Assumes that messages cost no CPU time (message_cost).
@@ -126,7 +130,6 @@ measure-error-rows = vary takes at most { $limit } combinations of values.
 measure-error-values = To vary { $setting }, give a list of different values.
 measure-error-set-and-varied = { $setting } cannot be both set and varied.
 measure-error-other-question = { $setting } is a setting only of { $questions }.
-measure-error-no-effect = { $setting } cannot affect this measurement of { $question }.{ OPTIONAL($advice, before: " ") }
 measure-instead-crashes = It applies only with failure=crashes; a lost region stays down for duration.
 measure-instead-concurrency-auto = It applies only with concurrency=auto.
 measure-instead-tasks = Only the question tasks has compute nodes.

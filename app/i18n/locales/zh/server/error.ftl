@@ -452,6 +452,7 @@ error-program-not-wasi = 无法启动 { $path }：它不是 WASI preview 1 程�
 error-program-no-wasmtime = 无法启动 { $path }：WebAssembly 需要 Synod 的可选依赖 wasm。请用以下命令添加：{ $command }
 error-program-wasm-real-time = { $path } 以 WebAssembly 方式运行，始终是确定性的。要使用 --real-time，请用 go build 等命令构建本机可执行文件。
 error-quantiles = { $field } 的分位数必须递增（实际为 { $value }）
+error-quantile-ranks = fsync_ranks_ppm 必须与 fsync_us 一一对应，并且递增
 
 error-protocol-roles = 协议 { $protocol } 不能替换 { $current }：二者的节点角色不同。
 error-file-problem = 文件 { $path }{ $problem }。
@@ -512,6 +513,7 @@ error-setting-form-count = 介于 { $low } 和 { $high } 之间的整数
 error-setting-form-duration = 带单位（us、ms、s、min、h 或 d）的时长，例如 150ms 或 2s
 error-setting-form-between = 介于 { $low_us } 和 { $high_us } 之间的时长
 error-setting-form-range = 带单位的时长或范围，例如 1s 或 150ms-300ms
+error-setting-form-percentiles = 递增的百分位数，且包含 p50 或更低的百分位，例如 { $example }
 error-setting-form-ascending = 较短时长在前的范围
 error-setting-form-split = 一个数或 2+2+1 这样的分布，副本总数为 1 到 { $high }
 error-setting-form-zones = 介于 1 和 { $high } 之间的数，或一组互不相同的名称（最多 16 个小写字母、数字或连字符）

@@ -254,7 +254,7 @@ helptext-compare = 只有调度配置不同：集群、种子和命令都相同�
 helptext-compare--names = 内置调度配置，或 KubeSchedulerConfiguration 文件的路径。需给出 2 到 4 个。
 helptext-compare--workload = 内置工作负载。默认为 mixed。
 helptext-compare--listing = 列出内置的调度配置和工作负载，然后退出。
-helptext-measure = 除场景的设置外，--set 和 --vary 还接受问题自身的设置：load、limit 和 observe（failover）；load 和 leader（latency）；latency 或 concurrency（throughput）；failure、mtbf、mttr 和 duration（availability）；tasks 和 task_duration（tasks）。结果会存入数据库，可在测量页面查看。按 Ctrl-C 会输出已完成的试验，并以状态 130 退出。
+helptext-measure = 除场景的设置外，--set 和 --vary 还接受问题自身的设置：load、limit 和 observe（failover）；load 和 leader（latency）；latency 或 concurrency（throughput）；failure、mtbf、mttr、duration 和 load（availability）；tasks 和 task_duration（tasks）。结果会存入数据库，可在测量页面查看。按 Ctrl-C 会输出已完成的试验，并以状态 130 退出。
 helptext-measure--question = 要测量的问题：failover、latency、throughput、availability 或 tasks。
 helptext-measure--vary = 依次测量某个设置的这些取值，例如 replicas=3,5,7。最多可指定两次。
 helptext-measure--seeds = 每个取值的试验次数。默认值取决于问题：failover 为 200。
