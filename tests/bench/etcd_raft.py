@@ -1,7 +1,7 @@
 """Five nodes of etcd's Raft library at rate 10, under partitions and kills. It needs Linux, Go and the library.
 
-The benchmark divides the time under load by the CPU time of Synod and the nodes. The targets are 20 times real time,
-and at most 20% more CPU time with state reports. Reports also guide the nemesis, so both variants replay one schedule.
+The benchmark divides the time under load by the CPU time of Synod and the nodes. The target is
+at most 20% more CPU time with state reports. Reports also guide the nemesis, so both variants replay one schedule.
 
 `python -m tests.bench.etcd_raft VARIANT FIRST_SEED LAST_SEED` prints the verdicts of many seeds instead. See
 `tests/nodes/programs/etcd` for the variants.
