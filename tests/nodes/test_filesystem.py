@@ -56,30 +56,54 @@ def test_directory_operations_agree_with_the_host(seed, tmp_path, monkeypatch):
         expected, actual = error_of(host, *paths), error_of(own, *paths)
         # A call with two paths can have two errors.
         assert bool(actual) == bool(expected) if host is os.rename else actual == expected, paths
-    files = FileSystem.mount(files.crash(), 0)
+    files = FileSystem.mount(files.crash(rng), 0)
     tree = {str(path.relative_to(tmp_path)): path.is_dir() for path in tmp_path.rglob("*")}
     assert listing(files, files.inodes[home.number]) == tree
 
 
 @pytest.mark.parametrize("seed", range(10))
-def test_a_crash_restores_the_content_of_the_last_sync(seed):
+def test_a_crash_keeps_a_prefix_of_the_changes_since_the_last_sync(seed, monkeypatch):
+    if seed % 2:
+        monkeypatch.setattr(filesystem, "UNSYNCED_BYTES_MAX", 2 * filesystem.CHANGE_BYTES + 5)
     rng, (files, home) = random.Random(seed), new_home()
     number = files.create(home, b"file", REGULAR, 0).number
-    content = synced = b""
+    content, possible = b"", {b""}
     for action in rng.choices(("write", "write", "resize", "sync", "crash"), k=200):
         offset, data = rng.randrange(40), rng.randbytes(rng.randint(1, 9))
         if action == "write":
             files.write(files.inodes[number], offset, data, 0)
-            content = content[:offset].ljust(offset, b"\0") + data + content[offset + len(data) :]
+            for at, byte in enumerate(data, offset):
+                content = content[:at].ljust(at, b"\0") + bytes([byte]) + content[at + 1 :]
+                possible.add(content)
         elif action == "resize":
             files.resize(files.inodes[number], offset, 0)
             content = content[:offset].ljust(offset, b"\0")
+            possible.add(content)
         elif action == "sync":
-            files.inodes[number].sync()
-            synced = content
+            files.sync(files.inodes[number])
+            possible = {content}
         else:
-            files, content = FileSystem.mount(files.crash(), 0), synced
+            files = FileSystem.mount(files.crash(rng), 0)
+            content = bytes(files.inodes[number].data)
+            assert (content in possible, files.unsynced_bytes) == (True, 0)
+            possible = {content}
         assert files.inodes[number].data == content
+
+
+@pytest.mark.parametrize(
+    ("size", "outcomes"), [(0, {b"old", b"", b"n", b"ne", b"new"}), (3, {b"old", b"oldnew"})]
+)
+def test_a_crash_can_tear_an_overwrite_but_not_an_append(size, outcomes):
+    def after_crash(seed):
+        files, home = new_home()
+        inode = files.create(home, b"file", REGULAR, 0)
+        files.write(inode, 0, b"old", 0)
+        files.sync(inode)
+        files.resize(inode, size, 0)
+        files.write(inode, size, b"new", 0)
+        return bytes(FileSystem.mount(files.crash(random.Random(seed)), 0).inodes[inode.number].data)
+
+    assert set(map(after_crash, range(200))) == outcomes
 
 
 def test_space_is_bounded_and_returns_after_truncation_removal_or_a_crash(monkeypatch):
@@ -87,16 +111,16 @@ def test_space_is_bounded_and_returns_after_truncation_removal_or_a_crash(monkey
     files, home = new_home()
     first, second = (files.create(home, name, REGULAR, 0) for name in (b"first", b"second"))
     files.resize(first, 100, 0)
-    first.sync()
+    files.sync(first)
     assert error_of(files.write, second, 0, b"x", 0) == filesystem.ENOSPC
     files.resize(first, 0, 0)
     files.resize(second, 100, 0)
-    second.sync()
+    files.sync(second)
     assert len(first.synced) + len(second.synced) == 100
     second.descriptors = 1
     files.remove(home, b"second", False)
     assert error_of(files.write, first, 0, b"x", 0) == filesystem.ENOSPC
-    files = FileSystem.mount(files.crash(), 0)
+    files = FileSystem.mount(files.crash(random.Random(0)), 0)
     assert error_of(files.resize, files.inodes[first.number], 100, 0) == 0
 
 

@@ -57,7 +57,7 @@ def test_correct_go_program_is_valid_and_repeats(go, folder, variant, options):
 
 
 @pytest.mark.slow
-def test_a_kill_loses_exactly_the_writes_that_were_not_synced(go, folder):
+def test_a_kill_loses_only_writes_that_were_not_synced(go, folder):
     program = prepare(Program((str(folder / "go"),), str(folder)))
     cluster = TestOptions(
         program,

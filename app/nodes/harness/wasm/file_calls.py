@@ -63,7 +63,7 @@ class FileCalls:
         self._open = {ROOT_FD: Descriptor(self._files.inodes[ROOT])}
         self._last_fd = ROOT_FD
 
-    def _wait_for_disk(self) -> None:
+    def _wait_for_disk(self, overwrites: bool = False) -> None:
         """Let time pass before a change becomes durable."""
 
     def _store(self, address: int, value: int, size: int = 4) -> int:
@@ -225,8 +225,8 @@ class FileCalls:
 
     def fd_sync(self, fd: int) -> int:
         if fd > ROOT_FD and (inode := self._descriptor(fd).inode).dirty_from is not None:
-            self._wait_for_disk()
-            inode.sync()
+            self._wait_for_disk(inode.is_overwritten)
+            self._files.sync(inode)
         return SUCCESS
 
     fd_datasync = fd_sync

@@ -1,6 +1,9 @@
-"""A node's files, in memory. A crash loses the content that was not synced, but no change to a directory."""
+"""A node's files, in memory. A crash keeps a prefix of each file's unsynced changes, and all changes to directories."""
 
 from __future__ import annotations
+
+from contextlib import suppress
+from random import Random
 
 from msgspec import Struct, field, msgpack
 
@@ -11,6 +14,8 @@ DEVICE, DIRECTORY, REGULAR = 2, 3, 4
 
 BYTES_MAX = 64 << 20
 ENTRIES_MAX = 10_000
+UNSYNCED_BYTES_MAX, CHANGE_BYTES = 16 << 20, 128
+"""The memory for unsynced changes, and the overhead of one. A crash always loses those that do not fit."""
 NAME_MAX, PATH_MAX = 255, 4_096
 ROOT = 1
 HOME, TMPDIR = b"/home", b"/tmp"
@@ -29,6 +34,8 @@ class Inode(Struct, eq=False):
     Attributes:
         synced: The content that survives a crash.
         dirty_from: The offset from which `data` may differ from `synced`, or None.
+        unsynced: The first changes since the last sync: (offset, data) of a write, or (size, b"") of a resize.
+        overflowed: A change did not fit in `unsynced`, so no later one may follow.
         entries: Name -> the inode's number, and a position that does not change while the directory is listed.
     """
 
@@ -41,16 +48,28 @@ class Inode(Struct, eq=False):
     data: bytearray = field(default_factory=bytearray)
     synced: bytearray = field(default_factory=bytearray)
     dirty_from: int | None = None
+    unsynced: list[tuple[int, bytes]] = field(default_factory=list)
+    overflowed: bool = False
     entries: dict[bytes, tuple[int, int]] = field(default_factory=dict)
 
     def mark_dirty(self, offset: int, now_ns: int) -> None:
         self.dirty_from = offset if self.dirty_from is None else min(offset, self.dirty_from)
         self.modified_ns = now_ns
 
-    def sync(self) -> None:
-        if self.dirty_from is not None:
-            self.synced[self.dirty_from :] = self.data[self.dirty_from :]
-            self.dirty_from = None
+    @property
+    def is_overwritten(self) -> bool:
+        """Whether an unsynced change affects content that was durable."""
+        return self.dirty_from is not None and self.dirty_from < len(self.synced)
+
+    def surviving_changes(self, rng: Random) -> list[tuple[int, bytes]]:
+        """Choose what reached the disk before a crash: often nothing. The last write of an overwrite may be partial."""
+        if not self.unsynced or rng.random() < 0.5:
+            return []
+        *earlier, (offset, data) = self.unsynced[: 1 + int(rng.random() * len(self.unsynced))]
+        replaces = self.is_overwritten or any(not written for _, written in earlier)
+        if replaces and rng.random() < 0.5:
+            data = data[: 1 + int(rng.random() * len(data))]
+        return [*earlier, (offset, data)]
 
 
 class FileSystem(Struct):
@@ -65,6 +84,7 @@ class FileSystem(Struct):
     serial: int = ROOT
     entry_count: int = 0
     free_bytes: int = 0
+    unsynced_bytes: int = 0
 
     @classmethod
     def mount(cls, image: bytes, now_ns: int) -> FileSystem:
@@ -81,17 +101,29 @@ class FileSystem(Struct):
         files.create(root, b"/dev/null", DEVICE, now_ns)
         return files
 
-    def crash(self) -> bytes:
-        """Discard what is not durable, and return an image of the rest."""
+    def crash(self, rng: Random) -> bytes:
+        """Return an image of what survives."""
+        surviving = {number: inode.surviving_changes(rng) for number, inode in self.inodes.items()}
         for inode in list(self.inodes.values()):
-            inode.data, inode.dirty_from, inode.descriptors = bytearray(), None, 0
+            inode.data, inode.dirty_from, inode.descriptors = inode.synced.copy(), None, 0
             self.collect(inode)
         self.free_bytes = 0
+        for number, inode in self.inodes.items():
+            with suppress(CallError):  # The space may belong to a file whose truncation was lost.
+                for offset, data in surviving[number]:
+                    if data:
+                        self.write(inode, offset, data, inode.modified_ns)
+                    else:
+                        self.resize(inode, offset, inode.modified_ns)
+            self.sync(inode)
+        for inode in self.inodes.values():
+            inode.data = bytearray()
         return msgpack.encode(self)
 
     def collect(self, inode: Inode) -> None:
         """Free an inode that has no name and is not open."""
         if not inode.links and not inode.descriptors:
+            self._forget_changes(inode)
             del self.inodes[inode.number]
 
     # Paths
@@ -187,14 +219,36 @@ class FileSystem(Struct):
         """Write all of the data, or nothing."""
         if inode.kind == REGULAR and data:
             if offset + len(data) > len(inode.data):
-                self.resize(inode, offset + len(data), now_ns)
+                self._set_size(inode, offset + len(data), now_ns)
             inode.data[offset : offset + len(data)] = data
             inode.mark_dirty(offset, now_ns)
+            self._record_change(inode, offset, data)
 
     def resize(self, inode: Inode, size: int, now_ns: int) -> None:
         """Truncate a file, or extend it with zeros. A hole takes space too."""
-        if inode.kind != REGULAR:
-            return
+        if inode.kind == REGULAR:
+            if size != len(inode.data):
+                self._set_size(inode, size, now_ns)
+                self._record_change(inode, size, b"")
+            inode.mark_dirty(size, now_ns)
+
+    def sync(self, inode: Inode) -> None:
+        if inode.dirty_from is not None:
+            inode.synced[inode.dirty_from :] = inode.data[inode.dirty_from :]
+            inode.dirty_from = None
+        self._forget_changes(inode)
+
+    def _record_change(self, inode: Inode, offset: int, data: bytes | memoryview) -> None:
+        inode.overflowed |= self.unsynced_bytes + CHANGE_BYTES + len(data) > UNSYNCED_BYTES_MAX
+        if not inode.overflowed:
+            self.unsynced_bytes += CHANGE_BYTES + len(data)
+            inode.unsynced.append((offset, bytes(data)))
+
+    def _forget_changes(self, inode: Inode) -> None:
+        self.unsynced_bytes -= sum(CHANGE_BYTES + len(data) for _, data in inode.unsynced)
+        inode.unsynced, inode.overflowed = [], False
+
+    def _set_size(self, inode: Inode, size: int, now_ns: int) -> None:
         growth = size - len(inode.data)
         if growth > 0:
             self._reserve(growth)

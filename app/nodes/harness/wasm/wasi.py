@@ -87,7 +87,7 @@ class Wasi(FileCalls):
         self._stdout.flush()
         line = self._stdin.readline()
         if line == b"\n":
-            self._stdout.write(self._files.crash())
+            self._stdout.write(self._files.crash(random.Random(f"crash {self._seed}")))
         if len(line) <= 1:
             self.proc_exit(0)
         self._has_sent = False
@@ -125,9 +125,9 @@ class Wasi(FileCalls):
         while self._clock[0] < until_ns:
             self._end_turn(until_ns, fields)
 
-    def _wait_for_disk(self) -> None:
-        """Let a crash come between a message and a later sync. Without a message, that would cost a turn for little."""
-        if self._has_sent:
+    def _wait_for_disk(self, overwrites: bool = False) -> None:
+        """Let a crash come before a sync that follows a message or an overwrite. Other syncs are not worth a turn."""
+        if self._has_sent or overwrites:
             self._block(self._random.randint(*SYNC_US), b',"syncing":true')
 
     def _store_sizes(self, strings: Sequence[bytes], count: int, size: int) -> int:
