@@ -156,6 +156,10 @@ class Logs:
         """Compare later entries only with each other."""
         self._entries.clear()
 
+    def term_at(self, node: NodeId, index: int) -> int:
+        """Return the term of the server's entry, or 0 if it has none at this index."""
+        return self._on_disk.get(node, {}).get(index, (0, None))[0]
+
     def mark_at(self, node: NodeId, index: int) -> int:
         """Return the mark of an entry that the server has stored."""
         mark = self._on_disk[node][index][1]

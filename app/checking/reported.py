@@ -1,12 +1,13 @@
 """Raft's invariants for a user's program, on the states that it reports. (Raft, figure 3)
 
 The rules are those of `terms`, `logs` and `slots`. What differs is the evidence: reports may be rare, late or not yet
-durable, so no quorum is recounted, and no rule depends on the order of two nodes' reports. A `mark` is the checksum of
-an entry's term and value, and a `seq` an event's position in the simulation's event log.
+durable, so these rules do not depend on the order of two nodes' reports. `reported_steps` has those that do. A `mark`
+is the checksum of an entry's term and value, and a `seq` an event's position in the simulation's event log.
 """
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
@@ -14,6 +15,7 @@ from msgspec.structs import replace
 
 from app.checking.groups import Groups
 from app.checking.logs import Logs
+from app.checking.reported_steps import COMMIT_RULE, VOTE_RULE, Position, Report, ReportedSteps
 from app.checking.slots import Slot, Slots, choose
 from app.checking.terms import Terms
 from app.checking.verdict import INVALID, Verdict
@@ -26,6 +28,8 @@ RULES = {
     "log-matching": ("log",),
     "leader-completeness": ("term", "role", "commit", "log"),
     "agreement": ("commit", "log"),
+    COMMIT_RULE: ("term", "role", "commit", "log"),
+    VOTE_RULE: ("term", "role", "voted_for", "log"),
 }
 """Rule -> the fields that it needs from every node."""
 
@@ -59,6 +63,28 @@ class Process:
         self.unsettled: int | None = None
         self.removed: dict[int, int] = {}
 
+    def commit_seq(self, index: int) -> int:
+        """Return the event that raised the commit index to this index or beyond."""
+        return self.commits[bisect_left(self.commits, (index, 0))][1]
+
+    def report(self, seq: int, event: Any) -> Report:
+        assert self.promise is not None, "every process starts with a promise"
+        vote_seq, promised = self.promise
+        return Report(
+            seq=seq,
+            node=event.node,
+            given=event.given,
+            is_current=event.loaded,
+            term=promised.ballot.round,
+            vote=promised.ballot.node,
+            vote_seq=vote_seq,
+            leads=self.election is not None,
+            commit=self.commit,
+            commit_seq=self.commits[-1][1] if self.commits else seq,
+            snapshot=Position(event.snapshot[1], event.snapshot[0]),
+            last=event.last,
+        )
+
 
 class ReportedRaft:
     """Finds the first violation. Later ones are usually its consequences.
@@ -84,6 +110,7 @@ class ReportedRaft:
         self._first_marks: dict[tuple[int, int], int] = {}
         self._committed: dict[int, Slot] = {}
         self._committed_terms: dict[int, tuple[int, NodeId, int]] = {}
+        self.steps = ReportedSteps(self._processes, self._logs, self._exercised)
         self.violation: Verdict | None = None
         self._rules: dict[str, Callable[[int, Any], list[Verdict]]] = {
             "ballot-promised": self._on_promised,
@@ -96,6 +123,7 @@ class ReportedRaft:
             "votes-trimmed": self._logs.forget,
             "value-applied": self._on_committed,
             "state-reported": self._on_reported,
+            "program-input": self._on_input,
             "node-killed": self._on_killed,
         }
         self.handlers: dict[str, Callable[[int, Any], list[Verdict]]] = dict.fromkeys(
@@ -174,10 +202,15 @@ class ReportedRaft:
         process.election, process.complete = None, False
         return []
 
+    def _on_input(self, seq: int, event: Any) -> list[Verdict]:
+        self.steps.on_input(event.node, event.src)
+        return []
+
     def _on_killed(self, seq: int, event: Any) -> list[Verdict]:
         """Forget what may not have been durable. A single node sends nothing, so that is everything."""
         node = event.node
         self._processes[node] = Process()
+        self.steps.on_killed(node)
         self._votes[node] = {term: vote for term, vote in self._votes[node].items() if vote[2]}
         self._terms.promised[node] = self._acted_on.get(node, (ZERO, 0))
         if len(self._processes) == 1:
@@ -216,7 +249,7 @@ class ReportedRaft:
     def _removed(self, seq: int, node: NodeId, index: int) -> list[Verdict]:
         entry = self._stored[index, self._processes[node].removed[index]]
         fields: dict[str, Any] = {"node": node, "slot": index, "term": entry.term, "value": entry.text}
-        committed = next(since for last, since in self._processes[node].commits if last >= index)
+        committed = self._processes[node].commit_seq(index)
         return [Verdict("agreement", INVALID, seq, (committed, seq), "reported-commit-removed", fields)]
 
     def _on_committed(self, seq: int, event: Any) -> list[Verdict]:
@@ -237,6 +270,8 @@ class ReportedRaft:
             process.base = event.snapshot[0]
             if found := self._check_committed_term(seq, node, *event.snapshot):
                 return found
+        if found := self.steps.on_report(process.report(seq, event)):
+            return found
         if "log" not in event.given:
             process.unsettled = seq
             return []
@@ -264,17 +299,24 @@ class ReportedRaft:
         assert promise is not None, "every process starts with a promise"
         known_in = Ballot(max(promise[1].ballot.round, entry.term), node)
         slot = self._committed.get(index) or self._committed.setdefault(index, Slot())
-        before = slot.chosen
+        before, proof = slot.chosen, (self._processes[node].commit_seq(index),)
         self._exercised.add("agreement")
-        if found := choose(seq, index, known_in, slot, mark, (seq,)):
+        if found := choose(seq, index, known_in, slot, mark, proof):
             assert before is not None, "a conflict needs two commits"
             other = self._stored[index, before[0]]
             fields: dict[str, Any] = {"node": node, "term": entry.term, "value": entry.text}
             fields |= {"other": before[1].node, "other_term": other.term, "other_value": other.text}
-            return [replace(found[0], code="reported-commits-differ", fields=fields | {"slot": index})]
+            return [
+                replace(
+                    found[0],
+                    code="reported-commits-differ",
+                    entries=tuple(sorted({*before[2], *proof})),
+                    fields=fields | {"slot": index},
+                )
+            ]
         if before is not None and before[1].round <= known_in.round:
             return []
-        slot.chosen = (mark, known_in, (seq,))
+        slot.chosen = (mark, known_in, proof)
         found = self._check_committed_term(seq, node, index, entry.term)
         for leader, process in self._processes.items():
             if process.complete and not found:
@@ -301,7 +343,7 @@ class ReportedRaft:
         index = int(found[0].fields["slot"])
         chosen = self._committed[index].chosen
         assert chosen is not None, "the entry is committed"
-        entry, verdict = self._stored[index, chosen[0]], replace(found[0], entries=(*chosen[2], since, seq))
+        entry, verdict = self._stored[index, chosen[0]], replace(found[0], entries=(*chosen[2], since))
         fields: dict[str, Any] = {"other": chosen[1].node, "other_term": entry.term, "value": entry.text}
         return _reword([verdict], "leader-completeness", "reported-leader-lacks-entry", **fields)
 

@@ -14,7 +14,7 @@ from app.experiments.search.finding import Finding, to_plain
 from app.experiments.search.shrink import Shrinker
 from app.experiments.search.trial import Outcome
 from app.nodes.harness.local import LocalRun
-from app.nodes.harness.options import TestOptions
+from app.nodes.harness.options import TestOptions, for_seed
 from app.vocabulary.ids import MS, SECOND
 from app.world.runner import Timed
 
@@ -32,9 +32,9 @@ def trials_job(options: str, first: int, count: int, until_found: bool, keep: in
     `reached` has "unknown SEED" for each unknown verdict, and "outage SEED" with the longest outage in microseconds.
 
     Args:
-        options: JSON text.
+        options: A JSON list, for `for_seed`.
     """
-    decoded, started_s = msgspec.json.decode(options, type=TestOptions), time.perf_counter()
+    decoded, started_s = msgspec.json.decode(options, type=list[TestOptions]), time.perf_counter()
     total: dict[str, Any] = {
         "tried": 0,
         "violations": 0,
@@ -45,7 +45,7 @@ def trials_job(options: str, first: int, count: int, until_found: bool, keep: in
         "reached": {},
     }
     for seed in range(first, first + count):
-        run = LocalRun(decoded, seed).finish(stop_at_verdict=True)
+        run = LocalRun(for_seed(decoded, seed), seed).finish(stop_at_verdict=True)
         total["tried"] += 1
         total["virtual_us"] += run.world.now_us
         total["entries"] += run.entries
@@ -57,8 +57,8 @@ def trials_job(options: str, first: int, count: int, until_found: bool, keep: in
         if verdict.status == UNKNOWN:
             total["incomplete"] += 1
             total["reached"][f"unknown {seed}"] = 1
-        elif verdict.status == INVALID:
-            total["violations"] += 1
+        total["violations"] += verdict.status == INVALID
+        if verdict.status == INVALID or "states" in verdict.fields:  # A stuck Raft also ends the search.
             total["found"] += [to_plain(finding_of(run, verdict))][: keep - len(total["found"])]
             if until_found:
                 break

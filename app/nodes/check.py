@@ -21,12 +21,15 @@ from app.checking.linearizability.recorder import OUTCOMES
 from app.checking.reported import RULES, ReportedRaft
 from app.checking.verdict import INVALID, UNKNOWN, VALID, Verdict
 from app.i18n import translate
+from app.nodes.cluster.reports.parsing import reports_learner
 from app.nodes.workloads import WORKLOADS, raft_election
 from app.nodes.workloads.base import Workload
 
 WORKLOAD, AVAILABILITY, PROGRAM = "workload", "availability", "node-program"
 """The names of the checks."""
 PROOF_MAX = 12
+PROVEN_STUCK = ("no-commit", "no-majority-commit", "no-follower-commit")
+"""The reasons of `RecordShortfall` for which the reports show a broken rule, and not only a long wait."""
 
 
 class Findings(Struct, frozen=True):
@@ -75,6 +78,7 @@ class WorkloadCheck:
     probes: the indexes of the probes' operations. They are checked, but do not count as served requests.
     findings: set when the test ends.
     raft: checks the programs' state reports.
+    _stuck: the reason why a Raft made no progress, or "". `_diagnosis` has the fields that explain it.
     """
 
     def __init__(self) -> None:
@@ -90,6 +94,8 @@ class WorkloadCheck:
         self._served: Counter[str] = Counter()
         self._succeeded = 0
         self._shortfalls: dict[str, str] = {}
+        self._stuck = ""
+        self._diagnosis: dict[str, str | int] = {}
 
     def _on_started(self, seq: int, event: Any) -> list[Verdict]:
         if event.constants.get("protocol") == "external":
@@ -108,6 +114,12 @@ class WorkloadCheck:
         command = event.command
         if command["type"] == "record-shortfall":
             self._shortfalls[command["reason"]] = command["detail"]
+            if command.get("states"):
+                self._stuck = command["reason"]
+                self._diagnosis = {name: command.get(name, "") for name in ("detail", "states", "hint")}
+        elif "reports" in command:
+            self.raft.steps.in_order = not command.get("real_time")
+            self.raft.steps.has_learners |= reports_learner(command)
         return []
 
     def _on_invoked(self, seq: int, event: Any) -> list[Verdict]:
@@ -178,7 +190,7 @@ class WorkloadCheck:
         found, lag = self.findings.anomalies, self._shortfalls.pop("lag", "")
         # The programs' own timeouts expire while Synod lags. That can explain missing progress, but no wrong result.
         only_progress = all(anomaly.name == WORKLOADS[workload].convergence_anomaly for anomaly in found)
-        if lag and (found or unavailable) and only_progress:
+        if lag and (found or unavailable or self._stuck) and only_progress:
             return [Verdict(WORKLOAD, UNKNOWN, seq, (seq,), "workload-lag", {"detail": lag})]
         if found:
             fields |= {"anomaly": found[0].name, "count": len(found)}
@@ -187,6 +199,11 @@ class WorkloadCheck:
         if unavailable:
             fields = {"succeeded": self._succeeded, "invoked": invoked, "required_ppm": required_ppm}
             return [Verdict(AVAILABILITY, INVALID, seq, (seq,), "availability-too-low", fields)]
+        if self._stuck:
+            status = INVALID if self._stuck in PROVEN_STUCK else UNKNOWN
+            return [
+                Verdict(WORKLOAD, status, seq, (seq,), f"workload-{self._stuck}", fields | self._diagnosis)
+            ]
         code, details = self._inconclusive()
         return [
             Verdict(
@@ -200,6 +217,7 @@ class WorkloadCheck:
             if reason in self._shortfalls:
                 status = INVALID if reason in raft_election.FAILURES else UNKNOWN
                 fields: dict[str, str | int] = {"detail": self._shortfalls[reason]}
+                fields |= self._diagnosis if reason == self._stuck else {}
                 return Verdict(WORKLOAD, status, seq, (seq,), f"workload-{reason}", fields)
         return Verdict(WORKLOAD, VALID, seq, (seq,), "workload-elected", {})
 

@@ -404,6 +404,7 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
                     flat[f"{name}_min"], flat[f"{name}_max"] = value[0], value[-1]
         del flat["detach_us"]  # These are logged, so a new key would keep every stored run from resuming.
         flat.pop("logs_stale", None)
+        flat.pop("accepts_placeholder", None)
         return flat
 
 
@@ -576,6 +577,7 @@ def to_plain(scenario: Scenario) -> dict[str, Any]:
         (plain["clients"], ("key_names", "value_max", "closed_loop")),
         (plain["network"], ("regions",)),
         (plain["consensus"], ("steady_heartbeat", "count_ticks", "periodic_quorum_check", "blocking_disk")),
+        (plain["consensus"], ("accepts_placeholder",)),
         (plain["disk"], ("fsync_ranks_ppm",)),
         (plain["cpu"], ("requests_first",)),
         *((machine, ("allocatable", "pressure")) for machine in plain["machines"]),

@@ -64,7 +64,27 @@ def committed(term, *log):
     return {"term": term, "commit": len(log), "log": log}
 
 
+def follower(term, *log):
+    return {"role": "follower", "term": term, "log": log}
+
+
+def leader_commits(term, index, *log):
+    return leader(term, *log) | {"commit": index}
+
+
+OLD_COMMIT = (("n0", leader_commits(3, 0, A, C)), ("n1", follower(3, A)), ("n0", leader_commits(3, 1, A, C)))
+CAMPAIGN = (("n1", follower(1, A, A)), ("n1", follower(3, A, A) | vote("n1", 3) | {"role": "candidate"}))
+
 VIOLATIONS = {
+    "n0 committed entry 1 in term 1 while at most 1 of 3 nodes had it": (
+        "commit-rule", ("n0", leader_commits(1, 1, A)), ("n1", follower(1)), ("n2", follower(2, B)),
+    ),
+    "n0 committed entry 1 of term 1 in term 3, before a majority": (
+        "commit-rule", *OLD_COMMIT, ("n1", follower(3, A)), ("n2", follower(2, B)),
+    ),
+    "n0 voted for n1 in term 3, although": (
+        "election-restriction", *CAMPAIGN, ("n0", follower(2, B)), ("n0", follower(3, B) | vote("n1", 3)),
+    ),
     "n0 voted for n1 and then for n2 in term 2": ("one-vote", ("n0", vote("n1")), ("n0", vote(None)), ("n0", vote("n2"))),
     "n0 voted for n1 and then for n0 in term 2": (
         "one-vote", ("n0", vote("n1"), ("n1", {"term": 2})), ("n0", CRASH), ("n0", vote("n0")),
@@ -110,6 +130,19 @@ def test_a_violation_names_the_rule_the_nodes_and_the_entries(words):
 
 
 LEGAL = {
+    "a copy is reported after its commit": (("n0", leader_commits(1, 1, A)), ("n1", follower(1)), ("n2", follower(1, A))),
+    "every node has an old entry": (*OLD_COMMIT, ("n1", follower(3, A)), ("n2", follower(3, A))),
+    "the commit index rises one entry at a time": (*OLD_COMMIT, ("n2", follower(2, B)), ("n1", follower(3, A, C))),
+    "a new leader reports what it committed as a follower": (
+        ("n1", follower(1, A)), ("n0", leader_commits(3, 1, A)), ("n2", follower(3)),
+    ),
+    "learners do not count": (
+        ("n0", leader_commits(1, 1, A)), *((node, follower(1) | {"role": "Learner"}) for node in ("n1", "n2")),
+    ),
+    "a voter's log grew after its vote": (*CAMPAIGN, ("n0", follower(1, A)), ("n0", follower(3, A, B) | vote("n1", 3))),
+    "entry 1 is a placeholder": (
+        ("n0", committed(0, [0, None])), ("n1", leader_commits(1, 1, [0, None], A)), ("n2", {"snapshot": [1, 0]}),
+    ),
     "a vote that was never sent is lost": (("n0", vote("n1")), ("n0", CRASH), ("n0", vote("n2"))),
     "an earlier message is sent during the write": (
         ("n0", vote("n1"), ("n1", {"opaque": 1}), WRITE), ("n0", CRASH), ("n0", vote("n2", 1)), ("n0", vote("n2")),
@@ -142,6 +175,20 @@ LEGAL = {
 @pytest.mark.parametrize("case", LEGAL)
 def test_legal_behaviour_raises_no_alarm(case):
     assert verdict_of(play(*LEGAL[case])).check == "workload"
+
+
+@pytest.mark.parametrize(("term", "check"), [(1, "workload"), (2, "commit-rule")])
+def test_in_real_time_only_a_higher_term_proves_that_a_report_followed_a_commit(term, check):
+    cluster = play(("n0", leader_commits(1, 1, A)))
+    for node in ("n1", "n2"):
+        cluster.take(RecordOutput(node, 0, reports=(json.dumps(follower(term)),), real_time=True))
+    assert (verdict_of(cluster).check, cluster.observer.check.raft.steps.doubts) == (check, 1)
+
+
+def test_the_evidence_is_the_changes_and_not_the_reports():
+    cluster = play(("n0", committed(1, A)), ("n1", leader(2)))
+    events = [cluster.entries[seq].event for seq in verdict_of(cluster).entries]
+    assert [type(event).__name__ for event in events] == ["ValueApplied", "LeaderElected"]
 
 
 def random_step(rng):
@@ -189,6 +236,8 @@ def test_the_verdict_says_which_rules_were_not_checked():
         "log-matching": ["log"],
         "leader-completeness": ["commit", "log"],
         "agreement": ["commit", "log"],
+        "commit-rule": ["commit", "log"],
+        "election-restriction": ["voted_for", "log"],
     }
 
 
@@ -205,7 +254,7 @@ def test_a_correct_program_raises_no_alarm_however_it_saves_and_reports(seed):
         (Style(mistake="forgets-vote"), "one-vote"),
         (Style(mistake="forgets-term", chance=0.3), "terms"),
         (Style(mistake="sends-before-saving", flush_us=20 * MS), "terms"),
-        (Style(mistake="any-log", snapshot_every=5), "leader-completeness"),
+        (Style(mistake="any-log", snapshot_every=5), "election-restriction"),
         (Style(mistake="keeps-conflicts"), "log-matching"),
     ],
 )

@@ -80,7 +80,10 @@ TEMPLATES = {
     "echo": ("echo", "--time-limit 10"),
     "raft": (
         "raft-election",
-        "--time-limit 5 --latency 30 --nemesis partition,duplication,reordering --nemesis-interval 1 --seeds 200",
+        (
+            "--node-count 3,5 --time-limit 5 --latency 30 --nemesis partition,duplication,reordering"
+            " --nemesis-interval 1 --seeds 200"
+        ),
     ),
 }
 """Template -> the workload and the other options of its first test."""

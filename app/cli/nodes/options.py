@@ -27,6 +27,17 @@ NEMESIS_ALIASES = {"crash": "kill"}
 NOT_REPEATED = ("test_count", "seeds", "first_seed", "workers", "as_json", "open_page", "output", "arguments")
 """The parameters that the command which reproduces a test leaves out."""
 
+
+class NodeCounts(click.types.StringParamType):
+    """One cluster size, or several with commas between them."""
+
+    name = "counts"
+
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> str:
+        parts: list[Any] = str(value).split(",")
+        return ",".join(str(click.IntRange(1, 50).convert(part, param, ctx)) for part in parts)
+
+
 test_options = combine(
     click.argument("arguments", nargs=-1, metavar="[ARGUMENTS]..."),
     click.option(
@@ -38,7 +49,7 @@ test_options = combine(
         show_default=True,
     ),
     click.option("--bin", metavar="PROGRAM", required=True),
-    click.option("--node-count", type=click.IntRange(1, 50), default=5, show_default=True),
+    click.option("--node-count", type=NodeCounts(), default=5, show_default=True),
     click.option("--nodes", metavar="NAMES"),
     click.option(
         "--time-limit", type=NumberRange(0.001, 3_600), metavar="SECONDS", default=60, show_default=True
@@ -83,15 +94,19 @@ test_options = combine(
 )
 
 
-def read_options(params: dict[str, Any]) -> TestOptions:
-    """Validate the command's parameters. Raises CliError."""
+def read_options(params: dict[str, Any]) -> list[TestOptions]:
+    """Validate the command's parameters, and return the options for each cluster size. Raises CliError."""
+    return [_read_options(params, int(count)) for count in params["node_count"].split(",")]
+
+
+def _read_options(params: dict[str, Any], node_count: int) -> TestOptions:
     from app.nodes.cluster.settings import Settings
     from app.nodes.harness.options import Program, TestOptions
 
     _check_arguments(params["arguments"])
     names = () if params["nodes"] is None or is_given("node_count") else _node_names(params["nodes"])
     workload, latency_us = params["workload"], round(params["latency"] * 1_000)
-    nodes = len(names) or params["node_count"]
+    nodes = len(names) or node_count
     if workload == raft_election.WORKLOAD.name and nodes < raft_election.NODES_MIN:
         raise CliError(translate("test-election-nodes"))
     settings = Settings(

@@ -37,7 +37,7 @@ def starts_correctly(options: TestOptions, seed: int) -> bool:
     return run.observer.verdict is None
 
 
-def search(options: TestOptions, first_seed: int, seeds: int, workers: int | None) -> Campaign:
+def search(variants: list[TestOptions], first_seed: int, seeds: int, workers: int | None) -> Campaign:
     """Try seeds until one fails. The workers are always local: a program is never sent to a Dask cluster."""
     printed: set[int] = set()
 
@@ -47,8 +47,10 @@ def search(options: TestOptions, first_seed: int, seeds: int, workers: int | Non
             printed.add(part)
             print_progress(current, final=False)
 
-    campaign = Campaign(options.scenario(), Tally(first_seed, seeds, first_seed), True, "", "", on_progress)
-    campaign.job = "program_trials", {"options": msgspec.json.encode(options).decode()}
+    campaign = Campaign(
+        variants[0].scenario(), Tally(first_seed, seeds, first_seed), True, "", "", on_progress
+    )
+    campaign.job = "program_trials", {"options": msgspec.json.encode(variants).decode()}
     with closing(LocalPool(workers or os.cpu_count() or 1)) as pool:
         campaign.run(pool)
     print_progress(campaign, final=True)

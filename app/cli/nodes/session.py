@@ -10,6 +10,7 @@ from typing import Any, NoReturn
 
 from msgspec.structs import replace
 
+from app.checking.verdict import UNKNOWN
 from app.cli.base import CliError
 from app.cli.failures import is_machine_failure
 from app.cli.nodes import results, seeds
@@ -23,6 +24,7 @@ from app.experiments.search.finding import describe_steps_with_groups, describe_
 from app.history.run_file import RunNotSavedError
 from app.i18n import format_rejection, translate
 from app.nodes.harness.local import LocalRun
+from app.nodes.harness.options import for_seed
 from app.nodes.harness.report import ERROR, report
 from app.nodes.harness.wasm.advice import with_advice
 from app.nodes.harness.wasm.build import prepare
@@ -39,19 +41,24 @@ class Session:
 
     def __init__(self, params: Plain) -> None:
         self._params = params
-        self.options, self.seed = read_options(params), params["seed"]
+        self._variants = read_options(params)
+        self._select(params["seed"])
         self.script: list[Timed] | None = None
         self._script_path: str | None = params["commands"]
         self._log_flags = [flag for flag in LOG_FLAGS if params[flag]]
         self._extra: Plain = {}
         self._folder: Path | None = None
 
+    def _select(self, seed: int) -> None:
+        self.seed, self.options = seed, for_seed(self._variants, seed)
+
     def run(self) -> int:
         """Print the report and return the exit status. Raises CliError and StartError."""
         if self._script_path is not None:
             self.script = read_commands(self._script_path)
         program = prepare(self.options.program, lambda: warn(translate("test-compiling")))
-        self.options = replace(self.options, program=program)
+        self._variants = [replace(options, program=program) for options in self._variants]
+        self._select(self.seed)
         if self._params["seeds"] and (passed := self._search()) is not None:
             return print_report(passed, self._params["as_json"])
         if self._params["open_page"]:
@@ -66,10 +73,11 @@ class Session:
 
     def _search(self) -> Plain | None:
         """Return the report if all seeds are valid. Otherwise select the seed to show."""
-        options, self.seed = self.options, self._params["first_seed"]
+        self._select(self._params["first_seed"])
+        options = self.options
         if not seeds.starts_correctly(options, self.seed):
             return None
-        campaign = seeds.search(options, self.seed, self._params["seeds"], self._params["workers"])
+        campaign = seeds.search(self._variants, self.seed, self._params["seeds"], self._params["workers"])
         search = self._extra["search"] = seeds.summary(campaign)
         if not campaign.findings and not search["unknown_seeds"]:
             reason = translate("test-seeds-valid", count=search["seeds"], number=f"{search['seeds']:,}")
@@ -80,10 +88,14 @@ class Session:
             passed |= {name: first[name] for name in ("raft", "warnings") if name in first}
             return passed | {"workload": options.settings.workload, "deterministic": True, "search": search}
         if not campaign.findings:
-            self.seed = search["unknown_seeds"][0]
+            self._select(search["unknown_seeds"][0])
             return None
         finding = campaign.findings[0]
-        self.seed, search["failure"] = finding.seed, describe_verdict(finding.verdict)
+        self._select(finding.seed)
+        if finding.verdict.status == UNKNOWN:
+            search["stuck_seed"] = finding.seed
+            return None
+        options, search["failure"] = self.options, describe_verdict(finding.verdict)
         if (shortest := seeds.shrink(options, finding)) is not None:
             self.options, self.script = (
                 replace(options, time_limit_us=shortest.until_us),
@@ -136,6 +148,8 @@ class Session:
             if difference is None:
                 reason = translate("test-not-repeated", seed=str(self.seed), failure=search["failure"])
             result |= {"verdict": ERROR, "code": NONDETERMINISTIC.code, "reason": reason}
+        elif "stuck_seed" in search:
+            result["reason"] = translate("test-seeds-stuck", reason=result["reason"], seed=str(self.seed))
         elif result["verdict"] == "unknown" and search:
             counts = {"count": len(search["unknown_seeds"]), "seeds": search["seeds"], "seed": str(self.seed)}
             result["reason"] = translate("test-seeds-unknown", reason=result["reason"], **counts)

@@ -13,6 +13,9 @@ from app.vocabulary.ids import Ballot, NodeId
 DETAIL_MAX = 2_000
 TIME_US_MAX = (1 << 53) - 1
 Phase = Literal["running", "recovery", "final-reads", "ended", "aborted"]
+Hint = Literal[
+    "", "no-campaign", "no-retry", "no-winner", "unstable", "no-replication", "no-commit", "no-response"
+]
 
 
 class RecordOutput(Command, frozen=True, tag="record-output", omit_defaults=True):
@@ -43,10 +46,12 @@ class RecordFailure(Command, frozen=True, tag="record-failure"):
     detail: Annotated[str, Meta(max_length=DETAIL_MAX)] = ""
 
 
-class RecordShortfall(Command, frozen=True, tag="record-shortfall"):
+class RecordShortfall(Command, frozen=True, tag="record-shortfall", omit_defaults=True):
     """Enter a way in which the test fell short of its options. It changes only the verdict.
 
     reason: selects the message `verdict-workload-REASON`.
+    states: for a Raft that makes no progress, a line with the last report of each node.
+    hint: what they suggest. It selects the message `verdict-hint-HINT`.
     """
 
     node: ClassVar[NodeId] = CLIENTS
@@ -66,8 +71,15 @@ class RecordShortfall(Command, frozen=True, tag="record-shortfall"):
         "unstable-leader",
         "disputed-leader",
         "minority-leader",
+        "no-commit",
+        "no-majority-commit",
+        "no-majority-service",
+        "no-follower-commit",
+        "not-caught-up",
     ]
     detail: Annotated[str, Meta(max_length=DETAIL_MAX)]
+    states: Annotated[str, Meta(max_length=10_000)] = ""
+    hint: Hint = ""
 
 
 class InvokeOperation(Command, frozen=True, tag="invoke-operation", omit_defaults=True):

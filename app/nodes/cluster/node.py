@@ -130,7 +130,8 @@ class ProgramNode:
             if self._reported is None:
                 # It is kept with the disk to outlive the process. A `Persist` would delay the program's own writes.
                 last = cast("dict[str, Any]", self._disk).setdefault(LAST_REPORT, LastReport(self.node))
-                self._reported, self._in_order = ReportedState(last, self._nodes), not command.real_time
+                self._reported = ReportedState(last, self._nodes, self._settings.accepts_placeholder)
+                self._in_order = not command.real_time
             # A program may report its initial term, 0 or 1, before it loads the saved one.
             loading = self._setup or self._promises.disk_reads
             loaded = None if loading else 2 if command.input == 1 else 0

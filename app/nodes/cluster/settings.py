@@ -34,6 +34,7 @@ class Settings(Struct, frozen=True, forbid_unknown_fields=True):
     consistency_models: comma-separated; only for the transaction workloads.
     availability_ppm: the share of operations that must succeed.
     logs_stale: `seq-kv` logs its stale responses. The runs of release 1.2.0 lack those entries.
+    accepts_placeholder: entry 1 of a reported log may have term 0. In older runs, that ended the test.
     """
 
     workload: WorkloadName
@@ -44,3 +45,4 @@ class Settings(Struct, frozen=True, forbid_unknown_fields=True):
     consistency_models: Annotated[str, Meta(max_length=200)] = "strict-serializable"
     availability_ppm: Annotated[int, Meta(ge=0, le=1_000_000)] = 0
     logs_stale: bool = False
+    accepts_placeholder: bool = False

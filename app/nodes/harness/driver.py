@@ -18,6 +18,7 @@ from app.nodes.cluster.messages import (
     RecordShortfall,
     SetTestPhase,
 )
+from app.nodes.cluster.reports.parsing import reports_learner
 from app.nodes.cluster.wire import to_json
 from app.nodes.harness import final_reads
 from app.nodes.harness.clock import POLL_S, RelayClock
@@ -27,6 +28,7 @@ from app.nodes.harness.link import WATCHED, Link
 from app.nodes.harness.nemesis import Nemesis
 from app.nodes.harness.options import TestOptions
 from app.nodes.harness.probes import Probes
+from app.nodes.harness.recovery import RecoveryCheck
 from app.nodes.harness.roles import EVENTS as ROLE_EVENTS
 from app.nodes.harness.roles import Roles
 from app.nodes.workloads.load import Load
@@ -86,11 +88,15 @@ class Driver:
         self._operations = options.workload.generate(self._load)
         self._nemesis: Nemesis | None = None
         self._final_reads = final_reads.FinalReads(options.workload, self._runner.take, self.schedule)
-        self._probes = Probes(options, self._runner, self._end_if_idle)
-        self._roles = Roles(options.nodes)
-        self._election = ElectionProbe(options, self._roles, self._runner, self._end_if_idle)
-        self._ready: set[NodeId] = set()
         self._open: dict[str, tuple[NodeId, str, str, bool]] = {}
+        self._probes = Probes(options, self._runner, self._open)
+        self._roles = Roles(options.nodes)
+        self._last_check = (
+            RecoveryCheck(options, self._roles, self._probes, self._runner, self._end_if_idle)
+            if options.workload.functions
+            else ElectionProbe(options, self._roles, self._runner, self._end_if_idle)
+        )
+        self._ready: set[NodeId] = set()
         self._had_faults = self._failed = False
         self._suspended = True
 
@@ -194,7 +200,7 @@ class Driver:
         elif kind in ROLE_EVENTS:
             self._on_reported(event)
         elif kind is CommandTaken:
-            self._had_faults |= event.command["type"] not in OWN_TAGS
+            self._on_command(event.command)
         elif kind is OperationInvoked:
             self._on_invoked(event)
         elif kind is OperationEnded:
@@ -206,8 +212,14 @@ class Driver:
         elif kind is ProgramFailed:
             self._failed = True
 
+    def _on_command(self, command: dict[str, Any]) -> None:
+        self._had_faults |= command["type"] not in OWN_TAGS
+        self._roles.has_learners |= reports_learner(command)
+        if self._nemesis is not None and command.get("syncing") and not command.get("stdout"):
+            self._nemesis.on_overwrite(command["node"])
+
     def _on_reported(self, event: Event) -> None:
-        progress = self._roles.on_event(event)
+        progress = self._roles.on_event(event, self.now_us)
         if self._nemesis is not None:
             self._nemesis.on_reported(event, progress)
 
@@ -301,13 +313,12 @@ class Driver:
     def _end_if_idle(self) -> None:
         if self._open or self._final_reads.active or self.finished:
             return
-        probes = self._probes if self._options.workload.functions else self._election
-        if not probes.started:
+        if not self._last_check.started:
             reads = {result for f, result in self._final_reads.acknowledged if f == "read"}
             if reads == {self._options.workload.empty_read} and self._script is None:
-                self._runner.take(RecordShortfall("never-observed", *reads))
-            probes.start()
-        if probes.active:
+                self._runner.take(RecordShortfall("never-observed", reads.pop()))
+            self._last_check.start()
+        if self._last_check.active:
             return
         if self.clock.stalled_s > STALLED_S_MAX:
             self._runner.take(RecordShortfall("lag", f"{self.clock.total_lag_s:.1f}"))

@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Generator, Sequence
+from collections.abc import Callable, Sequence
 from itertools import combinations
+
+from msgspec.structs import replace
 
 from app.faults import pairs
 from app.nodes.cluster.messages import RecordShortfall
+from app.nodes.harness.diagnosis import diagnose, with_states
 from app.nodes.harness.options import TestOptions
 from app.nodes.harness.roles import Roles
+from app.nodes.harness.sequence import POLL_US, CheckSequence, Steps
 from app.vocabulary.commands import HealNetwork, Partition
-from app.vocabulary.ids import MS, SECOND, NodeId
+from app.vocabulary.ids import SECOND, NodeId
 from app.world.runner import Runner
 
 WAIT_US = 30 * SECOND
@@ -19,35 +23,17 @@ STABLE_US = 5 * SECOND
 """How long a leader must last on a healthy network."""
 UNSTABLE_ELECTIONS = 3
 """With this many during a failed wait, the problem is that no leader lasts."""
-POLL_US = 50 * MS
-
-Steps = Generator[int, None, RecordShortfall | None]
-"""Yields the times to wait, and returns the failure if there is one."""
 
 
-class ElectionProbe:
+class ElectionProbe(CheckSequence):
     """Cuts off the leader, lets it return, and finally splits the cluster so that no group has a majority."""
 
     def __init__(
         self, options: TestOptions, roles: Roles, runner: Runner, on_done: Callable[[], None]
     ) -> None:
         self._nodes, self._duplicates = options.nodes, "duplication" in options.nemeses
-        self._roles, self._runner, self._on_done = roles, runner, on_done
-        self._steps = self._run()
-        self.started = self.active = False
-
-    def start(self) -> None:
-        self.started = self.active = True
-        self._runner.schedule(0, self._resume)
-
-    def _resume(self) -> None:
-        try:
-            self._runner.schedule(next(self._steps), self._resume)
-        except StopIteration as stop:
-            if stop.value is not None:
-                self._runner.take(stop.value)
-            self.active = False
-            self._on_done()
+        self._roles = roles
+        super().__init__(runner, on_done)
 
     def _run(self) -> Steps:
         nodes, runner = self._nodes, self._runner
@@ -57,7 +43,11 @@ class ElectionProbe:
         others = tuple(node for node in nodes if node != leader)
         runner.take(Partition(((leader,), others)))
         if failure := (yield from self._agree(others, 0)):
-            return RecordShortfall("no-new-leader", leader) if failure.reason == "no-leader" else failure
+            return (
+                replace(failure, reason="no-new-leader", detail=leader)
+                if failure.reason == "no-leader"
+                else failure
+            )
         # The programs' timeouts are unknown, but several of them fit into this time.
         timeouts_us = max(SECOND, 3 * (runner.now_us - cut_us))
         runner.take(HealNetwork())
@@ -95,7 +85,7 @@ class ElectionProbe:
         if silent := [node for node in nodes if not roles.is_known(node)]:
             return RecordShortfall("no-reports", ", ".join(silent))
         if roles.elections - elections >= UNSTABLE_ELECTIONS:
-            return RecordShortfall("unstable-leader", str(roles.elections - elections))
-        return RecordShortfall(
-            "disputed-leader" if roles.leaders(nodes) else "no-leader", roles.describe(nodes)
-        )
+            return with_states(RecordShortfall("unstable-leader", str(roles.elections - elections)), roles)
+        if roles.leaders(nodes):
+            return with_states(RecordShortfall("disputed-leader", ""), roles)
+        return with_states(RecordShortfall("no-leader", ""), roles, diagnose(roles, nodes, runner.now_us))

@@ -29,6 +29,8 @@ CHASE_PPM = 650_000
 """The share of partitions that follow the leader, if the program reports one."""
 LATE_VOTES_PPM = 100_000
 """With `reordering`, the share of reported candidates that get their messages late."""
+OVERWRITE_PPM = 100_000
+"""With `kill`, the share of overwrites of a file that a crash interrupts, at most once per interval."""
 IMPAIRED_PPM = (250_000, 500_000, 750_000)
 FIRST_TYPES = 4
 """The first interval targets one of the first message types that appear."""
@@ -60,6 +62,7 @@ class Nemesis:
         self._roles, self._chase = roles, Chase(agenda, options.nodes, roles, rng)
         self._interval_us, self._time_limit_us = options.nemesis_interval_us, options.time_limit_us
         self._aimed = "kill" in options.nemeses and rng.chance_ppm(AIMED_PPM)
+        self._crashes_overwrite = False
         self._sent: Counter[object] = Counter()
         self._target = self._crashes_left = self._intervals = self._partitions = 0
         self._crash_next_sender, self._reorders = False, "reordering" in options.nemeses
@@ -134,6 +137,7 @@ class Nemesis:
         self._inject([pairs.pause(self._rng.pick(self._nodes))], self._pause)
 
     def _kill(self) -> None:
+        self._crashes_overwrite = True
         if not self._aimed:
             self._inject([pairs.kill(self._rng.pick(self._nodes))], self._kill)
             return
@@ -181,6 +185,12 @@ class Nemesis:
         else:
             return
         self._agenda.schedule(0, lambda: self._crash(event.src))
+
+    def on_overwrite(self, node: NodeId) -> None:
+        """Sometimes crash a node while it waits for the sync of a file that it has overwritten."""
+        if self._crashes_overwrite and self._rng.chance_ppm(OVERWRITE_PPM):
+            self._crashes_overwrite = False
+            self._agenda.schedule(1, lambda: self._crash(node))
 
     def _crash(self, node: NodeId) -> None:
         kill, restart = pairs.kill(node)

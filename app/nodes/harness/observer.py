@@ -87,6 +87,7 @@ class Observer:
                 self.messages["clients" if CLIENTS in (event.src, event.dst) else "servers"] += 1
         elif kind is ProgramInput:
             self._inputs[event.node] = event
+            self.check.handlers["program-input"](entry.seq, event)
         elif kind is CommandTaken:
             self._on_command(event.command, entry.at_us)
             self.check.handlers["command-taken"](entry.seq, event)

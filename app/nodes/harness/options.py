@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from math import log
 from typing import Any
 
@@ -90,7 +91,8 @@ class TestOptions(Struct, frozen=True):
                     "reorder_us": [1, max(REORDER_US, 2 * self.latency_us)],
                 },
                 "disk": {"write_us": 50, "fsync_us": [500, 2_000]},
-                "consensus": msgspec.to_builtins(self.settings) | {"logs_stale": True},
+                "consensus": msgspec.to_builtins(self.settings)
+                | {"logs_stale": True, "accepts_placeholder": True},
                 "kube": {},
                 "clients": {"per_1000_s": 0},
             }
@@ -108,3 +110,8 @@ class TestOptions(Struct, frozen=True):
         else:
             factors = [-log(1 - step / QUANTILES) for step in range(QUANTILES)] + [log(QUANTILES) + 2]
         return [min(max(1, round(factor * self.latency_us)), DELAY_US_MAX) for factor in factors]
+
+
+def for_seed(variants: Sequence[TestOptions], seed: int) -> TestOptions:
+    """Return the options that a seed tests. Consecutive seeds take turns."""
+    return variants[seed % len(variants)]

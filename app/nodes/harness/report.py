@@ -12,6 +12,7 @@ from msgspec.structs import asdict
 from app.checking.histories import Anomaly
 from app.checking.linearizability.history import OK, Operation, hashable
 from app.checking.reported import RULES, ReportedRaft
+from app.checking.reported_steps import COMMIT_RULE
 from app.checking.verdict import VALID
 from app.i18n import translate, translate_code
 from app.nodes.check import PROGRAM
@@ -40,6 +41,9 @@ def report(options: TestOptions, seed: int, driver: Driver, observer: Observer) 
         status = ERROR if verdict.check == PROGRAM else verdict.status
         reason = translate_code("verdict", verdict.code, verdict.fields)
     details = findings.reason if verdict is not None and verdict.code == "workload-inconclusive" else ""
+    if verdict is not None and "states" in verdict.fields:
+        hint = verdict.fields["hint"] and translate_code("verdict", f"hint-{verdict.fields['hint']}")
+        details = f"{hint}\n{verdict.fields['states']}".strip()
     if status == "unknown" and not details and observer.first_error:
         details = translate("test-first-error", body=observer.first_error[:300])
     return {
@@ -129,7 +133,22 @@ def _warnings(options: TestOptions, driver: Driver, observer: Observer) -> list[
         warnings.append(translate("test-few-clients", clients=options.settings.concurrency))
     if options.possible_nemeses != options.nemeses:
         warnings.append(translate("test-one-node"))
-    return warnings
+    return warnings + _doubts(observer)
+
+
+def _doubts(observer: Observer) -> list[str]:
+    """Warn of commits that the reports neither justify nor prove wrong, also if a later one was proven wrong."""
+    raft, first = observer.check.raft, observer.check.raft.steps.first_doubt
+    if first is None or raft.steps.has_learners or COMMIT_RULE in raft.unchecked():
+        return []
+    if raft.violation and (raft.violation.check != COMMIT_RULE or first.commit_seq in raft.violation.entries):
+        return []
+    at_s = f"{observer.times_us[first.seq] / SECOND:.3f}"
+    return [
+        translate(
+            "test-doubtful-commits", count=raft.steps.doubts, node=first.node, slot=first.commit, seconds=at_s
+        )
+    ]
 
 
 def _percentiles(values_us: list[int]) -> dict[str, float] | None:

@@ -1809,8 +1809,10 @@ export interface RecordOutputCommand {
 /** Enter a way in which the test fell short of its options. It changes only the verdict. */
 export interface RecordShortfallCommand {
   type: 'record-shortfall';
-  reason: 'starved' | 'never-invoked' | 'one-operation' | 'never-injected' | 'lag' | 'overloaded' | 'no-recovery' | 'not-stored' | 'never-observed' | 'no-reports' | 'no-leader' | 'no-new-leader' | 'unstable-leader' | 'disputed-leader' | 'minority-leader';
+  reason: 'starved' | 'never-invoked' | 'one-operation' | 'never-injected' | 'lag' | 'overloaded' | 'no-recovery' | 'not-stored' | 'never-observed' | 'no-reports' | 'no-leader' | 'no-new-leader' | 'unstable-leader' | 'disputed-leader' | 'minority-leader' | 'no-commit' | 'no-majority-commit' | 'no-majority-service' | 'no-follower-commit' | 'not-caught-up';
   detail: string;
+  states?: string;
+  hint?: '' | 'no-campaign' | 'no-retry' | 'no-winner' | 'unstable' | 'no-replication' | 'no-commit' | 'no-response';
 }
 
 /** Release a held message. */
@@ -2329,7 +2331,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'read-range': ['client', 'start', 'end'],
   'record-failure': ['node', 'problem', 'detail'],
   'record-output': ['node', 'input', 'stdout', 'stderr', 'wake_us', 'reports', 'real_time', 'syncing'],
-  'record-shortfall': ['reason', 'detail'],
+  'record-shortfall': ['reason', 'detail', 'states', 'hint'],
   'release-message': ['message'],
   'remove-image': ['image'],
   'remove-node': ['node'],

@@ -31,13 +31,14 @@ MISTAKES = {
         "One leader per term|each counted once",
         {"self.votes.add(voter)": "self.votes.add(len(self.votes))"},
         {"r.votes[voter] = true": "r.votes[string(rune(len(r.votes)))] = true"},
+        seed=1,
     ),
     "counts-stale-votes": Mistake(
         1,
         "One leader per term",
         {" and vote.term == self.current_term": ""},
         {" && vote.Term == r.currentTerm": ""},
-        seed=10,
+        seed=35,
     ),
     "keeps-leading-in-a-higher-term": Mistake(
         1, "One leader per term", {"            self.role = FOLLOWER\n": ""}, {"\t\tr.role = Follower\n": ""}
@@ -49,7 +50,7 @@ MISTAKES = {
         {"Follower, leader\n\tr.resetElectionTimer()": "Follower, leader"},
     ),
     "no-up-to-date-check": Mistake(
-        2, "Leader completeness", {" and self.is_up_to_date(request)": ""}, {" && r.isUpToDate(request)": ""}
+        2, "election restriction", {" and self.is_up_to_date(request)": ""}, {" && r.isUpToDate(request)": ""}
     ),
     "no-consistency-check": Mistake(
         2,
@@ -59,16 +60,15 @@ MISTAKES = {
     ),
     "truncates-on-a-stale-request": Mistake(
         2,
-        "Agreement on committed entries|Leader completeness",
+        "Agreement on committed entries|commit rule",
         {"        for index, entry in": "        del self.log[previous + 1 :]\n        for index, entry in"},
         {"\tfor i, entry := range": "\tr.log = r.log[:previous+1]\n\tfor i, entry := range"},
     ),
     "commits-an-earlier-term": Mistake(
         2,
-        "Leader completeness",
+        "before a majority had an entry of term",
         {" and self.log[index].term == self.current_term": ""},
         {" && r.log[index].Term == r.currentTerm": ""},
-        seed=3,
     ),
     "commits-beyond-the-request": Mistake(
         2,
@@ -81,7 +81,26 @@ MISTAKES = {
             "\tprevious := request.PrevLogIndex\n": "\tprevious := request.PrevLogIndex\n"
             "\tr.commitIndex = max(r.commitIndex, min(request.LeaderCommit, r.lastIndex()))\n"
         },
-        seed=5,
+    ),
+    "commits-to-the-end-of-its-log": Mistake(
+        2,
+        "Agreement on committed entries",
+        {"request.leader_commit, matched": "request.leader_commit, self.last_index"},
+        None,
+        seed=6,
+    ),
+    "keeps-match-index": Mistake(
+        2,
+        "while at most",
+        {"dict.fromkeys(self.node.peers, 0)": "self.match_index or dict.fromkeys(self.node.peers, 0)"},
+        None,
+        seed=113,
+    ),
+    "does-not-count-itself": Mistake(
+        2, "(?s)cut off.*including its own", {"sorted([self.last_index,": "sorted([0,"}, None
+    ),
+    "follower-never-commits": Mistake(
+        2, "did not commit them", {"min(request.leader_commit, matched)": "0"}, None
     ),
     "reads-locally": Mistake(
         2,
@@ -120,13 +139,24 @@ MISTAKES = {
         "Terms must never decrease|One vote per term",
         {"        state = [": "        self.flush()\n        state = ["},
         {"\tif r.currentTerm != saved.Term": "\tr.flush()\n\tif r.currentTerm != saved.Term"},
-        seed=2,
+        seed=1,
+    ),
+    "overwrites-its-file": Mistake(
+        3,
+        "Terms must never decrease|One (vote|leader) per term|Leader completeness",
+        None,
+        {
+            ' + ".new"': "",
+            "\t\tmust(os.Rename(file.Name(), r.statePath()))\n": "",
+            "os.IsNotExist(err)": "!json.Valid(text)",
+        },
+        seed=6,
     ),
     "no-fsync": Mistake(
         3,
         "Terms must never decrease|One (vote|leader) per term|Leader completeness",
         None,
-        {"\t\tmust(file.Sync())\n": "", "os.IsNotExist(err)": "len(text) == 0"},
+        {"\t\tmust(file.Sync())\n": "", "os.IsNotExist(err)": "!json.Valid(text)"},
         seed=1,
     ),
 }

@@ -16,6 +16,7 @@ from app.cli.nodes.command import test
 from app.cli.nodes.options import read_options
 from app.environment.release import ROOT
 from app.nodes.harness.local import LocalRun
+from app.nodes.harness.options import for_seed
 from app.nodes.harness.report import report
 from app.nodes.harness.wasm.build import prepare
 
@@ -72,9 +73,10 @@ def run_seeds(program: Path, stage: int, seeds: Iterable[int], *overrides: str) 
     """Run seeds of a stage's command without shrinking. Return the first report that is not Valid, or the last."""
     words = [*tutorial_command(stage, program)[1:], "--program-timeout", "300", *overrides]
     with test.make_context("test", words) as context:
-        options = read_options(context.params)
-    options = replace(options, program=prepare(options.program))
+        variants = read_options(context.params)
+    prepared = prepare(variants[0].program)
     for seed in seeds:
+        options = replace(for_seed(variants, seed), program=prepared)
         run = LocalRun(options, seed).finish()
         result = report(options, seed, run.driver, run.observer)
         if result["verdict"] != "valid":

@@ -63,3 +63,24 @@ def test_two_nodes_cannot_replace_a_leader():
     result = synod("test", "-w", "raft-election", "--bin", "raft.py", "--node-count", "2")
     assert result.exit_code == 2
     assert "at least 3 nodes" in result.stderr
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize(
+    ("condition", "hint"),
+    [
+        ("True", "must start an election"),
+        ("self.role == CANDIDATE", "must start another"),
+        ("False", "nobody wins"),
+    ],
+)
+def test_hint_follows_from_the_reported_states(tmp_path, condition, hint):
+    edits = {
+        TIMEOUT: f"        if {condition}:\n            return\n{TIMEOUT}",
+        " and vote.granted": " and False",
+    }
+    if "CANDIDATE" in condition:
+        edits["if term > self.current_term:"] = "if False:"
+    reason = run_seeds(write_program(tmp_path, "python", 1, edits), 1, [0], *QUIET.split())["reason"]
+    assert hint in reason
+    assert reason.count("role=") == 3

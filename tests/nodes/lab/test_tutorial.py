@@ -50,8 +50,8 @@ def test_every_mistake_still_applies_to_the_go_solution(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("stage", STAGES)
 def test_solution_passes_its_stage(tmp_path, stage):
-    report = run_seeds(write_program(tmp_path, "python", stage), stage, [0])
-    assert report["verdict"] == "valid", report["reason"]
+    report = run_seeds(write_program(tmp_path, "python", stage), stage, [0, 1])
+    assert (report["verdict"], report["nodes"], report["warnings"]) == ("valid", 5, []), report["reason"]
 
 
 @pytest.mark.slow
@@ -67,13 +67,13 @@ def test_search_accepts_elections_without_requests(tmp_path):
     [
         (1, "invalid", "No leader after"),
         (2, "error", "on_command is not written"),
-        (3, "invalid", "Terms must never decrease"),
+        (3, "invalid", "Terms must never decrease|One vote per term"),
     ],
 )
 def test_previous_stage_does_not_pass(tmp_path, stage, verdict, words):
     report = run_seeds(write_program(tmp_path, "python", stage - 1), stage, range(3))
     assert report["verdict"] == verdict
-    assert words in report["reason"]
+    assert re.search(words, report["reason"])
 
 
 @pytest.mark.slow
@@ -102,5 +102,20 @@ def test_unfinished_go_program_compiles(go, tmp_path, stage):
 
 
 @pytest.mark.slow
-def test_missing_fsync_is_caught(go, tmp_path):
-    assert_caught(tmp_path, "go", "no-fsync")
+@pytest.mark.parametrize("name", ["no-fsync", "overwrites-its-file"])
+def test_unsafe_file_is_caught(go, tmp_path, name):
+    assert_caught(tmp_path, "go", name)
+
+
+@pytest.mark.slow
+def test_search_stops_at_a_stuck_seed_and_explains_it(tmp_path):
+    program = write_program(
+        tmp_path,
+        "python",
+        2,
+        {"if result.success:": "if not result.success:\n            return\n        if result.success:"},
+    )
+    result = synod(*tutorial_command(2, program), "--workers", "1", "--program-timeout", "300")
+    assert result.stdout.startswith("Unknown: The search stopped at seed 0"), result.output
+    assert "send earlier entries" in result.stdout
+    assert len(re.findall(r"role=\w+ term=\d+ last_index=\d+ commit=\d+", result.stdout)) == 3

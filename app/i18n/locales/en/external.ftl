@@ -1,7 +1,7 @@
 # Messages that differ in a test of node programs. Each ID is `external-` followed by the ID that it overrides.
 
 external-name-storage = node
-external-event-message-delivered = { $dst } received a message from { $src }
+external-event-message-delivered = { $dst } received a message{ OPTIONAL($body_type, before: " of type ") } from { $src }
 external-event-message-held = A message from { $src } is queued at { $dst }, which is paused
 external-event-message-dropped = A message from { $src } to { $dst } was lost ({ $reason })
 external-event-message-stopped = A message from { $src } to { $dst } is held in flight

@@ -1,7 +1,7 @@
 # Messages that differ in a test of node programs. Each ID is `external-` followed by the ID that it overrides.
 
 external-name-storage = 节点
-external-event-message-delivered = { $dst } 收到了 { $src } 的消息
+external-event-message-delivered = { $dst } 收到来自 { $src } 的消息{ OPTIONAL($body_type, before: " ") }
 external-event-message-held = { $src } 的消息在已暂停的 { $dst } 上排队
 external-event-message-dropped = { $src } 发往 { $dst } 的消息丢失（{ NAME($reason) }）
 external-event-message-stopped = { $src } 发往 { $dst } 的消息在途中被扣留

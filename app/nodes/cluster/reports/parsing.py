@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from difflib import get_close_matches
 from math import isfinite
 from typing import Any
@@ -44,6 +44,7 @@ SYNONYMS = {
 }
 """Names that mean a Raft field only next to other Raft fields. Other protocols may use them freely."""
 
+_LEARNER = re.compile(r'"role"\s*:\s*"[^"]{0,20}(?i:learner)')
 _TOKEN = re.compile(r'"((?:[^"\\]|\\.)*+)"?(\s*:)?|[\[\]{}]')
 
 
@@ -58,7 +59,7 @@ def _number(text: str) -> float | int:
 _decode = msgspec.json.Decoder(dict[str, Any], float_hook=_number).decode
 
 
-def parse(text: str, nodes: Collection[NodeId]) -> Report:
+def parse(text: str, nodes: Collection[NodeId], accepts_placeholder: bool = True) -> Report:
     """Return the fields of a report. A missing vote is "". Raises ProtocolError."""
     report = _parse_json(text)
     for name, (low, high) in NUMBERS.items():
@@ -74,8 +75,13 @@ def parse(text: str, nodes: Collection[NodeId]) -> Report:
         report["voted_for"] = ""
     elif vote != "" and vote not in nodes:
         raise invalid("report-vote", "voted_for", vote)
-    _check_log(report)
+    _check_log(report, int(accepts_placeholder))
     return report
+
+
+def reports_learner(command: Mapping[str, Any]) -> bool:
+    """Return whether a logged command has the report of a learner. The events show it as a follower."""
+    return any(map(_LEARNER.search, command.get("reports", ())))
 
 
 def _parse_json(text: str) -> Report:
@@ -111,12 +117,15 @@ def _field_at(text: str, end: int) -> str:
     return field
 
 
-def _check_log(report: Report) -> None:
+def _check_log(report: Report, placeholder: int) -> None:
+    """Check the log and the snapshot. Only the entry at the index `placeholder` may have term 0."""
     if "snapshot" in report:
         match snapshot := report["snapshot"]:
             case None:
                 report["snapshot"] = [0, 0]
-            case [index, term] if _is_within(index, 0, INDEX_MAX) and _is_within(term, index > 0, TERM_MAX):
+            case [index, term] if _is_within(index, 0, INDEX_MAX) and _is_within(
+                term, index > placeholder, TERM_MAX
+            ):
                 pass
             case _:
                 raise invalid("report-snapshot", "snapshot", snapshot)
@@ -127,7 +136,8 @@ def _check_log(report: Report) -> None:
     if type(report["log"]) is not list:
         raise invalid("report-log", "log", report["log"])
     for position, entry in enumerate(report["log"]):
-        if type(entry) is not list or len(entry) != 2 or not _is_within(entry[0], 1, TERM_MAX):
+        term_min = report.get("log_start", 1) + position > placeholder
+        if type(entry) is not list or len(entry) != 2 or not _is_within(entry[0], term_min, TERM_MAX):
             raise invalid("report-log", f"log[{position}]", entry)
 
 

@@ -57,7 +57,8 @@ class ReportedState:
     _held: how much of that its log has contained.
     """
 
-    def __init__(self, last: LastReport, nodes: tuple[NodeId, ...]) -> None:
+    def __init__(self, last: LastReport, nodes: tuple[NodeId, ...], accepts_placeholder: bool) -> None:
+        self._accepts_placeholder = accepts_placeholder
         self.last, self._node, self._nodes = last, last.node, nodes
         self.role, self.promised, self._led = "follower", ZERO, ZERO
         self._given: set[str] = set()
@@ -86,7 +87,7 @@ class ReportedState:
         """
         merged: Report = {}
         for position, line in enumerate(lines, 1):
-            report = parsing.parse(line, self._nodes)
+            report = parsing.parse(line, self._nodes, self._accepts_placeholder)
             if "log" in merged and ("log" in report or ("snapshot" in report and "log_start" not in merged)):
                 logs: Report = {
                     name: merged.pop(name) for name in ("log_start", "log", "snapshot") if name in merged

@@ -101,7 +101,7 @@ func (r *Raft) load() {
 
 // finishStep saves the term, the vote and the log in r.statePath() if they have changed, and then calls flush.
 //
-// A message is a promise that must survive a crash, and a crash loses whatever File.Sync has not written.
+// A message is a promise that must survive a crash, and a crash can lose whatever File.Sync has not written.
 // To replace a file safely, write and sync another one, and rename it.
 func (r *Raft) finishStep() {
 	r.flush() // TODO: stage 3

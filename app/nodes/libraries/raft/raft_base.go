@@ -124,9 +124,15 @@ func (r *Raft) send(peer string, message peerMessage) {
 }
 
 // sendAppendEntries queues the entries from nextIndex[peer] on. A leader does this for each peer at every heartbeat.
+//
+// As in a real system, a request does not always reach the end of the log.
 func (r *Raft) sendAppendEntries(peer string) {
 	previous := max(0, min(r.nextIndex[peer]-1, r.lastIndex()))
-	r.send(peer, AppendEntries{r.currentTerm, previous, r.log[previous].Term, r.log[previous+1:], r.commitIndex})
+	entries := r.log[previous+1:]
+	if len(entries) > 1 && rand.Intn(3) == 0 {
+		entries = entries[:rand.Intn(3)]
+	}
+	r.send(peer, AppendEntries{r.currentTerm, previous, r.log[previous].Term, entries, r.commitIndex})
 }
 
 // respond queues the response to a client. For a command in the log, this happens when it is applied.

@@ -118,9 +118,14 @@ class RaftBase:
         self._outbox.append(partial(self.node.send, peer, body))
 
     def send_append_entries(self, peer: str) -> None:
-        """Queue the entries from `next_index[peer]` on. A leader does this for each peer at every heartbeat."""
+        """Queue the entries from `next_index[peer]` on. A leader does this for each peer at every heartbeat.
+
+        As in a real system, a request does not always reach the end of the log.
+        """
         previous = max(0, min(self.next_index.get(peer, 1) - 1, self.last_index))
         term, entries = self.log[previous].term, self.log[previous + 1 :]
+        if len(entries) > 1 and random.randrange(3) == 0:
+            entries = entries[: random.randrange(3)]
         self.send(peer, AppendEntries(self.current_term, previous, term, entries, self.commit_index))
 
     def respond(self, command: Command, body: dict[str, Any]) -> None:

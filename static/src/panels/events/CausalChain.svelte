@@ -9,6 +9,7 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
   import { useApp } from '../../page/app.svelte';
   import { countText, instantText, ui } from '../../i18n';
   import Sentence from '../../i18n/Sentence.svelte';
+  import { withMessageType } from '../program/message_type';
   import type { Causes } from './causes.svelte';
   import { followCauses, type Chain } from './chain';
   import { causeText, nodeOf, entryParts } from './scene';
@@ -34,6 +35,7 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
   const cause = $derived(causes.of(seq));
   $effect(() => {
     if (eager && cause === undefined) void causes.fetch(seq);
+    else if (eager && cause?.tag === 'message-delivered' && causes.of(cause.seq) === undefined) void causes.fetch(cause.seq);
   });
 
   $effect(() => {
@@ -67,14 +69,14 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
 {#if cause !== null && !(cause?.tag === 'command-taken' && isTestCommand(cause.fields.command))}
   <button class="bc" aria-expanded={open} onclick={toggle} onpointerenter={() => cause === undefined && causes.fetch(seq)} onfocus={() => cause === undefined && causes.fetch(seq)}>
     <svg class="i" width="13" height="13" viewBox="0 0 16 16" fill="none" stroke="currentColor" stroke-width="1.6" stroke-linecap="round" stroke-linejoin="round" aria-hidden="true"><path d="M12.5 12.5V9a3 3 0 00-3-3H3.5M6.5 3L3.5 6l3 3" /></svg>
-    <span>{ui('because-cause', { cause: cause === undefined ? ui('because-of') : causeText(cause) })}</span>
+    <span>{ui('because-cause', { cause: cause === undefined ? ui('because-of') : causeText(withMessageType(cause, causes.of(cause.seq))) })}</span>
   </button>
 {/if}
 {#if open && chain !== null}
   <ol class="chain">
-    {#each chain.links.slice(1) as link (link.seq)}
+    {#each chain.links.slice(1) as link, at (link.seq)}
       <li>
-        <button onclick={() => go(link)}><time>{instantText(link.atUs)}</time><span><Sentence of={entryParts(link)} quiet /> <small>#{countText(link.seq)}</small></span></button>
+        <button onclick={() => go(link)}><time>{instantText(link.atUs)}</time><span><Sentence of={entryParts(withMessageType(link, chain.links[at + 2]))} quiet /> <small>#{countText(link.seq)}</small></span></button>
       </li>
     {/each}
     {#if chain.next !== null}

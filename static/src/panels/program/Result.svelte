@@ -35,7 +35,7 @@ A test's verdict in full, with the operations that prove it. Each operation link
     <p class="summary">{verdict.summary}</p>
     {#if verdict.detail !== ''}<p class="detail">{verdict.detail}</p>{/if}
     {#if verdict.explanation !== ''}<p>{verdict.explanation}</p>{/if}
-    {#if verdict.rule !== ''}<div class="reports"><Proof seqs={verdict.proof} /></div>
+    {#if verdict.rule !== ''}<div class="reports">{#each verdict.proof as seq (seq)}<Proof seqs={[seq]} />{/each}</div>
     {:else if verdict.proof.length > 0}
       <ol aria-label={programText('proof')}>
         {#each rows as row (row.seq)}

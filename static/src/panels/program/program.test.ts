@@ -121,9 +121,14 @@ describe('verdict', () => {
     [row('one-vote', 'invalid', 'reported-two-votes', { node: 'n0', other: 'n1', candidate: 'n2', term: 2 }), 'invalid', 7],
   ])('$code', (verdict, status, seq) => expect(testVerdict([verdict])).toMatchObject({ status, seq }));
 
-  it.each(['one-vote', 'one-leader', 'terms', 'log-matching', 'leader-completeness', 'agreement'])('explains the rule %s', (rule) =>
+  it.each(['one-vote', 'one-leader', 'terms', 'log-matching', 'leader-completeness', 'agreement', 'commit-rule', 'election-restriction'])('explains the rule %s', (rule) =>
     expect(testVerdict([row(rule, 'invalid', 'reported-any')])?.explanation).toMatch(/\(Raft, 5\.[\d.]+\)$/),
   );
+
+  it('shows the states of a stuck Raft, and what they suggest', () => {
+    const verdict = testVerdict([row('workload', 'invalid', 'workload-no-leader', { states: 'n0: role=candidate', hint: 'no-retry' })]);
+    expect(verdict).toMatchObject({ detail: 'n0: role=candidate', explanation: expect.stringContaining('must start another') });
+  });
 
   it('names the rules that were not checked', () => {
     const fields = { rules_checked: 'one-vote terms', rules_not_checked: 'log-matching' };

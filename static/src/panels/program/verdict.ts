@@ -13,7 +13,7 @@ export interface TestVerdict {
   summary: string;
   /** The lines that follow the summary, such as the end of stderr. */
   detail: string;
-  /** What the anomaly's name means, or "". */
+  /** What the anomaly's name or the nodes' states mean, or "". */
   explanation: string;
   /** The entry at which the problem became visible, or null if there is no such moment. */
   seq: number | null;
@@ -32,6 +32,7 @@ export function testVerdict(verdicts: readonly VerdictRow[]): TestVerdict | unde
   if (first === undefined) return undefined;
   const { check, verdict, code = '', fields = {} } = first;
   const anomaly = text(fields.anomaly);
+  const hint = text(fields.hint);
   const status = check === 'node-program' ? 'error' : verdict === 'valid' || verdict === 'invalid' ? verdict : 'unknown';
   const rule = isReportedViolation(first) ? check : '';
   const proof = anomaly === '' && rule === '' ? [] : first.proof;
@@ -39,8 +40,8 @@ export function testVerdict(verdicts: readonly VerdictRow[]): TestVerdict | unde
   return {
     status,
     summary,
-    detail: detail.join('\n'),
-    explanation: rule === '' ? explainAnomaly(anomaly) : programText(`rule-${rule}`),
+    detail: text(fields.states) || detail.join('\n'),
+    explanation: hint !== '' ? formatMessage('verdict', `hint-${hint}`, {}) : rule === '' ? explainAnomaly(anomaly) : programText(`rule-${rule}`),
     seq: status === 'error' ? first.seq : (proof.at(-1) ?? null),
     node: text(fields.node),
     proof,

@@ -33,6 +33,7 @@ test-seeds-valid = No anomalies in { $number } { $count ->
    *[other] seeds
   }
 test-seeds-unknown = No seed failed, but the verdict of { $count } of { $seeds } is unknown. Seed { $seed }: { $reason }
+test-seeds-stuck = The search stopped at seed { $seed }, which made no progress. { $reason }
 test-seeds-need-determinism = --seeds needs a deterministic program, and this one runs in real time, where a seed does not reproduce a run. For Go, give --bin the package's folder. Otherwise use a WASI module or the library that synod init writes, or leave out --seeds.
 test-seeds-conflict = --seeds cannot be combined with { $option }.
 test-count-conflict = --open shows one test, so it cannot be combined with --test-count.
@@ -50,8 +51,11 @@ test-rule-terms = terms never decrease
 test-rule-log-matching = log matching
 test-rule-leader-completeness = leader completeness
 test-rule-agreement = agreement on committed entries
+test-rule-commit-rule = commit rule
+test-rule-election-restriction = election restriction
 test-shrunk = Found with seed { $seed }. Shrinking reduced the number of steps from { $before } to { $after }.
 test-lag = Warning: Synod lagged by up to { $seconds } s ({ $total } s in total), which distorts the rate, the latencies and the message counts. Lower --rate or --node-count, or use deterministic mode.
+test-doubtful-commits = Warning: the reports are not enough to confirm { $count } of the commits. The first is entry { $slot } on { $node } at { $seconds } s, for which too few copies had been reported. That is expected if nodes report rarely or late. If they report each change before they respond, the leader commits too early.
 test-few-clients = Warning: --concurrency { $clients } leaves some nodes without a client, so they were never read.
 test-one-node = Warning: a single node has no peers, so no network fault was injected.
 test-bad-concurrency = Invalid --concurrency { $value }: expected 1 to { $limit } clients, as a number or a multiple of the nodes such as 2n.
