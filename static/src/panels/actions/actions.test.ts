@@ -127,7 +127,7 @@ describe('a replica', () => {
       'Last entry: 4, in term 2',
     ]);
     expect(replicaFacts(cluster({}), 's3').map((fact) => fact.join(': '))).toEqual([
-      'Ballot: 2',
+      'Ballot: 2.s1',
       'Promised to: s1',
     ]);
   });
