@@ -138,6 +138,9 @@ def build_action(path: str, tag: str) -> Command:
     fields = _table()["commands"][tag]
 
     def submit_action(server: Server, id: str | None, ignore_not_found: bool = False, **values: Any) -> None:
+        for field in fields:
+            if field.get("optional") and values[field["name"]] is None:
+                del values[field["name"]]
         send(server, {"type": tag, **values}, id, ignore_not_found)
 
     optional = [ignore_not_found_option] if tag in _table()["need_object"] else []

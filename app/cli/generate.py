@@ -21,6 +21,8 @@ TYPE_NAMES: dict[Any, str] = {
     Messages: "int",
     str: "str",
     str | None: "str",
+    int | msgspec.UnsetType: "int",
+    str | msgspec.UnsetType: "str",
     bool: "bool",
     tuple[str, ...]: "list",
     dict[str, str]: "str-map",
@@ -52,6 +54,8 @@ def actions_json() -> str:
 
 def _field(field: msgspec.structs.FieldInfo) -> dict[str, Any]:
     described: dict[str, Any] = {"name": field.name, "type": TYPE_NAMES[field.type]}
-    if not field.required:
+    if field.default is msgspec.UNSET:
+        described |= {"default": None, "optional": True}
+    elif not field.required:
         described["default"] = None if field.default is msgspec.NODEFAULT else field.default
     return described

@@ -200,6 +200,7 @@ class SubmitTasks(Command, frozen=True, tag="submit-tasks"):
     cpu_milli, memory_mib: requested by each task.
     duration_ms: how long each task runs.
     priority: higher is scheduled first.
+    client: the client node that sends the request and receives the result.
     """
 
     count: int
@@ -208,6 +209,7 @@ class SubmitTasks(Command, frozen=True, tag="submit-tasks"):
     memory_mib: int = 256
     duration_ms: int = 8_000
     priority: int = 0
+    client: NodeId | UnsetType = UNSET
 
 
 class Acceptance(Struct, frozen=True):
@@ -257,6 +259,7 @@ class SubmitComputation(Command, frozen=True, tag="submit-computation"):
 
     what: "word-count" (of `text`), "primes" (count up to `size`) or "pi" (estimated from `size` samples).
     pieces: the number of tasks.
+    cpu_milli, memory_mib, duration_ms, priority, client: as in `submit-tasks`, for each piece.
     """
 
     what: str
@@ -264,6 +267,11 @@ class SubmitComputation(Command, frozen=True, tag="submit-computation"):
     size: int = 0
     text: str = ""
     name: str = ""
+    cpu_milli: int | UnsetType = UNSET
+    memory_mib: int | UnsetType = UNSET
+    duration_ms: int | UnsetType = UNSET
+    priority: int | UnsetType = UNSET
+    client: NodeId | UnsetType = UNSET
 
 
 class ReplayTrace(Command, frozen=True, tag="replay-trace"):

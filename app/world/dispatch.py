@@ -16,6 +16,7 @@ from app.faults.deliver_message import DeliverMessage
 from app.faults.set_delivery import SetDelivery
 from app.orchestration.api.admission import admit
 from app.orchestration.api.server import ApiServer
+from app.orchestration.api.task_client import OPEN_MAX
 from app.orchestration.protocol.commands import COMMANDS as API_COMMANDS
 from app.orchestration.protocol.commands import ApiRequest, RemoveNode, SetNodePool
 from app.protocols import PROTOCOLS
@@ -24,6 +25,7 @@ from app.vocabulary import commands
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.ids import NodeId
 from app.world import fleet, keys, membership, time_outs
+from app.world.client_node import ClientNode
 from app.world.host import Host
 
 RATE_MAX = 1_000_000
@@ -63,6 +65,28 @@ def refusal(host: Host, command: Command) -> Refused | None:
         return _check_node_command(host, command)
     if isinstance(command, fleet.Change):
         return _check_fleet(host, command)
+    return _check_task(host, command) if _submitter(command) else _check_api_command(host, command)
+
+
+def _submitter(command: Command) -> NodeId:
+    """Return the client node that sends a Job to the API server, or ""."""
+    return (isinstance(command, commands.SubmitTasks | commands.SubmitComputation) and command.client) or ""
+
+
+def _check_task(host: Host, command: Command) -> Refused | None:
+    """Check a client's Job. The API server may be down, because the client retries."""
+    if not api_server(host):
+        return Refused("no-api-server", {})
+    client = _submitter(command)
+    if refused := _check_client_up(host, client):
+        return refused
+    process = host.machines[client].process
+    if isinstance(process, ClientNode) and len(process.tasks.open) >= OPEN_MAX:
+        return Refused("too-many-jobs", {"client": client, "limit": OPEN_MAX})
+    return admit(command)
+
+
+def _check_api_command(host: Host, command: Command) -> Refused | None:
     refused = _check_machine_up(host, api_server(host)) or admit(command) or host.observer.refusal(command)
     if refused is None and type(command) is SetNodePool:
         return fleet.unknown_zone(host, command.zone)
@@ -92,7 +116,7 @@ def perform(host: Host, command: Command, cause: int) -> None:
         if type(command) is RemoveNode:
             _dispatch(host, api_server(host), command, cause)
     else:
-        _dispatch(host, api_server(host), command, cause)
+        _dispatch(host, _submitter(command) or api_server(host), command, cause)
 
 
 def perform_if_valid(host: Host, command: Command, cause: int) -> None:
@@ -110,7 +134,9 @@ def completion_of(command: Command) -> str:
         return IMMEDIATE
     return (
         REPLICATED
-        if type(command) in API_COMMANDS and type(command) is not commands.ReplayTrace
+        if type(command) in API_COMMANDS
+        and type(command) is not commands.ReplayTrace
+        and not _submitter(command)
         else BACKGROUND
     )
 

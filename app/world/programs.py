@@ -9,6 +9,7 @@ from app.consensus.keys import KeyValueStore
 from app.consensus.session import ClientSession, SessionGroup
 from app.consensus.state import SessionTable
 from app.orchestration.api.server import ApiServer
+from app.orchestration.api.task_client import TaskClient
 from app.orchestration.containers.registry import Registry
 from app.orchestration.control_plane.plane import ControlPlane
 from app.orchestration.kubelet import Kubelet
@@ -24,6 +25,7 @@ from app.vocabulary.base import Changes, Command, Message, Moment
 from app.vocabulary.effects import AddMachine, Effect
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import Process
+from app.world.client_node import ClientNode
 from app.world.scenario import Scenario
 from app.world.storage_node import StorageNode
 from app.world.view import machine_view
@@ -91,8 +93,12 @@ class Programs:
             return companions.build(machine.node, self.replicas, self.scenario.consensus, machine.rng)
         if role == "client":
             settings = self.scenario.clients
-            return ClientMachine(
+            keys = ClientMachine(
                 machine.node, self.replicas, settings, machine.rng, machine.generation, self.recorder
+            )
+            api = next(iter(self.scenario.of_role("api")), "")
+            return ClientNode(
+                keys, TaskClient(machine.node, machine.generation, api, self.scenario.kube.sync_us)
             )
         if role == "compute":
             return self._kubelet(machine, now_us)

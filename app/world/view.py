@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from app.consensus.client import ClientMachine
 from app.consensus.client import view as client_view
 from app.faults.base import ActiveFault
 from app.faults.editing import fields
@@ -14,6 +13,7 @@ from app.simulation.machine import Machine
 from app.simulation.network import Network
 from app.vocabulary.base import Change, Changes, ClusterState, Fields
 from app.vocabulary.state import fold
+from app.world.client_node import ClientNode
 from app.world.host import Host
 from app.world.observer import Observer
 from app.world.scenario import Scenario
@@ -50,8 +50,8 @@ def machine_view(scenario: Scenario, machine: Machine) -> Changes:
     if machine.spec.role == "storage" or protocol.companions is not None:
         replica = process.replica if type(process) is StorageNode else process
         changes += protocol.view(node, replica, machine.disk.content)
-    elif type(process) is ClientMachine:
-        changes += client_view(node, process)
+    elif type(process) is ClientNode:
+        changes += client_view(node, process.keys)
     elif type(process) is Kubelet or type(process) is ApiServer:
         changes.append(("memory", node, process.view()))
     return changes

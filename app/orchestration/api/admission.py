@@ -65,13 +65,19 @@ def _range(field: str, value: int, low: int, high: int) -> Refused | None:
 def _tasks(command: SubmitTasks) -> Refused | None:
     if command.name:
         label(command.name, "name")
-    return (
-        _range("count", command.count, 1, COUNT_MAX)
-        or _range("cpu_milli", command.cpu_milli, 1, CPU_MILLI_MAX)
-        or _range("memory_mib", command.memory_mib, 1, MEMORY_MIB_MAX)
-        or _range("duration_ms", command.duration_ms, 1, DURATION_MS_MAX)
-        or _range("priority", command.priority, -PRIORITY_MAX, PRIORITY_MAX)
-    )
+    return _range("count", command.count, 1, COUNT_MAX) or _task_size(command)
+
+
+def _task_size(command: SubmitTasks | SubmitComputation) -> Refused | None:
+    for field, low, high in (
+        ("cpu_milli", 1, CPU_MILLI_MAX),
+        ("memory_mib", 1, MEMORY_MIB_MAX),
+        ("duration_ms", 1, DURATION_MS_MAX),
+        ("priority", -PRIORITY_MAX, PRIORITY_MAX),
+    ):
+        if isinstance(value := getattr(command, field), int) and (refused := _range(field, value, low, high)):
+            return refused
+    return None
 
 
 def _manifest(command: SubmitManifest) -> Refused | None:
@@ -89,7 +95,7 @@ def _computation(command: SubmitComputation) -> Refused | None:
         label(command.name, "name")
     if command.what not in KINDS:
         return Refused("unknown-computation", {"what": command.what[:60], "allowed": ", ".join(KINDS)})
-    refused = _range("pieces", command.pieces, 1, PIECES_MAX)
+    refused = _range("pieces", command.pieces, 1, PIECES_MAX) or _task_size(command)
     if refused is not None:
         return refused
     if command.what != WORD_COUNT:

@@ -12,16 +12,13 @@ from typing import Any, ClassVar
 
 from msgspec.structs import replace
 
+from app.orchestration.api.admission import admit
 from app.orchestration.api.application import ManifestApplication, steps_of
+from app.orchestration.api.jobs import NAMESPACE, create_job, size_of
 from app.orchestration.api.requests import translate
 from app.orchestration.api.traced import Arrival, traced_pod
 from app.orchestration.api.writes import request_event, response_event, write_operation
-from app.orchestration.containers.computation import WORD_COUNT, Computation, split_text
 from app.orchestration.manifests.restored import read_restored_text
-from app.orchestration.objects.job import IGNORE_DISRUPTIONS, INDEXED, Job, JobSpec
-from app.orchestration.objects.meta import ObjectMeta
-from app.orchestration.objects.pod import DURATION, Container, PodSpec, PodTemplate, Resources
-from app.orchestration.objects.quantity import CPU, MEMORY, format_mib, format_milli
 from app.orchestration.objects.unstructured import is_idle
 from app.orchestration.patching import APPLY
 from app.orchestration.protocol.api_events import (
@@ -37,7 +34,7 @@ from app.orchestration.protocol.api_events import (
 from app.orchestration.protocol.client_operations import ReadObjects, Restore
 from app.orchestration.protocol.commands import CREATE, READ, ApiRequest, RestoreObjects
 from app.orchestration.protocol.leader_hint import LeaderHint
-from app.orchestration.protocol.messages import JobsEnded, JobsWatched
+from app.orchestration.protocol.messages import JobsEnded, JobsWatched, TaskReply, TaskRequest
 from app.orchestration.protocol.operations import CreateObject
 from app.orchestration.protocol.wording import with_wording
 from app.orchestration.settings import KubeSettings
@@ -48,7 +45,6 @@ from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import ClientReply, Completion, RandomSource, Session
 
 SYNC, ARRIVAL = "api:sync", "api:arrival"
-NAMESPACE = "default"
 _AWAITED = "awaited/"
 
 
@@ -62,6 +58,7 @@ class ApiServer:
     restores: the parts of an import, with their causes. Only the first is in flight, so that they apply in order.
     client_requests: the log entries of client requests without a response.
     awaited: computations whose result has not been returned, uid -> key ("" until the store has named the Job).
+    submitters: the client nodes that wait for some of those, by uid. They ask again after a crash, so these are not on disk.
     arrivals, arrival_cause: the remaining trace rows, earliest first, and the log entry of their command.
     """
 
@@ -89,6 +86,7 @@ class ApiServer:
         self.awaited: dict[str, str] = {
             uid.removeprefix(_AWAITED): key for uid, key in disk.items() if uid.startswith(_AWAITED)
         }
+        self.submitters: dict[str, NodeId] = {}
         self.arrivals: list[Arrival] = []
         self.arrival_cause = 0
 
@@ -112,7 +110,13 @@ class ApiServer:
         ]
 
     def on_message(self, at: Moment, sender: NodeId, message: Message) -> list[Effect]:
-        """Handle a reply to a session, or a notification of finished Jobs."""
+        """Handle a reply to a session, a notification of finished Jobs, or a client's request."""
+        if type(message) is TaskRequest:
+            return self._on_task(at, sender, message)
+        if type(message) is JobsWatched:
+            for key, uid in message.jobs:
+                self.awaited[uid], self.submitters[uid] = key, sender
+            return []
         self.hint.observe(sender, message)
         if type(message) is JobsEnded:
             return self._on_ended(message)
@@ -147,16 +151,17 @@ class ApiServer:
     # Requests
 
     def _tasks(self, at: Moment, command: SubmitTasks) -> list[Effect]:
-        requests = {CPU: format_milli(command.cpu_milli), MEMORY: format_mib(command.memory_mib)}
-        spec = PodSpec(
-            (Container("main", "task", Resources(requests)),),
-            restart_policy="Never",
-            priority=command.priority,
-        )
-        template = PodTemplate(spec, ObjectMeta("", annotations={DURATION: f"{command.duration_ms}ms"}))
-        job = self._job(command.name, template, command.count)
         submitted = TasksSubmitted(self.node, self.requests, command.name, command.count)
-        return [Emit(submitted), *self._submit(at, CreateObject(job, at.wall_us))]
+        return [Emit(submitted), *self._submit(at, create_job(command, self._new_uid(), at.wall_us))]
+
+    def _on_task(self, at: Moment, client: NodeId, request: TaskRequest) -> list[Effect]:
+        uid = request.uid
+        if uid in self.awaited:
+            return [Send(client, TaskReply(uid, self.awaited[uid]))] if self.awaited[uid] else []
+        if refused := admit(request.command):  # A fault can alter a message.
+            return [Send(client, TaskReply(uid, "", refused.code))]
+        self.awaited[uid], self.submitters[uid] = "", client
+        return self._submit(at, create_job(request.command, uid, at.wall_us))
 
     def _manifest(self, at: Moment, command: SubmitManifest) -> list[Effect]:
         """Apply a manifest, creating or updating each object. Objects without a name are always created."""
@@ -199,21 +204,14 @@ class ApiServer:
         return [Emit(request_event(self.node, self.requests, command)), *self._submit(at, op)]
 
     def _computation(self, at: Moment, command: SubmitComputation) -> list[Effect]:
-        words = command.what == WORD_COUNT
-        size = len(command.text) if words else command.size
-        computation = Computation(command.what, size, command.pieces)
-        requests = {CPU: "250m", MEMORY: "64Mi"}
-        spec = PodSpec((Container(command.what, "computation", Resources(requests)),), restart_policy="Never")
-        template = PodTemplate(spec, ObjectMeta("", annotations=computation.annotations()))
-        job = self._job(command.name, template, command.pieces)
-        inputs = split_text(command.text, command.pieces) if words else ()
+        uid, size = self._new_uid(), size_of(command)
         submitted = ComputationSubmitted(
             self.node, self.requests, command.name, command.what, size, command.pieces
         )
-        self.awaited[job.metadata.uid] = ""
+        self.awaited[uid] = ""
         # Persist the pending computation along with the request, so that a crash cannot lose its result.
-        remember = Persist(((_AWAITED + job.metadata.uid, ""),))
-        return [Emit(submitted), remember, *self._submit(at, CreateObject(job, at.wall_us, inputs=inputs))]
+        remember = Persist(((_AWAITED + uid, ""),))
+        return [Emit(submitted), remember, *self._submit(at, create_job(command, uid, at.wall_us))]
 
     def _trace(self, at: Moment, command: ReplayTrace) -> list[Effect]:
         started = TraceReplayStarted(
@@ -225,11 +223,6 @@ class ApiServer:
         self.arrivals.sort()
         self.arrival_cause = at.cause
         return [Emit(started), SetTimer(ARRIVAL, max(1, self.arrivals[0][0] - at.now_us))]
-
-    def _job(self, name: str, template: PodTemplate, count: int) -> Job:
-        """Build an Indexed Job that runs `count` pods in parallel. Without a name, the store picks the next `job-N`."""
-        metadata = ObjectMeta(name, NAMESPACE, uid=self._new_uid(), generate_name="" if name else "job-")
-        return Job(metadata, JobSpec(template, count, count, INDEXED, pod_failure_policy=IGNORE_DISRUPTIONS))
 
     def _new_uid(self) -> str:
         self.created += 1
@@ -307,14 +300,22 @@ class ApiServer:
             return []
         if completion.status != "ok":
             del self.awaited[uid]
+            if client := self.submitters.pop(uid, ""):
+                return [Send(client, TaskReply(uid, "", (completion.result or {}).get("why", "Failed")))]
             return [Persist(((_AWAITED + uid, None),))]
         self.awaited[uid] = completion.result["key"]
+        if uid in self.submitters:
+            return [Send(self.submitters[uid], TaskReply(uid, self.awaited[uid])), *self._watch()]
         return [Persist(((_AWAITED + uid, self.awaited[uid]),)), *self._watch()]
 
     def _watch(self) -> list[Effect]:
         # A keyless Job from before a restart may or may not have been stored. The leader looks it up by UID.
         life = f"{self.node}.{self.boot}."
-        jobs = tuple((key, uid) for uid, key in self.awaited.items() if key or not uid.startswith(life))
+        jobs = tuple(
+            (key, uid)
+            for uid, key in self.awaited.items()
+            if key or not (uid.startswith(life) or uid in self.submitters)
+        )
         return [Send(self.hint.next_target(), JobsWatched(jobs))] if jobs else []
 
     def _on_ended(self, message: JobsEnded) -> list[Effect]:
@@ -323,6 +324,9 @@ class ApiServer:
             if uid not in self.awaited:
                 continue
             del self.awaited[uid]
+            if client := self.submitters.pop(uid, ""):
+                effects.append(Send(client, TaskReply(uid, key, condition, result)))
+                continue
             name = key.removeprefix(NAMESPACE + "/")
             if condition == "Complete":
                 emit: Effect = Emit(ResultReturned(self.node, name, result))

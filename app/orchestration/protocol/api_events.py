@@ -195,6 +195,33 @@ class ResultMissing(Event, frozen=True, tag="result-missing"):
     why: str
 
 
+class TaskRequested(Event, frozen=True, tag="task-requested"):
+    """A client sent a request for a Job with this UID. `job` is its name or "", and `what` its computation or ""."""
+
+    LANDMARK = True
+    client: NodeId
+    uid: str
+    job: str
+    what: str
+    count: int
+
+
+class TaskAnswered(Event, frozen=True, tag="task-answered"):
+    """A client received the result of its Job.
+
+    outcome: "Complete", "Failed", "Deleted", or the reason why the Job was rejected.
+    answer: the result of a computation.
+    """
+
+    LANDMARK = True
+    client: NodeId
+    uid: str
+    job: str
+    outcome: str
+    answer: Any
+    took_us: int
+
+
 WORDING: dict[type[Event], tuple[str, ...]] = {
     ClientAnswered: ("message", "warnings", "details"),
     ObjectApplied: ("message",),
@@ -219,4 +246,6 @@ API_EVENTS: tuple[type[Event], ...] = (
     SubmissionFailed,
     ResultReturned,
     ResultMissing,
+    TaskRequested,
+    TaskAnswered,
 )

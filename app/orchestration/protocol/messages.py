@@ -8,6 +8,7 @@ from app.orchestration.containers.config_references import ConfigProblems
 from app.orchestration.objects.node import Taint
 from app.orchestration.objects.pod import Pod
 from app.vocabulary.base import Label, Message
+from app.vocabulary.commands import SubmitComputation, SubmitTasks
 from app.vocabulary.ids import NodeId
 
 
@@ -54,7 +55,7 @@ class KubeletSync(Message, frozen=True, tag="kubelet-sync"):
 
 
 class JobsWatched(Message, frozen=True, tag="jobs-watched"):
-    """api1 to leader: a request for the outcomes of these Jobs (key, uid)."""
+    """api1 to leader, or client to api1: a request for the outcomes of these Jobs (key, uid)."""
 
     KIND = "kube"
     jobs: tuple[tuple[str, str], ...]
@@ -73,4 +74,35 @@ class JobsEnded(Message, frozen=True, tag="jobs-ended"):
         return ("ended", len(self.jobs))
 
 
-MESSAGES: tuple[type[Message], ...] = (PodsAssigned, KubeletSync, JobsWatched, JobsEnded)
+class TaskRequest(Message, frozen=True, tag="task-request"):
+    """Client to api1: create a Job with this UID, and return its result."""
+
+    KIND = "kube"
+    uid: str
+    command: SubmitTasks | SubmitComputation
+
+    def label(self) -> Label:
+        return ("task",)
+
+
+class TaskReply(Message, frozen=True, tag="task-reply"):
+    """api1 to client: the Job is stored as `key` or, with an `outcome`, has ended. See `TaskAnswered`."""
+
+    KIND = "kube"
+    uid: str
+    key: str
+    outcome: str = ""
+    result: Any = None
+
+    def label(self) -> Label:
+        return ("task-result" if self.outcome else "task-stored",)
+
+
+MESSAGES: tuple[type[Message], ...] = (
+    PodsAssigned,
+    KubeletSync,
+    JobsWatched,
+    JobsEnded,
+    TaskRequest,
+    TaskReply,
+)

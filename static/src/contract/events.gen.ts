@@ -121,6 +121,8 @@ export const FIELDS: Record<string, readonly string[]> = {
   'state-received': ['node', 'slot', 'sender', 'digest'],
   'state-reported': ['node', 'fields', 'given', 'first', 'loaded', 'snapshot', 'last', 'hidden'],
   'submission-failed': ['node', 'operation', 'why', 'message', 'command', 'errors'],
+  'task-answered': ['client', 'uid', 'job', 'outcome', 'answer', 'took_us'],
+  'task-requested': ['client', 'uid', 'job', 'what', 'count'],
   'tasks-submitted': ['node', 'requests', 'job', 'count'],
   'term-followed': ['node', 'ballot'],
   'test-phase-changed': ['phase', 'deterministic'],
@@ -204,6 +206,8 @@ export const LANDMARKS: readonly string[] = [
   'state-given',
   'state-received',
   'submission-failed',
+  'task-answered',
+  'task-requested',
   'tasks-submitted',
   'test-phase-changed',
   'trace-replay-started',
@@ -1151,6 +1155,25 @@ export interface SubmissionFailedEvent {
   errors: readonly (Readonly<Record<string, unknown>>)[];
 }
 
+/** A client received the result of its Job. */
+export interface TaskAnsweredEvent {
+  client: string;
+  uid: string;
+  job: string;
+  outcome: string;
+  answer: unknown;
+  took_us: number;
+}
+
+/** A client sent a request for a Job with this UID. `job` is its name or "", and `what` its computation or "". */
+export interface TaskRequestedEvent {
+  client: string;
+  uid: string;
+  job: string;
+  what: string;
+  count: number;
+}
+
 /** A Job of identical tasks was submitted. `job` is its name, or "" if it is generated. */
 export interface TasksSubmittedEvent {
   node: string;
@@ -1395,6 +1418,8 @@ export interface EventFields {
   'state-received': StateReceivedEvent;
   'state-reported': StateReportedEvent;
   'submission-failed': SubmissionFailedEvent;
+  'task-answered': TaskAnsweredEvent;
+  'task-requested': TaskRequestedEvent;
   'tasks-submitted': TasksSubmittedEvent;
   'term-followed': TermFollowedEvent;
   'test-phase-changed': TestPhaseChangedEvent;
@@ -2076,6 +2101,11 @@ export interface SubmitComputationCommand {
   size?: number;
   text?: string;
   name?: string;
+  cpu_milli?: number;
+  memory_mib?: number;
+  duration_ms?: number;
+  priority?: number;
+  client?: string;
 }
 
 /** Apply objects of any kind through the API server. */
@@ -2094,6 +2124,7 @@ export interface SubmitTasksCommand {
   memory_mib?: number;
   duration_ms?: number;
   priority?: number;
+  client?: string;
 }
 
 /** Add a taint to a node, or change its value. `effect` is NoSchedule, PreferNoSchedule or NoExecute. */
@@ -2365,9 +2396,9 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'split-majority': ['leader'],
   'step-clock': ['node', 'by_us'],
   'stop-registry': [],
-  'submit-computation': ['what', 'pieces', 'size', 'text', 'name'],
+  'submit-computation': ['what', 'pieces', 'size', 'text', 'name', 'cpu_milli', 'memory_mib', 'duration_ms', 'priority', 'client'],
   'submit-manifest': ['manifest', 'accepted'],
-  'submit-tasks': ['count', 'name', 'cpu_milli', 'memory_mib', 'duration_ms', 'priority'],
+  'submit-tasks': ['count', 'name', 'cpu_milli', 'memory_mib', 'duration_ms', 'priority', 'client'],
   'taint-node': ['node', 'key', 'effect', 'value'],
   'tamper-on-link': ['tamper_ppm', 'src', 'dst', 'both'],
   'tear-write': ['node'],

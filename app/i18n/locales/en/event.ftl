@@ -184,6 +184,14 @@ event-client-answered = { $node } responded{ OPTIONAL($key, before: ": ") }{ $st
 event-submission-failed = The store rejected a request: { $why }{ OPTIONAL($message, before: ": ") }
 event-result-returned = Job '{ $job }' returned its result: { $answer }
 event-result-missing = Job '{ $job }' finished without a result: { $why }
+event-task-requested = { $client } submitted { $count } { $count ->
+    [one] task
+   *[other] tasks
+  }
+event-task-answered = { $outcome ->
+    [Complete] { $client } received the result of Job '{ $job }'{ OPTIONAL($answer, before: ": ") }
+   *[other] { $client } learned that its Job has no result: { $outcome }
+  }
 event-program-input = { $node } received from { $src }: { $body }
 event-program-logged = { $node } logged: { $text }
 event-state-reported = { $node } reported its state{ OPTIONAL($last, before: "; its last index is ") }

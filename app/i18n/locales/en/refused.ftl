@@ -64,6 +64,7 @@ refused-no-such-revision = { $kind } { $name } has no revision { $revision }{ OP
 refused-rollout-paused = { $kind } { $name } is paused and cannot be rolled back; resume it first
 refused-no-api-server = This scenario has no API server
 refused-no-client = No client node is up
+refused-too-many-jobs = { $client } is already waiting for { $limit } Jobs. Wait for a result, or use another client
 refused-not-a-client = { $node } is not a client node
 refused-run-failed = This run was stopped by a bug in Synod or in a plugin; its log has been kept
 refused-run-unknown = Run { $run } not found

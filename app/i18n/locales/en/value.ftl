@@ -50,3 +50,6 @@ value-ended = { $arg0 } { $arg0 ->
     [one] job
    *[other] jobs
   } finished
+value-task-result = result
+value-task-stored = task stored
+value-task = task

@@ -67,6 +67,7 @@ refused-no-such-revision = { OPTIONAL($run_label, before: "运行 ", after: " �
 refused-rollout-paused = { NAME($kind) } { $name } 已暂停，无法回滚；请先恢复它
 refused-no-api-server = 此场景中没有 API 服务器
 refused-no-client = 没有客户端节点在运行
+refused-too-many-jobs = { $client } 已在等待 { $limit } 个 Job。请等待结果，或改用其他客户端
 refused-not-a-client = { $node } 不是客户端节点
 refused-run-failed = Synod 或插件的缺陷使本次运行停止；日志已保留
 refused-run-unknown = 找不到运行 { $run }

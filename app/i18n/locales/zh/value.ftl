@@ -41,3 +41,6 @@ value-pods = 分配 { $arg0 } 个 Pod
 value-sync = 同步 Pod，现有 { $arg0 }
 value-watch = 监视 { $arg0 } 个 Job
 value-ended = { $arg0 } 个 Job 已结束
+value-task-result = 结果
+value-task-stored = 任务已保存
+value-task = 任务
