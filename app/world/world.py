@@ -21,7 +21,7 @@ from app.simulation.loop import Loop
 from app.simulation.machine import Machine
 from app.simulation.network import Network
 from app.simulation.randomness import stream
-from app.vocabulary.base import ClusterState, Command, Entry, Event, Refused
+from app.vocabulary.base import ClusterState, Command, Entry, Event, Fields, Refused
 from app.vocabulary.commands import Together
 from app.vocabulary.events import CommandTaken, HandlerFailed, RunStarted
 from app.vocabulary.ids import NodeId
@@ -117,8 +117,8 @@ class World:
         assert host.seq == 0, "a world starts once"
         scenario = self.scenario
         seq = host.emit(RunStarted(scenario.name, self.seed, scenario.specs(), scenario.constants()), None)
-        if events := event_types(scenario.protocol):
-            host.entries[0] = host.entries[0].with_change(("run", "run", {"events": events}))
+        if facts := self._display_facts():
+            host.entries[0] = host.entries[0].with_change(("run", "run", facts))
         host.emit(self._observer.configurations.current.in_force(), seq)
         try:
             self._boot(seq)
@@ -265,6 +265,13 @@ class World:
         state = view(self.scenario, self.seed, self._host, self._observer)
         if self._command_count:
             state["run"]["run"]["commands"] = self._command_count
-        if events := event_types(self.scenario.protocol):
-            state["run"]["run"]["events"] = events
+        state["run"]["run"].update(self._display_facts())
         return state
+
+    def _display_facts(self) -> Fields:
+        """Return the fields of the run's entity that are not logged."""
+        facts = {
+            "events": event_types(self.scenario.protocol),
+            "own_scheduler": bool(self.scenario.scheduler),
+        }
+        return {name: value for name, value in facts.items() if value}

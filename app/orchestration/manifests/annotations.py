@@ -11,8 +11,16 @@ from typing import Any
 from msgspec.structs import replace
 
 from app.orchestration.containers.behaviour import parse_duration_us
-from app.orchestration.objects.fields import ManifestError, Reader, bad_value, expected, qualified_name
+from app.orchestration.objects.fields import (
+    ManifestError,
+    Reader,
+    bad_value,
+    expected,
+    one_of,
+    qualified_name,
+)
 from app.orchestration.objects.meta import ObjectMeta
+from app.orchestration.objects.namespace import SCORING
 from app.orchestration.objects.pod import (
     COMPUTATION,
     DURATION,
@@ -87,7 +95,11 @@ CONTAINER_ANNOTATIONS: dict[str, Reader] = {
 POD_ANNOTATIONS: dict[str, Reader] = {**CONTAINER_ANNOTATIONS, USAGE: _usage}
 """Annotations that a workload passes on to its pods."""
 
-SUPPORTED: dict[str, Reader] = {**POD_ANNOTATIONS, LOAD: _amount('an amount of cpu such as "1500m" or "2"')}
+SUPPORTED: dict[str, Reader] = {
+    **POD_ANNOTATIONS,
+    LOAD: _amount('an amount of cpu such as "1500m" or "2"'),
+    SCORING: one_of("spread", "pack"),
+}
 """All supported annotations except `sim/metric.<name>`, which any object may have."""
 
 

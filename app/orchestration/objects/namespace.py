@@ -11,6 +11,9 @@ ACTIVE, TERMINATING = "Active", "Terminating"
 NAME_LABEL = "kubernetes.io/metadata.name"
 """Label with a Namespace's name, so that selectors can match it."""
 
+SCORING = "sim/scoring"
+"""On `kube-system`: "spread" or "pack". See `scheduler/scoring_switch.py`."""
+
 
 class NamespaceSpec(KubeStruct, frozen=True):
     """The "kubernetes" finalizer keeps the namespace until it is empty."""

@@ -48,6 +48,7 @@ from app.orchestration.scheduler.node_info import NodeInfo, PodInfo
 from app.orchestration.scheduler.plugins.spread_constraints import OWNERS
 from app.orchestration.scheduler.profile import Nominator
 from app.orchestration.scheduler.queue import QueuedPod, SchedulingQueue
+from app.orchestration.scheduler.scoring_switch import chosen_scoring, with_scoring
 from app.orchestration.scheduler.storage import STORAGE_KINDS
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
@@ -90,11 +91,8 @@ class SchedulerDriver:
         self.cache = SchedulerCache()
         self.nominator = Nominator()
         profiles = configuration.profiles
-        ties = rng if settings.ties_by_chance else None
-        self.schedulers = {
-            name: Scheduler(self.cache, profile, settings.verdict_rows, self.nominator, ties)
-            for name, profile in profiles.items()
-        }
+        self._ties = rng if settings.ties_by_chance else None
+        self._use_scoring("")
         self.queue = SchedulingQueue(
             settings,
             configuration.queue_sort,
@@ -107,6 +105,13 @@ class SchedulerDriver:
         self.gangs = Gangs(self)
         self._stale = True
         self.recheck_bindings = False
+
+    def _use_scoring(self, scoring: str) -> None:
+        self._scoring, rows = scoring, self.settings.verdict_rows
+        self.schedulers = {
+            name: Scheduler(self.cache, with_scoring(profile, scoring), rows, self.nominator, self._ties)
+            for name, profile in self.configuration.profiles.items()
+        }
 
     # Store events
 
@@ -284,6 +289,8 @@ class SchedulerDriver:
         return min((time for time in times if time is not None), default=None)
 
     def _refresh_objects(self) -> None:
+        if (scoring := chosen_scoring(self.store)) != self._scoring:
+            self._use_scoring(scoring)
         objects = self.store.objects
         owners = {obj.metadata.uid: obj for kind in OWNERS for obj in objects[kind].values()}
         namespaces = {name: namespace.metadata.labels for name, namespace in objects[Namespace.KIND].items()}
