@@ -86,6 +86,8 @@ def describe_health(health: Health) -> str:
         parts.append(
             text("health-clients-cut-off", clients=list(health.cut_off_clients), leader=health.leader)
         )
+    if health.unavailable_workloads:
+        parts.append(text("health-no-ready-pod", workloads=list(health.unavailable_workloads)))
     if health.degraded_by:
         parts.append(
             text("tolerance-degraded", faults=[text(f"degraded-{name}") for name in health.degraded_by])

@@ -121,7 +121,10 @@ def _run(
         "virtual_s": round(world.now_us / 1_000_000, 6),
         "wall_s": round(time.perf_counter() - started_s, 3),
     }
-    report["health"] = assess(world.view())
+    state = world.view()
+    report["health"] = assess(state)
+    if outages := state.get("outage"):
+        report["service_outages"] = list(outages.values())
     if stop is not None:
         report["happened"] = happened
     problems, target_missing = command_problems(tracker, world, ignore_not_found)
@@ -194,6 +197,15 @@ def read_arrivals(path: str, gap_max: int, compress: int, limit: int | None) -> 
     return trace.command()
 
 
+def _describe_outage(outage: dict[str, Any]) -> str:
+    end = "" if outage["to_us"] is None else seconds(outage["to_us"])
+    fields = {"workloads": outage["workloads"], "span": ""}
+    cause = translate_code(
+        "ui", "health-no-ready-pod" if outage["workloads"] else "health-unanswered", fields
+    )
+    return f"{cause} ({seconds(outage['from_us'])} - {end})"
+
+
 def _print_report(report: dict[str, Any], as_json: bool) -> None:
     if as_json:
         print_json(msgspec.to_builtins(report))
@@ -205,6 +217,8 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
             label, text = translate(message), seconds(round(value * unit_us))
         elif name == "health":
             text = describe_health(value)
+        elif name == "service_outages":
+            text = "; ".join(map(_describe_outage, value))
         elif isinstance(value, bool):
             text = translate("cli-yes" if value else "cli-no")
         else:

@@ -27,7 +27,7 @@ from app.orchestration.objects.node import Node
 from app.orchestration.protocol.api_events import ClientAnswered
 from app.orchestration.protocol.client_operations import ApiWrite
 from app.orchestration.protocol.commands import ApiRequest, UndoRollout
-from app.orchestration.protocol.events import ObjectDeleted, ObjectStored
+from app.orchestration.protocol.events import ObjectDeleted, ObjectStored, entity_id
 from app.orchestration.settings import KubeSettings
 from app.orchestration.store import ObjectStore
 from app.orchestration.store.api_write import DRY_RUN_UID
@@ -45,10 +45,14 @@ from app.world.events import LeadershipTallied, OperationsTallied
 from app.world.host import Host
 from app.world.registry import EVENTS
 from app.world.scenario import Scenario
+from app.world.serving import Serving
 
 # The observer emits LeadershipTallied itself, and does not need it back.
 _TRACKED = frozenset(EVENTS[tag] for tag in TRACKED_TAGS) - {LeadershipTallied}
 _AFFECT_LEADERSHIP = _TRACKED | {event for spec in PROTOCOLS.values() for event in spec.leadership}
+_STOP_OR_RESUME = frozenset(
+    EVENTS[tag] for tag in ("node-killed", "node-paused", "node-resumed", "machine-removed")
+)
 _WATCHED: frozenset[type[Event]] = _AFFECT_LEADERSHIP | {ValueChosen, *outages.WATCHED}
 
 
@@ -94,6 +98,7 @@ class Observer:
         self._task_numbers = task_numbers.TaskNumbers()
         self._commits = commits.Commits()
         self._outages = outages.Outages(scenario.clients.session.timeout_us)
+        self._serving = Serving()
         self._leaders_linger = getattr(scenario.consensus, "check_quorum", None) is False
         self._newest = ZERO  # The highest ballot that has had a ready leader, if leaders linger.
         self._tracker = StateTracker()
@@ -138,14 +143,21 @@ class Observer:
         if effect.slot <= self.applied:
             return
         self.applied = effect.slot
+        has_objects = False
         for request in effect.value:
             outcome = self._apply(effect.slot, request)
             for event in outcome.events:
                 seq = host.emit(event, cause)
                 if type(event) is ObjectStored or type(event) is ObjectDeleted:
-                    self._task_numbers.publish(host, event, seq)
+                    self._task_numbers.publish(host, event, seq, self.objects.pods)
+                    self._serving.on_object(
+                        self.objects, host.machines, event.kind, entity_id(event.namespace, event.name)
+                    )
+                    has_objects = True
             if type(request.op) is ApiWrite and request.op.request.kind == Node.KIND and outcome.events:
                 self._start_machine(host, outcome, cause)
+        if has_objects:
+            self._outages.on_workloads(host, self._serving.changes(self.objects))
         if len(self.configurations.held) > 1 and self.configurations.settle(effect.slot):
             host.emit(self.configurations.current.in_force(), cause)
 
@@ -163,6 +175,9 @@ class Observer:
         """Handle a watched event, which may change a counter."""
         if not host.terse:
             self._outages.observe(host, event)
+            if type(event) in _STOP_OR_RESUME:
+                self._serving.on_node(self.objects, host.machines, event.node)  # type: ignore[attr-defined]
+                self._outages.on_workloads(host, self._serving.changes(self.objects))
         if type(event) is ValueChosen:
             if not host.terse:
                 self._commits.publish(host, event, seq)

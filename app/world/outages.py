@@ -1,7 +1,8 @@
-"""Publishes the outages that have a leader: it can commit, but no client is served.
+"""Publishes the outages that have a leader: it can commit, but no client is served or a workload has no ready pod.
 
 The records are display-only: they are attached to entries, and digests ignore them. `tally/service` describes the
-current outage, and each `outage` entity is the time range of a recent one.
+current outage, and each `outage` entity is the time range of a recent one, with its first workloads. The `unavailable`
+entities are the workloads and Services that have no ready pod now.
 """
 
 from __future__ import annotations
@@ -19,7 +20,8 @@ from app.world.registry import EVENTS
 if TYPE_CHECKING:
     from app.world.host import Host
 
-KIND = "outage"
+KIND, UNAVAILABLE = "outage", "unavailable"
+NAMED_MAX = 5
 KEPT_MAX = 100
 WATCHED: dict[type[Event], str] = {EVENTS[tag]: tag for tag in RESPONSE_TAGS}
 _STRUCTURAL = frozenset(TRACKED_TAGS)
@@ -28,9 +30,10 @@ _STRUCTURAL = frozenset(TRACKED_TAGS)
 class Outages:
     """Keeps the entities in `state`. The fields of `tally/service` are:
 
-    cause: "unreachable", "overloaded" or "stalled", or "" between outages.
+    cause: "unreachable", "overloaded", "stalled" or "workload", or "" between outages.
     backlog: the messages and requests that wait at the leader.
-    since_us, led_us: when the current outage began, and the total time with a leader until then.
+    since_us: since when no client has been answered, or else when the current outage began.
+    led_us: the total time with a leader until the current outage.
     lost_us: the time with a leader in earlier outages.
     """
 
@@ -48,8 +51,24 @@ class Outages:
             responses.apply(tag, event, now_us)
             if tag in _STRUCTURAL:
                 self._is_unreachable = responses.are_cut_off(responses.running(*CLIENT_ROLES))
-        if self._since_us is None and responses.since_us is None and not self._is_unreachable:
+        if self._since_us is not None or responses.since_us is not None or self._is_unreachable:
+            self._update(host)
+
+    def on_workloads(self, host: Host, unavailable: dict[str, bool]) -> None:
+        """Attach the result of `Serving.changes` to the latest entry."""
+        known = self.state.get(UNAVAILABLE, {})
+        changed = [name for name, is_down in unavailable.items() if is_down != (name in known)]
+        if not changed or host.terse:
             return
+        for name in changed:
+            self._publish(host, (UNAVAILABLE, name, {"since_us": host.now_us} if unavailable[name] else None))
+        self._update(host)
+        if outage := self.state[KIND].get(str(self._since_us)):
+            names = list(dict.fromkeys([*outage["workloads"], *changed]))[:NAMED_MAX]
+            self._publish(host, (KIND, str(self._since_us), {**outage, "workloads": names}))
+
+    def _update(self, host: Host) -> None:
+        responses = self._responses
         if self._since_us is None:
             self._begin(host)
         backlog, is_overloaded = _backlog(host, responses.leader, responses.timeout_us)
@@ -58,6 +77,9 @@ class Outages:
             self._describe(host, "unreachable", backlog)
         elif responses.since_us is not None and (is_overloaded or responses.has_demand()):
             self._describe(host, "overloaded" if self._was_overloaded else "stalled", backlog)
+        elif self.state.get(UNAVAILABLE):
+            responses.since_us, self._was_overloaded = None, False
+            self._describe(host, "workload", 0)
         else:
             self._end(host)
 
@@ -66,7 +88,9 @@ class Outages:
         self._since_us, self._led_us = responses.since_us, responses.led_before_us
         if self._since_us is None:
             self._since_us, self._led_us = host.now_us, responses.led_us(host.now_us)
-        self._publish(host, (KIND, str(self._since_us), {"from_us": self._since_us, "to_us": None}))
+        self._publish(
+            host, (KIND, str(self._since_us), {"from_us": self._since_us, "to_us": None, "workloads": []})
+        )
         if len(self.state[KIND]) > KEPT_MAX:
             self._publish(host, (KIND, next(iter(self.state[KIND])), None))
 
@@ -78,7 +102,11 @@ class Outages:
         self._describe(host, "", 0)
 
     def _describe(self, host: Host, cause: str, backlog: int) -> None:
-        times = {"since_us": self._since_us, "led_us": self._led_us, "lost_us": self._lost_us}
+        times = {
+            "since_us": self._responses.since_us or self._since_us,
+            "led_us": self._led_us,
+            "lost_us": self._lost_us,
+        }
         fields = {"cause": cause, "backlog": backlog, **times}
         if fields != self.state.get("tally", {}).get("service"):
             self._publish(host, ("tally", "service", fields))

@@ -5,8 +5,10 @@ The numbers are display-only: they are attached to the entries that create the p
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import TYPE_CHECKING
 
+from app.orchestration.objects.pod import Pod
 from app.orchestration.protocol.events import ObjectDeleted, ObjectStored, entity_id
 from app.vocabulary.base import Fields
 
@@ -19,14 +21,20 @@ DELETED_MAX = 200
 
 
 class TaskNumbers:
-    """The number of each pod, from 0. A pod that replaces a recently deleted one of the same name keeps its number."""
+    """The number of each pod, from 0. A pod that replaces a recently deleted one of the same name keeps its number.
+
+    So does another attempt at the same index of a Job. A Job's pods also have its UID as `job`, and their `attempt`.
+    """
 
     def __init__(self) -> None:
         self._count = 0
-        self._numbers: dict[str, int] = {}
+        self._numbers: dict[str, Fields] = {}
+        self._latest: dict[tuple[str, int | None], Fields] = {}  # By Job and index.
         self._deleted: dict[str, None] = {}  # An ordered set, oldest first.
 
-    def publish(self, host: Host, event: ObjectStored | ObjectDeleted, seq: int) -> None:
+    def publish(
+        self, host: Host, event: ObjectStored | ObjectDeleted, seq: int, pods: Mapping[str, Pod]
+    ) -> None:
         """Attach any change of numbers to the entry `seq`, which logged `event`."""
         if event.kind != "Pod":
             return
@@ -36,18 +44,31 @@ class TaskNumbers:
             if len(self._deleted) > DELETED_MAX:
                 oldest = next(iter(self._deleted))
                 del self._deleted[oldest]
-                self._numbers.pop(oldest, None)
+                fields = self._numbers.pop(oldest, {})
+                if self._latest.get(task := (fields.get("job", ""), fields.get("index"))) is fields:
+                    del self._latest[task]
                 _annotate(host, seq, oldest, None)
-        elif pod in self._numbers:
-            self._deleted.pop(pod, None)
-        else:
-            self._numbers[pod] = self._count
-            _annotate(host, seq, pod, {"number": self._count})
-            self._count += 1
+            return
+        self._deleted.pop(pod, None)
+        stored = pods.get(pod)
+        job = stored.job.uid if stored and stored.job else None
+        if pod not in self._numbers or (job and self._numbers[pod].get("job") != job):
+            self._numbers[pod] = self._next(job, stored.index if stored else None)
+            _annotate(host, seq, pod, self._numbers[pod])
+
+    def _next(self, job: str | None, index: int | None) -> Fields:
+        earlier = self._latest.get((job or "", index))
+        fields: Fields = {"number": earlier["number"] if earlier else self._count}
+        self._count += earlier is None
+        if job:
+            fields |= {"job": job, "index": index, "attempt": earlier["attempt"] + 1 if earlier else 1}
+            if index is not None:
+                self._latest[job, index] = fields
+        return fields
 
     def view(self) -> dict[str, Fields]:
         """Return the numbers' entities."""
-        return {pod: {"number": number} for pod, number in self._numbers.items()}
+        return dict(self._numbers)
 
 
 def _annotate(host: Host, seq: int, pod: str, fields: Fields | None) -> None:

@@ -17,7 +17,18 @@ from app.vocabulary.ids import SECOND
 from app.world.world import World
 from tests.checking.health_experiment import cluster, combination, do, draw, health_of, single_decree
 
-KINDS = ("run", "node", "memory", "configuration", "partition", "cut", "fault", "network", "tally")
+KINDS = (
+    "run",
+    "node",
+    "memory",
+    "configuration",
+    "partition",
+    "cut",
+    "fault",
+    "network",
+    "tally",
+    "unavailable",
+)
 
 
 def cases() -> Iterator[tuple[str, World]]:

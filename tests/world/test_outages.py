@@ -91,3 +91,38 @@ def test_no_commit_is_promised_while_a_leader_that_hears_nobody_prevents_an_elec
         run.do("cut-link", src=node, dst="s1", both=False)
     run.advance(30)
     assert (run.health.status, run.health.tolerates) == ("no-leader", -1)
+
+
+@pytest.mark.parametrize(("fault", "repair"), [("kill-node", "restart-node"), ("pause-node", "resume-node")])
+@pytest.mark.parametrize("seconds", [1, 30])
+def test_a_workload_is_unavailable_as_soon_as_its_last_pod_stops(fault, repair, seconds):
+    run, nodes = started("explore"), [f"c{number}" for number in range(1, 7)]
+    for node in nodes:
+        run.do(fault, node=node)
+    assert (run.health.status, run.health.unavailable_workloads) == ("healthy", ("ReplicaSet/default/demo",))
+    run.advance(seconds)
+    for node in nodes:
+        run.do(repair, node=node)
+    run.advance(20)
+    assert run.health.unavailable_workloads == ()
+    assert outages(run)[0][0] == 12e6
+
+
+@pytest.mark.parametrize(("command", "fields"), [("scale-object", {"replicas": 0}), ("delete-object", {})])
+def test_removing_a_workload_is_no_outage(command, fields):
+    run = started("explore")
+    run.do(command, kind="ReplicaSet", name="demo", **fields)
+    run.advance(15)
+    assert outages(run) == []
+
+
+def test_a_service_is_unavailable_while_its_selector_matches_nothing():
+    run = started("explore")
+    for label, unavailable in (("demo", ()), ("typo", ("Service/default/web",)), ("demo", ())):
+        spec = f"{{selector: {{app: {label}}}, ports: [{{port: 80}}]}}"
+        run.do(
+            "submit-manifest",
+            manifest=f"apiVersion: v1\nkind: Service\nmetadata: {{name: web}}\nspec: {spec}",
+        )
+        run.advance(5)
+        assert run.health.unavailable_workloads == unavailable

@@ -47,6 +47,7 @@ class Health(Struct, frozen=True):
     fatal: a smallest set of replicas whose failure certainly stops commits.
     degraded_by: the faults behind "degraded", or "partial-connectivity" or "reconfiguration".
     cut_off_clients: the running clients and API servers that cannot reach the leader.
+    unavailable_workloads: the workloads and Services that have lost all their ready pods. `status` ignores them.
     """
 
     status: Status
@@ -60,6 +61,7 @@ class Health(Struct, frozen=True):
     fatal: tuple[NodeId, ...]
     degraded_by: tuple[str, ...]
     cut_off_clients: tuple[NodeId, ...]
+    unavailable_workloads: tuple[str, ...] = ()
 
     @property
     def may_fail(self) -> int:
@@ -120,7 +122,7 @@ def assess(state: ClusterState) -> Health:
         status = "reduced" if at_most < max_tolerance or cut_off else "healthy"
     return Health(
         status, leader, tuple(replicas.members), tuple(voters), needed, _problems(replicas, voters),
-        tolerates, at_most, fatal, tuple(degraded_by), tuple(cut_off),
+        tolerates, at_most, fatal, tuple(degraded_by), tuple(cut_off), tuple(sorted(state.get("unavailable", ()))),
     )  # fmt: skip
 
 

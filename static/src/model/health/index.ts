@@ -25,10 +25,11 @@ export interface Health {
   fatal: readonly string[];
   degradedBy: readonly string[];
   cutOffClients: readonly string[];
+  unavailableWorkloads: readonly string[];
 }
 
 /** The entity kinds that health depends on. */
-export const HEALTH_KINDS = ['run', 'node', 'memory', 'configuration', 'partition', 'cut', 'fault', 'network', 'tally'];
+export const HEALTH_KINDS = ['run', 'node', 'memory', 'configuration', 'partition', 'cut', 'fault', 'network', 'tally', 'unavailable'];
 
 function clientsOf(cluster: Entities): string[] {
   const clients: string[] = [];
@@ -72,7 +73,7 @@ function statusOf(state: Entities, health: Omit<Health, 'status'>, clients: numb
 }
 
 /** A neutral run has no members, because its protocol and its quorums are unknown. */
-const NO_MEMBERS: Health = { status: 'healthy', leader: '', members: [], voters: [], needed: 0, problems: {}, tolerates: 0, toleratesAtMost: 0, fatal: [], degradedBy: [], cutOffClients: [] };
+const NO_MEMBERS: Health = { status: 'healthy', leader: '', members: [], voters: [], needed: 0, problems: {}, tolerates: 0, toleratesAtMost: 0, fatal: [], degradedBy: [], cutOffClients: [], unavailableWorkloads: [] };
 
 export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS, (state) => {
   if (isNeutral(state)) return NO_MEMBERS;
@@ -91,6 +92,7 @@ export const healthOf: (state: Entities) => Health = memoizeByKinds(HEALTH_KINDS
   if (tolerates < toleratesAtMost && degradedBy.length === 0) degradedBy.push(reconfiguring ? 'reconfiguration' : 'partial-connectivity');
   const health = {
     leader, members, voters, needed, tolerates, toleratesAtMost, degradedBy,
+    unavailableWorkloads: [...state.kind('unavailable').keys()].sort(),
     problems: problemsOf(replicas, voters),
     fatal: members.filter((node) => (replicas.mask([node]) & fatal) !== 0),
     cutOffClients: clients.filter((client) => leader !== '' && !links.connected(client, leader)),

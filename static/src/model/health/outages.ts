@@ -1,4 +1,4 @@
-/** Outages in which a leader can commit but no client is served. app/world/outages.py records them. */
+/** Outages in which a leader can commit but no client is served, or a workload has no ready pod. app/world/outages.py records them. */
 import type { LeaderChange } from '../../history/types';
 import { number, type Entities } from '../state';
 

@@ -4,11 +4,12 @@ import { listText, spanText, ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
 import { isUp, nodesOf, number, type Entities } from '../state';
 import { healthOf, type Health } from '.';
-import { serviceChanges } from './outages';
 
-/** Return for how long no client has been served, or "" while that is not known. */
+/** Return for how long the current outage has lasted, or "" while that is not known. */
 export function outageText(state: Entities, leaderChanges: readonly LeaderChange[], nowUs: number): string {
-  const last = serviceChanges(state, leaderChanges).findLast(({ atUs }) => atUs <= nowUs);
+  const service = state.get('tally', 'service');
+  if (service?.cause && healthOf(state).leader !== '') return nowUs > number(service.since_us) ? spanText(nowUs - number(service.since_us)) : '';
+  const last = leaderChanges.findLast(({ atUs }) => atUs <= nowUs);
   // A negative seq is a placeholder until the run's history has loaded.
   return last === undefined || last.seq < 0 || last.leader !== '' || last.atUs === nowUs ? '' : spanText(nowUs - last.atUs);
 }

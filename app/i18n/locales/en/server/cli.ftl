@@ -181,6 +181,7 @@ cli-report-time-limit = time limit
 cli-report-virtual-time = virtual time
 cli-report-wall-time = wall-clock time
 cli-report-health = health
+cli-report-service-outages = service outages
 cli-report-happened = happened
 cli-event-missed = { $event } did not happen within { $seconds } s.
 cli-simulation-crashed-at = The simulation of { $scenario }, seed { $seed }, stopped with an internal error at entry { $seq }:

@@ -144,6 +144,7 @@ cli-report-time-limit = 时间上限
 cli-report-virtual-time = 虚拟时间
 cli-report-wall-time = 实际用时
 cli-report-health = 健康状况
+cli-report-service-outages = 服务中断
 cli-report-happened = 事件已发生
 cli-event-missed = { $seconds } s 内没有发生 { $event }。
 cli-simulation-crashed-at = 场景 { $scenario }（种子 { $seed }）的模拟在条目 { $seq } 处因内部错误而停止：
