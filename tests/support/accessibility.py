@@ -13,7 +13,8 @@ REDUCED_MOTION = pytest.mark.look(reduced_motion="reduce")
 
 RUN_AXE = """async (within) => {
     // The rule `region` is slow, and its findings are only moderate.
-    const options = { resultTypes: ['violations'], rules: { region: { enabled: false } } };
+    const rules = { region: { enabled: false }, 'label-content-name-mismatch': { enabled: true } };
+    const options = { resultTypes: ['violations'], rules };
     const { passes, violations } = await axe.run(within, options);
     const messages = (node) => JSON.stringify([...node.any, ...node.all, ...node.none].map((check) => check.message));
     const describe = (node) => `\\n    ${node.target} ${node.html.slice(0, 160)} ${messages(node)}`;

@@ -19,6 +19,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
   const share = new Lazy(() => import('./Share.svelte'));
   const stateEditor = new Lazy(() => import('./StateEditor.svelte'));
   const submit = new Lazy(() => import('./Submit.svelte'));
+  const taskMenu = new Lazy(() => import('./TaskMenu.svelte'));
   const until = new Lazy(() => import('./Until.svelte'));
   const taintForm = new Lazy(() => import('./TaintForm.svelte'));
 </script>
@@ -35,7 +36,7 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 
   onMount(() => {
     return keys.add([
-      { key: 'n', label: 'submit-work', group: 'work', notInNeutral: true, run: () => dialogs.open('submit'), when: () => app.canAct },
+      { key: 'n', label: 'submit-work', group: 'work', notInNeutral: true, run: () => dialogs.open('tasks'), when: () => app.canAct },
       { key: 'j', label: 'key-manifest', group: 'work', notInNeutral: true, run: () => dialogs.open('submit', 'manifest'), when: () => app.canAct },
       { key: '?', label: 'key-help', group: 'view', run: () => dialogs.open('keys') },
       { key: 'u', label: 'until-title', group: 'time', notInTests: true, run: () => dialogs.open('until'), when: () => app.canAct },
@@ -48,6 +49,8 @@ Renders the open dialog and binds the shortcuts that open dialogs.
 {#if dialogs.opened?.name === 'submit'}
   <!-- Remount, so that a dropped file replaces the dialog's contents. -->
   {#key dialogs.opened}<LazyView of={submit} onclose={close} initialTab={dialogs.opened.subject} />{/key}
+{:else if dialogs.opened?.name === 'tasks'}
+  <LazyView of={taskMenu} onclose={close} />
 {:else if dialogs.opened?.name === 'share'}
   {#key app.meta?.run}<LazyView of={share} onclose={close} />{/key}
 {:else if dialogs.opened?.name === 'state'}

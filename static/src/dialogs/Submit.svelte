@@ -1,20 +1,18 @@
 <!--
 @component
-Submits work to the cluster: identical tasks, a manifest, a computation or a trace. The last tab takes a real cluster instead.
+Submits work to the cluster: a manifest or a trace. The last tab takes a real cluster instead.
 Given an object such as "Pod/default/web" in place of a tab, it shows only the editor.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
   import { ui } from '../i18n';
   import ClusterForm from './ClusterForm.svelte';
-  import ComputationForm from './ComputationForm.svelte';
   import Dialog from '../widgets/Dialog.svelte';
   import ManifestForm from './ManifestForm.svelte';
-  import TasksForm from './TasksForm.svelte';
   import TraceForm from './TraceForm.svelte';
 
-  type Tab = 'tasks' | 'manifest' | 'computation' | 'trace' | 'cluster';
-  const TABS = { tasks: TasksForm, manifest: ManifestForm, computation: ComputationForm, trace: TraceForm, cluster: ClusterForm } as const;
+  type Tab = 'manifest' | 'trace' | 'cluster';
+  const TABS = { manifest: ManifestForm, trace: TraceForm, cluster: ClusterForm } as const;
   const NAMES = Object.keys(TABS) as Tab[];
 
   interface Props {
@@ -25,7 +23,7 @@ Given an object such as "Pod/default/web" in place of a tab, it shows only the e
   let { onclose, initialTab }: Props = $props();
   const app = useApp();
   // svelte-ignore state_referenced_locally
-  let tab = $state<Tab>(NAMES.find((name) => name === initialTab) ?? 'tasks');
+  let tab = $state<Tab>(NAMES.find((name) => name === initialTab) ?? 'manifest');
   const [kind, ...key] = $derived(initialTab?.split('/') ?? []);
   const isEditing = $derived(key.length > 0);
   const Form = $derived(TABS[tab]);
@@ -33,7 +31,7 @@ Given an object such as "Pod/default/web" in place of a tab, it shows only the e
   function onTabKey(event: KeyboardEvent): void {
     const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
     if (by === 0) return;
-    tab = NAMES[(NAMES.indexOf(tab) + by + NAMES.length) % NAMES.length] ?? 'tasks';
+    tab = NAMES[(NAMES.indexOf(tab) + by + NAMES.length) % NAMES.length] ?? 'manifest';
     document.getElementById(`submit-${tab}`)?.focus();
   }
 </script>

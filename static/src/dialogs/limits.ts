@@ -8,5 +8,4 @@ export const LIMITS = {
   pieces: { low: 1, high: 64 },
   primes: { low: 1, high: 10_000_000 },
   pi: { low: 1, high: 2_000_000 },
-  text: { low: 1, high: 20_000 },
 } as const;

@@ -61,6 +61,7 @@ export function messageStyle(kind: string, srcRole: string, dstRole: string, lab
   if (known !== undefined && known.family !== 'client') return known;
   if (srcRole === 'compute') return label[0] === 'sync' || label[1] === 'lease' ? ROUTINE_RESPONSE : KUBE_RESPONSE;
   if (dstRole === 'compute') return label[0] === 'reply' || label[1] === 0 ? ROUTINE_REQUEST : KUBE_REQUEST;
+  if (label[0] === 'watch' || (label[0] === 'ended' && label[1] === 0)) return srcRole === 'api' ? ROUTINE_RESPONSE : ROUTINE_REQUEST;
   if (srcRole === 'api') return KUBE_RESPONSE;
   if (dstRole === 'api') return KUBE_REQUEST;
   return known ?? KUBE_REQUEST;

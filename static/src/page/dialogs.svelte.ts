@@ -1,5 +1,5 @@
 /** Tracks the open dialog. Only one is open at a time. */
-export type DialogName = 'submit' | 'keys' | 'taint' | 'add-node' | 'compare' | 'node-pool' | 'autoscaler' | 'descheduler' | 'yaml' | 'edit' | 'share' | 'state' | 'until' | 'invite' | 'class';
+export type DialogName = 'tasks' | 'submit' | 'keys' | 'taint' | 'add-node' | 'compare' | 'node-pool' | 'autoscaler' | 'descheduler' | 'yaml' | 'edit' | 'share' | 'state' | 'until' | 'invite' | 'class';
 
 /** A trace's files. */
 export interface Tables {

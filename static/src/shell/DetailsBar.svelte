@@ -27,7 +27,7 @@ The toolbar of Details: the run's key figures, the tabs, and buttons for work, c
         class="ib"
         aria-label={ui('submit-work')}
         title="{ui('submit-work')} (N)"
-        onclick={() => dialogs.open('submit')}
+        onclick={() => dialogs.open('tasks')}
       >
         <Icon name="plus" />
       </button>

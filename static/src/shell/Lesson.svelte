@@ -24,7 +24,6 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   import TimeBar from '../panels/playback/TimeBar.svelte';
   import LazyView from '../widgets/LazyView.svelte';
   import Navigation from '../panels/header/Navigation.svelte';
-  import WorkloadFacts from '../panels/presenter/WorkloadFacts.svelte';
   import { can } from '../wire/backend';
   import { isDemo } from '../wire/catalog';
   import GuidedLayout from './GuidedLayout.svelte';
@@ -73,7 +72,6 @@ The lesson view: the drawing, or the view that the step names, beside the step's
   {/snippet}
   {#snippet reading()}
     <LessonText onanswer={() => buttons?.focus()} />
-    {#if app.loaded && isPodDemo}<div class="actions"><WorkloadFacts /></div>{/if}
     {#if app.loaded && offersUsualActions}<div class="actions"><QuickActions /></div>{/if}
     {#if app.loaded && onBranch && !app.look?.plain && !['solved', 'failed'].includes(course.attempt?.state ?? '')}<div
         class="actions"

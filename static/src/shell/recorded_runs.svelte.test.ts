@@ -70,7 +70,7 @@ it('reports full disks as an outage in every part', () => {
 it('is healthy after healing, with the same latency in the summary and the tile', () => {
   show('full disks', 70);
   expect(tile('availability')).toContain(ui('status-healthy'));
-  expect(tile('fault-tolerance')).toContain(`2 ${ui('unit-may-fail')}`);
+  expect(tile('fault-tolerance')).toContain('2 replicas, 5 nodes');
   expect(all('[data-status] .alarming')).toEqual([]);
   expect(tile('performance')).toContain(
     `p50 / p99: ${/\d+ \/ \d+/.exec(textOf('[data-stat=latency] dd'))![0]} ms`,
@@ -100,7 +100,7 @@ it.each([
   ['isolated node', 'lingering'],
 ])('replaces the pods of the %s, and shows them as %s', (name, state) => {
   show(name, 36);
-  expect(textOf('.task-key')).toContain(ui(`cluster-key-${state}`));
+  expect(textOf(`.task.${state}`)).toContain(ui(`task-state-${state}`));
   expect(all('.task.running')).toHaveLength(8);
 });
 
@@ -124,10 +124,10 @@ it("shows a crashed replica's disk and lag, in Raft's terms", () => {
 
 it("names tasks in order, and marks the selected one's binding in every log", async () => {
   show('crashed node', 20);
-  expect(textOf('.task').split('\n').sort().join('')).toBe('ABCDEFGH');
+  expect(textOf('.task b').split('\n').sort().join('')).toBe('ABCDEFGH');
   const task = all('.task.running')[0]!;
   await fireEvent.click(task);
   expect(textOf('.entry.slot').split('\n')).toEqual(
-    Array(5).fill(expect.stringContaining(`${task.textContent.trim()}→`)),
+    Array(5).fill(expect.stringContaining(`${task.querySelector('b')!.textContent}→`)),
   );
 });

@@ -23,13 +23,14 @@ import { clientOf } from '../panels/cluster/client';
 import { logGrid } from '../panels/cluster/log_grid';
 import { lossOf, progressOf } from '../panels/cluster/log_summary';
 import { replicasOf } from '../panels/cluster/replicas';
-import { ONE_TASK, queueOf } from '../panels/cluster/task_queue';
+import { queueOf } from '../panels/cluster/task_queue';
 import { quickActions } from '../panels/overview/actions';
 import { statusOf } from '../panels/overview/status';
 import { spansOf } from '../panels/playback/scene';
 import { tiles } from '../panels/properties/scene';
 import type { Command } from '../wire/socket';
 import { LogReading } from './log_reading.testing';
+import { ONE_TASK } from '../panels/work/commands';
 
 const SEEDS = Number(process.env.STAGE_SEEDS ?? 6);
 const PROTOCOLS = ['multipaxos', 'raft'];
@@ -200,7 +201,7 @@ function expectStatus({ status, tile, leaders }: Stage['says'], log: LogReading)
   expect(uptime).toBeLessThanOrEqual((100 * log.ledUs) / log.elapsedUs + 0.1);
   expect(tile.consistency).toMatch(/^0 violations/);
   if (leader === undefined) return;
-  if (!log.hasCuts) expect(tile['fault-tolerance']).toMatch(new RegExp(`^${log.spare(leader)} more`));
+  if (!log.hasCuts) expect(tile['fault-tolerance']).toMatch(new RegExp(`^${log.spare(leader)} replica`));
   if (status.startsWith('No request answered')) return expect(log.unanswered).toBeGreaterThan(0);
   const isReached = ['w1', 'w2', 'api1'].some(
     (node) => !log.stopped.has(node) && log.connected(node, leader),

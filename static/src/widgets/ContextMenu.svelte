@@ -6,6 +6,8 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
 <script lang="ts" module>
   export interface MenuItem {
     label: string;
+    /** The kubectl equivalent. */
+    hint?: string | undefined;
     key?: string;
     disabled?: boolean;
     /** Hidden until "More" is chosen. */
@@ -43,7 +45,7 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   }
 
   let { title, items = [], anchor, x = 0, y = 0, above = false, onclose, children }: Props = $props();
-  const CONTROLS = ':is(button, input, select, a[href]):not(:disabled)';
+  const CONTROLS = ':is(button, input, select, textarea, a[href]):not(:disabled)';
   const id = $props.id();
   const app = useApp();
   let menu = $state<HTMLDivElement>();
@@ -100,14 +102,14 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   function onKeyDown(event: KeyboardEvent): void {
     const target = event.target as HTMLElement;
     if (event.key === 'Escape' || (event.key === 'Tab' && children === undefined)) return void (event.preventDefault(), onclose('escape'));
-    const arrow = target.matches('select') ? 0 : event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
+    const arrow = target.matches('select, textarea, [type=number]') ? 0 : event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
     const by = event.key === 'Tab' ? (event.shiftKey ? -1 : 1) : arrow;
     if (by !== 0) {
       event.preventDefault();
       const all = controls();
       return all.at(all.includes(target) ? (all.indexOf(target) + by) % all.length : Math.min(0, by))?.focus();
     }
-    if (confirming !== null || target.matches('input, select') || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (confirming !== null || target.matches('input, select, textarea') || event.ctrlKey || event.metaKey || event.altKey) return;
     const item = items.find((candidate) => candidate.key?.toLowerCase() === event.key.toLowerCase() && !candidate.disabled);
     if (item !== undefined) {
       event.preventDefault();
@@ -135,7 +137,7 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
       <button role="menuitem" aria-describedby="{id}-says" {@attach focus} onclick={() => onclose('escape')}>{ui('menu-leave')}</button>
     {:else}
       {#each shown as item, index (index)}
-        <button role="menuitem" disabled={item.disabled} aria-keyshortcuts={item.key} data-secondary={item.secondary || undefined} onclick={() => choose(item)}>{item.label}{#if item.key}<kbd aria-hidden="true">{item.key}</kbd>{/if}</button>
+        <button role="menuitem" disabled={item.disabled} aria-keyshortcuts={item.key} data-secondary={item.secondary || undefined} onclick={() => choose(item)} title={item.hint}><span>{item.label}{#if item.hint}<code class="kubectl" aria-hidden="true">{item.hint}</code>{/if}</span>{#if item.key}<kbd aria-hidden="true">{item.key}</kbd>{/if}</button>
       {/each}
       {#if shown.length < items.length}<button role="menuitem" onclick={expand}>{formatMessage('stage', 'more')}</button>{/if}
     {/if}
@@ -147,6 +149,7 @@ and Escape or a click elsewhere closes it and returns the focus. Irreversible ac
   .menu { inset: auto; width: max-content; max-width: min(24em, 100vw - 16px); max-height: calc(100dvh - 16px); margin: 0; overflow-y: auto; border-color: var(--line-strong); color: var(--ink); font-size: max(1em, var(--t-14)); font-weight: 400; line-height: 1.3; text-align: left; white-space: normal; pointer-events: auto; }
   p, .content { padding: 4px 10px 6px; overflow-wrap: anywhere; }
   .menu:focus-visible { outline: none; }
+  span:has(code) { padding-top: 3px; }
   .title { font-weight: 600; }
   .not { max-width: 18em; color: var(--ink-2); }
   .says { border-left: 3px solid var(--bad); margin: 4px 0 4px 4px; }

@@ -6,15 +6,17 @@ import type { MenuItem } from './ContextMenu.svelte';
 import { at, list, record, text, type Entities } from '../model/state';
 import { boundPods } from '../model/load';
 import { taintText } from '../model/node_text';
+import { kubectlOf } from '../model/kubectl';
 
 export function nodeItems(app: AppState, node: string): MenuItem[] {
   const object = app.timeline.state.get('Node', node);
   if (object === undefined) return [];
   const disabled = !app.canAct;
   const cordoned = at(object, 'spec', 'unschedulable') === true;
+  const cordon = { type: cordoned ? 'uncordon-node' : 'cordon-node', node };
   const items: MenuItem[] = [
-    { label: ui(cordoned ? 'action-uncordon' : 'action-cordon'), disabled, run: () => void app.send({ type: cordoned ? 'uncordon-node' : 'cordon-node', node }) },
-    { label: ui('action-drain'), disabled, confirm: () => drainConfirmation(app.timeline.state, node), run: () => drain(app, node) },
+    { label: ui(cordoned ? 'action-uncordon' : 'action-cordon'), hint: kubectlOf(cordon), disabled, run: () => void app.send(cordon) },
+    { label: ui('action-drain'), hint: kubectlOf({ type: 'drain-node', node }), disabled, confirm: () => drainConfirmation(app.timeline.state, node), run: () => drain(app, node) },
     { label: ui('action-taint'), disabled, run: () => dialogs.open('taint', node) },
   ];
   for (const taint of list(at(object, 'spec', 'taints'))) {
@@ -22,7 +24,7 @@ export function nodeItems(app: AppState, node: string): MenuItem[] {
     if (key.startsWith('node.kubernetes.io/')) continue;
     items.push({ label: ui('action-untaint', { taint: taintText(taint) }), disabled, run: () => void app.send({ type: 'untaint-node', node, key, effect: text(record(taint).effect) }) });
   }
-  items.push({ label: ui('action-remove-node'), disabled, confirm: () => removalConfirmation(app.timeline.state, node), run: () => void app.send({ type: 'remove-node', node }) });
+  items.push({ label: ui('action-remove-node'), hint: kubectlOf({ type: 'remove-node', node }), disabled, confirm: () => removalConfirmation(app.timeline.state, node), run: () => void app.send({ type: 'remove-node', node }) });
   return items;
 }
 

@@ -55,7 +55,7 @@ export async function perform(
   code: NodeAction['code'],
   nodes: readonly string[],
 ): Promise<void> {
-  if (nodes.length === 0) return app.toasts.info(ui('select-first'));
+  if (nodes.length === 0) return app.toasts.info(ui('select-first'), 'warning');
   if (code === 'isolate') return void (await app.send(isolation(app.timeline.state, nodes)));
   const { type } = ACTIONS[code];
   const toast =

@@ -32,6 +32,8 @@ export type OpenForm = (fault: FaultInfo) => void;
 
 /** Faults that have their own items. */
 const DEDICATED = ['kill-node', 'pause-node', 'cut-link', 'forge-prepare', 'hold-message'];
+/** Cordon and Drain. */
+const MAIN_NODE_ITEMS = 2;
 /** A message's main actions, in order. They apply at once, with their default values. */
 const MESSAGE_ACTIONS = ['drop-message', 'delay-message', 'duplicate-message'];
 
@@ -146,6 +148,19 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
     label: stage('isolate-zone', { zone }),
     run: () => void perform(app, 'isolate', mates),
   };
+  const kubernetes = ['cordon-node', 'drain-node', 'taint-node'].some((type) => allows(app, type))
+    ? nodeItems(app, node)
+    : [];
+  // The clients and the only API server stay, so that the cluster can still be used.
+  const victims = mates.filter(
+    (mate) =>
+      ['compute', 'storage'].includes(text(state.get('node', mate)?.role)) &&
+      state.get('node', mate)?.state !== 'down',
+  );
+  const failZone = {
+    label: formatMessage('work', 'fail-zone', { zone }),
+    run: () => void perform(app, 'kill', victims),
+  };
   const details = { label: ui('cluster-details'), run: () => showView(app, 'side', 'inspector') };
   return [
     ...(canPropose(state, node) ? PROPOSED_VALUES : []).flatMap((value) =>
@@ -169,6 +184,8 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
     ...(elects && fields.state === 'down' && allows(app, 'restart-node')
       ? acting(app, 'time-out-node', { label: stage('restart-time-out'), run: () => timeOut(app, node) })
       : []),
+    ...kubernetes.slice(0, MAIN_NODE_ITEMS),
+    ...(role === 'compute' && victims.length > 1 ? acting(app, 'kill-node', failZone) : []),
     ...healItems(app, (groups) => groups.some((group) => group.includes(node))),
     ...endItems(app, (fault) => fault.end.type === 'end-fault' && fault.nodes.includes(node)),
     ...(elects && (leads || state.get('memory', node)?.role === 'candidate') ? [follow] : []),
@@ -181,9 +198,7 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
         : []),
       ...(hasDetails ? roleItems(app, node) : []),
       ...membershipActions(state, node).flatMap(({ label, command }) => sending(app, label, command)),
-      ...(['cordon-node', 'drain-node', 'taint-node'].some((type) => allows(app, type))
-        ? nodeItems(app, node)
-        : []),
+      ...kubernetes.slice(MAIN_NODE_ITEMS),
       ...faultItems(app, { kind: 'node', node, role }, openForm),
     ]),
   ];

@@ -28,9 +28,12 @@ the list.
   import Scheduling from './Scheduling.svelte';
   import { hasComputeNodes, TILES_MAX } from './tasks';
   import { Violations } from './violations.svelte';
+  import { stageFocus, type Focus } from '../../page/focus.svelte';
+  import { offers, work } from '../work/menus';
+  import Work from '../work/Work.svelte';
 
   interface Props {
-    /** Show only the layers that this topic needs. */
+    /** The emphasis that a demo or a challenge needs. */
     topic?: 'votes' | 'pods' | undefined;
     /** Show as little as a lesson does: pods without the log, and at most two drawings on a phone. */
     focused?: boolean;
@@ -38,15 +41,17 @@ the list.
     minFontPx?: number;
   }
 
-  let { topic, focused = false, minFontPx = 14 }: Props = $props();
+  let { topic: suggestedTopic, focused = false, minFontPx = 14 }: Props = $props();
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
   const BASE = {
     replicas: 380,
-    log: 575,
-    tasks: 375,
+    log: 500,
+    tasks: 450,
+    control: 350,
+    work: 340,
     /** The replicas or the tasks, where they have more room because a layer is left out. */
     roomy: 520,
-    namedTasks: 800,
+    mainTasks: 640,
     decree: 840,
     rule: 440,
     chart: 410,
@@ -60,6 +65,8 @@ the list.
   const BANNER_WIDTH = 1000;
   /** Beside Details, the log loses columns before the replicas lose room. */
   const RING_WIDTH_MIN = '23em';
+  const TOPICS = { consensus: 'votes', both: undefined, kubernetes: 'pods' } as const;
+  const CONSENSUS_SUBJECTS: readonly string[] = ['write', 'read', 'entry', 'slot', 'election'];
   const STACKED_WIDTH = 700;
 
   const app = useApp();
@@ -75,27 +82,44 @@ the list.
     (app.kind('node'), replicas > 5 || nodesOf(app.timeline.state, 'client').length > 2),
   );
   const hasCompute = $derived((app.kind('node'), !decree && hasComputeNodes(app.timeline.state)));
+  const suggested = $derived.by((): Focus | undefined => {
+    const kind = following.stepping ? following.story?.subject.kind : undefined;
+    if (kind === undefined) return suggestedTopic && (suggestedTopic === 'pods' ? 'kubernetes' : 'consensus');
+    if (!CONSENSUS_SUBJECTS.includes(kind)) return 'kubernetes';
+    return stageFocus.chosen === 'kubernetes' ? 'both' : undefined;
+  });
+  const topic = $derived(app.look !== null || focused ? suggestedTopic : TOPICS[stageFocus.current]);
+  /** With the emphasis on Kubernetes, the workloads get a column, and the replicas and the log share one. */
+  const workColumn = $derived(hasCompute && topic === 'pods' && !compact);
+  const control = $derived(workColumn && app.look === null && !focused);
+  const isLarge = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length > TILES_MAX));
   const {
     replicas: consensus,
     tasks: kubernetes,
     log,
     chart,
     strip,
-  } = $derived(layersOf({ look: layoutLook(app), topic, hasCompute, compact, crowded, focused }));
+  } = $derived(
+    layersOf({ look: layoutLook(app), topic, hasCompute, compact, crowded, focused: focused || workColumn }),
+  );
   /** A single-decree run has no log to hold the rule. In a narrow stage, the strip shows it. */
   const ruleBeside = $derived(following.stepping && width >= (BASE.decree + BASE.rule) * (minFontPx / 14));
   const drawings = $derived(
     decree
       ? [BASE.decree, ...(ruleBeside ? [BASE.rule] : [])]
       : [
+          ...(control ? [BASE.control] : []),
           ...(consensus ? [log ? BASE.replicas : BASE.roomy] : []),
           ...(log ? [BASE.log] : chart ? [BASE.chart] : []),
-          ...(kubernetes ? [topic === 'pods' ? BASE.namedTasks : consensus ? BASE.tasks : BASE.roomy] : []),
+          ...(kubernetes ? [topic === 'pods' ? BASE.mainTasks : consensus ? BASE.tasks : BASE.roomy] : []),
+          ...(workColumn ? [BASE.work] : []),
         ],
   );
   const question = $derived(text(at(app.entity('run', 'run'), 'constants', 'question')));
   const manual = $derived((app.kind('delivery'), isManual(app.timeline.state)));
-  const isDrawing = $derived(stageView.mode === 'drawing' && (!app.isNeutral || app.reportsRaft));
+  const isDrawing = $derived(
+    stageView.mode === 'drawing' && (!app.isNeutral || app.reportsRaft) && !(control && isLarge),
+  );
   /** What waits for manual delivery is a column if that fits next to the drawings, and otherwise a band. */
   const deliveryColumn = $derived(
     manual &&
@@ -123,9 +147,12 @@ the list.
     ) ?? 1,
   );
   const wraps = $derived(columns < widths.length);
-  const hasTiles = $derived(
-    (app.kind('node'), kubernetes && nodesOf(app.timeline.state, 'compute').length <= TILES_MAX),
-  );
+  const hasTiles = $derived(kubernetes && !isLarge);
+
+  $effect.pre(() => void (stageFocus.suggested = suggested));
+  $effect(() => {
+    if (app.meta !== null && app.look === null && !app.embedded) stageFocus.store();
+  });
 
   // Another run or a lesson starts with the drawing.
   $effect(() => () => void (stageView.mode = 'drawing'));
@@ -172,7 +199,7 @@ the list.
         .slice(0, columns)
         .map(
           (one) =>
-            `minmax(${one === BASE.replicas && columns > 1 && app.view === 'dash' && app.look === null ? RING_WIDTH_MIN : 0}, ${one}fr)`,
+            `minmax(${(one === BASE.replicas || one === BASE.control) && columns > 1 && app.view === 'dash' && app.look === null ? RING_WIDTH_MIN : 0}, ${one}fr)`,
         )
         .join(' ')}
       bind:this={root}
@@ -180,6 +207,13 @@ the list.
       {#if decree}<Decree {unit} />
         {#if ruleBeside}<div class="beside"><RuleCard /></div>{/if}
       {:else}
+        {#if control}<div class="layer control">
+            <Replicas {unit} violated={violations.nodes} continued={false} small /><LogGrid
+              {unit}
+              {violations}
+              small
+            />
+          </div>{/if}
         {#if consensus}<Replicas {unit} violated={violations.nodes} continued={log && columns > 1} />{/if}
         {#if log}<LogGrid
             {unit}
@@ -188,7 +222,12 @@ the list.
             continues={consensus && columns > 1}
           />{/if}
         {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
-        {#if kubernetes}<Scheduling {unit} named={topic === 'pods'} continued={log && columns >= 3} />{/if}
+        {#if kubernetes}<Scheduling {unit} withWork={!workColumn} continued={log && columns >= 3} />{/if}
+        {#if workColumn}<div class="layer outcomes">
+            {#if following.stepping}<RuleCard />{/if}<Work
+              hint={offers(app, 'submit-tasks') && !following.stepping ? work('results-none') : ''}
+            />
+          </div>{/if}
         {#if app.look !== null}<Key
             drawn={['storage', ...(consensus ? ['client'] : []), ...(hasTiles ? ['compute'] : [])]}
           />{/if}
@@ -223,6 +262,29 @@ the list.
   .beside {
     align-self: center;
     min-width: 0;
+  }
+  .control > :global(.replicas),
+  .outcomes > :global(.work) {
+    flex: 1;
+  }
+  .control > :global(.log) {
+    height: min(40%, 1.7em + 1.45em * var(--replicas));
+  }
+  .outcomes {
+    gap: 0.4em;
+  }
+  .outcomes > :global(.work) {
+    overflow: clip;
+  }
+  .stacked > .control {
+    order: 1;
+  }
+  .stacked > .layer.outcomes {
+    height: auto;
+    max-height: 25em;
+  }
+  .stacked > :global(.layer.compute) {
+    height: 30em;
   }
   .back {
     flex: none;
@@ -354,7 +416,7 @@ the list.
   .compact .layers > :global(.chart + .key) {
     min-height: 0;
   }
-  .compact :global(:is(.layer > h2, .log > .key, .replicas + .compute > .task-key)) {
+  .compact :global(:is(.layer > h2, .compute > .heading, .log > .key, .replicas + .compute > .work)) {
     display: none;
   }
   .cluster :global(.layer h2) {

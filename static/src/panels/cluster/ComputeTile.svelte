@@ -1,35 +1,63 @@
 <!--
 @component
-The face of a compute node or zone: its name and state, and its CPU bar or a note.
+The face of a compute node or zone: its name and real state, what the control plane says about it, and its capacity.
 -->
 <script lang="ts">
   import { ui } from '../../i18n';
+  import { labelWidth } from './labels';
+  import type { PlacedTile, TaskLayout } from './task_layout';
   import type { Tile } from './tasks';
 
   interface Props {
     tile: Tile;
-    /** The number of lines of its note that fit. */
-    lines: number;
+    place: PlacedTile;
+    form: TaskLayout['form'];
+    unit: number;
     highlighted: boolean;
   }
 
-  let { tile, lines, highlighted }: Props = $props();
-  const shown = $derived(tile.note?.lines.slice(-lines) ?? []);
+  let { tile, place, form, unit, highlighted }: Props = $props();
+  const { bar } = $derived(place);
+  const { note } = $derived(tile);
+  const label = $derived(tile.label || (tile.zone && ui('cluster-zone-name', { zone: tile.zone })));
+  const textWidth = $derived(form === 'above' ? place.w : bar.x - place.x);
+  const fits = (text: string, width: number): boolean => labelWidth(text, 13 * unit) <= width;
+  /** Without room for both, the countdown is more important than the belief. */
+  const noteText = $derived(
+    note &&
+      (fits(`${tile.title} ${label} ${note.lines.join(' ')}`, textWidth)
+        ? note.lines.join(' · ')
+        : note.lines.at(-1)),
+  );
+  const freeInBar = $derived(form === 'above' && fits(tile.free, (1 - tile.used) * bar.w));
 </script>
 
-<span class="face {tile.state}" class:zone={tile.isZone} class:highlighted>
-  <span class="title" title="{tile.title} {tile.label}">
-    <b>{tile.title}</b> <span class="label">{tile.label}</span>
+<span
+  class="face {tile.state} {form} {note?.kind ?? ''}"
+  class:highlighted
+  title={[tile.title, label, tile.free, note?.description].filter(Boolean).join(' · ')}
+>
+  <span
+    class="text"
+    style:width="{textWidth - 2}px"
+    style:height="{form === 'above' ? bar.y - place.y - 1 : place.h - 2}px"
+  >
+    <b>{tile.title}</b>
+    {#if form !== 'dense'}
+      {#if form === 'above' || (tile.label && !note)}<span class="label">{label}</span>{/if}
+      {#if note}<span class="note" data-note={note.kind}>{noteText}</span>
+      {:else if !freeInBar}<span class="note">{tile.free}</span>{/if}
+    {/if}
   </span>
-  {#if tile.note}
-    <span class="note {tile.note.kind}" data-note={tile.note.kind}>
-      {#each shown as line, index (index)}<span title="{line}: {tile.note.description}">{line}</span>{/each}
-    </span>
-  {:else}
-    <span class="cpu" title={ui('cluster-cpu', { percent: Math.round(100 * tile.cpu) })}>
-      <i style:width="{100 * tile.cpu}%"></i>
-    </span>
-  {/if}
+  <span
+    class="bar"
+    style="left: {bar.x - place.x - 1}px; top: {bar.y - place.y - 1}px; width: {bar.w}px; height: {bar.h}px"
+  >
+    {#if tile.isZone}<i style:width="{100 * tile.used}%"></i>{/if}
+    {#if tile.wanted}<i class="wanted" style:left="{100 * tile.used}%" style:width="{100 * tile.wanted}%"
+      ></i>{/if}
+    {#if freeInBar}{tile.free}{/if}
+  </span>
 </span>
 
 <style>
@@ -37,89 +65,90 @@ The face of a compute node or zone: its name and state, and its CPU bar or a not
     position: relative;
     display: block;
     height: 100%;
-    padding: 0.15em 0.43em;
     border: 1px solid var(--zone-line);
-    border-radius: var(--r-3);
+    border-radius: var(--r-2);
     background: var(--node);
-    text-align: left;
+    line-height: 1.2;
     white-space: nowrap;
+    font-variant-numeric: tabular-nums;
   }
   .face.face.highlighted {
     box-shadow: 0 0 0 0.15em var(--highlight);
   }
-  .title,
-  .note span {
-    display: block;
+  .text {
+    display: flex;
+    align-items: center;
+    gap: 0.5em;
+    padding-inline: 0.35em;
+  }
+  .text > * {
     overflow: hidden;
     text-overflow: ellipsis;
   }
-  .title {
-    line-height: 1.4;
+  b {
+    flex: none;
+    max-width: 45%;
+  }
+  .dense .text {
+    padding: 0 0 0 2px;
+    font-size: 0.8em;
+  }
+  .dense b {
+    max-width: 100%;
   }
   .label {
-    color: var(--ink-2);
+    flex-shrink: 20;
+    color: var(--ink-3);
   }
-  .zone .label {
-    display: block;
-    line-height: 1.2;
-    white-space: pre;
-    overflow: hidden;
-    text-overflow: ellipsis;
+  .note {
+    margin-left: auto;
+    color: var(--ink-2);
   }
   .down,
   .cut,
   .paused {
     border: 1px dashed var(--bad);
+    background: var(--bad-soft);
   }
-  :is(.down, .cut, .paused) .label {
+  .cordoned,
+  .tainted {
+    border: 1px dashed var(--ink);
+  }
+  .face:not(.up) .label {
     color: var(--bad);
     font-weight: 600;
   }
-  .down {
-    background: var(--surface);
-  }
-  .note {
-    position: absolute;
-    inset: auto 0.15em 0.1em 0.43em;
-    color: var(--ink-2);
-    line-height: 1.2;
-    font-variant-numeric: tabular-nums;
-    container-type: inline-size;
-  }
-  /* A narrow tile gives both lines to the countdown. */
-  @container (width < 6.5em) {
-    .failure span:not(:last-child) {
-      display: none;
-    }
-    .failure span:last-child {
-      max-height: 2.4em;
-      white-space: normal;
-    }
-  }
-  .failure span:last-child {
+  :is(.failure, .trouble, .filtered) .note,
+  .dense.filtered b {
     color: var(--bad);
   }
   .chosen {
+    border-color: var(--ink);
+  }
+  .chosen .note {
     color: var(--ink);
     font-weight: 700;
   }
-  .face:has(.filtered) {
-    background: repeating-linear-gradient(135deg, var(--surface) 0 6px, var(--surface-3) 0 8px);
-  }
-  .filtered {
-    font-style: italic;
-  }
-  .cpu {
+  .bar {
     position: absolute;
-    inset: auto 0.5em 0.3em;
-    height: 0.25em;
-    border-radius: 1em;
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    padding-right: 0.35em;
+    border-radius: var(--r-1);
     background: var(--surface-3);
-    overflow: hidden;
+    color: var(--ink-2);
+    overflow: clip;
   }
-  .cpu i {
-    display: block;
-    height: 100%;
+  i {
+    position: absolute;
+    inset: 0 auto 0 0;
     background: var(--ink-3);
+  }
+  /* The request of a pod that does not fit runs over the end of the bar. */
+  .wanted {
+    border: 1.5px dashed var(--bad);
+    border-radius: var(--r-1);
+    background: none;
   }
 </style>

@@ -1,13 +1,13 @@
 <!--
 @component
-The key below the drawing during a lesson. It names the groups, a Deployment's counts, the highlighted pod, and highlighted nodes that are not drawn individually.
+The key below the drawing during a lesson. It names the groups, the highlighted pod, and highlighted nodes that are not drawn individually.
 -->
 <script lang="ts">
   import { listText, ui } from '../../i18n';
   import { marksOf } from '../../model/health';
   import { podsOf } from '../../model/objects';
   import { inLanguage } from '../../model/questions';
-  import { at, number, text } from '../../model/state';
+  import { text } from '../../model/state';
   import { taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
   import { markText } from './replicas';
@@ -23,7 +23,7 @@ The key below the drawing during a lesson. It names the groups, a Deployment's c
   const NODES_MAX = 6;
   const app = useApp();
   const items = $derived.by(() => {
-    for (const kind of ['node', 'Pod', 'Deployment']) app.kind(kind);
+    for (const kind of ['node', 'Pod']) app.kind(kind);
     const { state } = app.timeline;
     const roleOf = (node: string): string => text(state.get('node', node)?.role) || 'unknown';
     const nodes = [...app.highlighted].filter((node) => !drawn.includes(roleOf(node))).slice(0, NODES_MAX).map((node) => {
@@ -31,11 +31,7 @@ The key below the drawing during a lesson. It names the groups, a Deployment's c
       return { name: node, detail: ui(`role-${roleOf(node)}`), problem: mark && markText(mark) };
     });
     const pods = podsOf(state).filter((pod) => isPod(pod.id, app.look?.pod ?? ''));
-    const deployments = [...state.kind('Deployment')].slice(0, app.look?.panel === 'tasks' ? 1 : 0).map(([id, one]) => {
-      const counts = { desired: number(at(one, 'spec', 'replicas')), available: number(at(one, 'status', 'availableReplicas')) };
-      return { name: `Deployment ${id.split('/').at(-1)}`, detail: ui('progress-deployment', counts), problem: '' };
-    });
-    return [...nodes, ...deployments, ...pods.map(({ id, name, status }) => ({ name: `${taskName(state, id)} (${name})`, detail: status, problem: '' }))];
+    return [...nodes, ...pods.map(({ id, name, status }) => ({ name: `${taskName(state, id)} (${name})`, detail: status, problem: '' }))];
   });
 </script>
 

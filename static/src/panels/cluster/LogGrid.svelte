@@ -33,12 +33,14 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
     continues?: boolean;
     /** Leave room for a task's name and a term on one line. */
     wideCells?: boolean;
+    /** Show only the cells. */
+    small?: boolean;
     /** Outside the stage: the slots for this number of columns, and a heading with this ID. */
     page?: (count: number) => readonly number[];
     heading?: Snippet<[count: number, id: string]>;
   }
 
-  let { unit, violations, continues, wideCells = false, page, heading }: Props = $props();
+  let { unit, violations, continues, wideCells = false, small = false, page, heading }: Props = $props();
   const id = $props.id();
   /** Widths and heights at a scale of 1. */
   const [CELL, CELL_MIN, LETTER, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 12, 78, 22, 17, 37];
@@ -55,7 +57,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   /** The row and column of the cell that last had the focus. */
   let focused = $state.raw<readonly [number, number]>([0, Infinity]);
 
-  const showsRule = $derived(following.stepping && page === undefined);
+  const showsRule = $derived(following.stepping && page === undefined && !small);
   const inLesson = $derived(app.look !== null);
   const scale = $derived(inLesson ? unit : Math.min(unit, Math.max(UNIT_MAX, GROWTH * unit)));
   /** A lesson has a column for notes. Elsewhere a note takes the place of the entries that its replica lacks. */
@@ -162,12 +164,12 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   style:--rows-min="{1.6 * (scene.rows.length + 1)}em"
   aria-labelledby={id}
 >
-  {#if heading}{@render heading(count, id)}{:else}<h2 {id}>
+  {#if heading}{@render heading(count, id)}{:else}<h2 {id} class:sr={small}>
       {ui(plain ? 'cluster-log-plain' : continues ? 'cluster-log-continued' : 'cluster-log')}
     </h2>{/if}
   <div
     class="drawing"
-    class:squeezed={following.stepping && rowHeight < ROW_MIN * scale}
+    class:squeezed={(following.stepping || small) && rowHeight < ROW_MIN * scale}
     style:max-height="{HEADER * scale + rowMax * scene.rows.length}px"
     bind:clientWidth={width}
     bind:clientHeight={height}
@@ -179,7 +181,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         violated: violations.slots.includes(column.slot),
       }))}
       rows={scene.rows.map((row) => ({ ...row, leader: row.node === scene.leader }))}
-      rowHeight={Math.max(rowHeight, following.stepping ? ROW_MIN * scale : 0)}
+      rowHeight={Math.max(rowHeight, following.stepping || small ? ROW_MIN * scale : 0)}
       {count}
       {tall}
       {scale}
@@ -192,6 +194,16 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         {@const { state, label, description, copy, ballot, startsBallot } = cells[index]!}
         {@const column = scene.columns[index]!}
         {@const term = copy && showsTerm(column.slot, copy) ? copy.ballot[0] : undefined}
+        {@const note =
+          ballot &&
+          !term &&
+          !plain &&
+          (tall || inLesson || manual || scene.ballots.length > 1) &&
+          (startsBallot || manual || isMarked(column.slot) || violations.slots.includes(column.slot))
+            ? tall && count <= roomFor(CELL)
+              ? ui('stat-ballot', { ballot: ballotText(ballot) })
+              : ballotText(ballot)
+            : ''}
         <button
           class="entry {state}"
           class:dimmed={following.dims('slot', column.slot)}
@@ -204,14 +216,10 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
           onclick={(event) => toggleMenu(event.currentTarget, node, column.slot)}
           onfocus={() => (focused = [row, index])}
           onkeydown={(event) => moveFocus(event, [row, index])}
-          aria-label="{node}, {description}"
+          aria-label="{term ?? label} {note}: {node}, {description}"
         >
           <b>{term ?? label}</b>
-          {#if ballot && !term && !plain && (tall || inLesson || manual || scene.ballots.length > 1) && (startsBallot || manual || isMarked(column.slot) || violations.slots.includes(column.slot))}<small>
-              {tall && count <= roomFor(CELL)
-                ? ui('stat-ballot', { ballot: ballotText(ballot) })
-                : ballotText(ballot)}
-            </small>{/if}
+          {#if note}<small>{note}</small>{/if}
         </button>
       {/snippet}
     </LogTable>
@@ -219,7 +227,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   {#if showsRule && app.isTest}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="input" tabindex="0"><InputDetails node={following.step?.nodes[0] ?? ''} /></div>
-  {:else if showsRule}<RuleCard />{:else if !plain}
+  {:else if showsRule}<RuleCard />{:else if !plain && !small}
     <div class="summary">
       {#if scene.loss}<p class="loss" data-loss title={scene.loss}>{scene.loss}</p>
       {:else if scene.progress}

@@ -21,6 +21,7 @@ a fault that its drawing does not show, such as a slow disk.
   }
 
   let { node, description, children }: Props = $props();
+  const id = $props.id();
   const app = useApp();
   let button = $state<HTMLButtonElement>();
   let open = $state(false);
@@ -50,7 +51,7 @@ a fault that its drawing does not show, such as a slow disk.
     class:hovered={app.hover === node}
     class:dimmed={following.dims('node', node)}
     bind:this={button}
-    aria-label={`${node} ${description} ${faults}`.trimEnd()}
+    aria-describedby={id}
     aria-pressed={app.group.has(node)}
     aria-haspopup="menu"
     disabled={app.embedded}
@@ -61,6 +62,7 @@ a fault that its drawing does not show, such as a slow disk.
     {@render children()}
     {#if faults}<span class="fault" title={faults} data-fault><Icon name="warning" /></span>{/if}
   </button>
+  <span {id} hidden>{description} {faults}</span>
   {#if open}<NodeMenu {node} anchor={button} onclose={close} />{/if}
 </div>
 

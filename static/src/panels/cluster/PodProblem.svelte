@@ -33,13 +33,13 @@ Names a pod that has a problem, preferably the followed one, and explains it on 
 {#if problem}
   {@const { pod, task, failing } = problem}
   <div class="problem">
-    <Popover bind:open label={ui('diagnosis-title', { pod: pod.name })} placement="above">
+    <Popover bind:open label={ui('diagnosis-title', { pod: task })} placement="below">
       {#snippet trigger()}
         <span class:failing>{ui(failing ? 'diagnosis-failing' : 'diagnosis-restarted', { task })}</span>
         <u>{ui('why-short')}</u>
       {/snippet}
       <div class="text">
-        <b>{pod.name}</b> · {pod.status}{#if pod.restarts > 0}&nbsp;· {ui('pod-restarts', {
+        <b>{task}</b> · {pod.status}{#if pod.restarts > 0}&nbsp;· {ui('pod-restarts', {
             count: pod.restarts,
           })}{/if}
         <Diagnoses {pod} />
@@ -55,7 +55,6 @@ Names a pod that has a problem, preferably the followed one, and explains it on 
 
 <style>
   .problem {
-    grid-area: 2 / 2;
     line-height: 1.35;
     padding-left: 0.6em;
     white-space: nowrap;
@@ -71,7 +70,7 @@ Names a pod that has a problem, preferably the followed one, and explains it on 
     text-underline-offset: 3px;
   }
   .text {
-    max-height: min(340px, 55dvh);
+    max-height: min(260px, 45dvh);
     overflow-y: auto;
   }
 </style>

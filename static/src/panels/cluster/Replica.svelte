@@ -21,13 +21,24 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     apart: boolean;
     highlighted?: boolean;
     violated?: boolean;
+    small?: boolean;
     /** Wraps the disc in a button. */
     control: Snippet<[disc: Snippet]>;
   }
 
-  let { replica, at, count, timer, apart, highlighted = false, violated = false, control }: Props = $props();
+  let {
+    replica,
+    at,
+    count,
+    timer,
+    apart,
+    highlighted = false,
+    violated = false,
+    small = false,
+    control,
+  }: Props = $props();
   const { node, state, label, ballot, ballotLabel, ballotNumber, tally } = $derived(replica);
-  const detailed = $derived(count <= DETAILED_MAX);
+  const detailed = $derived(count <= DETAILED_MAX && !small);
   const ballotFits = $derived(detailed && ballotLabel.length <= (count <= 5 ? 9 : 8));
 </script>
 

@@ -22,7 +22,6 @@ The consensus layer: the storage nodes with their roles, terms and election time
   import { DETAILED_MAX, markText, partitionSides, radiusOf, replicasOf, timerLeft } from './replicas';
   import { pairsOf, ringOf, scaleToFit, withClientInside, withClientsOutside } from './ring';
   import { routeBetween } from './traffic';
-  import { TILES_MAX } from './tasks';
   import Traffic from './Traffic.svelte';
 
   interface Props {
@@ -32,10 +31,14 @@ The consensus layer: the storage nodes with their roles, terms and election time
     continued: boolean;
     /** The nodes that have broken a rule. */
     violated: readonly string[];
+    /** Draw the replicas as in a large cluster, without their roles. */
+    small?: boolean;
   }
 
-  let { unit: stageUnit, continued, violated }: Props = $props();
+  let { unit: stageUnit, continued, violated, small = false }: Props = $props();
   const CLIENT = { width: 122, widthMin: 104, height: 58 };
+  /** Above this, the network's menu offers the canvas. */
+  const MANY_NODES = 12;
   const API_SERVER = { width: 92, height: 26 };
   /** Finer steps would be invisible, and each one costs a style recalculation. */
   const TIMER_STEPS = 50;
@@ -55,16 +58,16 @@ The consensus layer: the storage nodes with their roles, terms and election time
   const clientNodes = $derived((app.kind('node'), nodesOf(app.timeline.state, 'client')));
   const apiServer = $derived((app.kind('node'), nodesOf(app.timeline.state, 'api')[0]));
   const hasApiServer = $derived(apiServer !== undefined);
-  const large = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length > TILES_MAX));
+  const large = $derived((app.kind('node'), nodesOf(app.timeline.state, 'compute').length > MANY_NODES));
   /** Details and banners take room from Explore's stage. The other views reserve enough. */
   const scale = $derived(
-    app.view === 'dash' && app.look === null
+    app.view === 'dash' && app.look === null && !small
       ? scaleToFit(nodes.length, clientNodes.length, width / stageUnit, height / stageUnit)
       : 1,
   );
   const unit = $derived(stageUnit * scale);
-  const detailed = $derived(nodes.length <= DETAILED_MAX);
-  const radius = $derived(radiusOf(nodes.length) * unit);
+  const detailed = $derived(nodes.length <= DETAILED_MAX && !small);
+  const radius = $derived(radiusOf(small ? Infinity : nodes.length) * unit);
   const plain = $derived(app.look?.plain === true);
   const replicas = $derived.by(() => {
     void throttle.stamp;
@@ -114,17 +117,20 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const fitsBetween =
       boxes.length === 0 ||
       (boxes.length <= 2 && nodes.length <= 5 && width - 2 * boxes[0]!.w > 3.6 * radius);
-    const top = 1.35 * radius + margin + (fitsBetween ? 0 : (CLIENT.height + 2) * unit);
+    const top = (small ? 2 : 1.35) * radius + margin + (fitsBetween ? 0 : (CLIENT.height + 2) * unit);
     const bottom =
       radius +
       (detailed ? 44 * unit : 8 * unit + margin) +
-      (app.look === null ? (detailed ? 16 : 24) * unit : 0);
+      (app.look === null && !(small && nodes.length <= 5) ? (detailed ? 16 : 24) * unit : 0);
     // With an odd number of nodes, none is at the bottom of the ring.
     const depth = 1 + (nodes.length % 2 === 1 && nodes.length > 1 ? Math.cos(Math.PI / nodes.length) : 1);
     const available = Math.max(0, (height - top - bottom) / depth);
     const rx = Math.max(
       0,
-      Math.min((app.look === null ? 1.5 : 2) * available, width / 2 - (detailed ? 54 : 24) * unit - margin),
+      Math.min(
+        (small ? (nodes.length <= 5 ? 0.78 : 3) : app.look === null ? 1.5 : 2) * available,
+        width / 2 - (detailed ? 54 : 24) * unit - margin,
+      ),
     );
     const ry = Math.min(available, 1.35 * rx);
     const sideOf = partitionSides(app.timeline.state);
@@ -137,7 +143,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const centres = boxes.map(
       ({ x, w, h }, index) => [clientNodes[index]!, { x: x + w / 2, y: h / 2 }] as const,
     );
-    return withClientsOutside(placed, new Map(centres), sideOf, 1.45 * radius);
+    return withClientsOutside(placed, new Map(centres), sideOf, 1.7 * radius);
   });
   const apiBox = $derived({
     x: width - API_SERVER.width * unit,
@@ -319,6 +325,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
         {#if at}
           <Replica
             {replica}
+            {small}
             {at}
             count={nodes.length}
             timer={plain ? undefined : timers.get(node)}

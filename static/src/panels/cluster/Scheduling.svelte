@@ -7,9 +7,8 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import type { Rect } from '../../geometry/plane';
   import { ui } from '../../i18n';
   import { currentNodeFailures } from '../../model/shared.svelte';
-  import { nodesOf } from '../../model/state';
   import { Throttle } from '../../model/throttle.svelte';
-  import { podId } from '../../model/task_names';
+  import { podId, taskName } from '../../model/task_names';
   import { useApp } from '../../page/app.svelte';
   import { explainPlacement } from '../../page/explained_pod.svelte';
   import { showView } from '../../page/views.svelte';
@@ -19,53 +18,60 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import NodeButton from './NodeButton.svelte';
   import { outlineOf } from './outlines';
   import Outlines from './Outlines.svelte';
-  import { decisionOf } from './pod_progress';
+  import { clockTime, decisionOf, justBound } from './pod_progress';
   import PodProblem from './PodProblem.svelte';
-  import { taskKey } from './task_key';
   import { taskLayout } from './task_layout';
-  import { ONE_TASK, queueOf } from './task_queue';
+  import { queueOf } from './task_queue';
   import TaskMark from './TaskMark.svelte';
-  import { tilesOf, withFreeCores } from './tasks';
+  import { tilesOf } from './tasks';
   import Tasks from './Tasks.svelte';
+  import ContextMenu from '../../widgets/ContextMenu.svelte';
+  import { addNode, scoringOf } from '../work/commands';
+  import { offers, scoringMenu, work } from '../work/menus';
+  import TaskButtons from '../work/TaskButtons.svelte';
+  import Work from '../work/Work.svelte';
 
   interface Props {
     unit: number;
-    /** Group the nodes by zone, and show each pod's workload, version and state. */
-    named?: boolean;
+    /** The workloads and results have no column of their own. */
+    withWork: boolean;
     /** The heading ends a sentence that the other layers' headings begin. */
     continued?: boolean;
   }
 
-  let { unit, named = false, continued = false }: Props = $props();
+  let { unit, withWork, continued = false }: Props = $props();
   const app = useApp();
   const throttle = new Throttle(app, 200);
   let width = $state(0);
   let height = $state(0);
+  let scoringButton = $state<HTMLElement>();
 
   const followed = $derived(podId(followedPod(app)));
   const hidden = $derived(hidesScores(app));
   const asking = $derived(isAsking(app));
   const { queue, tiles } = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
-    const { state, landmarks, cursorSeq } = app.timeline;
+    const { state, landmarks, cursorSeq, nowUs } = app.timeline;
     const past = landmarks.slice(0, landmarks.findLastIndex(({ seq }) => seq <= cursorSeq) + 1);
-    const decision = decisionOf(app.timeline, followed, hidden);
-    const nodes = tilesOf(state, currentNodeFailures(app), followed, { decision, hideCountdowns: asking });
-    return {
-      queue: queueOf(state, past, followed, hidden),
-      tiles: app.look?.panel === 'pod' ? nodes.map((tile) => withFreeCores(state, tile)) : nodes,
+    const queue = queueOf(state, past, followed, hidden);
+    const stepped = following.stepping ? following.step?.pod : '';
+    const scored =
+      followed || stepped || (app.look === null ? (queue.unschedulable?.id ?? justBound(past, nowUs)) : '');
+    const options = {
+      decision: decisionOf(app.timeline, scored, hidden),
+      hideCountdowns: asking,
+      clockUs: clockTime(past, nowUs),
     };
+    return { queue, tiles: tilesOf(state, currentNodeFailures(app), scored, options) };
   });
-  /** A lesson's reader adds tasks only once they have left its recording, and a challenge may forbid it. */
-  const addsTasks = $derived(
-    app.canCreate &&
-      !app.embedded &&
-      !app.heldByLesson &&
-      (app.allowedCommands?.includes(ONE_TASK.type) ?? true) &&
-      (app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0),
+  const addsTasks = $derived(offers(app, 'submit-tasks'));
+  const scoring = $derived((app.kind('Namespace'), scoringOf(app.timeline.state)));
+  const hint = $derived(
+    app.view === 'dash' && app.look === null && !app.embedded
+      ? ui(app.canCreate ? 'cluster-hint' : 'cluster-hint-read-only')
+      : '',
   );
-  const layout = $derived(taskLayout(queue, tiles, { width, height, unit, named, followed, addsTasks }));
-  const key = $derived(taskKey(layout));
+  const layout = $derived(taskLayout(queue, tiles, { width, height, unit, followed, addsTasks }));
   const outlines = $derived.by(() => {
     if (app.look === null) return [];
     const core = ({ x, y, w, h }: Rect): Rect => ({ x: x + w / 4, y: y + h / 4, w: w / 2, h: h / 2 });
@@ -74,34 +80,54 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     );
     return app.look.groups.map(({ machine }, index) => outlineOf(machine, extents, (2 + 2 * index) * unit));
   });
+  const heading = $derived(ui(continued ? 'cluster-kubernetes-continued' : 'cluster-kubernetes'));
   const waiting = $derived(queue.pending + queue.uncommitted);
   const box = ({ x, y, w, h }: Rect): string => `left: ${x}px; top: ${y}px; width: ${w}px; height: ${h}px`;
 </script>
 
 <section class="layer compute" aria-labelledby="cluster-kubernetes">
-  <h2 id="cluster-kubernetes">{ui(continued ? 'cluster-kubernetes-continued' : 'cluster-kubernetes')}</h2>
+  <div class="heading">
+    <h2 id="cluster-kubernetes" title={heading}>{heading}</h2>
+    {#if offers(app, 'api-request') && app.look === null}
+      <button
+        class="stage-button opens"
+        aria-haspopup="menu"
+        title={work('scoring')}
+        onclick={({ currentTarget }) => (scoringButton = scoringButton ? undefined : currentTarget)}
+      >
+        {work(`scoring-${scoring}`)}
+      </button>
+      {#if scoringButton}<ContextMenu
+          title={work('scoring')}
+          anchor={scoringButton}
+          items={scoringMenu(app)}
+          onclose={() => (scoringButton = undefined)}
+        />{/if}
+    {/if}
+    {#if offers(app, 'add-node') && app.look === null}<button
+        class="stage-button"
+        disabled={!app.canAct}
+        onclick={() => app.send(addNode(app.timeline.state))}
+      >
+        {work('add-node')}
+      </button>{/if}
+  </div>
   <div class="drawing" bind:clientWidth={width} bind:clientHeight={height}>
     {#if height > 0}
       <div class="queue" class:blocked={queue.blocked} style={box(layout.queue)} data-waiting={waiting}>
         <b>{ui('cluster-queue')}</b>
-        {#if addsTasks}<button
-            class="add"
-            disabled={!app.canAct}
-            title={app.disabledReason || ui('cluster-add-task-about')}
-            onclick={() => app.send(ONE_TASK)}
-          >
-            {ui('cluster-add-task')}
-          </button>{/if}
+        {#if addsTasks}<TaskButtons />{/if}
         <div class="reason">
           <span title={queue.reason}>{queue.reason}</span>
           {#if queue.unschedulable}
-            {@const { id, name, cpuMilli, memoryMib, message } = queue.unschedulable}
+            {@const { id, cpuMilli, memoryMib, message } = queue.unschedulable}
             {@const requests = { cores: String(cpuMilli / 1000), memory: Math.round(memoryMib) }}
             <Popover label={ui('cluster-queue-why')} placement="below">
               {#snippet trigger()}
                 <u aria-hidden="true">{ui('why-short')}</u><span class="sr">{ui('cluster-queue-why')}</span>
               {/snippet}
-              <p>{ui('cluster-queue-explanation', { pod: name, ...requests })}</p>
+              {#if queue.fragmented}<p><b>{queue.fragmented}</b></p>{/if}
+              <p>{ui('cluster-queue-explanation', { pod: taskName(app.timeline.state, id), ...requests })}</p>
               <p class="message" lang="en">{message.split(' preemption:')[0]}</p>
               {#if !app.embedded}
                 <button class="big-button" onclick={() => explainPlacement(app, id)}>
@@ -110,18 +136,16 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
               {/if}
             </Popover>
           {/if}
+          {#if !asking}<PodProblem {followed} />{/if}
         </div>
       </div>
-      {#each layout.zones as heading (heading.zone)}
-        <h3 style={box(heading)} title={ui('cluster-zone-name', { zone: heading.zone })}>
-          {heading.zone && ui('cluster-zone-name', { zone: heading.zone })}
-        </h3>
-      {/each}
       {#each tiles as tile, index (tile.id)}
         {@const place = layout.tiles[index]!}
         {#snippet face()}<ComputeTile
             {tile}
-            lines={place.lines}
+            {place}
+            {unit}
+            form={layout.form}
             highlighted={app.highlighted.has(tile.id)}
           />{/snippet}
         <div
@@ -137,7 +161,10 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
             </button>
           {:else}
             {@const count = ui('cluster-tasks-on', { count: tile.tasks.length })}
-            <NodeButton node={tile.id} description="{tile.label} {count} {tile.note?.description ?? ''}">
+            <NodeButton
+              node={tile.id}
+              description="{tile.label} {count} {tile.free} {tile.note?.description ?? ''}"
+            >
               {@render face()}
             </NodeButton>
           {/if}
@@ -147,40 +174,33 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
       {#each layout.placeholders as place, index (index)}
         <span class="placeholder" style={box(place)}><TaskMark shape="uncommitted" /></span>
       {/each}
-      <Tasks {layout} {followed} />
+      <Tasks {layout} {unit} {followed} />
       {#each layout.overflows as place, index (index)}<span class="more" style={box(place)}>
-          +{place.count}
+          {place.w >= 30 * unit && place.h >= 15 * unit ? `+${place.count}` : ''}
         </span>{/each}
     {/if}
   </div>
-  {#snippet swatches(entries: typeof key.shapes)}
-    {#each entries as { shape, hue, label } (`${shape} ${hue}`)}
-      <i style:--hue={hue === undefined ? undefined : `var(--family-${hue})`}><TaskMark {shape} /></i>
-      <span title={label}>{label}</span>
-    {/each}
-  {/snippet}
-  <div class="task-key">
-    <p>
-      {@render swatches(key.colours)}
-      <i class="bar"></i><span title={ui('cluster-key-cpu')}>{ui('cluster-key-cpu')}</span>
-    </p>
-    <p>{@render swatches(key.shapes)}</p>
-    {#if !asking}<PodProblem {followed} />{/if}
-  </div>
-  {#if continued && app.view === 'dash' && app.layout === 'overview' && app.look === null && !app.embedded}
-    <p class="hint">{ui(app.canCreate ? 'cluster-hint' : 'cluster-hint-read-only')}</p>
-  {/if}
+  {#if withWork}<Work brief {hint} />{/if}
 </section>
 
 <style>
-  .drawing {
-    margin-top: 0.4em;
+  .heading {
+    display: flex;
+    align-items: center;
+    gap: 0.3em;
+    height: 1.5em;
+    margin-bottom: 0.4em;
+  }
+  h2 {
+    flex: 1;
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
   }
   .queue,
   .tile,
   .placeholder,
-  .more,
-  h3 {
+  .more {
     position: absolute;
   }
   .queue {
@@ -196,39 +216,14 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     border-color: var(--bad);
     background: var(--bad-soft);
   }
-  .add {
-    position: relative;
-    width: 4.9em;
-    height: 1.85em;
-    border: 1px solid var(--line-strong);
-    border-radius: var(--r-2);
-    background: var(--surface-2);
-    font-weight: 600;
-  }
-  .add:hover:enabled {
-    background: var(--surface-3);
-  }
-  .add:disabled {
-    color: var(--ink-3);
-  }
-  @media (pointer: coarse) {
-    .add::after {
-      content: '';
-      position: absolute;
-      inset: -10px -4px;
-    }
-  }
   .reason {
     grid-column: 1 / -1;
     display: flex;
     align-items: center;
     gap: 0.7em;
-    height: 1.6em;
+    height: 1.4em;
   }
-  .reason > span,
-  .task-key span,
-  .hint,
-  h3 {
+  .reason > span {
     color: var(--ink-2);
     white-space: nowrap;
     overflow: hidden;
@@ -244,52 +239,23 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     margin-block: 0.6em;
     font-family: var(--font-data);
   }
-  h3 {
-    border-bottom: 1px solid var(--line-strong);
-    font-size: 1em;
-    line-height: 1.25;
-  }
   .tile > :global(*),
   .tile :global(.node) {
     width: 100%;
     height: 100%;
-    border-radius: var(--r-3);
+    border-radius: var(--r-2);
   }
   .more {
     display: flex;
     align-items: center;
-    justify-content: end;
-    color: var(--ink-2);
+    justify-content: center;
+    border-radius: var(--r-1);
+    background: var(--ink-3);
+    color: var(--surface);
     pointer-events: none;
   }
-  .task-key {
-    position: relative;
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    padding-top: 0.25em;
-  }
-  .task-key p:first-child {
-    grid-column: 1 / -1;
-  }
-  .task-key p {
-    display: flex;
-    align-items: center;
-    gap: 0.3em;
-    height: 1.35em;
-    line-height: 1.35;
-  }
-  .task-key i {
-    flex: none;
-    width: 0.9em;
-    height: 0.9em;
-  }
-  .task-key i:not(:first-child) {
-    margin-left: 0.45em;
-  }
-  .task-key .bar {
-    width: 1.2em;
-    height: 0.25em;
-    border-radius: 1em;
-    background: var(--ink-3);
+  /* The rows touch, so a larger target would cover the next node. */
+  .tile :global(.node::before) {
+    display: none;
   }
 </style>

@@ -1,12 +1,13 @@
 <!--
 @component
-The shape of a task, in the drawing and in its key. It fills its parent and takes its colour from `--hue`.
+The shape of a task. It fills its parent and takes its colour from `--hue`.
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import type { Shape } from './task_key';
+  import type { Task } from './tasks';
 
-  let { shape, children }: { shape: Shape; children?: Snippet } = $props();
+  let { shape, children }: { shape: Task['state'] | 'uncommitted' | 'guarded'; children?: Snippet } =
+    $props();
 </script>
 
 {#if shape === 'guarded'}
@@ -22,9 +23,10 @@ The shape of a task, in the drawing and in its key. It fills its parent and take
     display: flex;
     align-items: center;
     justify-content: center;
+    gap: 0.35em;
     width: 100%;
     height: 100%;
-    border: 2px solid var(--hue, var(--ink-3));
+    border: 1.5px solid var(--hue, var(--ink-3));
     border-radius: min(0.35em, 25%);
     background: var(--surface);
     color: var(--ink);
@@ -32,7 +34,6 @@ The shape of a task, in the drawing and in its key. It fills its parent and take
   }
   [data-shape='lingering'] {
     outline: 2px dotted var(--bad);
-    text-decoration: line-through;
   }
   [data-shape='lingering'],
   [data-shape='running'] {
@@ -42,6 +43,7 @@ The shape of a task, in the drawing and in its key. It fills its parent and take
   [data-shape='failing'] {
     background: linear-gradient(135deg, var(--bad) 0.42em, var(--bad-soft) 0) var(--surface);
   }
+  [data-shape='finished'],
   [data-shape='stopped'] {
     --stripe: color-mix(in oklab, var(--hue, var(--ink-3)) 35%, var(--surface));
     border-color: var(--stripe);

@@ -9,11 +9,12 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   import { explainPlacement } from '../../page/explained_pod.svelte';
   import { showView } from '../../page/views.svelte';
   import ContextMenu, { type MenuItem } from '../../widgets/ContextMenu.svelte';
-  import { SHAPES } from './task_key';
-  import type { TaskLayout } from './task_layout';
+  import { kubectlOf } from '../../model/kubectl';
+  import { labelWidth } from './labels';
+  import type { PlacedTask, TaskLayout } from './task_layout';
   import TaskMark from './TaskMark.svelte';
 
-  let { layout, followed }: { layout: TaskLayout; followed: string } = $props();
+  let { layout, followed, unit }: { layout: TaskLayout; followed: string; unit: number } = $props();
   const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
   const app = useApp();
   const uid = $props.id();
@@ -22,6 +23,25 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   const tasks = $derived(layout.tasks.toSorted((a, b) => (a.task.id < b.task.id ? -1 : 1)));
   let menuFor = $state('');
   const opened = $derived(menuFor === followed ? layout.tasks[current]?.task : undefined);
+
+  /** Return as much as fits beside a task's name. */
+  function textOf({ task, w }: PlacedTask): string {
+    const { name, workload, version, detail, progress, guarded } = task;
+    const percent = progress === undefined ? '' : `${Math.floor(100 * progress)}%`;
+    const choices = [
+      [workload, version, detail, percent],
+      [version, detail, percent],
+      [detail, percent],
+      [percent],
+      [version],
+    ];
+    // The longest percentage decides, so that the text does not change as it grows.
+    const fits = (text: string): boolean =>
+      labelWidth(`${name}${text.replace(/\d+%/, '100%')}`, 14 * unit) <= w - (guarded ? 16 * unit : 0);
+    return (
+      choices.map((parts) => parts.filter(Boolean).join(' ')).find((text) => text !== '' && fits(text)) ?? ''
+    );
+  }
 
   function itemsOf(id: string): MenuItem[] {
     const [namespace, name] = id.split('/');
@@ -36,6 +56,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     if (app.canCreate && (app.allowedCommands?.includes('delete-pod') ?? true))
       items.push({
         label: ui('task-delete'),
+        hint: kubectlOf({ type: 'delete-pod', namespace, name }),
         disabled: !app.canAct,
         run: () => void app.send({ type: 'delete-pod', namespace, name }),
       });
@@ -76,27 +97,27 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   {onkeydown}
   {onclick}
 >
-  {#each tasks as { task, form, x, y, w, h } (task.id)}
+  {#each tasks as placed (placed.task.id)}
+    {@const { task, x, y, w, h } = placed}
+    {@const isNamed = w >= (9 * task.name.length + 3) * unit && h >= 15 * unit}
+    {@const text = isNamed ? textOf(placed) : ''}
     <div
       id="{uid}-{task.id}"
-      class="task {task.state} {form}"
+      class="task {task.state}"
       class:highlighted={task.id === followed}
       class:dimmed={following.dims('pod', task.id)}
       role="option"
       aria-selected={task.id === followed}
-      aria-label={task.description}
-      title="{task.description} · {task.workload} {task.detail}"
+      aria-label="{task.name} {text}{task.description.slice(task.name.length)}"
+      title="{task.description}{task.guarded ? ` · ${ui('cluster-key-guarded')}` : ''}"
       data-task={task.id}
       style="translate: {x}px {y}px; width: {w}px; height: {h}px; --hue: var(--family-{task.hue})"
     >
-      <TaskMark shape={SHAPES[task.state]}>
-        {#if form !== 'dot'}<b>{task.name}</b>{/if}
-        {#if form === 'wide'}
-          <span class="workload">{task.workload}</span>
-          {#if task.detail}<span class="detail">{task.detail}</span>{/if}
-          {#if task.guarded}<TaskMark shape="guarded" />{/if}
-        {/if}
+      <TaskMark shape={task.state}>
+        {#if isNamed}<b>{task.name}</b>
+          {text}{#if task.guarded && w >= 40 * unit}<TaskMark shape="guarded" />{/if}{/if}
       </TaskMark>
+      {#if task.progress !== undefined}<i style:scale="{task.progress} 1"></i>{/if}
     </div>
   {/each}
 </div>
@@ -125,7 +146,8 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     left: 0;
     top: 0;
     border-radius: min(0.35em, 25%);
-    line-height: 1.3;
+    line-height: 1;
+    font-variant-numeric: tabular-nums;
     white-space: nowrap;
     cursor: pointer;
     pointer-events: auto;
@@ -141,16 +163,11 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     font-family: var(--font-data);
     font-weight: 600;
   }
-  .wide > :global(.mark) {
-    gap: 0.45em;
-    padding-inline: 0.3em;
-  }
-  .workload {
-    flex: 1;
-  }
-  .workload,
-  .detail {
-    overflow: hidden;
-    text-overflow: ellipsis;
+  i {
+    position: absolute;
+    inset: auto 2px 1px;
+    height: max(1.5px, 10%);
+    background: var(--surface);
+    transform-origin: left;
   }
 </style>

@@ -5,6 +5,7 @@ import { healthOf } from '../../model/health';
 import { list, number, record, text, type Entities } from '../../model/state';
 import { isTest } from '../../model/test_run';
 import { reachedLeader } from '../../model/replica_facts';
+import { jobName } from '../../model/submissions';
 
 export interface Client {
   node: string;
@@ -78,6 +79,17 @@ function activityOf(
   if (number(state.get('memory', node)?.busy) > 0 && !isFresh) {
     const operation = waiting[0] === undefined ? '' : operationText(list(waiting[0][3][4]));
     return { state: 'waiting', text: ui('cluster-request-waits', { operation }).trim() };
+  }
+  const result = entries.findLast(([, , , [tag, client]]) => tag === 'task-answered' && client === node);
+  if (result !== undefined && result[0] > (last?.ended[0] ?? -1)) {
+    const [operation, isComplete] = [
+      jobName(state, result[3][2]) || formatMessage('work', 'unnamed'),
+      result[3][4] === 'Complete',
+    ];
+    return {
+      state: isComplete ? 'answered' : 'failed',
+      text: ui(isComplete ? 'cluster-response-ok' : 'cluster-response-failed', { operation }),
+    };
   }
   return last === undefined
     ? { state: 'idle', text: '' }

@@ -63,3 +63,22 @@ export function podStages(state: Entities, pod: string, decision: Attempt | unde
     { id: 'report', result: hasEnded ? phase : '' },
   ];
 }
+
+/** How long the nodes show their scores after a binding. */
+const SCORES_US = 4_000_000;
+
+/** Return the pod that has just been bound, or "". `landmarks` end at the cursor. */
+export function justBound(landmarks: readonly Landmark[], nowUs: number): string {
+  const last = landmarks.findLast(({ tag, atUs }) => tag === 'pod-bound' || atUs < nowUs - SCORES_US);
+  return last === undefined || last.atUs < nowUs - SCORES_US ? '' : podId(text(last.fields.pod));
+}
+
+/** Return the time on the nodes' clocks, which stand still under manual delivery. `landmarks` end at the cursor. */
+export function clockTime(landmarks: readonly Landmark[], nowUs: number): number {
+  const switches = landmarks.filter(({ tag }) => tag === 'delivery-set');
+  return switches.reduce(
+    (us, { atUs, fields }, index) =>
+      fields.manual ? us - ((switches[index + 1]?.atUs ?? nowUs) - atUs) : us,
+    nowUs,
+  );
+}

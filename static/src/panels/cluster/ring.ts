@@ -82,7 +82,7 @@ export function withClientsOutside(ring: Ring, clients: ReadonlyMap<string, Poin
     const replicas = within(ring.places);
     if (!within(clients).some(([client]) => replicas.some(([node]) => sideOf(node) !== sideOf(client)))) return [];
     const around = replicas.flatMap(([, at]) =>
-      [-1.5, -0.75, 0, 0.75, 1.5].map((by) => ({ x: at.x + clearance * Math.cos(angleOf(tip, at) + by), y: at.y + clearance * Math.sin(angleOf(tip, at) + by) })));
+      [-0.7, 0, 0.7].map((by) => ({ x: at.x + clearance * Math.cos(angleOf(tip, at) + by), y: at.y + clearance * Math.sin(angleOf(tip, at) + by) })));
     return [start, ...around].map((from, step): Segment => [from, around[step] ?? end]);
   });
   return { ...ring, barriers: [...ring.barriers, ...closing] };

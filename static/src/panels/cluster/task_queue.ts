@@ -1,12 +1,13 @@
 /** The tasks that have no node yet, and why. Pure. */
 import type { Landmark } from '../../history/types';
-import { ui } from '../../i18n';
+import { formatMessage, ui } from '../../i18n';
 import { healthOf } from '../../model/health';
 import { podOf, podsOf, type Pod } from '../../model/objects';
 import { at, isUp, list, nodesOf, number, text, type Entities, type Fields } from '../../model/state';
 import { podId, taskName } from '../../model/task_names';
 import { captionOf } from '../caption/latest';
-import { byAge, taskOf, type Task } from './tasks';
+import { amountText, barsOf, byAge, freeOf, requestOf, taskOf, type Task } from './tasks';
+import { hasClient } from '../../model/submissions';
 
 export interface Queue {
   /** The oldest waiting tasks, and the followed one. */
@@ -21,16 +22,9 @@ export interface Queue {
   blocked: boolean;
   /** The pod that `reason` is about, if the scheduler has tried and failed to place it. */
   unschedulable: Pod | undefined;
+  /** Says so if the nodes together have room for that pod. */
+  fragmented?: string;
 }
-
-/** What the queue's button submits. It runs long enough to be followed and interfered with. */
-export const ONE_TASK = {
-  type: 'submit-tasks',
-  count: 1,
-  cpu_milli: 1000,
-  memory_mib: 256,
-  duration_ms: 60_000,
-} as const;
 
 /** More tasks than this never fit in the queue's box. */
 const TASKS_MAX = 100;
@@ -41,7 +35,7 @@ const GENERATED_PREFIX = 'job-';
 
 /** Count the submitted tasks whose pods do not exist yet, and those that a crash has lost since the last submission. */
 function uncommittedTasks(state: Entities, landmarks: readonly Landmark[]): [waiting: number, lost: number] {
-  let submissions: { name: string; count: number; isLost?: boolean }[] = [];
+  let submissions: { name: string; count: number; isLost?: boolean; client?: unknown }[] = [];
   const created: { key: string; count: number }[] = [];
   const take = (job: string): number => {
     const index = submissions.findIndex(
@@ -52,16 +46,17 @@ function uncommittedTasks(state: Entities, landmarks: readonly Landmark[]): [wai
   for (const { tag, fields } of landmarks) {
     const job = text(fields.job);
     const [, kind, name] = list(fields.operation);
-    if (tag === 'tasks-submitted')
+    if (tag === 'tasks-submitted' || tag === 'task-requested')
       submissions = [
         ...submissions.filter(({ isLost }) => !isLost),
-        { name: job, count: number(fields.count) },
+        { name: job, count: number(fields.count), client: fields.client },
       ];
     else if (tag === 'job-started') created.push({ key: job, count: take(job.split('/').at(-1)!) });
     else if (tag === 'submission-failed' && kind === 'Job') take(text(name));
-    // A crashed API server loses the requests that it was holding, unless they were already on their way.
+    // A crashed API server loses the requests that it was holding, unless they were already on their way. A client node retries.
     else if (tag === 'node-killed' && state.get('node', text(fields.node))?.role === 'api')
-      submissions = submissions.map((one) => ({ ...one, isLost: true }));
+      submissions = submissions.map((one) => ({ ...one, isLost: !one.client }));
+    else if (tag === 'node-killed') submissions = submissions.filter(({ client }) => client !== fields.node);
   }
   // The Job controller creates the pods in a later log entry, when it first sees the Job.
   const withPods = new Set(podsOf(state).map((pod) => pod.job));
@@ -84,12 +79,32 @@ function proposedBindings(state: Entities, leader: string): Map<string, { node: 
   return bindings;
 }
 
+/** Compare a pod's request with the free resources, if no node that accepts pods has enough of one. */
+function shortageOf(state: Entities, pod: Pod): Pick<Queue, 'reason' | 'fragmented'> | undefined {
+  const bars = [...barsOf(state).values()].filter(({ ready, cordoned }) => ready && !cordoned);
+  const resource = (['cpu', 'memory'] as const).find((one) =>
+    bars.every((bar) => freeOf(bar[one]) < requestOf(pod, one)),
+  );
+  if (resource === undefined || bars.length === 0) return undefined;
+  const [free, request] = [bars.map((bar) => freeOf(bar[resource])), requestOf(pod, resource)];
+  const total = free.reduce((sum, amount) => sum + amount, 0);
+  return {
+    reason: formatMessage('work', 'too-large', {
+      task: taskName(state, pod.id),
+      request: amountText(resource, request),
+      most: amountText(resource, Math.max(...free)),
+    }),
+    fragmented:
+      total < request ? '' : formatMessage('work', 'fragmented', { total: amountText(resource, total) }),
+  };
+}
+
 /** Explain the first of these pods that is about to move, or else the first that cannot. */
 function explainWait(
   state: Entities,
   pods: readonly Pod[],
   hideWinner: boolean,
-): Pick<Queue, 'reason' | 'unschedulable'> {
+): Pick<Queue, 'reason' | 'unschedulable' | 'fragmented'> {
   const bindings = proposedBindings(state, healthOf(state).leader);
   const moving = hideWinner ? undefined : pods.find(({ id }) => bindings.has(id));
   const pod = moving ?? pods.find(({ reason }) => reason === 'Unschedulable') ?? pods[0]!;
@@ -100,7 +115,7 @@ function explainWait(
       unschedulable: undefined,
     };
   if (pod.reason === 'Unschedulable')
-    return { reason: ui('cluster-queue-full', { task }), unschedulable: pod };
+    return { reason: ui('cluster-queue-full', { task }), unschedulable: pod, ...shortageOf(state, pod) };
   const code = pod.status === 'SchedulingGated' ? 'gated' : 'undecided';
   return { reason: ui(`cluster-queue-${code}`, { task }), unschedulable: undefined };
 }
@@ -111,21 +126,20 @@ function submissionText(state: Entities): string {
   return ui(reachable ? 'cluster-queue-committing' : 'cluster-queue-api-cut-off');
 }
 
-/** Describe the followed pod, or else the latest Job that finished. */
+/** Describe the followed pod, or else the latest Job that finished, unless a client shows its result. */
 function idleText(state: Entities, landmarks: readonly Landmark[], followed: string): string {
   const object = state.get('Pod', followed);
   if (object !== undefined) {
     const pod = podOf(followed, object);
-    if (pod.phase !== 'Succeeded' && pod.phase !== 'Failed') return taskOf(state, pod).description;
-    return ui('task-description', {
-      task: taskName(state, followed),
-      pod: pod.name,
-      node: pod.node,
-      state: pod.status,
-    });
+    const hasEnded = pod.phase === 'Succeeded' || pod.phase === 'Failed';
+    return hasEnded
+      ? formatMessage('work', 'about-task', { task: taskName(state, followed), text: pod.status })
+      : taskOf(state, pod).description;
   }
   const result = landmarks.findLast(({ tag }) => tag === 'result-returned' || tag === 'job-finished');
-  return (result === undefined ? [] : captionOf(result)).map((part) => part.text).join('');
+  return (result === undefined || hasClient(state, text(result.fields.job)) ? [] : captionOf(result))
+    .map((part) => part.text)
+    .join('');
 }
 
 /** Describe the queue. `landmarks` are the key events up to the cursor, and `followed` is a pod's ID or "". */

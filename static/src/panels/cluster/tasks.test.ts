@@ -5,14 +5,13 @@ import type { Landmark } from '../../history/types';
 import { NO_FAILURES } from '../../model/evictions';
 import { largeCluster, machine, pod, READY, storage } from '../../model/fixture';
 import type { Entities, Fields } from '../../model/state';
-import { taskKey } from './task_key';
 import { taskLayout, type Canvas } from './task_layout';
 import { queueOf } from './task_queue';
 import { tilesOf } from './tasks';
 
 type Kinds = Record<string, Record<string, Fields>>;
 const REPLICAS = ['s1', 's2', 's3', 's4', 's5'];
-const CANVAS: Canvas = { width: 370, height: 320, unit: 1, named: false, followed: '' };
+const CANVAS: Canvas = { width: 370, height: 320, unit: 1, followed: '' };
 
 /** Return a cluster that s1 leads unless it is down. s1 has applied entry 45 and stored entry 46. */
 function cluster(kinds: Kinds = {}, down: string[] = []): Entities {
@@ -99,7 +98,7 @@ describe('the task queue', () => {
 
   it.each([
     ['', "Job 'count' finished: Complete, 6 succeeded, 0 failed"],
-    ['default/a', 'a (a) on c1: starting'],
+    ['default/a', 'a (a, 1 CPU, 256MiB) on c1: starting'],
   ])('when empty, with "%s" followed, says "%s"', (followed, reason) => {
     const finished = events([
       'job-finished',
@@ -121,12 +120,15 @@ describe('the tiles', () => {
     const state = cluster({ placement, node: { c1: machine('a'), c2: machine('a'), c3: machine('a') } });
     const lines = (followed: string) =>
       tilesOf(state, NO_FAILURES, followed).flatMap(({ note }) => note?.lines ?? []);
-    expect([lines('default/a'), lines('')]).toEqual([['Insufficient cpu', 'scored 187 ✓', 'scored 90'], []]);
+    expect([lines('default/a'), lines('')]).toEqual([
+      ['a: Insufficient cpu', 'a: scored 187 ✓', 'a: scored 90'],
+      [],
+    ]);
   });
 
   it('aggregate a large cluster by zone', () => {
     const summaries = tilesOf(largeCluster(1_500)).map(
-      ({ title, label }) => `${title}: ${label.split('\n')[0]}`,
+      ({ title, label }) => `${title}: ${label.split(' · ')[0]}`,
     );
     expect(summaries).toEqual(['Zone a: Nodes: 500', 'Zone b: Nodes: 500', 'Zone c: Nodes: 500']);
   });
@@ -145,14 +147,14 @@ describe('the layout', () => {
     const node = Object.fromEntries(names.map((name, index) => [name, machine('abc'[index % 3]!)]));
     return cluster({ node, Pod: Object.fromEntries(pods) });
   }
-  const CASES = [1, 2, 6, 7, 12].flatMap((nodes) =>
-    [{}, { named: true, width: 900, height: 420, unit: 1.3 }].map((canvas) => [nodes, canvas] as const),
+  const CASES = [1, 2, 6, 7, 12, 60].flatMap((nodes) =>
+    [{}, { width: 900, height: 420, unit: 1.3 }].map((canvas) => [nodes, canvas] as const),
   );
 
   it.each(CASES)(
     'keeps %d nodes in place, and draws or counts every task in its box (%j)',
     (nodes, canvas) => {
-      for (const each of [1, 5, 20, 150]) {
+      for (const each of [1, 5, 40]) {
         const state = filled(nodes, each);
         const { queue, tiles, tasks, overflows } = layoutOf(state, canvas);
         expect(tiles).toEqual(layoutOf(filled(nodes, 0), canvas).tiles);
@@ -184,26 +186,15 @@ describe('the layout', () => {
     expect(layout.placeholders.length + layout.overflows[0]!.count).toBe(500);
   });
 
-  it('puts each node under the heading of its zone', () => {
-    const { tiles, zones } = layoutOf(filled(6, 1), { named: true, width: 900 });
-    expect(tiles.map((tile) => zones.find(({ x }) => x === tile.x)?.zone).join('')).toBe('abcabc');
+  it.each([
+    ['1', '256Mi', 0.5, '1 CPU free'],
+    ['100m', '64Mi', 0.0625, '960MiB free'],
+    ['500m', '768Mi', 0.75, '256MiB free'],
+    ['2', '1Mi', 1, '0 CPU free'],
+  ])('makes a pod of %s CPU and %s as wide as its tighter request', (cpu, memory, share, free) => {
+    const spec = { nodeName: 'c1', containers: [{ resources: { requests: { cpu, memory } } }] };
+    const state = cluster({ Pod: { 'default/a': { ...pod('a', 'c1', 'Running', cpu), spec } } });
+    const { tasks, tiles } = layoutOf(state);
+    expect([tasks[0]!.w / tiles[0]!.bar.w, tilesOf(state)[0]!.free]).toEqual([expect.closeTo(share), free]);
   });
-});
-
-it('has a key for every colour and shape that is drawn', () => {
-  const running = (name: string, node: string, image: string) => ({
-    metadata: { name },
-    spec: { nodeName: node, containers: [{ image }] },
-    status: { phase: 'Running', ...READY },
-  });
-  const Pod = {
-    'default/shop': running('shop', 'c1', 'shop:2'),
-    'default/db': running('db', 'c2', 'a.io:5000/pg'),
-  };
-  const state = cluster({ Pod, node: { c1: machine('a'), c2: machine('a', 'down') } });
-  const { colours, shapes } = taskKey(
-    layoutOf(state, {}, events(['tasks-submitted', { job: '', count: 1 }])),
-  );
-  expect(colours.map(({ label }) => label)).toEqual(['db', 'shop:2']);
-  expect(shapes.map(({ label }) => label)).toEqual(['running', 'stopped', 'not committed']);
 });

@@ -1,35 +1,64 @@
 /** What the Kubernetes drawing shows of pods and compute nodes. Pure. */
-import { ui } from '../../i18n';
+import { formatMessage, has, ui } from '../../i18n';
 import { isFailing } from '../../model/diagnosis';
 import { failureLines, failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { boundPods, loadOf, type NodeLoad } from '../../model/load';
-import type { Pod } from '../../model/objects';
+import { podOf, type Pod } from '../../model/objects';
 import { familyStyles } from '../../model/pod_colours';
-import { at, byName, list, nodesOf, number, record, text, type Entities } from '../../model/state';
+import {
+  at,
+  byName,
+  isUp,
+  list,
+  memoizeByKinds,
+  nodesOf,
+  number,
+  record,
+  text,
+  type Entities,
+} from '../../model/state';
 import { podId, taskName } from '../../model/task_names';
 import { selectorOf } from '../../model/workloads';
 import { attemptsOf, type Attempt, type Verdict } from '../why/scene';
+import { coresText, memoryText } from '../../model/node_text';
+import { nodesScene, type Amount, type NodeBar } from '../nodes/scene';
+import { marksOf } from '../../model/health';
 
 export interface Task {
   id: string;
   /** The short name that its log entries also show. */
   name: string;
-  /** Its workload and version, such as `shop:2`. */
+  /** Its workload or computation. */
   workload: string;
+  /** Its image's tag, or its attempt if that is not the first. */
+  version: string;
   /** The index of its workload's colour. */
   hue: number;
-  state: 'pending' | 'starting' | 'unready' | 'failing' | 'running' | 'stopped' | 'terminating' | 'lingering';
+  state:
+    | 'pending'
+    | 'starting'
+    | 'unready'
+    | 'failing'
+    | 'running'
+    | 'finished'
+    | 'stopped'
+    | 'terminating'
+    | 'lingering';
   /** Its state unless it is running or just waiting, or the node that it is nominated for. */
   detail: string;
+  /** Its request as a share of its node's tighter resource. */
+  share: number;
+  /** The share of its work that is done, if it is running and has an end. */
+  progress: number | undefined;
   /** A disruption budget currently forbids evicting it. */
   guarded: boolean;
   description: string;
 }
 
-/** The lines at the bottom of a tile, the most important one last. */
+/** What the control plane says about a node, the most important part last. */
 export interface Note {
-  kind: 'failure' | 'chosen' | 'scored' | 'filtered';
+  kind: 'failure' | 'trouble' | 'chosen' | 'scored' | 'filtered';
   lines: string[];
   description: string;
 }
@@ -43,24 +72,64 @@ export interface Tile {
   state: NodeLoad['state'];
   label: string;
   tasks: Task[];
-  /** The share of its CPU that pods have requested. */
-  cpu: number;
+  /** The share of its tighter resource that pods have requested, and the rest in words. */
+  used: number;
+  free: string;
+  /** The share that a waiting pod needs, if that is more than is free. */
+  wanted?: number;
   note?: Note | undefined;
 }
 
 /** Larger clusters are drawn by zone. */
-export const TILES_MAX = 12;
+export const TILES_MAX = 60;
+const ZONES_MAX = 6;
 
 export const byAge = (a: Pod, b: Pod): number => a.sinceUs - b.sinceUs || byName(a.name, b.name);
 
-/** Return a pod's workload with its image's tag: `shop:2`, or `shop nginx:2` if the image has another name. */
+export type Resource = 'cpu' | 'memory';
+
+export const requestOf = (pod: Pod, resource: Resource): number =>
+  resource === 'cpu' ? pod.cpuMilli : pod.memoryMib;
+export const freeOf = ({ allocatable, requested }: Amount): number => Math.max(0, allocatable - requested);
+export const amountText = (resource: Resource, amount: number): string =>
+  resource === 'cpu'
+    ? formatMessage('work', 'cpu', { amount: coresText(amount) })
+    : `${amount === 0 ? '0Mi' : memoryText(amount)}B`;
+
+/** Return what a pod is part of. A Job without a name of its own is known by its tasks. */
 function workloadOf(state: Entities, pod: Pod): string {
-  const { family } = familyStyles(state).get(pod.id)!;
-  const image = text(at(list(at(state.get('Pod', pod.id), 'spec', 'containers'))[0], 'image'));
-  const [, name, tag] = /([^/:@]+):([^/:@]+)$/.exec(image) ?? [];
-  if (tag === undefined) return family;
-  return name === family ? `${family}:${tag}` : `${family} ${name}:${tag}`;
+  const computation = text(at(state.get('Pod', pod.id), 'metadata', 'annotations', 'sim/computation'));
+  if (has('ui', `computation-${computation}`)) return ui(`computation-${computation}`);
+  return /^job-\d+$/.test(pod.job) ? '' : familyStyles(state).get(pod.id)!.family;
 }
+
+function versionOf(state: Entities, pod: Pod): string {
+  const attempt = number(state.get('task-number', pod.id)?.attempt);
+  if (attempt > 1) return formatMessage('work', 'attempt', { attempt });
+  const image = text(at(list(at(state.get('Pod', pod.id), 'spec', 'containers'))[0], 'image'));
+  return (/^[^@]*:([^/:@]+)(@|$)/.exec(image)?.[1] ?? '').replace(/^\d+$/, 'v$&');
+}
+
+/** Return the kubelet's own record of a pod that it runs: its ID, start and end. */
+const rowOf = (state: Entities, pod: Pod): readonly unknown[] | undefined =>
+  isUp(state, pod.node)
+    ? (list(state.get('memory', pod.node)?.running).find((row) => list(row)[0] === pod.id) as
+        unknown[] | undefined)
+    : undefined;
+
+function progressOf(state: Entities, pod: Pod, clockUs: number): number | undefined {
+  const [, fromUs, toUs] = rowOf(state, pod) ?? [];
+  // These times are on the node's own clock.
+  if (typeof toUs !== 'number' || pod.restarts > 0 || state.get('node', pod.node)?.drift_ppm !== undefined)
+    return undefined;
+  const share = (clockUs - number(fromUs)) / (toUs - number(fromUs));
+  return share >= 0 && share <= 1 ? share : undefined;
+}
+
+export const barsOf = memoizeByKinds(
+  ['Pod', 'Node', 'node'],
+  (state: Entities) => new Map(nodesScene(state).nodes.map((bar) => [bar.node, bar])),
+);
 
 function isGuarded(state: Entities, pod: Pod): boolean {
   const labels = record(at(state.get('Pod', pod.id), 'metadata', 'labels'));
@@ -74,19 +143,24 @@ function isGuarded(state: Entities, pod: Pod): boolean {
 
 function stateOf(state: Entities, pod: Pod): Task['state'] {
   if (pod.node === '') return 'pending';
-  if (pod.deleting) {
-    // A kubelet that is cut off does not learn of the deletion.
-    const runs = list(state.get('memory', pod.node)?.running).some((row) => list(row)[0] === pod.id);
-    return runs && state.get('node', pod.node)?.state === 'up' ? 'lingering' : 'terminating';
-  }
+  const runs = rowOf(state, pod) !== undefined;
+  // A kubelet that is cut off does not learn of the deletion.
+  if (pod.deleting) return runs && marksOf(state)(pod.node) === 'cut' ? 'lingering' : 'terminating';
   if (['down', 'paused'].includes(text(state.get('node', pod.node)?.state))) return 'stopped';
   if (isFailing(state, pod)) return 'failing';
+  if (pod.phase === 'Running' && !runs && state.get('memory', pod.node)?.running) return 'finished';
+  if (pod.phase === 'Running' && pod.job !== '' && runs) return 'running';
   return pod.phase !== 'Running' ? 'starting' : pod.ready ? 'running' : 'unready';
 }
 
-const failureText = ({ status }: Pod): string => (status === 'Running' ? ui('task-state-unready') : status);
+const failureText = ({ status }: Pod): string =>
+  status === 'Running'
+    ? ui('task-state-unready')
+    : status === 'CrashLoopBackOff'
+      ? ui('task-state-crashing')
+      : status;
 
-export function taskOf(cluster: Entities, pod: Pod): Task {
+export function taskOf(cluster: Entities, pod: Pod, share = 0, clockUs = NaN): Task {
   const state = stateOf(cluster, pod);
   const name = taskName(cluster, pod.id);
   const nominated = text(at(cluster.get('Pod', pod.id), 'status', 'nominatedNodeName'));
@@ -95,35 +169,66 @@ export function taskOf(cluster: Entities, pod: Pod): Task {
     id: pod.id,
     name,
     workload: workloadOf(cluster, pod),
+    version: versionOf(cluster, pod),
+    share,
+    progress: state === 'running' || state === 'lingering' ? progressOf(cluster, pod, clockUs) : undefined,
     hue: familyStyles(cluster).get(pod.id)!.hue,
     state,
-    detail: state === 'pending' ? nominated && `→ ${nominated}` : state === 'running' ? '' : stateText,
+    detail: state === 'pending' ? nominated && `→ ${nominated}` : state !== 'running' ? stateText : '',
     guarded: state !== 'pending' && isGuarded(cluster, pod),
     // Most tasks of a crowded cluster are only counted, so format this on demand.
     get description() {
-      return ui('task-description', { task: name, pod: pod.name, node: pod.node, state: stateText });
+      const requests = (['cpu', 'memory'] as const).map((resource) =>
+        amountText(resource, requestOf(pod, resource)),
+      );
+      const facts = [
+        this.workload,
+        this.version,
+        ...requests,
+        pod.priority === 0 ? '' : formatMessage('work', 'priority', { priority: pod.priority }),
+      ];
+      return ui('task-description', {
+        task: name,
+        pod: facts.filter(Boolean).join(', '),
+        node: pod.node,
+        state: stateText,
+      });
     },
   };
 }
 
-function cpuShare(state: Entities, nodes: readonly string[]): number {
-  const pods = nodes.flatMap((node) => boundPods(state).get(node) ?? []);
-  const requested = pods.reduce((sum, pod) => sum + pod.cpuMilli, 0);
-  const capacity = nodes.reduce((sum, node) => sum + number(state.get('node', node)?.cpu_milli), 0);
-  return capacity === 0 ? 0 : Math.min(1, requested / capacity);
+/** Describe the tighter resource of some nodes or, if a waiting pod lacks one, that resource. */
+function capacityOf(bars: readonly NodeBar[], waiting?: Pod) {
+  const amounts = (['cpu', 'memory'] as const).map((resource) => {
+    const total = (field: 'allocatable' | 'requested'): number =>
+      bars.reduce((sum, bar) => sum + bar[resource][field], 0);
+    const [size, free] = [
+      Math.max(1, total('allocatable')),
+      Math.max(0, total('allocatable') - total('requested')),
+    ];
+    const request = waiting === undefined ? 0 : requestOf(waiting, resource);
+    return { resource, size, free, used: 1 - free / size, wanted: request > free ? request / size : 0 };
+  });
+  const tighter = amounts.find(({ wanted }) => wanted > 0) ?? amounts.sort((a, b) => b.used - a.used)[0]!;
+  return {
+    ...tighter,
+    free: formatMessage('work', 'free', { amount: amountText(tighter.resource, tighter.free) }),
+  };
 }
+
+const aboutTask = (task: string, text: string): string => formatMessage('work', 'about-task', { task, text });
 
 /** Describe how the scheduler filtered or scored a node for a pod. */
 function verdictNote({ node, refusals, total, won }: Verdict, task: string): Note {
   const reasons = refusals.flatMap(([, texts]) => texts);
   if (reasons.length > 0) {
     const description = ui('task-filtered-about', { node, task, reasons });
-    return { kind: 'filtered', lines: [reasons[0]!], description };
+    return { kind: 'filtered', lines: [aboutTask(task, reasons[0]!)], description };
   }
   // The scheduler skips scoring if only one node passes the filters.
   const line = total === undefined ? ui('task-passed') : ui('task-score', { total });
   const description = ui('task-score-about', { node, task, result: line });
-  return { kind: won ? 'chosen' : 'scored', lines: [won ? `${line} ✓` : line], description };
+  return { kind: won ? 'chosen' : 'scored', lines: [aboutTask(task, won ? `${line} ✓` : line)], description };
 }
 
 interface NoteOptions {
@@ -131,6 +236,8 @@ interface NoteOptions {
   decision?: Attempt | undefined;
   /** Say what Kubernetes believes of a failed node, but not what it will do. */
   hideCountdowns?: boolean;
+  /** The time on the nodes' clocks. */
+  clockUs?: number;
 }
 
 function notesOf(
@@ -151,7 +258,26 @@ function notesOf(
   return notes;
 }
 
-function nodeTile(state: Entities, { node, state: condition }: NodeLoad, note: Note | undefined): Tile {
+/** Name a pod's trouble, for which a narrow pod has no room. */
+function troubleNote(tasks: readonly Task[]): Note | undefined {
+  const task = tasks.find(({ state }) => state === 'lingering' || state === 'failing');
+  return (
+    task && { kind: 'trouble', lines: [aboutTask(task.name, task.detail)], description: task.description }
+  );
+}
+
+function nodeTile(
+  state: Entities,
+  { node, state: condition }: NodeLoad,
+  capacity: ReturnType<typeof capacityOf>,
+  note: Note | undefined,
+  clockUs?: number,
+): Tile {
+  const { resource, size, used, free, wanted } = capacity;
+  const tasks = (boundPods(state).get(node) ?? [])
+    .toSorted(byAge)
+    .map((pod) => taskOf(state, pod, requestOf(pod, resource) / size, clockUs));
+  const lingers = tasks.some((task) => task.state === 'lingering');
   return {
     id: node,
     isZone: false,
@@ -159,14 +285,16 @@ function nodeTile(state: Entities, { node, state: condition }: NodeLoad, note: N
     zone: text(state.get('node', node)?.zone),
     state: condition,
     label: condition === 'up' ? '' : ui(condition === 'down' ? 'cluster-crashed' : `load-${condition}`),
-    tasks: (boundPods(state).get(node) ?? []).toSorted(byAge).map((pod) => taskOf(state, pod)),
-    cpu: cpuShare(state, [node]),
-    note,
+    tasks,
+    used,
+    wanted,
+    free: condition === 'down' ? '' : free,
+    note: lingers ? troubleNote(tasks) : (note ?? troubleNote(tasks)),
   };
 }
 
 function zoneTile(state: Entities, zone: string, members: readonly NodeLoad[]): Tile {
-  const nodes = members.map(({ node }) => node);
+  const { used, free } = capacityOf(members.map(({ node }) => barsOf(state).get(node)!));
   const label = ui('cluster-zone-summary', {
     nodes: members.length,
     running: members.reduce((sum, load) => sum + load.tasks, 0),
@@ -179,9 +307,10 @@ function zoneTile(state: Entities, zone: string, members: readonly NodeLoad[]): 
     title,
     zone: '',
     state: 'up',
-    label,
+    label: label.replaceAll('\n', ' · '),
     tasks: [],
-    cpu: cpuShare(state, nodes),
+    used,
+    free,
   };
 }
 
@@ -191,7 +320,7 @@ function zoneTiles(state: Entities, loads: readonly NodeLoad[]): Tile[] {
     const zone = text(state.get('node', load.node)?.zone);
     (zones.get(zone) ?? zones.set(zone, []).get(zone)!).push(load);
   }
-  if (zones.size > TILES_MAX) return [zoneTile(state, '', loads)];
+  if (zones.size > ZONES_MAX) return [zoneTile(state, '', loads)];
   return [...zones].sort(([a], [b]) => byName(a, b)).map(([zone, members]) => zoneTile(state, zone, members));
 }
 
@@ -205,13 +334,17 @@ export function tilesOf(
   const { nodes } = loadOf(state);
   if (nodes.length > TILES_MAX) return zoneTiles(state, nodes);
   const notes = notesOf(state, failures, followed, options);
-  return nodes.map((load) => nodeTile(state, load, notes.get(load.node)));
-}
-
-/** Label a healthy node with the cores that no pod has requested. */
-export function withFreeCores(state: Entities, tile: Tile): Tile {
-  const cores = Math.round(((1 - tile.cpu) * number(state.get('node', tile.id)?.cpu_milli)) / 100) / 10;
-  return { ...tile, label: tile.label || ui('progress-free', { cores: String(cores) }) };
+  const pod = state.get('Pod', followed) && podOf(followed, state.get('Pod', followed)!);
+  const waiting = pod?.reason === 'Unschedulable' ? pod : undefined;
+  return nodes.map((load) =>
+    nodeTile(
+      state,
+      load,
+      capacityOf([barsOf(state).get(load.node)!], waiting),
+      notes.get(load.node),
+      options.clockUs,
+    ),
+  );
 }
 
 /** Return whether `name`, with or without its namespace, refers to the pod with this ID. */

@@ -63,10 +63,10 @@ export function routeBetween(from: Point, to: Point, others: readonly Point[], c
   return routes.find(isClear) ?? [[from, to]];
 }
 
-/** Return the route between two machines, at least one of which is on the ring. It stays `inset` away from the centres of nodes. */
+/** Return the route between two machines, at least one of which is a client or on the ring. It stays `inset` away from the centres of nodes. */
 function routeOf(state: Entities, ring: Ring, ports: Ports, src: string, dst: string, inset: number): Segment[] | undefined {
   const [leaves, arrives] = [ring.places.has(src), ring.places.has(dst)];
-  if (src === dst || !(leaves || arrives)) return undefined;
+  if (src === dst || !(leaves || arrives || [src, dst].some((node) => roleOf(state, node) === 'client'))) return undefined;
   const placeOf = (node: string): Point => ring.places.get(node) ?? (['api', 'compute'].includes(roleOf(state, node)) ? ports.kubernetes : ports.client(node));
   const others = leaves && arrives ? [] : [...ring.places].flatMap(([node, place]) => (node === src || node === dst ? [] : place));
   // A request and its response take the same route.

@@ -20,6 +20,8 @@ The header of every view: the destinations, the current run, and the switches fo
   import Icon from '../../widgets/Icon.svelte';
   import { can } from '../../wire/backend';
   import { pageUrl, runUrl } from '../../wire/root';
+  import { hasLeaders, nodesOf } from '../../model/state';
+  import FocusSwitch from './FocusSwitch.svelte';
 
   interface Props {
     current?: 'explore' | 'learn' | 'present' | 'measure' | 'runs';
@@ -35,6 +37,14 @@ The header of every view: the destinations, the current run, and the switches fo
   const offline = !can('simulation');
   /** A site of recordings has its contents in place of the destinations. */
   const hasContents = offline && can('course');
+
+  const hasBothHalves = $derived(
+    (app.kind('node'),
+    current === 'explore' &&
+      app.look === null &&
+      hasLeaders(app.timeline.state) &&
+      nodesOf(app.timeline.state, 'compute').length > 0),
+  );
 
   function explore(): void {
     if (current === 'learn' && (showsRun(app.view) || course.lesson !== null)) void course.exit(app);
@@ -92,7 +102,9 @@ The header of every view: the destinations, the current run, and the switches fo
     {/if}
   </nav>
   {#if children}{@render children()}{:else if !hasContents}
-    <div class="run-menu"><Ownership /><RunMenu /></div>
+    <div class="run-menu">
+      {#if hasBothHalves}<FocusSwitch />{/if}<Ownership /><RunMenu />
+    </div>
     <button
       class="big-button"
       aria-expanded={app.layout === 'panels'}

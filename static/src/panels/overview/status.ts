@@ -1,6 +1,6 @@
 /** The overview's status sentence, and the explanation behind its "Why?" button. Pure. */
 import type { Landmark } from '../../history/types';
-import { formatMessage, ui } from '../../i18n';
+import { firstNames, formatMessage, ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
 import { failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
@@ -11,6 +11,7 @@ import { configurationsOf } from '../../model/quorums';
 import { decisionOf } from '../../model/roles';
 import { canReach, hasLeaders, isManual, isUp, nodesOf, record, type Entities } from '../../model/state';
 import { electionOf } from '../log/election';
+import { nodeTolerance, unavailableOf } from '../../model/serving';
 
 export interface Status {
   headline: string;
@@ -53,6 +54,12 @@ export function statusOf(state: Entities, line: StatusLine | undefined, compute 
   const status = consensusStatus(state, line);
   const health = healthOf(state);
   const api = nodesOf(state, 'api').some((node) => !isUp(state, node)) ? ui('overview-api-down') : '';
+  if (nodeTolerance(state) === -1 && health.leader !== '' && line === undefined) {
+    const names = unavailableOf(state);
+    const headline = names.length === 0 ? formatMessage('work', 'no-nodes') : ui('health-no-ready-pod', { workloads: firstNames(names) }) + punctuation('stop');
+    const detail = compute.count > 0 ? computeText(state, compute) : formatMessage('work', 'storage-works', { node: health.leader });
+    return { headline, detail: join(detail, api), explanation: compute.count > 0 ? ui('overview-why-eviction', record(state.get('run', 'run')?.constants)) : formatMessage('work', 'why-no-pods'), alarming: true };
+  }
   if ((compute.count === 0 && api === '') || health.leader === '' || status.alarming) return status;
   const routine = line === undefined && problemsText(health) === '';
   const detail = join(routine ? '' : status.detail, api);

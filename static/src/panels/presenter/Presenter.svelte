@@ -30,7 +30,6 @@ the stage. No text is under 18 px at 1920 x 1080.
   import Playback from '../playback/Playback.svelte';
   import Properties from '../properties/Properties.svelte';
   import Narration from './Narration.svelte';
-  import WorkloadFacts from './WorkloadFacts.svelte';
 
   const IDLE_MS = 2000;
   /** The window size up to which text has its normal size. 12 px become 18 px at a width of 1920. */
@@ -114,7 +113,6 @@ the stage. No text is under 18 px at 1920 x 1080.
     <FollowStrip padded />
     {#if course.step?.look.panel === 'properties'}<Properties />{/if}
     <div class="text" class:stepping={following.stepping} class:asked={host.poll?.state === 'open'}>
-      {#if topic === 'pods'}<WorkloadFacts />{/if}
       <Narration />
       {#if !polling && !app.access?.in_class}<AudienceBoard />{/if}
     </div>

@@ -13,6 +13,7 @@ import { UNKNOWN_LEADER } from '../../history/marks';
 import { leaderUptimeShares } from './leader_uptime';
 import type { Costs, WindowStats } from '../../model/window';
 import { servedUs, serviceChanges } from '../../model/health/outages';
+import { nodeTolerance } from '../../model/serving';
 
 export type Sign = 'ok' | 'warn' | 'bad' | 'idle';
 
@@ -147,6 +148,7 @@ function availability({
   const tile = { code: 'availability', sign: SIGNS[status], value: ui(`status-${status}`), chart };
   if (tile.sign === 'bad' && hasLeaders(state) || status === 'down')
     return { ...tile, unit: span && ui('outage-for', { span }), line: average };
+  if (nodeTolerance(state) === -1) return { ...tile, sign: 'bad', value: formatMessage('work', state.kind('unavailable').size > 0 ? 'tile-no-pods' : 'tile-no-nodes'), unit: span, line: average };
   const line =
     answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
   const recent = (counts: readonly number[]): number => counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);
@@ -261,7 +263,9 @@ function faultTolerance({ state }: TileInput): Tile {
   const tile = { code: 'fault-tolerance', line: toleranceLine(state, health), chart };
   if (status === 'down') return { ...tile, sign: 'bad', value: ui('no-quorum'), unit: '' };
   const intact = degradedBy.length === 0 && tolerates >= members.length - needed;
-  return { ...tile, sign: intact ? 'ok' : 'warn', value: toleranceText(health), unit: ui('unit-may-fail') };
+  const nodes = nodeTolerance(state);
+  const unit = nodes === undefined ? ui('unit-may-fail') : formatMessage('work', 'tolerance', { replicas: health.toleratesAtMost, nodes: Math.max(0, nodes) });
+  return { ...tile, sign: nodes === -1 ? 'bad' : intact && nodes !== 0 ? 'ok' : 'warn', value: toleranceText(health), unit };
 }
 
 /** Return the scalability tile: the replication messages for each committed entry, which grow with the number of replicas. */
@@ -306,12 +310,15 @@ function security({ state, stats }: TileInput): Tile {
 }
 
 function loadBalance({ state, load = loadOf(state) }: TileInput): Tile {
-  const uneven = load.imbalance !== undefined && load.tasks >= 2 * load.up && load.imbalance > 2;
+  const counts = load.nodes.flatMap((node) => (node.state === 'up' || node.tasks > 0 ? node.tasks : []));
+  const [fewest, most] = [Math.min(...counts), Math.max(...counts)];
+  // Tasks cannot be split, so a small difference is as even as it gets.
+  const uneven = most > 2 * Math.ceil(load.tasks / counts.length);
   return {
     code: 'load-balance',
     sign: load.imbalance === undefined ? 'idle' : uneven ? 'warn' : 'ok',
-    value: formatMetric(load.imbalance),
-    unit: load.imbalance === undefined ? '' : ui('unit-max-mean'),
+    value: load.tasks === 0 ? UNKNOWN : [...new Set([fewest, most])].join('–'),
+    unit: load.imbalance === undefined ? '' : formatMessage('work', 'per-node'),
     line:
       load.tasks === 0
         ? ui('no-tasks-run')

@@ -5,7 +5,6 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
 <script lang="ts">
   import { useApp } from '../../page/app.svelte';
   import { dialogs } from '../../page/dialogs.svelte';
-  import { singleClick } from '../../page/single_click';
   import { plural, ui } from '../../i18n';
   import { coresText } from '../../model/node_text';
   import PodList from './PodList.svelte';
@@ -13,6 +12,7 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
   import Delete from './Delete.svelte';
   import EventTable from '../../widgets/EventTable.svelte';
   import { deletionText, OWNERS, type KubeEvent, type Workload } from '../../model/workloads';
+  import WorkloadButton from '../work/WorkloadButton.svelte';
 
   interface Props {
     workload: Workload;
@@ -25,25 +25,13 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
   let { workload, pods, events }: Props = $props();
   const app = useApp();
   const { kind, name, namespace } = $derived(workload);
-  /** A requested replica count that is not yet in the cluster state. It is shown until the generation reaches `until`. */
-  let pending = $state.raw<{ replicas: number; until: number } | null>(null);
   let dragged = $state<number | null>(null);
-  const replicas = $derived(pending?.replicas ?? workload.desired);
   const load = $derived(dragged ?? workload.loadMilli ?? 0);
   const unset = $derived(dragged === null && workload.loadMilli === null);
 
   $effect(() => {
-    if (pending !== null && (pending.replicas === workload.desired || workload.generation >= pending.until || !app.canAct)) pending = null;
     if (dragged === workload.loadMilli || !app.canAct) dragged = null;
   });
-
-  async function scale(by: number): Promise<void> {
-    const before = pending;
-    const target = Math.max(0, replicas + by);
-    pending = { replicas: target, until: (before?.until ?? workload.generation) + 1 };
-    const response = await app.send({ type: 'scale-object', kind, name, namespace, replicas: target });
-    if (!response.ok) pending = before;
-  }
 
   async function setLoad(): Promise<void> {
     if (dragged === null) return;
@@ -55,18 +43,7 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
 <div class="detail">
   {#if app.disabledReason !== '' && app.connection === 'connected'}<p class="quiet">{app.disabledReason}</p>{/if}
   <div class="acts">
-    {#if workload.scalable}
-      <span class="scale" role="group" aria-label={ui('workload-scale')}>
-        <button class="btn" disabled={!app.canAct || replicas === 0} aria-label={ui('scale-down', { name })} onclick={() => scale(-1)}>−</button>
-        <output>{ui('scale-to', { count: replicas })}</output>
-        <button class="btn" disabled={!app.canAct} aria-label={ui('scale-up', { name })} onclick={() => scale(1)}>+</button>
-      </span>
-    {/if}
-    {#if workload.rollable}
-      <button class="btn" disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'restart-rollout', kind, name, namespace }))}>{ui('rollout-restart')}</button>
-      <button class="btn" disabled={!app.canAct} onclick={singleClick(() => app.send({ type: 'undo-rollout', kind, name, namespace }))}>{ui('rollout-undo')}</button>
-    {/if}
-    {#if workload.pausable}<button class="btn" disabled={!app.canAct} onclick={singleClick(() => app.send({ type: workload.paused ? 'resume-rollout' : 'pause-rollout', name, namespace }))}>{ui(workload.paused ? 'rollout-resume' : 'rollout-pause')}</button>{/if}
+    {#if workload.scalable || workload.rollable}<WorkloadButton {workload}>{ui('workload-actions')}</WorkloadButton>{/if}
     <button class="btn" disabled={app.connection === 'none'} onclick={() => dialogs.open('yaml', `${kind}/${namespace === '' ? name : `${namespace}/${name}`}`)}>YAML</button>
     <Delete {workload} description={deletionText(workload, pods)} hasDependents={OWNERS.has(kind) && (pods.length > 0 || workload.owned.length > 0)} />
   </div>
@@ -97,8 +74,6 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
 <style>
   .detail { padding: 4px 8px 12px 20px; font-size: var(--t-12); line-height: 18px; color: var(--ink-2); display: flex; flex-direction: column; gap: 5px; }
   .acts { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
-  .scale { display: inline-flex; gap: 6px; align-items: center; margin-right: 8px; }
-  .scale output { font-weight: 600; color: var(--ink); min-width: 8ch; text-align: center; }
   .load { display: grid; grid-template-columns: auto minmax(80px, 320px) 1fr; gap: 10px; align-items: center; }
   input[type='range'] { accent-color: var(--ink-2); width: 100%; }
   p { overflow-wrap: anywhere; }

@@ -77,7 +77,6 @@ their Events, followed by the pods that belong to none.
 {/snippet}
 
 <div class="ph"><h2>{ui('view-workloads')}</h2>
-  <button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit')}>{ui('submit-work')} <kbd>N</kbd></button>
   <button class="btn" disabled={!app.canAct} onclick={() => dialogs.open('submit', 'manifest')}>{ui('workload-apply')}</button></div>
 {#if rows.length === 0 && tasks.pods.length === 0 && !showEvents && objects.length === 0 && limits.length === 0}
   <div class="blank"><p>{ui('workload-none')}</p>{#if app.disabledReason !== ''}<p class="rest">{app.disabledReason}</p>{/if}

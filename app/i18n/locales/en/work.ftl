@@ -1,0 +1,71 @@
+# The Kubernetes half of the stage: tasks, results, capacity and workloads.
+
+work-focus = Emphasis
+work-focus-consensus = Consensus
+work-focus-both = Both
+work-focus-kubernetes = Kubernetes
+work-task-menu = Choose the size, number or computation
+work-client = Client that gets the result
+work-other-work = Manifest, trace or real cluster…
+work-add-node = + Node
+work-add-deployment = + Deployment
+work-fail-zone = Fail zone { $zone }
+work-scoring = How the scheduler scores nodes
+work-scoring-spread = Spread
+work-scoring-pack = Pack
+work-scoring-own = Custom
+work-scoring-spread-about = Spread: prefer the emptiest node
+work-scoring-pack-about = Pack: prefer the fullest node that fits
+work-scoring-own-about = Use the scenario's configuration
+work-roll-out-good = Roll out a good version ({ $version })
+work-roll-out-bad = Roll out a bad version ({ $version })
+work-image-crashes = if that image crashes
+work-counts = { $desired } wanted, { $serving } ready
+work-counts-believed = { $desired } wanted, { $ready } believed ready, really { $serving }
+work-service = Service { $name }: { $count } ready { $count ->
+    [one] endpoint
+   *[other] endpoints
+  }
+work-results = Results for clients
+work-results-none = Click + Task. Its result returns here.
+work-result-for = { $name } for { $client }:
+work-unnamed = Task
+work-submitting = being submitted
+work-progress = { $done } of { $count } finished
+work-returning = the result is on its way
+work-done = done
+work-no-api = { $client } cannot reach the API server, and retries
+work-client-paused = { $client } is paused
+work-submission-needs-leader = waits for a leader that can store it
+work-result-needs-leader = its result has to wait for a leader
+work-client-crashed = result lost, because { $client } crashed
+work-no-result = { $outcome ->
+    [Failed] failed
+    [Deleted] deleted before its result returned
+   *[other] rejected ({ $outcome })
+  }
+work-answer = { $answer }, after { $span }{ $reruns ->
+    [0] { "" }
+    [one] { " " }and 1 rerun
+   *[other] { " " }and { $reruns } reruns
+  }
+work-cpu = { $amount } CPU
+work-free = { $amount } free
+work-attempt = (try { $attempt })
+work-priority = priority { $priority }
+work-about-task = { $task }: { $text }
+work-too-large = { $task } needs { $request }; the largest gap is { $most }
+work-fragmented = The nodes have { $total } free in total, but a pod cannot be split between nodes.
+work-no-nodes = No compute node is running.
+work-storage-works = Storage still works, led by { $node }.
+work-tile-no-nodes = No nodes
+work-tile-no-pods = Workload down
+work-tolerance = { $replicas ->
+    [one] replica
+   *[other] replicas
+  }, { $nodes } { $nodes ->
+    [one] node
+   *[other] nodes
+  }
+work-per-node = tasks per node
+work-why-no-pods = A workload or Service serves only through ready pods. Its pods may have been deleted or preempted, may be failing, or may no longer match its selector.

@@ -1,0 +1,61 @@
+# The Kubernetes half of the stage: tasks, results, capacity and workloads.
+
+work-focus = 侧重
+work-focus-consensus = 共识
+work-focus-both = 两者
+work-focus-kubernetes = Kubernetes
+work-task-menu = 选择大小、数量或计算内容
+work-client = 接收结果的客户端
+work-other-work = 清单、负载轨迹或真实集群…
+work-add-node = + 节点
+work-add-deployment = + Deployment
+work-fail-zone = 使可用区 { $zone } 宕机
+work-scoring = 调度器如何为节点打分
+work-scoring-spread = 分散
+work-scoring-pack = 装箱
+work-scoring-own = 自定义
+work-scoring-spread-about = 分散：优先选择最空闲的节点
+work-scoring-pack-about = 装箱：优先选择放得下的最满的节点
+work-scoring-own-about = 使用场景自带的配置
+work-roll-out-good = 发布正常的版本（{ $version }）
+work-roll-out-bad = 发布有缺陷的版本（{ $version }）
+work-image-crashes = 假设该镜像会崩溃
+work-counts = 期望 { $desired } 个，就绪 { $serving } 个
+work-counts-believed = 期望 { $desired } 个，认为就绪 { $ready } 个，实际 { $serving } 个
+work-service = Service { $name }：{ $count } 个就绪端点
+work-results = 返回客户端的结果
+work-results-none = 点击“+ 任务”，结果会返回到这里。
+work-result-for = { $client } 的 { $name }：
+work-unnamed = 任务
+work-submitting = 正在提交
+work-progress = 已完成 { $done }/{ $count }
+work-returning = 结果正在返回
+work-done = 已完成
+work-no-api = { $client } 无法连接 API 服务器，正在重试
+work-client-paused = { $client } 已暂停
+work-submission-needs-leader = 正在等待能保存它的领导者
+work-result-needs-leader = 其结果须等待领导者
+work-client-crashed = { $client } 宕机，结果已丢失
+work-no-result = { $outcome ->
+    [Failed] 已失败
+    [Deleted] 在结果返回前被删除
+   *[other] 被拒绝（{ $outcome }）
+  }
+work-answer = { $answer }，用时 { $span }{ $reruns ->
+    [0] { "" }
+   *[other] ，重跑 { $reruns } 次
+  }
+work-cpu = { $amount } CPU
+work-free = 空闲 { $amount }
+work-attempt = （第 { $attempt } 次）
+work-priority = 优先级 { $priority }
+work-about-task = { $task }：{ $text }
+work-too-large = { $task } 需要 { $request }，最大的空位是 { $most }
+work-fragmented = 各节点共空闲 { $total }，但一个 Pod 不能拆分到多个节点上。
+work-no-nodes = 没有运行中的计算节点。
+work-storage-works = 存储仍可用，领导者是 { $node }。
+work-tile-no-nodes = 无计算节点
+work-tile-no-pods = 工作负载中断
+work-tolerance = 个副本，{ $nodes } 个节点
+work-per-node = 个任务/节点
+work-why-no-pods = 工作负载或 Service 只能通过就绪的 Pod 提供服务。其 Pod 可能已被删除或抢占、正在出错，或不再匹配其选择算符。

@@ -1,0 +1,103 @@
+/** The Jobs that clients have submitted, and what became of them. Pure. */
+import type { Landmark } from '../history/types';
+import { formatMessage, formatValue, spanText, type FieldsOf } from '../i18n';
+import { healthOf } from './health';
+import { linksOf } from './health/links';
+import { at, isUp, list, memoizeByKinds, nodesOf, number, text, type Entities, type Fields } from './state';
+import { taskName } from './task_names';
+
+export interface Submission {
+  uid: string;
+  client: string;
+  /** The names of its tasks, such as "C" or "C–H". */
+  name: string;
+  state: 'waiting' | 'answered' | 'failed';
+  text: string;
+}
+
+const work = (code: string, fields?: FieldsOf): string => formatMessage('work', code, fields);
+
+/** Return the client that submits new tasks: the first that runs, preferably one that reaches the API server. */
+export function submitterOf(state: Entities): { client?: string } {
+  const clients = nodesOf(state, 'client').filter((node) => isUp(state, node));
+  const [api = ''] = nodesOf(state, 'api');
+  const client = clients.find((node) => linksOf(state).connected(node, api)) ?? clients[0];
+  return client === undefined ? {} : { client };
+}
+
+/** Return whether a client node submitted a Job. Its UID then starts with that client's name. */
+export const hasClient = (state: Entities, job: string): boolean =>
+  state.get('node', text(at(state.get('Job', job), 'metadata', 'uid')).split('.')[0]!)?.role === 'client';
+
+/** Return each Job's tasks by its UID: their numbers with a pod of each, and how many attempts were repeated. */
+const tasksByJob = memoizeByKinds(['task-number'], (state: Entities) => {
+  const jobs = new Map<unknown, { pods: Map<number, string>; reruns: number }>();
+  for (const [pod, fields] of state.kind('task-number')) {
+    const job = jobs.get(fields.job) ?? { pods: new Map(), reruns: 0 };
+    job.pods.set(number(fields.number), pod);
+    job.reruns += Number(number(fields.attempt) > 1);
+    jobs.set(fields.job, job);
+  }
+  return jobs;
+});
+
+/** Name a Job after its tasks, or return "" if it has no pod yet. */
+export function jobName(state: Entities, uid: unknown): string {
+  const pods = [...(tasksByJob(state).get(uid)?.pods ?? [])].sort(([a], [b]) => a - b);
+  return [...new Set([pods[0], pods.at(-1)].flatMap((pod) => (pod ? taskName(state, pod[1]) : [])))].join(
+    '–',
+  );
+}
+
+function waitingText(state: Entities, { uid, client, count }: Fields): string {
+  const job = [...state.kind('Job').values()].find((one) => at(one, 'metadata', 'uid') === uid);
+  const [api = ''] = nodesOf(state, 'api');
+  const { leader, cutOffClients } = healthOf(state);
+  if (!isUp(state, text(client))) return work('client-paused', { client });
+  if (!isUp(state, api) || !linksOf(state).connected(text(client), api)) return work('no-api', { client });
+  if (leader === '' || cutOffClients.includes(api))
+    return work(job ? 'result-needs-leader' : 'submission-needs-leader');
+  if (job === undefined) return work('submitting');
+  const hasEnded = list(at(job, 'status', 'conditions')).some((one) =>
+    ['Complete', 'Failed'].includes(text(at(one, 'type'))),
+  );
+  return hasEnded
+    ? work('returning')
+    : work('progress', { done: number(at(job, 'status', 'succeeded')), count });
+}
+
+function answerText(state: Entities, { uid, outcome, answer, took_us }: Fields): string {
+  if (outcome !== 'Complete') return work('no-result', { outcome });
+  const reruns = tasksByJob(state).get(uid)?.reruns ?? 0;
+  return work('answer', {
+    answer: formatValue(answer) || work('done'),
+    span: spanText(number(took_us)),
+    reruns,
+  });
+}
+
+/** Return up to `limit` submissions, the one with the latest news first. */
+export function submissionsOf(
+  state: Entities,
+  landmarks: readonly Landmark[],
+  cursorSeq: number,
+  limit: number,
+): Submission[] {
+  const found = new Map<unknown, Submission>();
+  const crashed = new Set<unknown>();
+  for (let index = landmarks.length - 1; index >= 0 && found.size < limit; index--) {
+    const { seq, tag, fields } = landmarks[index]!;
+    if (seq > cursorSeq) continue;
+    if (tag === 'node-killed') crashed.add(fields.node);
+    if ((tag !== 'task-answered' && tag !== 'task-requested') || found.has(fields.uid)) continue;
+    const [uid, client] = [text(fields.uid), text(fields.client)];
+    const outcome: Pick<Submission, 'state' | 'text'> =
+      tag === 'task-answered'
+        ? { state: fields.outcome === 'Complete' ? 'answered' : 'failed', text: answerText(state, fields) }
+        : crashed.has(client)
+          ? { state: 'failed', text: work('client-crashed', { client }) }
+          : { state: 'waiting', text: waitingText(state, fields) };
+    found.set(uid, { uid, client, name: jobName(state, uid) || work('unnamed'), ...outcome });
+  }
+  return [...found.values()];
+}

@@ -1,0 +1,167 @@
+<!--
+@component
+What users want from Kubernetes and what they get: the workloads with their ready pods, and the results that clients have received. It is
+a column of the stage or, if `brief`, two lines below the nodes.
+-->
+<script lang="ts">
+  import { ui } from '../../i18n';
+  import { submissionsOf } from '../../model/submissions';
+  import { Throttle } from '../../model/throttle.svelte';
+  import { useApp } from '../../page/app.svelte';
+  import { showView } from '../../page/views.svelte';
+  import { startDeployment } from './commands';
+  import { offers, work } from './menus';
+  import Scale from './Scale.svelte';
+  import { workloadFacts } from './workload_facts';
+  import WorkloadButton from './WorkloadButton.svelte';
+
+  /** `hint` is shown until there is a result. */
+  let { brief = false, hint = '' }: { brief?: boolean; hint?: string } = $props();
+  const LISTED_MAX = 12;
+  const app = useApp();
+  const throttle = new Throttle(app, 250);
+  const { listed, more, notes } = $derived(
+    (void throttle.stamp, workloadFacts(app.timeline.state, brief ? 2 : LISTED_MAX)),
+  );
+  const results = $derived.by(() => {
+    void [throttle.stamp, app.historyLoaded];
+    const { state, landmarks, cursorSeq } = app.timeline;
+    return submissionsOf(state, landmarks, cursorSeq, brief ? 1 : LISTED_MAX);
+  });
+  const deployment = $derived((app.kind('Deployment'), startDeployment(app.timeline.state)));
+</script>
+
+{#snippet add()}
+  {#if offers(app, 'submit-manifest')}
+    <button
+      class="stage-button add"
+      disabled={!app.canAct}
+      title={deployment.hint}
+      onclick={() => app.send(deployment.command, { text: deployment.hint })}
+    >
+      {work('add-deployment')}
+    </button>
+  {/if}
+{/snippet}
+
+{#snippet rest()}
+  {#if more > 0}<button
+      class="stage-button"
+      disabled={app.embedded}
+      title={ui('workload-rest', { count: more })}
+      onclick={() => showView(app, 'panel', 'workloads')}
+    >
+      +{more}
+    </button>{/if}
+{/snippet}
+
+{#snippet answers()}
+  {#each results as { uid, client, name, state, text } (uid)}
+    <p class="result {state}" title="{name}: {text}" data-result={state}>
+      <b>{work('result-for', { name, client })}</b>
+      {text}
+    </p>
+  {:else}{#if hint}<p class="result" title={hint}>{hint}</p>{/if}{/each}
+{/snippet}
+
+{#if brief}
+  <div class="work brief">
+    <div class="row">
+      {#each listed as { workload, serving, lines, bad } (workload.id)}
+        <WorkloadButton {workload} {lines}>
+          <span class:bad>{workload.name} {serving}/{workload.desired}</span>
+        </WorkloadButton>
+      {/each}
+      {@render rest()}{@render add()}
+    </div>
+    {@render answers()}
+  </div>
+{:else}
+  <section class="layer work" aria-labelledby="cluster-work">
+    <div class="row">
+      <h2 id="cluster-work">{ui('workloads')}</h2>
+      {@render add()}
+    </div>
+    <div class="list" data-facts>
+      {#each listed as { workload, lines, bad } (workload.id)}
+        <div class="card" class:bad>
+          <div class="row">
+            <WorkloadButton {workload} {lines}>
+              {workload.kind}
+              {workload.namespace === 'default' ? workload.name : workload.key}
+            </WorkloadButton>
+            {#if workload.scalable && offers(app, 'scale-object')}<span class="add">
+                <Scale {workload} />
+              </span>{/if}
+          </div>
+          {#each lines as line (line)}<p>{line}</p>{/each}
+        </div>
+      {/each}
+      {@render rest()}
+      {#each notes as note, index (index)}<p>{note}</p>{/each}
+    </div>
+    {#if results.length > 0 || hint}
+      <h2 id="cluster-results">{work('results')}</h2>
+      <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+      <div class="list results" role="group" aria-labelledby="cluster-results" tabindex="0">
+        {@render answers()}
+      </div>
+    {/if}
+  </section>
+{/if}
+
+<style>
+  section {
+    gap: 0.3em;
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: 0.4em;
+  }
+  .add {
+    margin-left: auto;
+  }
+  .list {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: 0.3em;
+    overflow-y: auto;
+  }
+  .results {
+    flex: 1 0 5.6em;
+  }
+  p {
+    color: var(--ink-2);
+    line-height: 1.3;
+    overflow-wrap: anywhere;
+  }
+  .card {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 0.15em;
+    padding: 0.35em 0.5em;
+    border: 1px solid var(--zone-line);
+    border-radius: var(--r-3);
+  }
+  .card.bad {
+    border-color: var(--bad);
+  }
+  span.bad,
+  .bad p,
+  .failed {
+    color: var(--bad);
+  }
+  .answered {
+    color: var(--client);
+  }
+  .brief .row {
+    height: 2.2em;
+  }
+  .brief p {
+    white-space: nowrap;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+</style>

@@ -1,0 +1,115 @@
+/** The commands behind the stage's Kubernetes buttons. Pure. */
+import { at, list, nodesOf, number, record, text, type Entities } from '../../model/state';
+import type { Workload } from '../../model/workloads';
+import type { Command } from '../../wire/socket';
+
+/** With the trips through the log, its result arrives after about 15 s. */
+export const ONE_TASK = {
+  type: 'submit-tasks',
+  count: 1,
+  cpu_milli: 1000,
+  memory_mib: 256,
+  duration_ms: 10_000,
+} as const;
+
+/** A bad version exits with an error before it is ready. */
+const CRASHES = { 'sim/exit-code': '1', 'sim/duration': '1s', 'sim/ready-after': '60s' };
+const SCORING = 'sim/scoring';
+
+function patch(kind: string, namespace: string, name: string, object: object): Command {
+  return {
+    type: 'api-request',
+    verb: 'patch',
+    client: 'dashboard',
+    kind,
+    namespace,
+    name,
+    patch_type: 'application/strategic-merge-patch+json',
+    object: JSON.stringify(object),
+  };
+}
+
+function unusedName(nameOf: (count: number) => string, isUsed: (name: string) => boolean): string {
+  for (let count = 1; ; count++) if (!isUsed(nameOf(count))) return nameOf(count);
+}
+
+/** Add a node like the first one, in the zone that has the fewest. */
+export function addNode(state: Entities): Command {
+  const machines = nodesOf(state, 'compute').map((node) => state.get('node', node)!);
+  const sizeOf = (zone: unknown): number => machines.filter((one) => one.zone === zone).length;
+  const [zone] = [...new Set(machines.map((one) => one.zone))].sort((a, b) => sizeOf(a) - sizeOf(b));
+  const node = unusedName(
+    (count) => `c${machines.length + count}`,
+    (name) => state.get('node', name) !== undefined,
+  );
+  return {
+    type: 'add-node',
+    node,
+    zone,
+    cpu_milli: number(machines[0]?.cpu_milli),
+    memory_mib: number(machines[0]?.memory_mib),
+  };
+}
+
+export function startDeployment(state: Entities): { name: string; command: Command; hint: string } {
+  const name = unusedName(
+    (count) => `web${count > 1 ? count : ''}`,
+    (one) => state.get('Deployment', `default/${one}`) !== undefined,
+  );
+  const labels = { app: name };
+  const container = { name, image: `${name}:v1`, resources: { requests: { cpu: '1', memory: '512Mi' } } };
+  const spec = {
+    replicas: 3,
+    progressDeadlineSeconds: 30,
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers: [container] } },
+  };
+  const manifest = JSON.stringify({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec });
+  return {
+    name,
+    command: { type: 'submit-manifest', manifest },
+    hint: `kubectl create deployment ${name} --image=${container.image} --replicas=3`,
+  };
+}
+
+/** Roll out the next version of a workload's first container. `equivalent` is what one would do with a real image. */
+export function rollOut(
+  state: Entities,
+  { kind, key, name, namespace, owned }: Workload,
+  isBad: boolean,
+): { version: string; command: Command; equivalent: Command } {
+  const template = at(state.get(kind, key), 'spec', 'template');
+  const first = record(list(at(template, 'spec', 'containers'))[0]);
+  const numbers = [text(first.image), ...owned.map(({ images }) => images)].map((image) =>
+    Number(/:v?(\d+)(,|$)/.exec(image)?.[1] ?? 1),
+  );
+  const version = `v${Math.max(...numbers) + 1}`;
+  const image = `${text(first.image).replace(/(:[^/@]*)?(@.*)?$/, '')}:${version}`;
+  const equivalent = { type: 'set-image', kind, name, namespace, container: first.name, image };
+  const wasBad = Object.entries(CRASHES).every(
+    ([field, value]) => at(template, 'metadata', 'annotations', field) === value,
+  );
+  if (isBad === wasBad) return { version, command: equivalent, equivalent };
+  const annotations = isBad
+    ? CRASHES
+    : Object.fromEntries(Object.keys(CRASHES).map((field) => [field, null]));
+  const change = {
+    spec: { template: { metadata: { annotations }, spec: { containers: [{ name: first.name, image }] } } },
+  };
+  return { version, command: patch(kind, namespace, name, change), equivalent };
+}
+
+/** Return how the scheduler scores nodes. "own" is the scenario's configuration. See app/orchestration/scheduler/scoring_switch.py. */
+export function scoringOf(state: Entities): 'spread' | 'pack' | 'own' {
+  const chosen = at(state.get('Namespace', 'kube-system'), 'metadata', 'annotations', SCORING);
+  return chosen === 'spread' || chosen === 'pack'
+    ? chosen
+    : state.get('run', 'run')?.own_scheduler
+      ? 'own'
+      : 'spread';
+}
+
+export const setScoring = (scoring: string): Command =>
+  patch('Namespace', '', 'kube-system', {
+    metadata: { annotations: { [SCORING]: scoring === 'own' ? null : scoring } },
+  });

@@ -1,0 +1,70 @@
+/** The items in the menus of workloads and of the scheduler. */
+import { formatMessage, ui, type FieldsOf } from '../../i18n';
+import { kubectlOf } from '../../model/kubectl';
+import { nodesOf } from '../../model/state';
+import { deletionText, podsOfWorkload, type Workload } from '../../model/workloads';
+import type { AppState } from '../../page/app.svelte';
+import type { MenuItem } from '../../widgets/ContextMenu.svelte';
+import type { Command } from '../../wire/socket';
+import { allows } from '../actions/commands';
+import { rollOut, setScoring } from './commands';
+
+export const work = (code: string, fields?: FieldsOf): string => formatMessage('work', code, fields);
+
+/** Return whether to offer a button. A lesson's reader acts only after leaving its recording, and a challenge may forbid it. */
+export const offers = (app: AppState, type: string): boolean =>
+  app.canCreate &&
+  !app.embedded &&
+  !app.heldByLesson &&
+  allows(app, type) &&
+  (app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0);
+
+function item(app: AppState, label: string, command: Command, more: Partial<MenuItem> = {}): MenuItem[] {
+  const run = () => void app.send(command, command.type === 'api-request' ? { text: label } : {});
+  return allows(app, command.type)
+    ? [{ label, hint: kubectlOf(command), run, ...more, disabled: !app.canAct || more.disabled === true }]
+    : [];
+}
+
+export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
+  const { state } = app.timeline;
+  const { kind, name, namespace, owned, paused } = workload;
+  const object = { kind, name, namespace };
+  const rollouts = () => [
+    ...[false, true].flatMap((isBad) => {
+      const { version, command, equivalent } = rollOut(state, workload, isBad);
+      return item(app, work(isBad ? 'roll-out-bad' : 'roll-out-good', { version }), command, {
+        hint: `${kubectlOf(equivalent)}${isBad ? ` # ${work('image-crashes')}` : ''}`,
+      });
+    }),
+    ...item(
+      app,
+      ui('rollout-undo'),
+      { type: 'undo-rollout', ...object },
+      { disabled: kind === 'Deployment' && owned.length < 2 },
+    ),
+    ...item(app, ui('rollout-restart'), { type: 'restart-rollout', ...object }, { secondary: true }),
+  ];
+  return [
+    ...(workload.rollable ? rollouts() : []),
+    ...(workload.pausable
+      ? item(
+          app,
+          ui(paused ? 'rollout-resume' : 'rollout-pause'),
+          { type: paused ? 'resume-rollout' : 'pause-rollout', name, namespace },
+          { secondary: !paused },
+        )
+      : []),
+    ...item(
+      app,
+      ui('workload-delete'),
+      { type: 'delete-object', ...object },
+      { confirm: () => deletionText(workload, podsOfWorkload(state, workload)) },
+    ),
+  ];
+}
+
+export function scoringMenu(app: AppState): MenuItem[] {
+  const choices = ['spread', 'pack', ...(app.timeline.state.get('run', 'run')?.own_scheduler ? ['own'] : [])];
+  return choices.flatMap((scoring) => item(app, work(`scoring-${scoring}-about`), setScoring(scoring)));
+}

@@ -1,0 +1,104 @@
+/** What the stage says about workloads and Services: wanted and ready pods, rollouts, autoscalers and disruption budgets. Pure. */
+import { formatMessage, ui } from '../../i18n';
+import { podsOf } from '../../model/objects';
+import { isServing } from '../../model/serving';
+import { at, list, record, text, type Entities } from '../../model/state';
+import { podsOfWorkload, selectorOf, workloads, type Workload } from '../../model/workloads';
+import { hasClient } from '../../model/submissions';
+
+export interface WorkloadFacts {
+  workload: Workload;
+  /** The ready pods whose nodes are running. */
+  serving: number;
+  lines: string[];
+  bad: boolean;
+}
+
+const isStalled = ({ conditions }: Workload): boolean =>
+  conditions.some(({ reason }) => reason === 'ProgressDeadlineExceeded');
+
+function rolloutText(state: Entities, workload: Workload): string {
+  const { kind, key, owned, desired, updated = 0 } = workload;
+  if (kind !== 'Deployment' || owned.length < 2) return '';
+  const image = text(
+    at(list(at(state.get(kind, key), 'spec', 'template', 'spec', 'containers'))[0], 'image'),
+  );
+  const images = list(at(state.get(kind, key), 'spec', 'template', 'spec', 'containers'))
+    .map((one) => text(at(one, 'image')))
+    .join(', ');
+  const active = owned.filter((one) => one.desired + one.ready > 0);
+  if (isStalled(workload)) return ui('fact-rollout-stalled', { image, updated, desired });
+  if (active.length <= 1 && active.every((one) => one.images === images))
+    return ui('fact-rollout-complete', { image });
+  // Until the controller has seen the change, its count is about the previous version.
+  const isObserved = at(state.get(kind, key), 'status', 'observedGeneration') === workload.generation;
+  return ui('fact-rollout', { image, updated: isObserved ? updated : '…', desired });
+}
+
+function utilisation(state: Entities, { namespace, autoscaler }: Workload): string {
+  if (autoscaler === undefined) return '';
+  const scaler = state.get('HorizontalPodAutoscaler', `${namespace}/${autoscaler.name}`);
+  const current = record(list(at(scaler, 'status', 'currentMetrics'))[0]).averageUtilization;
+  const metric = list(at(scaler, 'spec', 'metrics'))[0];
+  const target = at(metric, 'resource', 'target', 'averageUtilization');
+  const isCpu = at(metric, 'resource', 'name') === 'cpu';
+  if (isCpu && typeof current === 'number' && typeof target === 'number')
+    return ui('fact-cpu', { current, target });
+  return autoscaler.metrics[0] ?? '';
+}
+
+function factsOf(state: Entities, workload: Workload): WorkloadFacts {
+  const { id, desired, ready } = workload;
+  const serving = podsOfWorkload(state, workload).filter((pod) => isServing(state, pod)).length;
+  const counts = formatMessage('work', serving < ready ? 'counts-believed' : 'counts', {
+    desired,
+    ready,
+    serving,
+  });
+  return {
+    workload,
+    serving,
+    lines: [counts, rolloutText(state, workload), utilisation(state, workload)].filter(Boolean),
+    bad:
+      isStalled(workload) || serving < Math.min(ready, desired) || state.get('unavailable', id) !== undefined,
+  };
+}
+
+function serviceTexts(state: Entities, limit: number): string[] {
+  const services = [...state.kind('Service')].filter(([, service]) => at(service, 'spec', 'selector'));
+  return services.slice(0, limit).map(([key, service]) => {
+    const selects = selectorOf({ matchLabels: at(service, 'spec', 'selector') });
+    const pods = podsOf(state).filter(
+      ({ id, ready, deleting }) =>
+        ready &&
+        !deleting &&
+        id.split('/')[0] === key.split('/')[0] &&
+        selects(record(at(state.get('Pod', id), 'metadata', 'labels'))),
+    );
+    return formatMessage('work', 'service', { name: key, count: pods.length });
+  });
+}
+
+/** Describe up to `limit` long-running workloads, and count the rest. If there are more, those in trouble come first. */
+export function workloadFacts(
+  state: Entities,
+  limit: number,
+): { listed: WorkloadFacts[]; more: number; notes: string[] } {
+  const all = workloads(state);
+  const serving = all.filter(({ scalable, rollable }) => scalable || rollable);
+  if (serving.length > limit) serving.sort((a, b) => Number(a.settled) - Number(b.settled));
+  const some = (isWanted: (workload: Workload) => boolean): Workload[] => all.filter(isWanted).slice(-limit);
+  return {
+    listed: serving.slice(0, limit).map((workload) => factsOf(state, workload)),
+    more: Math.max(0, serving.length - limit),
+    notes: [
+      ...some(
+        ({ kind, key, ready, desired }) => kind === 'Job' && ready < desired && !hasClient(state, key),
+      ).map(({ name, ready, desired }) => ui('fact-job', { name, ready, desired })),
+      ...some(({ kind }) => kind === 'PodDisruptionBudget').map(({ name, rule }) =>
+        ui('fact-budget', { name, rule }),
+      ),
+      ...serviceTexts(state, limit),
+    ],
+  };
+}
