@@ -16,19 +16,19 @@ from pathlib import Path
 from typing import Any
 
 from PIL import Image
-from playwright.sync_api import Browser, Page, ViewportSize, expect, sync_playwright
+from playwright.sync_api import Browser, Page, ViewportSize, sync_playwright
 
 from app.consensus.multipaxos.broken import forgets_promise
 from tests.browser.conftest import FLAGS, INSTALL_HINT, find_chromium
 from tests.browser.messages import text
-from tests.browser.stage import Stage, centre
+from tests.browser.stage import Stage
 from tests.patience import PATIENCE_S, eventually
 from tests.support.server import ROOT, ServerProcess
 
 FOLDER = ROOT / "static" / "pictures"
 SIZE: ViewportSize = {"width": 1440, "height": 900}
 OVERVIEW_SIZE: ViewportSize = {"width": 1366, "height": 650}
-FRAME_MS, COAST_MS = 1_500, 400
+FRAME_MS, COAST_MS = 900, 400
 
 
 @dataclass
@@ -165,11 +165,10 @@ def save_measurement(server: ServerProcess, browser: Browser, path: Path) -> Non
 
 
 def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
-    """Save a GIF of the overview: a write is followed step by step, and one of its messages is dropped."""
+    """Save a GIF of the overview: a computation survives a crash and a partition, and returns its result."""
     page = browser.new_page(viewport=OVERVIEW_SIZE, color_scheme="dark")
     page.set_default_timeout(1_000 * PATIENCE_S)
     stage, frames = Stage(page, server, "explore"), []
-    sentence = page.locator("[data-step]")
 
     def add_frame() -> None:
         """Wait until the picture stops moving, so that the animation does not depend on this machine's speed."""
@@ -179,22 +178,26 @@ def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
             previous, current = current, page.screenshot()
         frames.append(Image.open(io.BytesIO(current)).convert("RGB"))
 
-    add_frame()
-    stage.node("w1").click()
-    add_frame()
-    page.keyboard.press("Enter")
-    page.get_by_role("button", name=text("follow-step-through")).click()
-    while True:
-        add_frame()
-        if sentence.get_attribute("data-step") == "proposed":
-            page.mouse.click(*centre(page.locator("[data-packet='accept s1 s3']")))
-            expect(page.locator("[data-message-fields]")).to_be_visible()
+    def play(*steps: float) -> None:
+        for seconds in steps:
+            stage.advance(seconds)
+            server.set_playback(stage.run, speed=1)
             add_frame()
-            stage.item("stage-drop-message").click()
-            add_frame()
-        if not (button := page.get_by_role("button", name=text("ui-lesson-next"))).is_enabled():
-            break
-        button.click()
+
+    page.add_style_tag(content="[data-paused], .toasts { display: none }")
+    play(1)
+    stage.submit({"ui-duration-each": 20}, what="primes")
+    play(1, 1.5, 1.5, 2, 2)
+    stage.button("ui-overview-partition").click()
+    play(1, 3, 3, 1)
+    stage.button("ui-key-heal").click()
+    play(2)
+    stage.button("work-focus-kubernetes").click()
+    play(0.5)
+    stage.choose("c2", "ui-action-kill")
+    while not page.locator("[data-result=answered]").count():
+        play(3)
+    frames += frames[-1:] * 3
     page.close()
     samples = frames[:: len(frames) // 8]
     sheet = Image.new("RGB", (samples[0].width, samples[0].height * len(samples)))
