@@ -34,7 +34,7 @@ LESSON_STEPS = {"log-with-holes": 1, "possible-logs": 3, "earlier-terms": 2, "ch
 SIZE = (560, 280)
 STAGE_STYLE = """
     [data-stage] { position: fixed !important; inset: 0; z-index: 99; background: var(--surface); }
-    [data-stage] :is(h2, .key, .task-key, .delivery, .log:has(+ .compute)) { display: none !important; }
+    [data-stage] :is(h2, .key, .heading, .work, .control, .delivery, .log:has(+ .compute)) { display: none !important; }
 """
 """Give the stage the whole window, without its keys."""
 COMPUTE_ONLY = "[data-stage] .compute { position: absolute; inset: 8px; height: auto !important; }"

@@ -89,7 +89,6 @@ def _run(
     scenario: Any, seed: int, until_us: int, commands: list[Any], stop: Until | None, ignore_not_found: bool
 ) -> tuple[dict[str, Any], list[str], bool]:
     """Return the report, the messages for stderr, and whether a command named a missing object."""
-    from app.checking.health import assess
     from app.experiments.execute import Summary, execute
     from app.runs.results import ResultTracker
     from app.world.runner import CommandRejectedError, SimulationFailedError
@@ -120,15 +119,20 @@ def _run(
         "violations": summary.violations,
         "virtual_s": round(world.now_us / 1_000_000, 6),
         "wall_s": round(time.perf_counter() - started_s, 3),
+        **_health_fields(world),
     }
-    state = world.view()
-    report["health"] = assess(state)
-    if outages := state.get("outage"):
-        report["service_outages"] = list(outages.values())
     if stop is not None:
         report["happened"] = happened
     problems, target_missing = command_problems(tracker, world, ignore_not_found)
     return report, _verdict_messages(summary, scenario.protocol) + problems, target_missing
+
+
+def _health_fields(world: World) -> dict[str, Any]:
+    from app.checking.health import assess
+
+    state = world.view()
+    outages = list(state.get("outage", {}).values())
+    return {"health": assess(state), **({"service_outages": outages} if outages else {})}
 
 
 def _verdict_messages(summary: Summary, protocol: str) -> list[str]:

@@ -8,6 +8,7 @@ from typing import Any
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.messages import pattern, text
+from tests.browser.stage import NODE_NAME
 
 NOW = "parseFloat(document.querySelector('.playback .clock').textContent.replaceAll(',', ''))"
 
@@ -130,7 +131,7 @@ class Dashboard:
     def select(self, *nodes: str) -> None:
         """Click the first node, close its menu, and shift-click the others."""
         for at, node in enumerate(nodes):
-            self.node(node).click(modifiers=["Shift"] if at else [])
+            self.node(node).click(modifiers=["Shift"] if at else [], position=NODE_NAME)
             expect(self.node(node)).to_have_attribute("aria-pressed", "true")
             if self.page.locator(".menu").count() > 0:
                 self.node(node).click()
@@ -212,6 +213,7 @@ class Dashboard:
         dialog = self.page.get_by_role("dialog", name=text("ui-submit-work"))
         dialog.get_by_label(text("ui-tasks-how-many")).fill(str(count))
         dialog.get_by_label(text("ui-duration-each")).fill(f"{seconds:g}")
+        dialog.get_by_label(text("ui-cpu-each")).fill("0.5")
         dialog.get_by_label(text("ui-job-name")).fill(name)
         dialog.get_by_role("button", name=text("ui-submit-work")).click()
         expect(dialog).to_be_hidden()

@@ -13,6 +13,8 @@ from tests.browser.settling import advance, caught_up
 from tests.support.server import ServerProcess
 
 Point = tuple[float, float]
+NODE_NAME = {"x": 17, "y": 10}
+"""Where to click a machine. The middle of a compute node may hold a pod."""
 
 
 class Stage:
@@ -37,6 +39,22 @@ class Stage:
 
     def item(self, message_id: str, **arguments: Any) -> Locator:
         return self.menu.get_by_role("menuitem", name=text(message_id, **arguments), exact=True)
+
+    def button(self, message_id: str, **arguments: Any) -> Locator:
+        return self.page.get_by_role("button", name=text(message_id, **arguments), exact=True)
+
+    def choose(self, node: str, message_id: str) -> None:
+        self.node(node).click(position=NODE_NAME)
+        self.item(message_id).click()
+
+    def submit(self, fields: dict[str, float], what: str = "tasks") -> None:
+        """Submit tasks through the menu of + Task."""
+        self.button("work-task-menu").click()
+        self.menu.get_by_label(text("ui-computation-what")).select_option(what)
+        for label, value in fields.items():
+            self.menu.get_by_label(text(label)).fill(str(value))
+        self.button("ui-submit-work").click()
+        expect(self.menu).to_be_hidden()
 
     def send(self, kind: str, **fields: Any) -> None:
         body = {"id": uuid.uuid4().hex, "command": {"type": kind, **fields}}

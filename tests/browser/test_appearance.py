@@ -120,9 +120,9 @@ def test_imported_cluster_names_are_not_clipped(page: Page, server: ServerProces
 def test_dialogs_and_presenter_mode_are_accessible(ui: Dashboard, shot: Shot) -> None:
     page = ui.page
     problems = []
-    page.keyboard.press("n")
+    page.keyboard.press("j")
     dialog = page.get_by_role("dialog", name=text("ui-submit-work"))
-    for tab in ("tasks", "manifest", "computation", "trace"):
+    for tab in ("manifest", "trace"):
         dialog.get_by_role("tab", name=text(f"ui-submit-{tab}")).click()
         if tab == "manifest":
             expect(dialog.get_by_role("textbox", name=text("ui-manifest"))).to_be_visible()

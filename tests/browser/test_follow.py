@@ -33,10 +33,10 @@ class User(Stage):
 
     def act(self, message_id: str, node: str) -> None:
         """Choose an action in a node's menu, and wait for its effect on the node."""
-        before = self.node(node).get_attribute("aria-label") or ""
+        before = self.node(node).evaluate("(button) => button.nextElementSibling.textContent")
         self.node(node).click()
         self.item(message_id).click()
-        expect(self.node(node)).not_to_have_attribute("aria-label", before)
+        expect(self.node(node)).not_to_have_accessible_description(before)
 
     @contextmanager
     def one_step(self) -> Iterator[None]:
@@ -126,7 +126,7 @@ def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: S
         text("follow-started", node=node, value=text("follow-task", name="C"))
     )
     user.next_until("reported")
-    expect(page.locator("[data-task]:not(.dimmed)")).to_have_text(["C"])
+    expect(page.locator("[data-task]:not(.dimmed) b")).to_have_text(["C"])
     resize(page, 390, 750)
     expect(user.button("ui-lesson-next")).to_be_in_viewport(ratio=1)
     assert page.evaluate("document.scrollingElement.scrollWidth <= innerWidth")

@@ -23,7 +23,7 @@ def test_dump_gives_a_prediction_and_a_run(dashboard: Page, server: ServerProces
             budget("db", minAvailable=1),
         ]
     )
-    dashboard.keyboard.press("n")
+    dashboard.keyboard.press("j")
     dialog = dashboard.get_by_role("dialog", name=text("ui-submit-work"))
     dialog.get_by_role("tab", name=text("ui-submit-cluster")).click()
     file = {"name": "mine.json", "mimeType": "application/json", "buffer": dump.encode()}

@@ -50,7 +50,7 @@ def test_a_pasted_manifest_completes_while_nodes_die(
 ) -> None:
     ui = Dashboard(dashboard)
     leader = ui.wait_leader()
-    dashboard.keyboard.press("n")
+    dashboard.keyboard.press("j")
     dialog = dashboard.get_by_role("dialog", name=text("ui-submit-work"))
     paste_manifest(dashboard, MANIFEST.replace("kind: Job", "kind: Jub"))
     dialog.get_by_role("button", name=text("ui-submit-work")).click()
@@ -82,27 +82,13 @@ def test_a_pasted_manifest_completes_while_nodes_die(
     shot(dashboard, "job-done")
 
 
-def test_computation_returns_its_result(dashboard: Page, server: ServerProcess) -> None:
-    ui = Dashboard(dashboard)
-    dashboard.keyboard.press("n")
-    dialog = dashboard.get_by_role("dialog", name=text("ui-submit-work"))
-    dialog.get_by_role("tab", name=text("ui-submit-computation")).click()
-    dialog.get_by_label(text("ui-primes-up-to")).fill("100000")
-    dialog.get_by_role("button", name=text("ui-compute")).click()
-    expect(dialog).to_be_hidden()
-    advance(dashboard, server, 60)
-    # There are 9,592 primes up to 100,000.
-    expect(ui.tasks.locator(".says")).to_have_text(re.compile("9,?592"))
-    assert re.search("9,?592", ui.event(keywords("event-result-returned", job=..., answer=...))[1])
-
-
 @pytest.mark.patient
 def test_the_production_trace_replays_on_all_its_nodes(
     dashboard: Page, server: ServerProcess, shared_dir: Path, shot: Shot
 ) -> None:
     ui = Dashboard(dashboard)
     before = dashboard.url
-    dashboard.keyboard.press("n")
+    dashboard.keyboard.press("j")
     dialog = dashboard.get_by_role("dialog", name=text("ui-submit-work"))
     dialog.get_by_role("tab", name=text("ui-submit-trace")).click()
     dialog.get_by_label(text("ui-trace-pods")).set_input_files(

@@ -120,6 +120,9 @@ class TaskStory(Story):
         if entry.seq == self._command and api is not None:
             self._owners = {_uid_in(op) for op, seq in api.open_operations() if seq == entry.seq} - {None}
             self._api = api.node
+            if client := event.command.get("client"):
+                process: Any = host_of(self.world).machines[client].process
+                self._owners, self._api = {next(reversed(process.tasks.open))}, ""
             self.describe("submitted", SUBMIT, api.node)
 
     def update_progress(self) -> None:

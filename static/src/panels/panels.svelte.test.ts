@@ -51,7 +51,7 @@ describe('the log panel', () => {
       seen.push(...slots());
     }
     expect(new Set(seen)).toEqual(new Set([...app.kind('vote').values()].map(({ slot }) => slot)));
-    await userEvent.click(screen.getAllByRole('button', { name: /^s2, / })[0]!);
+    await userEvent.click(screen.getAllByRole('button', { name: /: s2, / })[0]!);
     await userEvent.click(screen.getByText('Inspector'));
     expect(app.selection).toEqual({ kind: 'slot', id: '481' });
   });
@@ -113,7 +113,7 @@ describe('the inspector', () => {
 describe('tasks and properties', () => {
   it('an empty cluster shows a message and offers to submit work', () => {
     render(Workloads, onPage(page((run) => run.until(S))));
-    expect(screen.getByRole('button', { name: /Submit work/ })).toBeTruthy();
+    expect(screen.getByRole('button', { name: /Apply a manifest/ })).toBeTruthy();
   });
 
   it('shows seven tiles, each with an accessible name', () => {

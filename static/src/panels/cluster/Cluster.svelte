@@ -66,7 +66,7 @@ the list.
   /** Beside Details, the log loses columns before the replicas lose room. */
   const RING_WIDTH_MIN = '23em';
   const TOPICS = { consensus: 'votes', both: undefined, kubernetes: 'pods' } as const;
-  const CONSENSUS_SUBJECTS: readonly string[] = ['write', 'read', 'entry', 'slot', 'election'];
+  const CONSENSUS_SUBJECTS: readonly string[] = ['entry', 'read', 'election'];
   const STACKED_WIDTH = 700;
 
   const app = useApp();

@@ -36,7 +36,7 @@ describe('the status sentence', () => {
   ])('narrates the failure of %d compute nodes', (count, detail) => {
     const state = cluster('s1', [], { run: { run: { constants: { heartbeat_us: 1, grace_us: 6e6, toleration_us: 5e6 } } }, node: { ...storage(...NODES.map((node): [string] => [node])), c1: machine('a', 'down') } });
     const failures = [{ node: 'c1', marked: true, stage: 'evicting', deadline: { atUs: 5e6, exact: true } }] as const;
-    expect(statusOf(state, undefined, { failures, count, nowUs: 1e6 })).toMatchObject({ headline: 's1 is the leader.', detail, explanation: expect.stringContaining('After 6.0 s without a renewal') });
+    expect(statusOf(state, undefined, { failures, count, nowUs: 1e6 })).toMatchObject({ headline: 'No compute node is running.', detail, explanation: expect.stringContaining('After 6.0 s without a renewal') });
   });
 
   it('explains a lost quorum', () => {

@@ -411,12 +411,12 @@ describe('tiles', () => {
     });
   });
 
-  it('load balance: the busiest over the mean', () => {
+  it('load balance: the fewest and the most tasks on a node', () => {
     const node = Object.fromEntries(['c1', 'c2'].map((name) => [name, { role: 'compute', state: 'up' }]));
     const tile = read({ node, memory: { c1: { running: [1, 2, 3] }, c2: { running: [1] } } })[
       'load-balance'
     ]!;
-    expect([tile.value, tile.line]).toEqual(['1.50', 'Jain 0.80, 4 on 2 nodes']);
+    expect([tile.value, tile.line]).toEqual(['1–3', 'Jain 0.80, 4 on 2 nodes']);
     expect(tileAriaLabel(tile)).toBe('Load balance: 1.50 max / mean, Jain 0.80, 4 on 2 nodes');
   });
 });

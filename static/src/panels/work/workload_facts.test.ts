@@ -11,7 +11,7 @@ const ownedBy = (name: string, kind: string, owner: string) => ({
 });
 const release = (name: string, replicas: number, creationTimestamp: number) => ({
   metadata: { ...ownedBy(name, 'Deployment', 'shop'), creationTimestamp },
-  spec: { replicas },
+  spec: { replicas, template: { spec: { containers: [{ image: `shop:${creationTimestamp}` }] } } },
 });
 const pod = (name: string, owner: string, phase = 'Running') => ({
   metadata: ownedBy(name, 'ReplicaSet', owner),
@@ -26,7 +26,13 @@ function rollout(oldReplicas: number, status: Fields, Pod: Record<string, Fields
     'default/new': release('new', 4 - oldReplicas, 2),
   };
   return stateOf({
-    Deployment: { 'default/shop': { metadata: { name: 'shop' }, spec, status } },
+    Deployment: {
+      'default/shop': {
+        metadata: { name: 'shop', generation: 2 },
+        spec,
+        status: { observedGeneration: 2, ...status },
+      },
+    },
     ReplicaSet,
     Pod,
   });
@@ -45,37 +51,27 @@ const AUTOSCALER = workload(
   },
   { currentMetrics: [{ name: 'cpu', averageUtilization: 84 }] },
 );
-const UNSCHEDULABLE = {
-  type: 'PodScheduled',
-  status: 'False',
-  message: '0/3 nodes are available: 3 Insufficient cpu. preemption: none.',
-};
 
 it.each([
-  [rollout(3, { updatedReplicas: 2, readyReplicas: 3 }), ['Rolling out shop:2: 2 of 4 updated, 3 ready']],
+  [rollout(3, { updatedReplicas: 2 }), 'Rolling out shop:2: 2 of 4 updated'],
+  [rollout(3, { updatedReplicas: 4, observedGeneration: 1 }), 'Rolling out shop:2: … of 4 updated'],
+  [rollout(3, { updatedReplicas: 2, conditions: STALLED }), 'Rollout of shop:2 stalled: 2 of 4 updated'],
+  [rollout(0, { updatedReplicas: 4 }), 'Version: shop:2'],
+  [stateOf(workload('Job', { completions: 6 }, { succeeded: 1 })), 'Job shop: 1 of 6 done'],
   [
-    rollout(3, { updatedReplicas: 2, readyReplicas: 3, conditions: STALLED }),
-    ['Rollout of shop:2 stalled: 2 of 4 updated, 3 ready'],
-  ],
-  [rollout(0, { updatedReplicas: 4, readyReplicas: 4 }), ['shop:2 rolled out: 4 of 4 ready']],
-  [stateOf(workload('Job', { completions: 6 }, { succeeded: 1 })), ['Job shop: 1 of 6 done']],
-  [stateOf(workload('Deployment', { replicas: 1 }, { readyReplicas: 6 })), ['shop: 6 ready, 1 desired']],
-  [
-    stateOf({ ...workload('Deployment', { replicas: 3 }, { readyReplicas: 2 }), ...AUTOSCALER }),
-    ['shop: 2 of 3 ready', 'CPU utilisation 84 %, target 50 %'],
+    stateOf(workload('Deployment', { replicas: 3 }, { readyReplicas: 2 })),
+    '3 wanted, 2 believed ready, really 0',
   ],
   [
-    stateOf(workload('PodDisruptionBudget', { minAvailable: 6 }, {})),
-    [expect.stringMatching(/^Disruption budget shop\. .*6/)],
+    stateOf({ ...workload('Deployment', { replicas: 3 }, {}), ...AUTOSCALER }),
+    'CPU utilisation 84 %, target 50 %',
   ],
-  [
-    stateOf({
-      Pod: { 'default/a': { ...pod('a', 'x'), status: { phase: 'Pending', conditions: [UNSCHEDULABLE] } } },
-    }),
-    ['0/3 nodes are available: 3 Insufficient cpu'],
-  ],
-  [stateOf({}), []],
-])('facts %#', (state, texts) => expect(workloadFacts(state).map(({ text }) => text)).toEqual(texts));
+  [stateOf(workload('PodDisruptionBudget', { minAvailable: 6 }, {})), /^Disruption budget shop\. .*6/],
+  [stateOf(workload('Service', { selector: { app: 'x' } }, {})), 'Service shop: 0 ready endpoints'],
+])('facts %#', (state, expected) => {
+  const { listed, notes } = workloadFacts(state, 3);
+  expect([...listed.flatMap(({ lines }) => lines), ...notes].at(-1)).toMatch(expected);
+});
 
 it('gives each release its own colour, which stays when the other has gone', () => {
   const both = familyStyles(rollout(3, {}, { 'default/a': pod('a', 'old'), 'default/b': pod('b', 'new') }));
