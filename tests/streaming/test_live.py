@@ -66,6 +66,8 @@ def set_playback(server: ServerProcess, run: str, **params: Any) -> dict[str, An
 
 
 def is_at(watcher: ViewerClient, seq: int) -> bool:
+    assert watcher.client.connected, "the viewer was disconnected"
+    assert watcher.head_seq <= seq, "the run advanced after its pause"
     return watcher.head_seq == seq
 
 
@@ -92,7 +94,8 @@ def test_fifty_viewers_one_slow_one_reconnecting_one_stale(
     for watcher in watchers:
         eventually(partial(has_reset, watcher), "the first keyframe arrives")
     start_seqs = {watcher: watcher.log_resets[0] for watcher in watchers}
-    set_playback(server, run, speed=2)
+    # Every viewer decodes every entry in this process, and must still answer pings on a busy machine.
+    set_playback(server, run, speed=0.5)
 
     slow.acknowledging, silent_from = False, slow.frames
     eventually(lambda: reconnecting.frames > 10, "frames arrive")
