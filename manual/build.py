@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import html
 import json
 import os
 import posixpath
@@ -56,6 +57,7 @@ def main() -> None:
             path.unlink()
         for page in list(site.rglob("*.html")):
             move_scripts_into_files(page, site)
+        index_definitions(site / "search.json")
         (site / "licenses.txt").write_text("\n".join(licenses()), "utf-8")
         shutil.rmtree(BUILT, ignore_errors=True)
         shutil.copytree(site, BUILT)
@@ -141,6 +143,43 @@ def move_scripts_into_files(page: Path, site: Path) -> None:
         return f'<script src="{Path(os.path.relpath(file, page.parent)).as_posix()}"></script>'
 
     page.write_text(INLINE_SCRIPT.sub(move, page.read_text("utf-8")), "utf-8")
+
+
+def index_definitions(file: Path) -> None:
+    """Give each glossary term and setting a search result of its own. Zensical ranks matches in a title first."""
+    index = json.loads(file.read_text("utf-8"))
+    index["config"]["lang"].append("zh")  # Splits Chinese text into words.
+    index["items"][:0] = [
+        {
+            "location": posixpath.normpath(f"reference/{target}").replace(".md", ".html"),
+            "level": 2,
+            "title": title,
+            "text": html.escape(f"{title}: {meaning}".replace("`", ""), quote=False),
+            "path": ["Reference", title],
+            "tags": [],
+        }
+        for title, target, meaning in sorted(definitions(), key=lambda one: len(one[0]))
+    ]
+    file.write_text(json.dumps(index, ensure_ascii=False), "utf-8")
+
+
+def definitions() -> Iterator[tuple[str, str, str]]:
+    """Yield each name, the section that explains it (relative to `reference`), and its meaning."""
+    glossary, settings = (
+        (DOCS / "reference" / name).read_text("utf-8") for name in ("glossary.md", "settings.md")
+    )
+    for term, chinese, meaning in re.findall(r"^\| (.+?) \| (.+?) \| (.+) \|$", glossary, re.MULTILINE)[1:]:
+        link = LINK.match(term)
+        name, target = (
+            (link[2], link[3] + (link[4] or "")) if link else (term.partition(" (")[0], "glossary.md")
+        )
+        yield name, target, meaning
+        yield from ((word, target, f"{name}. {meaning}") for word in chinese.split("、"))
+    for link in LINK.finditer(glossary.rpartition("|")[2]):
+        heading = (DOCS / "reference" / link[3]).read_text("utf-8").partition("\n")[0].lstrip("# ")
+        yield from ((word, link[3] + (link[4] or ""), heading) for word in link[2].split("、"))
+    for name, meaning in re.findall(r"^\| `(SYNOD_\w+)` \| (.+?) \|", settings, re.MULTILINE):
+        yield name, "settings.md", meaning
 
 
 def licenses() -> Iterator[str]:

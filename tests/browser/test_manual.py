@@ -1,5 +1,6 @@
 """Help leads to the manual, whose search works without requests to other hosts, on a server and on the static site."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -47,3 +48,20 @@ def test_link_of_the_command_line_needs_no_server(browser: Browser) -> None:
         page.goto(manual_url(Topic.COMPLETION))
         expect(page.get_by_role("heading", name="Installation")).to_be_in_viewport()
         expect(page.get_by_text("To search this manual")).to_be_visible()
+
+
+def test_search_leads_first_to_the_defining_section(server: ServerProcess, new_page: NewPage) -> None:
+    page = new_page(390, 760)
+    page.goto(f"{server.url}/manual/")
+    page.locator(".md-header [for=__search]").first.click()
+    for query, target in (
+        ("pre-vote", "consensus.html.*#start-an-election"),
+        ("partition", "guides/faults.html"),
+        ("SYNOD_PORT", "settings.html"),
+        ("分区", "guides/faults.html"),
+        ("选举", "consensus.html"),
+        ("安装", "cli.html.*#installation"),
+        ("一致性", "check-histories.html"),
+    ):
+        page.get_by_role("combobox").fill(query)
+        expect(page.locator("ol a[href]").first).to_have_attribute("href", re.compile(target))
