@@ -26,7 +26,7 @@ from tests.support.valid_lesson import VALID_LESSON
 
 pytestmark = [pytest.mark.patient, pytest.mark.console_errors("ERR_FAILED", "ERR_CONNECTION_REFUSED")]
 
-TRANSFER_BYTES_MAX = 16_000_000
+TRANSFER_BYTES_MAX = 16_320_000
 SERVER_LIBRARIES = {
     "app.cli", "app.nodes.harness", "engineio", "filelock", "flask_compress", "flask_limiter", "flask_socketio", "gevent",
     "h11", "jsonschema_rs", "limits", "numpy", "prometheus_client", "psutil", "segno", "simple_websocket", "socketio",
@@ -129,6 +129,8 @@ def test_one_visit_within_the_budget_is_enough_to_work_offline(
     visitor.locator("nav").get_by_text(text("ui-nav-explore"), exact=True).click()
     visitor.get_by_role("button", name=text("ui-overview-partition"), exact=True).click()
     expect(visitor.get_by_role("button", name=text("stage-heal-network"), exact=True)).to_be_visible()
+    picture = catalog_of(live_site_folder)["lessons"][-1]["pictures"]["dark"]
+    assert visitor.evaluate("async url => (await fetch(url)).ok", picture)
     assert [url for url in urls if not url.startswith((site, "blob:", "data:"))] == []
     visitor.close()
 
