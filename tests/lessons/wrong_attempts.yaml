@@ -59,3 +59,26 @@
   steps:
     - do: {type: deliver-message, message: {kind: append, dst: s1}}
     - do: [{type: time-out-node, node: s1}, {type: deliver-message, message: {kind: request-vote, dst: [s2, s3, s4]}}]
+- lesson: earlier-terms  # Loses the only confirmation from a voter.
+  state: failed
+  met: 1
+  steps:
+    - do: {type: deliver-message, message: {kind: append, dst: s1}}
+    - do: {type: drop-message, message: {kind: appended}}
+    - do: [{type: time-out-node, node: s1}, {type: deliver-message, message: {kind: request-vote, dst: [s3, s4]}}]
+- lesson: possible-logs  # Ends the candidacy with a restart.
+  state: failed
+  met: 0
+  steps: [{do: {type: kill-node, node: s3}}, {do: {type: restart-node, node: s3}}]
+- lesson: changing-members  # Kills another member between the changes.
+  state: failed
+  met: 1
+  steps:
+    - {do: {type: add-replica, node: s5}, rest_s: 8}
+    - do: {type: kill-node, node: s4}
+    - {do: {type: remove-replica, node: s3}, rest_s: 8}
+    - do: {type: kill-node, node: s3}
+- lesson: a-vote  # Erases the votes that the explanation relies on.
+  state: failed
+  met: 0
+  steps: [{do: {type: wipe-disk, each: [a1, a2, a3], node: $each}}]

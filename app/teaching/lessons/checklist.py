@@ -7,6 +7,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.teaching.lessons.allowed import is_allowed
 from app.teaching.script.conditions import Check, compile_conditions, first_mismatch
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.player import format_text
@@ -56,6 +57,7 @@ class Checklist:
         self._step, self._implied = step, implied
         self._checks: _Checks | None = None
         self._turn_begins = True
+        scene.begin_step(scene.now_us)
         self.update()
 
     @property
@@ -65,6 +67,8 @@ class Checklist:
     def update(self) -> None:
         """Tick the goals that are met now."""
         self.error = None
+        if not self.solved and self.mistake is None:
+            self.mistake = self._forbidden_command()
         try:
             while not self.solved and self.mistake is None and self._take_turn():
                 self.met_us.append(self.scene.now_us)
@@ -77,6 +81,13 @@ class Checklist:
         checks = [*self._checks.during, *self._checks.when] if self._checks else []
         mismatch = first_mismatch(checks, self.scene)
         return self.error or (mismatch.error() if mismatch else ScriptError("script-goal-too-brief"))
+
+    def _forbidden_command(self) -> Translations | None:
+        """Return why a command of the current turn ends the attempt, or None."""
+        if all(is_allowed(self._step, command["type"]) for command in self.scene.progress.commands):
+            return None
+        is_ordering = self._step.allows == "ordering"
+        return ScriptError("script-only-ordering" if is_ordering else "script-only-reversible").translations()
 
     def _take_turn(self) -> bool:
         """Return whether the current goal is met. If it is not, look for a mistake."""

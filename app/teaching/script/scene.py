@@ -7,6 +7,7 @@ from typing import Any
 
 from app.checking.verdict import INVALID, Verdict
 from app.teaching.script import queries
+from app.teaching.script.confirmations import Confirmations
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.progress import Progress
 from app.vocabulary.base import ClusterState, Entry
@@ -28,6 +29,7 @@ class Scene:
         }
         self.now_us = now_us
         self.violations: list[Verdict] = []
+        self.confirmations = Confirmations()
         self._known_nodes: set[str] = set()
         self.begin_step(now_us)
 
@@ -42,6 +44,7 @@ class Scene:
         """Apply one log entry."""
         fold(self.state, entry.changes())
         self.progress.add(entry)
+        self.confirmations.add(entry, self.state)
 
     def apply_instant(self, entries: Sequence[Entry], verdicts: Iterable[Verdict]) -> None:
         """Apply entries that have the same time, and move to that time."""

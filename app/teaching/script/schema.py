@@ -19,7 +19,7 @@ Conditions = dict[str, Any]
 CommandTemplate = dict[str, Any]
 """A command whose fields may contain symbols."""
 Seconds = Annotated[float, Meta(ge=0, le=300)]
-EXERCISE_FIELDS = ("hint", "explanation", "actions", "mistakes")
+EXERCISE_FIELDS = ("hint", "explanation", "actions", "mistakes", "allows")
 """The step fields that require `goals`."""
 LESSON_FIELDS = ("look", "ask", "answers", "title", "watch", "exercise", "goals", *EXERCISE_FIELDS)
 """The step fields that demos do not support."""
@@ -126,6 +126,7 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     hint, explanation: shown on request, and once the exercise is solved.
     actions: the commands that the exercise offers as buttons.
     mistakes: those that apply throughout the exercise.
+    allows: which commands an attempt may use besides those of its solution and buttons (see `lessons.allowed`).
     """
 
     say: Text = ""
@@ -149,6 +150,7 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     explanation: Text = ""
     actions: CommandTemplate | list[CommandTemplate] = []
     mistakes: list[Mistake] = []
+    allows: Literal["", "ordering", "reversible"] = ""
 
     @property
     def commands(self) -> list[CommandTemplate]:

@@ -126,6 +126,7 @@ steps:
         feedback:
           en: "Nothing was lost, so the cluster can continue later."
           zh: "数据没有丢失，所以集群之后还能继续工作。"
+    allows: reversible
     goals:
       - say:
           en: "Leave exactly two replicas in touch, and watch w1 for four seconds"

@@ -139,6 +139,7 @@ steps:
       - say: {en: "Still blue.", zh: "仍然是蓝色。"}
         when: {voted: 3, value: blue}
         feedback: {en: "p1 forgot, but the acceptors did not.", zh: "p1 忘记了，但接受者没有忘记。"}
+    allows: reversible
     goals:
       - say: {en: "Erase p1's memory", zh: "清空 p1 的内存"}
         when: {down: p1}

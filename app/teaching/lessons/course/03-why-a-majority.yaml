@@ -169,6 +169,7 @@ steps:
         feedback:
           en: "p1 may use its own value only if no promise reports a vote."
           zh: "只有当所有承诺都没有报告投票时，p1 才能使用自己的值。"
+    allows: reversible
     goals:
       - say: {en: "Give p1 the smallest possible quorum", zh: "为 p1 凑出最小的多数派"}
         when: {up: 3, promised_at_least: 3, proposer: p1}

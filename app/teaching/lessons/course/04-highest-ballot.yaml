@@ -141,6 +141,7 @@ steps:
       - say: {en: "Green.", zh: "绿色。"}
         when: {voted: 5, value: green}
         feedback: {en: "No quorum can miss it.", zh: "任何多数派都不会漏掉它。"}
+    allows: reversible
     goals:
       - say: {en: "Take a3 out", zh: "让 a3 宕机"}
         when: {down: a3}

@@ -140,6 +140,7 @@ steps:
         feedback:
           en: "A quorum rejects 2.p1, and every ballot above 3.p2 adopts green."
           zh: "多数派会拒绝 2.p1，而高于 3.p2 的提案都会沿用绿色。"
+    allows: ordering
     goals:
       - say: {en: "Get green chosen", zh: "让绿色被选定"}
         when: {voted: 3, value: green}
@@ -155,10 +156,6 @@ steps:
           en: "Only a4 could still accept red, and now it has promised 3.p2 as well."
           zh: "本来只有 a4 还能接受红色，现在它也承诺了 3.p2。"
         when: {term: 3, of: a4}
-      - say:
-          en: "Only a4 could still accept red, and p1's request to it is gone."
-          zh: "只有 a4 还能接受红色，但 p1 发给它的请求已经没有了。"
-        when: {stored_on: [], value: red, happened: message-dropped, unless: {in_flight: {src: p1, dst: a4}}}
       - say:
           en: "A new ballot has begun. This exercise uses only the waiting messages."
           zh: "新一轮提案开始了，而本练习只允许使用正在等待的消息。"

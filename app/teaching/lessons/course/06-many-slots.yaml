@@ -143,6 +143,7 @@ steps:
       - say: {en: "No, if three replicas are always running.", zh: "不需要，只要始终有三个副本在运行。"}
         when: {unless: {happened: leader-elected}}
         feedback: {en: "The leader counts whichever votes arrive.", zh: "哪些票先到，领导者就统计哪些。"}
+    allows: reversible
     goals:
       - say: {en: "Commit two slots with two followers down", zh: "在两个跟随者宕机时提交两个槽位"}
         while: {up: 3, leader: $head}

@@ -139,6 +139,7 @@ steps:
         feedback:
           en: "A quorum is a majority of all five replicas, not of the survivors."
           zh: "多数派指全部五个副本中的多数，而不是幸存者中的多数。"
+    allows: reversible
     goals:
       - say: {en: "Kill the leader and wait for its successor", zh: "让领导者宕机，并等待继任者"}
         when: {down: $new, leader_other_than: $new}

@@ -160,6 +160,7 @@ steps:
       - say: {en: "All three.", zh: "全部三个。"}
         when: {up: 3}
         feedback: {en: "Any quorum includes a copy of each write.", zh: "任何多数派中都有每次写入的一份拷贝。"}
+    allows: reversible
     goals:
       - say: {en: "Kill all three replicas", zh: "让三个副本全部宕机"}
         when: {up: 0}

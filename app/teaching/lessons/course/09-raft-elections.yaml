@@ -160,6 +160,7 @@ steps:
       - say: {en: "It steps down.", zh: "它会卸任。"}
         when: {happened: leader-stepped-down}
         feedback: {en: "It sees a higher term.", zh: "它看到了更高的任期。"}
+    allows: reversible
     goals:
       - say: {en: "Isolate {alone}", zh: "隔离 {alone}"}
         when: {isolated: $alone}

@@ -195,6 +195,7 @@ steps:
       - say: {en: "No, entries of older terms are discarded.", zh: "不会，旧任期的条目会被丢弃。"}
         when: {unless: {stored_on: [s1, s2, s3, s4, s5], value: z}}
         feedback: {en: "Only uncommitted entries can be overwritten.", zh: "只有未提交的条目才可能被覆盖。"}
+    allows: reversible
     goals:
       - say: {en: "Kill {heir}", zh: "让 {heir} 宕机"}
         when: {down: $heir}

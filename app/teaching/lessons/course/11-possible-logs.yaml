@@ -103,6 +103,7 @@ steps:
         correct: true
         when: {broken: 0}
         feedback: {en: "Only a1 and a2 are on a quorum, and s3 has both.", zh: "只有 a1 和 a2 保存在多数派上，而 s3 两个都有。"}
+    allows: ordering
     goals:
       - say: {en: "Get two other replicas to vote for s3", zh: "让另外两个副本投票给 s3"}
         when: {promised_at_least: 3, proposer: s3}
@@ -122,8 +123,6 @@ steps:
           en: "Another election has begun. This exercise only orders the waiting messages."
           zh: "又一次选举开始了，而本练习只允许调整等待中消息的顺序。"
         when: {happened: campaign-started}
-      - say: {en: "A message was lost. This exercise only orders them.", zh: "有消息丢失了，而本练习只允许调整顺序。"}
-        when: {happened: message-dropped}
     actions:
       - {type: deliver-message, each: [s4, s5], message: {kind: request-vote, src: s2, dst: $each}}
       - {type: deliver-message, each: [s1, s4, s5], message: {kind: request-vote, src: s3, dst: $each}}

@@ -118,13 +118,14 @@ steps:
         feedback:
           en: "Some replica is in both quorums. It stored the entry before voting, so it required the winner to have it."
           zh: "总有一个副本同属两个多数派。它在投票之前就保存了该条目，所以会要求当选者也持有它。"
+    allows: reversible
     goals:
       - say: {en: "Get y = 7 to s1", zh: "把 y = 7 送到 s1"}
         when: {log: [1, 3, 5, 5], of: s1}
         solution: {type: deliver-message, message: {kind: append, src: s5, dst: s1}}
         mistakes:
           - say: {en: "s1 has left term 5, so it rejects entries from s5.", zh: "s1 已经离开任期 5，会拒绝 s5 的条目。"}
-            when: {term: 6, of: s1}
+            when: {unless: {term: 5, of: s1}}
       - say: {en: "Get s1 elected, without s5 finding out", zh: "让 s1 当选，但不让 s5 知道"}
         when: {holds_itself_leader: [s1, s5], unless: {applied_at_least: 4, of: s5}}
         solution:
@@ -142,9 +143,9 @@ steps:
       - say: {en: "s5 no longer acts as leader, so it commits nothing.", zh: "s5 已不再充当领导者，无法提交任何条目。"}
         when: {no_longer_leads: s5}
       - say:
-          en: "s5 needs a third copy, but s2, s3 and s4 have all left term 5."
-          zh: "s5 还需要第三份拷贝，但 s2、s3 和 s4 都已离开任期 5。"
-        when: {promised_at_least: 4, proposer: s1, term: 6, of: s1, stored_on: [s1, s5], value: y}
+          en: "s5 needs two followers to confirm y = 7, but too many have left term 5, and no confirmation from them is on its way."
+          zh: "s5 需要两个跟随者确认 y = 7，但太多副本已离开任期 5，它们也没有确认正在传输。"
+        when: {unless: {can_commit: 4, of: s5}}
     actions:
       - {type: deliver-message, each: [s1, s4], message: {kind: append, src: s5, dst: $each}}
       - {type: deliver-message, message: {kind: appended, dst: s5}}
@@ -156,8 +157,8 @@ steps:
       en: "s1 needs two votes, and s5 needs one more copy. Keep s4 out of the election."
       zh: "s1 需要两张选票，s5 还需要一份拷贝。别让 s4 参与选举。"
     explanation:
-      en: "s5 counted itself, s1 and s4. s1 had stored the entry before it began term 6, and s4 had not heard of that term."
-      zh: "s5 统计的是自己、s1 和 s4。s1 在开启任期 6 之前就保存了该条目，而 s4 还不知道这个任期。"
+      en: "s5 counted itself and two followers. Each stored the entry while it was still in term 5, so its reply said nothing of the election."
+      zh: "s5 统计的是自己和两个跟随者。它们保存该条目时都还处于任期 5，所以回复中没有透露这次选举。"
   - title: {en: "The entry survives", zh: "条目得以保留"}
     watch: {en: "Messages flow freely again. Watch s5.", zh: "消息恢复自动送达。注意 s5。"}
     do: {type: set-delivery, manual: false}

@@ -75,7 +75,9 @@ steps:
       zh: "s1 一直领导到移除它的条目提交，才交接给 {head}。提前卸任会损害可用性：采用联合共识时，约半数旧副本可能轮流当选又卸任；如果被移除的副本仍可参选，甚至会永远如此。"
     claim: {no_longer_leads: s1, broken: 0}
     look: {panel: log, machine: [s1, $head]}
-    ask: {en: "When may removed replicas be switched off?", zh: "被移除的副本何时可以关机？"}
+    ask:
+      en: "In Raft, s1 may now be switched off. When may it be in Multi-Paxos?"
+      zh: "在 Raft 中，s1 现在就可以关机。换成 Multi-Paxos，它何时可以关机？"
     answers:
       - say: {en: "As soon as the change is chosen.", zh: "变更一被选定就可以。"}
         feedback:
@@ -111,6 +113,7 @@ steps:
         feedback: {en: "A majority of four is three.", zh: "四个中的多数是三个。"}
       - say: {en: "Two.", zh: "两个。"}
         feedback: {en: "Two halves of two could then both commit.", zh: "那样的话，各有两个副本的两半就都能提交了。"}
+    allows: reversible
     goals:
       - say: {en: "Make the first change", zh: "完成第一次变更"}
         when: {members: [s2, s3, s4, s5], may_fail: 1}
@@ -119,7 +122,7 @@ steps:
         when: {members: [s2, s4, s5], stored_on: [s1, s2, s3, s4, s5], value: y}
         solution: {type: remove-replica, node: s3}
       - say: {en: "Switch off the old machine", zh: "关闭旧机器"}
-        when: {down: s3, leader: true}
+        when: {down: s3, leader: true, members: [s2, s4, s5], may_fail: 1}
         solution: {type: kill-node, node: s3}
     mistakes:
       - say:
@@ -127,9 +130,9 @@ steps:
           zh: "配置中只剩两个副本，而且缺一不可，再有一个宕机集群就会停止。"
         when: {voters: 2}
       - say:
-          en: "s3 went down while it was still a member, so one more crash would stop the cluster."
-          zh: "s3 还是成员时就宕机了，再有一个宕机集群就会停止。"
-        when: {down: s3, may_fail: 0}
+          en: "A member was down or cut off, so the cluster could not have survived another crash."
+          zh: "有成员宕机或被隔离，集群已无法再承受一个副本宕机。"
+        when: {unless: {may_fail_at_least: 1}}
     actions:
       - {type: kill-node, node: s3}
       - {type: remove-replica, node: s3}

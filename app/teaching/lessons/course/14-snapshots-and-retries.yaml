@@ -111,6 +111,7 @@ steps:
       - say: {en: "No.", zh: "不会。"}
         when: {happened: state-received}
         feedback: {en: "Each replica takes snapshots on its own.", zh: "每个副本都独立地生成快照。"}
+    allows: reversible
     goals:
       - say: {en: "Keep s2 down while six more entries are committed", zh: "让 s2 保持宕机，直到又提交了六个条目"}
         while: {down: s2}

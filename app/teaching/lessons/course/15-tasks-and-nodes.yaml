@@ -136,6 +136,7 @@ steps:
       - say: {en: "All six.", zh: "全部六个。"}
         when: {running_at_least: 6}
         feedback: {en: "The other nodes have room for them.", zh: "其余节点还有足够的空间。"}
+    allows: reversible
     goals:
       - say: {en: "Kill c1 and c2", zh: "让 c1 和 c2 宕机"}
         when: {down: [c1, c2]}

@@ -152,6 +152,7 @@ steps:
         feedback:
           en: "The old pods and their replacements run at the same time."
           zh: "旧的 Pod 和替代它们的 Pod 在同时运行。"
+    allows: reversible
     goals:
       - say: {en: "Isolate c2", zh: "隔离 c2"}
         when: {isolated: c2}

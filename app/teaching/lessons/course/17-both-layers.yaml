@@ -120,6 +120,7 @@ steps:
     exercise:
       en: "Get the Job running with as few restarts as possible."
       zh: "用尽可能少的重启，让这个 Job 运行起来。"
+    allows: reversible
     goals:
       - say: {en: "Elect a leader with the fewest replicas", zh: "用最少的副本选出领导者"}
         when: {up: 3, leader: true}

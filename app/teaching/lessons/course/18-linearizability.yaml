@@ -154,6 +154,7 @@ steps:
       - say: {en: "No, reads wait too.", zh: "不能，读取也要等待。"}
         when: {happened: leader-stepped-down}
         feedback: {en: "It cannot rule out a newer leader.", zh: "它无法排除已有新领导者的可能。"}
+    allows: reversible
     goals:
       - say:
           en: "Kill both followers, and watch the clients for five seconds"

@@ -135,6 +135,7 @@ steps:
         feedback:
           en: "The cluster stops precisely in order to stay consistent."
           zh: "集群停下来，正是为了保持一致。"
+    allows: reversible
     goals:
       - say: {en: "Serve requests for three seconds with no fault tolerance left", zh: "在容错能力为零时持续服务三秒"}
         while: {may_fail: 0, leader: true}

@@ -241,6 +241,7 @@ steps:
         feedback:
           en: "The other two regions have four replicas, which is a quorum."
           zh: "另外两个区域共有四个副本，构成多数派。"
+    allows: reversible
     goals:
       - say: {en: "Kill every replica in that region", zh: "让该区域的所有副本宕机"}
         when: {down: [s1, s2, s3]}

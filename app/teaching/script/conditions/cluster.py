@@ -90,6 +90,12 @@ def may_fail(scene: Scene, count: int, scope: Scope) -> Result:
     return observed == count, observed
 
 
+def may_fail_at_least(scene: Scene, count: int, scope: Scope) -> Result:
+    """At least N more replicas can fail without stopping commits."""
+    observed = assess(scene.state).may_fail
+    return observed >= count, observed
+
+
 def whole_network(scene: Scene, expected: bool, scope: Scope) -> Result:
     """There is no partition and no cut link."""
     cutting = any(
@@ -170,6 +176,7 @@ CLUSTER = (
     Condition(voters, number),
     Condition(members, nodes),
     Condition(may_fail, number),
+    Condition(may_fail_at_least, number),
     Condition(whole_network, flag),
     Condition(flying, text),
     Condition(in_flight, _selector),

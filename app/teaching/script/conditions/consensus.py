@@ -119,6 +119,14 @@ def stored_on(scene: Scene, names: list[str], scope: Scope) -> Result:
     return observed == sorted(names), observed
 
 
+def can_commit(scene: Scene, index: int, scope: Scope) -> Result:
+    """Under manual delivery, a majority has confirmed entry N to the Raft leader `of`, or has not yet left its term."""
+    voters, own = queries.voters(scene.state), queries.term(scene.state, scope.of)
+    confirmed = scene.confirmations.followers(f"{own}.{scope.of}", index)
+    able = [node for node in voters if node in confirmed or queries.term(scene.state, node) <= own]
+    return len(able) > len(voters) // 2, able
+
+
 def log_shorter_than(scene: Scene, names: list[str], scope: Scope) -> Result:
     """The log of `of` ends before that of each given node."""
     ends = {node: queries.log_end(scene.state, node) for node in (scope.of, *names)}
@@ -227,6 +235,7 @@ CONSENSUS = (
     Condition(applied_at_least, number, needs="of"),
     Condition(in_log, text),
     Condition(stored_on, nodes, needs="value"),
+    Condition(can_commit, number, needs="of"),
     Condition(log_shorter_than, nodes, needs="of"),
     Condition(log, numbers, needs="of"),
     Condition(quorum_without, nodes),
