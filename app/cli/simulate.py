@@ -60,6 +60,7 @@ def simulate(
     from app.runs.until import UntilError, parse_until
     from app.scenarios import ScenarioError, load_scenario, with_compute
     from app.scenarios.trace import TraceError, read_nodes
+    from app.world.initial import impossible_warning
     from app.world.runner import Timed
 
     try:
@@ -78,10 +79,9 @@ def simulate(
     if event_missed:
         problems.append(translate("cli-event-missed", event=until_event, seconds=f"{report['virtual_s']:g}"))
     _print_report(report, as_json)
-    for problem in problems:
+    for problem in filter(None, (impossible_warning(loaded), *problems)):
         warn(problem)
-    failed = report["violations"] or event_missed
-    if failed or target_missing:
+    if (failed := report["violations"] or event_missed) or target_missing:
         sys.exit(1 if failed else CliError.exit_code)
 
 

@@ -46,12 +46,16 @@ class Stored(Struct, frozen=True):
 
 
 class ReplicaState(Struct, frozen=True):
-    """One replica. `log` maps indexes to entries, in order."""
+    """One replica. `log` maps indexes to entries, in order.
+
+    learned: slot -> a value that it knows to be chosen, but has not accepted.
+    """
 
     promised: Ballot
     log: dict[int, Stored]
     leader: bool = False
     down: bool = False
+    learned: dict[int, str] = {}
 
 
 class State(Struct, frozen=True):

@@ -10,6 +10,8 @@ import re
 from collections.abc import Iterator, Mapping
 from itertools import combinations
 
+from msgspec.structs import replace
+
 from app.consensus.configuration import Configuration
 from app.consensus.given import (
     ROUND_MAX,
@@ -22,6 +24,8 @@ from app.consensus.given import (
     text_of,
 )
 from app.consensus.initial import Place, Problem, ReplicaState, State, Stored
+from app.consensus.initial_paxos_search import UNLIMITED, Proposal, Slot, Target, decide, find_history
+from app.consensus.reachability import Reachability
 from app.vocabulary.ids import ZERO, Ballot, NodeId
 
 Votes = dict[NodeId, Stored]
@@ -32,16 +36,30 @@ def examine(
     given: Given, configuration: Configuration, proposers: tuple[NodeId, ...], fields: tuple[str, ...]
 ) -> State:
     """Fill in what is omitted, and find the broken rules. `fields` are those that the protocol has."""
-    reader = _Reader({node: given.get(node, GivenReplica()) for node in configuration.nodes}, proposers)
-    replicas = reader.replicas()
+    reader = _Reader(given, configuration, proposers)
+    if problems := (*form_problems(given, configuration.nodes, fields), *reader.problems):
+        return State(reader.replicas(), {}, problems)
+    state = _checked(reader.replicas(), configuration)
+    # The defaults may be at fault. A history shows which values fit instead.
+    if state.problems and reader.has_omissions() and (history := find_history(reader.target())):
+        completed = _checked(reader.replicas_after(history), configuration)
+        return state if completed.problems else completed
+    return state
+
+
+def reachability(given: Given, configuration: Configuration, proposers: tuple[NodeId, ...]) -> Reachability:
+    """Search for a history of a state that breaks no rule."""
+    return decide(_Reader(given, configuration, proposers).target())
+
+
+def _checked(replicas: dict[NodeId, ReplicaState], configuration: Configuration) -> State:
     slots: dict[int, Votes] = {}
     for node, replica in replicas.items():
         for slot, vote in replica.log.items():
             slots.setdefault(slot, {})[node] = vote
     rules = _Rules(replicas, dict(sorted(slots.items())), configuration)
     problems = (
-        (*form_problems(given, configuration.nodes, fields), *reader.problems)
-        or (*rules.promises(), *rules.one_value_per_ballot())
+        (*rules.promises(), *rules.one_value_per_ballot())
         or (*rules.prepared(), *rules.proposers(), *rules.leaders())
         or tuple(rules.safe_votes())
         or tuple(rules.chosen_marks())
@@ -55,7 +73,9 @@ class _Reader:
     _ballots: place -> its ballot. Until `_name_proposers` has run, the node may be "".
     """
 
-    def __init__(self, given: Given, proposers: tuple[NodeId, ...]) -> None:
+    def __init__(self, given: Given, configuration: Configuration, proposers: tuple[NodeId, ...]) -> None:
+        given = {node: given.get(node, GivenReplica()) for node in configuration.nodes}
+        self._configuration = configuration
         self.problems: list[Problem] = []
         self._given, self._proposers = given, proposers
         self._cells = {node: cells_of(replica) for node, replica in given.items()}
@@ -66,6 +86,7 @@ class _Reader:
             for slot, cell in self._cells[node].items():
                 if cell.ballot or not self._is_marked(node, slot):
                     self._parse((node, slot), cell.ballot)
+        self._named = [bool(ballot.node) for ballot in self._ballots.values() if ballot.round]
         self._name_proposers()
 
     def _is_marked(self, node: NodeId, slot: int) -> bool:
@@ -105,8 +126,53 @@ class _Reader:
             return self._proposers[(round_ - 1) % len(self._proposers)]
         return max([node for node in self._proposers if node in self._given], key=fit)
 
+    def has_omissions(self) -> bool:
+        """Return whether some entry lacks its ballot or its value."""
+        return any(
+            not (cell.ballot and cell.value) for cells in self._cells.values() for cell in cells.values()
+        )
+
+    def target(self) -> Target:
+        """Return the state without any defaults, for the search."""
+        promises = {node: self._ballots.get((node, "promised"), UNLIMITED) for node in self._given}
+        numbers = sorted({slot for cells in self._cells.values() for slot in cells})
+        proposers = sorted({*self._proposers, *(one.node for one in self._ballots.values() if one.round)})
+        slots = {slot: self._slot(slot) for slot in numbers}
+        return Target(self._configuration, promises, slots, tuple(proposers), self._named)
+
+    def _slot(self, slot: int) -> Slot:
+        cells = {node: cells[slot] for node, cells in self._cells.items() if slot in cells}
+        votes = {node: self._ballots.get((node, slot), UNLIMITED) for node in cells}
+        proposed = {ballot: value for ballot, value in self._written(slot) if value}
+        chosen = {
+            node: cell.value or self._value(slot, votes[node])
+            for node, cell in cells.items()
+            if self._is_marked(node, slot)
+        }
+        proposed |= {votes[node]: value for node, value in chosen.items()}
+        values = sorted({*proposed.values(), *chosen.values()}) or [self._value(slot, UNLIMITED)]
+        return Slot(votes, proposed, values, frozenset(chosen.values()))
+
+    def replicas_after(self, history: tuple[Proposal, ...]) -> dict[NodeId, ReplicaState]:
+        """Take the omitted ballots and values from a history. A replica can learn a value without accepting it."""
+        last = {(node, one.slot): one for one in history for node in one.voters}
+        logs: dict[NodeId, dict[int, Stored]] = {node: {} for node in self._given}
+        learned: dict[NodeId, dict[int, str]] = {node: {} for node in self._given}
+        for node, cells in self._cells.items():
+            for slot, cell in cells.items():
+                vote, value = last.get((node, slot)), cell.value or self._value(slot, UNLIMITED)
+                if vote and (cell.ballot or vote.value == value):
+                    logs[node][slot] = Stored(
+                        vote.ballot, cell.value or vote.value, self._is_marked(node, slot)
+                    )
+                else:
+                    learned[node][slot] = value
+        return {node: replace(one, learned=learned[node]) for node, one in self._with_promises(logs).items()}
+
     def replicas(self) -> dict[NodeId, ReplicaState]:
-        logs = {node: self._log(node) for node in self._given}
+        return self._with_promises({node: self._log(node) for node in self._given})
+
+    def _with_promises(self, logs: dict[NodeId, dict[int, Stored]]) -> dict[NodeId, ReplicaState]:
         promises = {node: self._ballots.get((node, "promised")) for node in self._given}
         voted = [vote.ballot for log in logs.values() for vote in log.values()]
         top = max([ZERO, *voted, *self._ballots.values()])
@@ -256,6 +322,7 @@ class _Rules:
         for slot, votes in self._slots.items():
             counts = [len(self._cells(slot, ballot)) for ballot, _ in self._values(slot)]
             is_certain = max(counts) >= self._q2 or any(vote.chosen for vote in votes.values())
+            is_certain |= any(slot in replica.learned for replica in self._replicas.values())
             if is_certain and (settled := self._settled(slot)):
                 chosen[slot] = settled
         return chosen

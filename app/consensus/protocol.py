@@ -18,6 +18,7 @@ from app.consensus.configuration import Configuration, Configurations, first_of
 from app.consensus.given import Given
 from app.consensus.initial import State
 from app.consensus.planted_bug import PlantedBug, conflict_error
+from app.consensus.reachability import Reachability
 from app.consensus.state import SESSIONS_MAX, SessionTable
 from app.vocabulary.base import Changes, Command, Event, Message, Moment, Operation, Refused
 from app.vocabulary.effects import Effect
@@ -173,12 +174,14 @@ class InitialStates(Struct, frozen=True):
     value: (an entry's text) -> its value.
     disk: (storage node, state) -> what its disk holds.
     resume: (started replica, moment, state) -> the effects of restoring what it keeps in memory.
+    reachability: (the arguments of `examine`, its result without problems) -> whether some history ends in that state.
     """
 
     examine: Callable[[Any, Configuration, Given], State]
     value: Callable[[str], Value]
     disk: Callable[[NodeId, State], Mapping[str, Any]]
     resume: Callable[[Any, Moment, State], list[Effect]] | None = None
+    reachability: Callable[[Any, Configuration, Given, State], Reachability] | None = None
 
 
 class ProtocolSpec(Struct, frozen=True):

@@ -10,6 +10,7 @@ from typing import Any
 
 import msgspec
 import yaml
+from msgspec import inspect
 
 from app.formats.diagnostics import cause_in_name, invalid_format
 from app.i18n import translate, with_full_stop
@@ -29,6 +30,8 @@ BYTES_MAX = 300_000
 DEPTH_MAX = 16
 NODES_MAX = 40_000
 """The limit on YAML nodes, which include both keys and values."""
+_LOG_TEXT = re.compile(r"(cluster\.)?initial\.[^.]+(\.(log|[0-9]+|ballot|promised|accepted|value))*")
+"""The paths of ballots and values in a given state. There, 3.10 is not 3.1, and `yes` is text."""
 
 Where = tuple[str | int, ...]
 Lines = dict[Where, int]
@@ -109,7 +112,9 @@ def _to_plain(loader: Any, node: yaml.Node, where: Where, lines: Lines, source: 
     if not isinstance(node, yaml.MappingNode):
         if is_long_number(node):
             raise ValueError(translate("error-invalid-number", text=f"{node.value[:40]}..."))
-        return loader.construct_object(node)
+        value = loader.construct_object(node)
+        is_altered = isinstance(value, bool) or (isinstance(value, int | float) and str(value) != node.value)
+        return node.value if is_altered and _LOG_TEXT.fullmatch(".".join(map(str, where))) else value
     mapping: dict[str, Any] = {}
     for key_node, value_node in node.value:
         key = str(key_node.value)
@@ -180,6 +185,9 @@ def validation_error(
     advice = PATTERN_MESSAGES.get(pattern[1]) if pattern else None
     if problem.startswith("Expected `str") and isinstance(value, int | float):
         advice = "expected-text-put-numbers-true"  # YAML reads Yes, No and 3 as other types.
+    if problem.startswith("Invalid enum") and (choices := _choices(inspect.type_info(schema), where)):
+        fields = {"field": shown, "value": repr(value), "choices": ", ".join(choices)}
+        return error_at(source, line, translate("error-choice", **fields))
     if advice:
         expected = translate(advice)
         return error_at(
@@ -190,6 +198,19 @@ def validation_error(
     problem = validation_message(problem)
     problem = problem[0].lower() + problem[1:]
     return error_at(source, line, f"{shown}{translate('list-colon')}{problem}" if shown else problem)
+
+
+def _choices(info: inspect.Type, where: Where) -> list[str]:
+    """Return the values that the field at a path within a type can have, if the type lists them."""
+    if isinstance(info, inspect.UnionType):
+        return [choice for member in info.types for choice in _choices(member, where)]
+    if not where:
+        return [str(one) for one in info.values if one != ""] if isinstance(info, inspect.LiteralType) else []
+    if isinstance(info, inspect.StructType):
+        inner = next((field.type for field in info.fields if field.encode_name == where[0]), None)
+    else:
+        inner = getattr(info, "item_type", None) or getattr(info, "value_type", None)
+    return _choices(inner, where[1:]) if inner else []
 
 
 def split_path(path: str) -> Where:

@@ -8,8 +8,12 @@ from typing import Any
 
 from msgspec import inspect
 
+from app.consensus.notation import NotationError
+from app.consensus.notation_state import read_initial
+from app.i18n import translate
+from app.protocols import DEFAULT
 from app.scenarios.document import Where, split_path
-from app.scenarios.setting_values import parse_duration, parse_text, unknown
+from app.scenarios.setting_values import SettingError, parse_duration, parse_text, unknown
 from app.world.scenario import Scenario
 
 FREE_FORM = ("scheduler", "objects", "labels", "extended", "allocatable")
@@ -98,3 +102,14 @@ def assign(plain: dict[str, Any], where: Where, value: Any) -> None:
             parent.pop(part, None)
         else:
             parent[part] = value
+
+
+def with_strict_initial(plain: dict[str, Any]) -> dict[str, Any]:
+    """Return a scenario's plain form with the logs of `initial` in their strict form. Raises SettingError."""
+    if not plain.get("initial"):
+        return plain
+    try:
+        return plain | {"initial": read_initial(plain["initial"], plain.get("protocol", DEFAULT))}
+    except NotationError as error:
+        name = dotted(("initial", *error.where))
+        raise SettingError(name, f"{name}{translate('list-colon')}{error}") from None

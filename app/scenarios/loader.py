@@ -25,7 +25,7 @@ from app.scenarios.document import (
     split_path,
     validation_error,
 )
-from app.scenarios.fields import with_durations
+from app.scenarios.fields import with_durations, with_strict_initial
 from app.scenarios.kinds import wrong_kind_message
 from app.scenarios.setting_values import SettingError
 from app.scenarios.settings import SETTINGS, with_settings
@@ -158,7 +158,7 @@ def _complete(document: dict[str, Any], lines: Lines, source: str) -> Scenario:
     for name in document:
         if name in SETTINGS and name not in Scenario.__struct_fields__:
             raise SettingError(name, translate("error-extends-missing", setting=name))
-    document = with_durations(document, ())
+    document = with_strict_initial(with_durations(document, ()))
     try:
         scenario = msgspec.convert(document, type_for(document))
     except msgspec.ValidationError as error:

@@ -10,6 +10,7 @@ from typing import Any
 
 from msgspec import inspect
 
+from app.consensus.given import GivenReplica
 from app.protocols import DEFAULT, PROTOCOLS
 from app.scenarios.fields import is_duration
 from app.scenarios.setting_values import parse_text
@@ -63,6 +64,8 @@ def built_in_settings() -> Iterator[tuple[str, type]]:
 
 def _schema(info: inspect.Type, name: str, partial: bool) -> Schema:
     """Describe a type. In a `partial` section, which changes an inherited one, any field may be absent or null."""
+    if isinstance(info, inspect.StructType) and info.cls is GivenReplica:
+        return _replica_schema(info)
     if isinstance(info, inspect.StructType):
         return _struct_schema(info, partial)
     if isinstance(info, inspect.UnionType):
@@ -77,6 +80,14 @@ def _schema(info: inspect.Type, name: str, partial: bool) -> Schema:
         values = _schema(info.value_type, name, False)
         return {"type": "object", "additionalProperties": values}
     return _scalar_schema(info, name)
+
+
+def _replica_schema(info: inspect.StructType) -> Schema:
+    """Describe a replica of `initial`, which may be only its log. A log may be text."""
+    short = {"type": ["array", "string", "number", "null"]}
+    schema = _struct_schema(info, False)
+    schema["properties"]["log"] |= short
+    return schema | {"type": ["object", *short["type"]]}
 
 
 def _scalar_schema(info: inspect.Type, name: str) -> Schema:

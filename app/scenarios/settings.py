@@ -13,7 +13,7 @@ from app.i18n import translate
 from app.i18n.validation import validation_message
 from app.protocols import PROTOCOLS
 from app.scenarios.document import Where, locate_error, split_path
-from app.scenarios.fields import assign, assignments, dotted, field_types
+from app.scenarios.fields import assign, assignments, dotted, field_types, with_strict_initial
 from app.scenarios.setting_values import (
     ConflictError,
     SettingError,
@@ -255,7 +255,7 @@ def _apply(plain: dict[str, Any], changes: list[Change]) -> dict[str, Any]:
         assign(plain, ("disk", "fsync_ranks_ppm"), None)  # Inherited ranks belong to the old quantiles.
     for _, where, value in changes:
         assign(plain, where, value)
-    return plain
+    return with_strict_initial(plain) if any(where[0] == "initial" for _, where, _ in changes) else plain
 
 
 def _check_heartbeat(plain: Mapping[str, Any], changes: list[Change]) -> None:

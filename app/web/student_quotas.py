@@ -44,6 +44,8 @@ QUERIES = {
     "GET /runs/<run>/design",
     "POST /designs",
     "POST /states",
+    "POST /states/text",
+    "GET /runs/<run>/practice",
     "GET /measurements/<measurement>/exports/<format>",
     "POST /measurements",
     "POST /runs",

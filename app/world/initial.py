@@ -10,7 +10,9 @@ from msgspec.structs import replace
 
 from app.consensus.given import GivenReplica
 from app.consensus.initial import State, StateGiven
+from app.consensus.notation_state import read_initial
 from app.consensus.protocol import InitialStates
+from app.consensus.reachability import Reachability
 from app.consensus.values import mark_of
 from app.protocols import PROTOCOLS
 from app.vocabulary.replicated import label_of
@@ -19,9 +21,26 @@ from app.world.scenario import Scenario
 from app.world.storage_node import StorageNode
 
 
-def examine(scenario: Scenario, initial: Mapping[str, Any]) -> State:
-    """Complete and check an `initial` section for a scenario. Raises msgspec.ValidationError if it is malformed."""
-    return replace(scenario, initial=msgspec.convert(initial, dict[str, GivenReplica])).initial_state()
+def with_initial(scenario: Scenario, initial: Mapping[str, Any]) -> Scenario:
+    """Give a scenario an `initial` section, without checking its rules. Raises NotationError or msgspec.ValidationError."""
+    strict = read_initial(initial, scenario.protocol)
+    return replace(scenario, initial=msgspec.convert(strict, dict[str, GivenReplica]))
+
+
+def reachability(scenario: Scenario, state: State) -> Reachability | None:
+    """Search for a history of the scenario's initial state. Return None if it breaks a rule."""
+    search = None if state.problems else _support(scenario).reachability
+    return (
+        search(scenario.consensus, scenario.configurations().current, scenario.initial, state)
+        if search
+        else None
+    )
+
+
+def impossible_warning(scenario: Scenario) -> str:
+    """Return a warning if no history ends in the scenario's initial state, or ""."""
+    found = reachability(scenario, scenario.initial_state()) if scenario.initial else None
+    return f"initial: {found.sentence()}" if found and found.verdict == "impossible" else ""
 
 
 def _support(scenario: Scenario) -> InitialStates:

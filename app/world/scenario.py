@@ -249,13 +249,18 @@ class OpeningStep(Struct, frozen=True, forbid_unknown_fields=True):
     """
 
     at_us: Amount
-    command: dict[str, str]
+    command: dict[str, Any]
 
     def __post_init__(self) -> None:
+        if (kind := self.command.get("type")) not in ("put-key", "time-out-node"):
+            raise ValueError(translate("initial-opening-command", type=str(kind)[:40]))
         try:
             self.decode()
         except msgspec.ValidationError as error:
-            raise ValueError(without_full_stop(validation_message(error))) from None
+            # A path within the command would be mistaken for one within the scenario.
+            problem, _, path = str(error).partition(" - at `$.")
+            where = f"{path.rstrip('`')}{translate('list-colon')}" if path else ""
+            raise ValueError(where + without_full_stop(validation_message(problem))) from None
 
     def decode(self) -> Command:
         command: Command = msgspec.convert(self.command, PutKey | TimeOutNode)
@@ -284,7 +289,7 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
     show_election_timers: add each replica's election timer to the cluster state. Events and digests stay the same.
     objects: Kubernetes objects that the API server applies at the start, as if they were submitted in a manifest.
     objects_at_us: when it applies them.
-    opening: commands that every run starts with. One that is rejected at its time is skipped.
+    opening: `put-key` and `time-out-node` commands that every run starts with. One that is rejected is skipped.
     initial: replica -> the state that it starts from.
     manual_delivery: start with manual delivery, so that messages and timers wait until they are chosen.
     automatic_batches: under manual delivery, a leader proposes at once instead of waiting for its `batch` timer.

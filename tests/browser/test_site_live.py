@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import json
 import re
+import zlib
+from base64 import urlsafe_b64encode
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
@@ -260,3 +262,13 @@ def test_lessons_remain_readable_if_the_simulator_fails(visitor: Page, site: str
     button(visitor, "site-contents").click()
     visitor.get_by_role("link", name="Kill the leader").click()
     expect(visitor.locator(".lesson[data-phase=step]")).to_contain_text("Step 1 of")
+
+
+def test_state_link_shows_its_question_before_the_simulator_starts(visitor: Page, site: str) -> None:
+    setup = {"extends": "textbook-raft", "initial": {"s1": {"log": ["4 x=2"]}}, "question": "Who wins?"}
+    packed = urlsafe_b64encode(zlib.compress(json.dumps(setup).encode(), wbits=-15)).decode().rstrip("=")
+    route_worker(visitor, site, lambda route: None)
+    visitor.goto(f"{site}#state={packed}")
+    expect(visitor.get_by_role("heading", name="Who wins?")).to_be_visible()
+    expect(visitor.locator("[data-log=s1]")).to_contain_text("x=2")
+    visitor.close()

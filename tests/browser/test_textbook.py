@@ -5,7 +5,7 @@ from __future__ import annotations
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.messages import text
-from tests.browser.settling import advance
+from tests.browser.settling import advance, pause
 from tests.support.server import ServerProcess
 
 
@@ -34,7 +34,7 @@ def test_teacher_enters_logs_and_a_student_plays_the_link(page: Page, server: Se
     expect(page.locator("[data-rule=raft-terms-decrease]")).to_be_visible()
     page.get_by_role("textbox", name=text("stage-state-question")).fill("Can <b>s2</b> win?")
     page.get_by_role("textbox", name="s2, entry 3", exact=True).fill("3")
-    expect(page.locator("[data-verdict=passes]")).to_have_text(text("stage-state-passes"))
+    expect(page.locator("[data-verdict=possible]")).to_contain_text("This state is possible.")
     possible = link_of(page)
 
     page.goto("about:blank")
@@ -54,3 +54,31 @@ def test_teacher_enters_logs_and_a_student_plays_the_link(page: Page, server: Se
     expect(page.locator("[data-delivery]")).to_have_count(0)
     advance(page, server, 5)
     expect(page.locator("[data-status]")).to_contain_text(text("ui-overview-leader", node="s2"))
+
+
+def test_pasted_logs_become_a_question_that_is_checked_and_started_again(
+    page: Page, server: ServerProcess
+) -> None:
+    page.goto(f"{server.url}/#state")
+    page.get_by_role("textbox", name="s1, entry 1", exact=True).evaluate(
+        """(input, text) => {
+            const clipboardData = new DataTransfer();
+            clipboardData.setData('text', text);
+            input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
+        }""",
+        "[1, 2]\n\n" * 5 + "S7: 1 x = 3",
+    )
+    page.get_by_role("textbox", name="s6, entry 1", exact=True).fill("[1, 1]")
+    page.keyboard.press("Enter")
+    expect(page.get_by_role("textbox", name="s6, entry 2", exact=True)).to_have_value("1")
+    page.get_by_role("dialog").get_by_role("button", name=text("stage-state-play")).click()
+
+    page.locator('[data-timer="election s7"]').click()
+    expect(waiting(page)).to_have_count(6)
+    page.get_by_role("button", name=text("ui-exercise-again")).click()
+    expect(waiting(page)).to_have_count(0)
+    pause(page, server)
+    page.get_by_role("button", name="Check", exact=True).click()
+    for name in ("s7", "Check"):
+        page.get_by_role("dialog").get_by_role("button", name=name).click()
+    expect(page.locator("dialog .outcome")).to_contain_text("The answer is: s1, s2, s3, s4")

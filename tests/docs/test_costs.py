@@ -28,6 +28,7 @@ ROWS = {
     "New runs": """
         create_run open_run begin_afresh branch_run play_demo open_lesson open_challenge open_sandbox open_side
         open_trace open_finding open_future open_trial begin describe_design get_run_design check_state
+        read_state get_run_questions
     """,
     "Uploads and imports": "open_saved begin_opening begin_database begin_cluster bring_cluster read_text replay_trace",
     "Joining and controlling a run": "get_run set_pace get_demo steer_demo /live:join /live:pace",

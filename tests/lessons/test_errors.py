@@ -73,7 +73,7 @@ def test_wait_is_a_synonym_of_until() -> None:
             "cluster:\n  protocol: raft\n  replicas: 3\n  initial:\n    s1: {term: 1}\n    s2: {trem: 1}",
             "line 10: unknown field cluster.initial.s2.trem",
         ),
-        ("format: 1", "format: 2", "line 1: format is 2"),
+        ("format: 1", "format: 2", "line 1: format must be one of: 1"),
         ("single-decree", "nowhere", "one.yaml, line 5: Scenario 'nowhere' not found."),
         ("    ask: Who wins?\n", "", "line 9: ask and answers must be used together."),
         ("scenario: single-decree\n", "", "line 1: A lesson needs either a scenario or a cluster"),

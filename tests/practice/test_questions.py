@@ -9,7 +9,8 @@ import pytest
 
 from app.consensus.log_events import LeaderElected
 from app.i18n.language import use_locale
-from app.teaching.practice import KINDS, generate
+from app.scenarios import load_shipped
+from app.teaching.practice import KINDS, generate, questions_about
 from app.teaching.practice.question import Trial
 
 SEEDS = range(25)
@@ -88,6 +89,27 @@ def test_language_changes_only_the_words(kind):
 
 
 def test_links_keep_their_questions():
-    states = [generate(kind, seed).situation.initial for kind in KINDS for seed in (0, 7, 999_999_999)]
+    states = [
+        generate(kind, seed).situation.initial for kind in list(KINDS)[:3] for seed in (0, 7, 999_999_999)
+    ]
     assert logs_of(generate("election", 7))["s5"] == [1, 1, 3, 3]
     assert zlib.crc32(json.dumps(states).encode()) == 1392114289
+
+
+def test_own_value_is_often_the_answer() -> None:
+    questions = [generate("proposed-value", seed) for seed in range(40)]
+    assert 6 <= sum(f"like {answer(one)[0]} " in one.text for one in questions) <= 16
+
+
+@pytest.mark.parametrize(
+    ("protocol", "initial", "answers"),
+    [
+        ("raft", {"s1": "2 3 4", "s2": "2 5", "s3": "2 5"}, [["s2", "s3"], ["Entries 1 to 2"]]),
+        ("raft", {"s1": {"log": [1], "down": True}, "s2": {"down": True}}, [["Nobody"], ["None"]]),
+        ("singledecree", {"a1": "1 X", "a2": "2 Y"}, [["X", "Y"]]),
+        ("multipaxos", {"s1": "1 a, 1 b", "s2": "1 a"}, [["a"], ["b", "Its own new value"]]),
+    ],
+)
+def test_entered_state_is_answered(protocol: str, initial: object, answers: list[list[str]]) -> None:
+    scenario = load_shipped(f"textbook-{protocol}", {"replicas": 3, "initial": initial})
+    assert [answer(one) for one in questions_about(scenario)] == answers

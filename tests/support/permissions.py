@@ -56,6 +56,7 @@ RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run
         "messages/<message>",
         "operations",
         "pods/<namespace>/<name>/why",
+        "practice",
         "verdicts",
     )
 }
@@ -94,7 +95,11 @@ def expected_permission(rule: Rule, method: str) -> Permission:
     method = "GET" if method == "HEAD" else method
     if f"{method} {rule.rule}" in RUN_READS:
         return Permission.READ_RUN
-    reads = method in ("GET", "OPTIONS") or rule.rule in (f"{API}/designs", f"{API}/states")
+    reads = method in ("GET", "OPTIONS") or rule.rule in (
+        f"{API}/designs",
+        f"{API}/states",
+        f"{API}/states/text",
+    )
     return Permission.WATCH if reads else Permission.DRIVE
 
 

@@ -59,6 +59,13 @@ def test_lesson_is_finished_by_its_exercise_not_by_its_last_step(room):
     assert finished(student) == [LESSON]
 
 
+def test_attempt_is_named_after_its_lesson(room):
+    student = room.join()
+    run = student.branch(begin(student))
+    names = {one["run"]: one["default_name"] for one in student.get("/runs").json["runs"]}
+    assert names[run] == f"{opened(student)[0]['title']['en']} (attempt)"
+
+
 def test_recorded_solution_and_other_runs_do_not_count(room):
     student = room.join()
     recording = opened(student)[0]["run"]

@@ -13,7 +13,10 @@ def test_question_can_be_played(client, kind):
     assert any(choice["correct"] for choice in question["choices"])
     scenario = json.dumps(question["situation"] | {"question": question["text"]})
     run = client.post("/api/v1/runs", json={"scenario_yaml": scenario}).json["run"]
-    assert len(question["opening"]) == (kind == "proposal")
+    entered = client.get(f"/api/v1/runs/{run}/practice").json
+    assert (entered["questions"][0]["choices"] == question["choices"]) == (kind == "election")
+    assert client.post("/api/v1/runs", json={"scenario_yaml": entered["scenario_yaml"]}).status_code < 300
+    assert len(question["opening"]) == kind.startswith("propos")
     for command in question["opening"]:
         assert f"{command['round']}.p1" in question["text"]
         body = {"id": "opening", "command": command}

@@ -17,5 +17,13 @@ def test_report_has_the_broken_rule_its_cells_and_the_completed_state(client: Fl
 
 
 def test_malformed_state_is_an_error(client: FlaskClient) -> None:
-    for replica in ({"log": [1] * 31}, {"term": -1}, {"terms": 1}, []):
+    for replica in ({"log": [1] * 31}, {"term": -1}, {"terms": 1}, "one two"):
         assert client.post(STATES, json={"scenario": "raft", "initial": {"s1": replica}}).status_code == 422
+
+
+def test_text_is_read_into_a_state_that_gets_a_history(client: FlaskClient) -> None:
+    reading = client.post(f"{STATES}/text", json={"protocol": "raft", "text": "1 2\n\n[1]"}).get_json()
+    body = {"scenario": "textbook-raft", "replicas": 2, "initial": reading["initial"]}
+    found = client.post(STATES, json=body).get_json()["reachability"]
+    assert found["verdict"] == "possible"
+    assert found["history"][-1].startswith("Term 2: s1 is elected by s1")

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import random
 from collections.abc import Iterator
-from itertools import combinations_with_replacement, permutations
 from typing import Any
 
 import pytest
@@ -14,7 +13,7 @@ import yaml
 from app.consensus.initial import State
 from app.i18n.language import use_locale
 from app.scenarios import ScenarioError, load_shipped, parse_scenario, to_plain
-from app.world.initial import examine
+from tests.support.given_states import examine, verdict_of
 
 FIGURE_7 = [
     {"log": [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], "leader": True},
@@ -53,7 +52,8 @@ def state_of(protocol: str, replicas: list[Any]) -> State:
     ],
 )
 def test_figures_of_the_raft_paper_pass_with_logs_only(logs: list[Any]) -> None:
-    assert state_of("raft", logs).problems == ()
+    scenario = load_shipped("textbook-raft", {"replicas": len(logs)})
+    assert verdict_of(scenario, {f"s{n}": log for n, log in enumerate(logs, 1)}) == "possible"
 
 
 def test_omitted_terms_votes_and_values_agree_with_the_logs() -> None:
@@ -175,7 +175,7 @@ def test_scenario_file_names_the_line_of_the_broken_entry() -> None:
 
 @pytest.mark.parametrize("complete", [False, True], ids=["extends", "complete"])
 @pytest.mark.parametrize("node", ["s1", "s2", "s3"])
-@pytest.mark.parametrize("mistake", ["lgo: [1]", "term: x", "log: 3"])
+@pytest.mark.parametrize("mistake", ["lgo: [1]", "term: x", "log: three"])
 def test_malformed_field_is_reported_with_its_server_and_line(
     complete: bool, node: str, mistake: str
 ) -> None:
@@ -229,47 +229,17 @@ def test_states_of_the_papers_raft_pass_whatever_is_omitted(seed: int) -> None:
     rng, count = random.Random(seed), 3 + seed % 4
     scenario = load_shipped("textbook-raft", {"replicas": count})
     for servers in paper_states(rng, count):
-        newest = max(one["term"] for one in servers)
-        for kept in ("term vote commit leader", "term commit leader", "term", "commit", "commit leader", ""):
-            has_stale_leader = any(one["leader"] and one["term"] < newest for one in servers)
-            if "term" in kept or "leader" not in kept or not has_stale_leader:
-                names = ("log", *kept.split())
-                initial = {f"s{n}": {name: one[name] for name in names} for n, one in enumerate(servers, 1)}
-                assert examine(scenario, initial).problems == (), (initial, servers)
-
-
-def successors(servers: tuple[Any, ...], entries: int, terms: int) -> Iterator[dict[int, Any]]:
-    """Yield the changes of three servers, each a (term, log, leads), by one election, append or replication."""
-    newest = max(term for term, _, _ in servers)
-    for (one, (term, log, leads)), (other, (other_term, other_log, _)) in permutations(enumerate(servers), 2):
-        if (log[-1:], len(log)) >= (other_log[-1:], len(other_log)):
-            # Later leaders append nothing, but they spread older entries.
-            for won in range(newest + 1, terms + 4):
-                yield {one: (won, log, True), other: (won, other_log, False)}
-        if leads and other_term <= term:
-            for sent in (log[:index] for index in range(len(log) + 1)):
-                yield {other: (term, other_log if other_log[: len(sent)] == sent else sent, False)}
-        if leads and len(log) < entries and term <= terms:
-            yield {one: (term, (*log, term), True)}
-
-
-def test_short_logs_of_three_servers_pass_exactly_if_raft_can_reach_them() -> None:
-    entries, terms = 2, 4
-    pending: list[tuple[Any, ...]] = [((0, (), False),) * 3]
-    seen = set(pending)
-    while pending:
-        servers = pending.pop()
-        for changes in successors(servers, entries, terms):
-            if (after := tuple(sorted((dict(enumerate(servers)) | changes).values()))) not in seen:
-                seen.add(after)
-                pending.append(after)
-    scenario = load_shipped("textbook-raft", {"replicas": 3})
-    logs = [
-        log for size in range(entries + 1) for log in combinations_with_replacement(range(1, terms + 1), size)
-    ]
-    passing = {
-        three
-        for three in combinations_with_replacement(sorted(logs), 3)
-        if not examine(scenario, {f"s{n}": {"log": list(log)} for n, log in enumerate(three, 1)}).problems
-    }
-    assert passing == {tuple(sorted(log for _, log, _ in servers)) for servers in seen}
+        for kept in (
+            "term vote commit leader",
+            "term commit leader",
+            "term",
+            "commit",
+            "commit leader",
+            "vote leader",
+            "",
+        ):
+            names = ("log", *kept.split())
+            initial = {f"s{n}": {name: one[name] for name in names} for n, one in enumerate(servers, 1)}
+            assert examine(scenario, initial).problems == (), (initial, servers)
+            if rng.random() < 0.1:
+                assert verdict_of(scenario, initial) != "impossible", initial

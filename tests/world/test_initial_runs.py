@@ -18,12 +18,12 @@ from app.history.exports import jepsen
 from app.scenarios import load_shipped
 from app.vocabulary.base import ClusterState
 from app.vocabulary.ids import SECOND
-from app.world.initial import examine
 from app.world.registry import decode_command
 from app.world.wire import encode_entry, entry_as_dict
 from app.world.world import World
 from tests.support.checked_run import CheckedRun
 from tests.support.followed_run import FollowedRun
+from tests.support.given_states import examine, verdict_of
 
 PROTOCOLS = ("raft", "multipaxos", "singledecree")
 FAULTS = ("kill", "pause", "partition", "cut-link", "drop-message", "delay-message", "duplicate-message")
@@ -73,7 +73,7 @@ def as_initial(protocol: str, state: ClusterState) -> dict[str, dict[str, Any]]:
             known = {
                 slot for slot in votes if commits.get(str(slot), {}).get("value") == votes[slot]["value"]
             }
-            log = [f"{ballots[n]} {values[n]}{'*' * (n in known)}" if n in votes else None for n in slots]
+            log = [f"{ballots[n]} v{values[n]}{'*' * (n in known)}" if n in votes else None for n in slots]
             fields |= {"promised": promised, "log": log}
         else:
             fields |= {"promised": promised, "accepted": ballots.get(1), "value": values.get(1)}
@@ -105,12 +105,15 @@ def sampled_states(protocol: str, seed: int, replicas: int) -> Iterator[dict[str
 def test_states_of_real_runs_are_never_rejected(protocol: str, seed: int) -> None:
     replicas = 3 + seed % 4
     scenario = load_shipped(f"textbook-{protocol}", {"replicas": replicas})
-    for initial in {repr(one): one for one in sampled_states(protocol, seed, replicas)}.values():
+    for number, initial in enumerate(
+        {repr(one): one for one in sampled_states(protocol, seed, replicas)}.values()
+    ):
         if all(len(one.get("log", ())) <= 30 for one in initial.values()):
             assert examine(scenario, initial).problems == (), initial
             kept = ("log", "commit", "accepted", "value")
             logs = {node: {name: one[name] for name in kept if name in one} for node, one in initial.items()}
             assert examine(scenario, logs).problems == (), logs
+            assert number % 10 or verdict_of(scenario, initial) != "impossible", initial
 
 
 def invented_state(protocol: str, rng: random.Random, replicas: int) -> dict[str, dict[str, Any]]:

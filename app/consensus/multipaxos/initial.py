@@ -13,6 +13,7 @@ from app.consensus.multipaxos.acceptor import PROMISED, vote_key
 from app.consensus.multipaxos.messages import Promise, Vote
 from app.consensus.multipaxos.replica import Replica
 from app.consensus.protocol import InitialStates
+from app.consensus.reachability import Reachability
 from app.consensus.values import mark_of
 from app.vocabulary.base import Moment
 from app.vocabulary.effects import Effect, Emit
@@ -23,6 +24,10 @@ FIELDS = ("promised", "log", "commit", "leader", "down")
 
 def examine(settings: object, configuration: Configuration, given: Given) -> State:
     return initial_paxos.examine(given, configuration, configuration.nodes, FIELDS)
+
+
+def reachability(settings: object, configuration: Configuration, given: Given, state: State) -> Reachability:
+    return initial_paxos.reachability(given, configuration, configuration.nodes)
 
 
 def _votes(replica: ReplicaState) -> list[Vote]:
@@ -44,6 +49,8 @@ def resume(replica: Replica, at: Moment, state: State) -> list[Effect]:
     for slot, stored in own.log.items():
         if stored.chosen:
             learner.choose(slot, log_value(stored.value))
+    for slot, value in own.learned.items():
+        learner.choose(slot, log_value(value))
     effects = replica.advance(at)
     if not own.leader:
         return effects
@@ -58,4 +65,4 @@ def resume(replica: Replica, at: Moment, state: State) -> list[Effect]:
     return [*effects, Emit(LeaderBelieved(node, node, ballot)), *replica.lead(at, leader)]
 
 
-INITIAL_STATES = InitialStates(examine, log_value, disk, resume)
+INITIAL_STATES = InitialStates(examine, log_value, disk, resume, reachability)

@@ -1,13 +1,13 @@
 """Completes and checks an initial state of Raft servers. (Raft, figure 3 and section 5.4)
 
 Every rule holds in the paper's Raft, which has neither pre-votes nor an entry at the start of a term. The rules are
-necessary, not sufficient: no search for an execution takes place. A log here is the list of its entries' terms.
+necessary, not sufficient: `initial_search` looks for an execution. A log here is the list of its entries' terms.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import combinations
+from itertools import combinations, islice, product
 from string import ascii_lowercase
 
 from app.consensus.configuration import Configuration
@@ -16,6 +16,7 @@ from app.consensus.initial import Place, Problem, ReplicaState, State, Stored
 from app.vocabulary.ids import Ballot, NodeId
 
 FIELDS = ("term", "vote", "log", "commit", "leader", "down")
+ATTEMPTS_MAX = 300
 
 Terms = list[int]
 
@@ -32,6 +33,9 @@ def examine(settings: object, configuration: Configuration, given: Given) -> Sta
     if problems:
         return State(attempts[0].replicas(), {}, problems)
     servers = min(attempts, key=lambda attempt: len(attempt.problems()))
+    if servers.problems():
+        others = (_Servers(logs, *terms) for terms in islice(logs.other_terms(), ATTEMPTS_MAX))
+        servers = next((other for other in others if not other.problems()), servers)
     problems = servers.problems()
     return State(servers.replicas(), {} if problems else servers.committed(), problems)
 
@@ -84,6 +88,39 @@ class _Logs:
             return [max(highest, 1), highest + 1, highest + 2]
         base = max([logged, *(term or 0 for term in led)])
         return [base] if base in led else list(dict.fromkeys((base, base + 1, highest, highest + 1)))
+
+    def other_terms(self) -> Iterator[tuple[int, dict[NodeId, int]]]:
+        """Yield further defaults, each with separate terms for the leaders and voters, which may have fallen behind."""
+        omitted = {node: one for node, one in self.given.items() if one.term is None}
+        known = [
+            0,
+            *(one.term or 0 for one in self.given.values()),
+            *(t for log in self.terms.values() for t in log),
+        ]
+        steps = range(len(self.given) + 1)
+        near = sorted(
+            {term + step for term in known for step in steps}, key=lambda term: (abs(term - max(known)), term)
+        )
+        choices = {
+            node: [term for term in near if term >= _end(self.terms[node])[0]]
+            for node, one in omitted.items()
+            if one.leader
+        }
+        for terms in product(*choices.values()) if omitted else ():
+            led = dict(zip(choices, terms, strict=True))
+            for step in steps:
+                default = max(*known, *terms) + step
+                yield default, {node: self._voter_term(node, default, led, len(omitted)) for node in omitted}
+
+    def _voter_term(self, node: NodeId, default: int, led: dict[NodeId, int], depth: int) -> int:
+        """Return the latest term that fits a server's vote. A candidate that has another vote by now has moved on."""
+        term, candidate = led.get(node, self.given[node].term), self.given[node].vote
+        if term is not None or not candidate or candidate == node or not depth:
+            return default if term is None else term
+        has_moved_on = self.given[candidate].vote not in (None, candidate)
+        return max(
+            self._voter_term(candidate, default, led, depth - 1) - has_moved_on, _end(self.terms[node])[0]
+        )
 
     def form(self) -> Iterator[Problem]:
         for node, cells in self.cells.items():
@@ -150,12 +187,12 @@ class _Servers:
     winners: each of those terms -> its given leader, or the server that is most likely to have been it.
     """
 
-    def __init__(self, logs: _Logs, default_term: int) -> None:
+    def __init__(self, logs: _Logs, default_term: int, own_terms: dict[NodeId, int] | None = None) -> None:
         self._source, self._given, self._logs = logs, logs.given, logs.terms
         self._majority = len(logs.given) // 2 + 1
         self.terms = {
             node: default_term if one.term is None else one.term for node, one in logs.given.items()
-        }
+        } | (own_terms or {})
         self.leaders = [node for node, replica in logs.given.items() if replica.leader]
         self.votes = {node: replica.vote for node, replica in logs.given.items()}
         for voter, replica in logs.given.items():

@@ -9,6 +9,7 @@ from app.consensus.configuration import Configuration
 from app.consensus.given import Given
 from app.consensus.initial import State
 from app.consensus.protocol import InitialStates
+from app.consensus.reachability import Reachability
 from app.consensus.singledecree.acceptor import PROMISED, VOTE
 from app.consensus.singledecree.messages import Proposal, Vote
 from app.consensus.singledecree.proposer import TRIED
@@ -22,6 +23,12 @@ FIELDS = ("promised", "accepted", "value", "down")
 
 def examine(settings: Settings, configuration: Configuration, given: Given) -> State:
     return initial_paxos.examine(given, configuration, settings.proposers, FIELDS)
+
+
+def reachability(
+    settings: Settings, configuration: Configuration, given: Given, state: State
+) -> Reachability:
+    return initial_paxos.reachability(given, configuration, settings.proposers)
 
 
 def proposal(text: str) -> Value:
@@ -44,4 +51,4 @@ def disk(node: NodeId, state: State) -> dict[str, Any]:
     return content
 
 
-INITIAL_STATES = InitialStates(examine, proposal, disk)
+INITIAL_STATES = InitialStates(examine, proposal, disk, reachability=reachability)

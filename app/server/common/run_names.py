@@ -11,12 +11,13 @@ from typing import Any
 
 from app.history.archive import Archive, StoredRun
 from app.i18n import has_message, translate, translate_code, translate_or
-from app.runs.info import branched_at_us, code_of, title_of
+from app.runs.info import branched_at_us, code_of, parent_of, title_of
 from app.scenarios.design import SET, split_label
 from app.scenarios.setting_values import shorten
 from app.server.common.scenario_text import runs_programs
 
 COMMAND_CHARS_MAX = 60
+ANCESTORS_MAX = 5
 
 
 def default_name(archive: Archive, run: StoredRun) -> str:
@@ -26,6 +27,8 @@ def default_name(archive: Archive, run: StoredRun) -> str:
     """
     if title := title_of(run.origin):
         return title
+    if title := _lesson_title(archive, run):
+        return translate("runname-attempt", title=title)
     scenario = _scenario_title(run.scenario)
     if runs_programs(run.scenario_text):
         return scenario
@@ -63,6 +66,16 @@ def distinct_names(archive: Archive, runs: Sequence[StoredRun]) -> list[str]:
         name if names.count(name) == 1 else translate("runname-with-id", name=name, id=run.run)
         for name, run in zip(names, runs, strict=True)
     ]
+
+
+def _lesson_title(archive: Archive, run: StoredRun) -> str:
+    """Return the title of the lesson that a branch descends from, or ""."""
+    for _ in range(ANCESTORS_MAX):
+        parent = archive.get(parent_of(run.origin)) if code_of(run.origin) == "branch" else None
+        if parent is None:
+            break
+        run = parent
+    return title_of(run.origin) if code_of(run.origin) == "lesson" else ""
 
 
 def _scenario_title(scenario: str) -> str:

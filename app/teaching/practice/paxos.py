@@ -1,13 +1,16 @@
-"""A question about single-decree Paxos: what must a proposer propose?"""
+"""Questions about Paxos: what must a proposer propose?"""
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from typing import Any
 
 from app.consensus.events import BallotPromised, VoteCast
+from app.consensus.initial import State, Stored
 from app.i18n import translate
 from app.simulation.randomness import Stream
 from app.teaching.practice.question import NODES, QUORUM, Choice, Question, Situation, Trial
+from app.vocabulary.ids import ZERO
 
 ACCEPTORS = [f"a{number + 1}" for number in range(NODES)]
 VALUES = ("V", "W", "X", "Y", "Z")
@@ -15,13 +18,21 @@ PROPOSER, RIVAL = "p1", "p2"
 Acceptors = dict[str, dict[str, Any]]
 
 
-def proposal(rng: Stream) -> Question:
-    """Ask what a proposer sends once a quorum of acceptors has answered its Prepare."""
+def proposal(rng: Stream, is_free: bool = False) -> Question:
+    """Ask what a proposer sends once a quorum of acceptors has answered its Prepare.
+
+    is_free: none of that quorum has accepted a value.
+    """
     wanted, *others = rng.shuffle(VALUES)
     acceptors, last_round = _draw_acceptors(rng, others)
+    while is_free and len(_without_vote(acceptors)) < QUORUM:
+        acceptors, last_round = _draw_acceptors(rng, others)
     # Earlier ballots have even rounds, so both of these are unused.
     number = last_round - 1 if rng.chance_ppm(200_000) else last_round + 1
-    ballot, reached = f"{number}.{PROPOSER}", sorted(rng.shuffle(ACCEPTORS)[:QUORUM])
+    ballot, reached = (
+        f"{number}.{PROPOSER}",
+        sorted(rng.shuffle(_without_vote(acceptors) if is_free else ACCEPTORS)[:QUORUM]),
+    )
     situation = Situation("textbook-singledecree", acceptors, NODES)
 
     trial = Trial(situation.load())
@@ -46,6 +57,41 @@ def proposal(rng: Stream) -> Question:
         [*replies, translate("practice-proposal-rule", outcome=outcome, value=sent or "")],
         [opening],
     )
+
+
+def balanced_proposal(rng: Stream) -> Question:
+    """Ask the same, so that the proposer's own value is right about as often as any other choice."""
+    return proposal(rng, is_free=rng.chance_ppm(300_000))
+
+
+def entered_questions(situation: Situation, state: State, quorum: int) -> Iterator[Question]:
+    """Ask for each slot of an entered state which values a new proposer may send."""
+    running = {node: one.log for node, one in state.replicas.items() if not one.down}
+    slots = sorted({slot for one in state.replicas.values() for slot in one.log}) or [1]
+    for slot in slots:
+        votes = {node: log.get(slot, Stored(ZERO, "")) for node, log in running.items()}
+        # A vote is the highest of some quorum if enough others are not higher.
+        ranked = sorted(votes, key=lambda node: votes[node].ballot)
+        quorums = {votes[node].value: sorted([*ranked[: quorum - 1], node]) for node in ranked[quorum - 1 :]}
+        values = sorted({one.log[slot].value for one in state.replicas.values() if slot in one.log})
+        choices = [
+            Choice(value or translate("practice-values-own"), value in quorums) for value in (*values, "")
+        ]
+        lines = [
+            translate("practice-values-quorum", nodes=nodes, value=value, free=not value)
+            for value, nodes in quorums.items()
+        ]
+        yield Question(
+            situation,
+            translate("practice-values-question", slot="" if slots == [1] else str(slot)),
+            True,
+            [*choices, Choice(translate("practice-proposal-nothing"), not quorums)],
+            [*lines, translate("practice-values-rule", quorum=quorum)],
+        )
+
+
+def _without_vote(acceptors: Acceptors) -> list[str]:
+    return [node for node, state in acceptors.items() if "value" not in state]
 
 
 def _draw_acceptors(rng: Stream, values: list[str]) -> tuple[Acceptors, int]:

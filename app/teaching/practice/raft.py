@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from itertools import takewhile
 from typing import Any, NamedTuple
 
+from msgspec.structs import replace
+
 from app.consensus.events import BallotPromised
+from app.consensus.initial import State
 from app.consensus.log_events import LeaderElected
 from app.i18n import translate
 from app.simulation.randomness import Stream
@@ -29,12 +33,34 @@ def election(rng: Stream) -> Question:
     logs = _draw_logs(rng)
     down = rng.pick(REPLICAS) if rng.chance_ppm(300_000) else ""
     situation = _situation(logs, down)
-    elections = _elections(situation)
+    return _election_question(situation, logs, _elections(situation))
+
+
+def entered_questions(situation: Situation, state: State) -> Iterator[Question]:
+    """Ask both questions about an entered state. A replica whose term is behind can time out until it catches up."""
+    logs = {node: [entry.ballot.round for entry in one.log.values()] for node, one in state.replicas.items()}
+    down = [node for node, one in state.replicas.items() if one.down]
+    questions = [_election_question(situation, logs, _elections(_situation(logs, *down)))]
+    winners = _winners(_situation(logs))
+    node = max(logs, key=lambda one: _end(logs[one]))
+    proven = max(min(_shared(logs[node], log), _proven(logs, other)) for other, log in logs.items())
+    if logs[node] and min(_shared(logs[node], logs[one]) for one in winners) == proven:
+        questions.append(_safety_question(situation, logs, node, proven, winners))
+    has_leader = any(one.leader and not one.down for one in state.replicas.values())
+    for one in questions:
+        yield replace(one, text=translate("practice-stepped-down", question=one.text)) if has_leader else one
+
+
+def _election_question(situation: Situation, logs: Logs, elections: dict[str, Election]) -> Question:
+    down = [node for node in logs if node not in elections]
+    choices = [Choice(node, outcome.won) for node, outcome in elections.items()]
+    if not any(choice.correct for choice in choices):
+        choices.append(Choice(translate("practice-election-nobody"), True))
     explanation = [
         translate(
             "practice-election-outcome",
             node=node,
-            term=logs[node][-1],
+            term=_end(logs[node])[0],
             index=len(logs[node]),
             voters=outcome.voters,
             won=outcome.won,
@@ -43,10 +69,10 @@ def election(rng: Stream) -> Question:
     ]
     return Question(
         situation,
-        translate("practice-election-question", down=down),
+        translate("practice-election-question", down=down, count=len(down)),
         True,
-        [Choice(node, outcome.won) for node, outcome in elections.items()],
-        [*explanation, translate("practice-election-rule")],
+        choices,
+        [*explanation, translate("practice-election-rule", majority=len(logs) // 2 + 1)],
     )
 
 
@@ -57,17 +83,21 @@ def safe_entries(rng: Stream) -> Question:
     while True:
         logs = _draw_logs(rng)
         node = max(rng.shuffle(REPLICAS), key=lambda one: len(logs[one]))
-        shared = {other: _shared(logs[node], log) for other, log in logs.items()}
-        on_majority = sorted(shared.values())[-QUORUM]
-        proven = max(index for index in range(on_majority + 1) if _is_protected(logs, node, index))
-        if (proven < on_majority) != is_tricky:
+        proven = _proven(logs, node)
+        if (proven < _on_majority(logs, node)) != is_tricky:
             continue
         situation = _situation(logs)
-        winners = {one: outcome for one, outcome in _elections(situation).items() if outcome.won}
-        threat = min(winners, key=shared.__getitem__)
+        winners = _winners(situation)
         # Otherwise the next entry would survive this election, but perhaps not a later one.
-        if shared[threat] == proven:
-            break
+        if min(_shared(logs[node], logs[one]) for one in winners) == proven:
+            return _safety_question(situation, logs, node, proven, winners)
+
+
+def _safety_question(
+    situation: Situation, logs: Logs, node: str, proven: int, winners: dict[str, Election]
+) -> Question:
+    threat = min(winners, key=lambda one: _shared(logs[node], logs[one]))
+    is_tricky = proven < _on_majority(logs, node)
     explanation = [translate("practice-safe-kept", count=proven, winners=list(winners))] if proven else []
     if proven < len(logs[node]):
         voters = winners[threat].voters
@@ -99,12 +129,22 @@ def _draw_logs(rng: Stream) -> Logs:
 
 
 def _end(log: list[int]) -> tuple[int, int]:
-    return log[-1], len(log)
+    return log[-1] if log else 0, len(log)
 
 
 def _shared(one: list[int], other: list[int]) -> int:
     """Return the length of the common prefix."""
     return sum(1 for _ in takewhile(lambda pair: pair[0] == pair[1], zip(one, other, strict=False)))
+
+
+def _on_majority(logs: Logs, node: str) -> int:
+    """Return how many entries of a replica a majority stores."""
+    return sorted(_shared(logs[node], log) for log in logs.values())[(len(logs) - 1) // 2]
+
+
+def _proven(logs: Logs, node: str) -> int:
+    """Return how many entries of a replica are certainly safe."""
+    return max(index for index in range(_on_majority(logs, node) + 1) if _is_protected(logs, node, index))
 
 
 def _is_protected(logs: Logs, node: str, index: int) -> bool:
@@ -116,12 +156,16 @@ def _is_protected(logs: Logs, node: str, index: int) -> bool:
     return all(log[:index] == prefix or _end(log) < _end(prefix) for log in logs.values())
 
 
-def _situation(logs: Logs, down: str = "") -> Situation:
-    term = max(log[-1] for log in logs.values())
+def _situation(logs: Logs, *down: str) -> Situation:
+    term = max(_end(log)[0] for log in logs.values())
     initial: dict[str, dict[str, Any]] = {node: {"term": term, "log": log} for node, log in logs.items()}
-    if down:
-        initial[down]["down"] = True
-    return Situation("textbook-raft", initial, NODES)
+    for node in filter(None, down):
+        initial[node]["down"] = True
+    return Situation("textbook-raft", initial, len(logs))
+
+
+def _winners(situation: Situation) -> dict[str, Election]:
+    return {node: outcome for node, outcome in _elections(situation).items() if outcome.won}
 
 
 def _elections(situation: Situation) -> dict[str, Election]:

@@ -11,6 +11,8 @@ from msgspec import Struct
 
 from app.i18n.language import ENGLISH, LANGUAGES
 from app.scenarios.document import Lines, Where, line_at, validation_error
+from app.scenarios.fields import with_strict_initial
+from app.scenarios.setting_values import SettingError
 from app.teaching.script.conditions import check_names
 from app.teaching.script.errors import ScriptError, located
 from app.teaching.script.schema import Mistake, Step, Text
@@ -41,11 +43,23 @@ class Source(Struct, frozen=True):
 
     def convert(self, document: Any, schema: type[T], manual: str) -> T:
         """Convert the parsed file to `schema`. The error for an unknown field refers to `manual`."""
+        document = self._with_strict_logs(document)
         try:
             return msgspec.convert(document, schema)
         except msgspec.ValidationError as error:
             located = validation_error(str(error), document, schema, self.lines, self.name, manual)
             raise unreadable(located) from None
+
+    def _with_strict_logs(self, document: Any) -> Any:
+        cluster = document.get("cluster") if isinstance(document, dict) else None
+        try:
+            return (
+                document | {"cluster": with_strict_initial(cluster)}
+                if isinstance(cluster, dict)
+                else document
+            )
+        except SettingError as error:
+            raise self.locate(unreadable(error).at("cluster", *error.setting.split("."))) from None
 
 
 def unreadable(error: Exception) -> ScriptError:

@@ -1,4 +1,4 @@
-"""The REST route for practice questions."""
+"""The REST routes for practice questions."""
 
 from __future__ import annotations
 
@@ -8,17 +8,19 @@ import msgspec
 from flask import Response, jsonify
 from pydantic import BaseModel, Field
 
+from app.scenarios import scenario_from
+from app.server.common.offload import call_in_thread
 from app.server.service import Synod
-from app.teaching.practice import generate
-from app.web.access import watchers
+from app.teaching.practice import generate, questions_about
+from app.web.access import run_readers, watchers
 from app.web.api import blueprint
-from app.web.api.models import Query
+from app.web.api.models import Query, RunPath
 
 
 class PracticePath(Query):
     """The same kind and seed always give the same question."""
 
-    kind: Literal["election", "safe-entries", "proposal"]
+    kind: Literal["election", "safe-entries", "proposal", "proposed-value"]
     seed: int = Field(ge=0, le=999_999_999)
 
 
@@ -51,6 +53,13 @@ class PracticeQuestion(BaseModel):
     opening: list[dict[str, Any]]
 
 
+class RunQuestions(BaseModel):
+    """scenario_yaml: the run's scenario, for starting again, or "" if it has no given state or question."""
+
+    questions: list[PracticeQuestion]
+    scenario_yaml: str
+
+
 def practice_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("practice", "Questions generated from a seed, and answered by the simulation.")
@@ -60,5 +69,15 @@ def practice_api(synod: Synod) -> Any:
     def get_practice_question(path: PracticePath) -> Response:
         """Generate a practice question, with its answer."""
         return jsonify(msgspec.to_builtins(generate(path.kind, path.seed)))
+
+    @api.get("/runs/<run>/practice", responses={200: RunQuestions})
+    @run_readers
+    def get_run_questions(path: RunPath) -> Response:
+        """Get the practice questions about the given state in which a run started, with their answers."""
+        text = synod.runs.stored(path.run).scenario_text
+        if not (plain := msgspec.json.decode(text)).get("initial") and not plain.get("question"):
+            return jsonify(questions=[], scenario_yaml="")
+        questions = call_in_thread(lambda: questions_about(scenario_from(plain)))
+        return jsonify(questions=msgspec.to_builtins(questions), scenario_yaml=text)
 
     return api

@@ -1477,6 +1477,12 @@ export interface RunName {
   name: string;
 }
 
+/** scenario_yaml: the run's scenario, for starting again, or "" if it has no given state or question. */
+export interface RunQuestions {
+  questions: readonly PracticeQuestion[];
+  scenario_yaml: string;
+}
+
 /** file: the text of a `.synod` file, at most 200 MB. */
 export interface RunText {
   file: string;
@@ -1653,21 +1659,41 @@ export interface StateProblem {
   sentence: string;
 }
 
-/** promised: (round, proposer), or Raft's (term, vote). log: index -> entry. */
+/** Whether the protocol can reach the state. history: the steps that lead to a possible one. */
+export interface StateReachability {
+  history: readonly string[];
+  sentence: string;
+  verdict: 'possible' | 'impossible' | 'unknown';
+}
+
+/** initial: as in a scenario file. problem: why the text cannot be read, or "". */
+export interface StateReading {
+  initial: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  problem: string;
+}
+
+/**
+ * promised: (round, proposer), or Raft's (term, vote). log: index -> entry.
+ *
+ * learned: slot -> a value that it knows to be chosen, but has not accepted.
+ */
 export interface StateReplica {
   down: boolean;
   leader: boolean;
+  learned: Readonly<Record<string, string>>;
   log: Readonly<Record<string, StateEntry>>;
   promised: readonly [number, string];
 }
 
 /**
- * problems: the broken rules. Having none does not prove that a run can reach the state.
+ * problems: the broken rules.
  *
  * replicas: the state, with the omitted values filled in.
+ * reachability: null if there are problems.
  */
 export interface StateReport {
   problems: readonly StateProblem[];
+  reachability: StateReachability | null;
   replicas: Readonly<Record<string, StateReplica>>;
 }
 
@@ -1676,6 +1702,13 @@ export interface StateRequest {
   initial?: Readonly<Record<string, unknown>>;
   replicas?: number | null;
   scenario: string;
+}
+
+/** text: one replica on each line. first: the number of the first line's replica, unless that line names it. */
+export interface StateText {
+  first?: number;
+  protocol: 'raft' | 'multipaxos' | 'singledecree';
+  text: string;
 }
 
 export interface StepModel {

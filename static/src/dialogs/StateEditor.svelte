@@ -4,18 +4,25 @@ The dialog in which a state is typed into the log grid, checked, played and shar
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import type { StateReading } from '../contract/rest.gen';
   import { formatMessage, ui, type FieldsOf } from '../i18n';
   import { useApp } from '../page/app.svelte';
+  import { postJson } from '../wire/rest';
   import { publicUrl } from '../wire/root';
   import { encodeStateLink } from '../wire/run_link';
   import Dialog from '../widgets/Dialog.svelte';
   import {
     blankSetup,
+    cellsOf,
+    ENTRIES_MAX,
+    nodesOfSetup,
     protocolOfSetup,
     PROTOCOLS,
     QUESTION_MAX,
     readSetup,
     REPLICAS_MAX,
+    withReading,
+    withTyped,
     type Protocol,
   } from '../panels/cluster/setup';
   import { LiveReport } from '../panels/cluster/state_report.svelte';
@@ -30,6 +37,9 @@ The dialog in which a state is typed into the log grid, checked, played and shar
   let setup = $state.raw(draft.load());
   let busy = $state(false);
   let failure = $state('');
+  /** The number of texts that the server is reading, and the end of the last reading. */
+  let readings = $state(0);
+  let lastReading = Promise.resolve();
   let link = $state.raw<{ setup: typeof setup; address: string }>();
   let form = $state<HTMLFormElement>();
   /** What was typed for the other protocols. */
@@ -37,6 +47,9 @@ The dialog in which a state is typed into the log grid, checked, played and shar
   const live = new LiveReport(() => setup);
   const protocol = $derived(protocolOfSetup(setup));
   const problems = $derived(live.report?.problems.slice(0, PROBLEMS_MAX) ?? []);
+  const found = $derived(live.report?.reachability);
+  const error = $derived(failure || live.error);
+  const pending = $derived(live.pending || readings > 0);
 
   onMount(() => form?.querySelector<HTMLElement>('[data-input]')?.focus());
 
@@ -54,10 +67,29 @@ The dialog in which a state is typed into the log grid, checked, played and shar
     setup = { ...(earlier[next] ?? blankSetup(next)), question: setup.question };
   }
 
+  function queueReading(...cell: Parameters<typeof read>): void {
+    readings++;
+    lastReading = lastReading
+      .then(() => read(...cell))
+      .catch((problem: Error) => void (failure = problem.message))
+      .finally(() => readings--);
+  }
+
+  async function read(row: number, column: number, text: string, isTyped: boolean): Promise<void> {
+    const request = { protocol, text, first: row + 1 };
+    const { initial, problem } = await postJson<StateReading>('/states/text', request);
+    const current = cellsOf(setup.initial[nodesOfSetup(setup)[row] ?? ''])[column];
+    if (protocol !== request.protocol || (isTyped && current !== text)) return;
+    const changed = withReading(isTyped ? withTyped(setup, row, column, '')[0] : setup, column, initial);
+    if (problem || !changed) failure = problem || say('too-long', { limit: ENTRIES_MAX });
+    else setup = changed;
+  }
+
   async function play(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     busy = true;
     try {
+      await lastReading;
       if (await playSetup(app, setup)) onclose();
     } catch (error) {
       failure = (error as Error).message;
@@ -102,18 +134,27 @@ The dialog in which a state is typed into the log grid, checked, played and shar
       replicas={live.report?.replicas}
       {problems}
       onchange={(changed) => (setup = changed)}
+      ontext={queueReading}
     />
     <div
       class="verdict"
       role="status"
-      aria-busy={live.pending}
-      data-verdict={live.pending ? 'pending' : problems.length > 0 || live.error ? 'broken' : 'passes'}
+      aria-busy={pending}
+      data-verdict={pending ? 'pending' : problems.length > 0 || error ? 'broken' : found?.verdict}
     >
-      {#each problems as { rule, sentence }, at (at)}<p class="broken" data-rule={rule}>{sentence}</p>
+      {#if error}<p class="broken">{error}</p>
+      {:else if found}
+        <p class:broken={found.verdict === 'impossible'}>{found.sentence}</p>
+        {#if found.history.length > 0}
+          <details>
+            <summary>{say('history')}</summary>
+            {#each found.history as step (step)}<p>{step}</p>{/each}
+          </details>
+        {/if}
       {:else}
-        {#if live.error || failure}<p class="broken">{live.error || failure}</p>
-        {:else}<p>{say(live.report ? 'passes' : 'checking')}</p>{/if}
-      {/each}
+        {#each problems as { rule, sentence }, at (at)}<p class="broken" data-rule={rule}>{sentence}</p>
+        {:else}<p>{say('checking')}</p>{/each}
+      {/if}
     </div>
     <div class="buttons">
       <button
@@ -131,7 +172,7 @@ The dialog in which a state is typed into the log grid, checked, played and shar
       </button>
     </div>
   </form>
-  <div class="link" aria-busy={link?.setup !== setup}>
+  <div class="link" aria-busy={link?.setup !== setup || readings > 0}>
     {#if link?.address}<CopyField description={say('link')} value={link.address} action={say('copy')} />{/if}
   </div>
 </Dialog>
@@ -159,6 +200,10 @@ The dialog in which a state is typed into the log grid, checked, played and shar
   }
   .verdict {
     min-height: 2.8em;
+  }
+  summary {
+    color: var(--ink-2);
+    cursor: pointer;
   }
   .broken {
     color: var(--bad);

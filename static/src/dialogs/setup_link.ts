@@ -32,12 +32,18 @@ export async function playSetup(app: AppState, setup: Setup): Promise<boolean> {
   return startRun(app, { scenario_yaml: JSON.stringify({ extends: scenario, name: scenario, ...settings }) });
 }
 
+/** Return the set-up in the address, if it has one. Throws a user-facing Error. */
+export async function linkedSetup(): Promise<Setup | undefined> {
+  const json = await decodeStateLink(location.hash);
+  const setup = json === undefined ? undefined : parse(json);
+  if (json !== undefined && setup === undefined) throw new Error(ui('link-broken'));
+  return setup;
+}
+
 /** Play the state in the address. Open the editor instead if there is none, or if it cannot be played. Return whether a run opened. */
 export async function openSetupLink(app: AppState): Promise<boolean> {
   try {
-    const json = await decodeStateLink(location.hash);
-    const setup = json === undefined ? undefined : parse(json);
-    if (json !== undefined && setup === undefined) throw new Error(ui('link-broken'));
+    const setup = await linkedSetup();
     if (setup !== undefined) draft.save(setup);
     if (setup !== undefined && (await playSetup(app, setup))) return true;
   } catch (error) {

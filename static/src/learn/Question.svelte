@@ -12,8 +12,9 @@ A practice question: its state, the choices, and after the answer the explanatio
 
   interface Props {
     question: PracticeQuestion;
-    kind: string;
-    onnext: () => void;
+    /** Without a kind, the question is about the open run, and has no score. */
+    kind?: string;
+    onnext: (() => void) | undefined;
   }
 
   let { question, kind, onnext }: Props = $props();
@@ -30,7 +31,7 @@ A practice question: its state, the choices, and after the answer the explanatio
   }
 
   function check(): void {
-    countAnswer(kind, isRight);
+    if (kind) countAnswer(kind, isRight);
     answered = true;
   }
 
@@ -67,11 +68,13 @@ A practice question: its state, the choices, and after the answer the explanatio
         {#each question.explanation as line (line)}<p>{line}</p>{/each}
       </div>
       <div class="row">
-        <button class="big-button primary" onclick={onnext}>{formatMessage('learn', 'next')}</button>
-        {#if app.canCreate}
+        {#if onnext}<button class="big-button primary" onclick={onnext}>
+            {formatMessage('learn', 'next')}
+          </button>{/if}
+        {#if kind && app.canCreate}
           <button class="big-button" onclick={play}>{formatMessage('learn', 'play')}</button>
         {/if}
-        <p>{formatMessage('learn', 'score', scoreOf(kind))}</p>
+        {#if kind}<p>{formatMessage('learn', 'score', scoreOf(kind))}</p>{/if}
       </div>
     {:else if multiple}
       <div class="row">

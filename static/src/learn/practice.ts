@@ -1,7 +1,7 @@
 /** The address of a practice question, `/practice?kind=election&seed=7`, and the reader's score for each kind. */
 import { progressStore } from '../wire/progress_store';
 
-export const KINDS = ['election', 'safe-entries', 'proposal'] as const;
+export const KINDS = ['election', 'safe-entries', 'proposed-value'] as const;
 export type Kind = (typeof KINDS)[number];
 
 const NEW_SEED_MAX = 999_999;
@@ -11,12 +11,15 @@ export const queryOf = (kind: string, seed?: string): string =>
 
 export const newSeed = (): string => String(1 + Math.floor(Math.random() * NEW_SEED_MAX));
 
+/** `proposal` is the earlier generator of the same question, which old links still name. */
+const keyOf = (kind: string): string => `synod-practice-${kind === 'proposed-value' ? 'proposal' : kind}`;
+
 export function scoreOf(kind: string): { right: number; asked: number } {
-  const [right = 0, asked = 0] = (progressStore.get(`synod-practice-${kind}`) ?? '').split(' ').map(Number);
+  const [right = 0, asked = 0] = (progressStore.get(keyOf(kind)) ?? '').split(' ').map(Number);
   return { right: right || 0, asked: asked || 0 };
 }
 
 export function countAnswer(kind: string, isRight: boolean): void {
   const { right, asked } = scoreOf(kind);
-  progressStore.set(`synod-practice-${kind}`, `${right + Number(isRight)} ${asked + 1}`);
+  progressStore.set(keyOf(kind), `${right + Number(isRight)} ${asked + 1}`);
 }

@@ -6,10 +6,14 @@ The placeholder for the panels until the run has loaded: a loading message or an
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
   import { pageUrl } from '../wire/root';
+  import { isStateLink } from '../wire/run_link';
 
   const app = useApp();
 </script>
 
+{#if app.failure === null && isStateLink(location.hash)}
+  {#await import('../dialogs/LinkedState.svelte') then { default: LinkedState }}<LinkedState />{/await}
+{/if}
 <p role="status" class:bad={app.failure !== null}>
   {#if app.failure === null}{ui('run-loading')}{:else}{app.failure.replace(/(?<![.。])$/, /\p{Script=Han}/u.test(app.failure) ? '。' : '.')} <a href={pageUrl('/runs')}>{ui('all-runs')}</a>{/if}
 </p>

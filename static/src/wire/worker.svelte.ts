@@ -128,7 +128,9 @@ export const workerBackend: Backend = {
     if (recorded !== undefined) return recorded;
     const response = forward(path, init);
     // The cluster form and the state editor check their input without being asked. A branch may wait for its twin too.
-    const isAction = init?.method !== undefined && !['/api/v1/designs', '/api/v1/states'].includes(path);
+    const isAction =
+      init?.method !== undefined &&
+      !['/api/v1/designs', '/api/v1/states', '/api/v1/states/text'].includes(path);
     const waits = engine.status?.phase !== 'ready' || path.endsWith('/branch');
     return isAction && waits ? engine.keep(response) : response;
   },

@@ -96,7 +96,7 @@ stage-state-question = Question (optional)
 stage-state-raft-hint = Type each log as its terms, such as "1 1 4", and press Enter for the next replica. A value may follow a term: "4 x=2".
 stage-state-paxos-hint = Type a ballot and a value, such as "3.1 x=2" for round 3 of s1. A comma starts the next slot, an empty cell is a hole, and a final * means chosen.
 stage-state-paxos-single-hint = Type what each acceptor has accepted as a ballot and a value, such as "3.1 blue" for round 3 of p1.
-stage-state-defaults = Grey values are filled in for you.
+stage-state-defaults = You can also paste one replica per line. Grey values are filled in for you.
 stage-state-grid = The replicas' state
 stage-state-cell = { $node }, entry { $index }
 stage-state-term = Term
@@ -111,7 +111,11 @@ stage-state-up = running
 stage-state-down = crashed
 stage-state-down-leader = crashed leader
 stage-state-checking = Checking…
-stage-state-passes = This state breaks none of the rules that Synod checks. That does not prove it reachable.
+stage-state-no-questions = Synod computes answers only for a given state of up to nine replicas with the usual names, and without planted bugs.
+stage-state-questions = Questions about the starting state
+stage-state-entered = This run starts from a given state.
+stage-state-too-long = A log has at most { $limit } entries, so this text does not fit here.
+stage-state-history = How it can arise
 stage-state-play = Play
 stage-state-clear = Clear
 stage-state-link = The link carries the state and the question. It opens here if the state breaks a rule.

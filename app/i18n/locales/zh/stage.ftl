@@ -92,7 +92,7 @@ stage-state-question = 题目（可选）
 stage-state-raft-hint = 依次输入每份日志的任期，例如“1 1 4”，按回车转到下一个副本。任期后面可以跟一个值：“4 x=2”。
 stage-state-paxos-hint = 输入提案编号和值，例如“3.1 x=2”表示 s1 的第 3 轮。逗号转到下一个槽位，空白格是空洞，末尾加 * 表示已选定。
 stage-state-paxos-single-hint = 输入每个接受者已接受的提案编号和值，例如“3.1 blue”表示 p1 的第 3 轮。
-stage-state-defaults = 灰色的值是自动补全的。
+stage-state-defaults = 也可以直接粘贴，每行一个副本。灰色的值是自动补全的。
 stage-state-grid = 副本的状态
 stage-state-cell = { $node }，条目 { $index }
 stage-state-term = 任期
@@ -107,7 +107,11 @@ stage-state-up = 运行中
 stage-state-down = 宕机
 stage-state-down-leader = 宕机的领导者
 stage-state-checking = 正在检查…
-stage-state-passes = 此状态没有违反 Synod 检查的任何规则，但这并不证明它可达。
+stage-state-no-questions = Synod 只能为给定状态计算答案，且要求副本不超过九个、使用默认名称、没有植入的缺陷。
+stage-state-questions = 关于初始状态的问题
+stage-state-entered = 本次运行从给定状态开始。
+stage-state-too-long = 一份日志最多有 { $limit } 个条目，这段文本在此处放不下。
+stage-state-history = 它可以如何出现
 stage-state-play = 运行
 stage-state-clear = 清空
 stage-state-link = 链接中带有状态和题目。如果状态违反规则，链接会打开此编辑器。

@@ -23,6 +23,7 @@ the list.
   import { layoutLook } from './lesson.svelte';
   import LogGrid from './LogGrid.svelte';
   import PodProgress from './PodProgress.svelte';
+  import QuestionBar from './QuestionBar.svelte';
   import Replicas from './Replicas.svelte';
   import Requests from './Requests.svelte';
   import Scheduling from './Scheduling.svelte';
@@ -115,7 +116,14 @@ the list.
           ...(workColumn ? [BASE.work] : []),
         ],
   );
-  const question = $derived(text(at(app.entity('run', 'run'), 'constants', 'question')));
+  const isEntered = $derived(
+    app.historyLoaded &&
+      app.look === null &&
+      topic === undefined &&
+      app.view === 'dash' &&
+      app.timeline.landmarks.some(({ tag }) => tag === 'state-given'),
+  );
+  const question = $derived(isEntered || text(at(app.entity('run', 'run'), 'constants', 'question')) !== '');
   const manual = $derived((app.kind('delivery'), isManual(app.timeline.state)));
   const isDrawing = $derived(
     stageView.mode === 'drawing' && (!app.isNeutral || app.reportsRaft) && !(control && isLarge),
@@ -180,7 +188,7 @@ the list.
   bind:offsetWidth={width}
   bind:offsetHeight={height}
 >
-  {#if question}<p class="question" data-question>{question}</p>{/if}
+  {#if question}<QuestionBar />{/if}
   {#if stageView.mode !== 'drawing'}
     <button class="btn back" onclick={() => (stageView.mode = 'drawing')} data-off-slides>
       {formatMessage('stage', 'back')}
@@ -250,14 +258,6 @@ the list.
     flex-direction: column;
     min-width: 0;
     min-height: 0;
-  }
-  .question {
-    order: -2;
-    padding: 0.4em 1.2em;
-    background: var(--highlight-soft);
-    font-size: 1.15em;
-    font-weight: 600;
-    overflow-wrap: anywhere;
   }
   .beside {
     align-self: center;

@@ -45,7 +45,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
   /** Widths and heights at a scale of 1. */
   const [CELL, CELL_MIN, LETTER, NOTE, HEADER, ROW_MIN, TWO_LINES] = [57, 32, 12, 78, 22, 17, 37];
   const COLUMNS_MAX = 16;
-  /** Beyond the scale of presenter mode, the grid grows more slowly than the stage, and gains columns instead. */
+  /** In Explore, and beyond the scale of presenter mode, the grid grows more slowly than the stage, and gains columns instead. */
   const [UNIT_MAX, GROWTH] = [18 / 14, 0.8];
 
   const app = useApp();
@@ -59,10 +59,12 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
 
   const showsRule = $derived(following.stepping && page === undefined && !small);
   const inLesson = $derived(app.look !== null);
-  const scale = $derived(inLesson ? unit : Math.min(unit, Math.max(UNIT_MAX, GROWTH * unit)));
+  const scale = $derived(
+    inLesson ? unit : Math.min(unit, Math.max(app.view === 'dash' ? 1 : UNIT_MAX, GROWTH * unit)),
+  );
   /** A lesson has a column for notes. Elsewhere a note takes the place of the entries that its replica lacks. */
   const noteWidth = $derived(inLesson ? NOTE : 0);
-  const rowMax = $derived((inLesson ? 56 : 72) * unit);
+  const rowMax = $derived((inLesson ? 56 : 96) * unit);
   const manual = $derived((app.kind('delivery'), isManual(app.timeline.state)));
   /** The lesson has introduced neither slots nor ballots. */
   const plain = $derived(app.look?.plain === true);

@@ -15,7 +15,7 @@ them in.
     nodesOfSetup,
     protocolOfSetup,
     withFields,
-    withText,
+    withTyped,
     type Setup,
   } from './setup';
 
@@ -24,9 +24,11 @@ them in.
     replicas?: StateReport['replicas'] | undefined;
     problems?: readonly StateProblem[];
     onchange?: (setup: Setup) => void;
+    /** Receives text for the server to read: what was pasted into a cell, or typed there once the cell is left. */
+    ontext?: (row: number, column: number, text: string, isTyped: boolean) => void;
   }
 
-  let { setup, replicas = {}, problems = [], onchange }: Props = $props();
+  let { setup, replicas = {}, problems = [], onchange, ontext }: Props = $props();
   const CELL_WIDTH = { raft: 50, multipaxos: 72, singledecree: 150 };
   const FIELD_WIDTH: Record<string, number> = { term: 48, promised: 76, vote: 68, commit: 66, role: 112 };
   const [ROW_HEIGHT, COLUMNS_MIN] = [44, 6];
@@ -109,13 +111,13 @@ them in.
     return input;
   }
 
-  function type(row: number, column: number, input: HTMLInputElement, typed = input.value): void {
-    const [changed, lastRow, lastColumn] = withText(setup, row, column, typed);
+  function type(row: number, column: number, input: HTMLInputElement): void {
+    const [changed, lastColumn] = withTyped(setup, row, column, input.value);
     // The next key must reach the cell in which typing continues, which may not exist yet.
     flushSync(() => onchange?.(changed));
     if (input.value !== (texts[row]![column] ?? '')) input.value = texts[row]![column] ?? '';
-    if (lastRow === row && lastColumn === column) return;
-    const next = focus(lastRow, lastColumn);
+    if (lastColumn === column) return;
+    const next = focus(row, lastColumn);
     next?.setSelectionRange(next.value.length, next.value.length);
   }
 
@@ -125,9 +127,10 @@ them in.
     column: number,
   ): void {
     const pasted = event.clipboardData?.getData('text') ?? '';
-    if (!/[\n\t]/.test(pasted)) return;
+    // A single word is inserted at the cursor.
+    if (/^[\w.=*]{0,40}$/.test(pasted)) return;
     event.preventDefault();
-    type(row, column, event.currentTarget, pasted);
+    ontext?.(row, column, pasted, false);
   }
 
   function move(
@@ -191,6 +194,7 @@ them in.
         {#if onchange}
           <input
             value={typed}
+            style:--typed={Math.min(typed.length, 30)}
             maxlength="200"
             autocomplete="off"
             autocapitalize="off"
@@ -201,6 +205,8 @@ them in.
             aria-invalid={isBroken(node, column + 1)}
             data-input="{row} {column}"
             oninput={(event) => type(row, column, event.currentTarget)}
+            onchange={({ currentTarget: { value } }) =>
+              /\D/.test(value) && ontext?.(row, column, value, true)}
             onpaste={(event) => paste(event, row, column)}
             onkeydown={(event) => move(event, row, column)}
           />
@@ -299,6 +305,8 @@ them in.
     opacity: 0;
   }
   label input:focus {
+    z-index: 3;
+    width: max(100% + 4px, var(--typed) * 1ch + 8px);
     opacity: 1;
     outline-offset: -1px;
   }

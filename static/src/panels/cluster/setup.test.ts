@@ -1,24 +1,27 @@
 import { expect, it } from 'vitest';
 import { decodeStateLink, encodeStateLink, isStateLink } from '../../wire/run_link';
-import { blankSetup, readSetup, withText } from './setup';
+import { blankSetup, cellsOf, readSetup, withReading, withTyped } from './setup';
 
 it.each([
-  ['raft', '1 1 4 x=2', { s1: { log: ['1', '1', '4 x=2'] } }, [0, 2]],
-  ['raft', '1, 2', { s1: { log: ['1', '2'] } }, [0, 1]],
-  ['raft', '1\t2\r\n1\n', { s1: { log: ['1', '2'] }, s2: { log: ['1'] } }, [1, 0]],
-  ['multipaxos', '3.1 5*,,2 b,', { s1: { log: ['3.1 5*', null, '2 b'] } }, [0, 3]],
-  ['singledecree', '3.1 dark blue', { a1: { accepted: '3.1', value: 'dark blue' } }, [0, 0]],
-] as const)('%s: %j fills the cells and moves on', (protocol, typed, initial, cell) => {
-  const [setup, ...end] = withText(blankSetup(protocol), 0, 0, typed);
-  expect([setup.initial, end]).toEqual([initial, cell]);
+  ['raft', '1 1 4 x=2', ['1', '1', '4 x=2']],
+  ['raft', '1 x = 1, 2 y = 2 3', ['1 x = 1', '2 y = 2', '3']],
+  ['raft', 'S1: [1, 1]', ['S1: [1, 1]']],
+  ['multipaxos', 'a*,,2.1 b,', ['a*', null, '2.1 b']],
+] as const)('%s: typing %j moves on only after a plain entry', (protocol, keys, log) => {
+  let [setup, column] = [blankSetup(protocol), 0];
+  for (const key of keys)
+    [setup, column] = withTyped(setup, 0, column, (cellsOf(setup.initial.s1)[column] ?? '') + key);
+  expect(setup.initial.s1?.log).toEqual(log);
 });
 
-it('keeps pasted text within the grid', () => {
-  const [{ initial }] = withText(blankSetup(), 3, 0, `${'1 '.repeat(99)}\n`.repeat(9));
-  expect(Object.entries(initial).map(([node, { log }]) => [node, log?.length])).toEqual([
-    ['s4', 30],
-    ['s5', 30],
-  ]);
+it('adds the replicas of pasted logs, and drops no entry', () => {
+  const before = { ...blankSetup(), initial: { s1: { log: ['1', '1', '1'] } } };
+  const read = { s1: { log: ['2', { ballot: '2', value: '7' }] }, s7: { log: ['2'] } };
+  expect(withReading(before, 0, read)).toMatchObject({
+    replicas: 7,
+    initial: { s1: { log: ['2', '2 "7"'] }, s7: read.s7 },
+  });
+  expect(withReading(before, 29, read)).toBeUndefined();
 });
 
 it('reads a set-up back from its link, in short form and without what it does not know', async () => {

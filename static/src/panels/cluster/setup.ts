@@ -44,7 +44,9 @@ const asText = (value: unknown): string => (typeof value === 'number' ? String(v
 
 function entryText(entry: unknown): string | null {
   const { term, ballot, value, chosen } = record(entry);
-  const parts = [asText(entry), asText(term ?? ballot), asText(value), chosen === true ? '*' : ''];
+  // Without quotes, a number or a separator in a value could start another entry.
+  const quoted = /^(\p{L}[\p{L}\d_=-]*)?$/u.test(asText(value)) ? asText(value) : `"${asText(value)}"`;
+  const parts = [asText(entry), asText(term ?? ballot), quoted, chosen === true ? '*' : ''];
   return parts.filter((part) => part !== '').join(' ') || null;
 }
 
@@ -91,34 +93,45 @@ export const withFields = (setup: Setup, node: string, fields: Record<string, un
   initial: { ...setup.initial, [node]: { ...setup.initial[node], ...fields } },
 });
 
+function withCells(setup: Setup, node: string, cells: readonly (string | null)[]): Setup {
+  const log = Array.from(cells, (cell) => cell || null).slice(0, cells.findLastIndex(Boolean) + 1);
+  return withFields(setup, node, { log });
+}
+
+/** A plain entry, followed by the key that leaves its cell: a comma or, in Raft, the first digit of the next term. */
+const [ENDED, NEXT_TERM] = [
+  /^((?:\d[\w.]*)?(?: ?\p{L}[\p{L}\d =]*)?\*?)[,，、]()$/u,
+  /^(\d+(?: \w+ ?= ?\w+)?) +(\d)$/,
+];
+
+/** Put typed text into a cell, and return the column in which typing continues. Only the server reads notations. */
+export function withTyped(setup: Setup, row: number, column: number, typed: string): [Setup, column: number] {
+  const [protocol, node] = [protocolOfSetup(setup), nodesOfSetup(setup)[row]!];
+  if (protocol === 'singledecree') return [withFields(setup, node, { accepted: typed, value: undefined }), 0];
+  const cells = cellsOf(setup.initial[node]);
+  const match = ENDED.exec(typed) ?? (protocol === 'raft' ? NEXT_TERM.exec(typed) : null);
+  const moves = match !== null && column + 1 < ENTRIES_MAX && !/^\p{L}[^*]*$/u.test(typed);
+  cells[column] = moves ? match[1]! : typed.trimStart();
+  if (moves && match[2]) cells[column + 1] = match[2];
+  return [withCells(setup, node, cells), column + Number(moves)];
+}
+
 /**
- * Put typed or pasted text into a cell, and return the cell in which typing continues.
- *
- * A comma or a tab starts the next cell, and a line the next replica. In Raft, so does a space before a number.
+ * Put what the server has read into the grid from a column on, and add the replicas that it needs. Several logs replace the rest of
+ * their rows. Return undefined if a log would be too long.
  */
-export function withText(
-  setup: Setup,
-  row: number,
-  column: number,
-  typed: string,
-): [Setup, row: number, column: number] {
-  const [protocol, nodes] = [protocolOfSetup(setup), nodesOfSetup(setup)];
-  const separator = protocol === 'raft' ? /[,，\t]|(?<=[^\s,，]) +(?=\d)/ : /[,，\t]/;
-  let end: [number, number] = [row, column];
-  const lines = typed.replace(/[\r\n]+$/, '').split(/\r?\n/);
-  for (const [offset, line] of lines.slice(0, nodes.length - row).entries()) {
-    const node = nodes[row + offset]!;
-    if (protocol === 'singledecree') {
-      const [accepted = '', ...rest] = line.trimStart().split(' ');
-      setup = withFields(setup, node, { accepted, value: rest.length > 0 ? rest.join(' ') : undefined });
-      continue;
-    }
-    const parts = line.split(separator).slice(0, ENTRIES_MAX - column);
-    const log = cellsOf(setup.initial[node]);
-    parts.forEach((part, at) => (log[column + at] = part.trimStart()));
-    const kept = Array.from(log, (cell) => cell || null).slice(0, log.findLastIndex(Boolean) + 1);
-    setup = withFields(setup, node, { log: kept });
-    end = [row + offset, column + parts.length - 1];
+export function withReading(setup: Setup, column: number, read: Record<string, unknown>): Setup | undefined {
+  const isSeveral = Object.keys(read).length > 1;
+  for (const [node, fields] of Object.entries(read)) {
+    const { log = [], ...rest } = readGiven(fields);
+    const cells = cellsOf(setup.initial[node]);
+    setup = withFields(setup, node, { accepted: undefined, value: undefined, ...rest });
+    setup.replicas = Math.max(setup.replicas, Number(node.slice(1)));
+    if (protocolOfSetup(setup) === 'singledecree') continue;
+    if (column + log.length > ENTRIES_MAX) return undefined;
+    cells.length = isSeveral ? column : Math.max(column, cells.length);
+    cells.splice(column, Math.max(1, log.length), ...(log.length > 0 ? log : ['']).map((one) => one ?? ''));
+    setup = withCells(setup, node, cells);
   }
-  return [setup, ...end];
+  return setup;
 }

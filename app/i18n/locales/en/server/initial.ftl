@@ -30,3 +30,21 @@ initial-paxos-leader = To start as the leader, { $node } needs a ballot of its o
 initial-paxos-contradicts-chosen = { $nodes } chose { $other } in slot { $slot } with ballot { $lower }, but the higher ballot { $ballot } has { $value }. Every higher ballot must propose the chosen value.
 initial-paxos-not-adopted = Ballot { $ballot } has { $value } in slot { $slot }, but every quorum that promised it includes an acceptor of { $other } in ballot { $lower }. A proposer must adopt the highest value that is reported.
 initial-paxos-not-chosen = { $node } marks { $value } as chosen in slot { $slot }. A chosen value is held by a quorum of { $quorum }, and no higher ballot has another value. To check one log alone, enter its chosen entries for the other replicas too.
+initial-notation-unreadable = Cannot read "{ $text }". { $protocol ->
+        [raft] Write a log as terms from 1 to { $limit }, such as "1 1 2", or with values: "1 x=3, 2 y=4".
+        [singledecree] Write one acceptor on each line, as a ballot from 1 to { $limit } and a value, such as "3 blue" or "(3.1, blue)".
+       *[other] Write a log as ballots from 1 to { $limit } with values, such as "1.1 x=3*, -, 2.1 y=4", where * means chosen and - is a hole.
+    }
+initial-notation-ambiguous = "{ $text }" can be read in several ways. Leave out indexes, put commas between entries, and quote a value with a number: 1, 1 "add 5", 2 "7".
+initial-notation-repeated = "{ $text }" is a second line for the same replica. Write one line for each.
+initial-notation-replicas = There is no replica for "{ $text }". The limit is { $limit } replicas.
+initial-notation-entries = The log "{ $text }" has more than { $limit } entries.
+initial-notation-section = Name each replica, as in "s1: [1, 1, 2]", or "a1: 3 blue" for an acceptor.
+initial-verdict-possible = This state is possible.
+initial-verdict-impossible = This state is impossible: an exhaustive search found no history that ends in it. It can still be played.
+initial-verdict-limit = It is unknown whether this state is possible. It breaks no rule, but the search reached its limit without finding a history.
+initial-verdict-between = It is unknown whether this state is possible. It needs more ballots below or between the given ones than the search could fit there.
+initial-verdict-per-slot = This state is possible if phase 1 runs separately for each slot. The search found no history in which each ballot has one quorum for all slots.
+initial-history-term = Term { $term }: { $node } is elected by { $voters }.{ OPTIONAL($logs, before: " Logs become ", after: ".") }{ OPTIONAL($commit, before: " It commits entry ", after: ".") }
+initial-history-ballot = Ballot { $ballot }{ OPTIONAL($slot, before: ", slot ") }: promised by { $quorum }. { $value } is accepted by { $voters }.
+initial-opening-command = An opening takes only put-key and time-out-node, not { $type }. Put other commands in a file for synod simulate --commands

@@ -1,10 +1,14 @@
-practice-election-question = There is no leader{ OPTIONAL($down, before: ", and ", after: " stays down") }. Which replicas can win the next election? Choose all that can.
+practice-election-question = There is no leader{ $count ->
+        [0] .
+        [1] , and { $down } stays down.
+       *[other] , and { $down } stay down.
+    } Which replicas can win the next election? Choose all that can.
 practice-election-outcome =
     { $node } ends with term { $term } at index { $index }. It { $won ->
         [yes] wins
        *[no] cannot win
     }. Votes: { $voters }.
-practice-election-rule = A candidate needs three votes, including its own. A replica refuses a candidate whose last term is lower than its own, or equal with a shorter log.
+practice-election-rule = A candidate needs a majority of { $majority }, including its own vote. A replica refuses a candidate whose last term is lower than its own, or equal with a shorter log.
 practice-safe-question = There is no leader, and no message is in flight. Which entries of { $node } are safe, so that no future leader can overwrite them?
 practice-safe-choice =
     { $count ->
@@ -34,3 +38,12 @@ practice-proposal-rule =
         [free] No promise reports a value, so no lower ballot can have chosen one, or ever will. p1 may propose { $value }.
        *[adopted] p1 must propose the value of the highest ballot that the promises report: { $value }. What the other acceptors hold does not count.
     }
+practice-election-nobody = Nobody
+practice-stepped-down = Suppose that the leader has stepped down. { $question }
+practice-values-question = A proposer prepares a ballot higher than any so far, and hears from the running acceptors in any order. What may it send in its Accept{ OPTIONAL($slot, before: " for slot ") }? Choose all that can happen.
+practice-values-own = Its own new value
+practice-values-quorum = With promises from { $nodes }, { $free ->
+        [yes] no value is reported, so it may propose its own.
+       *[no] it must propose { $value }.
+    }
+practice-values-rule = A proposer needs promises from a quorum of { $quorum }, and must propose the value of the highest ballot that they report.

@@ -3,6 +3,7 @@
 runname-protocol = { $scenario } ({ $protocol })
 runname-first-command = { $scenario }, { $command } at { $at }
 runname-branch = { $scenario }, branched at { $at }
+runname-attempt = { $title } (attempt)
 runname-with-id = { $name } ({ $id })
 runname-quoted = "{ $name }"
 runname-command-kill-node = { $node } killed

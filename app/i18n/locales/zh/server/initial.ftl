@@ -30,3 +30,21 @@ initial-paxos-leader = 要以领导者身份启动，{ $node } 需要一个自�
 initial-paxos-contradicts-chosen = { $nodes } 已在槽位 { $slot } 以提案编号 { $lower } 选定 { $other }，更高的编号 { $ballot } 却是 { $value }。所有更高的编号都必须提议已选定的值。
 initial-paxos-not-adopted = 提案编号 { $ballot } 在槽位 { $slot } 的值是 { $value }，但承诺它的任何法定人数中，都有接受者以编号 { $lower } 接受了 { $other }。提案者必须采用报告中编号最高的值。
 initial-paxos-not-chosen = { $node } 把槽位 { $slot } 的 { $value } 标为已选定。已选定的值必须保存在法定人数（{ $quorum } 个）上，且更高的提案编号没有别的值。如果只想检查一份日志，请把其中已选定的条目也填给其他副本。
+initial-notation-unreadable = 无法识别“{ $text }”。{ $protocol ->
+        [raft] 请用 1 到 { $limit } 的任期表示日志，例如“1 1 2”，也可以带上值：“1 x=3, 2 y=4”。
+        [singledecree] 每行写一个接受者，包括 1 到 { $limit } 的提案编号和值，例如“3 blue”或“(3.1, blue)”。
+       *[other] 请用 1 到 { $limit } 的提案编号和值表示日志，例如“1.1 x=3*, -, 2.1 y=4”，其中 * 表示已选定，- 表示空洞。
+    }
+initial-notation-ambiguous = “{ $text }”有多种读法。请省略索引，用逗号分隔条目，并给含数字的值加引号：1, 1 "add 5", 2 "7"。
+initial-notation-repeated = “{ $text }”是同一个副本的第二行。每个副本请只写一行。
+initial-notation-replicas = “{ $text }”没有对应的副本。最多只能有 { $limit } 个副本。
+initial-notation-entries = 日志“{ $text }”超过了 { $limit } 个条目。
+initial-notation-section = 请写出每个副本的名称，例如“s1: [1, 1, 2]”，接受者则写作“a1: 3 blue”。
+initial-verdict-possible = 此状态可能出现。
+initial-verdict-impossible = 此状态不可能出现：穷举搜索没有找到任何能到达它的历史。它仍然可以运行。
+initial-verdict-limit = 无法确定此状态是否可能出现。它没有违反规则，但搜索达到上限时仍未找到历史。
+initial-verdict-between = 无法确定此状态是否可能出现。它需要在给定的提案编号之前或之间另有提案，而搜索无法在其中安排那么多编号。
+initial-verdict-per-slot = 如果每个槽位单独执行第一阶段，此状态就可能出现。搜索没有找到每个提案编号对所有槽位使用同一法定人数的历史。
+initial-history-term = 任期 { $term }：{ $node } 由 { $voters } 选出。{ OPTIONAL($logs, before: "日志变为 ", after: "。") }{ OPTIONAL($commit, before: "它提交条目 ", after: "。") }
+initial-history-ballot = 提案编号 { $ballot }{ OPTIONAL($slot, before: "，槽位 ") }：{ $quorum } 作出承诺，{ $voters } 接受 { $value }。
+initial-opening-command = opening 只接受 put-key 和 time-out-node，不接受 { $type }。其他命令请写入文件，交给 synod simulate --commands

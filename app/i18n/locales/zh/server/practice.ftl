@@ -1,10 +1,13 @@
-practice-election-question = 当前没有领导者{ OPTIONAL($down, before: "，且 ", after: " 一直处于宕机状态") }。哪些副本能赢得下一次选举？请选出所有可能当选的副本。
+practice-election-question = 当前没有领导者{ $count ->
+        [0] 。
+       *[other] ，且 { $down } 一直处于宕机状态。
+    }哪些副本能赢得下一次选举？请选出所有可能当选的副本。
 practice-election-outcome =
     { $node } 的最后一个条目位于索引 { $index }，任期为 { $term }。它得到 { $voters } 的选票，{ $won ->
         [yes] 可以当选。
        *[no] 无法当选。
     }
-practice-election-rule = 候选人需要三张选票，包括它自己的一票。如果候选人最后一个条目的任期比自己的低，或者任期相同但日志更短，副本就会拒绝投票。
+practice-election-rule = 候选人需要 { $majority } 张选票，包括它自己的一票。如果候选人最后一个条目的任期比自己的低，或者任期相同但日志更短，副本就会拒绝投票。
 practice-safe-question = 当前没有领导者，也没有传输中的消息。{ $node } 的哪些条目是安全的，即不会被今后的任何领导者覆盖？
 practice-safe-choice =
     { $count ->
@@ -34,3 +37,12 @@ practice-proposal-rule =
         [free] 没有任何承诺报告了值，因此更低的提案编号过去和将来都不可能选定任何值。p1 可以提议 { $value }。
        *[adopted] p1 必须提议各承诺所报告的提案编号最高的值：{ $value }。其他接受者保存了什么并不重要。
     }
+practice-election-nobody = 都不能
+practice-stepped-down = 假设领导者已经卸任。{ $question }
+practice-values-question = 提案者用更高的提案编号发出准备请求，运行中的接受者以任意顺序响应。它的接受请求{ OPTIONAL($slot, before: "（槽位 ", after: "）") }可能发送什么？请选出所有可能的情况。
+practice-values-own = 它自己的新值
+practice-values-quorum = 如果承诺来自 { $nodes }，{ $free ->
+        [yes] 则没有报告任何值，它可以提议自己的值。
+       *[no] 它必须提议 { $value }。
+    }
+practice-values-rule = 提案者需要法定人数（{ $quorum } 个）的承诺，并且必须提议其中报告的提案编号最高的值。

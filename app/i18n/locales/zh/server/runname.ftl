@@ -1,6 +1,7 @@
 runname-protocol = { $scenario }（{ $protocol }）
 runname-first-command = { $scenario }，{ $at } 时：{ $command }
 runname-branch = { $scenario }，{ $at } 时创建的分支
+runname-attempt = { $title }（尝试）
 runname-with-id = { $name }（{ $id }）
 runname-quoted = “{ $name }”
 runname-command-kill-node = { $node } 宕机
