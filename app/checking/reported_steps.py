@@ -7,8 +7,9 @@ of that majority. A `seq` is an event's position in the simulation's event log.
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from typing import NamedTuple
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any, NamedTuple
 
 from msgspec import Struct
 
@@ -18,6 +19,12 @@ from app.vocabulary.ids import NodeId
 
 COMMIT_RULE, VOTE_RULE = "commit-rule", "election-restriction"
 SUSPICIONS_MAX = 64
+_LEARNER = re.compile(r'"role"\s*:\s*"[^"]{0,20}(?i:learner)')
+
+
+def reports_learner(command: Mapping[str, Any]) -> bool:
+    """Return whether a logged command has the report of a learner. The events show it as a follower."""
+    return any(map(_LEARNER.search, command.get("reports", ())))
 
 
 class Position(NamedTuple):

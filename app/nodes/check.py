@@ -19,9 +19,9 @@ from app.checking.histories.isolation import with_consistency
 from app.checking.linearizability.history import INFO, OBSERVED_MISMATCH, OK, Operation, Semantics
 from app.checking.linearizability.recorder import OUTCOMES
 from app.checking.reported import RULES, ReportedRaft
+from app.checking.reported_steps import reports_learner
 from app.checking.verdict import INVALID, UNKNOWN, VALID, Verdict
 from app.i18n import translate
-from app.nodes.cluster.reports.parsing import reports_learner
 from app.nodes.workloads import WORKLOADS, raft_election
 from app.nodes.workloads.base import Workload
 

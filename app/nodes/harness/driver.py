@@ -7,6 +7,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any, Protocol
 
+from app.checking.reported_steps import reports_learner
 from app.consensus.client import OperationEnded, OperationInvoked
 from app.faults.heal import HealEverything
 from app.nodes.cluster.messages import (
@@ -18,7 +19,6 @@ from app.nodes.cluster.messages import (
     RecordShortfall,
     SetTestPhase,
 )
-from app.nodes.cluster.reports.parsing import reports_learner
 from app.nodes.cluster.wire import to_json
 from app.nodes.harness import final_reads
 from app.nodes.harness.clock import POLL_S, RelayClock

@@ -98,5 +98,5 @@ program-rule-terms = A node that forgets its term may obey an outdated leader. T
 program-rule-log-matching = Logs with an entry of the same index and term must be equal up to it. A follower accepts entries only if it has the one before them. (Raft, 5.3)
 program-rule-leader-completeness = Every later leader must have each committed entry. That depends on who gets a vote, on when an entry counts as committed, and on logs that survive a crash. (Raft, 5.4)
 program-rule-agreement = A committed entry is permanent: no node may remove it, or commit another one at its index. (Raft, 5.4.3)
-program-rule-commit-rule = A leader commits an entry of its own term once a majority has it. Older entries are committed only along with such an entry. (Raft, 5.3 and 5.4.2)
+program-rule-commit-rule = A leader commits an entry of its own term once a majority has it. Older entries are committed only along with such an entry. (Raft, 5.4.2)
 program-rule-election-restriction = A node votes only for a candidate whose log is at least as up to date as its own. Compare the terms of the last entries first, and then their indexes. (Raft, 5.4.1)

@@ -96,5 +96,5 @@ program-rule-terms = 忘记任期的节点可能服从过时的领导者。节�
 program-rule-log-matching = 如果两份日志含有索引和任期都相同的条目，那么到该条目为止它们必须一致。跟随者只有在拥有前一个条目时才能接受新条目。（Raft，5.3）
 program-rule-leader-completeness = 之后的每个领导者都必须拥有所有已提交的条目。这取决于投票给谁、条目何时算作已提交，以及日志能否在崩溃后保留。（Raft，5.4）
 program-rule-agreement = 已提交的条目是永久的：任何节点都不得删除它，也不得在同一索引提交其他条目。（Raft，5.4.3）
-program-rule-commit-rule = 本任期的条目被多数节点保存后，领导者才能提交它。更早任期的条目只能随这样的条目一起提交。（Raft，5.3 和 5.4.2）
+program-rule-commit-rule = 本任期的条目被多数节点保存后，领导者才能提交它。更早任期的条目只能随这样的条目一起提交。（Raft，5.4.2）
 program-rule-election-restriction = 节点只能投票给日志至少和自己一样新的候选者。先比较最后一个条目的任期，再比较索引。（Raft，5.4.1）

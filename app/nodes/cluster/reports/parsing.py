@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from difflib import get_close_matches
 from math import isfinite
 from typing import Any
@@ -44,7 +44,6 @@ SYNONYMS = {
 }
 """Names that mean a Raft field only next to other Raft fields. Other protocols may use them freely."""
 
-_LEARNER = re.compile(r'"role"\s*:\s*"[^"]{0,20}(?i:learner)')
 _TOKEN = re.compile(r'"((?:[^"\\]|\\.)*+)"?(\s*:)?|[\[\]{}]')
 
 
@@ -77,11 +76,6 @@ def parse(text: str, nodes: Collection[NodeId], accepts_placeholder: bool = True
         raise invalid("report-vote", "voted_for", vote)
     _check_log(report, int(accepts_placeholder))
     return report
-
-
-def reports_learner(command: Mapping[str, Any]) -> bool:
-    """Return whether a logged command has the report of a learner. The events show it as a follower."""
-    return any(map(_LEARNER.search, command.get("reports", ())))
 
 
 def _parse_json(text: str) -> Report:
