@@ -35,7 +35,7 @@ PLAIN_TEXT = {
     "strategies", "thresholds", "target_thresholds", "labels", "taints", "extended", "expander", "verb", "object",
     "resource_version", "uid", "patch_type", "subresource", "manager", "field_validation", "objects",
     "full_validation", "accepted", "stdout", "stderr", "wake_us", "problem", "detail", "to", "f", "phase", "reason",
-    "only_inside", "timer", "reports",
+    "only_inside", "timer", "reports", "states", "hint",
 }  # fmt: skip
 """Other text fields. A missing container or taint is only detected when the write commits, and is tested separately."""
 VALID: Fields = {
