@@ -129,7 +129,7 @@ def test_one_visit_within_the_budget_is_enough_to_work_offline(
     visitor.locator("nav").get_by_text(text("ui-nav-explore"), exact=True).click()
     visitor.get_by_role("button", name=text("ui-overview-partition"), exact=True).click()
     expect(visitor.get_by_role("button", name=text("stage-heal-network"), exact=True)).to_be_visible()
-    picture = catalog_of(live_site_folder)["lessons"][-1]["pictures"]["dark"]
+    picture = catalog_of(live_site_folder)["lessons"][0]["pictures"]["dark"]
     assert visitor.evaluate("async url => (await fetch(url)).ok", picture)
     assert [url for url in urls if not url.startswith((site, "blob:", "data:"))] == []
     visitor.close()

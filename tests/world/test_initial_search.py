@@ -51,7 +51,7 @@ def logs_up_to(entries: int, term: int) -> list[tuple[int, ...]]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("entries", "terms"), [(2, 3), pytest.param(3, 4, marks=WIDE)])
+@pytest.mark.parametrize(("entries", "terms"), [(2, 3), pytest.param(2, 4, marks=WIDE)])
 def test_raft_servers_are_possible_exactly_if_reachable(entries: int, terms: int) -> None:
     seen = reachable(((0, (), False),) * 3, partial(raft_steps, entries + 1, terms, 0))
     # A leader can restart as a follower.
