@@ -179,3 +179,13 @@ def test_refusal_offers_a_run_that_can_be_followed(
         expect(user.sentence).to_have_attribute("data-step", "campaign")
     else:
         expect(user.strip).to_have_count(0)
+
+
+def test_delivering_a_request_by_hand_leads_to_its_proposal(page: Page, server: ServerProcess) -> None:
+    user = User(page, server)
+    page.get_by_text(text("stage-delivery")).click()
+    user.write()
+    user.button("follow-step-through").click()
+    expect(user.button("follow-play")).to_be_focused()
+    page.locator("[data-deliver]").last.click()
+    expect(user.sentence).to_have_attribute("data-step", "proposed")

@@ -42,8 +42,9 @@ Next and Back.
 
   // The button or menu item that began the stepping is gone, and the focus with it.
   let bar = $state<StepBar>();
+  let play = $state<HTMLElement>();
   $effect(() => {
-    if (bar) void tick().then(() => bar?.focus());
+    if (bar) void tick().then(() => (hasNext ? bar : play)?.focus());
   });
 
   // A presenter's clicker sends PageDown and PageUp.
@@ -86,7 +87,9 @@ Next and Back.
     <div class="buttons">
       {#if stepping}
         <StepBar bind:this={bar} steps={following} {shortcuts} />
-        <button class="big-button" onclick={() => following.play(app, true)}>{text('play')}</button>
+        <button class="big-button" bind:this={play} onclick={() => following.play(app, true)}>
+          {text('play')}
+        </button>
       {:else if story?.steps.length}
         <button class="big-button next" onclick={() => following.goTo(app, 0)}>{text('step-through')}</button>
       {/if}
