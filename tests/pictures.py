@@ -164,6 +164,20 @@ def save_measurement(server: ServerProcess, browser: Browser, path: Path) -> Non
     page.close()
 
 
+def save_followed_write(server: ServerProcess, browser: Browser, path: Path) -> None:
+    """Save the sixth step of a followed write."""
+    page = browser.new_page(viewport=OVERVIEW_SIZE, color_scheme="dark")
+    page.set_default_timeout(1_000 * PATIENCE_S)
+    Stage(page, server, "explore").node("w1").click()
+    page.get_by_role("button", name=text("stage-write"), exact=True).click()
+    page.get_by_role("button", name=text("follow-step-through")).click()
+    for number in range(2, 7):
+        page.get_by_role("button", name=text("ui-lesson-next")).click()
+        page.locator(f"[data-step-number='{number}']").wait_for()
+    save_png(stable_screenshot(page), path)
+    page.close()
+
+
 def save_animation(server: ServerProcess, browser: Browser, path: Path) -> None:
     """Save a GIF of the overview: a computation survives a crash and a partition, and returns its result."""
     page = browser.new_page(viewport=OVERVIEW_SIZE, color_scheme="dark")
@@ -235,6 +249,7 @@ def main() -> int:
                 print(f"{path.relative_to(ROOT)}: {path.stat().st_size // 1000} kB", flush=True)
                 page.close()
             save_measurement(server, browser, FOLDER / "measure-dark.png")
+            save_followed_write(server, browser, FOLDER / "follow-dark.png")
             save_animation(server, browser, FOLDER / "overview.gif")
         finally:
             browser.close()
