@@ -28,13 +28,11 @@ _STRUCTURAL = frozenset(TRACKED_TAGS)
 
 
 class Outages:
-    """Keeps the entities in `state`. The fields of `tally/service` are:
+    """Keeps the entities in `state`.
 
-    cause: "unreachable", "overloaded", "stalled" or "workload", or "" between outages.
-    backlog: the messages and requests that wait at the leader.
-    since_us: since when no client has been answered, or else when the current outage began.
-    led_us: the total time with a leader until the current outage.
-    lost_us: the time with a leader in earlier outages.
+    In `tally/service`, `cause` is "unreachable", "overloaded", "stalled" or "workload", or "" between outages, and it has
+    applied since `since_us`. `backlog` counts what waits at the leader. `led_us` is the total time with a leader until the
+    current outage, and `lost_us` is how much of that was in earlier outages.
     """
 
     def __init__(self, timeout_us: int) -> None:

@@ -86,7 +86,7 @@ the list.
   const suggested = $derived.by((): Focus | undefined => {
     const kind = following.stepping ? following.story?.subject.kind : undefined;
     if (kind === undefined) return suggestedTopic && (suggestedTopic === 'pods' ? 'kubernetes' : 'consensus');
-    if (!CONSENSUS_SUBJECTS.includes(kind)) return 'kubernetes';
+    if (!CONSENSUS_SUBJECTS.includes(text(kind))) return 'kubernetes';
     return stageFocus.chosen === 'kubernetes' ? 'both' : undefined;
   });
   const topic = $derived(app.look !== null || focused ? suggestedTopic : TOPICS[stageFocus.current]);

@@ -45,7 +45,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
 {#snippet disc()}
   <span class="disc" class:highlighted title="{node} {label} {ballotLabel}">
     <b>{node}</b>
-    {#if ballot}<small>
+    {#if ballot && !small}<small>
         {!detailed && tally ? `${tally.votes}/${tally.needed}` : ballotFits ? ballotLabel : ballotNumber}
       </small>{/if}
   </span>
@@ -124,8 +124,11 @@ A storage node on the stage or on a phone: its term or ballot, its election time
     border-width: 2px;
     line-height: 1;
   }
-  .compact .disc b {
+  .compact .disc b:not(:only-child) {
     font-size: 0.93em;
+  }
+  .compact .disc b:only-child {
+    font-size: 1em;
   }
   .compact .disc small {
     font-size: 0.79em;

@@ -36,7 +36,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
   }
 
   let { unit: stageUnit, continued, violated, small = false }: Props = $props();
-  const CLIENT = { width: 122, widthMin: 104, height: 58 };
+  const CLIENT = $derived({ width: 122, widthMin: 104, height: small ? 40 : 58 });
   /** Above this, the network's menu offers the canvas. */
   const MANY_NODES = 12;
   const API_SERVER = { width: 92, height: 26 };
@@ -121,14 +121,14 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const bottom =
       radius +
       (detailed ? 44 * unit : 8 * unit + margin) +
-      (app.look === null && !(small && nodes.length <= 5) ? (detailed ? 16 : 24) * unit : 0);
+      (app.look === null ? (detailed ? 16 : 24) * unit : 0);
     // With an odd number of nodes, none is at the bottom of the ring.
     const depth = 1 + (nodes.length % 2 === 1 && nodes.length > 1 ? Math.cos(Math.PI / nodes.length) : 1);
     const available = Math.max(0, (height - top - bottom) / depth);
     const rx = Math.max(
       0,
       Math.min(
-        (small ? (nodes.length <= 5 ? 0.78 : 3) : app.look === null ? 1.5 : 2) * available,
+        (small ? 3 : app.look === null ? 1.5 : 2) * available,
         width / 2 - (detailed ? 54 : 24) * unit - margin,
       ),
     );
@@ -283,6 +283,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
           <NodeButton {node} description={`${termName('client')} ${text} ${problem}`.trim()}>
             <span
               class="client {state}"
+              class:small
               class:apart={apart.members.includes(node)}
               class:highlighted={app.highlighted.has(node)}
               title="{ui('cluster-client', { node })} {text} {problem}"
@@ -376,6 +377,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  .client.small > :nth-child(3) {
+    display: none;
   }
   .client b {
     color: var(--ink-3);
