@@ -119,7 +119,7 @@ the list.
   const isEntered = $derived(
     app.historyLoaded &&
       app.look === null &&
-      topic === undefined &&
+      suggestedTopic === undefined &&
       app.view === 'dash' &&
       app.timeline.landmarks.some(({ tag }) => tag === 'state-given'),
   );
