@@ -32,6 +32,7 @@ the list.
   import { stageFocus, type Focus } from '../../page/focus.svelte';
   import { offers, work } from '../work/menus';
   import Work from '../work/Work.svelte';
+  import { DETAILED_MAX } from './replicas';
 
   interface Props {
     /** The emphasis that a demo or a challenge needs. */
@@ -46,8 +47,8 @@ the list.
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
   const BASE = {
     replicas: 380,
-    log: 500,
-    tasks: 450,
+    log: 520,
+    tasks: 430,
     control: 350,
     work: 340,
     /** The replicas or the tasks, where they have more room because a layer is left out. */
@@ -216,11 +217,12 @@ the list.
         {#if ruleBeside}<div class="beside"><RuleCard /></div>{/if}
       {:else}
         {#if control}<div class="layer control">
-            <Replicas {unit} violated={violations.nodes} continued={false} small /><LogGrid
+            <Replicas
               {unit}
-              {violations}
+              violated={violations.nodes}
+              continued={false}
               small
-            />
+            />{#if replicas <= DETAILED_MAX}<LogGrid {unit} {violations} small />{/if}
           </div>{/if}
         {#if consensus}<Replicas {unit} violated={violations.nodes} continued={log && columns > 1} />{/if}
         {#if log}<LogGrid

@@ -19,9 +19,13 @@ The face of a compute node or zone: its name and real state, what the control pl
   let { tile, place, form, unit, highlighted }: Props = $props();
   const { bar } = $derived(place);
   const { note } = $derived(tile);
-  const label = $derived(tile.label || (tile.zone && ui('cluster-zone-name', { zone: tile.zone })));
   const textWidth = $derived(form === 'above' ? place.w : bar.x - place.x);
   const fits = (text: string, width: number): boolean => labelWidth(text, 13 * unit) <= width;
+  const freeInBar = $derived(form === 'above' && fits(tile.free, (1 - tile.used) * bar.w));
+  const label = $derived(
+    tile.label ||
+      (note && !freeInBar ? tile.free : tile.zone && ui('cluster-zone-name', { zone: tile.zone })),
+  );
   /** Without room for both, the countdown is more important than the belief. */
   const noteText = $derived(
     note &&
@@ -29,7 +33,6 @@ The face of a compute node or zone: its name and real state, what the control pl
         ? note.lines.join(' · ')
         : note.lines.at(-1)),
   );
-  const freeInBar = $derived(form === 'above' && fits(tile.free, (1 - tile.used) * bar.w));
 </script>
 
 <span

@@ -31,7 +31,7 @@ The key below the drawing during a lesson. It names the groups, the highlighted 
       return { name: node, detail: ui(`role-${roleOf(node)}`), problem: mark && markText(mark) };
     });
     const pods = podsOf(state).filter((pod) => isPod(pod.id, app.look?.pod ?? ''));
-    return [...nodes, ...pods.map(({ id, name, status }) => ({ name: `${taskName(state, id)} (${name})`, detail: status, problem: '' }))];
+    return [...nodes, ...pods.map(({ id, status }) => ({ name: taskName(state, id), detail: status, problem: '' }))];
   });
 </script>
 

@@ -117,7 +117,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const fitsBetween =
       boxes.length === 0 ||
       (boxes.length <= 2 && nodes.length <= 5 && width - 2 * boxes[0]!.w > 3.6 * radius);
-    const top = (small ? 2 : 1.35) * radius + margin + (fitsBetween ? 0 : (CLIENT.height + 2) * unit);
+    const top = 1.35 * radius + margin + (fitsBetween ? 0 : (CLIENT.height + 2) * unit);
     const bottom =
       radius +
       (detailed ? 44 * unit : 8 * unit + margin) +

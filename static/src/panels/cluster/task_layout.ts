@@ -38,7 +38,16 @@ export interface Canvas {
 
 const GAP = 3;
 const QUEUE = { height: 54, titleWidth: 60, buttonWidth: 102, task: { w: 32, h: 22 } };
-const ROW = { text: 17, min: 38, max: 72, besideMin: 20, denseMin: 14, name: 30, textWidthMin: 230 };
+const ROW = {
+  text: 17,
+  min: 38,
+  max: 72,
+  besideMin: 20,
+  denseMin: 14,
+  name: 30,
+  textWidth: 165,
+  widthMin: 230,
+};
 /** A pod without requests must still be seen. */
 const POD_WIDTH_MIN = 5;
 /** The number of pods that are drawn on all nodes together. */
@@ -104,8 +113,8 @@ function gridOf(
   const columnsFor = (rowHeight: number): number =>
     Math.max(1, Math.ceil(count / Math.max(1, Math.floor(height / rowHeight))));
   const [above, beside] = [columnsFor(ROW.min), columnsFor(ROW.besideMin)];
-  if (above === 1 || width / above >= ROW.textWidthMin) return { form: 'above', columns: above };
-  if (width / beside >= ROW.textWidthMin) return { form: 'beside', columns: beside };
+  if (above === 1 || width / above >= ROW.widthMin) return { form: 'above', columns: above };
+  if (width / beside >= ROW.widthMin) return { form: 'beside', columns: beside };
   return { form: 'dense', columns: width / beside >= 4 * ROW.name ? beside : columnsFor(ROW.denseMin) };
 }
 
@@ -132,7 +141,12 @@ export function taskLayout(queue: Queue, tiles: readonly Tile[], canvas: Canvas)
       w: stepX - GAP * unit,
       h: stepY - pad,
     };
-    const left = form === 'above' ? pad : form === 'beside' ? 0.55 * box.w : ROW.name * unit;
+    const left =
+      form === 'above'
+        ? pad
+        : form === 'beside'
+          ? Math.min(0.55 * box.w, ROW.textWidth * unit)
+          : ROW.name * unit;
     const down = form === 'above' ? (ROW.text - 2) * unit + pad : pad;
     const bar = { x: box.x + left, y: box.y + down, w: box.w - left - pad, h: box.h - down - pad };
     layout.tiles.push({ ...box, bar });

@@ -30,11 +30,11 @@ the stage. No text is under 18 px at 1920 x 1080.
   import Playback from '../playback/Playback.svelte';
   import Properties from '../properties/Properties.svelte';
   import Narration from './Narration.svelte';
+  import { FOCUSES, stageFocus } from '../../page/focus.svelte';
 
   const IDLE_MS = 2000;
   /** The window size up to which text has its normal size. 12 px become 18 px at a width of 1920. */
   const UNSCALED = { width: 1280, height: 600 };
-  const TOPICS = [undefined, 'pods', 'votes'] as const;
 
   const app = useApp();
   let idle = $state(false);
@@ -58,7 +58,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   const polling = $derived(Boolean(host.session?.asked));
 
   function nextTopic(): void {
-    chosen = { run: app.meta?.run, topic: TOPICS[(TOPICS.indexOf(topic) + 1) % TOPICS.length] };
+    stageFocus.choose(FOCUSES.at(FOCUSES.indexOf(stageFocus.current) - 1)!);
   }
 
   function wake(): void {

@@ -87,8 +87,7 @@ a column of the stage or, if `brief`, two lines below the nodes.
         <div class="card" class:bad>
           <div class="row">
             <WorkloadButton {workload} {lines}>
-              {workload.kind}
-              {workload.namespace === 'default' ? workload.name : workload.key}
+              {workload.namespace === 'default' ? workload.name : workload.key} · {workload.kind}
             </WorkloadButton>
             {#if workload.scalable && offers(app, 'scale-object')}<span class="add">
                 <Scale {workload} />

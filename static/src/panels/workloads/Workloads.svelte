@@ -65,7 +65,7 @@ their Events, followed by the pods that belong to none.
 </script>
 
 {#snippet line(row: Pick<Workload, 'id' | 'name' | 'ready' | 'desired' | 'summary'> & Partial<Omit<Workload, 'kind'>>, kind: string, open: boolean, label?: string)}
-  <button class="row" aria-expanded={open} aria-label={label} data-workload={row.name} onclick={() => toggle(row.id)}>
+  <button class="row" aria-expanded={open} title={label} data-workload={row.name} onclick={() => toggle(row.id)}>
     <span class="turn" class:down={open}><Icon name="chevron" size={10} /></span>
     <span class="kind" title={kind}>{kind}</span>
     <span class="name" title={row.name}>{#if row.namespace && row.namespace !== 'default'}{row.namespace}/{/if}{row.name}</span>
