@@ -27,13 +27,14 @@ CONDITIONS: list[Condition] = []
 
 
 def rule(name: str, line: int, source: str, /, negated: bool = False, **values: str) -> Callable[[F], F]:
-    """Mark a method as one line of a rule. A rule applies if all of its lines hold.
+    """Mark a method or function as one line of a rule. A rule applies if all of its lines hold.
 
     name, line: select the pseudocode, which is the message `rule-NAME-LINE`.
     source: the paper and section.
     negated: the line holds if the method returns False.
-    values: the values to show, under the paper's names. Each is an expression of the method's parameters and its
-    `result`, evaluated when the method returns.
+    values: the values to show, under the paper's names. Each is an expression of the method's variables and its
+    `result`, evaluated when the method returns. A call that returns before it has set those variables is ignored.
+    The value `holds` is the line's outcome, for a method that does not return it.
     """
 
     def mark(method: F) -> F:

@@ -132,6 +132,24 @@ def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: S
     assert page.evaluate("document.scrollingElement.scrollWidth <= innerWidth")
 
 
+def test_a_node_failure_is_followed_but_does_not_displace_a_task(page: Page, server: ServerProcess) -> None:
+    user = User(page, server)
+    node = page.locator("[data-compute][data-tasks='1']").first.get_attribute("data-compute") or ""
+    page.get_by_role("button", name=text("ui-cluster-add-task")).click()
+    user.choose(node, "ui-action-kill")
+    user.step_through()
+    expect(user.sentence).to_have_attribute("data-step", "task-sent")
+    expect(user.rule).to_have_count(0)
+    user.button("follow-close").click()
+    user.choose(node, "ui-task-follow")
+    expect(user.rule).to_have_attribute("data-rule", "node-lifecycle")
+    user.next_until("pods-evicted")
+    expect(user.rule.locator("[data-state=taken]")).to_have_text(text("rule-eviction-then"))
+    user.next_until("node-replaced")
+    page.get_by_role("button", name=text("work-add-deployment")).click()
+    expect(user.strip).to_contain_text(text("follow-scale-phase-2"))
+
+
 def test_interfering_at_an_earlier_step_continues_in_a_branch(page: Page, server: ServerProcess) -> None:
     user = User(page, server)
     user.write()

@@ -106,8 +106,8 @@ def test_a_stopped_task_is_not_shown_as_running(fault):
     seq = run.do(fault, **target)
     run.wait(40)
     steps = [step for step in run.follow(pod=key).steps if step.seq > seq]
-    assert {step.progress[3].done for step in steps if step.pod == key} == {False}
-    assert steps[-1].progress[3].fields == {"state": "Running"}
+    assert [notes(step)[2] for step in steps if step.pod == key][-1] == "stopped"
+    assert steps[-1].progress[3].code == "endless"
 
 
 @pytest.mark.parametrize("is_isolated", [True, False])

@@ -107,7 +107,7 @@ def check_rules(followed):
             assert step.code not in ALWAYS_HAS_RULE, step
         elif step.rule.name == "schedule":
             assert step.rule.lines[0].values["node"] == step.fields.get("target", step.fields["node"])
-        else:
+        elif followed.algorithm != "kubernetes":
             assert step.rule.node == step.fields["node"]
             # A reply can also commit an earlier entry.
             if not (step.code == "reply-arrived" and step.rule.name == "raft-commit" and step.rule.applies):
@@ -175,12 +175,13 @@ def test_every_condition_is_shown_with_each_outcome_and_agrees_with_the_log(monk
         for line in (step.rule.lines if step.rule else ())
         if line.values is not None
     }
-    computed = {"schedule", "raft-learn"}
+    computed = {"raft-learn"}
     # A value that a proposer passes over, or that a replica fetches, is not a step of its own. Nor is staying leader.
     only_true = {"paxos-adopt", "paxos-learn", "step-down", "check-quorum"}
     expected = {
         (one.rule, one.line, holds)
         for one in CONDITIONS
+        if ".consensus." in one.method.__module__  # See test_controllers.py for the others.
         for holds in ([None] if one.rule in computed else [True] if one.rule in only_true else [True, False])
     }
     assert expected - shown == set()

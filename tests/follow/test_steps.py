@@ -195,7 +195,14 @@ def test_a_task_on_a_crashed_node_is_followed_to_its_replacement(kind):
     before = find(run.follow(**subject), "started")
     run.do("kill-node", node=before.fields["node"])
     followed = run.follow(**subject)
-    assert in_order(followed, "node-killed", "node-unreachable", "replaced", "bound", "started")
+    assert in_order(
+        followed,
+        "node-killed",
+        "node-unreachable",
+        "rerun" if kind == "job" else "replaced",
+        "bound",
+        "started",
+    )
     assert followed.steps[-1].pod != before.pod
 
 

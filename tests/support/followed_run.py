@@ -36,7 +36,7 @@ class FollowedRun:
     def wait(self, seconds):
         self.entries += self.world.advance(self.world.now_us + int(seconds * SECOND))
 
-    def do(self, kind, **fields):
+    def do(self, kind, /, **fields):
         """Give a command, and return its seq."""
         seq = self.try_command({"type": kind, **fields})
         assert seq is not None, f"{kind} was rejected"

@@ -59,16 +59,16 @@ class Recording:
     def __init__(self, run: RecordedRun) -> None:
         self.run, self.reached = run, 0
         self.inputs = Inputs(f"{run.seed} {run.scenario}", run.commands)
-        self._scenario = scenario_from(msgspec.json.decode(run.scenario))
-        self.runs_programs = self._scenario.protocol == "external"
-        self.spacing = max(CHECKPOINT_ENTRIES, ENTRIES_PER_MACHINE * len(self._scenario.specs()))
+        self.scenario = scenario_from(msgspec.json.decode(run.scenario))
+        self.runs_programs = self.scenario.protocol == "external"
+        self.spacing = max(CHECKPOINT_ENTRIES, ENTRIES_PER_MACHINE * len(self.scenario.specs()))
         known = [(one.entries - 1, one.now_us) for one in _checkpoints.before(self.inputs, run.head_us + 1)]
         known = sorted([(-1, 0), *known, *((item["seq"], item["at_us"]) for item in run.commands)])
         self._snapshot_us = {seq: known[bisect_left(known, (seq + 1,)) - 1][1] for seq in run.snapshots}
 
     def start(self) -> tuple[Replay, list[Entry]]:
         """Return a replay at the start of the run, and its first entries."""
-        replay = Replay(self.inputs, World(self._scenario, self.run.seed))
+        replay = Replay(self.inputs, World(self.scenario, self.run.seed))
         return replay, replay.start()
 
     def nearest(self, at_us: int) -> Work[Replay]:

@@ -120,6 +120,7 @@ class RuleQuery(NamedTuple):
     after_seq: int = -1
     where: Mapping[str, Any] = {}
     last: bool = False
+    before_us: int | None = None
 
 
 class Sent(NamedTuple):
@@ -144,6 +145,7 @@ class Story:
 
     A subclass adds handlers for event types, and decides which messages concern the subject. It knows a protocol's
     own events by their tags, and its messages by their kinds.
+    now_us: the time of the instant that is being read.
     finished: nothing more can happen to the subject.
     messages: ID -> the messages that concern it.
     also_related: the IDs of messages that turned out to matter on delivery, such as a heartbeat with the commit index.
@@ -154,6 +156,7 @@ class Story:
 
     def __init__(self, world: World) -> None:
         self.world = world
+        self.now_us = world.now_us
         self.steps: list[Step] = []
         self.queries: dict[int, RuleQuery] = {}
         self.messages: dict[int, Sent] = {}
@@ -188,8 +191,11 @@ class Story:
     def add_instant(self, entries: Sequence[Entry]) -> None:
         """Read the entries of one instant or command, after which `world` has not advanced. Adds at most one step."""
         for entry in entries:
+            self.now_us = entry.at_us
             self._remember(entry)
             self._dispatch(entry)
+            self.on_entry(entry)
+        self.end_instant()
         note, self._note = self._note, None
         if note is None:
             return
@@ -197,7 +203,13 @@ class Story:
         if note.query is not None:
             self.queries[len(self.steps)] = note.query
         seq, at_us = entries[-1].seq, entries[-1].at_us
-        state = list(self.progress), list(note.nodes), list(self.slots), self.pod, self.settled
+        state = (
+            list(self.progress),
+            list(note.nodes),
+            list(self.slots),
+            note.fields.get("pod", self.pod),
+            self.settled,
+        )
         self.steps.append(Step(seq, at_us, note.code, note.fields, note.phase, *state))
 
     def _remember(self, entry: Entry) -> None:
@@ -250,6 +262,12 @@ class Story:
             self.describe("delivered", None, sent.dst, weight=0, kind=sent.message.KIND, sender=sent.src)
         self.on_delivered(entry, sent)
 
+    def on_entry(self, entry: Entry) -> None:
+        """Handle an entry of any type."""
+
+    def end_instant(self) -> None:
+        """Describe what depends on all entries of this instant."""
+
     def update_progress(self) -> None:
         """Bring `progress` up to date before it is copied into a step."""
 
@@ -279,12 +297,19 @@ class Story:
         """
         self._offer(_Note(code, {"node": node, **fields}, phase, (node,), query, weight))
 
-    def describe_event(self, entry: Entry, *nodes: str, phase: int | None = None, weight: int = 1) -> None:
+    def describe_event(
+        self,
+        entry: Entry,
+        *nodes: str,
+        phase: int | None = None,
+        weight: int = 1,
+        query: RuleQuery | None = None,
+    ) -> None:
         """Describe this instant by an event's own message."""
         event = entry.event
         fields = {name: getattr(event, name) for name in event.__struct_fields__ if name not in _VARYING}
         plain = {"tag": event.__struct_config__.tag, **msgspec.to_builtins(fields)}
-        self._offer(_Note("event", plain, phase, nodes, None, weight))
+        self._offer(_Note("event", plain, phase, nodes, query, weight))
 
     @property
     def has_description(self) -> bool:
@@ -292,7 +317,7 @@ class Story:
         return self._note is not None and self._note.weight > 0
 
     def _offer(self, note: _Note) -> None:
-        key = msgspec.json.encode((note.code, note.fields))
+        key = msgspec.json.encode((note.code, note.fields, self.pod))
         if key not in self._described and (self._note is None or note.weight > self._note.weight):
             self._note = note
         self._described.add(key)

@@ -10,15 +10,19 @@ from msgspec import Struct
 from app.consensus.events import VoteCast
 from app.consensus.initial import StateGiven
 from app.consensus.log_events import EntryStored, LogCut
+from app.experiments.follow.controllers import NodeStory, WorkloadStory
 from app.experiments.follow.entry import EntryStory
 from app.experiments.follow.recording import Recording, Work
 from app.experiments.follow.reported import ReportedEntryStory
 from app.experiments.follow.story import Story, host_of
+from app.experiments.follow.submission import BatchStory
 from app.experiments.follow.task import TaskStory
+from app.experiments.follow.triggers import WORKLOAD_KINDS, node_change, workload_change
 from app.orchestration.protocol.events import ObjectStored
 from app.vocabulary.base import Entry
 from app.vocabulary.ids import SECOND, Ballot
-from app.world.replay import Replay, ReplayCache
+from app.world.registry import decode_command
+from app.world.replay import Replay, ReplayCache, TimedCommand
 from app.world.world import World
 
 PROPOSAL_US = 5 * SECOND
@@ -34,6 +38,8 @@ CAMPAIGN_TAGS = frozenset({"campaign-started", "vote-opened"})
 class Subject(Struct, frozen=True):
     """What to follow: a command, the value that `node` proposed in `slot` and `round`, a pod, or an election of `node`.
 
+    node: if it is a compute node, its last failure or drain.
+    workload: `Kind/namespace/name`, for its last change.
     at_us: of several pods with this name or elections of this node, take the last that had begun by this time.
     """
 
@@ -42,6 +48,7 @@ class Subject(Struct, frozen=True):
     round: int | None = None
     node: str = ""
     pod: str = ""
+    workload: str = ""
     at_us: int | None = None
 
 
@@ -56,7 +63,7 @@ class Start(NamedTuple):
 def locate(recording: Recording, subject: Subject) -> Work[Start | None]:
     """Return the start of a subject's story, or None if the run has no such subject."""
     if subject.command is not None:
-        return _command(recording, subject.command)
+        return (yield from _command(recording, subject.command))
     if subject.slot is not None:
         search = _entry(recording, subject.slot, Ballot(subject.round or 0, subject.node))
         return (yield from search if recording.runs_programs else _once(recording, subject, search))
@@ -64,6 +71,12 @@ def locate(recording: Recording, subject: Subject) -> Work[Start | None]:
         return None
     logged_us = recording.run.logged_us
     until_us = 1 + (logged_us if subject.at_us is None else min(subject.at_us, logged_us))
+    if subject.workload:
+        return (yield from _workload(recording, subject, until_us))
+    if subject.node and subject.node not in recording.scenario.of_role("storage"):
+        world = (yield from recording.seek(until_us)).world
+        if subject.node in world.objects.nodes:
+            return (yield from _node(recording, world, subject.node, until_us))
     return (yield from (_pod if subject.pod else _election)(recording, subject, until_us))
 
 
@@ -81,7 +94,7 @@ def _once(recording: Recording, subject: Hashable, search: Work[Start | None]) -
     return start
 
 
-def _command(recording: Recording, seq: int) -> Start | None:
+def _command(recording: Recording, seq: int) -> Work[Start | None]:
     stored = next((one for one in recording.run.commands if one["seq"] == seq), None)
     if stored is None:
         return None
@@ -92,7 +105,65 @@ def _command(recording: Recording, seq: int) -> Start | None:
         command = command["commands"][-1]  # A replica can restart and time out at one instant.
     if command["type"] in ELECTION_COMMANDS and command.get("timer", "") in ("", "election"):
         return Start(at_us, EntryStory, {"candidate": command["node"]})
-    return Start(at_us, TaskStory, {"command": seq}) if stored["command"]["type"] in TASK_COMMANDS else None
+    if stored["command"]["type"] in TASK_COMMANDS:
+        task = decode_command(command)
+        count = getattr(task, "pieces", getattr(task, "count", 1))
+        return (
+            Start(at_us, BatchStory, {"command": seq, "count": count})
+            if count > 1
+            else Start(at_us, TaskStory, {"command": seq})
+        )
+    return (yield from _once(recording, (seq, at_us), _change(recording, stored)))
+
+
+def _change(recording: Recording, stored: TimedCommand) -> Work[Start | None]:
+    at_us, command, first = stored["at_us"], stored["command"], {"seq": stored["seq"]}
+    if change := workload_change(command):
+        return Start(at_us, WorkloadStory, first | change)
+    change = node_change((yield from recording.seek(at_us)).world, command)
+    return Start(at_us, NodeStory, first | change) if change else None
+
+
+def _node(recording: Recording, world: World, node: str, until_us: int) -> Work[Start | None]:
+    """Find a node's last drain or failure. A failure without a command or a crash begins when it is detected."""
+    _, events = yield ["key-events", node]
+    moments = [(seq, at_us, tag, {"kind": "node", "nodes": (node,)}) for seq, at_us, tag, _ in events]
+    for stored in recording.run.commands:
+        change = node_change(world, stored["command"])
+        if change and node in change["nodes"]:
+            moments.append((stored["seq"], stored["at_us"], "command", change))
+    start, is_failing = None, False
+    for seq, at_us, tag, arguments in sorted(one for one in moments if one[1] < until_us):
+        if tag in ("command", "node-killed", "node-paused") or (tag == "node-unreachable" and not is_failing):
+            start, is_failing = (
+                Start(at_us, NodeStory, {"seq": seq, **arguments}),
+                arguments["kind"] == "node",
+            )
+        elif tag in ("node-reachable", "node-restarted", "node-resumed"):
+            is_failing = False
+    return start
+
+
+def _workload(recording: Recording, subject: Subject, until_us: int) -> Work[Start | None]:
+    kind, _, key = subject.workload.partition("/")
+
+    def version_in(world: World) -> tuple[str, int] | None:
+        stored = world.objects.get(kind, key) if kind in WORKLOAD_KINDS else None
+        return None if stored is None else (stored.metadata.uid, stored.metadata.generation)
+
+    def stores_it(entry: Entry) -> bool:
+        metadata = entry.event.object["metadata"] if type(entry.event) is ObjectStored else {}
+        return (metadata.get("uid"), metadata.get("generation")) == version
+
+    def change() -> Work[Start | None]:
+        replay = yield from recording.rewind(until_us - 1, lambda world: version_in(world) != version)
+        first = yield from _scan(recording, replay, until_us, stores_it, first=True)
+        if first is None:
+            return None
+        return Start(first.at_us, WorkloadStory, {"seq": first.seq, "kind": "scale", "workload": (kind, key)})
+
+    version = version_in((yield from recording.seek(until_us)).world)
+    return None if version is None else (yield from _once(recording, version, change()))
 
 
 def _entry(recording: Recording, slot: int, ballot: Ballot) -> Work[Start | None]:

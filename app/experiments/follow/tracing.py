@@ -6,7 +6,7 @@ import inspect
 import sys
 import textwrap
 from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import cache
 from pathlib import PurePath
 from types import CodeType, FrameType
@@ -42,7 +42,10 @@ def implementations() -> dict[CodeType, list[Condition]]:
     """Return the code of every marked method and of its overrides."""
     found: dict[CodeType, list[Condition]] = {}
     for condition in CONDITIONS:
-        owner, name = condition.method.__qualname__.split(".")
+        owner, _, name = condition.method.__qualname__.rpartition(".")
+        if not owner:
+            found.setdefault(condition.method.__code__, []).append(condition)
+            continue
         classes: list[type] = [condition.method.__globals__[owner]]
         for one in classes:
             classes += one.__subclasses__()
@@ -77,7 +80,10 @@ class Tracer:
                 self._planted.setdefault((host.running_node, host.seq), {})[code] = None
             # If an override calls the original, only the override's result counts.
             if code in marked and (frame.f_back is None or marked.get(frame.f_back.f_code) != marked[code]):
-                self.evaluations += [_evaluate(condition, frame, result, host) for condition in marked[code]]
+                with suppress(NameError):  # It returned before it reached the rule.
+                    self.evaluations += [
+                        _evaluate(condition, frame, result, host) for condition in marked[code]
+                    ]
 
         sys.setprofile(observe)
         try:
@@ -93,6 +99,7 @@ class Tracer:
             if one.condition.rule == query.rule
             and query.node in ("", one.node)
             and query.from_us <= one.at_us <= until_us
+            and (query.before_us is None or one.at_us < query.before_us)
             and one.seq > query.after_seq
             and all({**one.values, "holds": one.holds}[name] == value for name, value in query.where.items())
         ]
@@ -131,14 +138,14 @@ def _evaluate(condition: Condition, frame: FrameType, result: Any, host: Host) -
     code = frame.f_code
     # An override may name its parameters differently.
     names = condition.method.__code__.co_varnames
-    scope = {
+    scope = {**frame.f_globals, **frame.f_locals} | {
         name: frame.f_locals[own]
         for name, own in zip(names, code.co_varnames[: code.co_argcount], strict=False)
     }
     scope["result"] = result
     values = {name: plain(eval(_compiled(text), scope)) for name, text in condition.values.items()}
-    holds = result != condition.negated if isinstance(result, bool) else None
-    if isinstance(scope["self"], Scheduler):
+    holds = result != condition.negated if isinstance(result, bool) else values.pop("holds", None)
+    if isinstance(scope.get("self"), Scheduler):
         related = _rejecting_filters(scope["self"], result.rows)
     else:
         related = [frame.f_back.f_code] if frame.f_back else []

@@ -36,6 +36,7 @@ from app.orchestration.protocol.operations import UpdateNode
 from app.orchestration.scheduler.plugins.taint_toleration import tolerates
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.ids import SECOND, Ballot
+from app.vocabulary.rules import rule
 
 NORMAL_ZONE, PARTIAL, FULL = "Normal", "PartialDisruption", "FullDisruption"
 UNHEALTHY_PERCENT = 55
@@ -212,6 +213,14 @@ class NodeLifecycle:
         self.marked[name] = None
         return True
 
+    @rule(
+        "node-lifecycle",
+        1,
+        "nodelifecycle, monitorNodeHealth",
+        node="node.key",
+        grace_us="grace_us",
+        silent_us="now_us - observation.since_us",
+    )
     def _is_expired(self, node: Node, now_us: int) -> bool:
         observation = self.observations.get(node.metadata.name)
         if observation is None:
@@ -227,6 +236,14 @@ class NodeLifecycle:
             return False
         return now_us - observation.changed_us <= self.settings.grace_us
 
+    @rule(
+        "eviction",
+        1,
+        "tainteviction, processPodOnNode",
+        pod="pod.key",
+        left_us="at_us and max(0, at_us - now_us)",
+        toleration_us="eviction_delay_us(pod.spec.tolerations, [t for t in node.spec.taints if t.effect == NO_EXECUTE])",
+    )
     def is_due(self, pod: Pod, node: Node, now_us: int) -> bool:
         """Check whether the pod's toleration of its node's taints has expired."""
         at_us = self.due_us(pod, node)

@@ -25,6 +25,7 @@ from app.orchestration.objects.quantity import MEMORY, parse_quantity
 from app.orchestration.settings import KubeSettings
 from app.vocabulary.base import Moment
 from app.vocabulary.ids import MS, SECOND
+from app.vocabulary.rules import rule
 
 INIT, SIDECAR, MAIN = "init", "sidecar", "main"
 WAITING, RUNNING, TERMINATED = "waiting", "running", "terminated"
@@ -229,6 +230,15 @@ class ContainerRun:
         failed = self.exit_code != 0 or (self.prober is not None and self.prober.failed is not None)
         return self.policy == ALWAYS or (self.policy == ON_FAILURE and failed)
 
+    @rule(
+        "restart-backoff",
+        1,
+        "kubelet, doBackOff",
+        holds="not first",
+        pod="self.pod.key",
+        pause_us="result",
+        longest_us="longest_us",
+    )
     def restart(self, now_us: int) -> int:
         """Schedule a restart and return the backoff, which is 0 the first time and then doubles."""
         longest_us = self.settings.restart_backoff_max_us

@@ -39,6 +39,7 @@ from app.orchestration.store.responses import conflict, failed, not_found
 from app.orchestration.store.tables import Tables
 from app.vocabulary.base import Event, Fields
 from app.vocabulary.replicated import Outcome
+from app.vocabulary.rules import rule
 
 if TYPE_CHECKING:
     from app.orchestration.store import ObjectStore
@@ -193,6 +194,16 @@ def _is_exempt(pod: Pod, budget: PodDisruptionBudget) -> bool:
     return budget.spec.unhealthy_pod_eviction_policy == ALWAYS_ALLOW or healthy
 
 
+@rule(
+    "disruption-budget",
+    1,
+    "eviction, checkAndDecrement",
+    holds="type(result) is not Outcome",
+    pod="pod.key",
+    allowed="status.disruptions_allowed",
+    healthy="status.current_healthy",
+    needed="status.desired_healthy",
+)
 def _check_and_decrement(budget: PodDisruptionBudget, pod: Pod, at_us: int) -> PodDisruptionBudget | Outcome:
     """Decrement the allowed disruptions, or return an error if none are left (checkAndDecrement)."""
     name, status = budget.metadata.name, budget.status

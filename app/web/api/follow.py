@@ -21,10 +21,12 @@ from app.web.api.structs import fields_of
 class FollowQuery(Query):
     """Select one subject. Without one, the run is only re-executed, which makes later requests quick.
 
-    command: the seq of a client operation, `time-out-node`, `propose-value` or `submit-tasks`.
+    command: the seq of a client operation, `time-out-node`, `propose-value`, a submission of tasks, a compute
+    node's failure or drain, or a change of a workload.
     slot, round, node: the value in this slot, with the ballot or term `round` of the leader `node`.
-    node: without a slot, an election of this replica, by default its last.
+    node: without a slot, an election of this replica, by default its last, or a compute node's last failure or drain.
     pod: `namespace/name`.
+    workload: `Kind/namespace/name`, for its last scaling or rollout.
     at_us: of several elections or pods, take the last that had begun by this time.
     """
 
@@ -33,6 +35,7 @@ class FollowQuery(Query):
     round: Seq | None = None
     node: str = Field("", max_length=253)
     pod: str = Field("", max_length=507)
+    workload: str = Field("", max_length=540)
     at_us: Seq | None = None
 
 

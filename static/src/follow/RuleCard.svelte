@@ -10,8 +10,13 @@ The rule that a node applied in the selected step, as pseudocode with the actual
   import { following } from './following.svelte';
   import { codeOf } from './scene';
 
-  /** The card is part of the strip, because the stage has no place for it. */
-  let { inStrip = false }: { inStrip?: boolean } = $props();
+  interface Props {
+    /** The card is part of the strip, because the stage has no place for it. */
+    inStrip?: boolean;
+    /** It is as tall as its rule. Otherwise its space is reserved, so that the layout does not move between steps. */
+    fits?: boolean;
+  }
+  let { inStrip = false, fits = false }: Props = $props();
   const MARKS: Readonly<Record<string, string>> = { holds: '✓', fails: '✗' };
   const app = useApp();
   const applied = $derived(following.step?.rule);
@@ -27,14 +32,15 @@ The rule that a node applied in the selected step, as pseudocode with the actual
   });
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<section
-  class="rule"
-  tabindex="0"
-  aria-label={formatMessage('rule', 'label')}
-  data-rule={applied?.name ?? ''}
->
-  {#if applied}
+{#if applied}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <section
+    class="rule"
+    class:fits
+    tabindex="0"
+    aria-label={formatMessage('rule', 'label')}
+    data-rule={applied.name}
+  >
     <header>
       <h3>{formatMessage('rule', 'title', { node: applied.node })}</h3>
       <span class:modified={applied.modified}>
@@ -49,8 +55,8 @@ The rule that a node applied in the selected step, as pseudocode with the actual
         <span>{text}</span>{#if values}<b>{values} {MARKS[state] ?? ''}</b>{/if}
       </p>
     {/each}
-  {:else}<p class="skipped">{formatMessage('rule', 'no-rule')}</p>{/if}
-</section>
+  </section>
+{:else if !fits}<div class="rule reserved"></div>{/if}
 
 {#if showsSource && applied}
   <Dialog
@@ -79,6 +85,22 @@ The rule that a node applied in the selected step, as pseudocode with the actual
     border-radius: var(--r-3);
     overflow-y: auto;
     line-height: 1.36;
+  }
+  .reserved {
+    visibility: hidden;
+  }
+  .fits {
+    height: auto;
+    max-height: 17em;
+  }
+  .fits header {
+    flex-wrap: wrap;
+    justify-content: space-between;
+  }
+  .fits header span {
+    flex-basis: 100%;
+    order: 1;
+    text-align: left;
   }
   header,
   p {

@@ -1,21 +1,25 @@
-/** The write, task or election that this viewer follows. */
+/** The write, task, election, node or workload that this viewer follows. */
 import type { FollowedModel, FollowedStep } from '../contract/rest.gen';
 import { isBallot } from '../i18n';
 import { isKeyCommand } from '../model/key_commands';
-import { nodesOf } from '../model/state';
+import { list, nodesOf } from '../model/state';
 import type { Accepted, AppState } from '../page/app.svelte';
 import { isRecorded, type Steps } from '../page/steps';
 import { sessionStore } from '../wire/storage';
 import { getReplayed } from './requests';
+import { startsControllers } from './triggers';
 
 export type Subject =
   | { kind: 'slot'; slot: number; node: string }
   | { kind: 'pod'; id: string }
+  | { kind: 'workload'; id: string }
+  | { kind: 'node'; node: string }
   | { kind: 'election'; node: string; round?: number };
 
 type Query = Readonly<Record<string, string | number>>;
 
 const ELECTIONS = ['time-out-node', 'propose-value'];
+const SUBMISSIONS = ['submit-tasks', 'submit-computation'];
 const SAVED_KEY = 'synod-following';
 /** An unfinished story is requested again when the run comes this close to its end. */
 const MARGIN_US = 1_000_000;
@@ -23,6 +27,8 @@ const MARGIN_US = 1_000_000;
 function queryOf({ timeline }: AppState, subject: Subject): Query {
   const at = { at_us: timeline.nowUs };
   if (subject.kind === 'pod') return { pod: subject.id, ...at };
+  if (subject.kind === 'workload') return { workload: subject.id, ...at };
+  if (subject.kind === 'node') return { node: subject.node, ...at };
   if (subject.kind === 'election')
     return { node: subject.node, ...(subject.round ? { round: subject.round } : at) };
   const votes = [...timeline.state.kind('vote').values()].filter(({ slot }) => slot === subject.slot);
@@ -68,6 +74,8 @@ class Following implements Steps {
   /** The crashed machines, separated by spaces. They often explain a step, so they are never dimmed. */
   #crashed = $state('');
   #hasRestored = false;
+  /** The last submission that was followed. Its story may still be loading. */
+  #submissionSeq = -1;
   #related = $derived.by(() => {
     const { story, step } = this;
     if (!this.stepping || story === null || step === undefined) return null;
@@ -76,7 +84,7 @@ class Following implements Steps {
       node: new Set([...this.#machines, ...actors, ...this.#crashed.split(' ')]),
       message: new Set(story.messages.map(String)),
       slot: new Set(step.slots.map(String)),
-      pod: new Set([step.pod]),
+      pod: new Set([step.pod, ...list(step.fields.pods)]),
     };
   });
 
@@ -90,6 +98,9 @@ class Following implements Steps {
     const related = this.#related?.[kind];
     // An election compares whole logs.
     if (kind === 'slot' && related?.size === 0 && this.story?.subject.kind === 'election') return false;
+    // A story about several pods concerns the whole cluster.
+    if (kind !== 'message' && (this.story?.subject.name ?? this.story?.subject.count) !== undefined)
+      return false;
     // The scheduler compares all nodes.
     if (kind === 'node' && this.step?.code === 'unschedulable') return false;
     return related !== undefined && !related.has(String(id));
@@ -234,16 +245,31 @@ class Following implements Steps {
     return undefined;
   }
 
+  /** Whether the user is waiting for a task, or is stepping through a story that has not ended. */
+  get #holdsAttention(): boolean {
+    const { story } = this;
+    if (story === null) return this.problem === null && this.#query.command === this.#submissionSeq;
+    const hasEnded = story.state !== 'open' && this.index === story.steps.length - 1;
+    return !hasEnded && (this.stepping || story.subject.kind === 'task');
+  }
+
   /** Follow this viewer's command, unless it interferes with a subject whose outcome is still open. */
   #onAccepted(app: AppState, accepted: Accepted | null): void {
     if (accepted === null || accepted.run !== app.meta?.run) return;
-    const { type, seq } = accepted;
-    const isOpen = this.story !== null && this.step?.settled === false;
+    const { commands, seq } = accepted;
+    const { type } = commands.at(-1)!;
+    const submits = SUBMISSIONS.includes(type);
+    // A node or workload that is only watched gives way to any new subject.
+    const isOpen = this.step?.settled === false && (this.stepping || this.story?.subject.name === undefined);
+    const controls = commands.some((command) => startsControllers(app.timeline.state, command));
     // Under manual delivery, timeouts are routine, and most of them start no election.
     const elects = ELECTIONS.includes(type) && app.kind('delivery').size === 0;
     const starts =
-      isKeyCommand(type) || type === 'submit-tasks' ? !(isOpen && this.stepping) : elects && !isOpen;
+      isKeyCommand(type) || submits
+        ? !(isOpen && this.stepping)
+        : !isOpen && (elects || (controls && !this.#holdsAttention));
     if (starts && !app.isNeutral) {
+      if (submits) this.#submissionSeq = seq;
       void this.#open(app, { command: seq });
     } else if (this.story !== null && seq > this.story.last_command) this.#invalidate(app, seq);
   }

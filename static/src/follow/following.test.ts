@@ -9,7 +9,7 @@ it('follows a command at any age of the run, and requests only the last of those
   await app.navigate({ run: 'a' });
   const release = server.hold('/follow');
   for (let seq = 5_000_001; seq <= 5_000_030; seq++) {
-    app.accepted = { run: 'a', type: 'submit-tasks', seq };
+    app.accepted = { run: 'a', commands: [{ type: 'submit-tasks' }], seq };
     following.sync(app);
     await server.frame();
   }

@@ -6,6 +6,7 @@ import { entryLabel, entryText } from '../model/entry_label';
 import { shorten } from '../model/program_log';
 import { valueText } from '../model/roles';
 import { hasLeaders, list, type Entities } from '../model/state';
+import { jobName } from '../model/submissions';
 import { taskName } from '../model/task_names';
 
 export interface Phase {
@@ -27,13 +28,16 @@ export interface CodeLine {
 }
 
 const PHASES = { paxos: 5, raft: 5, kubernetes: 4 } as Readonly<Record<string, number>>;
-/** The most nodes that the scheduling rule lists. */
+/** The most nodes or pods that a rule or a sentence lists. */
 const NODES_MAX = 6;
 /** The most characters of a key or a value that a sentence shows. */
 const TEXT_MAX = 20;
-const FAILURES = ['failed', 'lost', 'unschedulable', 'stopped', 'evicted', 'deleted'];
+const FAILURES = ['failed', 'lost', 'unschedulable', 'stopped', 'evicted', 'deleted', 'stalled'];
 
 const short = (value: unknown): string => shorten(String(value), TEXT_MAX);
+
+const listed = (names: readonly unknown[]): string =>
+  names.slice(0, NODES_MAX).join(', ') + (names.length > NODES_MAX ? ' …' : '');
 
 const follow = (code: string, fields: FieldsOf = {}): string => formatMessage('follow', code, fields);
 const rule = (code: string, fields: FieldsOf = {}): string => formatMessage('rule', code, fields);
@@ -70,6 +74,11 @@ export function fieldText(state: Entities, value: unknown): string {
 }
 
 function subjectName(state: Entities, { subject, algorithm }: FollowedModel, step?: FollowedStep): string {
+  if (subject.name !== undefined) return String(subject.name);
+  if (subject.count !== undefined) {
+    const name = jobName(state, subject.job);
+    return name === '' ? follow('new-job') : follow('job', { name });
+  }
   if (subject.kind === 'task')
     return step?.pod ? follow('task', { name: taskName(state, step.pod) }) : follow('new-task');
   return isValue(subject.value)
@@ -84,12 +93,13 @@ export function titleOf(state: Entities, story: FollowedModel, step?: FollowedSt
 }
 
 /** Return the algorithm's phases as of a step. */
-export function phasesOf({ algorithm }: FollowedModel, step?: FollowedStep): Phase[] {
+export function phasesOf({ algorithm, subject }: FollowedModel, step?: FollowedStep): Phase[] {
+  const family = subject.name === undefined ? algorithm : String(subject.kind);
   return Array.from({ length: PHASES[algorithm] ?? 0 }, (_, index) => {
     const { done = false, code = '', fields = {} } = step?.progress[index] ?? {};
     const { ballot } = fields as FieldsOf;
     return {
-      name: follow(`${algorithm}-phase-${index + 1}`),
+      name: follow(`${family}-phase-${index + 1}`),
       note: code === '' ? '' : worded(algorithm, `note-${code}`, fields),
       done,
       current: step?.phase === index,
@@ -111,6 +121,11 @@ export function sentenceOf(
   const value = fields.attempt ? follow('attempt', { value: name, attempt: fields.attempt }) : name;
   const shown: Record<string, unknown> = { ...fields };
   for (const field of ['key', 'result']) if (field in fields) shown[field] = short(fields[field]);
+  if ('pods' in fields) {
+    shown.pods = listed(list(fields.pods).map((pod) => taskName(state, String(pod))));
+    shown.nodes = listed(list(fields.nodes));
+  }
+  if ('answer' in fields) shown.answer = formatValue(fields.answer);
   if (typeof fields.kind === 'string' && code !== 'object-stored') shown.kind = termName(fields.kind);
   // Names such as `s1` and `x=7` keep their case.
   const capitalize = (text: string): string =>
@@ -215,10 +230,10 @@ function schedulingOf(values: FieldsOf): { rejected: string; scores: string; nod
     ...Object.entries(values.counts as Amounts).map(([reason, count]) => `${count} × ${reason}`),
   ];
   const scored = rows.filter(([, rejections]) => rejections === null).toSorted((a, b) => b[3] - a[3]);
-  const scores = scored.slice(0, NODES_MAX).map(([node, , , total]) => `${node} ${total}`);
+  const scores = scored.map(([node, , , total]) => `${node} ${total}`);
   return {
     rejected: rejected.join('; '),
-    scores: scores.join(', ') + (scored.length > NODES_MAX ? ' …' : ''),
+    scores: listed(scores),
     node: String(values.node),
   };
 }

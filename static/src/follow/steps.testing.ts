@@ -27,6 +27,8 @@ const CLAIMS: readonly [RegExp, ...string[]][] = [
   [/^(s\d) (?:becomes a candidate|chooses the new ballot|starts an election)/, 'campaign-started'],
   [/^(s\d) steps down/, 'leader-stepped-down'],
   [/^The kubelet on (c\d) (?:re)?starts/, 'container-started'],
+  [/marks (c\d) unreachable/, 'node-unreachable'],
+  [/^The scheduler binds .* to (c\d)/, 'pod-bound'],
   [/belongs to (c\d)/, 'pod-bound'],
 ];
 
@@ -84,8 +86,8 @@ function expectWrite({ sentence, phases, past }: Shown, label: string, slots: re
   expect(lastTag(past, node, 'leader-elected', 'leader-stepped-down', 'node-killed')).toBe('leader-elected');
 }
 
-function expectTask({ phases, past }: Shown, pod: string): void {
-  const [submit, schedule, run, report] = phases as [Phase, Phase, Phase, Phase];
+function expectTask({ phases, past }: Shown, pod: string, job: unknown): void {
+  const [submit, schedule, run, result] = phases as [Phase, Phase, Phase, Phase];
   const own = past.filter(({ fields }) => pod === (fields.pod ?? `default/${String(fields.name)}`));
   const node = all(own, 'pod-bound').at(-1)?.node;
   const stored = all(own, 'object-stored').at(-1)?.object;
@@ -93,11 +95,10 @@ function expectTask({ phases, past }: Shown, pod: string): void {
   const since = (events: readonly Landmark[]) => events.filter(({ seq }) => seq > started);
   const hasEnded = all(since(own), 'container-finished', 'container-killed').length > 0;
   const runs = started < Infinity && !hasEnded && !lastTag(since(past), node, 'node-killed');
-  const isDeleted =
-    all(own, 'object-deleted', 'pod-evicted').length > 0 || !!at(stored, 'metadata', 'deletionTimestamp');
   expect([submit.done, schedule.done]).toEqual([stored !== undefined, node !== undefined]);
-  if (!hasEnded) expect(run.done).toBe(runs);
-  expect(report.note === 'Running').toBe(runs && !isDeleted && at(stored, 'status', 'phase') === 'Running');
+  expect(run.note === 'running').toBe(runs);
+  if (!hasEnded) expect(run.done).toBe(false);
+  expect(result.done).toBe(all(past, 'task-answered').some(({ uid }) => uid === job));
 }
 
 /** Check every step of a story that has happened. The value of a write must be unique in the run. */
@@ -113,7 +114,7 @@ export function expectSteps(state: Entities, story: FollowedModel, events: reado
     };
     try {
       expectSentence(shown);
-      if (story.subject.kind === 'task') expectTask(shown, step.pod);
+      if (story.subject.kind === 'task') expectTask(shown, step.pod, story.subject.job);
       else if (label.startsWith('put,x,v')) expectWrite(shown, label, step.slots);
     } catch (cause) {
       throw new Error(`At entry ${step.seq}: ${shown.sentence} ${JSON.stringify(step.progress)}`, { cause });

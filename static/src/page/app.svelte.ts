@@ -26,8 +26,8 @@ export interface Selection {
 /** A command that a run has accepted from this viewer. */
 export interface Accepted {
   run: string;
-  /** For a batch, the type of its last command. */
-  type: string;
+  /** The command, or those of a batch. */
+  commands: readonly Command[];
   seq: number;
 }
 
@@ -295,7 +295,7 @@ export class AppState {
       // The viewer has switched runs, so there is nothing to show or undo.
       if (timeline !== this.timeline) return response;
       if (!options.quiet) this.toasts.accepted(this, command, response, options);
-      this.accepted = { run: this.meta!.run, type: unbatch(command).at(-1)!.type, seq: response.seq };
+      this.accepted = { run: this.meta!.run, commands: unbatch(command), seq: response.seq };
       if (resumes) void this.pace({ playing: true });
       return response;
     } catch {

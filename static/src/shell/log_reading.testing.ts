@@ -15,6 +15,7 @@ interface Event {
   session: string;
   op: string[];
   status: string;
+  outcome: string;
   latency_us: number;
 }
 
@@ -27,6 +28,8 @@ export class LogReading {
   readonly open = new Map<string, Event>();
   /** Each client's last completed request. */
   readonly ended = new Map<string, Event>();
+  /** The outcome of each client's task, unless a request has ended since. */
+  readonly results = new Map<string, string>();
   /** The requests that have ended without a response since the last one that got one. */
   unanswered = 0;
   /** The time with a leader that can commit, and the time since the first one. */
@@ -53,7 +56,9 @@ export class LogReading {
     if (tag === 'link-healed') this.#cuts.delete(`${event.src} ${event.dst}`);
     if (tag === 'value-chosen') this.chosen.add(event.slot);
     if (tag === 'operation-invoked') this.open.set(event.session, event);
+    if (tag === 'task-answered') this.results.set(event.client, event.outcome);
     if (tag === 'operation-ended') {
+      this.results.delete(event.client);
       this.ended.set(event.client, { ...this.open.get(event.session), ...event });
       this.open.delete(event.session);
       this.unanswered = event.status === 'unknown' ? this.unanswered + 1 : 0;

@@ -16,6 +16,7 @@ import { statusLine } from '../model/health/text';
 import { ratesOf } from '../model/rates';
 import { reachedLeader } from '../model/replica_facts';
 import { nodesOf } from '../model/state';
+import { submitterOf } from '../model/submissions';
 import { SlidingWindow, windowStats } from '../model/window';
 import { AppState } from '../page/app.svelte';
 import { linkMenu, nodeMenu } from '../panels/actions/menus';
@@ -178,7 +179,7 @@ async function playSeededActions(stage: Stage, seed: number): Promise<void> {
           pick<Command>([
             { type: 'get-key', client, key: 'x' },
             { type: 'set-rate', per_1000_s: pick([0, 300]) },
-            ONE_TASK,
+            { ...ONE_TASK, ...submitterOf(stage.timeline.state) },
           ]),
         ),
     ])();
@@ -224,7 +225,10 @@ function expectClient(
   const last = log.ended.get(node);
   const isWaiting = [...log.open.values()].some(({ client }) => client === node);
   if (state === 'waiting' || state === 'idle') expect(isWaiting).toBe(state === 'waiting');
-  else {
+  else if (log.results.has(node)) {
+    expect([state, log.results.get(node)]).toEqual(['answered', 'Complete']);
+    expect(text).toMatch(/^[A-Z]+ ✓$/);
+  } else {
     expect(last!.status).toBe(state === 'answered' ? 'ok' : 'unknown');
     expect(text).toContain(last!.op[0] === 'put' ? last!.op.slice(1).join('=') : `read ${last!.op[1]}`);
   }

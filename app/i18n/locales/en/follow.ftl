@@ -37,7 +37,7 @@ follow-raft-phase-5 = Apply
 follow-kubernetes-phase-1 = Submit
 follow-kubernetes-phase-2 = Schedule
 follow-kubernetes-phase-3 = Run
-follow-kubernetes-phase-4 = Report
+follow-kubernetes-phase-4 = Result
 follow-note-at-election = done at election
 follow-paxos-note-votes = { $count } given, { $needed } needed
 follow-raft-note-votes = { $count } given, { $needed } needed
@@ -49,12 +49,10 @@ follow-note-lost = lost
 follow-note-skipped = not needed
 follow-note-unknown = unknown
 follow-note-stopped = stopped
-follow-note-outdated = out of date
 follow-note-evicted = evicted
 follow-note-deleted = deleted
 follow-note-node = on { $node }
 follow-note-unschedulable = no node fits
-follow-note-state = { NAME($state) }
 
 ## Faults
 
@@ -201,3 +199,86 @@ follow-reporting = The kubelet on { $node } reports the state of { $value } to {
 follow-reported = The state of { $value } is committed to the log: { NAME($state) }.
 follow-terminating = The deletion of { $value } is committed to the log.
 follow-deleted = { $value } is deleted.
+follow-task-sent = Client { $node } sends { $value } to the API server.
+follow-task-resent = Client { $node } has no confirmation, and keeps sending { $value }. Its ID prevents duplicates.
+follow-rerun = The Job controller creates a new pod for { $value }, which starts again from the beginning.
+follow-job-ended = { $outcome ->
+    [Complete] The log records that { $value } is complete.
+    [Deleted] { $value } is deleted.
+   *[other] The log records that { $value } has failed.
+  }
+follow-task-returning = The API server sends the outcome of { $value } to client { $to }.
+follow-task-answered = { $outcome ->
+    [Complete] { $node } receives the result of { $value }{ OPTIONAL($answer, before: ": ") }.
+    [Failed] { $node } learns that { $value } has failed.
+    [Deleted] { $node } learns that { $value } was deleted, so it gets no result.
+   *[other] { $node } learns that { $value } was rejected ({ $outcome }).
+  }
+follow-task-abandoned = Client { $node } crashes and forgets { $value }. It may still run, but nobody will receive its result.
+follow-job = the Job { $name }
+follow-new-job = the new Job
+follow-note-running = running
+follow-note-endless = none: it never ends
+follow-note-preempting = preempting
+
+## Controllers
+
+follow-node-phase-1 = Fail
+follow-node-phase-2 = Detect
+follow-node-phase-3 = Evict
+follow-node-phase-4 = Replace
+follow-drain-phase-1 = Cordon
+follow-drain-phase-2 = Evict
+follow-drain-phase-3 = Stop
+follow-drain-phase-4 = Replace
+follow-scale-phase-1 = Request
+follow-scale-phase-2 = Reconcile
+follow-scale-phase-3 = Schedule
+follow-scale-phase-4 = Ready
+follow-rollout-phase-1 = Request
+follow-rollout-phase-2 = Start new
+follow-rollout-phase-3 = Ready
+follow-rollout-phase-4 = Stop old
+follow-note-wanted = has { $count }, wants { $of }
+follow-note-left = { $count } left
+follow-note-stalled = stalled
+follow-node-silent = Heartbeats from { $value } have stopped. { $known ->
+    [yes] The control plane has already noticed.
+   *[no] The control plane does not know yet.
+  }
+follow-node-detected = The node controller marks { $node } unreachable. { $evicting ->
+    [yes] Any pods on it stay until their tolerations expire.
+   *[no] It postpones evictions, because other nodes have failed too.
+  }
+follow-node-back = The control plane hears from { $node } again, so no further pod is evicted from it.
+follow-node-replaced = Pods from { $value } that have a ready replacement: { $count }.{ $lost ->
+    [0] {""}
+   *[other] {" "}Pods that have no controller to replace them: { $lost }.
+  }
+follow-drain-requested = The API server is asked to drain { $value }.
+follow-cordoned = { $node } is cordoned, so the scheduler gives it no new pods.
+follow-drain-empty = { $value } is cordoned, and has no pods to evict.
+follow-drain-cancelled = { $value } is no longer cordoned, which ends the drain.
+follow-change-requested = The API server receives a request for { $value }, and passes it to the storage nodes.
+follow-change-rejected = The request is rejected: { $why }
+follow-change-unknown = The API server no longer waits for a response. It is unknown whether the request will take effect.
+follow-spec-changed = The log records the wanted number of pods for { $value }: { $count }.
+follow-template-changed = The log records another pod template for { $value }, with the image { $image }.
+follow-autoscaled = The autoscaler scales { $value } to { $count }.
+follow-resized = The Deployment controller scales the ReplicaSet of { $image } from { $before } to { $count }.
+follow-stalled = { $value } has made no progress within its deadline. Kubernetes reports this, but does not undo the change.
+follow-workload-ready = { $value } is up to date, with { $count } of { $count } pods ready.
+follow-workload-deleted = { $value } is deleted.
+follow-pods-created = The controller finds too few pods, and creates a pod for { $pods }.
+follow-pods-bound = The scheduler binds { $pods } to { $nodes }.
+follow-pods-unschedulable = The scheduler finds no node for { $pods }.
+follow-pods-preempted = The scheduler preempts { $pods } on { $nodes }, to make room for a pod of higher priority.
+follow-pods-ready = The log records { $pods } as running and ready on { $nodes }.
+follow-pods-succeeded = The log records { $pods } as finished.
+follow-pods-failed = The log records { $pods } as failed.
+follow-pods-crashed = A container of { $pods } exits with an error on { $nodes }.
+follow-pods-evicted = The control plane stops waiting for { $nodes }, and evicts { $pods }.
+follow-pods-drained = The eviction of { $pods } from { $nodes } is allowed, and committed to the log.
+follow-pods-protected = A disruption budget blocks the eviction of { $pods }. The drain keeps trying.
+follow-pods-deleted = The deletion of { $pods } is committed to the log.
+follow-pods-removed = The control plane removes the old pod of { $pods }.

@@ -37,7 +37,7 @@ follow-raft-phase-5 = 应用
 follow-kubernetes-phase-1 = 提交
 follow-kubernetes-phase-2 = 调度
 follow-kubernetes-phase-3 = 运行
-follow-kubernetes-phase-4 = 上报
+follow-kubernetes-phase-4 = 结果
 follow-note-at-election = 选举时已完成
 follow-paxos-note-votes = 已有 { $count } 个，需 { $needed } 个
 follow-raft-note-votes = 已有 { $count } 票，需 { $needed } 票
@@ -49,12 +49,10 @@ follow-note-lost = 已丢失
 follow-note-skipped = 不需要
 follow-note-unknown = 未知
 follow-note-stopped = 已停止
-follow-note-outdated = 已过时
 follow-note-evicted = 已驱逐
 follow-note-deleted = 已删除
 follow-note-node = 在 { $node } 上
 follow-note-unschedulable = 没有合适的节点
-follow-note-state = { NAME($state) }
 
 ## Faults
 
@@ -201,3 +199,86 @@ follow-reporting = { $node } 上的 kubelet 向 { $to } 上报{ $value } 的状�
 follow-reported = { $value } 的状态已提交到日志：{ NAME($state) }。
 follow-terminating = { $value } 的删除操作已提交到日志。
 follow-deleted = { $value } 已被删除。
+follow-task-sent = 客户端 { $node } 把{ $value } 发送给 API 服务器。
+follow-task-resent = 客户端 { $node } 没有收到确认，会不断重发{ $value }。任务 ID 可防止重复创建。
+follow-rerun = Job 控制器为{ $value } 创建新的 Pod，任务将从头运行。
+follow-job-ended = { $outcome ->
+    [Complete] 日志记录了{ $value } 已完成。
+    [Deleted] { $value } 已被删除。
+   *[other] 日志记录了{ $value } 已失败。
+  }
+follow-task-returning = API 服务器把{ $value } 的结果发送给客户端 { $to }。
+follow-task-answered = { $outcome ->
+    [Complete] { $node } 收到{ $value } 的结果{ OPTIONAL($answer, before: "：") }。
+    [Failed] { $node } 得知{ $value } 已失败。
+    [Deleted] { $node } 得知{ $value } 已被删除，不会有结果。
+   *[other] { $node } 得知{ $value } 被拒绝（{ $outcome }）。
+  }
+follow-task-abandoned = 客户端 { $node } 宕机，不再记得{ $value }。任务可能仍会运行，但没有人会收到结果。
+follow-job = 作业 { $name }
+follow-new-job = 新作业
+follow-note-running = 运行中
+follow-note-endless = 无：它不会结束
+follow-note-preempting = 正在抢占
+
+## Controllers
+
+follow-node-phase-1 = 故障
+follow-node-phase-2 = 发现
+follow-node-phase-3 = 驱逐
+follow-node-phase-4 = 替换
+follow-drain-phase-1 = 封锁
+follow-drain-phase-2 = 驱逐
+follow-drain-phase-3 = 停止
+follow-drain-phase-4 = 替换
+follow-scale-phase-1 = 请求
+follow-scale-phase-2 = 调谐
+follow-scale-phase-3 = 调度
+follow-scale-phase-4 = 就绪
+follow-rollout-phase-1 = 请求
+follow-rollout-phase-2 = 启动新版
+follow-rollout-phase-3 = 就绪
+follow-rollout-phase-4 = 停止旧版
+follow-note-wanted = 现有 { $count }，期望 { $of }
+follow-note-left = 剩余 { $count } 个
+follow-note-stalled = 已停滞
+follow-node-silent = { $value } 的心跳已停止。{ $known ->
+    [yes] 控制平面已经发现。
+   *[no] 控制平面还不知道。
+  }
+follow-node-detected = 节点控制器把 { $node } 标记为不可达。{ $evicting ->
+    [yes] 其上的 Pod 会保留到容忍时间结束。
+   *[no] 由于其他节点也有故障，驱逐被推迟。
+  }
+follow-node-back = 控制平面再次收到 { $node } 的心跳，不再驱逐其上的 Pod。
+follow-node-replaced = { $value } 上已有 { $count } 个 Pod 的替代者就绪。{ $lost ->
+    [0] {""}
+   *[other] 另有 { $lost } 个 Pod 没有控制器，不会被替换。
+  }
+follow-drain-requested = API 服务器收到排空 { $value } 的请求。
+follow-cordoned = { $node } 已封锁，调度器不再向它分配新的 Pod。
+follow-drain-empty = { $value } 已封锁，没有需要驱逐的 Pod。
+follow-drain-cancelled = { $value } 已解除封锁，排空随之结束。
+follow-change-requested = API 服务器收到关于 { $value } 的请求，并转交给存储节点。
+follow-change-rejected = 请求被拒绝：{ $why }
+follow-change-unknown = API 服务器不再等待响应，无法确定请求是否会生效。
+follow-spec-changed = 日志记录了 { $value } 期望的 Pod 数：{ $count }。
+follow-template-changed = 日志记录了 { $value } 的另一个 Pod 模板，镜像为 { $image }。
+follow-autoscaled = 自动扩缩器把 { $value } 的副本数调整为 { $count }。
+follow-resized = Deployment 控制器把 { $image } 的 ReplicaSet 从 { $before } 调整为 { $count }。
+follow-stalled = { $value } 在期限内没有进展。Kubernetes 只会报告，不会自动回滚。
+follow-workload-ready = { $value } 已达到期望状态，{ $count } 个 Pod 就绪。
+follow-workload-deleted = { $value } 已被删除。
+follow-pods-created = 控制器发现 Pod 不足，为 { $pods } 创建 Pod。
+follow-pods-bound = 调度器把 { $pods } 绑定到 { $nodes }。
+follow-pods-unschedulable = 调度器找不到能容纳 { $pods } 的节点。
+follow-pods-preempted = 调度器抢占 { $nodes } 上的 { $pods }，为优先级更高的 Pod 腾出空间。
+follow-pods-ready = 日志记录了 { $pods } 已在 { $nodes } 上运行并就绪。
+follow-pods-succeeded = 日志记录了 { $pods } 已完成。
+follow-pods-failed = 日志记录了 { $pods } 已失败。
+follow-pods-crashed = { $pods } 的容器在 { $nodes } 上出错退出。
+follow-pods-evicted = 控制平面不再等待 { $nodes }，驱逐了 { $pods }。
+follow-pods-drained = 从 { $nodes } 驱逐 { $pods } 的请求获准，并已提交到日志。
+follow-pods-protected = 干扰预算阻止了对 { $pods } 的驱逐。排空操作会不断重试。
+follow-pods-deleted = { $pods } 的删除操作已提交到日志。
+follow-pods-removed = 控制平面移除了 { $pods } 的旧 Pod。

@@ -42,6 +42,7 @@ from app.orchestration.store import ObjectStore
 from app.orchestration.store.responses import not_found
 from app.vocabulary.base import Operation
 from app.vocabulary.ids import SECOND
+from app.vocabulary.rules import rule
 
 SOURCE = "horizontal-pod-autoscaler"
 SCALABLE = ("Deployment", "ReplicaSet", "ReplicationController", "StatefulSet")
@@ -184,6 +185,17 @@ def _format_metrics(wanted: tuple[MetricSpec, ...], found: tuple[MetricValue, ..
     return f" ({'; '.join(parts)})" if parts else ""
 
 
+@rule(
+    "autoscaler",
+    1,
+    "podautoscaler, reconcileAutoscaler",
+    workload="target.key",
+    pods="best.proposal.pods",
+    usage="best.proposal.ratio.value",
+    target="best.proposal.ratio.target",
+    proposed="best.proposal.replicas",
+    wanted="result[0]",
+)
 def _decide(sync: Sync, target: Any, current: int) -> tuple[int, str, tuple[MetricValue, ...]] | None:
     """Return (desired replicas, reason, metric statuses), or None if the metrics are unavailable."""
     spec = sync.autoscaler.spec

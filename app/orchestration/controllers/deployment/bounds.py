@@ -7,6 +7,7 @@ MaxSurge, NewRSNewReplicas), apimachinery/pkg/util/intstr.
 from __future__ import annotations
 
 from app.orchestration.objects.deployment import ROLLING_UPDATE, Deployment, IntOrPercent
+from app.vocabulary.rules import rule
 
 
 def scaled_value(value: IntOrPercent | None, total: int, round_up: bool) -> int:
@@ -58,6 +59,16 @@ def max_unavailable(deployment: Deployment) -> int:
     return min(fenceposts(deployment)[1], deployment.spec.replicas)
 
 
+@rule(
+    "rolling-up",
+    1,
+    "deployment, NewRSNewReplicas",
+    holds="headroom > 0",
+    deployment="deployment.key",
+    total="total",
+    wanted="desired",
+    surge="max_surge(deployment)",
+)
 def new_replicas(deployment: Deployment, new: int, total: int) -> int:
     """Return the allowed size of the new ReplicaSet, given its size `new` and the `total` of all ReplicaSets."""
     desired = deployment.spec.replicas

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from app.orchestration.controllers.deployment.bounds import max_surge, max_unavailable, new_replicas
 from app.orchestration.objects.deployment import ROLLING_UPDATE, Deployment
+from app.vocabulary.rules import rule
 
 
 class ReplicaSetSummary(Struct, frozen=True):
@@ -43,6 +44,17 @@ def reconcile_new(deployment: Deployment, new: ReplicaSetSummary, old: list[Repl
     return {} if size == new.replicas else {new.name: size}
 
 
+@rule(
+    "rolling-down",
+    1,
+    "deployment, reconcileOldReplicaSets",
+    holds="max_removals > 0",
+    deployment="deployment.key",
+    total="total",
+    unready="unavailable",
+    wanted="deployment.spec.replicas",
+    unavailable="max_unavailable(deployment)",
+)
 def reconcile_old(
     deployment: Deployment, new: ReplicaSetSummary | None, old: list[ReplicaSetSummary]
 ) -> Sizes:

@@ -15,6 +15,7 @@ from app.orchestration.controllers.replica_set.order import deletion_order
 from app.orchestration.objects.meta import JOB_TRACKING
 from app.orchestration.objects.pod import Pod
 from app.orchestration.settings import KubeSettings
+from app.vocabulary.rules import rule
 
 CHANGES_MAX = 500
 """Maximum pods created or deleted per reconcile (MaxPodCreateDeletePerSync)."""
@@ -32,6 +33,17 @@ class Adjustment(Struct):
     wake_us: int | None = None
 
 
+@rule(
+    "job",
+    1,
+    "job, manageJob",
+    holds="missing > 0",
+    owner="job.metadata.uid",
+    active="len(view.active) + held",
+    wanted="desired",
+    succeeded="view.succeeded",
+    change="result.create and 'created'",
+)
 def adjust(view: JobView, now_us: int, settings: KubeSettings) -> Adjustment:
     """Move the number of active pods towards the desired number. As in Kubernetes, deletions come first."""
     job = view.job

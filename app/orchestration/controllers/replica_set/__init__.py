@@ -19,6 +19,7 @@ from app.orchestration.objects.pod import Pod
 from app.orchestration.objects.replica_set import ReplicaSet, ReplicaSetStatus
 from app.orchestration.store import ObjectStore
 from app.vocabulary.base import Operation
+from app.vocabulary.rules import rule
 
 BURST = 500
 """Maximum pods created or deleted per reconcile (burstReplicas)."""
@@ -71,6 +72,16 @@ def _claim_pods(ctx: ReconcileContext, owner: ReplicaSet) -> tuple[PodCounts, li
     return count_pods(owned), writes
 
 
+@rule(
+    "replica-set",
+    1,
+    "replicaset, manageReplicas",
+    holds="missing != 0",
+    owner="owner.metadata.uid",
+    active="pod_counts.active",
+    wanted="owner.spec.replicas",
+    change="result[0] and ('created' if count else 'deleted')",
+)
 def _manage(
     ctx: ReconcileContext, owner: ReplicaSet, pod_counts: PodCounts
 ) -> tuple[list[Operation], int | None]:

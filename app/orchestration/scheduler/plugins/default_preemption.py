@@ -27,6 +27,7 @@ from app.orchestration.scheduler.preemption import (
     potential_nodes,
 )
 from app.orchestration.scheduler.snapshot import Snapshot
+from app.vocabulary.rules import rule
 
 PREFIX = "preemption: "
 
@@ -84,6 +85,16 @@ class DefaultPreemption:
         """Build the status for a failed preemption."""
         return Status(Code.UNSCHEDULABLE, (PREFIX + reason,), self.name)
 
+    @rule(
+        "preemption",
+        1,
+        "kube-scheduler, DefaultPreemption",
+        holds="bool(found)",
+        node="best.node",
+        priority="pod.priority",
+        victim="best.victims[0].priority",
+        candidates="len(found)",
+    )
     def result(
         self, pod: PodInfo, found: Sequence[Candidate], reasons: dict[str, int], refused: int, nodes: int
     ) -> tuple[Nomination | None, Status | None]:

@@ -4,7 +4,8 @@ import { following } from '../../follow/following.svelte';
 import { formatMessage, ui, type FieldsOf } from '../../i18n';
 import { faultTitle } from '../../i18n/faults';
 import { canPropose, PROPOSED_VALUES, valueName } from '../../model/roles';
-import { byName, canReach, hasLeaders, isManual, list, nodesOf, number, text } from '../../model/state';
+import { linksOf } from '../../model/health/links';
+import { at, byName, canReach, hasLeaders, isManual, list, nodesOf, number, text } from '../../model/state';
 import type { AppState } from '../../page/app.svelte';
 import { dialogs } from '../../page/dialogs.svelte';
 import { showView } from '../../page/views.svelte';
@@ -144,6 +145,13 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
     label: stage('follow-election'),
     run: () => following.start(app, { kind: 'election', node }),
   };
+  const followNode = { label: ui('task-follow'), run: () => following.start(app, { kind: 'node', node }) };
+  const stored = state.get('Node', node);
+  const isTroubled =
+    stored !== undefined &&
+    (!isUp ||
+      at(stored, 'metadata', 'annotations', 'sim/drain') !== undefined ||
+      !nodesOf(state, 'storage').some((replica) => linksOf(state).connected(node, replica)));
   const isolateZone = {
     label: stage('isolate-zone', { zone }),
     run: () => void perform(app, 'isolate', mates),
@@ -189,8 +197,10 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
     ...healItems(app, (groups) => groups.some((group) => group.includes(node))),
     ...endItems(app, (fault) => fault.end.type === 'end-fault' && fault.nodes.includes(node)),
     ...(elects && (leads || state.get('memory', node)?.role === 'candidate') ? [follow] : []),
+    ...(isTroubled ? [followNode] : []),
     ...(hasDetails ? [details] : []),
     ...secondary([
+      ...(stored !== undefined && !isTroubled ? [followNode] : []),
       ...(elects && !leads && state.get('memory', node)?.role !== 'candidate' ? [follow] : []),
       ...formItem(app, 'cut-link', openForm),
       ...(mates.length > 1 && mates.length < state.kind('node').size && !app.isTest

@@ -234,7 +234,7 @@ the list.
         {#if app.look?.chart}<Chart chart={app.look.chart} {compact} />{/if}
         {#if kubernetes}<Scheduling {unit} withWork={!workColumn} continued={log && columns >= 3} />{/if}
         {#if workColumn}<div class="layer outcomes">
-            {#if following.stepping}<RuleCard />{/if}<Work
+            {#if following.stepping}<RuleCard fits />{/if}<Work
               hint={offers(app, 'submit-tasks') && !following.stepping ? work('results-none') : ''}
             />
           </div>{/if}

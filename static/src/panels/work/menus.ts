@@ -1,4 +1,6 @@
 /** The items in the menus of workloads and of the scheduler. */
+import { following, type Subject } from '../../follow/following.svelte';
+import { WORKLOAD_KINDS } from '../../follow/triggers';
 import { formatMessage, ui, type FieldsOf } from '../../i18n';
 import { kubectlOf } from '../../model/kubectl';
 import { nodesOf } from '../../model/state';
@@ -45,6 +47,11 @@ export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
     ),
     ...item(app, ui('rollout-restart'), { type: 'restart-rollout', ...object }, { secondary: true }),
   ];
+  const subjects: Subject[] = WORKLOAD_KINDS.includes(kind)
+    ? [{ kind: 'workload', id: `${kind}/${workload.key}` }]
+    : podsOfWorkload(state, workload)
+        .slice(0, 1)
+        .map(({ id }) => ({ kind: 'pod', id }));
   return [
     ...(workload.rollable ? rollouts() : []),
     ...(workload.pausable
@@ -55,6 +62,7 @@ export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
           { secondary: !paused },
         )
       : []),
+    ...subjects.map((subject) => ({ label: ui('task-follow'), run: () => following.start(app, subject) })),
     ...item(
       app,
       ui('workload-delete'),
