@@ -16,7 +16,7 @@ TASK = {"count": 1, "duration_ms": 5000, "client": "w1"}
 
 def apply(run, version, kind, **spec):
     manifest = {"apiVersion": version, "kind": kind, "metadata": {"name": "web"}, "spec": spec}
-    seq = run.do("submit-manifest", manifest=json.dumps(manifest))
+    seq = run.do("submit-manifest", manifest=json.dumps([manifest]))
     run.wait(8)
     return seq
 
@@ -95,6 +95,11 @@ def isolate(run):
     return {"node": node}
 
 
+def restart_after_failure(run):
+    isolate(run)
+    return run.do("restart-rollout", **WEB)
+
+
 def pause_briefly(run):
     seq = run.do("pause-node", node=node_of(run))
     run.wait(1)
@@ -109,6 +114,7 @@ STORIES = {
     "isolate": (isolate, "node-replaced", FAILURE),
     "pause": (pause_briefly, "node-back", "node-lifecycle"),
     "scale down": (lambda run: run.do("scale-object", replicas=0, **WEB), "workload-ready", "replica-set"),
+    "rollout after a failure": (restart_after_failure, "workload-ready", "rolling-up"),
     "same size": (lambda run: run.do("scale-object", replicas=2, **WEB), "workload-ready", ""),
     "rollout": (
         lambda run: run.do("set-image", image="web:v2", **WEB),

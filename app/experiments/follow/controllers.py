@@ -308,6 +308,11 @@ class WorkloadStory(ControllerStory):
             image = ", ".join(_images(stored.spec.template))
             self.describe("resized", phase, "", query, weight=3, image=image, before=before, count=size)
 
+    def _is_present(self, pod: Pod) -> bool:
+        """Return whether a pod still counts. An unreachable node cannot confirm a deletion, and nothing waits for it."""
+        node = self.world.objects.nodes.get(pod.spec.node_name)
+        return not pod.finished and (not pod.terminating or bool(node and node.ready))
+
     def _is_current(self, pod: Pod) -> bool:
         template, owner = self._workload.spec.template, self._owner_of(pod)
         annotations = template.metadata.annotations
@@ -324,7 +329,7 @@ class WorkloadStory(ControllerStory):
         pods = [
             pod for pod in self.group.useful() if not pod.finished and (not rolls or self._is_current(pod))
         ]
-        surplus = sum(not pod.finished for pod in self.group.pods.values()) - len(pods)
+        surplus = sum(map(self._is_present, self.group.pods.values())) - len(pods)
         exist = Progress(len(pods) == wanted, "wanted", {"count": len(pods), "of": wanted})
         ready = counted(min(wanted, sum(pod.ready for pod in pods)), wanted)
         if self.settled and not ready.done:

@@ -43,9 +43,10 @@ def workload_change(command: Mapping[str, Any]) -> dict[str, Any] | None:
         kind = "rollout" if "template" in command.get("object", "") else "scale"
     elif command["type"] == "submit-manifest":
         try:
-            manifest = msgspec.json.decode(command["manifest"])
+            documents = msgspec.json.decode(command["manifest"])
+            (manifest,) = documents if isinstance(documents, list) else [documents]
             kind, target = "scale", {**manifest["metadata"], "kind": manifest["kind"]}
-        except (msgspec.DecodeError, KeyError, TypeError):
+        except (msgspec.DecodeError, KeyError, TypeError, ValueError):
             return None
     if kind is None or target["kind"] not in WORKLOAD_KINDS or not target.get("name"):
         return None

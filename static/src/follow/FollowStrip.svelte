@@ -24,7 +24,9 @@ Next and Back.
   const title = $derived((app.kind('task-number'), story ? titleOf(app.timeline.state, story, step) : ''));
   const phases = $derived(story ? phasesOf(story, step) : []);
   const hasNext = $derived((void app.tick, following.canMove(app, 1)));
-  const sentence = $derived((void title, story && step ? sentenceOf(app.timeline.state, story, step) : ''));
+  const sentence = $derived(
+    (app.kind('task-number'), story && step ? sentenceOf(app.timeline.state, story, step) : ''),
+  );
   const ending = $derived(
     story === null || following.stale || hasNext
       ? ''

@@ -73,6 +73,10 @@ export function fieldText(state: Entities, value: unknown): string {
   return pairs.join(', ');
 }
 
+/** A step can be shown just before the stage has its pod. */
+const letterOf = (state: Entities, pod: string): string =>
+  state.get('task-number', pod) === undefined ? '…' : taskName(state, pod);
+
 function subjectName(state: Entities, { subject, algorithm }: FollowedModel, step?: FollowedStep): string {
   if (subject.name !== undefined) return String(subject.name);
   if (subject.count !== undefined) {
@@ -80,7 +84,7 @@ function subjectName(state: Entities, { subject, algorithm }: FollowedModel, ste
     return name === '' ? follow('new-job') : follow('job', { name });
   }
   if (subject.kind === 'task')
-    return step?.pod ? follow('task', { name: taskName(state, step.pod) }) : follow('new-task');
+    return step?.pod ? follow('task', { name: letterOf(state, step.pod) }) : follow('new-task');
   return isValue(subject.value)
     ? valueName(state, subject.value.commands)
     : worded(algorithm, 'first-entry', {});
@@ -94,6 +98,9 @@ export function titleOf(state: Entities, story: FollowedModel, step?: FollowedSt
 
 /** Return the algorithm's phases as of a step. */
 export function phasesOf({ algorithm, subject }: FollowedModel, step?: FollowedStep): Phase[] {
+  // A fault or a timeout belongs to no phase, and leaves the subject waiting in its first unfinished one.
+  const current =
+    step?.phase ?? (step?.progress[0]?.done ? step.progress.findIndex(({ done }) => !done) : -1);
   const family = subject.name === undefined ? algorithm : String(subject.kind);
   return Array.from({ length: PHASES[algorithm] ?? 0 }, (_, index) => {
     const { done = false, code = '', fields = {} } = step?.progress[index] ?? {};
@@ -102,7 +109,7 @@ export function phasesOf({ algorithm, subject }: FollowedModel, step?: FollowedS
       name: follow(`${family}-phase-${index + 1}`),
       note: code === '' ? '' : worded(algorithm, `note-${code}`, fields),
       done,
-      current: step?.phase === index,
+      current: current === index,
       failed: FAILURES.includes(code),
       ...(isBallot(ballot) ? { election: { node: ballot[1].replace(/\W.*/, ''), round: ballot[0] } } : {}),
     };
@@ -122,7 +129,7 @@ export function sentenceOf(
   const shown: Record<string, unknown> = { ...fields };
   for (const field of ['key', 'result']) if (field in fields) shown[field] = short(fields[field]);
   if ('pods' in fields) {
-    shown.pods = listed(list(fields.pods).map((pod) => taskName(state, String(pod))));
+    shown.pods = listed(list(fields.pods).map((pod) => letterOf(state, String(pod))));
     shown.nodes = listed(list(fields.nodes));
   }
   if ('answer' in fields) shown.answer = formatValue(fields.answer);

@@ -181,3 +181,4 @@ rule-restart-backoff-1 = if it has restarted recently:
 rule-restart-backoff-1-values = waits { $pause_us }, at most { $longest_us }
 rule-restart-backoff-then = wait, and double the next wait
 rule-restart-backoff-else = else: restart it at once
+rule-restart-backoff-yes = The kubelet waits { $pause_us } before it restarts the container.

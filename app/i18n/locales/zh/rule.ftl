@@ -181,3 +181,4 @@ rule-restart-backoff-1 = 如果它最近重启过：
 rule-restart-backoff-1-values = 等待 { $pause_us }，最长 { $longest_us }
 rule-restart-backoff-then = 等待，并把下次等待时间加倍
 rule-restart-backoff-else = 否则：立即重启
+rule-restart-backoff-yes = kubelet 等待 { $pause_us } 后再重启容器。
