@@ -145,6 +145,8 @@ def test_a_node_failure_is_followed_but_does_not_displace_a_task(page: Page, ser
     expect(user.rule).to_have_attribute("data-rule", "node-lifecycle")
     user.next_until("pods-evicted")
     expect(user.rule.locator("[data-state=taken]")).to_have_text(text("rule-eviction-then"))
+    user.next_until("pods-created")
+    expect(user.sentence).to_contain_text(text("follow-pods-created", pods="D"))
     user.next_until("node-replaced")
     page.get_by_role("button", name=text("work-add-deployment")).click()
     expect(user.strip).to_contain_text(text("follow-scale-phase-2"))
