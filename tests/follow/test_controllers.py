@@ -5,8 +5,7 @@ import json
 import pytest
 
 from app.vocabulary.rules import CONDITIONS
-from tests.follow.test_rules import check_messages
-from tests.support.followed_run import FollowedRun, codes, find, partition
+from tests.support.followed_run import FollowedRun, check_messages, codes, find, partition
 
 pytestmark = pytest.mark.slow
 WEB = {"kind": "Deployment", "name": "web"}

@@ -15,7 +15,7 @@ from app.vocabulary.rules import CONDITIONS
 from app.world.registry import decode_command
 from app.world.wire import Digest
 from app.world.world import World
-from tests.support.followed_run import SECOND, FollowedRun, codes, find, partition, write
+from tests.support.followed_run import SECOND, FollowedRun, check_messages, codes, find, partition, write
 
 APPLIES = {
     "granted": True,
@@ -112,13 +112,6 @@ def check_rules(followed):
             # A reply can also commit an earlier entry.
             if not (step.code == "reply-arrived" and step.rule.name == "raft-commit" and step.rule.applies):
                 assert step.rule.applies == APPLIES.get(step.code, step.rule.applies), step
-
-
-def check_messages(followed):
-    messages = entries("follow")
-    for step in (step for step in followed.steps if step.code != "event"):
-        text = messages.get(f"follow-{followed.algorithm}-{step.code}") or messages[f"follow-{step.code}"]
-        assert set(re.findall(r"\$(\w+)", text)) <= {*step.fields, "value", "other", "log"}, step
 
 
 def checked_stories(scenario, seed):

@@ -1,11 +1,13 @@
 """A simulation that a test drives by hand, and whose subjects it follows as the dashboard does."""
 
 import itertools
+import re
 
 import msgspec
 
 from app.experiments.follow.jobs import Followed, follow_job, message_job
 from app.experiments.search.finding import plant_bug
+from app.i18n.catalog import entries
 from app.scenarios import load_scenario, to_plain, with_settings
 from app.simulation import pickles
 from app.vocabulary.base import Refused
@@ -128,6 +130,13 @@ def find(followed, code, **fields):
     step = next(matching, None)
     assert step is not None, [(one.code, one.fields) for one in followed.steps]
     return step
+
+
+def check_messages(followed):
+    messages = entries("follow")
+    for step in (step for step in followed.steps if step.code != "event"):
+        text = messages.get(f"follow-{followed.algorithm}-{step.code}") or messages[f"follow-{step.code}"]
+        assert set(re.findall(r"\$(\w+)", text)) <= {*step.fields, "value", "other", "log"}, step
 
 
 def codes(followed):
