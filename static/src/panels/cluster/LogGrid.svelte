@@ -199,6 +199,7 @@ menu with its history. The grid is one tab stop, within which arrow keys move.
         {@const note =
           ballot &&
           !term &&
+          !small &&
           !plain &&
           (tall || inLesson || manual || scene.ballots.length > 1) &&
           (startsBallot || manual || isMarked(column.slot) || violations.slots.includes(column.slot))

@@ -212,6 +212,10 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
     border-radius: var(--r-3);
     white-space: nowrap;
   }
+  /* A stacking context lets the browser reuse a row's paint while messages move. */
+  .tile {
+    isolation: isolate;
+  }
   .blocked {
     border-color: var(--bad);
     background: var(--bad-soft);

@@ -27,7 +27,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
   /** Return as much as fits beside a task's name. */
   function textOf({ task, w }: PlacedTask): string {
     const { name, workload, version, detail, progress, guarded } = task;
-    const percent = progress === undefined ? '' : `${Math.floor(100 * progress)}%`;
+    const percent = progress === undefined ? '' : `${Math.round(100 * progress)}%`;
     const choices = [
       [workload, version, detail, percent],
       [version, detail, percent],
@@ -149,6 +149,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
     line-height: 1;
     font-variant-numeric: tabular-nums;
     white-space: nowrap;
+    contain: size layout;
     cursor: pointer;
     pointer-events: auto;
     transition: translate var(--d-die) var(--ease-out);

@@ -123,7 +123,7 @@ function progressOf(state: Entities, pod: Pod, clockUs: number): number | undefi
   if (typeof toUs !== 'number' || pod.restarts > 0 || state.get('node', pod.node)?.drift_ppm !== undefined)
     return undefined;
   const share = (clockUs - number(fromUs)) / (toUs - number(fromUs));
-  return share >= 0 && share <= 1 ? share : undefined;
+  return share >= 0 && share <= 1 ? Math.floor(100 * share) / 100 : undefined;
 }
 
 export const barsOf = memoizeByKinds(

@@ -14,15 +14,18 @@ a column of the stage or, if `brief`, two lines below the nodes.
   import Scale from './Scale.svelte';
   import { workloadFacts } from './workload_facts';
   import WorkloadButton from './WorkloadButton.svelte';
+  import { memoizeByKinds } from '../../model/state';
+  import { WATCHED } from '../../model/workloads';
 
   /** `hint` is shown until there is a result. */
   let { brief = false, hint = '' }: { brief?: boolean; hint?: string } = $props();
   const LISTED_MAX = 12;
   const app = useApp();
   const throttle = new Throttle(app, 250);
-  const { listed, more, notes } = $derived(
-    (void throttle.stamp, workloadFacts(app.timeline.state, brief ? 2 : LISTED_MAX)),
+  const factsOf = memoizeByKinds([...WATCHED, 'Pod', 'Service', 'node', 'unavailable'], (state) =>
+    workloadFacts(state, brief ? 2 : LISTED_MAX),
   );
+  const { listed, more, notes } = $derived((void throttle.stamp, factsOf(app.timeline.state)));
   const results = $derived.by(() => {
     void [throttle.stamp, app.historyLoaded];
     const { state, landmarks, cursorSeq } = app.timeline;
