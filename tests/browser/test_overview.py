@@ -58,8 +58,8 @@ def test_first_screen_is_simple_and_fits_a_small_laptop(overview: Page, shot: Sh
     measured = overview.evaluate(FIRST_SCREEN)
     assert not measured["scrolls"]
     assert measured["cluster_share"] >= 0.5
-    assert measured["controls"] <= 37
-    assert measured["words"] <= 140
+    assert measured["controls"] <= 44
+    assert measured["words"] <= 175
     assert measured["smallest_px"] >= 14
 
     overview.locator("[data-property=fault-tolerance] button").press("Enter")

@@ -196,7 +196,15 @@ The header of every view: the destinations, the current run, and the switches fo
   header:has(> [aria-expanded='false']) :global(.run small) {
     display: none;
   }
-  @media (max-width: 860px) {
+  @media (max-width: 1279px) {
+    header {
+      gap: var(--s-2);
+    }
+    nav > * {
+      padding: 0 var(--s-2);
+    }
+  }
+  @media (max-width: 1023px) {
     header {
       flex-wrap: wrap;
       height: auto;

@@ -72,7 +72,10 @@ a column of the stage or, if `brief`, two lines below the nodes.
     <div class="row">
       {#each listed as { workload, serving, lines, bad } (workload.id)}
         <WorkloadButton {workload} {lines}>
-          <span class:bad>{workload.name} {serving}/{workload.desired}</span>
+          <span class:bad title="{workload.name} {serving}/{workload.desired}: {lines[0]}">
+            {workload.name}
+            {serving}/{workload.desired}
+          </span>
         </WorkloadButton>
       {/each}
       {@render rest()}{@render add()}

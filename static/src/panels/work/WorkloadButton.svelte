@@ -26,7 +26,7 @@ A button that opens a workload's menu: scale it, roll out a version, undo that o
   bind:this={anchor}
   aria-haspopup="dialog"
   disabled={app.embedded}
-  title={[`${workload.kind} ${workload.name}`, ...lines].join('\n')}
+  title={[`${workload.key} · ${workload.kind}`, ...lines].join('\n')}
   onclick={() => (open = !open)}
   data-workload-menu={workload.name}
 >
