@@ -29,7 +29,7 @@ from app.vocabulary.replicated import ClientRequest
 from app.world.world import World
 
 INDEX = "batch.kubernetes.io/job-completion-index"
-_CHANGES = {PodEvicted: "evicted", ContainerFinished: "crashed"}
+_CHANGES: dict[type, str] = {PodEvicted: "evicted", ContainerFinished: "crashed"}
 _POD_LABELS = frozenset({"bind", "status", "unschedulable", "release"})
 
 
