@@ -20,7 +20,7 @@ type Query = Readonly<Record<string, string | number>>;
 
 const ELECTIONS = ['time-out-node', 'propose-value'];
 const SUBMISSIONS = ['submit-tasks', 'submit-computation'];
-const SAVED_KEY = 'synod-following';
+const SAVED_KEY = 'synod-followed-subject';
 /** An unfinished story is requested again when the run comes this close to its end. */
 const MARGIN_US = 1_000_000;
 
