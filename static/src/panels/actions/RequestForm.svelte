@@ -33,7 +33,8 @@ A client's next request. Enter writes "x=7" and reads "x".
     canReach(app.timeline.state, client, node) ? node : formatMessage('stage', 'via-unreachable', { node });
 
   function send(request: { type: string; value?: string | undefined }): void {
-    lastTyped = typed;
+    // The next write gets another value, so that the two can be told apart in the log.
+    lastTyped = /^\d{1,9}$/.test(request.value ?? '') ? `${key}=${Number(value) + 1}` : typed;
     void app.send({ ...request, client, key, ...(via === '' ? {} : { via }) });
     onsent();
   }
