@@ -42,7 +42,7 @@ def test_task_is_followed_from_the_queue_to_its_node(stage: Page, server: Server
 
     server.play_to(run, 26)
     expect(queue).to_contain_text(
-        text("ui-task-description", task=name, pod="report-0", node=node, state="running")
+        text("ui-task-description", task=name, pod="report, 0.5 CPU, 256MiB", node=node, state="running")
     )
     expect(stage.locator(f"[data-compute={node}] [data-note=chosen]")).to_be_visible()
     expect(stage.locator("[data-note=scored]")).to_have_count(5)
@@ -59,7 +59,8 @@ def test_keyboard_reaches_every_task_and_deletes_one(stage: Page, server: Server
 
     tasks.press("Enter")
     pod = tasks.get_by_role("option", selected=True).get_attribute("data-task")
-    menu = stage.get_by_role("menu", name=pod.partition("/")[2])
+    menu = stage.get_by_role("menu")
+    expect(menu).to_contain_text(f"kubectl delete pod {pod.partition('/')[2]}")
     expect(menu.get_by_role("menuitem", name=text("ui-task-follow"))).to_be_focused()
     menu.get_by_role("menuitem", name=text("ui-task-delete")).click()
     expect(stage.locator(".toast")).to_be_visible()

@@ -32,6 +32,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   import DetailsBar from './DetailsBar.svelte';
   import Disconnected from './Disconnected.svelte';
   import Panel from './Panel.svelte';
+  import QuestionBar from './QuestionBar.svelte';
   import Recording from './Recording.svelte';
   import { stageKeys } from './stage_keys';
   import Toasts from './Toasts.svelte';
@@ -82,7 +83,7 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   <main class:details class:has-panel={hasPanel} class:has-side={hasSide}>
     <section class="stage" aria-label={ui('keys-cluster')} data-stage>
       {#if !app.loaded}<Waiting />
-      {:else}<Cluster topic={attempt.topic ?? demo?.shows} />{#if curves.visible}<LazyView
+      {:else}<Cluster topic={attempt.topic ?? demo?.shows} {QuestionBar} />{#if curves.visible}<LazyView
             of={CURVES}
           />{/if}{/if}
     </section>

@@ -23,7 +23,7 @@ the list.
   import { layoutLook } from './lesson.svelte';
   import LogGrid from './LogGrid.svelte';
   import PodProgress from './PodProgress.svelte';
-  import QuestionBar from './QuestionBar.svelte';
+  import type { Component } from 'svelte';
   import Replicas from './Replicas.svelte';
   import Requests from './Requests.svelte';
   import Scheduling from './Scheduling.svelte';
@@ -41,9 +41,11 @@ the list.
     focused?: boolean;
     /** Do not scale text below this size. It has no effect below 14. */
     minFontPx?: number;
+    /** Shows an entered state's question with its buttons. Without it, the question is only text. */
+    QuestionBar?: Component;
   }
 
-  let { topic: suggestedTopic, focused = false, minFontPx = 14 }: Props = $props();
+  let { topic: suggestedTopic, focused = false, minFontPx = 14, QuestionBar }: Props = $props();
   /** Each layer's width, and the height, at which text is 14 px. It never gets smaller. */
   const BASE = {
     replicas: 380,
@@ -124,7 +126,8 @@ the list.
       app.view === 'dash' &&
       app.timeline.landmarks.some(({ tag }) => tag === 'state-given'),
   );
-  const question = $derived(isEntered || text(at(app.entity('run', 'run'), 'constants', 'question')) !== '');
+  const asked = $derived(text(at(app.entity('run', 'run'), 'constants', 'question')));
+  const question = $derived(isEntered || asked !== '');
   const manual = $derived((app.kind('delivery'), isManual(app.timeline.state)));
   const isDrawing = $derived(
     stageView.mode === 'drawing' && (!app.isNeutral || app.reportsRaft) && !(control && isLarge),
@@ -189,7 +192,9 @@ the list.
   bind:offsetWidth={width}
   bind:offsetHeight={height}
 >
-  {#if question}<QuestionBar />{/if}
+  {#if question && QuestionBar}<QuestionBar />{:else if asked}<p class="question" data-question>
+      {asked}
+    </p>{/if}
   {#if stageView.mode !== 'drawing'}
     <button class="btn back" onclick={() => (stageView.mode = 'drawing')} data-off-slides>
       {formatMessage('stage', 'back')}
@@ -260,6 +265,14 @@ the list.
     flex-direction: column;
     min-width: 0;
     min-height: 0;
+  }
+  .question {
+    order: -2;
+    padding: 0.4em 1.2em;
+    background: var(--highlight-soft);
+    font-size: 1.15em;
+    font-weight: 600;
+    overflow-wrap: anywhere;
   }
   .beside {
     align-self: center;

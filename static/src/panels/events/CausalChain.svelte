@@ -9,7 +9,7 @@ An entry's cause on one line ("because ..."). It expands to the whole causal cha
   import { useApp } from '../../page/app.svelte';
   import { countText, instantText, ui } from '../../i18n';
   import Sentence from '../../i18n/Sentence.svelte';
-  import { withMessageType } from '../program/message_type';
+  import { withMessageType } from './message_type';
   import type { Causes } from './causes.svelte';
   import { followCauses, type Chain } from './chain';
   import { causeText, nodeOf, entryParts } from './scene';

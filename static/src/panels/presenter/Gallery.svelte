@@ -73,16 +73,17 @@ The page that Present opens: every demo with a picture and one sentence, by subj
             >
               {#if picture}<img src={picture} alt="" loading="lazy" />{/if}
               <b>{demo.title}</b>
-              <span id="{id}-{demo.id}">{demo.about}</span>
             </button>
+            <span id="{id}-{demo.id}">{demo.about}</span>
             {#if mayPlay}
               <button
                 class="queue"
                 aria-label={ui('picker-queue-demo', { title: demo.title })}
                 aria-pressed={position > 0}
+                data-position={position || undefined}
                 onclick={() => demoPlayer.toggleQueued(demo.id)}
               >
-                {ui('picker-queue')}{position > 0 ? ` ${position}` : ''}
+                {ui('picker-queue')}
               </button>
             {/if}
           </li>
@@ -135,18 +136,24 @@ The page that Present opens: every demo with a picture and one sentence, by subj
     margin-bottom: 1em;
   }
   li {
+    position: relative;
     display: flex;
     flex-direction: column;
     border: 1px solid var(--line-strong);
     border-radius: var(--r-3);
   }
+  /* The whole card starts the demo. */
+  .play::after {
+    content: '';
+    position: absolute;
+    inset: 0;
+  }
   .play {
-    flex: 1;
     display: flex;
     flex-direction: column;
     align-items: stretch;
     gap: 0.3em;
-    padding: 0.7em;
+    padding: 0.7em 0.7em 0.3em;
     border-radius: inherit;
     color: var(--ink);
     line-height: 1.35;
@@ -162,9 +169,16 @@ The page that Present opens: every demo with a picture and one sentence, by subj
     object-fit: contain;
   }
   span {
+    flex: 1;
+    padding: 0 0.7em 0.7em;
+    line-height: 1.35;
     color: var(--ink-2);
   }
+  .queue[data-position]::after {
+    content: ' ' attr(data-position);
+  }
   .queue {
+    position: relative;
     align-self: start;
     min-height: var(--hit);
     margin: 0 0.7em 0.7em;

@@ -4,13 +4,13 @@ Above the stage of a run that starts from an entered state: its question, a chec
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import type { RunQuestions } from '../../contract/rest.gen';
-  import { formatMessage, ui } from '../../i18n';
-  import { at, text } from '../../model/state';
-  import { useApp } from '../../page/app.svelte';
-  import { openNewRun } from '../../page/new_run';
-  import Dialog from '../../widgets/Dialog.svelte';
-  import { getJson, runPath } from '../../wire/rest';
+  import type { RunQuestions } from '../contract/rest.gen';
+  import { formatMessage, ui } from '../i18n';
+  import { at, text } from '../model/state';
+  import { useApp } from '../page/app.svelte';
+  import { openNewRun } from '../page/new_run';
+  import Dialog from '../widgets/Dialog.svelte';
+  import { getJson, runPath } from '../wire/rest';
 
   const app = useApp();
   const question = $derived(text(at(app.entity('run', 'run'), 'constants', 'question')));
@@ -40,7 +40,7 @@ Above the stage of a run that starts from an entered state: its question, a chec
 </div>
 {#if checking}
   <Dialog title={say('questions')} onclose={() => (checking = false)} wide>
-    {#await Promise.all([untrack(load), import('../../learn/Question.svelte')])}
+    {#await Promise.all([untrack(load), import('../learn/Question.svelte')])}
       <p role="status">{ui('loading')}</p>
     {:then [{ questions }, { default: Question }]}
       {#each questions.slice(index, index + 1) as one (one)}
