@@ -24,6 +24,12 @@ it('adds the replicas of pasted logs, and drops no entry', () => {
   expect(withReading(before, 29, read)).toBeUndefined();
 });
 
+it('takes three or more logs in an empty editor for the whole cluster', () => {
+  const [s1, s2, s3] = ['1', '2', '3'].map((term) => ({ log: [term] })) as [object, object, object];
+  expect(withReading(blankSetup(), 0, { s1, s2, s3 })?.replicas).toBe(3);
+  expect(withReading(blankSetup(), 0, { s1, s2 })?.replicas).toBe(5);
+});
+
 it('reads a set-up back from its link, in short form and without what it does not know', async () => {
   const s1 = { term: 4, vote: '', log: [1, { term: 4, value: 'x=2' }], colour: 'red' };
   const file = { extends: 'textbook-raft', replicas: 2, initial: { s1, s3: s1 }, question: '谁？' };

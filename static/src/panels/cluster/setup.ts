@@ -122,6 +122,13 @@ export function withTyped(setup: Setup, row: number, column: number, typed: stri
  */
 export function withReading(setup: Setup, column: number, read: Record<string, unknown>): Setup | undefined {
   const isSeveral = Object.keys(read).length > 1;
+  // The number of replicas decides what is possible, so a pasted cluster does not keep empty ones.
+  if (
+    Object.keys(read).length >= 3 &&
+    's1' in read &&
+    Object.keys(setup.initial).every((node) => node in read)
+  )
+    setup = { ...setup, replicas: 3 };
   for (const [node, fields] of Object.entries(read)) {
     const { log = [], ...rest } = readGiven(fields);
     const cells = cellsOf(setup.initial[node]);
