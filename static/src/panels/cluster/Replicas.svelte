@@ -121,7 +121,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
     const bottom =
       radius +
       (detailed ? 44 * unit : 8 * unit + margin) +
-      (app.look === null ? (detailed ? 16 : 24) * unit : 0);
+      (app.look === null ? (detailed ? 26 : 24) * unit : 0);
     // With an odd number of nodes, none is at the bottom of the ring.
     const depth = 1 + (nodes.length % 2 === 1 && nodes.length > 1 ? Math.cos(Math.PI / nodes.length) : 1);
     const available = Math.max(0, (height - top - bottom) / depth);
@@ -242,7 +242,7 @@ The consensus layer: the storage nodes with their roles, terms and election time
         .map((other) => ring.places.get(other)!)
         .sort((a, b) => distance(a, from) - distance(b, from))[0];
       const others = [...ring.places].flatMap(([other, at]) => (sideOf(other) === sideOf(node) ? [] : at));
-      return nearest === undefined ? [] : routeBetween(from, nearest, others, 1.8 * radius);
+      return nearest === undefined ? [] : routeBetween(from, nearest, others, 1.4 * radius);
     });
     return { members, bands };
   });

@@ -59,21 +59,24 @@ export function firstCrossing([a, b]: Segment, barriers: readonly Segment[]): nu
   return shares.length === 0 ? undefined : Math.min(...shares);
 }
 
+const angleOf = (from: Point, to: Point): number => Math.atan2(to.y - from.y, to.x - from.x);
+
 /** Turn a barrier that separates a client from a replica on its side towards the client's box, unless a replica is in the way. */
 export function withClientInside(ring: Ring, box: Rect, replica: Point, clearance: number): Ring {
   const port = { x: box.x + box.w / 2, y: box.y + box.h };
   const barriers = ring.barriers.map((barrier): Segment => {
-    const [tip] = barrier;
+    const [tip, end] = barrier;
     const corner = { x: port.x > tip.x ? box.x : box.x + box.w, y: port.y };
     const isBelow = (replica.x - tip.x) * (port.x - tip.x) > 0 && firstCrossing([port, replica], [barrier]) !== undefined;
-    return isBelow && [...ring.places.values()].every((place) => distanceToSegment(place, tip, corner) > clearance) ? [tip, corner] : barrier;
+    const turn = (from: Point, to: Point): number => Math.sign(Math.sin(angleOf(tip, to) - angleOf(tip, from)));
+    const isPassed = (place: Point): boolean => turn(end, place) === turn(end, corner) && turn(place, corner) === turn(end, corner);
+    return isBelow && [...ring.places.values()].every((place) => !isPassed(place) && distanceToSegment(place, tip, corner) > clearance) ? [tip, corner] : barrier;
   });
   return { ...ring, barriers };
 }
 
 /** Close each barrier around its replicas if a client of another side is drawn within it. */
 export function withClientsOutside(ring: Ring, clients: ReadonlyMap<string, Point>, sideOf: (node: string) => number, clearance: number): Ring {
-  const angleOf = (from: Point, to: Point): number => Math.atan2(to.y - from.y, to.x - from.x);
   const closing = ring.barriers.flatMap(([tip, start], index) => {
     if (index % 2 === 1) return [];
     const end = ring.barriers[index + 1]![1];
@@ -91,7 +94,7 @@ export function withClientsOutside(ring: Ring, clients: ReadonlyMap<string, Poin
 /** Return the scale, at most 1, at which replicas, their roles and the clients do not overlap in a drawing of this size. */
 export function scaleToFit(replicas: number, clients: number, width: number, height: number): number {
   const clientRow = clients > 2 || (clients > 0 && replicas > 5) ? 60 : 0;
-  const needed = clientRow + (replicas <= 3 ? 250 : replicas <= 5 ? 310 : replicas <= 7 ? 330 : 90 + 14 * replicas);
+  const needed = clientRow + (replicas <= 3 ? 250 : replicas <= 5 ? 320 : replicas <= 7 ? 330 : 90 + 14 * replicas);
   return Math.max(SCALE_MIN, Math.min(1, width / 320, height / needed));
 }
 
