@@ -215,7 +215,9 @@ class EntryStory(RequestStory):
         fields: dict[str, Any] = {"ballot": plain(ballot)}
         if ballot <= placement.ballot:
             if not self.has_description:
-                self._describe_at(slot, "resent", ACCEPT, sent.src, to=sent.dst, **fields)
+                self._describe_at(
+                    slot, "resent", LEARN if self._chosen else ACCEPT, sent.src, to=sent.dst, **fields
+                )
             return
         is_first = placement.ballot == ZERO and not placement.holders
         self._propose(placement, ballot)

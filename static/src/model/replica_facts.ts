@@ -59,5 +59,6 @@ export function reachedLeader(state: Entities, client: string): string {
 export function electionObstacle(state: Entities, node: string): string {
   const { leader } = healthOf(state);
   if (!isReplica(state, node) || leader === '' || leader === node) return '';
-  return constant(state, 'pre_vote') === false ? '' : stage('pre-vote', { leader });
+  const isRemoved = /without-(pre-vote|asking)/.test(String(constant(state, 'switches')));
+  return constant(state, 'pre_vote') === false || isRemoved ? '' : stage('pre-vote', { leader });
 }
