@@ -161,6 +161,7 @@ describe('an expanded workload', () => {
 
   it('two quick clicks request two more replicas, and later changes by others are shown', async () => {
     const { sent, view, workload } = renderDetail();
+    await userEvent.click(screen.getByRole('button', { name: /Scale or roll out/ }));
     const more = screen.getByRole('button', { name: 'Add a replica to web' });
     await userEvent.dblClick(more);
     expect(sent.map((command) => command.replicas)).toEqual([8, 9]);

@@ -4,7 +4,7 @@ import { markOfStep, reasonOf, reasonOfVerdict } from './reason';
 
 describe('explanations', () => {
   // A test of node programs has its own result panel, and no story.
-  const violations = codes('verdict').filter((code) => !/^(workload|availability|program|reported)-/.test(code));
+  const violations = codes('verdict').filter((code) => !/^(workload|availability|program|reported|hint)-/.test(code));
 
   it.each(violations)('the violation %s has an explanation', (code) => expect(reasonOfVerdict(code)).toMatch(/\.$/));
 

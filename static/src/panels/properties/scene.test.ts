@@ -417,7 +417,7 @@ describe('tiles', () => {
       'load-balance'
     ]!;
     expect([tile.value, tile.line]).toEqual(['1–3', 'Jain 0.80, 4 on 2 nodes']);
-    expect(tileAriaLabel(tile)).toBe('Load balance: 1.50 max / mean, Jain 0.80, 4 on 2 nodes');
+    expect(tileAriaLabel(tile)).toBe('Load balance: 1–3 tasks per node, Jain 0.80, 4 on 2 nodes');
   });
 });
 
