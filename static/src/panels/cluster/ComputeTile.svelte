@@ -84,6 +84,9 @@ The face of a compute node or zone: its name and real state, what the control pl
     gap: 0.5em;
     padding-inline: 0.35em;
   }
+  .face:has(~ :global([data-fault])) .text {
+    padding-right: 1.3em;
+  }
   .text > * {
     overflow: hidden;
     text-overflow: ellipsis;
