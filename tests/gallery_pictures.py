@@ -35,6 +35,7 @@ SIZE = (560, 280)
 STAGE_STYLE = """
     [data-stage] { position: fixed !important; inset: 0; z-index: 99; background: var(--surface); }
     [data-stage] :is(h2, .key, .heading, .work, .control, .delivery, .log:has(+ .compute)) { display: none !important; }
+    [data-stage] .wraps > .compute { grid-column: auto !important; height: 28em !important; }
 """
 """Give the stage the whole window, without its keys."""
 COMPUTE_ONLY = "[data-stage] .compute { position: absolute; inset: 8px; height: auto !important; }"
