@@ -3,7 +3,7 @@ import type { Rect } from '../../geometry/plane';
 import { ClusterState } from '../../history/state';
 import type { Landmark } from '../../history/types';
 import { NO_FAILURES } from '../../model/evictions';
-import { largeCluster, machine, pod, READY, storage } from '../../model/fixture';
+import { largeCluster, machine, pod, storage } from '../../model/fixture';
 import type { Entities, Fields } from '../../model/state';
 import { taskLayout, type Canvas } from './task_layout';
 import { queueOf } from './task_queue';
