@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AppliedRuleModel, FollowedModel, FollowedStep } from '../contract/rest.gen';
 import { ClusterState } from '../history/state';
-import { codeOf, fieldText, reasonOf, sentenceOf } from './scene';
+import { codeOf, fieldText, reasonOf, sentenceOf, phasesOf } from './scene';
 
 const state = ClusterState.of({});
 const free = { term: 3, currentTerm: 2, votedFor: 's1' };
@@ -79,4 +79,11 @@ it.each(['sent', 'read', 'overwritten'])('shortens long keys and values in the s
   const sentence = sentenceOf(state, story, { code, fields } as unknown as FollowedStep);
   expect(sentence).toContain('vvv … vvv');
   expect(sentence).not.toMatch(/\w{21}/);
+});
+
+it('does not tick a phase that was not needed', () => {
+  const story = { algorithm: 'kubernetes', subject: { kind: 'node', name: 'c6' } };
+  const progress = ['', '', 'skipped', 'skipped'].map((code) => ({ done: true, code, fields: {} }));
+  const phases = phasesOf(story as never, { phase: 1, progress } as never);
+  expect(phases.map(({ done }) => done)).toEqual([true, true, false, false]);
 });

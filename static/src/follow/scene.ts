@@ -108,7 +108,7 @@ export function phasesOf({ algorithm, subject }: FollowedModel, step?: FollowedS
     return {
       name: follow(`${family}-phase-${index + 1}`),
       note: code === '' ? '' : worded(algorithm, `note-${code}`, fields),
-      done,
+      done: done && code !== 'skipped',
       current: current === index,
       failed: FAILURES.includes(code),
       ...(isBallot(ballot) ? { election: { node: ballot[1].replace(/\W.*/, ''), round: ballot[0] } } : {}),
