@@ -70,7 +70,8 @@ function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: read
       return a === 'Pod' ? ofTask(code, b) : [word('del')];
     case 'create':
     case 'apply':
-      if (a === 'Pod') return ofTask('new', b);
+      // A pod gets its letter only when this entry is applied.
+      if (a === 'Pod') return state.get('task-number', podId(b)) ? ofTask('new', b) : [word('new')];
       return [word(a === 'Job' ? 'submit' : WORKLOADS.has(a) ? 'deploy' : code)];
     case 'node':
       return named(b === 'KubeletReady' ? 'ready' : 'lost', a);

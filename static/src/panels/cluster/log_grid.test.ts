@@ -266,6 +266,7 @@ it.each([
     'batch',
   ],
   [[['create', 'Pod', 'job-1-3']], 'new A'],
+  [[['create', 'Pod', 'job-9-3-r2']], 'new'],
   [[['register', 'c1']], 'c1 joins'],
   [[['node', 'c1', 'NodeStatusUnknown']], 'c1 lost'],
   [[['open-session']], 'connect'],
