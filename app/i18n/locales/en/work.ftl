@@ -54,6 +54,11 @@ work-free = { $amount } free
 work-attempt = (try { $attempt })
 work-priority = priority { $priority }
 work-about-task = { $task }: { $text }
+work-when-placed = { $task }, when placed
+work-refused-cpu = Insufficient cpu
+work-refused-memory = Insufficient memory
+work-refused-cordoned = node is cordoned
+work-refused-taint = untolerated taint
 work-too-large = { $task } needs { $request }; the largest gap is { $most }
 work-fragmented = The nodes have { $total } free in total, but a pod cannot be split between nodes.
 work-no-nodes = No compute node is running.
@@ -67,5 +72,8 @@ work-tolerance = { $replicas ->
     [one] node
    *[other] nodes
   }
-work-per-node = tasks per node
+work-per-node = { $most ->
+    [one] task
+   *[other] tasks
+  } per node
 work-why-no-pods = A workload or Service serves only through ready pods. Its pods may have been deleted or preempted, may be failing, or may no longer match its selector.

@@ -43,7 +43,9 @@ The shape of a task. It fills its parent and takes its colour from `--hue`.
   [data-shape='failing'] {
     background: linear-gradient(135deg, var(--bad) 0.42em, var(--bad-soft) 0) var(--surface);
   }
-  [data-shape='finished'],
+  [data-shape='finished'] {
+    background: color-mix(in oklab, var(--hue, var(--ink-3)) 25%, var(--surface));
+  }
   [data-shape='stopped'] {
     --stripe: color-mix(in oklab, var(--hue, var(--ink-3)) 35%, var(--surface));
     border-color: var(--stripe);

@@ -32,7 +32,7 @@ The tasks, above the queue and the tiles. They share one tab stop: arrow keys ch
       [workload, version, detail, percent],
       [version, detail, percent],
       [detail, percent],
-      [percent],
+      [task.state === 'finished' ? ui('task-state-ended') : percent],
       [version],
     ];
     // The longest percentage decides, so that the text does not change as it grows.

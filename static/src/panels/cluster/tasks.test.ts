@@ -126,6 +126,32 @@ describe('the tiles', () => {
     ]);
   });
 
+  it.each([
+    ['Pending', 'Insufficient cpu', 'a: Insufficient cpu'],
+    ['Running', 'Insufficient cpu', 'a, when placed: Insufficient cpu'],
+    ['Pending', 'node(s) were unschedulable', 'a: node is cordoned'],
+  ])('word the rejection of a %s pod for "%s"', (phase, reason, expected) => {
+    const placement = {
+      'default/a': { 1: { attempt: 1, node: 'c2', rows: [['c1', { Filter: [reason] }, {}, 0]] } },
+    };
+    const state = cluster({ placement, Pod: { 'default/a': pod('a', 'c2', phase, '1') } });
+    expect(tilesOf(state, NO_FAILURES, 'default/a')[0]!.note?.lines).toEqual([expected]);
+  });
+
+  it('say that a pod was preempted', () => {
+    const victim = {
+      ...pod('a', 'c1', 'Running', '1'),
+      metadata: { name: 'a', deletionTimestamp: 5 },
+      status: {
+        phase: 'Running',
+        conditions: [{ type: 'DisruptionTarget', reason: 'PreemptionByScheduler' }],
+      },
+    };
+    expect(tilesOf(cluster({ Pod: { 'default/a': victim } }))[0]!.note?.lines).toEqual([
+      'a: preempted by higher priority',
+    ]);
+  });
+
   it('aggregate a large cluster by zone', () => {
     const summaries = tilesOf(largeCluster(1_500)).map(
       ({ title, label }) => `${title}: ${label.split(' · ')[0]}`,

@@ -47,6 +47,8 @@ export interface Task {
     | 'lingering';
   /** Its state unless it is running or just waiting, or the node that it is nominated for. */
   detail: string;
+  /** It is terminating to make room for a pod of higher priority. */
+  preempted: boolean;
   /** Its request as a share of its node's tighter resource. */
   share: number;
   /** The share of its work that is done, if it is running and has an end. */
@@ -160,11 +162,18 @@ const failureText = ({ status }: Pod): string =>
       ? ui('task-state-crashing')
       : status;
 
+const isPreempted = (state: Entities, pod: Pod): boolean =>
+  list(at(state.get('Pod', pod.id), 'status', 'conditions')).some(
+    (condition) => at(condition, 'reason') === 'PreemptionByScheduler',
+  );
+
 export function taskOf(cluster: Entities, pod: Pod, share = 0, clockUs = NaN): Task {
   const state = stateOf(cluster, pod);
   const name = taskName(cluster, pod.id);
   const nominated = text(at(cluster.get('Pod', pod.id), 'status', 'nominatedNodeName'));
-  const stateText = state === 'failing' ? failureText(pod) : ui(`task-state-${state}`);
+  const preempted = state === 'terminating' && isPreempted(cluster, pod);
+  const stateText =
+    state === 'failing' ? failureText(pod) : ui(`task-state-${preempted ? 'preempted' : state}`);
   return {
     id: pod.id,
     name,
@@ -174,6 +183,7 @@ export function taskOf(cluster: Entities, pod: Pod, share = 0, clockUs = NaN): T
     progress: state === 'running' || state === 'lingering' ? progressOf(cluster, pod, clockUs) : undefined,
     hue: familyStyles(cluster).get(pod.id)!.hue,
     state,
+    preempted,
     detail: state === 'pending' ? nominated && `→ ${nominated}` : state !== 'running' ? stateText : '',
     guarded: state !== 'pending' && isGuarded(cluster, pod),
     // Most tasks of a crowded cluster are only counted, so format this on demand.
@@ -218,17 +228,35 @@ function capacityOf(bars: readonly NodeBar[], waiting?: Pod) {
 
 const aboutTask = (task: string, text: string): string => formatMessage('work', 'about-task', { task, text });
 
+/** The scheduler's common reasons, which are translated. Others are shown as Kubernetes words them. */
+const REFUSALS = Object.entries({
+  cpu: /^Insufficient cpu$/,
+  memory: /^Insufficient memory$/,
+  cordoned: /were unschedulable$/,
+  taint: /untolerated taint/,
+});
+
+function refusalText(reason: string): string {
+  const code = REFUSALS.find(([, pattern]) => pattern.test(reason))?.[0];
+  return code === undefined ? reason : formatMessage('work', `refused-${code}`);
+}
+
 /** Describe how the scheduler filtered or scored a node for a pod. */
-function verdictNote({ node, refusals, total, won }: Verdict, task: string): Note {
+function verdictNote({ node, refusals, total, won }: Verdict, task: string, isPast: boolean): Note {
+  const subject = isPast ? formatMessage('work', 'when-placed', { task }) : task;
   const reasons = refusals.flatMap(([, texts]) => texts);
   if (reasons.length > 0) {
     const description = ui('task-filtered-about', { node, task, reasons });
-    return { kind: 'filtered', lines: [aboutTask(task, reasons[0]!)], description };
+    return { kind: 'filtered', lines: [aboutTask(subject, refusalText(reasons[0]!))], description };
   }
   // The scheduler skips scoring if only one node passes the filters.
   const line = total === undefined ? ui('task-passed') : ui('task-score', { total });
   const description = ui('task-score-about', { node, task, result: line });
-  return { kind: won ? 'chosen' : 'scored', lines: [aboutTask(task, won ? `${line} ✓` : line)], description };
+  return {
+    kind: won ? 'chosen' : 'scored',
+    lines: [aboutTask(subject, won ? `${line} ✓` : line)],
+    description,
+  };
 }
 
 interface NoteOptions {
@@ -247,8 +275,10 @@ function notesOf(
   options: NoteOptions,
 ): Map<string, Note> {
   const verdicts = (options.decision ?? attemptsOf(state.get('placement', pod) ?? {}).at(-1))?.rows ?? [];
+  // The nodes may have changed since a pod that has started was placed.
+  const isPast = (at(state.get('Pod', pod), 'status', 'phase') ?? 'Pending') !== 'Pending';
   const notes = new Map(
-    verdicts.map((verdict) => [verdict.node, verdictNote(verdict, taskName(state, pod))]),
+    verdicts.map((verdict) => [verdict.node, verdictNote(verdict, taskName(state, pod), isPast)]),
   );
   for (const failure of failures) {
     const lines = failureLines(failure, nowUs).slice(0, options.hideCountdowns ? 1 : 2);
@@ -260,7 +290,9 @@ function notesOf(
 
 /** Name a pod's trouble, for which a narrow pod has no room. */
 function troubleNote(tasks: readonly Task[]): Note | undefined {
-  const task = tasks.find(({ state }) => state === 'lingering' || state === 'failing');
+  const task = tasks.find(
+    ({ state, preempted }) => preempted || state === 'lingering' || state === 'failing',
+  );
   return (
     task && { kind: 'trouble', lines: [aboutTask(task.name, task.detail)], description: task.description }
   );
@@ -277,7 +309,9 @@ function nodeTile(
   const tasks = (boundPods(state).get(node) ?? [])
     .toSorted(byAge)
     .map((pod) => taskOf(state, pod, requestOf(pod, resource) / size, clockUs));
-  const lingers = tasks.some((task) => task.state === 'lingering');
+  const isLeaving = tasks.some(
+    (task) => task.state === 'lingering' || (task.preempted && condition === 'up'),
+  );
   return {
     id: node,
     isZone: false,
@@ -289,7 +323,7 @@ function nodeTile(
     used,
     wanted,
     free: condition === 'down' ? '' : free,
-    note: lingers ? troubleNote(tasks) : (note ?? troubleNote(tasks)),
+    note: isLeaving ? troubleNote(tasks) : (note ?? troubleNote(tasks)),
   };
 }
 

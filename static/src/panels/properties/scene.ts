@@ -318,7 +318,7 @@ function loadBalance({ state, load = loadOf(state) }: TileInput): Tile {
     code: 'load-balance',
     sign: load.imbalance === undefined ? 'idle' : uneven ? 'warn' : 'ok',
     value: load.tasks === 0 ? UNKNOWN : [...new Set([fewest, most])].join('–'),
-    unit: load.imbalance === undefined ? '' : formatMessage('work', 'per-node'),
+    unit: load.imbalance === undefined ? '' : formatMessage('work', 'per-node', { most }),
     line:
       load.tasks === 0
         ? ui('no-tasks-run')
