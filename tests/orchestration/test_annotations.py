@@ -94,6 +94,7 @@ def test_all_supported_annotations_are_accepted() -> None:
         "sim/stop": "1s",
         "sim/usage": "1,1Gi",
         "sim/load": "2",
+        "sim/scoring": "pack",
     }
     annotations |= dict.fromkeys(("sim/exit-code", "sim/fail-times", "sim/metric.rps"), "3")
     annotations |= {f"{key}.side": annotations[key] for key in CONTAINER_ANNOTATIONS}
