@@ -58,7 +58,7 @@ the stage. No text is under 18 px at 1920 x 1080.
   const polling = $derived(Boolean(host.session?.asked));
 
   function nextTopic(): void {
-    stageFocus.choose(FOCUSES.at(FOCUSES.indexOf(stageFocus.current) - 1)!);
+    stageFocus.choose(FOCUSES[(FOCUSES.indexOf(stageFocus.current) + 1) % FOCUSES.length]!);
   }
 
   function wake(): void {
