@@ -40,7 +40,11 @@ UNUSED_PACKAGES = _any_of(rf"""
 UNUSED_OWN = _any_of(r"""
     .*(__pycache__/|\.md$|\.pyc$|/\.) app/(cli|entry|public|nodes/(harness|libraries)|site|teaching/recordings/built)/
 """)
-WITH_SOURCE = _any_of(rf"{PACKAGES}/(migrations|app/(consensus|orchestration/scheduler))/")
+WITH_SOURCE = _any_of(rf"""
+    {PACKAGES}/(migrations|app/consensus)/
+    {PACKAGES}/app/orchestration/(scheduler/|(store/pods|control_plane/node_watch|kubelet/(container|pod))\.py)
+    {PACKAGES}/app/orchestration/controllers/(autoscaler/controller|deployment/|job/(decide|manage)|node_lifecycle|replica_set/)
+""")
 """Alembic finds migrations by their source files, and the dashboard shows the source of rules and their callers."""
 LICENSE = re.compile(r".*\.dist-info/(.*/)?(licen[cs]e|copying|notice)[^/]*$|babel/locale-data/LICENSE", re.I)
 PACKAGED_IMPORT = re.compile(rb"^(\s*(?:from|import) )synod\.(?=app\b)", re.MULTILINE)
