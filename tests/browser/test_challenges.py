@@ -51,7 +51,7 @@ def test_broken_pod_is_explained_and_repaired(page: Page, server: ServerProcess,
     run = server.request("POST", "/api/v1/challenges/bad-image/open", {})["run"]
     page.goto(f"{server.url}/r/{run}?view=overview")
     expect(page.locator("[data-note=trouble]")).to_contain_text(["ImagePull"] * 2)
-    page.get_by_role("button", name=text("ui-why-short")).click()
+    page.locator("[data-stage] .compute").get_by_role("button", name=text("ui-why-short")).click()
     expect(page.locator("[data-diagnosis=image-missing]")).to_contain_text("shop:v1.4.0: not found")
     shot(page, "broken-pod")
     assert axe_violations(page) == []

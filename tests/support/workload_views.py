@@ -9,7 +9,6 @@ from typing import Any
 from playwright.sync_api import Locator
 
 from tests.browser.dashboard import Dashboard
-from tests.browser.messages import starting
 from tests.support.server import ServerProcess
 
 WEB: list[dict[str, Any]] = [
@@ -61,9 +60,4 @@ def open_view(ui: Dashboard, name: str) -> Locator:
 
 def web_is_ready(replicas: int) -> re.Pattern[str]:
     """Match the row of the `web` Deployment once all its replicas are ready."""
-    counts = {"ready": replicas, "desired": replicas}
-    row = [
-        starting("ui-workload-label", kind="Deployment", name="web", updated=updated, says=..., **counts)
-        for updated in ("", ...)
-    ]
-    return re.compile("|".join(one.pattern for one in row))
+    return re.compile(rf"^Deployment web {replicas}\/{replicas} ")
