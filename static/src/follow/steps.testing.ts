@@ -114,7 +114,7 @@ export function expectSteps(state: Entities, story: FollowedModel, events: reado
     };
     try {
       expectSentence(shown);
-      if (shown.phases[0]!.done && shown.phases.some(({ done }) => !done))
+      if (shown.phases[0]!.done && step.progress.some(({ done }) => !done))
         expect(shown.phases.filter(({ current }) => current)).toHaveLength(1);
       if (story.subject.kind === 'task') expectTask(shown, step.pod, story.subject.job);
       else if (label.startsWith('put,x,v')) expectWrite(shown, label, step.slots);
