@@ -254,7 +254,7 @@ function verdictNote({ node, refusals, total, won }: Verdict, task: string, isPa
   const description = ui('task-score-about', { node, task, result: line });
   return {
     kind: won ? 'chosen' : 'scored',
-    lines: [aboutTask(subject, won ? `${line} ✓` : line)],
+    lines: [aboutTask(task, won ? `${line} ✓` : line)],
     description,
   };
 }
