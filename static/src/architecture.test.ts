@@ -34,7 +34,7 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   bugs: ['events'],
   caption: ['bugs', 'properties'],
   checks: ['bugs', 'events', 'properties'],
-  cluster: ['actions', 'caption', 'checks', 'log', 'nodes', 'operations', 'program', 'properties', 'why', 'work'],
+  cluster: ['actions', 'caption', 'checks', 'log', 'nodes', 'operations', 'program', 'properties', 'tasks', 'why'],
   inspector: ['faults', 'program'],
   nodes: ['actions'],
   operations: ['spacetime'],
@@ -44,8 +44,8 @@ const NEIGHBOURS: Readonly<Record<string, readonly string[]>> = {
   runs: ['header'],
   spacetime: ['actions', 'events', 'playback'],
   playback: ['bugs'],
-  work: ['actions'],
-  workloads: ['work'],
+  tasks: ['actions'],
+  workloads: ['tasks'],
 };
 
 /** The other folders that each folder may import. `shell`, `panels/index.ts`, `main.ts` and `phone.ts` may import anything. */

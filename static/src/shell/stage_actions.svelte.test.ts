@@ -31,7 +31,7 @@ import { spansOf } from '../panels/playback/scene';
 import { tiles } from '../panels/properties/scene';
 import type { Command } from '../wire/socket';
 import { LogReading } from './log_reading.testing';
-import { ONE_TASK } from '../panels/work/commands';
+import { ONE_TASK } from '../panels/tasks/commands';
 
 const SEEDS = Number(process.env.STAGE_SEEDS ?? 6);
 const PROTOCOLS = ['multipaxos', 'raft'];

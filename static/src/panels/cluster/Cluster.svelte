@@ -30,8 +30,8 @@ the list.
   import { hasComputeNodes, TILES_MAX } from './tasks';
   import { Violations } from './violations.svelte';
   import { stageFocus, type Focus } from '../../page/focus.svelte';
-  import { offers, work } from '../work/menus';
-  import Work from '../work/Work.svelte';
+  import { offers, work } from '../tasks/menus';
+  import Work from '../tasks/Work.svelte';
   import { DETAILED_MAX } from './replicas';
 
   interface Props {

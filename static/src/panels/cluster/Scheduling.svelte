@@ -26,14 +26,14 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import { tilesOf } from './tasks';
   import Tasks from './Tasks.svelte';
   import ContextMenu from '../../widgets/ContextMenu.svelte';
-  import { addNode, scoringOf } from '../work/commands';
-  import { offers, scoringMenu, work } from '../work/menus';
-  import TaskButtons from '../work/TaskButtons.svelte';
-  import Work from '../work/Work.svelte';
+  import { addNode, scoringOf } from '../tasks/commands';
+  import { offers, scoringMenu, work } from '../tasks/menus';
+  import TaskButtons from '../tasks/TaskButtons.svelte';
+  import Work from '../tasks/Work.svelte';
 
   interface Props {
     unit: number;
-    /** The workloads and results have no column of their own. */
+    /** The workloads and results have no separate column. */
     withWork: boolean;
     /** The heading ends a sentence that the other layers' headings begin. */
     continued?: boolean;

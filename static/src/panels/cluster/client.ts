@@ -102,7 +102,7 @@ function activityOf(
 
 function problemOf(state: Entities, node: string): string {
   const { status, leader, cutOffClients } = healthOf(state);
-  // A client with a leader of its own sees no problem until it writes.
+  // A client that can still reach a leader sees no problem until it writes.
   const reached = reachedLeader(state, node);
   if (cutOffClients.includes(node) && reached !== '' && reached !== leader) return '';
   if (cutOffClients.includes(node)) return ui('cluster-client-cut-off', { leader });

@@ -98,7 +98,7 @@ export const amountText = (resource: Resource, amount: number): string =>
     ? formatMessage('work', 'cpu', { amount: coresText(amount) })
     : `${amount === 0 ? '0Mi' : memoryText(amount)}B`;
 
-/** Return what a pod is part of. A Job without a name of its own is known by its tasks. */
+/** Return what a pod is part of. An unnamed Job is known by its tasks. */
 function workloadOf(state: Entities, pod: Pod): string {
   const computation = text(at(state.get('Pod', pod.id), 'metadata', 'annotations', 'sim/computation'));
   if (has('ui', `computation-${computation}`)) return ui(`computation-${computation}`);

@@ -12,7 +12,7 @@ An expanded workload: its actions, load, conditions, autoscaler, pods, dependent
   import Delete from './Delete.svelte';
   import EventTable from '../../widgets/EventTable.svelte';
   import { deletionText, OWNERS, type KubeEvent, type Workload } from '../../model/workloads';
-  import WorkloadButton from '../work/WorkloadButton.svelte';
+  import WorkloadButton from '../tasks/WorkloadButton.svelte';
 
   interface Props {
     workload: Workload;
