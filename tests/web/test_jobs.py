@@ -228,3 +228,11 @@ def test_job_table_and_tasks_need_no_processes():
     code = "".join(f"import app.experiments.{name};" for name in modules) + "import sys; print(*sys.modules)"
     loaded = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout
     assert not {"subprocess", "select", "signal", "distributed", "numpy"} & set(loaded.split())
+
+
+@pytest.mark.parametrize("pool", ["share", "interactive"])
+def test_stopped_server_starts_no_worker(room, pools, pool):
+    room.synod.stop()
+    with pytest.raises(kinds.ServerStoppingError):
+        getattr(room.synod.processes, pool)()
+    assert pools == []

@@ -15,7 +15,7 @@ from app.history.ownership import creator
 from app.i18n import translate
 from app.server.common.errors import RefusedError
 from app.server.control import RunControl
-from app.server.jobs.job import current_job
+from app.server.jobs.job import ServerStoppingError, current_job
 from app.server.jobs.service import JOBS_MAX, Jobs
 from app.vocabulary.errors import SynodError
 
@@ -65,9 +65,12 @@ class Processes:
         self._common: WorkerPool | None = None
         self._private = {False: threading.Semaphore(PRIVATE_MAX), True: threading.Semaphore(JOBS_MAX + 1)}
         self._lock = threading.RLock()
+        self._closed = False
 
     def _pool(self, name: str, size: int, interactive: bool = False) -> WorkerPool:
         with self._lock:
+            if self._closed:
+                raise ServerStoppingError(translate("error-stopping"))
             if name not in self._pools:
                 self._pools[name] = self._runs.host.pool(size, interactive)
             return self._pools[name]
@@ -135,7 +138,7 @@ class Processes:
                 (_LowPriorityPool(pool) if is_student else pool).submit(job, **arguments)
             )
             with self._lock:
-                is_kept = job in REPLAYS and self._pools.setdefault(spare, pool) is pool
+                is_kept = job in REPLAYS and not self._closed and self._pools.setdefault(spare, pool) is pool
             return result
         finally:
             free.release()
@@ -143,6 +146,8 @@ class Processes:
                 pool.close()
 
     def close(self) -> None:
-        """Shut down the shared workers."""
+        """Shut down the shared workers. Background work that is still running cannot start new ones."""
+        with self._lock:
+            self._closed = True
         for pool in list(self._pools.values()):
             pool.close()
