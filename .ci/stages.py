@@ -285,7 +285,9 @@ def counts(output: str) -> dict[str, int]:
 def failed_tests(output: str) -> list[str]:
     """Return the failures that pytest or vitest reported, without duplicates."""
     named = re.findall(r"^(?:FAILED| *FAIL|ERROR) +(\S.*)$", output, re.MULTILINE)
-    return list(dict.fromkeys(named))
+    # A leak fails whichever test runs when it is collected, so the test's name does not identify it.
+    leaks = re.findall(r"^[ |E]+(ResourceWarning: .*|\S+: Exception ignored in.*)$", output, re.MULTILINE)
+    return list(dict.fromkeys(named + leaks))
 
 
 def indented(output: str) -> str:
