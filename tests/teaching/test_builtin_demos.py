@@ -14,6 +14,7 @@ from app.teaching.script import queries
 from app.teaching.script.cluster import DEFAULT_SCENARIO
 from app.vocabulary.ids import SECOND
 from app.world.world import World
+from tests.support.seeds import wide
 from tests.teaching.harness import SimulatedRun
 
 each_demo = pytest.mark.parametrize("file", known_demos().values(), ids=known_demos())
@@ -125,3 +126,16 @@ def test_texts_are_translated_and_use_only_defined_variables(file: DemoFile) -> 
         assert tuple(text) == LANGUAGES
         english, chinese = (set(re.findall(r"\{(\w+)\}", text[language])) for language in LANGUAGES)
         assert english == chinese <= defined
+
+
+@each_demo
+def test_every_caption_has_a_checked_condition(file):
+    assert [step.say for step in file.demo.steps if step.say and not (step.claim or step.until)] == []
+
+
+@pytest.mark.sweep
+@pytest.mark.parametrize("file", SHARED.values(), ids=SHARED)
+@pytest.mark.parametrize("seed", wide(range(100, 110), in_ci=1))
+def test_claims_hold_on_a_new_run_with_any_seed(file, seed):
+    playback = SimulatedRun(world=World(file.demo.build_scenario(), seed)).play(file)
+    assert (playback.state, playback.error) == ("done", None)

@@ -19,6 +19,7 @@ steps:
   - say:
       en: "The same three Raft nodes, now with pre-vote: before a node starts a new term, it asks whether a majority would vote for it. This part did not happen at Cloudflare."
       zh: "同样的三个 Raft 节点，这次启用预投票：节点开始新任期之前，先询问多数派是否会投票给它。这一部分并非 Cloudflare 的真实经过。"
+    claim: {voters: 3, all_up: true}
   - say:
       en: "s3 is the leader, and the link between s1 and s3 fails again."
       zh: "s3 是领导者，s1 与 s3 之间的链路再次中断。"
@@ -29,6 +30,7 @@ steps:
       en: "s1 times out and asks for a pre-vote. s2 still hears from the leader and refuses, so no new term begins."
       zh: "s1 超时后请求预投票。s2 仍能收到领导者的消息，于是拒绝，新任期不会开始。"
     until: {flying: prevote-reply, proposer: s2}
+    claim: {leader: s3, unless: {happened: campaign-started}}
   - say:
       en: "s1 keeps asking in vain, while s3 and s2 keep committing writes."
       zh: "s1 反复请求却无济于事，s3 和 s2 则持续提交写入。"

@@ -21,6 +21,7 @@ steps:
   - say:
       en: "On 2 November 2020, a switch at Cloudflare partly failed and disrupted a three-node etcd cluster. Here are three Raft nodes without pre-vote."
       zh: "2020 年 11 月 2 日，Cloudflare 的一台交换机部分失效，影响了一个三节点 etcd 集群。这里是三个未启用预投票的 Raft 节点。"
+    claim: {voters: 3, all_up: true}
   - say:
       en: "s3 is the leader. The link between s1 and s3 fails, but both can still reach s2."
       zh: "s3 是领导者。s1 与 s3 之间的链路中断，但两者仍能联系到 s2。"

@@ -1,5 +1,5 @@
 id: drain-from-your-terminal
-title: {en: Drain from your terminal, zh: 在终端中腾空节点}
+title: {en: Drain a node, zh: 腾空节点}
 subject: kubernetes
 order: 8
 about:
@@ -9,7 +9,7 @@ scenario: datacenter
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true}
+    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       - type: submit-manifest
@@ -39,15 +39,18 @@ steps:
       en: "The web Deployment runs six pods, one per node. Its disruption budget requires all six to be available."
       zh: "Deployment web 有六个 Pod，每个节点一个。它的干扰预算要求六个全部可用。"
     rest_s: 1
+    claim: {on_each_node: 1, running_at_most: 6, of: PodDisruptionBudget/default/web, status: disruptionsAllowed <= 0}
   - say:
-      en: "Your turn: paste the two lines from the kubectl tab, then run kubectl drain c2 --ignore-daemonsets. Or just wait."
-      zh: "轮到你了：粘贴 kubectl 标签页中的两行命令，再运行 kubectl drain c2 --ignore-daemonsets。也可以稍等片刻。"
-    rest_s: 12
+      en: "c2 needs maintenance. In a terminal, you would now run kubectl drain c2 --ignore-daemonsets."
+      zh: "c2 需要维护。在终端中，此时应运行 kubectl drain c2 --ignore-daemonsets。"
+    rest_s: 1
+    claim: {on_each_node: 1}
   - say:
-      en: "c2 is cordoned, but its pod stays because the budget allows no evictions. kubectl retries every five seconds."
-      zh: "c2 已不可调度，但干扰预算不允许驱逐，它上面的 Pod 仍在运行。kubectl 每五秒重试一次。"
+      en: "c2 is cordoned, but its pod stays because the budget allows no evictions. The drain keeps retrying."
+      zh: "c2 已不可调度，但干扰预算不允许驱逐，它上面的 Pod 仍在运行。腾空操作会不断重试。"
     do: {type: drain-node, node: c2}
     rest_s: 4
+    claim: {on_each_node: 1, of: Node/c2, fields: {spec.unschedulable: "True"}}
   - let: {old: $leader}
     say:
       en: "Now {old} crashes. It is the leader of the log that stores all of these objects."
@@ -56,10 +59,12 @@ steps:
     until: {leader_other_than: $old}
     within_s: 20
     rest_s: 2
+    claim: {down: $old}
   - say:
       en: "A new leader has taken over. The drain and the budget are still in effect, because both were committed to the log."
       zh: "新的领导者已接任。腾空操作和干扰预算都已提交到日志，因此依然有效。"
     rest_s: 4
+    claim: {leader_other_than: $old, on_each_node: 1, of: Node/c2, fields: {spec.unschedulable: "True"}}
   - say:
       en: "The budget is relaxed to five pods. The next eviction succeeds, and a replacement pod starts on another node."
       zh: "干扰预算放宽为五个 Pod。下一次驱逐成功，替代的 Pod 在其他节点上启动。"
@@ -72,12 +77,14 @@ steps:
         spec: {minAvailable: 5, selector: {matchLabels: *web}}
     until: {empty: c2, of: Deployment/default/web, status: availableReplicas >= 6}
     within_s: 40
+    claim: {running_at_least: 6}
   - say:
-      en: "c2 is empty, and at least five pods were available throughout. Now c2 is uncordoned and {old} restarts."
-      zh: "c2 已腾空，全程至少有五个 Pod 可用。现在 c2 恢复调度，{old} 重新启动。"
+      en: "c2 is empty, and six pods are available again. Now c2 is uncordoned and {old} restarts."
+      zh: "c2 已腾空，六个 Pod 恢复可用。现在 c2 恢复调度，{old} 重新启动。"
     do:
       - {type: uncordon-node, node: c2}
       - {type: restart-node, node: $old}
     until: {all_up: true, same_ballot: true, replicas_level: true}
     within_s: 20
+    claim: {of: Deployment/default/web, status: availableReplicas >= 6}
   - do: {type: set-rate, per_1000_s: 2000}

@@ -9,7 +9,7 @@ scenario: autoscaling
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true}
+    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       - type: submit-manifest
@@ -48,6 +48,7 @@ steps:
       en: "The shop starts with one pod on the only node. The node pool can add up to six more nodes."
       zh: "shop 起初只有一个 Pod，运行在唯一的节点上。节点池最多还能增加六个节点。"
     rest_s: 1
+    claim: {pods: 1, of: NodePool/workers, status: size <= 0}
   - say:
       en: "The load rises from 0.2 to 5 CPUs, but the only pod requests 0.6. The pod autoscaler adds replicas."
       zh: "负载从 0.2 核升到 5 核，而唯一的 Pod 只请求了 0.6 核。Pod 自动扩缩器开始增加副本。"
@@ -60,12 +61,14 @@ steps:
     quote: $said(SuccessfulRescale)
     until: {event: ScaledUpGroup}
     within_s: 15
+    claim: {running_at_most: 3, pending_at_least: 1}
   - say:
       en: "Unschedulable pods make the cluster autoscaler add nodes. The new nodes boot, join the cluster and run those pods."
       zh: "无法调度的 Pod 触发集群自动扩缩器增加节点。新节点启动并加入集群，随后运行这些 Pod。"
     quote: $said(ScaledUpGroup)
     until: {of: Deployment/default/shop, status: availableReplicas >= 15}
     within_s: 30
+    claim: {of: NodePool/workers, status: size >= 4}
   - say:
       en: "The load drops again, and another Deployment adds two small pods. The shop now has far more pods than it needs."
       zh: "负载回落，同时另一个 Deployment 创建了两个小 Pod。shop 的 Pod 现在远多于所需。"
@@ -85,12 +88,14 @@ steps:
       - {type: set-load, kind: Deployment, name: shop, cpu_milli: 200}
     until: {of: HorizontalPodAutoscaler/default/shop, status: desiredReplicas <= 1}
     within_s: 25
+    claim: {of: Deployment/default/report, status: replicas = 2}
   - say:
       en: "After a four-second stabilisation window, the shop scales down to one pod. Nodes that stay underused can be removed."
       zh: "经过四秒的稳定窗口，shop 缩容到一个 Pod。利用率持续偏低的节点可以被移除。"
     quote: $said(SuccessfulRescale)
     until: {event: ScaleDownEmpty}
     within_s: 25
+    claim: {of: Deployment/default/shop, status: replicas = 1}
   - say:
       en: "Empty nodes are removed first, because that disrupts no pods."
       zh: "空节点最先被移除，因为这不会影响任何 Pod。"
@@ -104,8 +109,10 @@ steps:
     quote: "$said(ScaleDown/Scale-down: removing node)"
     until: {of: NodePool/workers, status: size <= 0}
     within_s: 25
+    claim: {of: Deployment/default/report, status: replicas = 2}
   - say:
-      en: "The cluster is back to its original size. The Nodes view lists each autoscaling decision and its reason."
-      zh: "集群恢复到原来的规模。“节点”视图列出了每次自动扩缩及其原因。"
+      en: "The cluster is back to its original size."
+      zh: "集群恢复到原来的规模。"
     rest_s: 2
+    claim: {of: NodePool/workers, status: size <= 0}
   - do: {type: set-rate, per_1000_s: 2000}

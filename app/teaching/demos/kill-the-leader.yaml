@@ -15,6 +15,7 @@ steps:
       en: "{old} is the leader. Every write goes through it and is committed once a majority has accepted it."
       zh: "{old} 是领导者。所有写入都经过它，得到多数派接受后即为提交。"
     rest_s: 3
+    claim: {leader: $old}
   - say:
       en: "Now {old} crashes. It loses its memory but keeps its disk."
       zh: "现在 {old} 宕机了：内存中的状态丢失，磁盘上的数据还在。"
@@ -32,13 +33,16 @@ steps:
       zh: "{new} 成为新的领导者。它补完了 {old} 未完成的日志条目，客户端的请求恢复处理。"
     until: {slots_decided: 3}
     rest_s: 2
+    claim: {leader: $new}
   - say:
       en: "{old} restarts from its disk, rejoins as a follower and catches up."
       zh: "{old} 从磁盘恢复，以跟随者身份重新加入并补齐日志。"
     do: {type: restart-node, node: $old}
     until: {all_up: true, same_ballot: true, replicas_level: true}
     within_s: 20
+    claim: {leader: $new}
   - say:
       en: "All replicas are in sync again. No committed write was lost."
       zh: "所有副本再次同步，已提交的写入没有丢失。"
     rest_s: 2
+    claim: {same_ballot: true, broken: 0}

@@ -9,7 +9,7 @@ scenario: classroom
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true}
+    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       type: submit-manifest
@@ -35,6 +35,7 @@ steps:
       en: "The shop spreads six pods over three zones, so that it survives the loss of any one zone."
       zh: "shop 把六个 Pod 分布在三个可用区，任何一个可用区故障都不会中断服务。"
     rest_s: 1
+    claim: {on_each_node: 1, pods: 6}
   - say:
       en: "Both nodes in zone c crash. After six seconds without a heartbeat, they are marked unreachable."
       zh: "可用区 c 的两个节点都宕机了。六秒没有心跳后，它们被标记为不可达。"
@@ -43,12 +44,14 @@ steps:
       - {type: kill-node, node: c6}
     until: {of: Deployment/default/shop, status: availableReplicas <= 4}
     within_s: 20
+    claim: {down: [c5, c6]}
   - say:
       en: "Their pods tolerate this for five more seconds, in case the nodes return. Then they are evicted and replaced."
       zh: "它们的 Pod 会再容忍五秒，以防节点恢复；之后被驱逐，并在其他节点上重建。"
     until: {of: Deployment/default/shop, status: availableReplicas >= 6}
     within_s: 30
     rest_s: 2
+    claim: {no_pods_on: [c5, c6], tainted: [c5, c6]}
   - say:
       en: "Now the other two zones are cut off as well. No node is reachable."
       zh: "现在另外两个可用区也断开了，所有节点都不可达。"
@@ -59,10 +62,12 @@ steps:
       - {type: isolate-node, node: c4}
     until: {of: Deployment/default/shop, status: availableReplicas <= 0}
     within_s: 20
+    claim: {isolated: [c1, c2, c3, c4]}
   - say:
       en: "If every node is unreachable, the network is the likely cause. Kubernetes therefore stops evicting pods."
       zh: "所有节点同时不可达，多半是网络出了问题，因此 Kubernetes 停止驱逐 Pod。"
     rest_s: 8
+    claim: {running_at_least: 6, pending_at_most: 0, of: Deployment/default/shop, status: replicas = 6}
   - say:
       en: "The network heals and zone c restarts. Each node becomes Ready again with its next heartbeat."
       zh: "网络恢复，可用区 c 重新启动。各节点发出心跳后重新变为 Ready。"
@@ -72,8 +77,10 @@ steps:
       - {type: restart-node, node: c6}
     until: {of: Deployment/default/shop, status: availableReplicas >= 6}
     within_s: 20
+    claim: {all_up: true}
   - say:
       en: "All six pods are available again on the same nodes. Evicting them would have been a mistake."
       zh: "六个 Pod 在原来的节点上恢复可用。不驱逐它们是正确的。"
     rest_s: 2
+    claim: {empty: [c5, c6], of: Deployment/default/shop, status: availableReplicas = 6}
   - do: {type: set-rate, per_1000_s: 2000}

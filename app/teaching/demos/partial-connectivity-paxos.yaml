@@ -29,6 +29,7 @@ steps:
   - say:
       en: "The same scenario with five Multi-Paxos nodes. Again, s3 has been elected."
       zh: "同样的场景，换成五个 Multi-Paxos 节点。同样由 s3 担任领导者。"
+    claim: {voters: 5, leader: s3}
   - say:
       en: "s3 is the leader. Its link to s1 fails, so s1's log falls behind."
       zh: "s3 是领导者。它与 s1 之间的链路中断，s1 的日志开始落后。"

@@ -30,6 +30,7 @@ steps:
   - say:
       en: "This is the constrained-election scenario from the Omni-Paxos paper, first with five Raft nodes. s3 has been elected."
       zh: "这是 Omni-Paxos 论文中的“受限选举”场景，先用五个 Raft 节点演示。s3 已当选为领导者。"
+    claim: {voters: 5, leader: s3}
   - say:
       en: "s3 is the leader. Its link to s1 fails, so s1's log falls behind."
       zh: "s3 是领导者。它与 s1 之间的链路中断，s1 的日志开始落后。"

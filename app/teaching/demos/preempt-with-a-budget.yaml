@@ -9,7 +9,7 @@ scenario: classroom
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true}
+    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       - type: submit-manifest
@@ -61,6 +61,7 @@ steps:
       en: "One shop pod and one batch pod on each node fill the cluster. A disruption budget requires every shop pod to stay available."
       zh: "每个节点各运行一个 shop Pod 和一个 batch Pod，集群已满。干扰预算要求 shop 的 Pod 全部可用。"
     rest_s: 3
+    claim: {on_each_node: 2, of: PodDisruptionBudget/default/shop, status: disruptionsAllowed <= 0}
   - say:
       en: "An urgent pod arrives and fits on no node. The scheduler must preempt a pod: from shop, or from batch?"
       zh: "一个紧急 Pod 到来，却没有节点放得下。调度器必须抢占一个 Pod：选 shop 还是 batch？"
@@ -76,6 +77,7 @@ steps:
           containers: [{name: main, image: task, resources: {requests: {cpu: "2", memory: 1Gi}}}]
     until: {event: Preempted}
     within_s: 20
+    claim: {pending_at_least: 1}
   - say:
       en: "It preempts a batch pod, because the budget protects shop. The freed capacity is reserved for the urgent pod."
       zh: "shop 受干扰预算保护，所以被抢占的是 batch 的 Pod。腾出的资源预留给紧急 Pod。"
@@ -83,9 +85,11 @@ steps:
     until: {of: Pod/default/urgent, status: phase = Running}
     within_s: 20
     rest_s: 3
+    claim: {of: Deployment/default/batch, status: availableReplicas = 5}
   - say:
       en: "The urgent pod is running and shop is intact. The replacement for the batch pod stays Pending."
       zh: "紧急 Pod 已运行，shop 未受影响。batch 重建的 Pod 处于 Pending 状态。"
     quote: $said(FailedScheduling)
     rest_s: 4
+    claim: {pending_at_least: 1, of: Deployment/default/shop, status: availableReplicas = 6}
   - do: {type: set-rate, per_1000_s: 2000}

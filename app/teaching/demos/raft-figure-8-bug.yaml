@@ -26,6 +26,7 @@ steps:
   - say:
       en: "Is an entry committed once a majority stores it? These five Raft nodes have a planted bug that assumes so. The script delivers each message."
       zh: "条目只要存到多数派上就算提交了吗？这五个 Raft 节点植入了这样的缺陷。每条消息都由脚本投递。"
+    claim: {voters: 5}
   - say:
       en: "(a) s1 leads term 2. It has appended x = 1 at index 2, but the entry has reached only s2."
       zh: "(a) s1 是任期 2 的领导者。它在索引 2 追加了 x = 1，但该条目只复制到了 s2。"

@@ -24,6 +24,7 @@ steps:
   - say:
       en: "The same steps with correct Raft. A leader counts replicas only for entries of its own term. The script delivers each message."
       zh: "用正确的 Raft 重复同样的步骤：领导者只对自己任期的条目统计副本数。每条消息都由脚本投递。"
+    claim: {voters: 5}
   - say:
       en: "(a) s1 leads term 2. It has appended x = 1 at index 2, but the entry has reached only s2."
       zh: "(a) s1 是任期 2 的领导者。它在索引 2 追加了 x = 1，但该条目只复制到了 s2。"

@@ -9,7 +9,7 @@ scenario: classroom
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true}
+    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       type: submit-manifest
@@ -30,6 +30,7 @@ steps:
       en: "Twelve pods request one CPU each. The scheduler spreads them evenly, two per node."
       zh: "十二个 Pod 各请求一核 CPU。调度器把它们均匀分布，每个节点两个。"
     rest_s: 1
+    claim: {on_each_node: 2, pods: 12}
   - say:
       en: "Two nodes are drained for maintenance. Their pods are replaced on the other four."
       zh: "两个节点因维护被腾空，其上的 Pod 在另外四个节点上重建。"
@@ -48,6 +49,7 @@ steps:
       - {type: uncordon-node, node: c5}
       - {type: uncordon-node, node: c6}
     rest_s: 3
+    claim: {empty: [c5, c6]}
   - say:
       en: "That is the descheduler's job. It looks for nodes that are overused while others are underused."
       zh: "这正是重调度器的工作：当一些节点利用率过低时，它会找出利用率过高的节点。"
@@ -65,4 +67,5 @@ steps:
       en: "Every node runs two pods again."
       zh: "每个节点又各运行两个 Pod 了。"
     rest_s: 2
+    claim: {on_each_node: 2, running_at_most: 12}
   - do: {type: set-rate, per_1000_s: 2000}

@@ -9,7 +9,7 @@ scenario: classroom
 steps:
   # Keep unrelated client writes out of the log.
   - do: {type: set-rate, per_1000_s: 0}
-    until: {leader: true, same_ballot: true, replicas_level: true}
+    until: {leader: true, same_ballot: true, replicas_level: true, nodes_ready: true}
     within_s: 20
   - do:
       type: submit-manifest
@@ -34,6 +34,7 @@ steps:
       en: "Release 1 of the shop runs four pods, spread over the nodes."
       zh: "shop 的版本 1 运行着四个 Pod，分布在不同节点上。"
     rest_s: 1
+    claim: {of: Deployment/default/shop, status: availableReplicas = 4}
   - do: {type: remove-image, image: "shop:2"}
   - say:
       en: "Release 2 was never pushed to the registry. The rolling update begins, and the new pods go into ImagePullBackOff."
@@ -41,12 +42,14 @@ steps:
     do: {type: set-image, kind: Deployment, name: shop, image: "shop:2"}
     until: {of: Deployment/default/shop, status: availableReplicas <= 3, event: BackOff/Back-off pulling image}
     rest_s: 2
+    claim: {of: Deployment/default/shop, status: availableReplicas = 3}
   - say:
       en: "The rollout stalls while three old pods keep serving. After ten seconds it exceeds its progress deadline."
       zh: "滚动更新停滞，三个旧 Pod 继续提供服务。十秒后，更新超过了进度期限。"
     until: {of: Deployment/default/shop, condition: Progressing=ProgressDeadlineExceeded}
     within_s: 25
     rest_s: 3
+    claim: {of: Deployment/default/shop, status: availableReplicas = 3}
   - say:
       en: "Roll back to release 1. The three old pods stay, and a fourth is created."
       zh: "回滚到版本 1。三个旧 Pod 保持不变，再新建第四个。"
@@ -54,8 +57,9 @@ steps:
     until: {of: Deployment/default/shop, condition: Progressing=NewReplicaSetAvailable, status: availableReplicas >= 4}
     within_s: 20
   - say:
-      en: "All four pods run release 1 again. At least three were available throughout."
-      zh: "四个 Pod 都恢复为版本 1，全程至少有三个可用。"
+      en: "All four pods run release 1 again. Three stayed available while the rollout was stalled."
+      zh: "四个 Pod 都恢复为版本 1，更新停滞期间始终有三个可用。"
     rest_s: 2
+    claim: {of: Deployment/default/shop, status: updatedReplicas = 4, fields: {spec.template.spec.containers.0.image: "shop:1"}}
   - do: {type: end-fault, fault: "missing-image:shop:2"}
   - do: {type: set-rate, per_1000_s: 2000}

@@ -18,17 +18,20 @@ steps:
     do: {type: submit-tasks, name: $job, count: 6, cpu_milli: 500, memory_mib: 256, duration_ms: 8000}
     until: {running_at_least: 4, job: $job}
     within_s: 15
+    claim: {pods: 6, job: $job}
   - let: {victim: $node_of_job($job)}
     say:
       en: "{victim} crashes while running some of them. The control plane does not know yet; it only sees the heartbeats stop."
       zh: "{victim} 在运行其中一些任务时宕机。控制平面还不知道，只是收不到它的心跳。"
     do: {type: kill-node, node: $victim}
     until: {down: $victim}
+    claim: {unless: {tainted: $victim}}
   - say:
       en: "After a few seconds without heartbeats, {victim} is marked unreachable and its pods are evicted."
       zh: "几秒没有心跳后，{victim} 被标记为不可达，其上的 Pod 被驱逐。"
     until: {no_pods_on: $victim, job: $job}
     within_s: 25
+    claim: {tainted: $victim}
   - say:
       en: "The Job controller creates replacement pods, and the scheduler places them on other nodes."
       zh: "Job 控制器创建替代的 Pod，调度器把它们安排到其他节点上。"
@@ -39,3 +42,4 @@ steps:
       zh: "Job 已完成，每个任务都只计数一次。{victim} 重新启动，上面没有 Pod。"
     do: {type: restart-node, node: $victim}
     rest_s: 2
+    claim: {job_done: $job, alive: $victim, empty: $victim}

@@ -6,7 +6,7 @@ import re
 from typing import Any
 
 from app.teaching.script import queries
-from app.teaching.script.conditions.base import Condition, Result, Scope, nodes, number, text
+from app.teaching.script.conditions.base import Condition, Result, Scope, flag, nodes, number, text
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.scene import Scene
 
@@ -131,6 +131,16 @@ def condition(scene: Scene, expected: str, scope: Scope) -> Result:
     return value in observed, observed
 
 
+def nodes_ready(scene: Scene, expected: bool, scope: Scope) -> Result:
+    """Every compute node that is up has registered, and is Ready."""
+    waiting = [
+        node
+        for node in queries.containers_on_live_nodes(scene.state)
+        if not condition(scene, "Ready=True", Scope(of=f"Node/{node}"))[0]
+    ]
+    return (not waiting) == expected, waiting
+
+
 def event(scene: Scene, pattern: str, scope: Scope) -> Result:
     """A Kubernetes Event matches `reason` or `reason/message prefix`."""
     reasons = {recorded["reason"] for recorded in scene.state.get("Event", {}).values()}
@@ -153,5 +163,6 @@ KUBERNETES = (
     Condition(tainted, nodes),
     Condition(status, _comparison, needs="of"),
     Condition(condition, text, needs="of"),
+    Condition(nodes_ready, flag),
     Condition(event, text),
 )
