@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from app.history.verification import Verification
 
 NO_RETENTION_LIMIT = 1 << 62
-COLUMNS = ("run", "scenario", "seed", "state", "entries", "time", "created")
+COLUMNS = ("run", "scenario", "seed", "state", "entries", "time", "created", "title")
 RUN_FIELDS = (
     "run",
     "scenario",
@@ -94,30 +94,60 @@ def db_upgrade() -> None:
 
 
 @command("runs list")
+@click.option("--search", default="")
 @database_option
 @json_option
-def list_runs(as_json: bool) -> None:
+def list_runs(search: str, as_json: bool) -> None:
     """Print the recorded runs, newest first."""
+    from app.server.common.run_names import default_names
+
     with open_archive() as (_, archive):
-        runs = archive.runs() if archive else []
+        runs, titles = [], []
+        if archive:
+            runs = _search(archive, search) if search.strip() else archive.runs()
+            titles = [run.name or name for run, name in zip(runs, default_names(archive, runs), strict=True)]
     if as_json:
-        print_json([{name: getattr(run, name) for name in RUN_FIELDS} for run in runs])
-        return
-    if not runs:
-        click.echo(translate("cli-no-runs"))
+        rows = zip(runs, titles, strict=True)
+        print_json(
+            [{name: getattr(run, name) for name in RUN_FIELDS} | {"title": title} for run, title in rows]
+        )
+    elif not runs:
+        click.echo(translate("ui-runs-no-match" if search else "cli-no-runs"))
     elif output.is_terminal():
-        _print_table(runs)
+        _print_table(runs, titles)
     else:
         _print_lines(runs)
 
 
-def _print_table(runs: Sequence[StoredRun]) -> None:
+def _search(archive: Archive, query: str) -> list[StoredRun]:
+    from app.history.archive import LISTED_MAX
+    from app.history.batching import QueryThrottle
+    from app.history.reader import Reader
+    from app.history.run_search import search_runs
+    from app.history.summaries import Summaries
+    from app.server.common.run_names import search_labels
+
+    budget = QueryThrottle(sleep=lambda _seconds: None).begin(float("inf"))
+    Summaries(archive, Reader(archive.database)).update_all(budget)
+    return archive.get_many(search_runs(archive.database, query, search_labels(archive), budget)[:LISTED_MAX])
+
+
+def _print_table(runs: Sequence[StoredRun], titles: Sequence[str]) -> None:
     """Print runs in aligned columns, with a header."""
     rows = [[translate(f"cli-column-{name}") for name in COLUMNS]]
-    for run in runs:
+    for run, title in zip(runs, titles, strict=True):
         state, entries = translate(f"cli-state-{run.state}"), f"{run.head_seq + 1:,}"
         rows.append(
-            [run.run, run.scenario, str(run.seed), state, entries, seconds(run.head_us), run.created_at]
+            [
+                run.run,
+                run.scenario,
+                str(run.seed),
+                state,
+                entries,
+                seconds(run.head_us),
+                run.created_at,
+                title,
+            ]
         )
     click.echo("\n".join(table_lines(rows)))
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import sys
 from collections.abc import Iterable
 from typing import Any
 
@@ -22,6 +23,7 @@ from app.cli.options import (
     trace_options,
 )
 from app.cli.output import counted, format_fields, print_result, seconds, sentence, warn
+from app.cli.summary import format_summary
 from app.i18n import translate
 
 ENTRY_HEADER_FIELDS = ("seq", "at_us", "cause", "type")
@@ -77,12 +79,23 @@ def _scenario_text(path: str) -> str:
 @click.argument("scenario")
 @set_option
 @seed_option
+@click.option("--commands", "script", metavar="FILE")
+@click.option("--until", type=DURATION)
 @force_json_option
 @server_options
-def new(server: Server, scenario: str, settings: dict[str, str], seed: int) -> None:
+def new(
+    server: Server, scenario: str, settings: dict[str, str], seed: int, script: str | None, until: int | None
+) -> None:
     """Start a run of a built-in scenario or a scenario file."""
     from app.scenarios.loader import SUFFIXES
 
+    if script is not None or until is not None:
+        from app.cli.open_file import open_run_file
+        from app.cli.scripted_run import scripted_run_file
+
+        open_run_file(server, scripted_run_file(scenario, settings, seed, script, until))
+        forget_import()
+        return
     body: dict[str, Any] = {"seed": seed, "settings": settings} if settings else {"seed": seed}
     if scenario.lower().endswith(tuple(SUFFIXES)):
         body["scenario_yaml"] = _scenario_text(scenario)
@@ -110,11 +123,38 @@ def show(server: Server) -> None:
     def format_with_cluster(meta: dict[str, Any]) -> str:
         from app.cli.cluster_health import cluster_fields
 
-        if meta.get("rebuilding") or meta["head_seq"] < 0:
+        if "summary" not in meta:
             return format_run(meta)
-        return format_run(meta, cluster_fields(server, path, meta["head_seq"]))
+        fields = format_run(meta, cluster_fields(server, path, meta["head_seq"]))
+        return f"{fields}\n\n{format_summary(meta['summary'], 11)}"
 
-    print_result(server.request("GET", path), format_with_cluster)
+    meta = server.request("GET", path)
+    while (
+        not meta.get("rebuilding") and meta["head_seq"] >= 0 and not meta.get("summary", {}).get("complete")
+    ):
+        meta["summary"] = server.request("GET", f"{path}/summary")
+    print_result(meta, format_with_cluster)
+
+
+@command("runs delete")
+@click.argument("runs", metavar="RUN...", nargs=-1, required=True)
+@click.option("--yes", is_flag=True)
+@server_options
+def delete(server: Server, runs: tuple[str, ...], yes: bool) -> None:
+    """Delete runs, after checking that all of them exist."""
+    paths = {}
+    for run in runs:
+        server.run = run
+        if not run:
+            raise CliError(sentence(translate("refused-run-unknown", run='""')))
+        paths[run] = server.run_path()
+        server.request("GET", paths[run])
+    if not yes and not sys.stdin.isatty():
+        raise CliError(translate("cli-delete-needs-yes"))
+    if yes or click.confirm(translate("cli-delete-confirm", runs=list(paths)), err=True):
+        for run, path in paths.items():
+            server.request("DELETE", path)
+            click.echo(translate("cli-run-deleted", run=run))
 
 
 @command("runs playback")
@@ -139,6 +179,7 @@ def playback(server: Server, until: str | None, until_event: str | None, **optio
 @click.option("--to-seq", type=SEQ)
 @click.option("--type", "types")
 @click.option("--node")
+@click.option("--search", "text")
 @click.option("--limit", type=click.IntRange(1, 5_000), default=100, show_default=True)
 @force_json_option
 @server_options
@@ -152,6 +193,11 @@ def log(server: Server, types: str | None, **filters: Any) -> None:
         for entry in page["entries"]:
             print_result(entry, _format_entry)
         query |= {"limit": query["limit"] - len(page["entries"]), "from_seq": page["next"]}
+    is_default = (
+        click.get_current_context().get_parameter_source("limit") is click.core.ParameterSource.DEFAULT
+    )
+    if query["from_seq"] is not None and is_default:
+        warn(translate("cli-log-continues", seq=str(query["from_seq"])))
 
 
 def _format_entry(entry: dict[str, Any]) -> str:

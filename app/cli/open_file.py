@@ -32,14 +32,14 @@ def open_file(server: Server, file: str) -> None:
     from app.server.files.run_file import save_with_secrets
 
     if not is_database(Path(file)):
-        _open(server, read_text(file, FILE_BYTES_MAX))
+        open_run_file(server, read_text(file, FILE_BYTES_MAX))
         return
     skipped = 0
     try:
         with runs_in(Path(file), file, save_with_secrets) as runs:
             for run, read_run in runs.items():
                 try:
-                    _open(server, read_run())
+                    open_run_file(server, read_run())
                 except (RunFileError, RejectedError) as error:
                     skipped += 1
                     warn(translate("cli-open-skipped", run=run, reason=str(error)))
@@ -49,7 +49,7 @@ def open_file(server: Server, file: str) -> None:
         raise CliError(translate("cli-open-incomplete", skipped=skipped, total=len(runs)))
 
 
-def _open(server: Server, text: str) -> None:
+def open_run_file(server: Server, text: str) -> None:
     result = wait_for_import(server, server.request("POST", "/openings", json={"file": text}))
     if result["state"] != "done":
         raise RejectedError(result["sentence"])

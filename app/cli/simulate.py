@@ -16,6 +16,7 @@ from app.cli.cluster_health import describe_health
 from app.cli.failures import FAILURE_STATUS
 from app.cli.options import ignore_not_found_option, json_option, set_option, simulation_options
 from app.cli.output import print_json, seconds, sentence, warn
+from app.cli.summary import format_summary
 from app.i18n import translate, translate_code
 from app.i18n.columns import pad_left
 
@@ -25,6 +26,7 @@ if TYPE_CHECKING:
     from app.runs.until import Until
     from app.vocabulary.base import Entry
     from app.world.runner import CommandRejectedError
+    from app.world.summary.summarizer import Summarizer
     from app.world.world import World
 
 TIME_FIELDS = {
@@ -92,13 +94,15 @@ def _run(
     from app.experiments.execute import Summary, execute
     from app.runs.results import ResultTracker
     from app.world.runner import CommandRejectedError, SimulationFailedError
+    from app.world.summary.report import summary_report
+    from app.world.summary.summarizer import Summarizer
     from app.world.world import World
 
-    world, summary = World(scenario, seed), Summary()
+    world, summary, summarizer = World(scenario, seed), Summary(), Summarizer()
     tracker, started_s = ResultTracker(world), time.perf_counter()
     batches = execute(world, commands, until_us, stop is not None, ignore_not_found)
     try:
-        happened = _consume(batches, summary, tracker, stop)
+        happened = _consume(batches, summary, summarizer, tracker, stop)
     except CommandRejectedError as error:
         raise rejected_command(error, world) from None
     except SimulationFailedError as error:
@@ -123,6 +127,7 @@ def _run(
     }
     if stop is not None:
         report["happened"] = happened
+    report["summary"] = summary_report(summarizer, world.now_us, scenario.protocol)
     problems, target_missing = command_problems(tracker, world, ignore_not_found)
     return report, _verdict_messages(summary, scenario.protocol) + problems, target_missing
 
@@ -169,12 +174,17 @@ def command_problems(tracker: ResultTracker, world: World, ignore_not_found: boo
 
 
 def _consume(
-    batches: Iterable[list[Entry]], summary: Summary, tracker: ResultTracker, stop: Until | None
+    batches: Iterable[list[Entry]],
+    summary: Summary,
+    summarizer: Summarizer,
+    tracker: ResultTracker,
+    stop: Until | None,
 ) -> bool:
     """Read a simulation's entries to its end or until the stop condition is met. Return whether it was met."""
     for entries in batches:
         known_verdicts = len(summary.verdicts)
         summary.add_entries(entries)
+        summarizer.add_entries(entries, summary.verdicts[known_verdicts:])
         tracker.add(entries)
         if stop is not None and any(
             [*map(stop.matches_entry, entries), *map(stop.matches_verdict, summary.verdicts[known_verdicts:])]
@@ -214,6 +224,7 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
     if as_json:
         print_json(msgspec.to_builtins(report))
         return
+    summary = report.pop("summary")
     for name, value in report.items():
         label = translate("cli-report-" + name.replace("_", "-"))
         if name in TIME_FIELDS and output.is_terminal():
@@ -228,3 +239,4 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
         else:
             text = f"{value:,}" if isinstance(value, int) and name != "seed" else value
         click.echo(f"{pad_left(label, 17)}  {text}")
+    click.echo(format_summary(summary))

@@ -7,7 +7,9 @@ display them. Columns compress better than rows.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
+from itertools import accumulate
 from operator import sub
 from typing import Any
 
@@ -58,26 +60,42 @@ def unpack(data: bytes) -> list[bytes]:
     return list(filter_entries(data))
 
 
-def filter_entries(data: bytes, tags: Sequence[str] = (), node: str = "") -> Iterator[bytes]:
-    """Yield the wire entries that may have one of these tags and mention this node. There can be false positives.
+def filter_entries(data: bytes, tags: Sequence[str] = (), node: str = "", text: str = "") -> Iterator[bytes]:
+    """Yield the wire entries that may have one of these tags and mention this node and text.
 
-    A chunk whose bytes do not contain these strings is not decoded at all.
+    There can be false positives. A chunk whose bytes do not contain these strings is not decoded at all.
     """
     plain = zstd.decompress(data)
     encoded_tags, name = [_ENCODER.encode(tag) for tag in tags], _ENCODER.encode(node) if node else b""
+    # Numbers, punctuation and constants are encoded differently in JSON.
+    words = [word.encode() for word in re.findall("[a-z]{2,}", text.lower()) if word not in "true false null"]
 
-    def may_match(text: bytes) -> bool:
-        return name in text and (not encoded_tags or any(encoded_tag in text for encoded_tag in encoded_tags))
+    def may_match(encoded: bytes) -> bool:
+        if words and not all(map(encoded.lower().__contains__, words)):
+            return False
+        return name in encoded and (not encoded_tags or any(tag in encoded for tag in encoded_tags))
 
     if not may_match(plain):
         return
-    packed, unfiltered = _PACKED.decode(plain), not (encoded_tags or name)
+    packed, unfiltered = _PACKED.decode(plain), not (encoded_tags or name or words)
     at_us = packed.first_us
     columns = zip(packed.deltas_us, packed.causes, packed.events, packed.changes, strict=True)
     for seq, (delta_us, cause_offset, event, changes) in enumerate(columns, packed.first_seq):
         at_us += delta_us
         if unfiltered or may_match(bytes(event)):
             yield _ENCODER.encode((seq, at_us, seq - cause_offset if cause_offset else None, event, changes))
+
+
+def entries_matching(
+    data: bytes, from_seq: int, tags: re.Pattern[bytes], changes: re.Pattern[bytes]
+) -> Iterator[list[Any]]:
+    """Yield the decoded entries, without their causes, whose encoded tag or changes match a pattern."""
+    packed: Any = _PACKED.decode(zstd.decompress(data))
+    columns = zip(accumulate(packed.deltas_us), packed.events, packed.changes, strict=True)
+    for seq, (after_us, event, changed) in enumerate(columns, packed.first_seq):
+        # The tag follows the one-byte header of an array with up to 15 items.
+        if seq >= from_seq and (tags.match(event, 1) or changes.search(changed)):
+            yield [seq, packed.first_us + after_us, None, *map(msgspec.msgpack.decode, (event, changed))]
 
 
 def pack_view(view: Any) -> bytes:

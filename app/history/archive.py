@@ -66,6 +66,7 @@ TEACHING_ORIGINS = ('{"code":"lesson"', '{"code":"demo"', '{"code":"challenge"')
 """The starts of the origins of runs that never become the default run; see `app.runs.info.Origin`."""
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
 """A batch of commands ends at either size. It is written or read within some milliseconds."""
+LISTED_MAX = 1_000
 COLUMNS = [getattr(Run, field) for field in StoredRun.__struct_fields__]
 _BY_ID = select(*COLUMNS).where(Run.run == bindparam("id"), Run.state != GONE)
 """Nearly every request uses this statement, and building it takes several times as long as executing it."""
@@ -224,6 +225,20 @@ class Archive:
             row = connection.execute(_BY_ID, {"id": run}).one_or_none()
         return None if row is None else _from_row(row)
 
+    def get_many(self, runs: Sequence[str]) -> list[StoredRun]:
+        """Return those of the runs that exist, newest first."""
+        query = select(*COLUMNS).where(Run.run.in_(runs), Run.state != GONE).order_by(Run.created_at.desc())
+        with self.database.reading() as connection:
+            return [_from_row(row) for row in connection.execute(query)]
+
+    def labels(self, owners: list[str] | None = None) -> Sequence[Any]:
+        """Return `(run, name, scenario, origin)` of all runs, or those of some owners, newest first."""
+        query = select(Run.run, Run.name, Run.scenario, Run.origin).where(Run.state != GONE)
+        if owners is not None:
+            query = query.where(Run.owner.in_(owners))
+        with self.database.reading() as connection:
+            return connection.execute(query.order_by(Run.created_at.desc())).all()
+
     def is_unloaded(self, run: str, core_version: str) -> bool:
         """Return whether a server closed the run only to save memory, and this simulation version recorded it."""
         query = select(Run.run).where(
@@ -251,7 +266,7 @@ class Archive:
             row = connection.execute(query).one_or_none()
         return None if row is None else _from_row(row)
 
-    def runs(self, limit: int = 500, owner: str | None = None) -> list[StoredRun]:
+    def runs(self, limit: int = LISTED_MAX, owner: str | None = None) -> list[StoredRun]:
         """Return the runs, newest first. owner: only this student's, or for "" only those of no student."""
         query = select(*COLUMNS).where(Run.state != GONE).order_by(Run.created_at.desc()).limit(limit)
         if owner is not None:
@@ -305,6 +320,17 @@ class Archive:
         with self.database.reading() as connection:
             row = connection.execute(query.order_by(Command.n).limit(1)).one_or_none()
         return None if row is None else (row.at_us, msgspec.json.decode(row.command))
+
+    def first_commands(self, runs: Sequence[str]) -> dict[str, tuple[int, dict[str, Any]]]:
+        """Return `first_command` from the start, for those of the runs that have one."""
+        first = select(func.min(Command.n)).where(Command.run == Run.run).correlate(Run).scalar_subquery()
+        query = (
+            select(Run.run, Command.at_us, Command.command)
+            .join(Command)
+            .where(Run.run.in_(runs), Command.n == first)
+        )
+        with self.database.reading() as connection:
+            return {run: (at_us, msgspec.json.decode(text)) for run, at_us, text in connection.execute(query)}
 
     def digests(self, run: str) -> dict[int, str]:
         """Return the digest at the end of every recorded chunk, by seq."""

@@ -15,7 +15,19 @@ from msgspec import Struct
 from sqlalchemy import Connection, bindparam, delete, func, select, update
 
 from app.checking.verdict import INVALID
-from app.history.models import Chunk, ClockAnchor, Command, Keyframe, Landmark, Replay, Run, Snapshot, Verdict
+from app.history.models import (
+    Chunk,
+    ClockAnchor,
+    Command,
+    Keyframe,
+    Landmark,
+    Replay,
+    Run,
+    Snapshot,
+    Summary,
+    SummaryLine,
+    Verdict,
+)
 
 GONE = "gone"
 """The state of a deleted run that still holds entries for its branches, or of a new one until its commands are stored."""
@@ -101,7 +113,7 @@ def delete_run(connection: Connection, run: str) -> int:
 
 def _keep_shared(connection: Connection, run: str, last_seq: int) -> int:
     """Reduce a run to the entries that its branches use, and return their size in bytes."""
-    for table in (Command, Replay, Snapshot, ClockAnchor):
+    for table in (Command, Replay, Snapshot, ClockAnchor, Summary, SummaryLine):
         connection.execute(delete(table).where(table.run == run))
     connection.execute(delete(Chunk).where(Chunk.run == run, Chunk.first_seq > last_seq))
     for seq_table in (Keyframe, Landmark, Verdict):

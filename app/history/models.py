@@ -172,6 +172,37 @@ class Verdict(Base):
     assumption: Mapped[str] = mapped_column(String(200), default="")
 
 
+class Summary(Base):
+    """How far a run's summary has read its log. state: a `Summarizer` as JSON. See `summaries.py`."""
+
+    __tablename__ = "summary"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+    last_seq: Mapped[int] = mapped_column(BigInteger)
+    last_us: Mapped[int] = mapped_column(BigInteger)
+    state: Mapped[str] = mapped_column(Text)
+
+
+class SummaryLine(Base):
+    """An `app.world.summary.lines.Line`. fields: JSON. text: in English. words: see `search_terms.py`."""
+
+    __tablename__ = "summary_line"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+    number: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    seq: Mapped[int] = mapped_column(BigInteger)
+    at_us: Mapped[int] = mapped_column(BigInteger)
+    occurrences: Mapped[int] = mapped_column(BigInteger)
+    until_us: Mapped[int | None] = mapped_column(BigInteger)
+    kind: Mapped[str] = mapped_column(Text)
+    code: Mapped[str] = mapped_column(Text)
+    node: Mapped[str] = mapped_column(Text)
+    role: Mapped[str] = mapped_column(Text)
+    fields: Mapped[str] = mapped_column(Text)
+    text: Mapped[str] = mapped_column(Text)
+    words: Mapped[str] = mapped_column(Text)
+
+
 class Measurement(Base):
     """A slow measurement, such as the scalability curve, cached across restarts. data: JSON."""
 

@@ -38,6 +38,7 @@ class EntryFilter(msgspec.Struct, frozen=True):
 
     tags: event tags; () for all.
     node: a node that a field of the event must name.
+    text: what the event must contain as a JSON array, ignoring case.
     """
 
     from_seq: int = 0
@@ -46,6 +47,7 @@ class EntryFilter(msgspec.Struct, frozen=True):
     to_us: int | None = None
     tags: tuple[str, ...] = ()
     node: str = ""
+    text: str = ""
 
 
 class StoredChunk(msgspec.Struct, frozen=True):
@@ -75,7 +77,7 @@ class Reader:
             budget: Yields between batches; its time limit is ignored.
         """
         from_seq = self._start_seq(run, EntryFilter(from_seq))
-        for chunk in self._chunks(run, from_seq):
+        for chunk in self.chunks(run, from_seq):
             for seq, wire in enumerate(filter_entries(chunk.data), chunk.first_seq):
                 if seq >= from_seq:
                     yield wire
@@ -103,7 +105,7 @@ class Reader:
     ) -> Iterator[list[Any]]:
         """Yield the wire entries with one of these tags, from the oldest remaining one up to `to_us` inclusive."""
         entry_filter = EntryFilter(self._start_seq(run, EntryFilter()), to_us=to_us, tags=tags)
-        for chunk in self._chunks(run, entry_filter.from_seq):
+        for chunk in self.chunks(run, entry_filter.from_seq):
             for wire in filter_entries(chunk.data, tags):
                 entry = _WIRE.decode(wire)
                 if _matches(entry, entry_filter):
@@ -127,8 +129,8 @@ class Reader:
         """
         found: list[list[Any]] = []
         first_seq = self._start_seq(run, entry_filter)
-        for chunk in self._chunks(run, first_seq):
-            for wire in filter_entries(chunk.data, entry_filter.tags, entry_filter.node):
+        for chunk in self.chunks(run, first_seq):
+            for wire in filter_entries(chunk.data, entry_filter.tags, entry_filter.node, entry_filter.text):
                 entry = _WIRE.decode(wire)
                 if entry[0] < first_seq:
                     continue
@@ -151,7 +153,7 @@ class Reader:
         """Like `entries` for a range of seqs, but leave the entries encoded, which is several times as fast."""
         found: list[msgspec.Raw] = []
         from_seq = self._start_seq(run, EntryFilter(from_seq))
-        for chunk in self._chunks(run, from_seq):
+        for chunk in self.chunks(run, from_seq):
             for seq, wire in enumerate(filter_entries(chunk.data), chunk.first_seq):
                 if to_seq is not None and seq > to_seq:
                     return found, None
@@ -266,7 +268,7 @@ class Reader:
             ]
         return min((name for name in found if name is not None), default=None)
 
-    def _chunks(self, run: str, from_seq: int) -> Iterator[StoredChunk]:
+    def chunks(self, run: str, from_seq: int) -> Iterator[StoredChunk]:
         """Yield the chunks from the one that holds entry `from_seq`, or the first one after it.
 
         A live run's last chunk may be rewritten with more entries during iteration. It is then yielded again.
@@ -331,4 +333,8 @@ def _matches(entry: list[Any], entry_filter: EntryFilter) -> bool:
         and (entry_filter.to_us is None or at_us <= entry_filter.to_us)
         and (not entry_filter.tags or tag in entry_filter.tags)
         and (not entry_filter.node or entry_filter.node in fields)
+        and (
+            not entry_filter.text
+            or entry_filter.text.lower() in msgspec.json.encode(entry[3]).decode().lower()
+        )
     )

@@ -332,7 +332,11 @@ class RunRegistry:
         return self.meta(run)
 
     def metas(self) -> list[dict[str, Any]]:
-        """Return the metadata of the newest runs, followed by any older runs that they branch from."""
+        """Return the metadata of the `listed` runs."""
+        return [self.meta_of(stored) for stored in self.listed()]
+
+    def listed(self) -> list[StoredRun]:
+        """Return the newest runs, followed by any older runs that they branch from."""
         listed = list(self.archive.runs())
         known = {stored.run for stored in listed}
         for stored in listed:
@@ -341,7 +345,7 @@ class RunRegistry:
                 known.add(parent)
                 older = self.archive.get(parent)
                 listed += [] if older is None else [older]
-        return [self.meta_of(stored) for stored in listed]
+        return listed
 
     def meta(self, run: str) -> dict[str, Any]:
         """Return a run's metadata. Its position is stored first, so that it survives a crash. Raises RunNotFoundError."""

@@ -17,6 +17,8 @@ from app.runs.results import NOT_FOUND, CommandResult, ResultTracker, local_run_
 from app.vocabulary.base import ClusterState, Entry
 from app.vocabulary.durations import DURATION_US_MAX, parse_duration_us
 from app.world.runner import Runner
+from app.world.summary.report import summary_report
+from app.world.summary.summarizer import Summarizer
 from app.world.targets import is_already_removed
 from app.world.wire import Digest
 from app.world.world import World
@@ -73,6 +75,7 @@ class Run:
         self.verdicts: list[Verdict] = []
         self._checker = Checker(LiveHistory(), extra=[WorkloadCheck()])
         self._digest = Digest()
+        self._summarizer = Summarizer()
         self._world = World(chosen, seed)
         self._tracker = ResultTracker(self._world)
         self._ignoring_not_found: set[int] = set()
@@ -95,6 +98,11 @@ class Run:
     def health(self) -> Health:
         """The cluster's current status, the replicas that can vote, and how many more may fail."""
         return assess(self.picture)
+
+    @property
+    def summary(self) -> Mapping[str, Any]:
+        """What has happened: `lines` in order of time, `leaders`, `outages`, `downtime_us` and other totals."""
+        return summary_report(self._summarizer, self._world.now_us, self._world.scenario.protocol)
 
     @property
     def digest(self) -> str:
@@ -192,7 +200,9 @@ class Run:
 
     def _record(self, entries: Sequence[Entry]) -> None:
         self._digest.extend(entries)
-        self.verdicts += self._checker.on_entries(entries)
+        verdicts = self._checker.on_entries(entries)
+        self._summarizer.add_entries(entries, verdicts)
+        self.verdicts += verdicts
         self.entries += entries
         self._finished = self._tracker.add(entries)
 

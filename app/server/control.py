@@ -14,6 +14,7 @@ from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.database import Database
 from app.history.reader import Reader
 from app.history.signing import SnapshotSigner, load_or_create_key, source_fingerprint
+from app.history.summaries import Summaries
 from app.i18n.validation import validation_message
 from app.orchestration.custom.validation import lacks_library_for
 from app.runs.calls import PendingCall, QueueFullError
@@ -94,6 +95,7 @@ class RunControl:
         self.reader = Reader(database)
         self.engine = self._engine or real_engine()
         self.archive = Archive(database, settings.retain_bytes, signer, self.engine.core_version)
+        self.summaries = Summaries(self.archive, self.reader)
         limits = settings.runs_max, settings.unload_after_s, settings.student_runs_max
         self.registry = RunRegistry(
             self.engine, self.archive, self.hub, self.slices, *limits, offload=offload_for_runs()
@@ -159,6 +161,14 @@ class RunControl:
             return self.call_in_loop(lambda: self.registry.meta(run), run=run)
         except RunNotFoundError:
             raise RefusedError("run-unknown", 404, run=run) from None
+
+    def summary(self, run: str) -> Response:
+        """Return the summary of a run's recorded part; see `Summaries.report`. This does not resume the run."""
+        live = self.registry.live.get(run)
+        if live is not None and not live.has_whole_log:
+            raise RunNotReadyError(run)
+        now_us = self.meta(run)["now_us"]
+        return self.summaries.report(self.stored(run), now_us, self.reader.throttle.begin())
 
     @writes
     def create_run(

@@ -35,6 +35,7 @@ from app.server.kubernetes.backend import Kubernetes
 from app.server.process.garbage import manage_garbage_collection
 from app.server.process.stalls import StallMonitor
 from app.server.runs.replays import Replays
+from app.server.runs.summary_updates import update_summaries_forever
 
 
 class Synod:
@@ -118,6 +119,9 @@ class Synod:
                 translate("error-busy", count=1)
         self.lessons.warm_up()
         manage_garbage_collection(self.runs.registry.is_unused)
+        threading.Thread(
+            target=update_summaries_forever, args=(self.runs,), name="summaries", daemon=True
+        ).start()
         self.stalls.start(self.runs.registry)
 
     def stop(self) -> str:

@@ -40,7 +40,7 @@ _API_ROUTES = {
         GET /runs/<run>/exports/<file>, GET /runs/<run>/file, GET /runs/<run>/keyframe, GET /runs/<run>/kubeconfig,
         GET /runs/<run>/landmarks, GET /runs/<run>/manifests/<seq>, GET /runs/<run>/operations,
         GET /runs/<run>/pods/<namespace>/<name>/why, GET /runs/<run>/replay, GET /runs/<run>/verdicts,
-        GET /runs/<run>/exercise, GET /runs/<run>/follow, GET /runs/<run>/messages/<message>,
+        GET /runs/<run>/summary, GET /runs/<run>/exercise, GET /runs/<run>/follow, GET /runs/<run>/messages/<message>,
         GET /runs/<run>/leaders, POST /runs/<run>/documents, GET /runs/<run>/design, POST /designs, POST /states,
         POST /states/text, GET /runs/<run>/practice
     """,

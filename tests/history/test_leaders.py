@@ -11,8 +11,10 @@ from sqlalchemy import update
 from app.history import leaders, recorder
 from app.history.archive import Archive
 from app.history.leaders import Leaders, Period, leaders_of
+from app.history.lineage import delete_unused
 from app.history.models import Run
 from app.history.reader import Reader
+from app.history.summaries import Summaries
 from app.teaching.script import queries
 from app.vocabulary.ids import SECOND
 from tests.history.conftest import Recording
@@ -26,7 +28,8 @@ def frequent_keyframes(monkeypatch: pytest.MonkeyPatch) -> None:
 def summary(archive: Archive) -> Leaders:
     stored = archive.get("r1")
     assert stored is not None
-    return leaders_of(Reader(archive.database), stored)
+    reader = Reader(archive.database)
+    return leaders_of(Summaries(archive, reader), stored, reader.throttle.begin(float("inf")))
 
 
 def scanned(recording: Recording) -> list[Period]:
@@ -69,15 +72,6 @@ def test_time_before_the_first_leader_is_no_outage(archive: Archive, preset: str
 
 
 @pytest.mark.slow
-def test_a_long_healthy_run_costs_two_keyframes(archive: Archive, monkeypatch: pytest.MonkeyPatch) -> None:
-    recording = Recording(archive)
-    recording.advance(60 * SECOND)
-    monkeypatch.setattr(leaders, "KEYFRAMES_MAX", 2)
-    found = summary(archive)
-    assert (found.periods, found.unknown) == (scanned(recording), "")
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize("reason", ["limit", "trimmed"])
 def test_unknown_periods_are_left_out(archive: Archive, monkeypatch: pytest.MonkeyPatch, reason: Any) -> None:
     recording = Recording(archive)
@@ -85,10 +79,11 @@ def test_unknown_periods_are_left_out(archive: Archive, monkeypatch: pytest.Monk
     recording.kill(queries.leader(recording.world.view()))
     recording.advance(45 * SECOND)
     if reason == "limit":
-        monkeypatch.setattr(leaders, "KEYFRAMES_MAX", 1)
+        monkeypatch.setattr(leaders, "LINES_MAX", 1)
     else:
         first_seq = Reader(archive.database).keyframe("r1", at_us=35 * SECOND).seq
         with archive.database.writing() as connection:
             connection.execute(update(Run).values(first_seq=first_seq))
+            delete_unused(connection, "r1")
     found = summary(archive)
     assert (found.periods, found.unknown) == (scanned(recording)[-1:], reason)

@@ -75,7 +75,6 @@ def test_student_keeps_a_limited_number_of_runs_and_can_delete_one(room: Class) 
     for path, body in (("/runs", {"scenario": "intro"}), ("/openings", {"file": saved_file(room, 1)})):
         assert error(student.post(path, **body)) == (409, "student-runs-max")
     assert classmate.client.delete(f"{API}/runs/{runs[0]}").status_code == 403
-    assert error(room.lecturer.client.delete(f"{API}/runs/{room.run}")) == (409, "not-a-sandbox")
     room.lecturer.post("/class/projector", run=runs[-1])
     for run in (runs[0], runs[-1]):
         assert student.client.delete(f"{API}/runs/{run}").status_code == 204

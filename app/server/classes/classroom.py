@@ -255,10 +255,11 @@ class Classroom:
             return str(self._runs.create_run(settings.scenario, text, settings.seed)["run"])
 
     @writes
-    def delete_sandbox(self, run: str) -> None:
-        """Delete a student's run. The results of challenges are kept. Raises RefusedError."""
-        if not self._runs.stored(run).owner:
-            raise RefusedError("not-a-sandbox", 409, run=run)
+    def delete_run(self, run: str) -> None:
+        """Delete a run. Its branches and the results of challenges are kept. Raises RefusedError."""
+        self._runs.stored(run)
+        if run == self._lecturer_run:
+            self._lecturer_run = ""
         if run == self.projected:
             self.project("")
         self._runs.call_in_loop(lambda: self._runs.registry.discard(run), run=run)

@@ -2,14 +2,23 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
+from app.history.archive import LISTED_MAX, StoredRun
+from app.history.run_search import search_runs
+from app.runs.info import code_of
 from app.server.classes.classroom import Classroom
-from app.server.common.run_names import with_default_names
+from app.server.common.run_names import default_names, search_labels
 from app.server.control import RunControl
 
 SHARED_RUNS_MAX = 100
 """How many of the lecturer's runs a student's list has."""
+BATCH_RUNS = 100
+"""How many runs are described before the live runs get a turn."""
+UPDATE_S = 1.0
+"""How long a search may spend on entries that no summary has read yet."""
 
 
 def visible_runs(runs: RunControl, classroom: Classroom, student: str, owner: str | None) -> dict[str, Any]:
@@ -29,11 +38,44 @@ def visible_runs(runs: RunControl, classroom: Classroom, student: str, owner: st
     elif classroom.enabled:
         stored = archive.runs(owner="")
     else:
-        return {"runs": with_default_names(archive, runs.metas()), "default": default}
+        return {"runs": _described(runs, runs.registry.listed()), "default": default}
     if student:
         default = classroom.home_of(student) or classroom.screen
     if owner is None:
         missing = {default, classroom.screen} - {run.run for run in stored}
         stored += filter(None, map(archive.get, sorted(missing)))
-    metas = runs.call_in_loop(lambda: [runs.registry.meta_of(run) for run in stored])
-    return {"runs": with_default_names(archive, metas, stored), "default": default}
+    return {"runs": _described(runs, stored), "default": default}
+
+
+def matching_runs(
+    runs: RunControl, classroom: Classroom, student: str, owner: str | None, query: str
+) -> dict[str, Any]:
+    """Search all runs that `visible_runs` may list. `unread` counts those whose summaries are still incomplete."""
+    owners = [student, ""] if classroom.enabled else None
+    if owner is not None:
+        owners = [owner] if student in ("", owner) else []
+    budget = runs.reader.throttle.begin(UPDATE_S)
+    unread = runs.summaries.update_all(budget, owners)
+    found = search_runs(runs.database, query, search_labels(runs.archive, owners), budget)
+    default = (classroom.home_of(student) or classroom.screen) if student else runs.registry.default
+    return {
+        "runs": _described(runs, runs.archive.get_many(found[:LISTED_MAX])),
+        "default": default,
+        "unread": unread,
+    }
+
+
+def _described(runs: RunControl, stored: Sequence[Any]) -> list[dict[str, Any]]:
+    def metas(batch: Sequence[StoredRun]) -> list[dict[str, Any]]:
+        return [runs.registry.meta_of(run) for run in batch]
+
+    described = []
+    for start in range(0, len(stored), BATCH_RUNS):
+        batch = stored[start : start + BATCH_RUNS]
+        rows = zip(
+            batch, runs.call_in_loop(partial(metas, batch)), default_names(runs.archive, batch), strict=True
+        )
+        described += [
+            meta | {"default_name": name, "origin_code": code_of(run.origin)} for run, meta, name in rows
+        ]
+    return described

@@ -6,7 +6,8 @@ retention as a user-defined name does.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from functools import cache
 from typing import Any
 
 from app.history.archive import Archive, StoredRun
@@ -20,10 +21,10 @@ COMMAND_CHARS_MAX = 60
 ANCESTORS_MAX = 5
 
 
-def default_name(archive: Archive, run: StoredRun) -> str:
+def default_name(archive: Archive, run: StoredRun, first_commands: Mapping[str, Any] | None = None) -> str:
     """Name a run after its scenario and its first command. A branch ignores the commands that it inherited.
 
-    A run of a demo, lesson or challenge has its title instead.
+    A run of a demo, lesson or challenge has its title instead. first_commands: see `Archive.first_commands`.
     """
     if title := title_of(run.origin):
         return title
@@ -33,7 +34,10 @@ def default_name(archive: Archive, run: StoredRun) -> str:
     if runs_programs(run.scenario_text):
         return scenario
     branched_us = branched_at_us(run.origin)
-    first = archive.first_command(run.run, -1 if branched_us is None else branched_us)
+    if first_commands is not None and branched_us is None:
+        first = first_commands.get(run.run)
+    else:
+        first = archive.first_command(run.run, -1 if branched_us is None else branched_us)
     if first is not None:
         at_us, command = first
         return translate(
@@ -44,19 +48,19 @@ def default_name(archive: Archive, run: StoredRun) -> str:
     return scenario
 
 
-def with_default_names(
-    archive: Archive, metas: Sequence[dict[str, Any]], stored: Sequence[StoredRun] = ()
-) -> list[dict[str, Any]]:
-    """Add `default_name` and `origin_code` to each run's metadata. Runs that were deleted meanwhile are left out.
+def default_names(archive: Archive, runs: Sequence[StoredRun]) -> list[str]:
+    """Return the default names of several runs, with few queries."""
+    first_commands = archive.first_commands([run.run for run in runs])
+    return [default_name(archive, run, first_commands) for run in runs]
 
-    stored: the same runs, if the caller has already read them.
-    """
-    newest = {run.run: run for run in stored or archive.runs()}
-    return [
-        meta | {"default_name": default_name(archive, run), "origin_code": code_of(run.origin)}
-        for meta in metas
-        if (run := newest.get(meta["run"]) or archive.get(meta["run"])) is not None
-    ]
+
+def search_labels(archive: Archive, owners: list[str] | None = None) -> dict[str, str]:
+    """Return each run's name, scenario and title as one text, newest first."""
+    scenario_title, title = cache(_scenario_title), cache(title_of)
+    return {
+        run: f"{name} {scenario} {scenario_title(scenario)} {title(origin)}"
+        for run, name, scenario, origin in archive.labels(owners)
+    }
 
 
 def distinct_names(archive: Archive, runs: Sequence[StoredRun]) -> list[str]:

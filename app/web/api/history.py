@@ -29,6 +29,7 @@ from app.web.api.models import (
     Verdicts,
     VerdictsQuery,
 )
+from app.web.api.summary_models import RunSummary
 from app.web.recording_cache import cached_for_lessons
 from app.world.wire import entry_as_dict, field_names
 
@@ -77,7 +78,9 @@ def history_api(synod: Synod) -> Any:
         """
         synod.runs.flush_run(path.run)
         tags = _parse_tags(query.type)
-        filters = EntryFilter(query.from_seq, query.to_seq, query.from_us, query.to_us, tags, query.node)
+        filters = EntryFilter(
+            query.from_seq, query.to_seq, query.from_us, query.to_us, tags, query.node, query.text
+        )
         budget = synod.runs.reader.throttle.begin()
         packed = request.accept_mimetypes.best_match(["application/json", MSGPACK]) == MSGPACK
         if packed and filters == EntryFilter(query.from_seq, query.to_seq):
@@ -136,7 +139,14 @@ def marks_api(synod: Synod) -> Any:
         live = synod.runs.registry.live.get(path.run)
         if live is not None and not live.has_whole_log:
             raise RunNotReadyError(path.run)
-        return json_response(leaders_of(synod.runs.reader, synod.runs.stored(path.run)))
+        budget = synod.runs.reader.throttle.begin()
+        return json_response(leaders_of(synod.runs.summaries, synod.runs.stored(path.run), budget))
+
+    @api.get("/runs/<run>/summary", responses={200: RunSummary})
+    @run_readers
+    def get_summary(path: RunPath) -> Response:
+        """Summarise a run: actions, leaders, outages, unanswered requests, tasks and violations."""
+        return json_response(synod.runs.summary(path.run))
 
     @api.get("/runs/<run>/verdicts", responses={200: Verdicts})
     @run_readers

@@ -157,7 +157,7 @@ class ListedRun(RunMeta):
 
 
 class LeaderPeriod(BaseModel):
-    """The time from `from_us` until the next period. leader: "" if none could commit. ballot: its round or term, and ID."""
+    """The time from `from_us` until the next period. leader: "" during an outage. ballot: its round or term, and ID."""
 
     from_us: int
     leader: str
@@ -176,9 +176,10 @@ class LeaderTimeline(BaseModel):
 
 
 class RunList(BaseModel):
-    """default: the run that `/` shows."""
+    """default: the run that `/` shows. unread: the runs that a search has not read in full. Repeat it to continue."""
 
     runs: list[ListedRun]
+    unread: int = 0
     default: str
 
 
@@ -239,7 +240,7 @@ class PaceWish(Strict):
 
 
 class EntriesQuery(Query):
-    """All bounds are inclusive. type: comma-separated event types. node: only events that mention this node."""
+    """All bounds are inclusive. type: comma-separated event types. node, text: only events that mention these."""
 
     from_seq: Seq = 0
     to_seq: Seq | None = None
@@ -247,6 +248,7 @@ class EntriesQuery(Query):
     to_us: Seq | None = None
     type: str = Field("", max_length=2_000)
     node: str = Field("", max_length=64)
+    text: str = Field("", max_length=200)
     limit: int = Field(1_000, ge=1, le=5_000)
 
 

@@ -8,7 +8,7 @@ from flask import Response, jsonify, make_response
 from pydantic import ConfigDict, Field
 
 from app.runs.info import Origin
-from app.server.classes.run_list import visible_runs
+from app.server.classes.run_list import matching_runs, visible_runs
 from app.server.common.errors import RefusedError, refused_dict
 from app.server.common.offload import INLINE_CHARS_MAX, parse_in_thread
 from app.server.common.scenario_text import text_of
@@ -47,12 +47,16 @@ class OpenQuery(Query):
 
 
 class ListQuery(Query):
-    """owner: list only the sandboxes of the student with this ID."""
+    """owner: list only the sandboxes of the student with this ID.
+
+    search: a name, scenario or ID, or what happened, such as "two leaders killed".
+    """
 
     # This route was released without parameters, and ignored any that it was sent.
     model_config = ConfigDict(extra="ignore")
 
     owner: str | None = Field(None, pattern=r"^[0-9a-f]{16}$")
+    search: str = Field("", max_length=200)
 
 
 def runs_api(synod: Synod) -> Any:
@@ -63,6 +67,8 @@ def runs_api(synod: Synod) -> Any:
     @watchers
     def list_runs(query: ListQuery) -> Response:
         """List the recorded runs, newest first. In a class, a student's own come first, and others' are left out."""
+        if query.search.strip():
+            return jsonify(matching_runs(synod.runs, synod.classroom, student(), query.owner, query.search))
         return jsonify(visible_runs(synod.runs, synod.classroom, student(), query.owner))
 
     @api.post("/runs", responses={201: RunMeta})
@@ -82,8 +88,8 @@ def runs_api(synod: Synod) -> Any:
     @api.delete("/runs/<run>", responses={204: None})
     @driver_only
     def delete_sandbox(path: RunPath) -> Response:
-        """Delete a student's sandbox. Other runs cannot be deleted."""
-        synod.classroom.delete_sandbox(path.run)
+        """Delete a run. Its branches stay whole. A student may delete only their own runs."""
+        synod.classroom.delete_run(path.run)
         return Response(status=204)
 
     @api.post("/runs/<run>/open", responses={200: RunMeta})

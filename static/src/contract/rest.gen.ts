@@ -637,7 +637,7 @@ export interface Landmarks {
   next: number | null;
 }
 
-/** The time from `from_us` until the next period. leader: "" if none could commit. ballot: its round or term, and ID. */
+/** The time from `from_us` until the next period. leader: "" during an outage. ballot: its round or term, and ID. */
 export interface LeaderPeriod {
   ballot: readonly [number, string] | null;
   from_us: number;
@@ -1427,10 +1427,11 @@ export interface RunDesign {
   settings: Readonly<Record<string, string>>;
 }
 
-/** default: the run that `/` shows. */
+/** default: the run that `/` shows. unread: the runs that a search has not read in full. Repeat it to continue. */
 export interface RunList {
   default: string;
   runs: readonly ListedRun[];
+  unread?: number;
 }
 
 /**
@@ -1481,6 +1482,26 @@ export interface RunName {
 export interface RunQuestions {
   questions: readonly PracticeQuestion[];
   scenario_yaml: string;
+}
+
+/**
+ * What happened in a run. omitted: the lines past the first 300 of their kind. violations: the violated checks.
+ *
+ * complete: false if a long log has been read only in part. Repeat the request to continue.
+ */
+export interface RunSummary {
+  complete: boolean;
+  downtime_us: number;
+  headline: string;
+  leaders: readonly string[];
+  leaders_killed: number;
+  lines: readonly SummaryLine[];
+  omitted: number;
+  outages: readonly SummaryLine[];
+  tasks_finished: number;
+  tasks_rerun: number;
+  unanswered: number;
+  violations: readonly string[];
 }
 
 /** file: the text of a `.synod` file, at most 200 MB. */
@@ -1752,6 +1773,24 @@ export interface Suggestion {
   code: string;
   fields: Readonly<Record<string, unknown>>;
   sentence: string;
+}
+
+/**
+ * Something that happened at entry `seq`. code: the command, event, cause or total.
+ *
+ * Only an outage has the last four fields. trigger_seq: the action or fault at the instant when it began.
+ */
+export interface SummaryLine {
+  at_us: number;
+  cause?: string | null;
+  code: string;
+  kind: 'action' | 'fault' | 'leader' | 'outage' | 'requests' | 'tasks' | 'violation' | 'unknown';
+  length_us?: number | null;
+  node: string;
+  ongoing?: boolean | null;
+  seq: number;
+  text: string;
+  trigger_seq?: number | null;
 }
 
 export interface SwitchList {

@@ -1,0 +1,130 @@
+# The lines of a run's summary. A command without a `summary-command-*` message uses its `command-*` message.
+
+summary-node-killed = { $role ->
+    [leader] The leader{ " " }
+    [follower] The follower{ " " }
+   *[other] { "" }
+  }{ $node } was killed
+summary-node-paused = { $role ->
+    [leader] The leader{ " " }
+    [follower] The follower{ " " }
+   *[other] { "" }
+  }{ $node } was paused
+summary-command-isolate-node = { $role ->
+    [leader] The leader{ " " }
+    [follower] The follower{ " " }
+   *[other] { "" }
+  }{ $node } was isolated
+summary-node-restarted = { $node } was restarted
+summary-node-resumed = { $node } was resumed
+summary-command-partition = The network was partitioned{ OPTIONAL($label, before: ": ") }
+summary-command-heal-network = The network was healed
+summary-command-heal-partition = The partition was healed
+summary-command-heal-everything = All faults were repaired
+summary-command-set-rate = Client traffic was set to { $rate } per second
+summary-command-submit-tasks = { $count } { $count ->
+    [one] task was
+   *[other] tasks were
+  } submitted
+summary-leader = { $node } became the leader
+summary-outage = Outage of { $length_us }{ $ongoing ->
+    [yes] { " " }so far
+   *[no] { "" }
+  }: { $cause }
+summary-then = , then{ " " }
+summary-cause-no-leader = no leader
+summary-cause-no-quorum = no quorum
+summary-cause-unreachable = no client could reach the leader
+summary-cause-overloaded = the leader was overloaded
+summary-cause-stalled = the leader answered no request
+summary-cause-workload = no ready pod for { $workloads }
+summary-unanswered = { $count ->
+    [one] A client request timed out unanswered
+   *[other] The first of { $count } unanswered client requests timed out
+  }
+summary-tasks-finished = { $count ->
+    [one] A task finished
+   *[other] { $count } tasks finished, starting here
+  }
+summary-tasks-rerun = { $count ->
+    [one] A task was rerun
+   *[other] { $count } tasks were rerun, starting here
+  }
+summary-pods-evicted = { $count ->
+    [one] A pod was evicted
+   *[other] { $count } pods were evicted, starting here
+  }
+summary-pods-preempted = { $count ->
+    [one] A pod was preempted
+   *[other] { $count } pods were preempted, starting here
+  }
+summary-violation = Violation{ OPTIONAL($assumption, before: " (outside the fault model: ", after: ")") }: { $what }
+summary-trimmed = The preceding { $length_us } are unknown: retention removed their events
+summary-downtime = downtime
+summary-omitted = { $count } more { $count ->
+    [one] line is
+   *[other] lines are
+  } not listed.
+summary-headline-killed = { $count } { $count ->
+    [one] leader
+   *[other] leaders
+  } killed
+summary-headline-outages = { $count ->
+    [0] No outage
+    [one] 1 outage of { $length_us }
+   *[other] { $count } outages, { $length_us } of downtime
+  }
+summary-headline-no-leader = No leader was elected
+summary-headline-violated = { $count } { $count ->
+    [one] check
+   *[other] checks
+  } violated
+summary-headline-trimmed = partly unknown
+
+## What people type when they search the runs; see app/history/search_terms.py.
+
+summary-words-kill = kill | kills | killed | killing | crash | crashes | crashed | crashing | die | died | dies | dead | death | deaths | down | failure | failures | failed | fails | fail | lost | lose | shut down
+summary-words-pause = pause | pauses | paused | freeze | froze | frozen
+summary-words-restart = restart | restarts | restarted | reboot | rebooted
+summary-words-partition = partition | partitions | partitioned | network partition | network partitions | network partitioned | network split | split | split brain | netsplit | cut off
+summary-words-heal = heal | healed | repair | repaired
+summary-words-election = election | elections | elected | elect
+summary-words-failover = failover | failovers | leader change | leader changes | leader changed | new leader | new leaders | re-election
+summary-words-outage = outage | outages | downtime | down time | unavailable | unavailability | cluster down | down for
+summary-words-unanswered = unanswered | timeout | timeouts | timed out
+summary-words-violation = violation | violations | violated | safety violation | bug | bugs | unsafe
+summary-words-rerun = rerun | reruns | reran | re-run | retried | rescheduled
+summary-words-finish = finish | finished | completed | done | succeeded
+summary-words-evict = evict | evicted | eviction | evictions
+summary-words-preempt = preempt | preempted | preemption | preemptions
+summary-words-write = write | writes | wrote | written
+summary-words-rollout = rollout | rollouts | rolling update
+summary-words-no-quorum = quorum | no quorum | lost quorum | lost the quorum | quorum lost | quorum was lost | quorum loss | loss of quorum | without quorum | no majority | lost majority | lost the majority | majority lost
+summary-words-no-leader = no leader | leaderless | without a leader
+summary-words-overloaded = overload | overloaded
+summary-words-leader = leader | leaders | master | masters | primary
+summary-words-follower = follower | followers
+summary-words-compute = compute | worker | workers
+summary-words-failed-request = failed request | failed requests | request failed | requests failed | dropped requests | lost requests
+summary-words-more = > | more than | over | longer than | above
+summary-words-least = >= | at least
+summary-words-fewer = < | fewer than | less than | shorter than | under
+summary-words-most = <= | at most
+summary-words-plus = + | or more
+summary-words-ms = ms | milliseconds
+summary-words-seconds = s | sec | seconds | second
+summary-words-minutes = min | minute | minutes
+summary-words-and = and | then | with | but | after | before | during | ,
+summary-words-several = several | multiple | many | repeatedly
+summary-words-0 = no | zero | without | never
+summary-words-1 = one | once | single
+summary-words-2 = two | twice | both | double
+summary-words-3 = three | thrice
+summary-words-4 = four
+summary-words-5 = five
+summary-words-6 = six
+summary-words-7 = seven
+summary-words-8 = eight
+summary-words-9 = nine
+summary-words-10 = ten
+summary-words-ignored = the | the one | a | an | i | we | me | my | it | its | in | on | of | to | for | is | are | was | were | been | got | went | had | has | have | did | that | which | where | when | what | there | run | runs | find | show | times | time | node | nodes | replica | replicas | server | servers | in a row | exactly | different | happened

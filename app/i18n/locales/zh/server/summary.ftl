@@ -1,0 +1,97 @@
+summary-node-killed = { $role ->
+    [leader] 领导者{ " " }
+    [follower] 跟随者{ " " }
+   *[other] { "" }
+  }{ $node } 宕机
+summary-node-paused = { $role ->
+    [leader] 领导者{ " " }
+    [follower] 跟随者{ " " }
+   *[other] { "" }
+  }{ $node } 被暂停
+summary-command-isolate-node = { $role ->
+    [leader] 领导者{ " " }
+    [follower] 跟随者{ " " }
+   *[other] { "" }
+  }{ $node } 被隔离
+summary-node-restarted = { $node } 重启
+summary-node-resumed = { $node } 恢复运行
+summary-command-partition = 网络发生分区{ OPTIONAL($label, before: "：") }
+summary-command-heal-network = 网络恢复
+summary-command-heal-partition = 分区恢复
+summary-command-heal-everything = 所有故障已修复
+summary-command-set-rate = 客户端流量设为每秒 { $rate } 次
+summary-command-submit-tasks = 提交了 { $count } 个任务
+summary-leader = { $node } 成为领导者
+summary-outage = { $ongoing ->
+    [yes] 至今已不可用
+   *[no] 不可用
+  } { $length_us }：{ $cause }
+summary-then = ，随后
+summary-cause-no-leader = 没有领导者
+summary-cause-no-quorum = 没有法定人数
+summary-cause-unreachable = 客户端都无法连接领导者
+summary-cause-overloaded = 领导者过载
+summary-cause-stalled = 领导者未应答任何请求
+summary-cause-workload = { $workloads } 没有就绪的 Pod
+summary-unanswered = 客户端请求超时未获应答（共 { $count } 个）
+summary-tasks-finished = 任务完成（共 { $count } 个）
+summary-tasks-rerun = 任务重新运行（共 { $count } 次）
+summary-pods-evicted = Pod 被驱逐（共 { $count } 个）
+summary-pods-preempted = Pod 被抢占（共 { $count } 个）
+summary-violation = 违反规则{ OPTIONAL($assumption, before: "（超出故障模型：", after: "）") }：{ $what }
+summary-trimmed = 此前 { $length_us } 的情况未知：事件已按保留策略删除
+summary-downtime = 不可用时长
+summary-omitted = 另有 { $count } 行未列出。
+summary-headline-killed = 领导者宕机 { $count } 次
+summary-headline-outages = { $count ->
+    [0] 始终可用
+   *[other] 不可用 { $count } 次，共 { $length_us }
+  }
+summary-headline-no-leader = 未选出领导者
+summary-headline-violated = 违反 { $count } 项检查
+summary-headline-trimmed = 部分情况未知
+summary-words-kill = 宕机 | 杀死 | 杀掉 | 杀 | 崩溃 | 挂掉 | 挂 | 死掉 | 死 | 干掉 | 终止
+summary-words-pause = 暂停 | 冻结
+summary-words-restart = 重启 | 重新启动
+summary-words-partition = 网络分区 | 分区 | 脑裂
+summary-words-heal = 修复 | 网络恢复
+summary-words-election = 选举 | 当选
+summary-words-failover = 故障转移 | 领导者切换 | 领导者变更 | 换主 | 新领导者
+summary-words-outage = 不可用 | 停机 | 服务中断 | 中断 | 宕机时间
+summary-words-unanswered = 未应答 | 未获应答 | 超时
+summary-words-violation = 违例 | 违反 | 违规
+summary-words-rerun = 重新运行 | 重跑
+summary-words-finish = 完成
+summary-words-evict = 驱逐
+summary-words-preempt = 抢占
+summary-words-write = 写入
+summary-words-rollout = 滚动更新
+summary-words-no-quorum = 法定人数 | 没有法定人数 | 失去法定人数 | 法定人数丢失 | 失去多数派
+summary-words-no-leader = 没有领导者 | 无主
+summary-words-overloaded = 过载
+summary-words-leader = 领导者 | 领导 | 主节点
+summary-words-follower = 跟随者 | 从节点
+summary-words-compute = 计算节点 | 工作节点
+summary-words-failed-request = 请求失败 | 失败的请求
+summary-words-more = 超过 | 大于 | 多于
+summary-words-least = 至少
+summary-words-fewer = 少于 | 小于
+summary-words-most = 最多 | 至多
+summary-words-plus = 以上
+summary-words-ms = 毫秒
+summary-words-seconds = 秒
+summary-words-minutes = 分钟
+summary-words-and = 并且 | 和 | 然后 | 且 | ， | 、
+summary-words-several = 多个 | 多次
+summary-words-0 = 没有 | 无 | 零
+summary-words-1 = 一
+summary-words-2 = 两 | 二
+summary-words-3 = 三
+summary-words-4 = 四
+summary-words-5 = 五
+summary-words-6 = 六
+summary-words-7 = 七
+summary-words-8 = 八
+summary-words-9 = 九
+summary-words-10 = 十
+summary-words-ignored = 的 | 了 | 被 | 个 | 次 | 位 | 台 | 我 | 有 | 过 | 那 | 哪 | 把 | 运行 | 节点 | 发生 | 连续 | 时间 | 时长

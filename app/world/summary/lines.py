@@ -1,0 +1,61 @@
+"""The lines of a summary, independent of language."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec import Struct
+
+
+class Line(Struct, omit_defaults=True):
+    """Something that happened at entry `seq`.
+
+    number: identifies the line within its run.
+    kind: action, fault (not the user's), leader, outage, requests, tasks, violation or unknown.
+    code: the command's type, the event's tag, the outage's cause or the name of a total.
+    fields: the arguments of its message.
+    until_us: when an outage ended, or None.
+    """
+
+    number: int
+    seq: int
+    at_us: int
+    kind: str
+    code: str
+    fields: dict[str, Any] = {}
+    until_us: int | None = None
+
+    @property
+    def order(self) -> tuple[int, int, int]:
+        """The key that sorts lines by time."""
+        return self.at_us, self.seq, self.number
+
+    def length_us(self, now_us: int) -> int:
+        """Return how long an outage has lasted."""
+        return max(0, (now_us if self.until_us is None else self.until_us) - self.at_us)
+
+
+class Lines(Struct):
+    """Creates lines, and collects those that were added, changed or removed (None) in `changed`."""
+
+    count: int = 0
+    changed: dict[int, Line | None] = {}
+    totals: dict[str, Line] = {}
+
+    def add(self, seq: int, at_us: int, kind: str, code: str, fields: dict[str, Any]) -> Line:
+        """Create a line."""
+        self.count += 1
+        line = self.changed[self.count] = Line(self.count, seq, at_us, kind, code, fields)
+        return line
+
+    def total(self, code: str) -> int:
+        """Return the count of a total."""
+        return int(self.totals[code].fields["count"]) if code in self.totals else 0
+
+    def increase(self, seq: int, at_us: int, kind: str, code: str, by: int = 1) -> None:
+        """Increase a total. Its line stays at the first occurrence."""
+        if code not in self.totals:
+            self.totals[code] = self.add(seq, at_us, kind, code, {"count": 0})
+        line = self.totals[code]
+        line.fields["count"] += by
+        self.changed[line.number] = line
