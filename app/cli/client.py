@@ -94,6 +94,8 @@ class Server:
                 )
             if response.status >= 300:
                 raise self._error(response)
+            if response.status == 204:
+                return None
             decoded = _decode_msgpack(response.data, msgpack_type) if msgpack_type else response.json()
         except (HTTPError, ValueError) as error:
             from app.environment.release import START

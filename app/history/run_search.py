@@ -34,9 +34,8 @@ def search_runs(database: Database, query: str, labels: Mapping[str, str], budge
     named = {
         run
         for run, label in labels.items()
-        if all(
-            word.search(label) or (len(word.pattern) > 2 and run.startswith(word.pattern)) for word in words
-        )
+        if run == query.strip()
+        or all(word.search(label) or (len(word.pattern) > 3 and word.pattern in run) for word in words)
     }
     conditions = parse_query(query)
     found = set(labels) if conditions else set()

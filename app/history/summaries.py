@@ -88,7 +88,7 @@ class Summaries:
             counts = connection.execute(query).all()
         lines = [line for kind, _ in counts for line in self.lines(run.run, (kind,), LINES_MAX)]
         omitted = sum(max(0, count - LINES_MAX) for _, count in counts)
-        complete = progress.last_seq >= run.head_seq
+        complete = progress.last_seq >= run.head_seq or budget.checkpoint()
         until_us = now_us if complete else progress.last_us
         return summary_report(progress.summarizer, until_us, _protocol(run), lines, omitted) | {
             "complete": complete

@@ -35,6 +35,26 @@ def test_own_run_comes_first_with_its_leaders_and_outage(
     assert axe_violations(page) == []
     shot(page, "runs")
 
+    server.request("PUT", f"/api/v1/runs/{own}/name", {"name": "Tuesday"})
+    page.get_by_role("searchbox").fill("tuesday, one leader crashed")
+    expect(page.get_by_role("rowheader")).to_have_count(1)
+    page.get_by_role("link", name=f"The leader {first} was killed").click()
+    expect(page).to_have_url(re.compile(rf"/r/{own}\?.*at="))
+
+
+def test_selected_runs_are_deleted_after_confirmation(
+    page: Page, server: ServerProcess, new_run: NewRun
+) -> None:
+    runs = [new_run("single-decree") for _ in range(3)]
+    page.goto(f"{server.url}/runs")
+    for run in runs[:2]:
+        page.get_by_role("row").filter(has_text=run).get_by_role("checkbox").check()
+    page.get_by_role("button", name="Delete 2 runs").click()
+    page.get_by_role("dialog").get_by_role("button", name=text("ui-runs-delete")).click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    expect(page.get_by_role("row").filter(has_text=runs[1])).to_have_count(0)
+    assert {one["run"] for one in server.request("GET", "/api/v1/runs")["runs"]} & set(runs) == {runs[2]}
+
 
 def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, server: ServerProcess) -> None:
     demo = server.create_run(scenario="single-decree", demo="duelling-proposers")

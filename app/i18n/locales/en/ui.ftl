@@ -659,7 +659,9 @@ ui-fits = fits
 ui-events-title = Events
 ui-raw = raw
 ui-raw-entries = Raw entries
-ui-raw-nothing = No loaded entry matches.
+ui-raw-nothing = No entry matches.
+ui-raw-too-many = Too many entries match to list them all.
+ui-raw-only-loaded = Only the loaded entries could be searched.
 ui-filter = filter
 ui-filter-events = Filter events
 ui-key-filter = Filter the events
@@ -1054,7 +1056,22 @@ ui-run-loading = Loading ...
 ui-another-run = { $sentence }. Showing another run instead.
 ui-events-loading = Loading events ...
 ui-runs-none = No recorded runs yet.
-ui-runs-search = Search by name, scenario or ID
+ui-runs-search = Search by name or by what happened
+ui-runs-delete-warning = This cannot be undone. Branches of a deleted run keep their whole history.
+ui-runs-delete-count = Delete { $count } { $count ->
+    [one] run
+   *[other] runs
+  }
+ui-runs-delete = Delete
+ui-runs-select-all = Select all
+ui-runs-select = Select { $run }
+ui-runs-more = Show more ({ $count })
+ui-runs-summary-omitted = Not listed: { $count } more.
+ui-runs-summary-empty = Nothing has happened yet.
+ui-runs-summary = What happened
+ui-runs-search-hint = Try “leader killed”, “partition”, “lost quorum” or “outage over 5 s”.
+ui-runs-search-example = Search: a name, or “two leaders killed”
+ui-searching-record = Searching the whole record ...
 ui-runs-no-match = No runs match your search.
 ui-runs-show-teaching = Show lesson and demo recordings ({ $count })
 ui-runs-leaders-head = leaders

@@ -10,6 +10,7 @@ A virtualised list of all log entries up to the cursor, newest first.
   import { RawPages } from './raw.svelte';
   import { nodeOf, rawShort, rawText } from './scene';
   import { visibleRange } from './window';
+  import { EntrySearch, FOUND_MAX } from './entry_search.svelte';
 
   interface Props {
     filter: string;
@@ -17,7 +18,6 @@ A virtualised list of all log entries up to the cursor, newest first.
 
   const ROW_PX = 20;
   const SCAN = 20_000;
-  const FOUND_MAX = 500;
 
   let { filter }: Props = $props();
   const app = useApp();
@@ -34,6 +34,19 @@ A virtualised list of all log entries up to the cursor, newest first.
   let frozenSeq = $state<number | null>(null);
   const top = $derived(frozenSeq ?? cursor);
 
+  const run = $derived(app.meta?.run);
+  // A long live run is searched again before new entries leave the scanned range.
+  const period = $derived(Math.floor(top / SCAN));
+  const isAllScanned = $derived(top <= SCAN && app.timeline.entry(0) !== undefined);
+  let search = $state.raw<EntrySearch>();
+  $effect(() => {
+    void period;
+    if (run === undefined || filter.trim() === '' || isAllScanned) return void (search = undefined);
+    const started = (search = new EntrySearch());
+    void started.start(run, filter);
+    return () => started.stop();
+  });
+
   const matches = $derived.by(() => {
     if (filter.trim() === '') return null;
     const needle = filter.toLowerCase();
@@ -43,7 +56,8 @@ A virtualised list of all log entries up to the cursor, newest first.
       if (entry === undefined) break;
       if (JSON.stringify(entry[3]).toLowerCase().includes(needle)) seqs.push(seq);
     }
-    return seqs;
+    const oldest = seqs.at(-1) ?? top + 1;
+    return [...seqs, ...(search?.seqs ?? []).filter((seq) => seq < oldest).reverse()];
   });
   const count = $derived(matches === null ? top + 1 : matches.length);
   const range = $derived(visibleRange(count, ROW_PX, scrollPx, viewPx));
@@ -77,7 +91,10 @@ A virtualised list of all log entries up to the cursor, newest first.
       </li>
     {/each}
   </ol>
-  {#if matches !== null && matches.length === 0}<p class="quiet none">{ui('raw-nothing')}</p>{/if}
+  {#if search?.status === 'searching'}<p class="quiet none">{ui('searching-record')}</p>
+  {:else if search?.status === 'failed'}<p class="quiet none">{ui('raw-only-loaded')}</p>
+  {:else if matches?.length === 0}<p class="quiet none">{ui('raw-nothing')}</p>
+  {:else if matches !== null && matches.length >= FOUND_MAX}<p class="quiet none">{ui('raw-too-many')}</p>{/if}
 </div>
 
 <style>

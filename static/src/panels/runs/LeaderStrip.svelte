@@ -9,9 +9,11 @@ A small timeline of a run's leaders and outages. It loads when it scrolls into v
 
   interface Props {
     run: string;
+    /** Called first, when the strip scrolls into view. */
+    onvisible: () => Promise<void>;
   }
 
-  let { run }: Props = $props();
+  let { run, onvisible }: Props = $props();
   /** The fraction of the width that a node's name needs. */
   const LABEL_MIN = 0.12;
   let timeline = $state.raw<LeaderTimeline>();
@@ -20,10 +22,12 @@ A small timeline of a run's leaders and outages. It loads when it scrolls into v
     const observer = new IntersectionObserver((entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
       observer.disconnect();
-      getJson<LeaderTimeline>(`${runPath(run)}/leaders`).then(
-        (found) => (timeline = found),
-        () => undefined,
-      );
+      onvisible()
+        .then(() => getJson<LeaderTimeline>(`${runPath(run)}/leaders`))
+        .then(
+          (found) => (timeline = found),
+          () => undefined,
+        );
     });
     observer.observe(element);
     return () => observer.disconnect();

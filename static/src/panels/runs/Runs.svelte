@@ -1,11 +1,11 @@
 <!--
 @component
-The page at /runs, which lists the recorded runs with the viewer's own first. Each can be opened, or verified against its seed and commands, and new runs can be created.
+The page at /runs, which lists the recorded runs with the viewer's own first. Each has a summary, and can be opened, deleted or verified against its seed and commands, and new runs can be created.
 -->
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte';
-  import { SvelteMap } from 'svelte/reactivity';
-  import type { ListedRun } from '../../contract/rest.gen';
+  import { SvelteMap, SvelteSet } from 'svelte/reactivity';
+  import type { ListedRun, RunSummary } from '../../contract/rest.gen';
   import { displayName } from '../../model/run_name';
   import { sideBySideLink } from '../../page/address';
   import { startRun as beginRun, scenarioWithProtocol, compareProtocols, paramsOf, type NewRunRequest } from '../../page/new_run';
@@ -24,10 +24,13 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import { ui } from '../../i18n';
   import { isDatabase, readFileText } from '../../wire/files';
   import { requestPersistence } from '../../wire/progress_store';
-  import { exportLink, fetchExports, fetchRuns, fetchScenarios, renameRun, verifyRun, type ScenarioRow } from '../../wire/rest';
+  import { exportLink, fetchExports, fetchRuns, fetchScenarios, getJson, renameRun, runPath, verifyRun, type ScenarioRow } from '../../wire/rest';
   import { decodeRunLink } from '../../wire/run_link';
-  import { asTree, byPurpose, runRow, searchRuns, verifiedText, withAncestorsFirst } from './scene';
+  import { asTree, byPurpose, runRow, verifiedText, withAncestorsFirst, withTitleMatches } from './scene';
   import { navigate, runUrl } from '../../wire/root';
+  import DeleteRuns from './DeleteRuns.svelte';
+  import { RunSearch } from './run_search.svelte';
+  import SummaryLines from './SummaryLines.svelte';
 
   interface Props {
     /** The page's notices. */
@@ -46,7 +49,8 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   let scenarios = $state.raw<readonly ScenarioRow[]>([]);
   let query = $state('');
   let showTeaching = $state(false);
-  const found = $derived(searchRuns(runs ?? [], query));
+  const search = new RunSearch();
+  const found = $derived(withTitleMatches(search.runs, runs ?? [], query));
   const teachingCount = $derived(found.filter(isTeachingRun).length);
   const matching = $derived(showTeaching ? found : found.filter((run) => !isTeachingRun(run)));
   const rows = $derived.by(() => {
@@ -74,7 +78,33 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   let renaming = $state('');
   let exports = $state.raw<readonly [string, readonly string[]][]>([]);
 
+  const PAGE_ROWS = 100;
+  let shownRows = $state(PAGE_ROWS);
+  const summaries = new SvelteMap<string, RunSummary>();
+  /** The summaries that the user opened or closed. A search's only result opens by itself. */
+  const toggled = new SvelteMap<string, boolean>();
+  const checked = new SvelteSet<string>();
+  const deletable = $derived(matching.filter(controls));
+  const selected = $derived(deletable.filter(({ run }) => checked.has(run)));
+  let deleting = $state.raw<readonly ListedRun[]>([]);
+
   onMount(() => void load());
+  $effect(() => {
+    // Search again after a run was renamed or deleted.
+    if (runs !== null) void search.start(query);
+    return () => search.stop();
+  });
+
+  async function loadSummary(run: string): Promise<void> {
+    let summary: RunSummary;
+    do summary = await getJson(`${runPath(run)}/summary`);
+    while (!summary.complete);
+    summaries.set(run, summary);
+  }
+
+  function check(some: readonly ListedRun[], on: boolean): void {
+    for (const { run } of some) checked[on ? 'add' : 'delete'](run);
+  }
 
   function onKey(event: KeyboardEvent): void {
     if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
@@ -90,10 +120,10 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     }
   }
 
-  function open(event: MouseEvent, run: string): void {
+  function open(event: MouseEvent, run: string, moment = ''): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void app.navigate({ run, search: '', history: 'push', lesson: null, reload: true });
+    void app.navigate({ run, search: moment, history: 'push', lesson: null, reload: true });
     leaveIfNavigated(app);
   }
 
@@ -175,8 +205,9 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   <main class="in" aria-labelledby="runs-title" data-own-keys>
     <div class="head">
       <h2 id="runs-title">{ui('runs')}</h2>
+      {#if selected.length > 0}<button class="btn" onclick={() => (deleting = selected)}>{ui('runs-delete-count', { count: selected.length })}</button>{/if}
       <label class="filter"><input type="checkbox" bind:checked={showTeaching} />{ui('runs-show-teaching', { count: teachingCount })}</label>
-      <input type="search" aria-label={ui('runs-search')} placeholder={ui('runs-search')} bind:value={query} />
+      <input type="search" maxlength="200" aria-label={ui('runs-search')} placeholder={ui('runs-search-example')} bind:value={query} />
     </div>
     {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem} {#if submission.retry}<button class="btn" onclick={submission.retry} {@attach (button) => button.focus()}>{ui('retry')}</button>{/if}</p>{/if}
     {#if runs === null}
@@ -184,29 +215,34 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     {:else if runs.length === 0}
       <p class="quiet">{ui('runs-none')}</p>
     {:else if matching.length === 0}
-      <p class="quiet" role="status">{ui('runs-no-match')}</p>
+      <p class="quiet" role="status">{search.problem || (search.busy ? ui('searching-record') : `${ui('runs-no-match')} ${ui('runs-search-hint')}`)}</p>
     {:else}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="wide" tabindex="0" role="group" aria-label={ui('runs')}>
         <table>
           <thead>
-            <tr><th scope="col">{ui('run')}</th><th scope="col">{ui('runs-leaders-head')} <span class="key"></span> {ui('runs-outage-key')}</th><th scope="col">{ui('run-scenario')}</th><th scope="col" class="r">{ui('run-seed')}</th><th scope="col" class="r">{ui('lasted')}</th><th scope="col" class="r">{ui('entries')}</th><th scope="col">{ui('state')}</th><th scope="col">{ui('began')}</th><th scope="col"><span class="sr">{ui('verify')}</span></th></tr>
+            <tr><th scope="col">{#if deletable.length > 0}<input type="checkbox" class="select" aria-label={ui('runs-select-all')} bind:checked={() => selected.length === deletable.length, (on) => check(deletable, on)} />{/if}{ui('run')}</th><th scope="col">{ui('runs-leaders-head')} <span class="key"></span> {ui('runs-outage-key')}</th><th scope="col">{ui('run-scenario')}</th><th scope="col" class="r">{ui('run-seed')}</th><th scope="col" class="r">{ui('lasted')}</th><th scope="col" class="r">{ui('entries')}</th><th scope="col">{ui('state')}</th><th scope="col">{ui('began')}</th><th scope="col"><span class="sr">{ui('verify')}</span></th></tr>
           </thead>
           <tbody>
-            {#each rows as { meta, depth } (meta.run)}
+            {#each rows.slice(0, shownRows) as { meta, depth } (meta.run)}
               {@const row = runRow(meta)}
               {@const result = results.get(row.run)}
+              {@const summary = summaries.get(row.run)}
+              {@const expanded = toggled.get(row.run) ?? (query !== '' && rows.length === 1)}
               <tr class:here={row.run === app.meta?.run}>
-                <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href={runUrl(row.run)} onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
+                <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if controls(meta)}<input type="checkbox" class="select" aria-label={ui('runs-select', { run: displayName(meta) })} bind:checked={() => checked.has(row.run), (on) => check([meta], on)} />{/if}{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href={runUrl(row.run)} onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
                   {#if renaming === row.run}<input value={row.name} maxlength="100" aria-label={ui('run-name')} {@attach (field) => field.focus()} onblur={(event) => rename(row.run, event.currentTarget.value)} onkeydown={onRenameKey} />
                   {:else if controls(meta)}<button class="link" aria-label={ui('run-rename-of', { run: displayName(meta) })} onclick={() => (renaming = row.run)}>{ui('run-rename')}</button>{/if}<small>{row.run}{#if isOwnRun(meta, app.access)}{' · '}{ui('owner-you')}{:else if app.isStudent && !meta.owner}{' · '}{ui('owner-lecturer')}{/if}</small></th>
-                <td class="leaders"><LeaderStrip run={row.run} /></td>
+                <td class="leaders"><LeaderStrip run={row.run} onvisible={() => loadSummary(row.run)} />
+                  <div class="headline">{#if summary}<button class="link" title={ui('runs-summary')} aria-expanded={expanded} onclick={() => toggled.set(row.run, !expanded)}>{summary.headline}</button>{/if}</div></td>
                 <td class="what">{row.scenario}{#if row.origin !== ''}<small>{row.origin}{#if runs.some(({ run }) => run === meta.parent)}{' · '}<a href={sideBySideLink(meta.parent, row.run)}>{ui('side-by-side-title')}</a>{/if}</small>{/if}
                   {#if meta.replay_warnings}<small><button class="link" aria-expanded={warningsShownFor === row.run} onclick={() => (warningsShownFor = warningsShownFor === row.run ? '' : row.run)}>{ui('replay-warnings', { count: meta.replay_warnings })}</button></small>{/if}</td><td class="r" data-of={ui('run-seed')}>{row.seed}</td><td class="r" data-of={ui('lasted')}>{row.duration}</td><td class="r" data-of={ui('entries')}>{row.entries}</td><td>{row.state}</td><td>{row.createdAt}</td>
                 <td class="v"><button class="btn" disabled={(app.isStudent && !controls(meta)) || (result?.good === null && result !== undefined)} onclick={() => verify(row.run)}>{ui('verify')}</button>
                   <button class="btn" aria-expanded={saving === row.run} onclick={() => save(row.run)}>{ui('save-as')}</button>
+                  {#if controls(meta)}<button class="btn" onclick={() => (deleting = [meta])}>{ui('runs-delete')}</button>{/if}
                   <span role="status" class:bad={result?.good === false}>{#if result?.good === true}<Icon name="check" size={13} /> {/if}{result?.text ?? ''}</span></td>
               </tr>
+              {#if summary && expanded}<tr><td colspan="9" class="files"><SummaryLines run={row.run} {summary} onopen={open} /></td></tr>{/if}
               {#if warningsShownFor === row.run}<tr><td colspan="9" class="files"><div class="warnings"><ReplayWarnings run={row.run} /></div></td></tr>{/if}
               {#if saving === row.run}
                 <tr><td colspan="9" class="files"><dl>
@@ -220,7 +256,10 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
           </tbody>
         </table>
       </div>
+      {#if search.busy || search.problem}<p class="quiet" role="status">{search.problem || ui('searching-record')}</p>{/if}
+      {#if rows.length > shownRows}<p><button class="btn" onclick={() => (shownRows += PAGE_ROWS)}>{ui('runs-more', { count: rows.length - shownRows })}</button></p>{/if}
     {/if}
+    {#if deleting.length > 0}<DeleteRuns runs={deleting} onclose={() => ((deleting = []), void load())} />{/if}
     <form onsubmit={createRun}>
       <h2>{ui('new-run')}</h2>
       <label>{ui('scenario')}<select bind:value={scenario} disabled={(files?.length ?? 0) > 0}>{#each scenarios as one (one.name)}<option value={one.name}>{one.name}</option>{/each}</select></label>
@@ -246,7 +285,9 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   .head > input { flex: 0 1 340px; }
   .head h2 { width: auto; margin-right: auto; font-size: var(--t-20); }
   .filter { flex-direction: row; align-items: center; gap: 6px; min-height: var(--hit); font-size: inherit; }
-  .leaders { width: 18%; }
+  .leaders { width: 24%; }
+  .headline, .headline button { min-height: 24px; font-size: var(--t-12); text-align: left; white-space: normal; }
+  .select { width: 16px; height: 16px; margin: 0 10px 0 0; vertical-align: -3px; }
   .key { display: inline-block; width: 1.4em; height: .8em; margin-left: 1em; background: repeating-linear-gradient(135deg, var(--bad) 0 2px, var(--bad-soft) 2px 5px); }
   h2 { font-size: var(--t-14); width: 100%; }
   .wide { overflow-x: auto; background: var(--surface); border: 1px solid var(--line); border-radius: var(--r-3); }
@@ -261,11 +302,11 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   dl { position: sticky; left: 12px; width: fit-content; max-width: calc(100vw - 76px); display: grid; grid-template-columns: minmax(0, max-content) auto; gap: 4px 16px; white-space: normal; }
   .warnings { position: sticky; left: 12px; max-width: calc(100vw - 76px); }
   dd > a { display: inline-block; margin-right: 12px; }
-  .what { white-space: normal; min-width: 140px; }
+  .what { white-space: normal; min-width: 90px; }
   .what small { display: block; color: var(--ink-3); font-size: var(--t-12); }
   .here { background: var(--surface-2); }
   .r { text-align: right; }
-  .v { white-space: normal; min-width: 200px; }
+  .v { white-space: normal; min-width: 220px; }
   .v span { margin-left: 8px; color: var(--ink-2); font-size: var(--t-12); }
   .v .bad, .problem { color: var(--bad); }
   form { display: flex; flex-wrap: wrap; gap: 12px; align-items: end; }

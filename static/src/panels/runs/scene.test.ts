@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunMeta } from '../../history/types';
 import { displayName } from '../../model/run_name';
-import { asTree, timestampText, byPurpose, runRow, searchRuns, verifiedText } from './scene';
+import { asTree, timestampText, byPurpose, runRow, verifiedText, withTitleMatches } from './scene';
 
 const META: RunMeta = {
   run: 'gvr43ezc', scenario: 'classroom', seed: 42, head_seq: 4811, now_us: 95_000_000, playing: false, speed: 1, true_speed: 1,
@@ -17,8 +17,8 @@ describe('run names', () => {
   it('prefer the name that the user gave', () => expect(runs.map(displayName)).toEqual(['Classroom, s1 killed at 10.8 s', 'Lecture 3']));
 
   it.each([
-    ['', [0, 1]], [' KILLED  s1 ', [0]], ['lecture', [1]], ['s2', [1]], ['my-cluster', [1]], ['gvr4', [0]], ['(.*', []],
-  ])('are searched for "%s"', (query, found) => expect(searchRuns(runs, query).map((run) => runs.indexOf(run))).toEqual(found));
+    ['', [0, 1]], [' S1 killed at ', [0]], ['my-cluster', [1]], ['(.*', []],
+  ])('are searched for "%s"', (query, found) => expect(withTitleMatches([], runs, query).map((run) => runs.indexOf(run))).toEqual(found));
 });
 
 describe('a run in the list', () => {

@@ -17,13 +17,10 @@ export interface RunRow {
   createdAt: string;
 }
 
-/** Return the runs whose name, default name, scenario or ID contain every word of the query, ignoring case. */
-export function searchRuns<Run extends Pick<ListedRun, 'run' | 'name' | 'default_name' | 'scenario'>>(runs: readonly Run[], query: string): Run[] {
-  const words = query.toLowerCase().split(/\s+/);
-  return runs.filter(({ run, name, default_name, scenario }) => {
-    const text = [run, name, default_name, scenario, scenarioName(scenario)].join(' ').toLowerCase();
-    return words.every((word) => text.includes(word));
-  });
+/** Return the server's search results, and the runs whose default name contains the query. The server stores no such names. */
+export function withTitleMatches<Run extends Pick<ListedRun, 'run' | 'default_name'>>(found: readonly Run[], runs: readonly Run[], query: string): Run[] {
+  const [phrase, known] = [query.trim().toLowerCase(), new Set(found.map(({ run }) => run))];
+  return [...found, ...runs.filter(({ run, default_name }) => !known.has(run) && default_name.toLowerCase().includes(phrase))];
 }
 
 /** Order the runs as a tree, each under its parent, with the newest sibling first. `depth` starts at 0. */

@@ -9,7 +9,10 @@ origin-cluster = Imported cluster with { $nodes } { $nodes ->
     [one] node
    *[other] nodes
   }
-origin-file = Imported from run { $run }
+origin-file = { HAS($run) ->
+    [yes] Imported from run { $run }
+   *[no] Started from a file of commands
+  }
 origin-branch = Branched from { $run } at { $at_us }
 origin-demo = Started for the demo { $title }
 origin-lesson = Recorded for the lesson { $title }

@@ -6,7 +6,10 @@ origin-measurement = { $question } 测量中的一次试验（种子 { $seed }�
 origin-storm = { $protocol } 上的随机故障，种子 { $seed }
 origin-trace = 集群轨迹重放
 origin-cluster = 导入的集群，含 { $nodes } 个节点
-origin-file = 导入自运行 { $run }
+origin-file = { HAS($run) ->
+    [yes] 导入自运行 { $run }
+   *[no] 由命令文件创建
+  }
 origin-branch = 在 { $at_us } 从 { $run } 创建的分支
 origin-demo = 为演示“{ $title }”创建
 origin-lesson = 为课程“{ $title }”而录制

@@ -1,0 +1,78 @@
+<!--
+@component
+The lines of a run's summary. Each is a link to its moment.
+-->
+<script lang="ts">
+  import type { RunSummary } from '../../contract/rest.gen';
+  import { instantText, ui } from '../../i18n';
+  import { runUrl } from '../../wire/root';
+
+  interface Props {
+    run: string;
+    summary: RunSummary;
+    onopen: (event: MouseEvent, run: string, search: string) => void;
+  }
+
+  let { run, summary, onopen }: Props = $props();
+</script>
+
+<ol aria-label={ui('runs-summary')}>
+  {#each summary.lines as { seq, at_us, kind, text }, at (at)}
+    {@const search = `?at=${seq}`}
+    <li data-kind={kind}>
+      <a href={runUrl(run, search)} onclick={(event) => onopen(event, run, search)}>
+        <time>{instantText(at_us)}</time><i></i><span>{text}</span>
+      </a>
+    </li>
+  {:else}
+    <li>{ui('runs-summary-empty')}</li>
+  {/each}
+  {#if summary.omitted}<li>{ui('runs-summary-omitted', { count: summary.omitted })}</li>{/if}
+</ol>
+
+<style>
+  ol {
+    position: sticky;
+    left: 12px;
+    max-width: min(900px, 100vw - 52px);
+    max-height: 320px;
+    overflow-y: auto;
+    white-space: normal;
+  }
+  a {
+    display: flex;
+    align-items: baseline;
+    gap: 10px;
+    min-height: 24px;
+    padding: 2px 0;
+    color: var(--ink);
+    text-decoration: none;
+    overflow-wrap: anywhere;
+  }
+  a:hover span {
+    text-decoration: underline;
+  }
+  time {
+    flex: 0 0 10ch;
+    color: var(--ink-3);
+    text-align: right;
+    white-space: nowrap;
+  }
+  i {
+    flex: none;
+    width: 8px;
+    height: 8px;
+    border-radius: 50%;
+    background: var(--ink-3);
+  }
+  [data-kind='action'] span {
+    font-weight: 600;
+  }
+  [data-kind='leader'] i {
+    background: var(--ok);
+  }
+  :is([data-kind='outage'], [data-kind='violation'], [data-kind='requests']) i {
+    border-radius: 0;
+    background: var(--bad);
+  }
+</style>

@@ -1,0 +1,46 @@
+"""Starting a run from a file of commands, and summarising, finding and deleting it."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+from flask import Flask
+
+from tests.cli.serving import serving
+
+SCRIPT = '{"at_us": 10000000, "command": {"type": "kill-node", "node": "s1"}}'
+
+
+@pytest.mark.slow
+def test_a_scripted_run_has_the_summary_of_its_simulation(app: Flask, cli: Any) -> None:
+    arguments = ("explore", "--commands", "-", "--until", "25s", "--json")
+    simulated = json.loads(cli("simulate", *arguments, stdin=SCRIPT).stdout)
+    with serving(app) as url:
+
+        def runs(*words: str, stdin: str | None = None) -> Any:
+            return cli("runs", *words, "--server", url, stdin=stdin)
+
+        def found() -> list[str]:
+            return [
+                row["run"]
+                for row in json.loads(cli("runs", "list", "--search", "s1 killed", "--json").stdout)
+            ]
+
+        assert "line 1" in runs("new", *arguments, stdin=SCRIPT.replace("s1", "s99")).stderr
+        created = json.loads(runs("new", *arguments, stdin=SCRIPT).stdout)
+        run = created["run"]
+        assert created["identical"]
+        assert json.loads(runs("show", "--run", run).stdout)["summary"] == simulated["summary"] | {
+            "complete": True
+        }
+        assert "--from-seq 100" in runs("log", "--run", run).stderr
+        assert json.loads(runs("log", "--run", run, "--search", "killed").stdout)["node"] == "s1"
+        assert "--yes" in runs("delete", run).stderr
+        assert "missing" in runs("delete", run, "missing", "--yes").stderr
+        assert found() == [run]
+        default = app.extensions["synod"].runs.registry.default
+        assert runs("delete", default, run, "--yes").exit_code == 0
+        assert found() == []
+        assert json.loads(runs("show").stdout)["run"] not in (default, run)

@@ -1,0 +1,125 @@
+"""Stored summaries, and the searches and SQL views that read them."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import pytest
+from sqlalchemy import text
+
+from app import ROOT
+from app.history.archive import Archive
+from app.history.batching import QueryBudget, QueryThrottle
+from app.history.reader import EntryFilter, Reader
+from app.history.run_search import search_runs
+from app.history.summaries import Summaries
+from app.server.common.run_names import search_labels
+from app.teaching.script import queries
+from app.vocabulary.ids import SECOND
+from app.world.registry import decode_command
+from tests.history.conftest import Recording
+from tests.support.lineage import RecordingWithVerdicts, record_branch
+
+pytestmark = pytest.mark.slow
+
+RUNS = {"r0": "", "r1": "LF", "r2": "LL", "r3": "LLL", "r4": "FF", "r5": "PL"}
+"""Each letter kills the Leader or a Follower, or Partitions a follower."""
+SEARCHES = {
+    "r2": """two leaders killed; killed two leaders; 2 leaders crashed; leader killed twice; Kill leader 2 times;
+        the one in which two leaders were killed, with its downtime; two leader failures; two outages; 两个领导者宕机;
+        杀了两个领导者; 领导者被杀两次; explore 2 dead leaders; r2""",
+    "r1 r2 r3 r5": "leader killed; outage; downtime; failover; 不可用",
+    "r2 r3": "at least two leaders killed; 2+ leaders killed; more than one outage; multiple outages",
+    "r3": "lost quorum; no quorum; outage over 14s; outage > 14.5 seconds; 失去法定人数",
+    "r0 r4": "no outage; no leader killed; without downtime",
+    "r1 r4": "follower killed; killing followers",
+    "r5": "partition; isolated; partition leader killed; leader killed and network partition",
+    "r0": "lecture 7; LECT",
+    "": "violation; four leaders killed; %; _; (.*; \x00; s10 killed; 99999999999999999999 outages; nonsense",
+}
+
+
+def budget(limit_s: float = float("inf")) -> QueryBudget:
+    return QueryThrottle(sleep=lambda _seconds: None).begin(limit_s)
+
+
+def report(archive: Archive, run: str, limit_s: float = float("inf")) -> dict[str, Any]:
+    stored = archive.get(run)
+    assert stored is not None
+    return Summaries(archive, Reader(archive.database)).report(stored, stored.head_us, budget(limit_s))
+
+
+def record(archive: Archive, run: str, faults: str) -> None:
+    recording, followers = Recording(archive, run, preset="explore"), ["s1", "s2", "s3", "s4", "s5"]
+    for fault in faults:
+        recording.advance(recording.world.now_us + 15 * SECOND)
+        leader = queries.leader(recording.world.view())
+        node = leader if fault == "L" else next(node for node in followers if node != leader)
+        followers.remove(node)
+        entries = recording.world.take(
+            decode_command({"type": "isolate-node" if fault == "P" else "kill-node", "node": node})
+        )
+        assert isinstance(entries, list)
+        recording.add(entries)
+    recording.advance(recording.world.now_us + 20 * SECOND)
+
+
+def test_searches_and_documented_queries(archive: Archive, reader: Reader) -> None:
+    for run, faults in RUNS.items():
+        record(archive, run, faults)
+    archive.rename("r0", "Lecture 7")
+    assert Summaries(archive, reader).update_all(budget(0)) > 0
+    assert Summaries(archive, reader).update_all(budget()) == 0
+    expected = {query.strip(): runs for runs, some in SEARCHES.items() for query in some.split(";")}
+    labels = search_labels(archive)
+    found = {
+        query: " ".join(sorted(search_runs(archive.database, query, labels, budget()))) for query in expected
+    }
+    assert found == expected
+
+    guide = (ROOT / "docs/guides/runs.md").read_text("utf-8")
+    views = re.findall(r"^\| `(synod_\w+)` \| `(.+)` \|", guide, re.MULTILINE)
+    with archive.database.reading() as connection:
+        twice, downtimes = (
+            connection.execute(text(query)).all() for query in re.findall("SELECT .*;", guide)
+        )
+        columns = [
+            ", ".join(connection.execute(text(f"SELECT * FROM {view}")).mappings().all()[0])
+            for view, _ in views
+        ]
+    assert (len(views), columns) == (3, [documented for _, documented in views])
+    assert [row.run for row in twice] == ["r2"]
+    assert {run: us for run, _, us in downtimes} == {
+        run: report(archive, run)["downtime_us"] for run in RUNS if "L" in RUNS[run]
+    }
+
+
+def test_reading_in_pieces_gives_the_same_summary(archive: Archive) -> None:
+    for run in ("whole", "pieces"):
+        record(archive, run, "LLL")
+    assert not report(archive, "pieces", 0)["complete"]
+    while not (pieces := report(archive, "pieces", 0))["complete"]:
+        pass
+    assert pieces == report(archive, "whole")
+
+
+def test_a_deleted_run_leaves_the_views_and_its_branch_stays_whole(archive: Archive) -> None:
+    parent = RecordingWithVerdicts(archive)
+    parent.advance(8 * SECOND)
+    parent.kill("s2")
+    parent.advance(25 * SECOND)
+    record_branch(archive, "shared", parent, 20 * SECOND, 25 * SECOND, shared="r1")
+    record_branch(archive, "copied", parent, 20 * SECOND, 25 * SECOND)
+    assert report(archive, "r1")["violations"] == ["landmarks"]
+    archive.delete("r1")
+    assert report(archive, "shared") == report(archive, "copied")
+    with archive.database.reading() as connection:
+        listed = connection.scalars(text("SELECT run FROM synod_events UNION SELECT run FROM synod_runs"))
+        assert set(listed) == {"shared", "copied"}
+
+
+def test_text_search_reads_the_whole_log(recording: Recording, reader: Reader) -> None:
+    for query in ("NODE-kill", 'killed","s2",15000000'):
+        found, _ = reader.entries(recording.run, EntryFilter(text=query), 10)
+        assert [entry[3][:2] for entry in found] == [["node-killed", "s2"]]
