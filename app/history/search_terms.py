@@ -72,7 +72,7 @@ def term_pattern(term: str) -> str:
     """Return what the indexed words must contain. A word matches other forms of itself, but `s1` does not match `s10`."""
     if re.match(f"[{_HAN}]", term):
         return term
-    if not term.isalpha() or len(term) < 3:
+    if not term.isalpha():
         return f" {term} "
     return " " + re.sub(r"(?<=.{3})(?:(?<=([pt]))\1)?(?:ing|ed|es|(?<!s)s)$", "", term)
 
@@ -91,6 +91,14 @@ def parse_query(query: str) -> list[Condition]:
             comparison = ""
         elif name not in (*UNITS_US, "plus"):
             _add_term(conditions, token)
+    for condition in conditions:
+        if condition.terms == ["#leader"] and condition.count and condition.count[1]:
+            # "two leaders" may be the start of "two leaders killed", and such a run has had a third.
+            comparison, count = condition.count
+            condition.terms, condition.count = (
+                ["#election"],
+                (">=" if comparison == "=" else comparison, count),
+            )
     return [condition for condition in conditions if condition.terms]
 
 
@@ -134,6 +142,7 @@ def _event_of(condition: Condition) -> str:
 def _tokens(query: str) -> list[str]:
     meanings, pattern = _vocabulary()
     spaced = re.sub(rf"(?<!{_WORD})({_NUMBER})(ms|s|sec|min)\b", r"\1 \2", " ".join(query.lower().split()))
+    spaced = re.sub(r"\bx([0-9]+)\b|\b([0-9]+)x\b", r"\1\2", spaced)
     found = pattern.findall(re.sub(r"['’]s\b", "", spaced))
     return [token for word in found for token in meanings.get(word, word).split()]
 

@@ -39,7 +39,7 @@ def test_own_run_comes_first_with_its_leaders_and_outage(
     page.get_by_role("searchbox").fill("tuesday, one leader crashed")
     expect(page.get_by_role("rowheader")).to_have_count(1)
     page.get_by_role("link", name=f"The leader {first} was killed").click()
-    expect(page).to_have_url(re.compile(rf"/r/{own}\?.*at="))
+    expect(page.get_by_text("No leader").first).to_be_visible()
 
 
 def test_selected_runs_are_deleted_after_confirmation(

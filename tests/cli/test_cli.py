@@ -33,6 +33,7 @@ KEYS = [
     "virtual_s",
     "wall_s",
     "health",
+    "summary",
 ]
 
 

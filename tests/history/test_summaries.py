@@ -29,7 +29,7 @@ SEARCHES = {
     "r2": """two leaders killed; killed two leaders; 2 leaders crashed; leader killed twice; Kill leader 2 times;
         the one in which two leaders were killed, with its downtime; two leader failures; two outages; 两个领导者宕机;
         杀了两个领导者; 领导者被杀两次; explore 2 dead leaders; r2""",
-    "r1 r2 r3 r5": "leader killed; outage; downtime; failover; 不可用",
+    "r1 r2 r3 r5": "two leaders; leader killed; outage; downtime; failover; 不可用",
     "r2 r3": "at least two leaders killed; 2+ leaders killed; more than one outage; multiple outages",
     "r3": "lost quorum; no quorum; outage over 14s; outage > 14.5 seconds; 失去法定人数",
     "r0 r4": "no outage; no leader killed; without downtime",

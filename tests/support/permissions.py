@@ -52,6 +52,7 @@ RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run
         "keyframe",
         "landmarks",
         "leaders",
+        "summary",
         "manifests/<seq>",
         "messages/<message>",
         "operations",

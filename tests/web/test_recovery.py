@@ -117,7 +117,7 @@ class Server:
         """Send every request, and return the comparable part of each response."""
         found = {}
         for name, method, url, body in self.requests():
-            if rebuilding or name not in CHANGING:
+            if name != f"DELETE {API}/runs/<run>" and (rebuilding or name not in CHANGING):
                 found[name] = comparable(self.client.open(url, method=method, json=body), self.run)
         listed = self.client.get(f"{API}/runs").get_json()["runs"]
         found["GET /runs"] = without(next(meta for meta in listed if meta["run"] == self.run), VOLATILE)

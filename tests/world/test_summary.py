@@ -80,7 +80,7 @@ def test_tasks_of_a_dead_node_are_rerun() -> None:
     run = started()
     run.do("submit-tasks", count=4, duration_ms=20_000)
     run.advance(10)
-    nodes = [pod["spec"]["nodeName"] for pod in run.picture["Pod"].values()]
+    nodes = [pod["spec"]["nodeName"] for key, pod in run.picture["Pod"].items() if "job" in key]
     run.do("kill-node", node=nodes[0])
     run.advance(80)
     assert (run.summary["tasks_finished"], run.summary["tasks_rerun"]) == (4, nodes.count(nodes[0]))

@@ -48,6 +48,7 @@ class Summarizer(Struct):
     """Reads a log in order. It can be stored as JSON between entries, and continued later.
 
     state: the part of the cluster state that the health model reads.
+    has_manifests: a command has submitted one. Earlier manifests are part of the scenario.
     trigger: the latest action or fault.
     """
 
@@ -59,6 +60,7 @@ class Summarizer(Struct):
     leader: str = ""
     leaders_killed: int = 0
     violated: list[str] = []
+    has_manifests: bool = False
     command_us: int = -1
     trigger: Line | None = None
 
@@ -119,7 +121,7 @@ class Summarizer(Struct):
             self.leaders_killed += tag == "node-killed" and role == "leader"
             kind = "action" if at_us == self.command_us else "fault"
             self.trigger = self.lines.add(seq, at_us, kind, tag, {"node": event["node"], "role": role})
-        elif tag in EVENT_KINDS:
+        elif tag in EVENT_KINDS and (tag != "manifest-submitted" or self.has_manifests):
             self.lines.add(seq, at_us, EVENT_KINDS[tag], tag, {"event": event})
         elif tag == "leader-ready":
             self.ballots[event["node"]] = event["ballot"]
@@ -130,10 +132,11 @@ class Summarizer(Struct):
 
     def _on_command(self, seq: int, at_us: int, kind: str, command: dict[str, Any]) -> None:
         code = command["type"]
+        self.has_manifests |= code == "submit-manifest"
         if code == "together":
             for part in command["commands"]:
                 self._on_command(seq, at_us, kind, part)
-        elif code == "api-request" and command["verb"] in ("get", "list", "watch"):
+        elif code == "api-request" and command["verb"] == "read":
             return
         elif code not in _REPORTED_BY_EVENTS and not code.startswith(_FROM_TEST_HARNESS):
             fields = {name: _shorten(value) for name, value in command.items() if name not in _BULKY_FIELDS}

@@ -120,10 +120,10 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     }
   }
 
-  function open(event: MouseEvent, run: string, moment = ''): void {
+  function open(event: MouseEvent, run: string, seq?: number): void {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    void app.navigate({ run, search: moment, history: 'push', lesson: null, reload: true });
+    void app.navigate({ run, at: seq === undefined ? undefined : { seq }, search: '', history: 'push', lesson: null, reload: true });
     leaveIfNavigated(app);
   }
 
@@ -285,7 +285,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   .head > input { flex: 0 1 340px; }
   .head h2 { width: auto; margin-right: auto; font-size: var(--t-20); }
   .filter { flex-direction: row; align-items: center; gap: 6px; min-height: var(--hit); font-size: inherit; }
-  .leaders { width: 24%; }
+  .leaders { width: 21%; }
   .headline, .headline button { min-height: 24px; font-size: var(--t-12); text-align: left; white-space: normal; }
   .select { width: 16px; height: 16px; margin: 0 10px 0 0; vertical-align: -3px; }
   .key { display: inline-block; width: 1.4em; height: .8em; margin-left: 1em; background: repeating-linear-gradient(135deg, var(--bad) 0 2px, var(--bad-soft) 2px 5px); }
@@ -306,7 +306,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   .what small { display: block; color: var(--ink-3); font-size: var(--t-12); }
   .here { background: var(--surface-2); }
   .r { text-align: right; }
-  .v { white-space: normal; min-width: 220px; }
+  .v { white-space: normal; min-width: 244px; }
   .v span { margin-left: 8px; color: var(--ink-2); font-size: var(--t-12); }
   .v .bad, .problem { color: var(--bad); }
   form { display: flex; flex-wrap: wrap; gap: 12px; align-items: end; }

@@ -10,7 +10,7 @@ The lines of a run's summary. Each is a link to its moment.
   interface Props {
     run: string;
     summary: RunSummary;
-    onopen: (event: MouseEvent, run: string, search: string) => void;
+    onopen: (event: MouseEvent, run: string, seq: number) => void;
   }
 
   let { run, summary, onopen }: Props = $props();
@@ -18,10 +18,9 @@ The lines of a run's summary. Each is a link to its moment.
 
 <ol aria-label={ui('runs-summary')}>
   {#each summary.lines as { seq, at_us, kind, text }, at (at)}
-    {@const search = `?at=${seq}`}
     <li data-kind={kind}>
-      <a href={runUrl(run, search)} onclick={(event) => onopen(event, run, search)}>
-        <time>{instantText(at_us)}</time><i></i><span>{text}</span>
+      <a href={runUrl(run, `?at=${seq}`)} onclick={(event) => onopen(event, run, seq)}>
+        <time>{instantText(at_us)} s</time><i></i><span>{text}</span>
       </a>
     </li>
   {:else}
@@ -69,7 +68,7 @@ The lines of a run's summary. Each is a link to its moment.
     font-weight: 600;
   }
   [data-kind='leader'] i {
-    background: var(--ok);
+    background: var(--accent);
   }
   :is([data-kind='outage'], [data-kind='violation'], [data-kind='requests']) i {
     border-radius: 0;
