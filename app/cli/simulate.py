@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 import time
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NoReturn
 
 import click
 import msgspec
@@ -106,11 +106,7 @@ def _run(
     except CommandRejectedError as error:
         raise rejected_command(error, world) from None
     except SimulationFailedError as error:
-        where = {"scenario": scenario.name, "seed": str(seed), "seq": str(summary.entries)}
-        warn(translate("cli-simulation-crashed-at", **where))
-        # The author of a plugin needs the traceback.
-        warn(str(error))
-        sys.exit(FAILURE_STATUS)
+        _exit_after_crash(error, scenario.name, seed, summary.entries)
     report = {
         "scenario": scenario.name,
         "seed": seed,
@@ -130,6 +126,13 @@ def _run(
     report["summary"] = summary_report(summarizer, world.now_us, scenario.protocol)
     problems, target_missing = command_problems(tracker, world, ignore_not_found)
     return report, _verdict_messages(summary, scenario.protocol) + problems, target_missing
+
+
+def _exit_after_crash(error: Exception, scenario: str, seed: int, seq: int) -> NoReturn:
+    warn(translate("cli-simulation-crashed-at", scenario=scenario, seed=str(seed), seq=str(seq)))
+    # The author of a plugin needs the traceback.
+    warn(str(error))
+    sys.exit(FAILURE_STATUS)
 
 
 def _health_fields(world: World) -> dict[str, Any]:

@@ -153,7 +153,7 @@ def _vocabulary() -> tuple[dict[str, str], re.Pattern[str]]:
     names = (*EVENT_TOPICS, *CAUSE_TOPICS, *ROLE_TOPICS, *COMPARISONS, *UNITS_US, "and", "plus")
     tokens = {name: f"#{name}" for name in names} | {str(number): str(number) for number in range(11)}
     tokens |= {"ignored": "", "several": "#least 2", "failed-request": "request failed"}
-    meanings = {}
+    meanings: dict[str, str] = {}
     for language in LANGUAGES:
         with use_locale(language):
             for name, token in tokens.items():

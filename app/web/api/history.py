@@ -77,10 +77,8 @@ def history_api(synod: Synod) -> Any:
         entries.
         """
         synod.runs.flush_run(path.run)
-        tags = _parse_tags(query.type)
-        filters = EntryFilter(
-            query.from_seq, query.to_seq, query.from_us, query.to_us, tags, query.node, query.text
-        )
+        bounds = query.from_seq, query.to_seq, query.from_us, query.to_us
+        filters = EntryFilter(*bounds, _parse_tags(query.type), query.node, query.text)
         budget = synod.runs.reader.throttle.begin()
         packed = request.accept_mimetypes.best_match(["application/json", MSGPACK]) == MSGPACK
         if packed and filters == EntryFilter(query.from_seq, query.to_seq):
