@@ -67,6 +67,8 @@ def _satisfying(
         matches.append(_COMPARE[comparison](func.coalesce(line.until_us, end_us) - line.at_us, length_us))
     occurrences = select(func.coalesce(func.sum(line.occurrences), 0)).where(line.run == Run.run, *matches)
     comparison, count = condition.count or (">", 0)
+    if _COMPARE[comparison](0, count) and not any(term.startswith("#") for term in terms):
+        return set()  # The absence of an unknown word proves nothing.
     query = select(Run.run).join(Summary).where(Run.run.in_(runs))
     with database.reading() as connection:
         return set(

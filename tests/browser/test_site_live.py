@@ -180,6 +180,9 @@ def test_a_servers_link_opens_with_the_same_digest(
     open_link(running, link)
     original = server.request("GET", f"/api/v1/runs/{run}/file")
     assert last_digest(share(running)[1]) == last_digest(original)
+    go_to(running, "ui-runs")
+    running.get_by_role("searchbox").fill("classroom, a leader was elected")
+    expect(running.get_by_role("link", name="became the leader")).to_be_visible()
 
 
 def test_a_measurement_can_be_cancelled_and_saved(running: Page) -> None:

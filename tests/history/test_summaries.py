@@ -36,7 +36,7 @@ SEARCHES = {
     "r1 r4": "follower killed; killing followers",
     "r5": "partition; isolated; partition leader killed; leader killed and network partition",
     "r0": "lecture 7; LECT",
-    "": "violation; four leaders killed; %; _; (.*; \x00; s10 killed; 99999999999999999999 outages; nonsense",
+    "": "violation; four leaders killed; %; _; (.*; \x00; s10 killed; 99999999999999999999 outages; no such run",
 }
 
 
