@@ -182,6 +182,7 @@ TREE: dict[str, dict[str, dict[str, str]]] = {
             "scale": "scale-object",
             "set-image": "set-image",
             "set-load": "set-load",
+            "set-requests": "set-requests",
             "delete": "delete-object",
         },
     },

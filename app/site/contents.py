@@ -42,6 +42,7 @@ UNUSED_OWN = _any_of(r"""
 """)
 WITH_SOURCE = _any_of(rf"""
     {PACKAGES}/(migrations|app/consensus)/
+    {PACKAGES}/app/world/services/policies\.py
     {PACKAGES}/app/orchestration/(scheduler/|(store/pods|control_plane/node_watch|kubelet/(container|pod))\.py)
     {PACKAGES}/app/orchestration/controllers/(autoscaler/controller|deployment/|job/(decide|manage)|node_lifecycle|replica_set/)
 """)

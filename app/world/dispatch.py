@@ -27,6 +27,7 @@ from app.vocabulary.ids import NodeId
 from app.world import fleet, keys, membership, time_outs
 from app.world.client_node import ClientNode
 from app.world.host import Host
+from app.world.services.protocol import SetRequests
 
 RATE_MAX = 1_000_000
 IMMEDIATE, REPLICATED, BACKGROUND = "immediate", "replicated", "background"
@@ -87,6 +88,8 @@ def _check_task(host: Host, command: Command) -> Refused | None:
 
 
 def _check_api_command(host: Host, command: Command) -> Refused | None:
+    if type(command) is SetRequests and api_server(host):
+        return host.observer.refusal(command)  # Requests also flow while the API server is down.
     refused = _check_machine_up(host, api_server(host)) or admit(command) or host.observer.refusal(command)
     if refused is None and type(command) is SetNodePool:
         return fleet.unknown_zone(host, command.zone)
@@ -105,6 +108,8 @@ def perform(host: Host, command: Command, cause: int) -> None:
             _dispatch(host, client, command, cause)
     elif type(command) in commands.KEY_COMMANDS:
         _dispatch(host, command.client, command, cause)  # type: ignore[attr-defined]
+    elif type(command) is SetRequests:
+        host.observer.set_requests(host, command, cause)
     elif type(command) is TimeOutNode:
         time_outs.perform(host, command, cause)
     elif isinstance(command, membership.Change):
@@ -130,7 +135,7 @@ def completion_of(command: Command) -> str:
 
     IMMEDIATE: at once. REPLICATED: when the API server's write commits. BACKGROUND: later, as its events show.
     """
-    if type(command) in _ACTIONS or isinstance(command, commands.SetRate | fleet.Change):
+    if type(command) in _ACTIONS or isinstance(command, commands.SetRate | SetRequests | fleet.Change):
         return IMMEDIATE
     return (
         REPLICATED

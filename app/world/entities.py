@@ -96,6 +96,72 @@ class LearnerEntity(Struct, frozen=True, forbid_unknown_fields=True):
     node: str
 
 
+class BelievedEndpoint(Struct, frozen=True):
+    pod: str
+    node: str
+
+
+class FailedRequest(Struct, frozen=True):
+    request: int
+    at_us: int
+    reason: str
+    pod: str
+    node: str
+
+
+class FailurePeriod(Struct, frozen=True):
+    """A time in which requests failed, with the first of them and its reason."""
+
+    from_us: int
+    to_us: int
+    failed: int
+    reason: str
+    request: int
+
+
+class TrafficEntity(Struct, frozen=True, forbid_unknown_fields=True):
+    """The requests to a Service. The figures are updated once a second.
+
+    via: the node whose network links the balancer uses.
+    sample: one in this many requests is a `RequestEntity`.
+    waiting: traffic starts with the first endpoint.
+    stale: the balancer cannot reach a control plane that has a quorum.
+    series: (at_us, successes, failures, mean latency in ms) for each of the last seconds.
+    """
+
+    rate: int
+    policy: str
+    work_ms: int
+    timeout_ms: int
+    retries: int
+    queue: int
+    via: str
+    sample: int
+    waiting: bool
+    stale: bool
+    endpoints: tuple[BelievedEndpoint, ...]
+    queues: dict[str, int]
+    sent: int
+    ok: int
+    failed: int
+    retried: int
+    mean_ms: float | None
+    p99_ms: float | None
+    series: tuple[tuple[int, int, int, int | None], ...]
+    failures: tuple[FailedRequest, ...]
+    periods: tuple[FailurePeriod, ...]
+
+
+class RequestEntity(Struct, frozen=True, forbid_unknown_fields=True):
+    """A sampled request that has not ended."""
+
+    service: str
+    pod: str
+    node: str
+    sent_us: int
+    arrives_us: int
+
+
 ENTITIES: dict[str, type[Struct]] = {
     "node": NodeEntity,
     "memory": StorageMemory,
@@ -103,5 +169,7 @@ ENTITIES: dict[str, type[Struct]] = {
     "partition": PartitionEntity,
     "cut": CutEntity,
     "learner": LearnerEntity,
+    "traffic": TrafficEntity,
+    "request": RequestEntity,
 }
 """Entity kind -> struct. "memory" covers storage nodes only."""

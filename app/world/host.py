@@ -44,6 +44,7 @@ from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import Process
 from app.world import disks, fleet, manual, messaging, nemesis, timers
 from app.world.election_timers import ElectionTimers
+from app.world.services.protocol import SetRequests
 from app.world.timers import seq_of
 
 
@@ -73,6 +74,8 @@ class HostObserver(Protocol):
     def is_new(self, effect: Announce) -> bool: ...
 
     def refusal(self, command: Command) -> Refused | None: ...
+
+    def set_requests(self, host: Host, command: SetRequests, cause: int) -> None: ...
 
 
 class Host:

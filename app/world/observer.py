@@ -45,6 +45,8 @@ from app.world.events import LeadershipTallied, OperationsTallied
 from app.world.host import Host
 from app.world.registry import EVENTS
 from app.world.scenario import Scenario
+from app.world.services.protocol import SetRequests
+from app.world.services.traffic import CONTAINER_EVENTS, Traffic
 from app.world.serving import Serving
 
 # The observer emits LeadershipTallied itself, and does not need it back.
@@ -53,7 +55,7 @@ _AFFECT_LEADERSHIP = _TRACKED | {event for spec in PROTOCOLS.values() for event 
 _STOP_OR_RESUME = frozenset(
     EVENTS[tag] for tag in ("node-killed", "node-paused", "node-resumed", "machine-removed")
 )
-_WATCHED: frozenset[type[Event]] = _AFFECT_LEADERSHIP | {ValueChosen, *outages.WATCHED}
+_WATCHED: frozenset[type[Event]] = _AFFECT_LEADERSHIP | {ValueChosen, *outages.WATCHED, *CONTAINER_EVENTS}
 
 
 class DryRunResult(Struct, frozen=True):
@@ -99,6 +101,7 @@ class Observer:
         self._commits = commits.Commits()
         self._outages = outages.Outages(scenario.clients.session.timeout_us)
         self._serving = Serving()
+        self.traffic = Traffic(self.objects, self.effective_leader)
         self._leaders_linger = getattr(scenario.consensus, "check_quorum", None) is False
         self._newest = ZERO  # The highest ballot that has had a ready leader, if leaders linger.
         self._tracker = StateTracker()
@@ -117,12 +120,18 @@ class Observer:
         return effect.slot > self.applied
 
     def refusal(self, command: Command) -> Refused | None:
-        """Validate a rollback against the committed objects. A missing object is reported in the log instead."""
+        """Validate a command against the committed objects. A missing object is reported in the log instead."""
+        if type(command) is SetRequests:
+            return self.traffic.refusal(command)
         if type(command) is not UndoRollout:
             return None
         obj = self.objects.get(command.kind, key_of(command.namespace, command.name))
         problem = None if obj is None else rollback_problem(self.objects, obj, command.revision)
         return None if problem is None else Refused(problem.code, problem.details)
+
+    def set_requests(self, host: Host, command: SetRequests, cause: int) -> None:
+        """Start, change or stop the requests to a Service."""
+        self.traffic.configure(host, command, cause)
 
     def dry_run_command(self, command: Command, at_us: int, settings: KubeSettings) -> list[DryRunResult]:
         """Dry-run a command's writes in order on a copy of the store, and return the results."""
@@ -153,6 +162,8 @@ class Observer:
                     self._serving.on_object(
                         self.objects, host.machines, event.kind, entity_id(event.namespace, event.name)
                     )
+                    if event.kind == "EndpointSlice":
+                        self.traffic.on_slice_stored(entity_id(event.namespace, event.name), seq)
                     has_objects = True
             if type(request.op) is ApiWrite and request.op.request.kind == Node.KIND and outcome.events:
                 self._start_machine(host, outcome, cause)
@@ -173,7 +184,9 @@ class Observer:
 
     def observe(self, host: Host, event: Event, seq: int) -> None:
         """Handle a watched event, which may change a counter."""
-        if not host.terse:
+        if self.traffic.balancers and (type(event) in CONTAINER_EVENTS or type(event) in _STOP_OR_RESUME):
+            self.traffic.on_lifecycle(host, event, seq)
+        if not host.terse and type(event) not in CONTAINER_EVENTS:
             self._outages.observe(host, event)
             if type(event) in _STOP_OR_RESUME:
                 self._serving.on_node(self.objects, host.machines, event.node)  # type: ignore[attr-defined]
@@ -231,7 +244,7 @@ class Observer:
         keys, objects = self.state.stores
         assert isinstance(keys, KeyValueStore), "see composite_state"
         assert isinstance(objects, ObjectStore), "see composite_state"
-        tallies = deepcopy(self._outages.state)
+        tallies = deepcopy(self._outages.state | self.traffic.plane.state)
         for tally in (self.operations, self.leadership):
             if tally is not None:
                 fold(tallies, tally.changes())

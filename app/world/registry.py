@@ -19,6 +19,7 @@ from app.i18n.validation import validation_message
 from app.vocabulary import commands, events
 from app.vocabulary.base import Command, Event, Message, Operation
 from app.world import events as world_events
+from app.world.services import protocol as services
 
 T = TypeVar("T", bound=Struct)
 
@@ -59,7 +60,14 @@ def _by_tag(kinds: Iterable[type[T]]) -> dict[str, type[T]]:
 
 
 EVENTS: dict[str, type[Event]] = _by_tag(
-    (*_SIMULATION_EVENTS, *faults.EVENTS, *world_events.EVENTS, *protocols.EVENTS, *orchestration.EVENTS)
+    (
+        *_SIMULATION_EVENTS,
+        *faults.EVENTS,
+        *world_events.EVENTS,
+        *protocols.EVENTS,
+        *orchestration.EVENTS,
+        *services.EVENTS,
+    )
 )
 """tag -> event."""
 MESSAGES: dict[str, type[Message]] = _by_tag((*protocols.MESSAGES, *orchestration.MESSAGES))
@@ -74,6 +82,7 @@ COMMANDS: dict[str, type[Command]] = _by_tag(
         *protocols.COMMANDS,
         *orchestration.COMMANDS,
         *orchestration.MACHINE_COMMANDS,
+        services.SetRequests,
     )
 )
 """`type` -> command."""

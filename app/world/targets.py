@@ -22,6 +22,7 @@ from app.orchestration.store.desired import creates_missing
 from app.vocabulary.base import Command, Operation, Refused
 from app.world.dispatch import api_process
 from app.world.host import Host
+from app.world.services.protocol import SetRequests
 
 LISTED_MAX = 12
 _NUMBERED = re.compile(r"(.*?)([1-9]\d*|0)")
@@ -43,7 +44,9 @@ def missing_target(
 ) -> Refused | None:
     """Return a rejection if `command` needs an object that is neither committed nor being created."""
     request = request_of(command)
-    if request is None or not needs_object(command):
+    if type(command) is SetRequests:
+        request = ApiRequest(verb=READ, kind="Service", namespace=command.namespace, name=command.service)
+    elif request is None or not needs_object(command):
         return None
     kind, key = request.kind, object_key(request.kind, request.namespace, request.name)
     known = dict.fromkeys([*_expected(host, store, settings, kind), *store.objects.get(kind, ())])

@@ -36,6 +36,8 @@ from app.world.plugin_protocols import event_types
 from app.world.programs import Programs, composite_state
 from app.world.registry import parts_of
 from app.world.scenario import Scenario
+from app.world.services.protocol import SetRequests
+from app.world.services.traffic import Traffic
 from app.world.targets import missing_target
 from app.world.view import view
 
@@ -91,6 +93,11 @@ class World:
     def objects(self) -> ObjectStore:
         """The committed Kubernetes objects. Do not modify them."""
         return self._observer.objects
+
+    @property
+    def traffic(self) -> Traffic:
+        """The requests to Services. Do not modify them."""
+        return self._observer.traffic
 
     def busy_us(self, node: NodeId) -> int:
         """Return the CPU time that a node has spent on messages so far."""
@@ -228,6 +235,11 @@ class World:
 
     def missing_target(self, command: Command) -> Refused | None:
         """Return a rejection if the command names a Kubernetes object that is neither committed nor being created."""
+        if (
+            type(command) is SetRequests
+            and f"{command.namespace}/{command.service}" in self.traffic.balancers
+        ):
+            return None  # The requests to a deleted Service can still be stopped.
         return missing_target(self._host, self._observer.objects, self.scenario.kube, command)
 
     def open_commands(self) -> set[int] | None:

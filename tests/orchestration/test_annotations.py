@@ -91,6 +91,7 @@ def test_all_supported_annotations_are_accepted() -> None:
     annotations = {
         "sim/duration": "8s",
         "sim/ready-after": "2s",
+        "sim/listen-after": "2s",
         "sim/stop": "1s",
         "sim/usage": "1,1Gi",
         "sim/load": "2",

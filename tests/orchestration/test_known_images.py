@@ -57,7 +57,7 @@ def test_exit_after_a_failed_probe_depends_on_the_program(container, code, secon
 
 def test_fields_without_effect_share_one_warning():
     container = {
-        "lifecycle": {"preStop": {"sleep": {"seconds": 5}}},
+        "lifecycle": {"preStop": {"httpGet": {"port": 80}}},
         "securityContext": {"readOnlyRootFilesystem": True, "privileged": False},
     }
     volumes = [{"name": "a", "hostPath": {"path": "/a"}}, {"name": "b", "emptyDir": {}}]

@@ -18,11 +18,13 @@ from app.experiments.follow.story import Story, host_of
 from app.experiments.follow.submission import BatchStory
 from app.experiments.follow.task import TaskStory
 from app.experiments.follow.triggers import WORKLOAD_KINDS, node_change, workload_change
+from app.experiments.follow.user_request import UserRequestStory
 from app.orchestration.protocol.events import ObjectStored
 from app.vocabulary.base import Entry
 from app.vocabulary.ids import SECOND, Ballot
 from app.world.registry import decode_command
 from app.world.replay import Replay, ReplayCache, TimedCommand
+from app.world.services.protocol import RequestEnded, RequestSent
 from app.world.world import World
 
 PROPOSAL_US = 5 * SECOND
@@ -40,6 +42,7 @@ class Subject(Struct, frozen=True):
 
     node: if it is a compute node, its last failure or drain.
     workload: `Kind/namespace/name`, for its last change.
+    request: the number of a user's request to a Service.
     at_us: of several pods with this name or elections of this node, take the last that had begun by this time.
     """
 
@@ -50,6 +53,7 @@ class Subject(Struct, frozen=True):
     pod: str = ""
     workload: str = ""
     at_us: int | None = None
+    request: int | None = None
 
 
 class Start(NamedTuple):
@@ -69,6 +73,8 @@ def locate(recording: Recording, subject: Subject) -> Work[Start | None]:
         return (yield from search if recording.runs_programs else _once(recording, subject, search))
     if recording.runs_programs:
         return None
+    if subject.request is not None:
+        return (yield from _once(recording, subject, _user_request(recording, subject.request)))
     logged_us = recording.run.logged_us
     until_us = 1 + (logged_us if subject.at_us is None else min(subject.at_us, logged_us))
     if subject.workload:
@@ -164,6 +170,27 @@ def _workload(recording: Recording, subject: Subject, until_us: int) -> Work[Sta
 
     version = version_in((yield from recording.seek(until_us)).world)
     return None if version is None else (yield from _once(recording, version, change()))
+
+
+def _user_request(recording: Recording, number: int) -> Work[Start | None]:
+    """Find a request to a Service. If it has failed, its story begins at the cause."""
+    starts: list[Start] = []
+
+    def ends_it(entry: Entry) -> bool:
+        event = entry.event
+        if not isinstance(event, RequestSent | RequestEnded) or event.request != number:
+            return False
+        at_us, cause = (event.cause_us, entry.cause) if isinstance(event, RequestEnded) else (entry.at_us, -1)
+        starts.append(
+            Start(at_us, UserRequestStory, {"request": number, "service": event.service, "cause": cause})
+        )
+        return isinstance(event, RequestEnded)
+
+    logged_us = recording.run.logged_us
+    if number > 0:
+        replay = yield from recording.rewind(logged_us, lambda world: world.traffic.plane.requests < number)
+        yield from _scan(recording, replay, logged_us + 1, ends_it, first=True)
+    return starts[-1]._replace(at_us=min(one.at_us for one in starts)) if starts else None
 
 
 def _entry(recording: Recording, slot: int, ballot: Ballot) -> Work[Start | None]:

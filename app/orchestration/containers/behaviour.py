@@ -20,6 +20,7 @@ from app.orchestration.containers.command import (
     predict,
     unmodelled_fields,
 )
+from app.orchestration.containers.listening import pre_stop_us
 from app.orchestration.containers.probes import READINESS, Probes, ProbeScript
 from app.orchestration.containers.registry import BUILT_IN_IMAGES, official_name
 from app.orchestration.containers.servers import is_official_server, is_server, known_exit
@@ -33,6 +34,7 @@ from app.orchestration.objects.pod import (
     DURATION,
     EXIT_CODE,
     FAIL_TIMES,
+    LISTEN_AFTER,
     READY_AFTER,
     STOP,
     USAGE,
@@ -86,6 +88,7 @@ class Script(Struct, frozen=True, gc=False):
     fail_times: the number of failures before it succeeds, or None to always exit with `exit_code`.
     stop_us: its graceful shutdown time, or None if SIGTERM kills it immediately.
     unhealthy_stop_us: replaces a `stop_us` of None when it has failed a probe.
+    listen_us, pre_stop_us: its start-up time, and the duration of its preStop hook.
     start_error: why the runtime cannot start it, or "".
     allocations: (time since its start, bytes) whenever its command allocates a known amount of memory.
     """
@@ -99,6 +102,8 @@ class Script(Struct, frozen=True, gc=False):
     probes: tuple[ProbeScript, ...] = ()
     pull_policy: str = IF_NOT_PRESENT
     unhealthy_stop_us: int | None = None
+    listen_us: int = 0
+    pre_stop_us: int = 0
 
     def exits_with(self, attempt: int) -> int:
         """Return the exit code of an attempt, numbered from 0."""
@@ -114,6 +119,9 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
     script = _known_failure(pod, container, is_init, documents) or _process_script(
         pod, container, fields, is_init, settings
     )
+    listen_us = 0 if pod.imported else _us(annotation_for(pod, LISTEN_AFTER, container.name, is_init), 0)
+    if (hook_us := pre_stop_us(pod.spec, container.name)) or listen_us:
+        script = replace(script, listen_us=listen_us, pre_stop_us=hook_us)
     ready_after = annotation_for(pod, READY_AFTER, container.name, is_init)
     if pod.imported or (
         container.image in BUILT_IN_IMAGES and not (fields or ready_after or container.readiness_probe)
@@ -121,7 +129,7 @@ def script_of(pod: Pod, container: Container, is_init: bool, settings: KubeSetti
         return script
     after_us = None if ready_after is None else _us(ready_after, 0)
     imported = _has_imported_template(pod)
-    probes = tuple(Probes(pod.spec, container, documents).scripts(after_us, imported))
+    probes = tuple(Probes(pod.spec, container, documents).scripts(after_us, imported, listen_us))
     if after_us and container.readiness_probe is None and not is_init:
         probes += (ProbeScript(READINESS, after_us),)
     policy = fields.get("imagePullPolicy") or pull_policy(container)

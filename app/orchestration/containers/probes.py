@@ -70,15 +70,20 @@ class Probes:
             timing = msgspec.to_builtins(container.readiness_probe)
             self._probes[READINESS] = (fields.get("readinessProbe") or {}) | timing
 
-    def scripts(self, ready_after_us: int | None, imported: bool) -> Iterator[ProbeScript]:
+    def scripts(self, ready_after_us: int | None, imported: bool, listen_us: int) -> Iterator[ProbeScript]:
         """Yield a script for each probe.
 
         Args:
             ready_after_us: The annotated delay until the readiness probe succeeds.
             imported: The pod's template comes from a real cluster, where webhooks may add containers and files.
+            listen_us: The start-up time. Only a command whose result is known can succeed earlier.
         """
         for kind, probe in self._probes.items():
-            outcomes = self._outcomes(probe, imported) or HEALTHY
+            known = self._outcomes(probe, imported)
+            outcomes = known or HEALTHY
+            if listen_us and not (known and "exec" in probe):
+                later = (one._replace(from_us=max(one.from_us, listen_us)) for one in outcomes)
+                outcomes = Outcome(FAILED, "connection refused"), *later
             if kind == READINESS and ready_after_us is not None:
                 outcomes = Outcome(FAILED, "it does not answer yet"), Outcome(SUCCEEDED, "", ready_after_us)
             period = max(1, probe.get("periodSeconds") or 10)

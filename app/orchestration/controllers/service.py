@@ -1,4 +1,4 @@
-"""The EndpointSlice controller, which lists the pods behind a Service. Traffic is not simulated.
+"""The EndpointSlice controller, which lists the pods behind a Service.
 
 Source: kubernetes/kubernetes, pkg/controller/endpointslice; staging/src/k8s.io/endpointslice/reconciler.go,
 utils.go.

@@ -34,6 +34,8 @@ CREATING, INITIALIZING, CRASH_LOOP = "ContainerCreating", "PodInitializing", "Cr
 CONFIG_ERROR, INVALID_IMAGE, START_ERROR = "CreateContainerConfigError", "InvalidImageName", "StartError"
 COMPLETED, FAILED, OOM_KILLED = "Completed", "Error", "OOMKilled"
 SIGTERM_CODE, SIGKILL_CODE = 143, 137
+EXTENSION_US = 2 * SECOND
+"""The least time between a preStop hook and SIGKILL (minimumGracePeriodInSeconds)."""
 
 
 class ContainerRun:
@@ -47,7 +49,7 @@ class ContainerRun:
     pause_us, paused_us: the next restart backoff, and when the last one ended.
     will_restart, restart_at_us: whether a restart is pending, and when the waiting container starts.
     ends_us: when it exits by itself, or None for never.
-    stop_us: when a requested stop completes.
+    term_us, stop_us: when a requested stop sends SIGTERM, and when it completes.
     memory, limit: memory usage while running, and the limit (0 for none), in bytes.
     oom_us: when it is OOM-killed.
     restart_requested: it is being restarted for a resize or a new image.
@@ -93,6 +95,7 @@ class ContainerRun:
         "stop_code",
         "stop_us",
         "stride_us",
+        "term_us",
         "text",
         "will_restart",
     )  # fmt: skip
@@ -126,6 +129,7 @@ class ContainerRun:
         self.pull_backoff_us = 0
         self.backoff_shown_us: int | None = None
         self.stop_us: int | None = None
+        self.term_us: int | None = None
         self.stop_code = 0
         self.ready = False
         self.piece: Piece | None = None
@@ -177,7 +181,7 @@ class ContainerRun:
         script, now_us = self.script, at.now_us
         self.state, self.reason, self.message, self.created = RUNNING, "", "", True
         self.started_us, self.started_at = now_us, at.wall_us
-        self.restart_at_us = self.stop_us = None
+        self.restart_at_us = self.stop_us = self.term_us = None
         # Count a restart when it happens, not during the backoff.
         self.restarts += self.will_restart
         self.will_restart = self.restart_requested = False
@@ -294,8 +298,11 @@ class ContainerRun:
         if self.state == RUNNING and self.stop_us is None:
             self.oom_us = self._oom_time()
 
-    def request_stop(self, now_us: int, grace_us: int) -> None:
-        """Send SIGTERM now, and SIGKILL after the grace period."""
+    def request_stop(self, now_us: int, grace_us: int, wait_us: int = 0) -> None:
+        """Send SIGTERM after the preStop hook and at least `wait_us`, and SIGKILL after the grace period."""
+        if hook_us := min(max(self.script.pre_stop_us, wait_us), grace_us):
+            now_us, grace_us = now_us + hook_us, max(grace_us - hook_us, EXTENSION_US)
+        self.term_us = now_us if self.term_us is None else min(self.term_us, now_us)
         stop_duration_us = self.script.stop_us
         if stop_duration_us is None and self.prober is not None and self.prober.failed is not None:
             stop_duration_us = self.script.unhealthy_stop_us

@@ -70,6 +70,7 @@ class PodRun:
     failure: (reason, message) if the kubelet failed the pod.
     stopping: its containers were told to stop.
     changed: the status may have changed since it was last collected.
+    served_milli: the CPU that it spends on user requests, if it receives any.
     desired: the requested spec, whereas `pod` has the allocated resources.
     resizing: the state of an in-place resize.
     config: the ConfigMaps and Secrets that it lacks, and the errors in its spec.
@@ -99,6 +100,7 @@ class PodRun:
         self.stopping = False
         self.changed = True
         self.load_milli: int | None = None
+        self.served_milli: int | None = None
         self.config = NO_PROBLEMS
         self._conditions: tuple[Condition, ...] = ()
         self._deadline_us = self._deadline(at)
@@ -181,11 +183,12 @@ class PodRun:
     def stop(self, at: Moment, grace_us: int) -> None:
         """Stop the running containers, killing them after the grace period."""
         first, self.stopping = not self.stopping, True
+        hooks_us = max((run.script.pre_stop_us for run in self.mains if run.state == RUNNING), default=0)
         for run in self.runs:
             if run.state == RUNNING:
                 if first:
                     self._note(NORMAL, "Killing", f"Stopping container {run.name}")
-                run.request_stop(at.now_us, grace_us)
+                run.request_stop(at.now_us, grace_us, hooks_us if run.role == SIDECAR else 0)
             else:
                 run.restart_at_us = None
             self._advance(run, at)
@@ -469,7 +472,8 @@ class PodRun:
         running = sum(run.state == RUNNING for run in self.mains)
         if not running:
             return 0, 0
-        cpu, memory = usage_of(self.pod, self.load_milli)
+        load = self.load_milli if self.served_milli is None else self.served_milli + (self.load_milli or 0)
+        cpu, memory = usage_of(self.pod, load)
         allocated = [size for run in self.mains if run.script.allocations and (size := run.allocated(now_us))]
         memory = memory * (running - len(allocated)) // len(self.mains) + sum(allocated)
         return cpu * running // len(self.mains), memory

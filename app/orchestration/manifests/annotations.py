@@ -26,6 +26,7 @@ from app.orchestration.objects.pod import (
     DURATION,
     EXIT_CODE,
     FAIL_TIMES,
+    LISTEN_AFTER,
     LOAD,
     METRIC,
     READY_AFTER,
@@ -88,6 +89,7 @@ CONTAINER_ANNOTATIONS: dict[str, Reader] = {
     EXIT_CODE: _number(255),
     FAIL_TIMES: _number(1_000),
     READY_AFTER: duration,
+    LISTEN_AFTER: duration,
     STOP: duration,
 }
 """Annotations that apply to all containers, or to one with the suffix `.<name>`."""

@@ -27,6 +27,7 @@ class FollowQuery(Query):
     node: without a slot, an election of this replica, by default its last, or a compute node's last failure or drain.
     pod: `namespace/name`.
     workload: `Kind/namespace/name`, for its last scaling or rollout.
+    request: the number of a user's request to a Service.
     at_us: of several elections or pods, take the last that had begun by this time.
     """
 
@@ -36,6 +37,7 @@ class FollowQuery(Query):
     node: str = Field("", max_length=253)
     pod: str = Field("", max_length=507)
     workload: str = Field("", max_length=540)
+    request: Seq | None = None
     at_us: Seq | None = None
 
 

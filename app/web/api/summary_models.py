@@ -25,6 +25,19 @@ class SummaryLine(BaseModel):
     trigger_seq: int | None = None
 
 
+class ServiceSummary(BaseModel):
+    """The requests to a Service, counted once a second. reasons: of the failures. Latencies cover the successes."""
+
+    sent: int
+    ok: int
+    failed: int
+    retried: int
+    reasons: dict[str, int]
+    mean_ms: float | None
+    p99_ms: float | None
+    assumptions: str
+
+
 class RunSummary(BaseModel):
     """What happened in a run. omitted: the lines past the first 300 of their kind. violations: the violated checks.
 
@@ -42,4 +55,5 @@ class RunSummary(BaseModel):
     tasks_finished: int
     tasks_rerun: int
     violations: list[str]
+    services: dict[str, ServiceSummary]
     complete: bool

@@ -6,6 +6,7 @@ from collections.abc import Container, Iterable
 from typing import Any
 
 from app.i18n import has_message, translate, translate_code
+from app.world.services.tally import to_ms
 from app.world.summary.lines import Line
 from app.world.summary.summarizer import Summarizer
 
@@ -38,16 +39,28 @@ def summary_report(
         "tasks_finished": total("tasks-finished"),
         "tasks_rerun": total("tasks-rerun"),
         "violations": sorted(summarizer.violated),
+        "services": {key: _service(totals) for key, totals in summarizer.services.items()},
+    }
+
+
+def _service(totals: dict[str, Any]) -> dict[str, Any]:
+    return {
+        **{name: totals[name] for name in ("sent", "ok", "failed", "retried", "reasons")},
+        "mean_ms": to_ms(totals["mean_us"]),
+        "p99_ms": to_ms(totals["p99_us"]),
+        "assumptions": translate("request-assumptions"),
     }
 
 
 def _headline(summarizer: Summarizer, downtime_us: int, kinds: Container[str]) -> str:
     killed, violated, outages = summarizer.leaders_killed, len(summarizer.violated), summarizer.downtime.count
+    failed = summarizer.lines.total("requests-failed")
     parts = [
         translate("summary-headline-killed", count=killed) if killed else "",
         translate("summary-headline-outages", count=outages, length_us=downtime_us)
         if outages or "leader" in kinds
         else translate("summary-headline-no-leader"),
+        translate("summary-headline-requests", count=failed) if failed else "",
         translate("summary-headline-violated", count=violated) if violated else "",
         translate("summary-headline-trimmed") if "unknown" in kinds else "",
     ]

@@ -20,7 +20,12 @@ from app.world.summary.tasks import Tasks
 from app.world.wire import encode_entry, entry_as_dict
 
 NODE_TAGS = ("node-killed", "node-restarted", "node-paused", "node-resumed")
-EVENT_KINDS = {"manifest-submitted": "action", "node-unreachable": "fault", "handler-failed": "fault"}
+EVENT_KINDS = {
+    "manifest-submitted": "action",
+    "requests-set": "action",
+    "node-unreachable": "fault",
+    "handler-failed": "fault",
+}
 """Other events that are a line each, with its kind."""
 TAGS = (
     *TRACKED_TAGS,
@@ -29,6 +34,7 @@ TAGS = (
     "nemesis-acted",
     "leader-ready",
     "operations-tallied",
+    "requests-tallied",
     "object-stored",
     "object-deleted",
     "pod-evicted",
@@ -38,7 +44,14 @@ ANNOTATIONS = ("outage", "tally")
 """An entry matters if it has one of `TAGS`, or changes an entity of one of these kinds."""
 
 _EVENT_TYPES = frozenset(EVENTS[tag] for tag in TAGS)
-_REPORTED_BY_EVENTS = ("kill-node", "restart-node", "pause-node", "resume-node", "submit-manifest")
+_REPORTED_BY_EVENTS = (
+    "kill-node",
+    "restart-node",
+    "pause-node",
+    "resume-node",
+    "submit-manifest",
+    "set-requests",
+)
 _FROM_TEST_HARNESS = ("record-", "invoke-operation", "set-test-phase")
 _BULKY_FIELDS = ("rows", "objects", "object", "accepted", "text")
 _TEXT_CHARS_MAX = 200
@@ -49,6 +62,7 @@ class Summarizer(Struct):
 
     state: the part of the cluster state that the health model reads.
     has_manifests: a command has submitted one. Earlier manifests are part of the scenario.
+    services: the last totals of each Service that has received requests.
     trigger: the latest action or fault.
     """
 
@@ -63,6 +77,7 @@ class Summarizer(Struct):
     has_manifests: bool = False
     command_us: int = -1
     trigger: Line | None = None
+    services: dict[str, dict[str, Any]] = {}
 
     def add_entries(self, entries: Sequence[Entry], verdicts: Iterable[Verdict] = ()) -> None:
         """Read consecutive entries of a simulation, and the verdicts about them."""
@@ -125,10 +140,17 @@ class Summarizer(Struct):
             self.lines.add(seq, at_us, EVENT_KINDS[tag], tag, {"event": event})
         elif tag == "leader-ready":
             self.ballots[event["node"]] = event["ballot"]
+        elif tag == "requests-tallied":
+            self._on_requests(seq, at_us, event)
         elif tag == "pod-evicted":
             self.lines.increase(seq, at_us, "tasks", "pods-evicted")
         elif tag == "container-lost" and event["restarting"] and event["pod"] in self.tasks.pods:
             self.lines.increase(seq, at_us, "tasks", "tasks-rerun")
+
+    def _on_requests(self, seq: int, at_us: int, totals: dict[str, Any]) -> None:
+        if added := totals["failed"] - self.services.get(totals["service"], {}).get("failed", 0):
+            self.lines.increase(seq, at_us, "requests", "requests-failed", added)
+        self.services[totals["service"]] = totals
 
     def _on_command(self, seq: int, at_us: int, kind: str, command: dict[str, Any]) -> None:
         code = command["type"]

@@ -59,3 +59,37 @@ export interface CutEntity {
 export interface LearnerEntity {
   node: string;
 }
+
+/** The requests to a Service. The figures are updated once a second. */
+export interface TrafficEntity {
+  rate: number;
+  policy: string;
+  work_ms: number;
+  timeout_ms: number;
+  retries: number;
+  queue: number;
+  via: string;
+  sample: number;
+  waiting: boolean;
+  stale: boolean;
+  endpoints: readonly ({ pod: string; node: string })[];
+  queues: Readonly<Record<string, number>>;
+  sent: number;
+  ok: number;
+  failed: number;
+  retried: number;
+  mean_ms: number | null;
+  p99_ms: number | null;
+  series: readonly (readonly [number, number, number, number | null])[];
+  failures: readonly ({ request: number; at_us: number; reason: string; pod: string; node: string })[];
+  periods: readonly ({ from_us: number; to_us: number; failed: number; reason: string; request: number })[];
+}
+
+/** A sampled request that has not ended. */
+export interface RequestEntity {
+  service: string;
+  pod: string;
+  node: string;
+  sent_us: number;
+  arrives_us: number;
+}

@@ -33,6 +33,7 @@ export const FIELDS: Record<string, readonly string[]> = {
   'disruption-began': ['nodes'],
   'disruption-ended': ['nodes'],
   'election-timed-out': ['node'],
+  'endpoints-learned': ['service', 'count', 'added', 'removed'],
   'entry-backed': ['node', 'slot', 'ballot', 'value', 'mark'],
   'entry-stored': ['node', 'slot', 'ballot', 'value', 'mark', 'last'],
   'events-recorded': ['notes'],
@@ -108,7 +109,12 @@ export const FIELDS: Record<string, readonly string[]> = {
   'replica-rejoined': ['node', 'incarnation'],
   'replica-started': ['node', 'applied', 'last', 'digest'],
   'report-ignored': ['pod', 'node', 'phase', 'why'],
+  'request-ended': ['request', 'service', 'pod', 'outcome', 'latency_us', 'cause_us'],
   'request-expired': ['session', 'number', 'slot'],
+  'request-retried': ['request', 'pod', 'outcome'],
+  'request-sent': ['request', 'service', 'pod', 'node', 'attempt'],
+  'requests-set': ['service', 'rate', 'policy'],
+  'requests-tallied': ['service', 'sent', 'ok', 'failed', 'retried', 'mean_us', 'p99_us', 'reasons'],
   'result-missing': ['node', 'job', 'why'],
   'result-returned': ['node', 'job', 'answer'],
   'roles-taken': ['node', 'role', 'applied', 'last', 'decided', 'of'],
@@ -457,6 +463,14 @@ export interface DisruptionEndedEvent {
 /** A replica's election timer expired. It campaigns at once, because `pre_vote` is off. */
 export interface ElectionTimedOutEvent {
   node: string;
+}
+
+/** A balancer has a new list of `count` endpoints. */
+export interface EndpointsLearnedEvent {
+  service: string;
+  count: number;
+  added: readonly string[];
+  removed: readonly string[];
 }
 
 /** An entry from an earlier term is now followed on this server's disk by one from the current leader. */
@@ -1050,11 +1064,56 @@ export interface ReportIgnoredEvent {
   why: string;
 }
 
+/** A request succeeded, or its last attempt failed. */
+export interface RequestEndedEvent {
+  request: number;
+  service: string;
+  pod: string;
+  outcome: string;
+  latency_us: number;
+  cause_us: number;
+}
+
 /** A write was ignored because its session was evicted or reopened, so it might be a duplicate. */
 export interface RequestExpiredEvent {
   session: string;
   number: number;
   slot: number;
+}
+
+/** An attempt failed, and the balancer makes another. */
+export interface RequestRetriedEvent {
+  request: number;
+  pod: string;
+  outcome: string;
+}
+
+/** A balancer sent a request to a pod. Attempts count from 1. */
+export interface RequestSentEvent {
+  request: number;
+  service: string;
+  pod: string;
+  node: string;
+  attempt: number;
+}
+
+/** The traffic to a Service has new settings. */
+export interface RequestsSetEvent {
+  service: string;
+  rate: number;
+  policy: string;
+}
+
+/** A Service's totals since the start of the run. The latencies are those of successful requests. */
+export interface RequestsTalliedEvent {
+  service: string;
+  sent: number;
+  ok: number;
+  failed: number;
+  retried: number;
+  mean_us: number | null;
+  p99_us: number | null;
+  reasons: Readonly<Record<string, number>>;
 }
 
 /** A computation ended without a result, because its Job failed or was deleted. */
@@ -1330,6 +1389,7 @@ export interface EventFields {
   'disruption-began': DisruptionBeganEvent;
   'disruption-ended': DisruptionEndedEvent;
   'election-timed-out': ElectionTimedOutEvent;
+  'endpoints-learned': EndpointsLearnedEvent;
   'entry-backed': EntryBackedEvent;
   'entry-stored': EntryStoredEvent;
   'events-recorded': EventsRecordedEvent;
@@ -1405,7 +1465,12 @@ export interface EventFields {
   'replica-rejoined': ReplicaRejoinedEvent;
   'replica-started': ReplicaStartedEvent;
   'report-ignored': ReportIgnoredEvent;
+  'request-ended': RequestEndedEvent;
   'request-expired': RequestExpiredEvent;
+  'request-retried': RequestRetriedEvent;
+  'request-sent': RequestSentEvent;
+  'requests-set': RequestsSetEvent;
+  'requests-tallied': RequestsTalliedEvent;
   'result-missing': ResultMissingEvent;
   'result-returned': ResultReturnedEvent;
   'roles-taken': RolesTakenEvent;
@@ -2054,6 +2119,19 @@ export interface SetRateCommand {
   client?: string;
 }
 
+/** Send user requests to a Service. Omitted settings keep their values. */
+export interface SetRequestsCommand {
+  type: 'set-requests';
+  service: string;
+  rate?: number;
+  policy?: string;
+  work_ms?: number;
+  timeout_ms?: number;
+  retries?: number;
+  queue?: number;
+  namespace?: string;
+}
+
 /** Move the test to its next phase. See `TestPhaseChanged`. */
 export interface SetTestPhaseCommand {
   type: 'set-test-phase';
@@ -2288,6 +2366,7 @@ export type Command =
   | SetNetworkCommand
   | SetNodePoolCommand
   | SetRateCommand
+  | SetRequestsCommand
   | SetTestPhaseCommand
   | SkewClockCommand
   | SlowDiskCommand
@@ -2390,6 +2469,7 @@ export const COMMANDS: Record<string, readonly string[]> = {
   'set-network': ['loss_ppm', 'duplicate_ppm', 'reorder_ppm'],
   'set-node-pool': ['pool', 'max', 'min', 'cpu_milli', 'memory_mib', 'gpu', 'zone', 'labels', 'taints', 'boot_ms', 'priority', 'extended'],
   'set-rate': ['per_1000_s', 'client'],
+  'set-requests': ['service', 'rate', 'policy', 'work_ms', 'timeout_ms', 'retries', 'queue', 'namespace'],
   'set-test-phase': ['phase', 'deterministic'],
   'skew-clock': ['node', 'offset_us'],
   'slow-disk': ['node', 'times'],

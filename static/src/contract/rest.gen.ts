@@ -1498,6 +1498,7 @@ export interface RunSummary {
   lines: readonly SummaryLine[];
   omitted: number;
   outages: readonly SummaryLine[];
+  services: Readonly<Record<string, ServiceSummary>>;
   tasks_finished: number;
   tasks_rerun: number;
   unanswered: number;
@@ -1600,6 +1601,18 @@ export interface SeenObject {
   fields: Readonly<Record<string, unknown>>;
   key: string;
   kind: string;
+}
+
+/** The requests to a Service, counted once a second. reasons: of the failures. Latencies cover the successes. */
+export interface ServiceSummary {
+  assumptions: string;
+  failed: number;
+  mean_ms: number | null;
+  ok: number;
+  p99_ms: number | null;
+  reasons: Readonly<Record<string, number>>;
+  retried: number;
+  sent: number;
 }
 
 /**

@@ -146,3 +146,4 @@ command-record-failure = record a failure of the program on { $node }
 command-invoke-operation = send { $f }{ OPTIONAL($value, before: " ") } to { $to }
 command-set-test-phase = enter the test phase { $phase }
 command-record-shortfall = record a limitation of the test: { $reason }
+command-set-requests = set the requests to Service { $service }

@@ -209,3 +209,9 @@ event-test-phase-changed = { $phase ->
     [ended] The test ended
    *[aborted] The test was aborted
   }
+event-requests-set = Requests to { $service } were set to { $rate } per second ({ $policy })
+event-endpoints-learned = The balancer of { $service } updated its endpoints, and now has { $count }
+event-request-sent = Request { $request } was sent to { $pod } on { $node }
+event-request-ended = Request { $request } ended after { $latency_us }: { $outcome }
+event-request-retried = Request { $request } is retried: { $outcome }
+event-requests-tallied = Requests to { $service }: { $sent } sent, { $failed } failed

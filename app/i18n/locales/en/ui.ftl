@@ -724,6 +724,7 @@ ui-toast-pause-rollout = Paused the rollout of { $name }.
 ui-toast-resume-rollout = Resumed the rollout of { $name }.
 ui-toast-set-image = Updating { $kind } { $name } to { $image }.
 ui-toast-set-load = Set the load on { $kind } { $name } to { $cpu_milli }m CPU.
+ui-toast-set-requests = Set the requests to Service { $service }.
 ui-toast-delete-object = Deleted { $kind } { $name }.
 ui-toast-delete-job = Deleted Job { $name } and its pods.
 ui-toast-delete-pod = Deleted { $name }.

@@ -179,3 +179,9 @@ event-test-phase-changed = { $phase ->
     [ended] 测试结束
    *[aborted] 测试已中止
   }
+event-requests-set = 发往 { $service } 的请求设为每秒 { $rate } 个（{ $policy }）
+event-endpoints-learned = { $service } 的负载均衡器更新了端点，现有 { $count } 个
+event-request-sent = 请求 { $request } 已发往 { $node } 上的 { $pod }
+event-request-ended = 请求 { $request } 在 { $latency_us } 后结束：{ $outcome }
+event-request-retried = 请求 { $request } 重试：{ $outcome }
+event-requests-tallied = 发往 { $service } 的请求：已发送 { $sent } 个，失败 { $failed } 个

@@ -676,6 +676,7 @@ ui-toast-pause-rollout = { $name } 的上线已暂停。
 ui-toast-resume-rollout = { $name } 的上线继续进行。
 ui-toast-set-image = 正在将 { NAME($kind) } { $name } 的镜像更新为 { $image }。
 ui-toast-set-load = 已将 { NAME($kind) } { $name } 的负载设为 { $cpu_milli }m CPU。
+ui-toast-set-requests = 已设置发往 Service { $service } 的请求。
 ui-toast-delete-object = 已删除 { NAME($kind) } { $name }。
 ui-toast-delete-job = 已删除 Job { $name } 及其 Pod。
 ui-toast-delete-pod = 已删除 { $name }。

@@ -142,6 +142,7 @@ help-object = Scale, update and delete Kubernetes objects.
 help-object-scale = Set the replica count of a workload (kubectl scale).
 help-object-set-image = Change a container image (kubectl set image).
 help-object-set-load = Set the simulated CPU load of a workload.
+help-object-set-requests = Send user requests to a Service.
 help-object-delete = Delete an object of any kind (kubectl delete).
 help-rollout = Pause, resume, restart and undo rollouts.
 help-rollout-pause = Pause the rollout of a Deployment.

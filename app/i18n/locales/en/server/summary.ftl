@@ -43,6 +43,14 @@ summary-unanswered = { $count ->
     [one] A client request timed out unanswered
    *[other] The first of { $count } unanswered client requests timed out
   }
+summary-headline-requests = { $count ->
+    [one] 1 failed request
+   *[other] { $count } failed requests
+  }
+summary-requests-failed = { $count ->
+    [one] A request to a Service failed
+   *[other] { $count } requests to Services failed, starting here
+  }
 summary-tasks-finished = { $count ->
     [one] A task finished
    *[other] { $count } tasks finished, starting here

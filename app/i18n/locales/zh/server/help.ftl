@@ -142,6 +142,7 @@ help-object = 扩缩、更新和删除 Kubernetes 对象。
 help-object-scale = 设置工作负载的副本数（kubectl scale）。
 help-object-set-image = 更换容器镜像（kubectl set image）。
 help-object-set-load = 设置工作负载的模拟 CPU 负载。
+help-object-set-requests = 向 Service 发送用户请求。
 help-object-delete = 删除任意类别的对象（kubectl delete）。
 help-rollout = 暂停、恢复、重启和回滚上线过程。
 help-rollout-pause = 暂停 Deployment 的上线。

@@ -1,0 +1,13 @@
+request-reason-no-service = the Service does not exist
+request-reason-no-match = the Service's selector matches no pod
+request-reason-no-port = no pod has the Service's target port
+request-reason-no-ready = the balancer knows of no ready pod
+request-reason-node-down = the pod's node was down
+request-reason-unreachable = the network lost the request or its response
+request-reason-pod-stopped = the pod had stopped listening
+request-reason-not-listening = the pod was still starting
+request-reason-wrong-port = nothing listens on the target port
+request-reason-reset = the container ended before it answered
+request-reason-queue-full = the pod's queue was full
+request-reason-timeout = no response arrived in time
+request-assumptions = Arrivals are Poisson, and work is exponential. A pod serves one request at a time, at its CPU limit or on one core, whatever else runs on its node. One balancer, which never fails, learns of endpoints 0.5 to 1 s late, plus the network delay. Connections are not reused, and lost packets are not resent. Latencies cover successful requests only.

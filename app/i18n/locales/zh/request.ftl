@@ -1,0 +1,13 @@
+request-reason-no-service = Service 不存在
+request-reason-no-match = Service 的选择算符没有匹配任何 Pod
+request-reason-no-port = 没有 Pod 提供 Service 的目标端口
+request-reason-no-ready = 负载均衡器不知道任何就绪的 Pod
+request-reason-node-down = Pod 所在的节点已宕机
+request-reason-unreachable = 请求或响应在网络中丢失
+request-reason-pod-stopped = Pod 已停止监听
+request-reason-not-listening = Pod 仍在启动
+request-reason-wrong-port = 目标端口无人监听
+request-reason-reset = 容器在响应之前已退出
+request-reason-queue-full = Pod 的队列已满
+request-reason-timeout = 响应超时
+request-assumptions = 请求按泊松过程到达，工作量服从指数分布。Pod 一次处理一个请求，速度取决于其 CPU 限制（未设置时为一个核），不受节点上其他负载影响。唯一的负载均衡器不会故障，获知端点变化的延迟为 0.5 到 1 秒，另加网络延迟。连接不复用，丢包不重传。延迟只统计成功的请求。

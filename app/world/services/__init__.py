@@ -1,0 +1,1 @@
+"""User requests through a Service. Start reading at `balancer.py`."""

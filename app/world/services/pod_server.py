@@ -1,0 +1,133 @@
+"""The server in a pod: one request at a time, in order, at the speed of its CPU limit."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Callable
+from typing import NamedTuple
+
+from app.orchestration.containers.listening import is_port_closed
+from app.orchestration.kubelet import Kubelet
+from app.orchestration.kubelet.container import INIT, RUNNING, ContainerRun
+from app.orchestration.kubelet.pod import PodRun
+from app.orchestration.kubelet.usage import cpu_limit
+from app.orchestration.objects.quantity import CPU, parse_quantity
+from app.simulation.links import Mark
+from app.simulation.machine import UP
+from app.vocabulary.ids import SECOND
+from app.world.host import CALL, Host
+from app.world.services.endpoints import Endpoint
+
+CORE_MILLI = 1_000
+USAGE_WINDOW_S = 5
+
+
+class Work(NamedTuple):
+    """A request in a queue. `respond` takes the host, the outcome and its cause."""
+
+    work_us: int
+    respond: Callable[[Host, str, Mark | None], None]
+
+
+class PodServer:
+    """One pod's queue, which all Services share. It also serves requests that have timed out at the balancer.
+
+    changed: when one of the pod's containers last started or ended.
+    _process: the container that holds the queue, and its restart count.
+    _left_us: the remaining service time of the first request, as of `_since_us`, which is None unless it is being served.
+    _used: the CPU time in each of the last seconds, in millicore microseconds.
+    """
+
+    def __init__(self, endpoint: Endpoint) -> None:
+        self.endpoint = endpoint
+        self.queue: deque[Work] = deque()
+        self.changed: Mark | None = None
+        self._process: tuple[ContainerRun, int] | None = None
+        self._closed: dict[int, bool] = {}
+        self._speed_milli = CORE_MILLI
+        self._left_us = 0
+        self._since_us: int | None = None
+        self._used = deque([0], USAGE_WINDOW_S)
+
+    def accept(self, host: Host, work: Work, port: int, limit: int) -> None:
+        """Queue a request that has reached the pod's node, or reject it."""
+        self.advance(host)
+        if problem := self._connect(host, port):
+            work.respond(host, problem, None if problem == "wrong-port" else self.changed)
+        elif len(self.queue) >= limit:
+            work.respond(host, "queue-full", None)
+        else:
+            self.queue.append(work)
+            self._start(host)
+
+    def advance(self, host: Host) -> None:
+        """Account for the work so far, and respond to what has finished or has lost its container."""
+        if self._since_us is not None:
+            spent_us, self._since_us = host.now_us - self._since_us, host.now_us
+            self._left_us -= spent_us
+            self._used[-1] += spent_us * self._speed_milli
+        if self._process is None:
+            return
+        (container, restarts), run = self._process, self._run(host)
+        if run is None or container.state != RUNNING or container.restarts != restarts:
+            self._process, self._since_us, self._left_us = None, None, 0
+            while self.queue:
+                self.queue.popleft().respond(host, "reset", self.changed)
+        elif host.machines[self.endpoint.node].state != UP:
+            self._since_us = None
+        else:
+            if self._since_us is not None and not self._left_us:
+                self._since_us = None
+                self.queue.popleft().respond(host, "ok", None)
+            self._start(host)
+
+    def report_usage(self, host: Host, is_used: bool) -> None:
+        """Pass the recent CPU usage to the kubelet, and apply a resize. Call this once a second."""
+        self.advance(host)
+        if run := self._run(host):
+            run.served_milli = sum(self._used) // (len(self._used) * SECOND) if is_used else None
+            if self._process is not None:
+                self._speed_milli = _speed_milli(run, self._process[0])
+        self._used.append(0)
+
+    def _run(self, host: Host) -> PodRun | None:
+        machine = host.machines.get(self.endpoint.node)
+        kubelet = None if machine is None else machine.process
+        run = kubelet.running.get(self.endpoint.pod) if type(kubelet) is Kubelet else None
+        return run if run is not None and run.uid == self.endpoint.uid else None
+
+    def _connect(self, host: Host, port: int) -> str:
+        """Return why the pod refuses a connection, or ""."""
+        if (run := self._run(host)) is None:
+            return "pod-stopped"
+        container = _container_at(run, port)
+        now_us = host.machines[self.endpoint.node].moment(host.now_us, 0).now_us
+        if container.state != RUNNING or (container.term_us is not None and now_us >= container.term_us):
+            return "pod-stopped"
+        if now_us < container.started_us + container.script.listen_us:
+            return "not-listening"
+        if self._process is None:
+            self._process, self._closed = (container, container.restarts), {}
+            self._speed_milli = _speed_milli(run, container)
+        if port not in self._closed:
+            self._closed[port] = not run.pod.imported and is_port_closed(run.desired, port)
+        return "wrong-port" if self._closed[port] else ""
+
+    def _start(self, host: Host) -> None:
+        if self.queue and self._since_us is None and host.machines[self.endpoint.node].state == UP:
+            self._since_us = host.now_us
+            self._left_us = self._left_us or max(1, self.queue[0].work_us * CORE_MILLI // self._speed_milli)
+            host.loop.at(host.now_us + self._left_us, CALL, self.advance, ())
+
+
+def _container_at(run: PodRun, port: int) -> ContainerRun:
+    """Return the container that declares a port, or else the first main one."""
+    for container in run.runs:
+        if container.role != INIT and any(one.container_port == port for one in container.spec.ports):
+            return container
+    return run.mains[0]
+
+
+def _speed_milli(run: PodRun, container: ContainerRun) -> int:
+    limit = parse_quantity(container.spec.resources.limits.get(CPU, ""), CPU)
+    return limit or cpu_limit(run.pod.spec) or CORE_MILLI
