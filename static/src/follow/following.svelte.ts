@@ -13,6 +13,7 @@ export type Subject =
   | { kind: 'slot'; slot: number; node: string }
   | { kind: 'pod'; id: string }
   | { kind: 'workload'; id: string }
+  | { kind: 'request'; id: number }
   | { kind: 'node'; node: string }
   | { kind: 'election'; node: string; round?: number };
 
@@ -26,6 +27,7 @@ const MARGIN_US = 1_000_000;
 
 function queryOf({ timeline }: AppState, subject: Subject): Query {
   const at = { at_us: timeline.nowUs };
+  if (subject.kind === 'request') return { request: subject.id };
   if (subject.kind === 'pod') return { pod: subject.id, ...at };
   if (subject.kind === 'workload') return { workload: subject.id, ...at };
   if (subject.kind === 'node') return { node: subject.node, ...at };

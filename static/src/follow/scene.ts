@@ -8,6 +8,7 @@ import { valueText } from '../model/roles';
 import { hasLeaders, list, type Entities } from '../model/state';
 import { jobName } from '../model/submissions';
 import { taskName } from '../model/task_names';
+import { serviceText } from '../model/services';
 
 export interface Phase {
   name: string;
@@ -27,7 +28,7 @@ export interface CodeLine {
   state: 'plain' | 'holds' | 'fails' | 'taken' | 'skipped';
 }
 
-const PHASES = { paxos: 5, raft: 5, kubernetes: 4 } as Readonly<Record<string, number>>;
+const PHASES = { paxos: 5, raft: 5, kubernetes: 4, request: 3 } as Readonly<Record<string, number>>;
 /** The most nodes or pods that a rule or a sentence lists. */
 const NODES_MAX = 6;
 /** The most characters of a key or a value that a sentence shows. */
@@ -78,6 +79,7 @@ const letterOf = (state: Entities, pod: string): string =>
   state.get('task-number', pod) === undefined ? '…' : taskName(state, pod);
 
 function subjectName(state: Entities, { subject, algorithm }: FollowedModel, step?: FollowedStep): string {
+  if (subject.kind === 'request') return serviceText('request', { request: subject.request });
   if (subject.name !== undefined) return String(subject.name);
   if (subject.count !== undefined) {
     const name = jobName(state, subject.job);
@@ -102,11 +104,12 @@ export function phasesOf({ algorithm, subject }: FollowedModel, step?: FollowedS
   const current =
     step?.phase ?? (step?.progress[0]?.done ? step.progress.findIndex(({ done }) => !done) : -1);
   const family = subject.name === undefined ? algorithm : String(subject.kind);
-  return Array.from({ length: PHASES[algorithm] ?? 0 }, (_, index) => {
+  const isRequest = subject.kind === 'request';
+  return Array.from({ length: PHASES[isRequest ? 'request' : algorithm] ?? 0 }, (_, index) => {
     const { done = false, code = '', fields = {} } = step?.progress[index] ?? {};
     const { ballot } = fields as FieldsOf;
     return {
-      name: follow(`${family}-phase-${index + 1}`),
+      name: isRequest ? serviceText(`phase-${index + 1}`) : follow(`${family}-phase-${index + 1}`),
       note: code === '' ? '' : worded(algorithm, `note-${code}`, fields),
       done: done && code !== 'skipped',
       current: current === index,

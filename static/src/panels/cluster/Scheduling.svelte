@@ -30,6 +30,10 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   import { offers, scoringMenu, work } from '../tasks/menus';
   import TaskButtons from '../tasks/TaskButtons.svelte';
   import Work from '../tasks/Work.svelte';
+  import { servicesOf } from '../../model/services';
+  import ServiceCard from '../tasks/ServiceCard.svelte';
+  import { gutterWidth } from './request_routes';
+  import RequestFlow from './RequestFlow.svelte';
 
   interface Props {
     unit: number;
@@ -71,7 +75,11 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
       ? ui(app.canCreate ? 'cluster-hint' : 'cluster-hint-read-only')
       : '',
   );
-  const layout = $derived(taskLayout(queue, tiles, { width, height, unit, followed, addsTasks }));
+  const services = $derived((void throttle.stamp, servicesOf(app.timeline.state, app.timeline.nowUs)));
+  const gutter = $derived(services.length > 0 ? gutterWidth(width, unit) : 0);
+  const layout = $derived(
+    taskLayout(queue, tiles, { width: width - gutter, height, unit, followed, addsTasks }),
+  );
   const outlines = $derived.by(() => {
     if (app.look === null) return [];
     const core = ({ x, y, w, h }: Rect): Rect => ({ x: x + w / 4, y: y + h / 4, w: w / 2, h: h / 2 });
@@ -174,13 +182,23 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
       {#each layout.placeholders as place, index (index)}
         <span class="placeholder" style={box(place)}><TaskMark shape="uncommitted" /></span>
       {/each}
+      {#if gutter > 0}<RequestFlow
+          {gutter}
+          {services}
+          {layout}
+          {unit}
+          nodes={tiles.map(({ id }) => id)}
+        />{/if}
       <Tasks {layout} {unit} {followed} />
       {#each layout.overflows as place, index (index)}<span class="more" style={box(place)}>
           {place.w >= 30 * unit && place.h >= 15 * unit ? `+${place.count}` : ''}
         </span>{/each}
     {/if}
   </div>
-  {#if withWork}<Work brief {hint} />{/if}
+  {#if withWork}{#if services[0]}<ServiceCard service={services[0]} brief />{/if}<Work
+      brief
+      hint={gutter > 0 ? '' : hint}
+    />{/if}
 </section>
 
 <style>

@@ -12,6 +12,7 @@ import { decisionOf } from '../../model/roles';
 import { canReach, hasLeaders, isManual, isUp, nodesOf, record, type Entities } from '../../model/state';
 import { electionOf } from '../log/election';
 import { nodeTolerance, unavailableOf } from '../../model/serving';
+import { outcomeText, serviceText, type Service } from '../../model/services';
 
 export interface Status {
   headline: string;
@@ -66,6 +67,19 @@ export function statusOf(state: Entities, line: StatusLine | undefined, compute 
   if (compute.count === 0) return { ...status, detail };
   const explanation = ui('overview-why-eviction', record(state.get('run', 'run')?.constants));
   return { ...status, detail: join(detail, computeText(state, compute)), explanation: routine ? explanation : join(status.explanation, explanation) };
+}
+
+/** Add what users get. Failing requests come first, unless the control plane is in trouble too. */
+export function withServices(status: Status, services: readonly Service[]): Status {
+  const failing = services.find(({ recent }) => recent.failed > 0);
+  if (failing?.failure === undefined) {
+    const survives = status.alarming && services.some(({ recent, stale }) => stale && recent.ok > 0);
+    return survives ? { ...status, detail: join(status.detail, serviceText('survives')) } : status;
+  }
+  const headline = outcomeText(failing) + punctuation('stop');
+  if (status.alarming) return { ...status, detail: join(headline, status.detail) };
+  const detail = serviceText('last-failure', { reason: formatMessage('request', `reason-${failing.failure.reason}`) });
+  return { headline, detail, explanation: join(serviceText('why'), status.detail), alarming: true };
 }
 
 function explanationCode(state: Entities): string {

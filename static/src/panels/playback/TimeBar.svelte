@@ -20,6 +20,7 @@ acts as a slider for keyboards and screen readers.
   import { step } from '../../page/steps';
   import { stableWindow, liveWindow, spanUs, zoomWindow, type Window } from './window';
   import { serviceChanges } from '../../model/health/outages';
+  import { failurePeriods } from '../../model/services';
 
   interface Props {
     /** The scale relative to 12 px text. Defaults to the page's zoom. */
@@ -145,6 +146,7 @@ acts as a slider for keyboards and screen readers.
     const scale = new TimeScale(window.fromUs, window.toUs, width);
     g.font = barFont(colours, unit, 600);
     const scene = barScene({
+      failures: failurePeriods(timeline.latestState),
       scale,
       nowUs: timeline.nowUs,
       headUs: Math.max(timeline.nowUs, timeline.live ? timeline.nowUs : visibleUntilUs()),

@@ -55,7 +55,7 @@ export function paintBar(
 }
 
 function paintBlock(g: CanvasRenderingContext2D, colours: Colours, block: Block, u: number): void {
-  const [y, h] = [30 * u, 12 * u];
+  const [y, h] = block.kind === 'failing' ? [35 * u, 7 * u] : [30 * u, 12 * u];
   g.globalAlpha = block.ahead ? 0.4 : 1;
   if (block.kind === 'leaderless' || block.kind === 'starting') {
     const outage = block.kind === 'leaderless';

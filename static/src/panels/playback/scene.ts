@@ -4,6 +4,7 @@ import { UNKNOWN_LEADER } from '../../history/timeline';
 import type { Landmark, LeaderChange } from '../../history/types';
 import { spanText, ui } from '../../i18n';
 import { termColour } from '../../model/terms';
+import { serviceText, type FailurePeriod } from '../../model/services';
 
 export interface Span {
   fromUs: number;
@@ -31,7 +32,7 @@ export interface Label {
 export interface Block {
   x: number;
   width: number;
-  kind: 'led' | 'leaderless' | 'starting';
+  kind: 'led' | 'leaderless' | 'starting' | 'failing';
   /** The colour token of a leader's period. */
   colour: string;
   /** The mark is after the cursor. */
@@ -53,6 +54,8 @@ export interface BarInput {
   live: boolean;
   leaderChanges: readonly LeaderChange[];
   landmarks: readonly Landmark[];
+  /** The periods in which requests to a Service failed. */
+  failures?: readonly FailurePeriod[];
   /** Returns a key event's short label, or "" for an unlabelled tick. */
   name: (landmark: Landmark) => string;
   /** Returns a text's width in the bar's font, in pixels. */
@@ -86,8 +89,9 @@ export function barScene(input: BarInput): BarScene {
   const taken: Label[] = [];
   const { marks, labels } = marksOf(input, taken);
   const gaps = leaderlessLabels(input, spans, taken);
+  const failing = failureBlocks(input, taken, gaps);
   return {
-    blocks: spans.flatMap((span) => blocksOf(span, input)),
+    blocks: [...spans.flatMap((span) => blocksOf(span, input)), ...failing],
     marks,
     labels: [...labels, ...gaps, ...ticksOf(input, taken)],
     cursorX: scale.toX(nowUs),
@@ -238,6 +242,22 @@ function leaderlessLabels(input: BarInput, spans: readonly Span[], taken: Label[
     place({ text, x, width, tone: starting ? 'plain' : 'bad', row: 'below' }, taken, labels);
   }
   return labels;
+}
+
+/** Return the blocks for failed requests, and add their labels. */
+function failureBlocks(input: BarInput, taken: Label[], labels: Label[]): Block[] {
+  const { scale, headUs, nowUs, failures = [] } = input;
+  return failures.toReversed().flatMap(({ fromUs, toUs, failed }) => {
+    const [x, right] = [Math.max(0, scale.toX(fromUs)), scale.toX(Math.min(toUs, headUs))];
+    if (fromUs > headUs || right < 0 || x > scale.width) return [];
+    // A lesson hides what lies ahead, which the count would include.
+    if (toUs <= headUs) {
+      const text = serviceText('band', { count: failed });
+      const width = input.measure(text);
+      place({ text, x: Math.min(x, scale.width - width), width, tone: 'bad', row: 'below' }, taken, labels);
+    }
+    return { x, width: Math.max(3, right - x), kind: 'failing', colour: 'bad', ahead: fromUs > nowUs };
+  });
 }
 
 function ticksOf(input: BarInput, taken: Label[]): Label[] {

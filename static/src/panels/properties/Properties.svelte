@@ -18,6 +18,8 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
   import { tileAriaLabel, tiles, violations } from './scene';
   import { LastValidStats } from '../../model/last_valid_stats';
   import { SlidingWindow, windowStats } from '../../model/window';
+  import { servicesOf } from '../../model/services';
+  import { withRequests } from './request_tiles';
 
   const WINDOW_US = 60_000_000;
   const ENTRIES_MAX = 30_000;
@@ -61,7 +63,12 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
     };
   });
   const outage = $derived(currentStatus(app).outage);
-  const shown = $derived(tiles({ ...input, earlierCosts: earlier.costs, rates: currentRates(app), outage }));
+  const shown = $derived(
+    withRequests(
+      tiles({ ...input, earlierCosts: earlier.costs, rates: currentRates(app), outage }),
+      servicesOf(input.state, input.nowUs),
+    ),
+  );
   const violationSeqs = $derived(violations(input));
 
   $effect(() => {
@@ -103,7 +110,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
         <h2>{name}</h2>
         <p class="summary">{tile.line}</p>
         <div class="chart"><Chart chart={tile.chart} /></div>
-        <p>{formatMessage('property', tile.code)}</p>
+        <p>{tile.definition ?? formatMessage('property', tile.code)}</p>
         {#if tile.code === 'consistency' && violationSeqs.length > 0}
           <button class="btn" onclick={showViolation}>{ui('property-first-violation')}</button>
         {:else if tile.code === 'scalability' && hasLeaders(input.state) && app.connection !== 'none'}

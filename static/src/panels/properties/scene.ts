@@ -31,6 +31,8 @@ export interface Tile {
   unit: string;
   line: string;
   chart: Chart;
+  /** Replaces the usual definition. */
+  definition?: string;
 }
 
 /** A row of `GET /api/v1/runs/{run}/verdicts`. */

@@ -9,13 +9,16 @@ a column of the stage or, if `brief`, two lines below the nodes.
   import { Throttle } from '../../model/throttle.svelte';
   import { useApp } from '../../page/app.svelte';
   import { showView } from '../../page/views.svelte';
-  import { startDeployment } from './commands';
+  import { startDeployment, startService } from './commands';
   import { offers, work } from './menus';
   import Scale from './Scale.svelte';
   import { workloadFacts } from './workload_facts';
   import WorkloadButton from './WorkloadButton.svelte';
   import { memoizeByKinds } from '../../model/state';
   import { WATCHED } from '../../model/workloads';
+  import { servicesOf, serviceText } from '../../model/services';
+  import { stageFocus } from '../../page/focus.svelte';
+  import ServiceCard from './ServiceCard.svelte';
 
   /** `hint` is shown until there is a result. */
   let { brief = false, hint = '' }: { brief?: boolean; hint?: string } = $props();
@@ -32,7 +35,29 @@ a column of the stage or, if `brief`, two lines below the nodes.
     return submissionsOf(state, landmarks, cursorSeq, brief ? 1 : LISTED_MAX);
   });
   const deployment = $derived((app.kind('Deployment'), startDeployment(app.timeline.state)));
+  const services = $derived((void throttle.stamp, servicesOf(app.timeline.state, app.timeline.nowUs)));
+  const offersService = $derived(
+    services.length === 0 && offers(app, 'set-requests') && offers(app, 'submit-manifest'),
+  );
+
+  async function addService(): Promise<void> {
+    if (app.look === null) stageFocus.choose('kubernetes');
+    const [submit, send] = startService(app.timeline.state);
+    if ((await app.send(submit, { text: serviceText('add-about') })).ok) await app.send(send, { quiet: true });
+  }
 </script>
+
+{#snippet service()}
+  <button
+    class="stage-button"
+    class:add={brief}
+    disabled={!app.canAct}
+    title={serviceText('add-about')}
+    onclick={addService}
+  >
+    {serviceText('add')}
+  </button>
+{/snippet}
 
 {#snippet add()}
   {#if offers(app, 'submit-manifest')}
@@ -78,7 +103,7 @@ a column of the stage or, if `brief`, two lines below the nodes.
           </span>
         </WorkloadButton>
       {/each}
-      {@render rest()}{@render add()}
+      {@render rest()}{#if offersService}{@render service()}{:else}{@render add()}{/if}
     </div>
     {@render answers()}
   </div>
@@ -89,6 +114,7 @@ a column of the stage or, if `brief`, two lines below the nodes.
       {@render add()}
     </div>
     <div class="list" data-facts>
+      {#each services as one (one.key)}<ServiceCard service={one} />{/each}
       {#each listed as { workload, lines, bad } (workload.id)}
         <div class="card" class:bad>
           <div class="row">
@@ -103,9 +129,10 @@ a column of the stage or, if `brief`, two lines below the nodes.
         </div>
       {/each}
       {@render rest()}
+      {#if offersService}{@render service()}{/if}
       {#each notes as note, index (index)}<p>{note}</p>{/each}
     </div>
-    {#if results.length > 0 || hint}
+    {#if results.length > 0 || (hint && services.length === 0)}
       <h2 id="cluster-results">{work('results')}</h2>
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
       <div class="list results" role="group" aria-labelledby="cluster-results" tabindex="0">

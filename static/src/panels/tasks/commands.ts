@@ -2,6 +2,7 @@
 import { at, list, nodesOf, number, record, text, type Entities } from '../../model/state';
 import type { Workload } from '../../model/workloads';
 import type { Command } from '../../wire/socket';
+import type { Service } from '../../model/services';
 
 /** With the trips through the log, its result arrives after about 15 s. */
 export const ONE_TASK = {
@@ -14,6 +15,9 @@ export const ONE_TASK = {
 
 /** A bad version exits with an error before it is ready. */
 const CRASHES = { 'sim/exit-code': '1', 'sim/duration': '1s', 'sim/ready-after': '60s' };
+/** With a short timeout, failures appear while their cause is still on the stage. */
+const FIRST_REQUESTS = { rate: 10, timeout_ms: 3000 };
+const PRE_STOP_S = 8;
 const SCORING = 'sim/scoring';
 
 function patch(kind: string, namespace: string, name: string, object: object): Command {
@@ -70,6 +74,35 @@ export function startDeployment(state: Entities): { name: string; command: Comma
     command: { type: 'submit-manifest', manifest },
     hint: `kubectl create deployment ${name} --image=${container.image} --replicas=3`,
   };
+}
+
+/** Start a Deployment, a Service for it, and requests to that. */
+export function startService(state: Entities): [Command, Command] {
+  const { name, command } = startDeployment(state);
+  const spec = { selector: { app: name }, ports: [{ port: 80 }] };
+  const service = JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
+  const submit = { ...command, manifest: `[${text(command.manifest)},${service}]` };
+  return [submit, { type: 'set-requests', service: name, ...FIRST_REQUESTS }];
+}
+
+export const setRequests = ({ name, namespace }: Service, changes: object): Command => ({
+  type: 'set-requests',
+  service: name,
+  namespace,
+  ...changes,
+});
+
+/** Give a workload's pods a readiness probe and a `preStop` sleep. Returns nothing if they have such a hook. */
+export function addGracefulStop(state: Entities, { kind, key, name, namespace }: Workload): Command[] {
+  const first = record(list(at(state.get(kind, key), 'spec', 'template', 'spec', 'containers'))[0]);
+  if (at(first, 'lifecycle', 'preStop')) return [];
+  const probe = first.readinessProbe ? {} : { readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 } };
+  const container = {
+    name: first.name,
+    ...probe,
+    lifecycle: { preStop: { sleep: { seconds: PRE_STOP_S } } },
+  };
+  return [patch(kind, namespace, name, { spec: { template: { spec: { containers: [container] } } } })];
 }
 
 /** Roll out the next version of a workload's first container. `equivalent` is what one would do with a real image. */

@@ -9,7 +9,8 @@ import type { AppState } from '../../page/app.svelte';
 import type { MenuItem } from '../../widgets/ContextMenu.svelte';
 import type { Command } from '../../wire/socket';
 import { allows } from '../actions/commands';
-import { rollOut, setScoring } from './commands';
+import { addGracefulStop, rollOut, setScoring } from './commands';
+import { servicesOf, serviceText } from '../../model/services';
 
 export const work = (code: string, fields?: FieldsOf): string => formatMessage('work', code, fields);
 
@@ -44,6 +45,9 @@ export function workloadMenu(app: AppState, workload: Workload): MenuItem[] {
       ui('rollout-undo'),
       { type: 'undo-rollout', ...object },
       { disabled: kind === 'Deployment' && owned.length < 2 },
+    ),
+    ...(servicesOf(state, app.timeline.nowUs).length > 0 ? addGracefulStop(state, workload) : []).flatMap(
+      (command) => item(app, serviceText('graceful'), command, { hint: serviceText('graceful-about') }),
     ),
     ...item(app, ui('rollout-restart'), { type: 'restart-rollout', ...object }, { secondary: true }),
   ];

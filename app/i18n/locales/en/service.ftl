@@ -1,0 +1,46 @@
+service-add = + Website
+service-add-about = Start three web pods behind a Service, and send them requests
+service-rate = Requests: { $rate }/s
+service-policy = Balancing policy
+service-policy-random = Random
+service-policy-round-robin = Round robin
+service-policy-least-requests = Least requests
+service-policy-two-choices = Two choices
+service-retry = Retry failures
+service-sends-to = sends to { $pods }
+service-no-endpoints = knows no ready pod
+service-follow = Follow the last failed request to its cause
+service-waiting = No response yet
+service-stopped = No requests
+service-succeeding = All requests succeed
+service-failing = { $percent } % of requests fail
+service-key-ok = served
+service-key-failed = { $count } failed
+service-key-latency = mean { $latency }
+service-chart = Requests in the last { $span_us }: up to { $most } per second, with a mean latency of up to { $slowest_us }
+service-balancer = Balancer
+service-balancer-about = A line leads to each pod that the balancer believes ready, and ends at its queue. Dots are requests.
+service-believed = sees { $count } ready
+service-sample = 1 in { $every } drawn
+service-pod-dead = { $pod } cannot answer, but the balancer does not know yet
+service-pod-queue = Requests at { $pod }: { $count }
+service-graceful = Make later rollouts safe
+service-graceful-about = Replaces the pods, adding readinessProbe and preStop
+service-unit-requests = of requests
+service-unit-latency = per request
+service-unit-queue = queued per pod
+service-tile-availability = Requests that succeeded in the last 5 s. Cluster: { $other }
+service-tile-performance = Mean latency of the successes in the last 5 s. Storage: { $other }
+service-tile-load-balance = Requests waiting or being served at each pod. Placement: { $other }
+service-stale = keeps old list
+service-band = { $count } { $count ->
+    [one] request
+   *[other] requests
+  } failed
+service-survives = Requests still succeed.
+service-last-failure = The last one failed because { $reason }.
+service-why = The balancer sends requests to the pods that it believes ready, and learns of changes late. A pod’s queue is limited.
+service-request = request { $request }
+service-phase-1 = Choose a pod
+service-phase-2 = Respond
+service-phase-3 = Update endpoints

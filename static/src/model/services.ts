@@ -1,0 +1,126 @@
+/** The Services that receive requests: what their balancer believes, and what their users get. Pure. */
+import type { TrafficEntity } from '../contract/entities.gen';
+import { formatMessage, type FieldsOf } from '../i18n';
+import { canReach, isUp, list, number, record, text, type Entities } from './state';
+
+export const POLICIES = ['random', 'round-robin', 'least-requests', 'two-choices'] as const;
+export const CHART_S = 30;
+const RECENT_S = 5;
+
+/** The requests that ended in a period, and the mean latency of the successes. */
+export interface Second {
+  ok: number;
+  failed: number;
+  meanUs: number;
+}
+
+export interface Endpoint {
+  pod: string;
+  node: string;
+  queue: number;
+  /** It cannot answer, whatever the balancer believes. */
+  isDead: boolean;
+  /** A request to it has just failed. */
+  hasFailed: boolean;
+}
+
+export interface Service extends Pick<
+  TrafficEntity,
+  'rate' | 'policy' | 'retries' | 'failed' | 'sample' | 'stale'
+> {
+  key: string;
+  name: string;
+  namespace: string;
+  /** The pods that the balancer believes ready, and those that only finish their queues. */
+  endpoints: Endpoint[];
+  draining: Endpoint[];
+  /** The last `CHART_S` seconds, oldest first. */
+  seconds: Second[];
+  recent: Second;
+  /** The last failed request. */
+  failure: { request: number; reason: string } | undefined;
+}
+
+export const serviceText = (code: string, fields?: FieldsOf): string =>
+  formatMessage('service', code, fields);
+
+export function sumOf(seconds: readonly Second[]): Second {
+  const sum = (of: (second: Second) => number): number => seconds.reduce((total, one) => total + of(one), 0);
+  const ok = sum((one) => one.ok);
+  return {
+    ok,
+    failed: sum((one) => one.failed),
+    meanUs: Math.round(sum((one) => one.ok * one.meanUs) / (ok || 1)),
+  };
+}
+
+/** Rounding never hides a failure or a success. */
+export const failedPercent = ({ ok, failed }: Second): number =>
+  failed === 0 ? 0 : Math.min(ok > 0 ? 99 : 100, Math.max(1, Math.round((100 * failed) / (ok + failed))));
+
+export function outcomeText({ recent, rate }: Service): string {
+  if (recent.failed > 0) return serviceText('failing', { percent: failedPercent(recent) });
+  return serviceText(recent.ok > 0 ? 'succeeding' : rate > 0 ? 'waiting' : 'stopped');
+}
+
+function secondsOf(series: unknown, nowUs: number): Second[] {
+  const seconds = Array.from({ length: CHART_S }, () => ({ ok: 0, failed: 0, meanUs: 0 }));
+  for (const [atUs, ok, failed, meanMs] of list(series).map(list)) {
+    const age = Math.max(0, Math.floor((nowUs - number(atUs)) / 1e6));
+    const second = { ok: number(ok), failed: number(failed), meanUs: 1000 * number(meanMs) };
+    if (age < CHART_S) seconds[CHART_S - 1 - age] = second;
+  }
+  return seconds;
+}
+
+/** Return the Services, those with traffic first. A stopped one is left out once it has been deleted. */
+export function servicesOf(state: Entities, nowUs: number): Service[] {
+  const services = [...state.kind('traffic')].map(([key, fields]): Service => {
+    const { rate, policy, retries, failed = 0, sample = 1, stale } = fields as unknown as TrafficEntity;
+    const [queues, failures] = [record(fields.queues), list(fields.failures).map(record)];
+    const endpointOf = (pod: string, node: string): Endpoint => ({
+      pod,
+      node,
+      queue: number(queues[pod]),
+      isDead: !isUp(state, node) || !canReach(state, text(fields.via), node),
+      hasFailed: failures.some((one) => one.pod === pod && nowUs - number(one.at_us) < 2e6),
+    });
+    const endpoints = list(fields.endpoints)
+      .map(record)
+      .map(({ pod, node }) => endpointOf(text(pod), text(node)));
+    const draining = Object.keys(queues)
+      .filter((pod) => queues[pod] && !endpoints.some((one) => one.pod === pod))
+      .map((pod) => endpointOf(pod, text(record(state.get('Pod', pod)?.spec).nodeName)));
+    const [namespace = '', name = ''] = key.split('/');
+    const [seconds, last] = [secondsOf(fields.series, nowUs), failures.at(-1)];
+    const failure = last && { request: number(last.request), reason: text(last.reason) };
+    const figures = { failed, seconds, recent: sumOf(seconds.slice(-RECENT_S)), failure };
+    return { key, name, namespace, rate, policy, retries, sample, stale, endpoints, draining, ...figures };
+  });
+  return services
+    .filter(({ key, rate }) => rate > 0 || state.get('Service', key))
+    .sort((a, b) => Math.sign(b.rate) - Math.sign(a.rate));
+}
+
+/** Return the sampled requests that are on their way to a pod, with the share of the way that is behind them. */
+export function flightsOf(state: Entities, nowUs: number): { id: string; pod: string; share: number }[] {
+  return [...state.kind('request')].flatMap(([id, { pod, sent_us, arrives_us }]) => {
+    const share = (nowUs - number(sent_us)) / (number(arrives_us) - number(sent_us));
+    return share >= 0 && share <= 1 && arrives_us ? { id, pod: text(pod), share } : [];
+  });
+}
+
+export interface FailurePeriod {
+  fromUs: number;
+  toUs: number;
+  failed: number;
+}
+
+export const failurePeriods = (state: Entities): FailurePeriod[] =>
+  [...state.kind('traffic').values()]
+    .flatMap(({ periods }) => list(periods).map(record))
+    .map(({ from_us, to_us, failed }) => ({
+      fromUs: number(from_us),
+      toUs: number(to_us),
+      failed: number(failed),
+    }));

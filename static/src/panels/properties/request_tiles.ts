@@ -1,0 +1,39 @@
+/** While requests flow, three tiles report what their users get instead of the control plane. Pure. */
+import { formatMessage, spanText } from '../../i18n';
+import { failedPercent, serviceText, sumOf, type Service } from '../../model/services';
+import type { Tile } from './scene';
+
+export function withRequests(tiles: readonly Tile[], services: readonly Service[]): Tile[] {
+  const recent = sumOf(services.map((service) => service.recent));
+  if (recent.ok + recent.failed === 0) return [...tiles];
+  const seconds = services[0]!.seconds.map((_, at) => sumOf(services.map((service) => service.seconds[at]!)));
+  const latencies = seconds.flatMap(({ ok, meanUs }) => (ok > 0 ? meanUs : []));
+  const shares = seconds.flatMap(({ ok, failed }) => (ok + failed > 0 ? ok / (ok + failed) : []));
+  const queues = services.flatMap(({ endpoints }) => endpoints.map(({ queue }) => queue));
+  const replaced: Record<string, Partial<Tile> | false> = {
+    availability: {
+      sign: recent.failed > 0 ? 'bad' : 'ok',
+      value: `${100 - failedPercent(recent)} %`,
+      unit: serviceText('unit-requests'),
+      chart: { kind: 'line', values: shares, low: 0, high: 1 },
+    },
+    performance: {
+      sign: recent.ok > 0 ? 'ok' : 'bad',
+      value: recent.ok > 0 ? spanText(recent.meanUs) : '–',
+      unit: serviceText('unit-latency'),
+      chart: { kind: 'line', values: latencies, low: 0, high: Math.max(1, ...latencies) },
+    },
+    'load-balance': queues.length > 0 && {
+      sign: 'ok',
+      value: [...new Set([Math.min(...queues), Math.max(...queues)])].join('–'),
+      unit: serviceText('unit-queue'),
+      chart: { kind: 'bars', values: queues },
+    },
+  };
+  return tiles.map((tile) => {
+    const own = replaced[tile.code];
+    if (!own) return tile;
+    const line = serviceText(`tile-${tile.code}`, { other: `${tile.value} ${tile.unit}`.trim() });
+    return { ...tile, ...own, line, definition: formatMessage('request', 'assumptions') };
+  });
+}

@@ -1,0 +1,92 @@
+<!--
+@component
+Changes a Service's request rate, policy and retries.
+-->
+<script lang="ts">
+  import { POLICIES, serviceText, type Service } from '../../model/services';
+  import { useApp } from '../../page/app.svelte';
+  import { setRequests } from './commands';
+  import { offers } from './menus';
+
+  let { service }: { service: Service } = $props();
+  const RATES = [0, 2, 6, 10, 15, 20, 25, 30, 40, 60, 100, 200];
+  const RETRIES = 2;
+  const app = useApp();
+  const actualRate = $derived(service.rate);
+  const policy = $derived(service.policy);
+  const retries = $derived(service.retries > 0);
+  const rates = $derived([...new Set([...RATES, actualRate])].sort((a, b) => a - b));
+  /** Follows the slider while it is dragged. */
+  let rate = $derived(actualRate);
+  const change = (settings: object): void => void app.send(setRequests(service, settings));
+</script>
+
+{#if offers(app, 'set-requests')}
+  <fieldset disabled={!app.canAct}>
+    <label>
+      <span>{serviceText('rate', { rate })}</span>
+      <input
+        type="range"
+        max={rates.length - 1}
+        aria-valuetext={String(rate)}
+        bind:value={() => rates.indexOf(rate), (at) => (rate = rates[at]!)}
+        onchange={() => change({ rate })}
+      />
+    </label>
+    <div>
+      <select
+        class="stage-button"
+        aria-label={serviceText('policy')}
+        value={policy}
+        onchange={({ currentTarget }) => change({ policy: currentTarget.value })}
+      >
+        {#each POLICIES as one (one)}<option value={one}>{serviceText(`policy-${one}`)}</option>{/each}
+      </select>
+      <label>
+        <input
+          type="checkbox"
+          checked={retries}
+          onchange={({ currentTarget }) => change({ retries: currentTarget.checked ? RETRIES : 0 })}
+        />{serviceText('retry')}
+      </label>
+    </div>
+  </fieldset>
+{:else}
+  <p>
+    {serviceText('rate', { rate })} · {serviceText(`policy-${policy}`)}{retries
+      ? ` · ${serviceText('retry')}`
+      : ''}
+  </p>
+{/if}
+
+<style>
+  fieldset {
+    min-width: 0;
+    margin: 0;
+    padding: 0;
+    border: 0;
+  }
+  div,
+  label {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 0.4em;
+    min-height: 1.8em;
+    white-space: nowrap;
+  }
+  span {
+    min-width: 7.2em;
+  }
+  input {
+    accent-color: var(--client);
+  }
+  [type='range'] {
+    flex: 1;
+    min-width: 0;
+    height: 1.8em;
+  }
+  p {
+    color: var(--ink-2);
+  }
+</style>
