@@ -13,7 +13,9 @@ from app.cli.output import counted, warn
 from app.i18n import translate
 
 if TYPE_CHECKING:
+    from app.teaching.demos.demo import DemoFile
     from app.teaching.lessons.lesson import LessonFile
+    from app.teaching.lessons.recorder import Recording
 
 
 @command("lesson", local=True)
@@ -26,16 +28,42 @@ def lesson(what: str, files: tuple[str, ...]) -> None:
 
     if what == "list" and files:
         raise click.UsageError(translate("cli-list-takes-no-file"))
-    lessons, read_errors = _load(files)
+    demos, demo_errors, others = ([], [], files) if what == "list" else _load_demos(files)
+    lessons, read_errors = _load(others) if others or not files else ([], [])
+    read_errors += demo_errors
     failures = []
     for loaded in lessons:
         if what == "list":
             click.echo(f"{loaded.lesson.id:22}{localize(loaded.lesson.title, current_locale())}")
         elif failure := _play(loaded, show=what == "show"):
             failures.append(failure)
+    failures += filter(None, (_play_demo(demo, show=what == "show") for demo in demos))
     for message in (*read_errors, *failures):
         warn(message)
     sys.exit(2 if read_errors else 1 if failures else 0)
+
+
+def _load_demos(files: tuple[str, ...]) -> tuple[list[DemoFile], list[str], tuple[str, ...]]:
+    """Return the demos among these file names and IDs, the errors of invalid ones, and the remaining names."""
+    from app.teaching.demos.demo import ID_PREFIX
+    from app.teaching.demos.library import all_demos, is_demo_file, known_demos, read_demo
+    from app.teaching.script.errors import ScriptError
+
+    if not files:
+        known, errors = all_demos(load_settings().demos)
+        return [file for name, file in known.items() if name not in known_demos()], errors, ()
+    demos, errors, others = [], [], []
+    for file in files:
+        known = all_demos(load_settings().demos)[0] if file.startswith(ID_PREFIX) else {}
+        found = known.get(file.removeprefix(ID_PREFIX))
+        try:
+            if found or (Path(file).is_file() and is_demo_file(file)):
+                demos.append(found or read_demo(file))
+            else:
+                others.append(file)
+        except ScriptError as error:
+            errors.append(error.sentence)
+    return demos, errors, tuple(others)
 
 
 def _load(files: tuple[str, ...]) -> tuple[list[LessonFile], list[str]]:
@@ -78,11 +106,32 @@ def _play(loaded: LessonFile, show: bool) -> str:
             raise SimulationFailedError(cause.arguments["error"]) from None
         return error.sentence
     if show:
-        click.echo("\n".join(transcript(loaded.lesson, played)))
+        click.echo("\n".join(transcript(loaded.lesson.title, loaded.lesson.about, played)))
         return ""
     # The tests try these on the built-in lessons.
     for shortcut in () if loaded in builtin_lessons() else find_shortcuts(loaded, played):
         warn(shortcut.sentence)
-    steps, seconds = counted("cli-count-steps", len(played.steps)), f"{played.until_us / 1_000_000:.0f}"
-    click.echo(translate("cli-lesson-passed", lesson=loaded.source.name, steps=steps, seconds=seconds))
+    _report(loaded.source.name, played)
     return ""
+
+
+def _play_demo(file: DemoFile, show: bool) -> str:
+    """Play a demo, with the same results as `_play`."""
+    from app.teaching.lessons.transcript import transcript
+    from app.teaching.recordings.demos import record_demo
+    from app.teaching.script.errors import ScriptError
+
+    try:
+        played = record_demo(file).recording
+    except ScriptError as error:
+        return error.sentence
+    if show:
+        click.echo("\n".join(transcript(file.demo.title, file.demo.about, played)))
+    else:
+        _report(file.source.name, played)
+    return ""
+
+
+def _report(name: str, played: Recording) -> None:
+    steps, seconds = counted("cli-count-steps", len(played.steps)), f"{played.until_us / 1_000_000:.0f}"
+    click.echo(translate("cli-lesson-passed", lesson=name, steps=steps, seconds=seconds))

@@ -59,14 +59,17 @@ def _write(
     from app.site.build import FirstRun, check_front_end, write_site
     from app.site.cache import Cache
     from app.site.files import SiteFiles
-    from app.teaching.demos.library import known_demos
+    from app.teaching.demos.library import all_demos
 
     # Report these mistakes before the download.
     check_front_end()
     SiteFiles(directory)
+    known, errors = all_demos(settings.demos)
+    if errors:
+        raise CliError("\n".join(errors))
     cache, first_run = Cache(), FirstRun(settings.scenario, settings.seed)
     engine = None if recordings_only else _engine(settings, cache, require_simulator)
-    demos, label = list(known_demos().values()), translate("cli-site-recording")
+    demos, label = list(known.values()), translate("cli-site-recording")
     with click.progressbar(length=len(lessons) + len(demos), label=label, file=sys.stderr) as bar:
         size = write_site(
             directory, lessons, demos, lambda: bar.update(1), engine=engine, first_run=first_run, cache=cache

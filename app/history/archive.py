@@ -62,7 +62,7 @@ class StoredCommand(msgspec.Struct, frozen=True):
     secrets: dict[str, str] = {}
 
 
-TEACHING_ORIGINS = ('{"code":"lesson"', '{"code":"demo"', '{"code":"challenge"')
+TEACHING_ORIGINS = ('{"code":"lesson"', '{"code":"demo"', '{"code":"detour"', '{"code":"challenge"')
 """The starts of the origins of runs that never become the default run; see `app.runs.info.Origin`."""
 BATCH_CHARS, BATCH_ROWS = 1_000_000, 1_000
 """A batch of commands ends at either size. It is written or read within some milliseconds."""

@@ -23,6 +23,7 @@ from app.history.models import (
     Landmark,
     Replay,
     Run,
+    RunTalk,
     Snapshot,
     Summary,
     SummaryLine,
@@ -113,7 +114,7 @@ def delete_run(connection: Connection, run: str) -> int:
 
 def _keep_shared(connection: Connection, run: str, last_seq: int) -> int:
     """Reduce a run to the entries that its branches use, and return their size in bytes."""
-    for table in (Command, Replay, Snapshot, ClockAnchor, Summary, SummaryLine):
+    for table in (Command, Replay, Snapshot, ClockAnchor, Summary, SummaryLine, RunTalk):
         connection.execute(delete(table).where(table.run == run))
     connection.execute(delete(Chunk).where(Chunk.run == run, Chunk.first_seq > last_seq))
     for seq_table in (Keyframe, Landmark, Verdict):

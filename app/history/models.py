@@ -203,6 +203,16 @@ class SummaryLine(Base):
     words: Mapped[str] = mapped_column(Text)
 
 
+class RunTalk(Base):
+    """data: an `app.formats.talk.Talk` as JSON, or "" once it has been deleted."""
+
+    __tablename__ = "talk"
+
+    run: Mapped[str] = mapped_column(ForeignKey("run.run", ondelete="CASCADE"), primary_key=True)
+    revision: Mapped[int] = mapped_column(BigInteger)
+    data: Mapped[str] = mapped_column(Text)
+
+
 class Measurement(Base):
     """A slow measurement, such as the scalability curve, cached across restarts. data: JSON."""
 

@@ -17,7 +17,7 @@ from sqlalchemy import Connection, func, select, update
 from app.formats.chunks import KEYFRAME_ENTRIES
 from app.history.database import Database
 from app.history.lineage import GONE, delete_rows, delete_run, delete_unused, segments, unused_ranges
-from app.history.models import Chunk, Classroom, Command, Keyframe, Run, Snapshot, Student
+from app.history.models import Chunk, Classroom, Command, Keyframe, Run, RunTalk, Snapshot, Student
 
 log = logging.getLogger(__name__)
 
@@ -25,6 +25,8 @@ CHECK_PERCENT = 1
 """The limit is checked whenever this share of it has been written."""
 RESERVE_PERCENT = 5
 """A playing run keeps this share of the limit for its newest events, so that its recent past can always be viewed."""
+_IS_OWN_DEMO = Run.run.in_(select(RunTalk.run).where(RunTalk.data != "")) & ~Run.origin.contains('"script":')
+"""The recording of a demo file does not count, because it can be made again."""
 
 
 class _Candidate(NamedTuple):
@@ -32,7 +34,7 @@ class _Candidate(NamedTuple):
 
     Attributes:
         idle_entries: How many entries follow its last command.
-        kept: It has a name or belongs to a student of the current class, so it is trimmed last and never deleted.
+        kept: It has a name or a demo, or belongs to a current student, so it is trimmed last and never deleted.
     """
 
     run: str
@@ -137,7 +139,7 @@ def _candidates(connection: Connection) -> list[_Candidate]:
     columns = (Run.run, Run.name, Run.state, Run.playing, Run.core_version, Run.head_seq - Run.first_seq)
     current_class = select(func.max(Classroom.number)).scalar_subquery()
     students = select(Student.student).where(Student.classroom == current_class)
-    kept = ((Run.name != "") | Run.owner.in_(students)).label("kept")
+    kept = ((Run.name != "") | _IS_OWN_DEMO | Run.owner.in_(students)).label("kept")
     query = select(*columns, idle_entries, kept).where(Run.state != GONE).order_by(kept, Run.opened_at)
     return [_Candidate(*row) for row in connection.execute(query)]
 
@@ -198,6 +200,6 @@ def _drop_snapshots(connection: Connection, run: str, _excess: int) -> _Removal 
 def _delete(connection: Connection, run: str, _excess: int) -> _Removal | None:
     """Delete a run, unless it was named or opened since the candidates were listed."""
     unwanted = select(Run.run).where(Run.run == run, Run.name == "", Run.state.not_in(("live", GONE)))
-    if connection.execute(unwanted.with_for_update()).first() is None:
+    if connection.execute(unwanted.where(~_IS_OWN_DEMO).with_for_update()).first() is None:
         return None
     return _Removal("all", delete_run(connection, run))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from app.runs.info import code_of
+from app.runs.info import code_of, script_of
 from app.runs.live import LiveRun
 
 MACHINES_MAX = 6_000
@@ -14,8 +14,8 @@ STUDENT_LIVE_MAX = 3
 
 
 def is_recording(origin: str) -> bool:
-    """Return whether a run with this origin is a lesson's recording, which does not count towards the limit."""
-    return code_of(origin) == "lesson"
+    """Return whether a run with this origin is a lesson's or demo's recording, which does not count towards the limit."""
+    return code_of(origin) == "lesson" or script_of(origin) != ""
 
 
 def _peers(runs: Collection[LiveRun], owner: str) -> list[LiveRun]:

@@ -43,6 +43,11 @@ def code_of(serialized: str) -> str:
     return msgspec.json.decode(serialized, type=Origin).code if serialized else ""
 
 
+def script_of(serialized: str) -> str:
+    """Return the ID of the demo file that a run is the recording of, or ""."""
+    return str(msgspec.json.decode(serialized, type=Origin).fields.get("script", "")) if serialized else ""
+
+
 def parent_of(serialized: str) -> str:
     """Return the run that this one continues from, possibly on another server, or ""."""
     if not serialized:

@@ -19,6 +19,7 @@ from app.server.common.host import Host
 from app.server.common.scenario_text import scenario_text
 from app.server.control import RunControl
 from app.server.course.challenges import Challenges
+from app.server.course.demo_recordings import DemoRecordings
 from app.server.course.exercises import Exercises
 from app.server.course.lessons import LessonService
 from app.server.experiments.comparisons import ComparisonService
@@ -51,6 +52,7 @@ class Synod:
         self.clusters = ClusterService(runs, jobs, processes, self.replays)
         self.imports = ImportService(runs, self.replays, jobs, self.clusters)
         self.lessons = LessonService(runs, processes)
+        self.demos = DemoRecordings(runs, processes)
         self.classroom = Classroom(runs, self.lessons, jobs)
         self.exercises = Exercises(runs, processes, self.lessons, self.classroom.record_exercise)
         self.challenges = Challenges(runs, processes, self.replays)

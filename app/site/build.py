@@ -25,6 +25,7 @@ from app.scenarios import Scenario, load_scenario
 from app.scenarios.loader import shipped
 from app.server.common.scenario_text import scenario_text
 from app.server.common.verdicts import checks, describe_verdicts
+from app.server.course.demo_recordings import describe_demo
 from app.server.course.lessons import COMPLETE_PPM, LessonStatus
 from app.server.files.exporting import VERDICTS_MAX
 from app.site.cache import Cache, key_of
@@ -32,19 +33,17 @@ from app.site.contents import HOME, PACKAGES
 from app.site.downloads import Files
 from app.site.engine import Engine, add_engine
 from app.site.files import LICENSES, SERVICE_WORKER, SiteError, SiteFiles
-from app.teaching.demos.demo import DemoFile
+from app.teaching.demos.demo import ID_PREFIX, DemoFile
+from app.teaching.demos.library import known_demos
 from app.teaching.lessons import LessonFile
 from app.teaching.lessons.library import builtin_lessons
 from app.teaching.recordings.demos import record_demo, seed_of
 from app.teaching.recordings.lessons import RecordedScript, prerecorded, record, recording_name
 from app.teaching.recordings.log import RunLog, record_log
-from app.teaching.script.schema import translations
 from app.vocabulary.ids import SECOND
 
 Plain = dict[str, Any]
 ROOT = Path(__file__).parents[2]
-DEMO_PREFIX = "demo:"
-"""Distinguishes the IDs of demos from those of lessons, which contain no colon."""
 INLINE_FONT = re.compile(r"data:font/woff2;base64,([\w+/=]+)")
 EMPTY_KEYFRAME = {"seq": -1, "at_us": 0, "digest": "", "view": {}}
 FIRST_RUN, FIRST_RUN_US, FIRST_RUN_BYTES_MAX = "site:explore", 40 * SECOND, 90_000
@@ -80,14 +79,19 @@ def write_site(
     check_front_end()
     files, cache = SiteFiles(directory), cache or Cache()
     catalog: Plain = {"lessons": [], "demos": [], "engine": None, "explore": None}
-    course, environment = _own_material(lessons, first_run) if engine else ({}, {})
+    course, environment = _own_material(lessons, demos, first_run) if engine else ({}, {})
     for lesson in lessons:
         recorded = prerecorded(lesson) or _record_lesson(lesson, cache)
         course[f"{PRERECORDED}/{recording_name(lesson.source.text)}"] = msgspec.msgpack.encode(recorded)
         catalog["lessons"].append(_add_lesson(files, lesson, recorded))
         on_recorded()
     for demo in demos:
-        recorded = _cached(demo.source.text, partial(record_demo, demo), cache)
+        is_installed = demo.demo.id in known_demos()
+        recorded = (
+            _cached(demo.source.text, partial(record_demo, demo), cache)
+            if is_installed
+            else record_demo(demo)
+        )
         catalog["demos"].append(_add_demo(files, demo, recorded))
         on_recorded()
     licenses = SCRIPT.with_name("licenses.txt").read_text("utf-8")
@@ -95,7 +99,7 @@ def write_site(
         # Without pictures, because its first page lists the whole course, and must stay under 1 MB.
         return _write_page(files, catalog, licenses, on_demand=())
     for row in catalog["demos"]:
-        row |= _add_pictures(files, row["id"].removeprefix(DEMO_PREFIX))
+        row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
     # The engine plays lessons and demos itself, so it needs none of the files so far to work offline.
     on_demand = files.urls
     for row in catalog["lessons"]:
@@ -155,8 +159,22 @@ def _cached(script: str, record: Callable[[], RecordedScript], cache: Cache) -> 
     )
 
 
-def _own_material(lessons: Sequence[LessonFile], first_run: FirstRun) -> tuple[Files, dict[str, str]]:
-    """Return the user's lessons and scenario as files of the engine, and the environment that names them."""
+def _own_demos(demos: Sequence[DemoFile]) -> Files:
+    """Return the user's demos and their scenarios as files of the engine. A site is public, so they have no notes."""
+    files = {}
+    for number, file in enumerate(one for one in demos if one.demo.id not in known_demos()):
+        document = file.public_document
+        if file.demo.has_scenario_file:
+            document["scenario"] = name = f"{number:04}/{file.scenario().name}.json"
+            files[f"{HOME}/demos/{name}"] = scenario_text(file.demo.scenario).encode()
+        files[f"{HOME}/demos/{number:04}.yaml"] = msgspec.json.encode(document)
+    return files
+
+
+def _own_material(
+    lessons: Sequence[LessonFile], demos: Sequence[DemoFile], first_run: FirstRun
+) -> tuple[Files, dict[str, str]]:
+    """Return the user's lessons, demos and scenario as files of the engine, and the environment that names them."""
     own = [file for file in lessons if file not in builtin_lessons()]
     files = {
         f"{HOME}/lessons/{n:04}-{file.lesson.id}.yaml": file.source.text.encode()
@@ -165,6 +183,9 @@ def _own_material(lessons: Sequence[LessonFile], first_run: FirstRun) -> tuple[F
     environment = {"SYNOD_SCENARIO": first_run.scenario, "SYNOD_SEED": str(first_run.seed)}
     if own:
         environment["SYNOD_LESSONS"] = f"{HOME}/lessons"
+    if own_demos := _own_demos(demos):
+        files |= own_demos
+        environment["SYNOD_DEMOS"] = f"{HOME}/demos"
     if not first_run.is_builtin:
         # Relative to the engine's working directory, because the name of the file becomes that of the run.
         name = environment["SYNOD_SCENARIO"] = f"{load_scenario(first_run.scenario).name}.json"
@@ -196,15 +217,7 @@ def _add_lesson(files: SiteFiles, file: LessonFile, recorded: RecordedScript) ->
 
 def _add_demo(files: SiteFiles, file: DemoFile, recorded: RecordedScript) -> Plain:
     demo = file.demo
-    steps, name = msgspec.to_builtins(recorded.recording.steps), DEMO_PREFIX + demo.id
-    lesson: Plain = {
-        "id": name,
-        "run": name,
-        "title": translations(demo.title),
-        "about": translations(demo.about),
-    }
-    lesson |= {"after": [], "length": len(steps), "speed": demo.speed, "steps": steps}
-    lesson |= {"state": "done", "reached_ppm": COMPLETE_PPM, "sentence": ""}
+    lesson = describe_demo(demo, ID_PREFIX + demo.id, recorded)
     lesson |= {"subject": demo.subject, "order": demo.order}
     return _add_recording(files, lesson, recorded, demo.build_scenario(), seed_of(demo))
 
@@ -214,7 +227,11 @@ def _add_recording(
 ) -> Plain:
     """Add the run of a lesson or demo, and return its row of the catalogue."""
     meta = {"run": lesson["run"], "seed": seed, "now_us": recorded.recording.until_us, "lesson": lesson}
-    return lesson | {"steps": [], "file": _add_compressed(files, _encode_run(meta, recorded.log, scenario))}
+    return lesson | {
+        "steps": [],
+        "talk": None,
+        "file": _add_compressed(files, _encode_run(meta, recorded.log, scenario)),
+    }
 
 
 def _add_first_run(files: SiteFiles, first_run: FirstRun) -> Plain:

@@ -42,7 +42,7 @@ _API_ROUTES = {
         GET /runs/<run>/pods/<namespace>/<name>/why, GET /runs/<run>/replay, GET /runs/<run>/verdicts,
         GET /runs/<run>/summary, GET /runs/<run>/exercise, GET /runs/<run>/follow, GET /runs/<run>/messages/<message>,
         GET /runs/<run>/leaders, POST /runs/<run>/documents, GET /runs/<run>/design, POST /designs, POST /states,
-        POST /states/text, GET /runs/<run>/practice
+        POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks
     """,
     Grant.SHARED: "POST /lessons/<lesson>/open",
     Grant.CREATE: """
@@ -56,7 +56,7 @@ _API_ROUTES = {
     Grant.OWN: """
         POST /runs/<run>/commands, POST /runs/<run>/demo, POST /runs/<run>/demo/control, GET /runs/<run>/embed,
         PUT /runs/<run>/name, POST /runs/<run>/open, POST /runs/<run>/pace, POST /runs/<run>/preview,
-        POST /runs/<run>/verify, DELETE /runs/<run>
+        POST /runs/<run>/verify, PUT /runs/<run>/talk, DELETE /runs/<run>
     """,
 }
 GRANTS = {

@@ -45,7 +45,7 @@ def test_chart_has_the_measurements_of_its_own_step():
     assert near_ms < 10
     assert far_ms == pytest.approx(100, abs=10)
     assert per_s == 2 / 0.5
-    assert f"| Bar | {far_ms} |" in "".join(transcript(file.lesson, recording))
+    assert f"| Bar | {far_ms} |" in "".join(transcript(file.lesson.title, file.lesson.about, recording))
 
 
 @pytest.mark.parametrize(

@@ -104,7 +104,7 @@ def test_show_accepts_a_lesson_id() -> None:
 def test_transcript_is_in_the_current_language() -> None:
     file = parse_lesson(LESSON, "one.yaml")
     with use_locale("zh"):
-        paragraphs = list(transcript(file.lesson, record_lesson(file)))
+        paragraphs = list(transcript(file.lesson.title, file.lesson.about, record_lesson(file)))
     assert {"## 1. 提案编号 1.p1\n", "圈出“Down”：a4 和 a5\n"} <= set(paragraphs)
 
 

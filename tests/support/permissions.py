@@ -53,6 +53,7 @@ RUN_READS = {"GET /embed/<run>", f"GET {API}/runs/<run>", f"POST {API}/runs/<run
         "landmarks",
         "leaders",
         "summary",
+        "talk",
         "manifests/<seq>",
         "messages/<message>",
         "operations",

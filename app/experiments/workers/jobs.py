@@ -44,6 +44,7 @@ JOBS = _LazyFunctions(
     operations="experiments.operations:check_operations",
     exercise="teaching.lessons.attempt:check_attempt_job",
     lesson="teaching.recordings.lessons:record_job",
+    demo="teaching.recordings.demos:record_demo_job",
     score="teaching.challenges.score:score_job",
     import_cluster="experiments.disruption.jobs:import_job",
     cluster_targets="experiments.disruption.jobs:targets_job",

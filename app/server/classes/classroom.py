@@ -22,7 +22,7 @@ from app.history.classes import (
     StoredStudent,
 )
 from app.i18n import translate
-from app.runs.info import code_of
+from app.runs.capacity import is_recording
 from app.runs.registry import new_run_id
 from app.server.common.errors import RefusedError
 from app.server.common.permissions import writes
@@ -279,7 +279,7 @@ class Classroom:
 
     def lecturer_opened(self, run: str) -> None:
         """Make a run the lecturer's current one, unless it is a sandbox or a lesson recording."""
-        if self.enabled and not self.owner_of(run) and code_of(self._runs.stored(run).origin) != "lesson":
+        if self.enabled and not self.owner_of(run) and not is_recording(self._runs.stored(run).origin):
             self._lecturer_run = run
 
     def project(self, run: str) -> None:

@@ -1,4 +1,4 @@
-"""Play demos on live runs, and publish their captions to the viewers."""
+"""Serve `/runs/{run}/demo`: play demo files on live runs, and publish their captions to the viewers."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from app.server.common.scenario_text import text_of
 from app.server.control import RunControl
 from app.server.streaming.hub import Hub
 from app.teaching.demos.demo import DemoFile
-from app.teaching.demos.library import known_demos
+from app.teaching.demos.library import all_demos
 from app.teaching.demos.playback import Action, Playback
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.scene import Scene
@@ -40,9 +40,9 @@ class UnknownDemoError(ScriptError):
     code, status = "scenario-malformed", 422
 
 
-def find_demo(demo_id: str) -> DemoFile:
+def find_demo(demo_id: str, directory: str) -> DemoFile:
     """Return a demo by ID. Raises UnknownDemoError."""
-    demos = known_demos()
+    demos = all_demos(directory)[0]
     if demo_id not in demos:
         raise UnknownDemoError("script-demo-unknown", demo=demo_id, available=", ".join(demos))
     return demos[demo_id]
@@ -59,9 +59,10 @@ def start_demo(runs: RunControl, run: str, demo_id: str) -> dict[str, Any]:
 
     Any demo that is playing on `run` is stopped. Raises UnknownDemoError, RefusedError or TooManyRunsError.
     """
-    file, language = find_demo(demo_id), current_locale()
+    file, language = find_demo(demo_id, runs.settings.demos), current_locale()
     scenario = file.demo.build_scenario()
-    name, scenario_text = file.demo.scenario or scenario.name, text_of(scenario)
+    name = scenario.name if file.demo.has_scenario_file else file.demo.scenario or scenario.name
+    scenario_text = text_of(scenario)
 
     def start() -> tuple[LiveRun, DemoDirector]:
         live = previous = runs.touch_live(run)

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import logging
 import threading
-import time
 from copy import copy
 from typing import Any
 
@@ -15,16 +14,12 @@ import msgspec
 from msgspec import Struct, field
 
 from app.experiments.workers.tasks import Task
-from app.history.database import call_with_retry
 from app.history.ownership import NO_STUDENT, creator
 from app.i18n.language import ENGLISH, current_locale
-from app.runs.info import Origin, code_of
-from app.runs.lane import BUSY_SLEEP_S
-from app.runs.registry import new_run_id
+from app.runs.info import Origin
 from app.server.common.errors import RefusedError
-from app.server.common.scenario_text import text_of
-from app.server.common.scripts import to_stored_commands
 from app.server.control import RunControl
+from app.server.course.recorded_runs import store_recording
 from app.server.jobs.processes import Processes
 from app.teaching.lessons import LessonFile, known_lessons
 from app.teaching.lessons.duration import minutes
@@ -149,9 +144,8 @@ class LessonService:
         recorded = prerecorded(file) or self._record_in_worker(status)
         if recorded is None:
             return
-        run = call_with_retry(
-            lambda: self._find_run(file, recorded) or self._store(file, recorded), only_transient=True
-        )
+        origin = Origin("lesson", {"title": localize(file.lesson.title, ENGLISH), "lesson": file.lesson.id})
+        run = store_recording(self._runs, file.scenario, file.lesson.seed, origin, recorded)
         if status.error:
             status.failed_run = run
         else:
@@ -171,32 +165,3 @@ class LessonService:
         ).result()
         status.error = result.get("error", "")
         return msgspec.convert(result, RecordedScript) if "log" in result else None
-
-    def _store(self, file: LessonFile, recorded: RecordedScript) -> str:
-        """Copy a recording into the database, without simulating it, and return the new run's ID."""
-        archive, lesson, run = self._runs.archive, file.lesson, new_run_id()
-        origin = Origin("lesson", {"title": localize(lesson.title, ENGLISH), "lesson": lesson.id})
-        cluster = (file.scenario.name, text_of(file.scenario), lesson.seed)
-        archive.create(run, *cluster, self._runs.engine.core_version, origin.serialize(), hidden=True)
-        commands, until_us = to_stored_commands(recorded.log.commands), recorded.recording.until_us
-        archive.store_commands(
-            run, commands, until_us, pause=lambda: time.sleep(BUSY_SLEEP_S), log=recorded.log
-        )
-        return run
-
-    def _find_run(self, file: LessonFile, recorded: RecordedScript) -> str:
-        """Return a complete stored run of the same recording, such as one from before a restart, or ""."""
-        archive, version = self._runs.archive, self._runs.engine.core_version
-        inputs = (file.lesson.seed, recorded.recording.until_us, text_of(file.scenario))
-        commands = [(item["at_us"], item["command"]) for item in recorded.log.commands]
-        for run in archive.runs(owner=""):
-            if (
-                (run.seed, run.reached_us, run.scenario_text) == inputs
-                and (run.first_seq, run.core_version, run.digest)
-                == (0, version, recorded.log.chunks[-1].digest)
-                and run.state != "failed"
-                and code_of(run.origin) == "lesson"
-                and [(item.at_us, item.command) for item in archive.commands(run.run)] == commands
-            ):
-                return run.run
-        return ""

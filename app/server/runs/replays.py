@@ -109,7 +109,7 @@ class Replays:
 
         return self._runs.call_in_loop(create)
 
-    def branch(self, run: str, at_seq: int) -> Plain:
+    def branch(self, run: str, at_seq: int, detour: bool = False) -> Plain:
         """Create a run that branches from this one at an entry, paused there.
 
         If this code does not reproduce the original, its commands are replayed.
@@ -118,7 +118,7 @@ class Replays:
         runs = self._runs
         runs.require_no_programs(run)
         stored, at_us, before = runs.past(run, at_seq)
-        origin = Origin("branch", {"run": run, "at_us": at_us - 1})
+        origin = Origin("detour" if detour else "branch", {"run": run, "at_us": at_us - 1})
         script = Script(
             stored.scenario,
             stored.scenario_text,

@@ -2,27 +2,35 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Annotated, Any, Literal
 
 import yaml
 from msgspec import Meta, Struct, field
+from msgspec.structs import replace
 
 from app.environment.manual import Topic, manual_url
+from app.formats.talk import Emphasis
 from app.i18n.language import ENGLISH
-from app.scenarios import Scenario, load_shipped
+from app.scenarios import Scenario, ScenarioError, load_scenario, load_shipped
 from app.scenarios.document import Lines, Where
+from app.scenarios.loader import SUFFIXES
 from app.scenarios.preparsed import find_preparsed
 from app.scenarios.yaml_loader import Loader
 from app.teaching.script import queries
 from app.teaching.script.cluster import DEFAULT_SCENARIO, DEMO_PREFIX, LESSON_PREFIX, DedicatedCluster
 from app.teaching.script.errors import ScriptError
-from app.teaching.script.schema import LESSON_FIELDS, PlainText, Step, Text, localize
-from app.teaching.script.source import Source, check_script
+from app.teaching.script.schema import LESSON_FIELDS, Look, PlainText, Step, Text, localize
+from app.teaching.script.source import Source, check_script, unreadable
 from app.vocabulary.base import ClusterState
 
 WORKLOAD_COMMANDS = frozenset({"submit-manifest", "submit-tasks", "submit-computation", "replay-trace"})
 QUIET_SCENARIO = "intro"
 """The scenario of a new run for a demo that needs only a leader. It has few writes, with readable values."""
+ID_PREFIX = "demo:"
+"""Distinguishes the IDs of demos from those of lessons, which contain no colon."""
+EMPHASES: dict[str, Emphasis] = {"log": "consensus", "map": "both", "tasks": "kubernetes"}
+"""The stage's emphasis for each `look.panel` that a demo supports."""
 LINE_DEPTH = 4
 """Errors point no deeper than `steps[i].field.name`."""
 
@@ -34,9 +42,9 @@ class DemoCluster(DedicatedCluster, frozen=True, forbid_unknown_fields=True):
 
 
 class Demo(Struct, frozen=True):
-    """A script for a live run.
+    """A script whose captions announce its steps.
 
-    scenario: the scenario that it needs, with no earlier commands. If empty, any cluster with a leader and logged
+    scenario: a built-in scenario or a file, with no earlier commands. If empty, any cluster with a leader and logged
     leases will do.
     offered_from: has no effect, because the gallery offers every demo.
     compute: the number of idle compute nodes that it needs.
@@ -71,8 +79,15 @@ class Demo(Struct, frozen=True):
         types = (str(command.get("type")) for step in self.steps for command in step.commands)
         return self.shows or ("votes" if WORKLOAD_COMMANDS.isdisjoint(types) else "pods")
 
+    @property
+    def has_scenario_file(self) -> bool:
+        """Whether `scenario` is a path, possibly followed by a protocol."""
+        return Path(self.scenario).suffix.lower().partition(":")[0] in SUFFIXES
+
     def build_scenario(self) -> Scenario:
         """Return the scenario of a new run for the demo. Raises ScenarioError."""
+        if self.cluster is None and self.has_scenario_file:
+            return load_scenario(self.scenario)
         if self.cluster is None:
             return load_shipped(self.scenario or (DEFAULT_SCENARIO if self.compute else QUIET_SCENARIO))
         title = localize(self.title, ENGLISH)
@@ -103,12 +118,27 @@ class DemoFile(Struct, frozen=True):
     source: Source
     document: dict[str, Any]
 
+    @property
+    def public_document(self) -> dict[str, Any]:
+        """The document without the speaker notes."""
+        steps = [{key: step[key] for key in step if key != "notes"} for step in self.document["steps"]]
+        return {**self.document, "steps": steps}
+
+    def scenario(self) -> Scenario:
+        """Return the scenario of a new run for the demo. Raises ScriptError."""
+        try:
+            return self.demo.build_scenario()
+        except ScenarioError as error:
+            raise self.source.locate(
+                unreadable(error).at("cluster" if self.demo.cluster else "scenario")
+            ) from None
+
     def localized(self, language: str) -> dict[str, Any]:
         """Return the document with its texts in one language and `shows` filled in."""
         demo = self.demo
         steps = [
             {**fields, "say": localize(step.say, language)} if step.say else fields
-            for fields, step in zip(self.document["steps"], demo.steps, strict=True)
+            for fields, step in zip(self.public_document["steps"], demo.steps, strict=True)
         ]
         texts = {"title": localize(demo.title, language), "about": localize(demo.about, language)}
         if demo.source:
@@ -117,7 +147,7 @@ class DemoFile(Struct, frozen=True):
 
 
 def parse_demo(text: str, name: str) -> DemoFile:
-    """Parse and validate a demo. `name` is the file name for error messages. Raises ScriptError."""
+    """Parse and validate a demo. A scenario file is relative to the file `name`. Raises ScriptError."""
     try:
         document, lines = find_preparsed(Loader, text) or read_demo_yaml(text)
     except (yaml.YAMLError, ValueError) as error:
@@ -126,12 +156,19 @@ def parse_demo(text: str, name: str) -> DemoFile:
     demo = source.convert(document, Demo, manual_url(Topic.SCRIPTS))
     with source.locating_errors():
         check_script(demo.title, demo.about, demo.steps, unsupported=LESSON_FIELDS)
+        for index, step in enumerate(demo.steps):
+            if step.look != Look(
+                step.look.machine, panel=step.look.panel if step.look.panel in EMPHASES else ""
+            ):
+                raise ScriptError("script-demo-look").at("steps", index, "look")
+    if demo.has_scenario_file:
+        demo = replace(demo, scenario=str(Path(name).absolute().parent / demo.scenario))
     return DemoFile(demo, source, document)
 
 
 def read_demo_yaml(text: str) -> tuple[Any, Lines]:
     """Return a demo's document and the lines of its fields. Raises YAMLError or ValueError."""
-    # Demo files are part of the installation, so they may use YAML aliases, which `read_document` rejects.
+    # Demo files come from the server's operator, so they may use YAML aliases, which `read_document` rejects.
     document, root = yaml.load(text, Loader), yaml.compose(text, Loader)
     return document, _lines(root, ()) if root else {}
 

@@ -6,21 +6,20 @@ from collections.abc import Iterator
 
 from app.i18n import translate
 from app.i18n.language import current_locale
-from app.teaching.lessons.lesson import Lesson
 from app.teaching.lessons.recorder import Question, RecordedCheck, RecordedStep, Recording
 from app.teaching.script.schema import Text, localize
 
 
-def transcript(lesson: Lesson, recording: Recording) -> Iterator[str]:
+def transcript(title: Text, about: Text, recording: Recording) -> Iterator[str]:
     """Yield the lesson's paragraphs in the current language. Each ends with a newline."""
-    paragraphs = [f"# {_local(lesson.title)}", _local(lesson.about)]
+    paragraphs = [f"# {_local(title)}", _local(about)]
     for number, step in enumerate(recording.steps, 1):
         paragraphs += [f"## {number}. {_local(step.title)}".rstrip(), *_paragraphs(step)]
     yield from (f"{paragraph}\n" for paragraph in paragraphs)
 
 
 def _paragraphs(step: RecordedStep) -> Iterator[str]:
-    if watch := _local(step.watch):
+    if (watch := _local(step.watch)) and step.watch != step.say:
         yield translate("script-transcript-watch", text=watch)
     yield _local(step.say)
     for group in step.look.groups:

@@ -1,4 +1,4 @@
-"""Record a demo as steps, so that it can be read like a lesson without a server."""
+"""Record a demo as steps, which the dashboard plays like those of a lesson."""
 
 from __future__ import annotations
 
@@ -8,13 +8,16 @@ import msgspec
 
 from app.checking.invariants import Checker
 from app.checking.linearizability.live import LiveHistory
+from app.formats.talk import Talk, TalkStep
 from app.i18n import translate
 from app.i18n.language import LANGUAGES, use_locale
-from app.teaching.demos.demo import Demo, DemoFile
+from app.scenarios import Scenario
+from app.teaching.demos.demo import EMPHASES, Demo, DemoFile, parse_demo
 from app.teaching.demos.playback import POLL_US
 from app.teaching.lessons.recorder import RecordedStep, Recording
 from app.teaching.recordings.lessons import RecordedScript
 from app.teaching.recordings.log import record_log
+from app.teaching.script.errors import ScriptError, located
 from app.teaching.script.player import Caption, Player, Submit, Wait
 from app.teaching.script.scene import Scene
 from app.teaching.script.schema import Look, Translations, localize, translations
@@ -36,17 +39,31 @@ def record_demo(file: DemoFile) -> RecordedScript:
 
     The first step introduces the demo. Each caption is then shown while its events play, up to the next caption.
     """
+    demo, scenario = file.demo, file.scenario()
+    recorder = _Recorder(demo, scenario)
     with file.source.locating_errors():
-        recording = _Recorder(file.demo).play()
-    log = record_log(file.demo.build_scenario(), seed_of(file.demo), recording.commands, recording.until_us)
-    return RecordedScript(recording, log)
+        recording = recorder.play()
+    log = record_log(scenario, seed_of(demo), recording.commands, recording.until_us)
+    return RecordedScript(recording, log, Talk(demo.title, recorder.talk_steps, demo.source, demo.speed))
+
+
+def record_demo_job(text: str, name: str) -> dict[str, Any]:
+    """Record a demo in a worker process. Return the fields of a `RecordedScript`, or `{"error": translations}`."""
+    try:
+        return msgspec.structs.asdict(record_demo(parse_demo(text, name)))
+    except ScriptError as error:
+        return {"error": error.translations()}
 
 
 class _Recorder:
-    def __init__(self, demo: Demo) -> None:
+    def __init__(self, demo: Demo, scenario: Scenario) -> None:
+        self.talk_steps: list[TalkStep] = []
+        self._default_look = Look([], panel="tasks" if demo.topic == "pods" else "log")
+        self._look = self._default_look
+        self._shown = TalkStep(0, demo.about, emphasis=EMPHASES[self._look.panel])
         self._demo, self._scene, self._checker = demo, Scene(), Checker(LiveHistory())
         self._player = Player(demo.steps, self._scene, announce=True)
-        self._runner = Runner(World(demo.build_scenario(), seed_of(demo)), self._apply, check_targets=True)
+        self._runner = Runner(World(scenario, seed_of(demo)), self._apply, check_targets=True)
         self._commands: list[dict[str, Any]] = []
         self._entries = 0
 
@@ -63,6 +80,7 @@ class _Recorder:
             else:
                 steps.append(self._step(text))
                 text = _with_quote(effect)
+                self._begin_step(text)
         return Recording(self._commands, runner.now_us + SECOND, [*steps, self._step(text)])
 
     def _submit(self, command: Command) -> None:
@@ -78,10 +96,20 @@ class _Recorder:
         self._scene.now_us = self._runner.now_us
         self._entries += len(entries)
 
+    def _begin_step(self, text: Translations) -> None:
+        """Resolve the highlight and the notes in the state that the caption announces."""
+        player = self._player
+        step = self._demo.steps[player.index]
+        with located("steps", player.index, "look"):
+            nodes = self._scene.nodes(player.resolve(step.look.machine) or [])
+        self._look = Look(nodes, panel=step.look.panel or self._default_look.panel)
+        notes = player.format(step.notes) if step.notes else ""
+        self._shown = TalkStep(0, text, None, nodes, EMPHASES[self._look.panel], notes)
+
     def _step(self, text: Translations) -> RecordedStep:
-        demo, empty = self._demo, translations("")
-        look = Look([], panel="tasks" if demo.topic == "pods" else "log")
+        look, empty = self._look, translations("")
         at_us, seq = max(0, self._runner.now_us - 1), self._entries - 1
+        self.talk_steps.append(msgspec.structs.replace(self._shown, at_us=at_us))
         return RecordedStep(at_us, seq, text, look, question=None, title=empty, watch=text, exercise=empty)
 
 

@@ -11,6 +11,7 @@ from typing import Any
 import msgspec
 
 from app.environment.release import stamped
+from app.formats.talk import Talk
 from app.teaching.lessons.lesson import LessonFile, parse_lesson
 from app.teaching.lessons.recorder import Recording, record_lesson, record_lesson_job
 from app.teaching.recordings.log import RunLog, record_log
@@ -25,10 +26,11 @@ CONSUMERS = frozenset(
 
 
 class RecordedScript(msgspec.Struct, frozen=True):
-    """The steps of a lesson or demo, and the log that they describe."""
+    """The steps of a lesson or demo, and the log that they describe. Only a demo has a talk."""
 
     recording: Recording
     log: RunLog
+    talk: Talk | None = None
 
 
 def record(file: LessonFile) -> RecordedScript:

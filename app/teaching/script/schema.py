@@ -21,7 +21,7 @@ CommandTemplate = dict[str, Any]
 Seconds = Annotated[float, Meta(ge=0, le=300)]
 EXERCISE_FIELDS = ("hint", "explanation", "actions", "mistakes", "allows")
 """The step fields that require `goals`."""
-LESSON_FIELDS = ("look", "ask", "answers", "title", "watch", "exercise", "goals", *EXERCISE_FIELDS)
+LESSON_FIELDS = ("ask", "answers", "title", "watch", "exercise", "goals", *EXERCISE_FIELDS)
 """The step fields that demos do not support."""
 
 
@@ -120,7 +120,9 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     rest_s: virtual seconds to let pass after the wait.
     claim: conditions that must hold at the end of the step.
     quote: a Kubernetes message to show under the caption. Demos only.
-    look, ask, answers: what to highlight, and a question about the next step. Lessons only.
+    notes: for the speaker. Demos only.
+    look: what to highlight. Demos support `machine` and `panel`.
+    ask, answers: a question about the next step. Lessons only.
     title, watch, exercise: a heading, what to watch while the step plays, and a task for the student. Lessons only.
     goals: the checklist of the exercise. The lesson continues from the end of their solutions.
     hint, explanation: shown on request, and once the exercise is solved.
@@ -139,6 +141,7 @@ class Step(Struct, frozen=True, forbid_unknown_fields=True):
     rest_s: Seconds = 0
     claim: Conditions = {}
     quote: str = ""
+    notes: Text = ""
     look: Look = Look()
     ask: Text = ""
     answers: Annotated[list[Answer], Meta(max_length=6)] = []

@@ -10,17 +10,18 @@ from pydantic import BaseModel, Field
 from app.i18n.language import current_locale
 from app.server.course.demos import control_demo, demo_status, start_demo
 from app.server.service import Synod
-from app.teaching.demos.library import known_demos
+from app.teaching.demos.library import all_demos
 from app.teaching.demos.playback import Action
-from app.web.access import driver_only, run_readers, watchers
+from app.web.access import driver_only, role, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
 
 
 class Demos(BaseModel):
-    """The contents of each demo file, with its texts in the language of the request."""
+    """The contents of each demo file, with its texts in the language of the request, and an error for each invalid one."""
 
     demos: list[dict[str, Any]]
+    problems: list[str]
 
 
 class StartDemo(Strict):
@@ -66,7 +67,10 @@ def demos_api(synod: Synod) -> Any:
     @watchers
     def list_demos() -> Response:
         """List the demos."""
-        return jsonify(demos=[file.localized(current_locale()) for file in known_demos().values()])
+        files, problems = all_demos(synod.settings.demos)
+        demos = [file.localized(current_locale()) for file in files.values()]
+        # An error may quote speaker notes.
+        return jsonify(demos=demos, problems=problems if role() == "drive" else [])
 
     @api.get("/runs/<run>/demo", responses={200: RunDemo})
     @run_readers

@@ -9,17 +9,19 @@ from flask import Response, jsonify, make_response
 from pydantic import BaseModel, ConfigDict, Field, model_validator
 
 from app.server.service import Synod
+from app.teaching.demos.demo import ID_PREFIX
 from app.teaching.lessons.lesson import Track
 from app.teaching.script.schema import Translations
 from app.web.access import driver_only, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import RunPath, Strict
+from app.web.api.talks import Talk
 
 
 class LessonPath(Strict):
-    """The ID of a lesson."""
+    """The ID of a lesson, or `demo:ID` for a demo file."""
 
-    lesson: str = Field(max_length=64)
+    lesson: str = Field(max_length=105)
 
 
 class OpenLesson(Strict):
@@ -141,6 +143,7 @@ class LessonModel(BaseModel):
     state: `done` once it has been recorded; until then, run and steps are empty.
     sentence: the error message if it failed. failed_run: the run up to that error, or "".
     replaces: the ID of each lesson that was merged into this one -> the new number of each of its steps.
+    talk: the steps of a demo, without notes.
     """
 
     id: str
@@ -158,6 +161,7 @@ class LessonModel(BaseModel):
     failed_run: str = ""
     replaces: dict[str, list[int]] = {}
     steps: list[LessonStep]
+    talk: Talk | None = None
 
 
 class LessonList(BaseModel):
@@ -198,6 +202,11 @@ def lessons_api(synod: Synod) -> Any:
     api = blueprint("lessons", "Scripts that are recorded once and read step by step.")
     lessons = synod.lessons
 
+    def opened(name: str, retry: bool = False) -> dict[str, Any]:
+        if name.startswith(ID_PREFIX):
+            return synod.demos.open(name.removeprefix(ID_PREFIX), retry)
+        return lessons.open(name, retry).to_json()
+
     @api.get("/lessons", responses={200: LessonList})
     @watchers
     def list_lessons() -> Response:
@@ -209,13 +218,13 @@ def lessons_api(synod: Synod) -> Any:
     @watchers
     def get_lesson(path: LessonPath) -> Response:
         """Get a lesson, with its steps. Poll while its state is `running`."""
-        return jsonify(lessons.open(path.lesson).to_json())
+        return jsonify(opened(path.lesson))
 
     @api.post("/lessons/<lesson>/open", responses={202: LessonModel})
     @driver_only
     def open_lesson(path: LessonPath, body: OpenLesson) -> Response:
         """Play a lesson once. Poll until its state is `done` or `failed`; `{"retry": true}` restarts a failed one."""
-        return make_response(jsonify(lessons.open(path.lesson, body.retry).to_json()), 202)
+        return make_response(jsonify(opened(path.lesson, body.retry)), 202)
 
     @api.get("/runs/<run>/exercise", responses={200: ExerciseResult})
     @run_readers

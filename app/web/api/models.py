@@ -89,9 +89,13 @@ class NewRun(Strict):
 
 
 class BranchWish(Strict):
-    """at_seq: a log entry. The new run continues after the simulation step that contains it."""
+    """at_seq: a log entry. The new run continues after the simulation step that contains it.
+
+    detour: the branch is improvised during a demo, so the Runs page lists it with the recordings.
+    """
 
     at_seq: Seq
+    detour: bool = False
 
 
 class Rebuilding(BaseModel):

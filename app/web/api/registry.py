@@ -26,6 +26,7 @@ APIS = (
     "designs:designs_api",
     "states:states_api",
     "demos:demos_api",
+    "talks:talks_api",
     "lessons:lessons_api",
     "challenges:challenges_api",
     "practice:practice_api",

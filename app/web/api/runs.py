@@ -76,7 +76,9 @@ def runs_api(synod: Synod) -> Any:
     def create_run(body: NewRun) -> Response:
         """Create a run, which plays unless `playing` is false."""
         name, text = scenario_of(body)
-        meta = synod.runs.create_run(name, text, body.seed, origin_of(body), body.speed, body.playing)
+        meta = synod.runs.create_run(
+            name, text, body.seed, origin_of(body, synod.settings.demos), body.speed, body.playing
+        )
         return make_response(jsonify(meta), 201)
 
     @api.get("/runs/<run>", responses={200: RunMeta})
@@ -121,7 +123,7 @@ def branches_api(synod: Synod) -> Any:
     @driver_only
     def branch_run(path: RunPath, body: BranchWish) -> Response:
         """Create a run that branches from this one at a log entry, paused there."""
-        meta = synod.replays.branch(path.run, body.at_seq)
+        meta = synod.replays.branch(path.run, body.at_seq, body.detour)
         return make_response(jsonify(meta | report_fields(synod.replays.report(meta["run"]))), 201)
 
     return api
@@ -165,9 +167,9 @@ def actions_api(synod: Synod) -> Any:
     return api
 
 
-def origin_of(body: NewRun) -> Origin | None:
+def origin_of(body: NewRun, demos: str) -> Origin | None:
     """Return the origin of a new run. Raises UnknownDemoError."""
-    return None if body.demo is None else demo_origin(find_demo(body.demo))
+    return None if body.demo is None else demo_origin(find_demo(body.demo, demos))
 
 
 def scenario_of(body: NewRun) -> tuple[str, str]:

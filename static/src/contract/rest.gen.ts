@@ -86,9 +86,14 @@ export interface BalanceModel {
   seq: number;
 }
 
-/** at_seq: a log entry. The new run continues after the simulation step that contains it. */
+/**
+ * at_seq: a log entry. The new run continues after the simulation step that contains it.
+ *
+ * detour: the branch is improvised during a demo, so the Runs page lists it with the recordings.
+ */
 export interface BranchWish {
   at_seq: number;
+  detour?: boolean;
 }
 
 /** The new run. The report is empty unless the original had to be replayed because it does not run identically. */
@@ -344,9 +349,10 @@ export interface DemoStatus {
   title: Readonly<Record<string, string>>;
 }
 
-/** The contents of each demo file, with its texts in the language of the request. */
+/** The contents of each demo file, with its texts in the language of the request, and an error for each invalid one. */
 export interface Demos {
   demos: readonly (Readonly<Record<string, unknown>>)[];
+  problems: readonly string[];
 }
 
 /**
@@ -733,6 +739,7 @@ export interface LessonLook {
  * state: `done` once it has been recorded; until then, run and steps are empty.
  * sentence: the error message if it failed. failed_run: the run up to that error, or "".
  * replaces: the ID of each lesson that was merged into this one -> the new number of each of its steps.
+ * talk: the steps of a demo, without notes.
  */
 export interface LessonModel {
   about: Readonly<Record<string, string>>;
@@ -748,6 +755,7 @@ export interface LessonModel {
   speed: number;
   state: 'new' | 'running' | 'done' | 'failed';
   steps: readonly LessonStep[];
+  talk?: Talk | null;
   title: Readonly<Record<string, string>>;
   track?: '' | 'basics' | 'paxos' | 'raft' | 'kubernetes';
 }
@@ -827,6 +835,13 @@ export interface ListedRun {
   viewers: number;
   violations: number;
   waiting: string;
+}
+
+/** length: the number of steps. */
+export interface ListedTalk {
+  length: number;
+  run: string;
+  title: string | Readonly<Record<string, string>>;
 }
 
 /** manifest: YAML or JSON. */
@@ -1505,6 +1520,12 @@ export interface RunSummary {
   violations: readonly string[];
 }
 
+/** talk: null if the run is not a demo. */
+export interface RunTalk {
+  revision: number;
+  talk: Talk | null;
+}
+
 /** file: the text of a `.synod` file, at most 200 MB. */
 export interface RunText {
   file: string;
@@ -1520,6 +1541,12 @@ export interface RunVerdict {
   sentence: string;
   seq: number;
   verdict: 'valid' | 'invalid' | 'stalled' | 'unknown';
+}
+
+/** revision: the one that was edited. talk: a `Talk`, or null to delete it. A step needs only at_us and caption. */
+export interface SaveTalk {
+  revision: number;
+  talk: Readonly<Record<string, unknown>> | null;
 }
 
 /** points: the measurements so far. complete: whether all points have been measured. */
@@ -1834,6 +1861,33 @@ export interface TakenModel {
   sentence: string;
   seq: number;
   status: 'ok' | 'pending' | 'submitted';
+}
+
+/** The steps that make a run a demo, in time order. source: a publication to cite. */
+export interface Talk {
+  source: string | Readonly<Record<string, string>>;
+  speed: number;
+  steps: readonly TalkStep[];
+  title: string | Readonly<Record<string, string>>;
+}
+
+/** The newest run is first. */
+export interface TalkList {
+  talks: readonly ListedTalk[];
+}
+
+/**
+ * A caption for the moment at_us. Texts are plain, and may be keyed by language. highlight: node IDs.
+ *
+ * play_us: how much of the run before at_us is played; null for everything since the previous step.
+ */
+export interface TalkStep {
+  at_us: number;
+  caption: string | Readonly<Record<string, string>>;
+  emphasis: 'consensus' | 'both' | 'kubernetes';
+  highlight: readonly string[];
+  notes: string | Readonly<Record<string, string>>;
+  play_us: number | null;
 }
 
 /**

@@ -14,5 +14,6 @@ origin-file = { HAS($run) ->
    *[no] Started from a file of commands
   }
 origin-branch = Branched from { $run } at { $at_us }
+origin-detour = Detour from the demo { $run } at { $at_us }
 origin-demo = Started for the demo { $title }
 origin-lesson = Recorded for the lesson { $title }

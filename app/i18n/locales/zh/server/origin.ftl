@@ -11,5 +11,6 @@ origin-file = { HAS($run) ->
    *[no] 由命令文件创建
   }
 origin-branch = 在 { $at_us } 从 { $run } 创建的分支
+origin-detour = 在 { $at_us } 从演示 { $run } 创建的临时分支
 origin-demo = 为演示“{ $title }”创建
 origin-lesson = 为课程“{ $title }”而录制

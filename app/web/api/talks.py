@@ -1,0 +1,106 @@
+"""REST routes to read and edit the captioned steps of a run."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+from flask import Response, jsonify
+from pydantic import BaseModel, Field
+
+from app.formats.talk import Emphasis, Text
+from app.history.talks import Talks
+from app.server.common.errors import RefusedError
+from app.server.course.talks import own_talks, save_talk
+from app.server.service import Synod
+from app.web.access import driver_only, role_on, run_readers, student, watchers
+from app.web.api import blueprint
+from app.web.api.models import RunPath, Strict
+
+
+class TalkStep(BaseModel):
+    """A caption for the moment at_us. Texts are plain, and may be keyed by language. highlight: node IDs.
+
+    play_us: how much of the run before at_us is played; null for everything since the previous step.
+    """
+
+    at_us: int
+    caption: Text
+    play_us: int | None
+    highlight: list[str]
+    emphasis: Emphasis
+    notes: Text
+
+
+class Talk(BaseModel):
+    """The steps that make a run a demo, in time order. source: a publication to cite."""
+
+    title: Text
+    steps: list[TalkStep]
+    source: Text
+    speed: float
+
+
+class RunTalk(BaseModel):
+    """talk: null if the run is not a demo."""
+
+    revision: int
+    talk: Talk | None
+
+
+class SaveTalk(Strict):
+    """revision: the one that was edited. talk: a `Talk`, or null to delete it. A step needs only at_us and caption."""
+
+    revision: int = Field(ge=0)
+    talk: dict[str, Any] | None
+
+
+class TalkQuery(BaseModel):
+    """notes: include the speaker notes, which needs the drive role on the run."""
+
+    notes: bool = False
+
+
+class ListedTalk(BaseModel):
+    """length: the number of steps."""
+
+    run: str
+    title: Text
+    length: int
+
+
+class TalkList(BaseModel):
+    """The newest run is first."""
+
+    talks: list[ListedTalk]
+
+
+def talks_api(synod: Synod) -> Any:
+    """Create the blueprint."""
+    api = blueprint("talks", "The captioned steps that make a run a demo.")
+
+    @api.get("/talks", responses={200: TalkList})
+    @watchers
+    def list_talks() -> Response:
+        """List the demos made from runs."""
+        return jsonify(talks=own_talks(synod.runs, student()))
+
+    @api.get("/runs/<run>/talk", responses={200: RunTalk})
+    @run_readers
+    def get_talk(path: RunPath, query: TalkQuery) -> Response:
+        """Get a run's captioned steps."""
+        run = synod.runs.stored(path.run).run
+        if query.notes and role_on(run) != "drive":
+            raise RefusedError("watch-only", 403)
+        revision, talk = Talks(synod.runs.database).get(run)
+        visible = talk if talk is None or query.notes else talk.without_notes()
+        return jsonify(revision=revision, talk=msgspec.to_builtins(visible))
+
+    @api.put("/runs/<run>/talk", responses={200: RunTalk})
+    @driver_only
+    def put_talk(path: RunPath, body: SaveTalk) -> Response:
+        """Replace a run's captioned steps, unless they have changed since `revision`."""
+        revision, talk = save_talk(synod.runs, path.run, body.talk, body.revision)
+        return jsonify(revision=revision, talk=msgspec.to_builtins(talk))
+
+    return api
