@@ -128,12 +128,14 @@ class ViewerService:
 
         return self._respond(handle)
 
-    def move(self, viewer: Viewer, run: str, to: str, title: str) -> Response:
+    def move(
+        self, viewer: Viewer, run: str, to: str, title: str, demo: dict[str, Any] | None = None
+    ) -> Response:
         def handle() -> Response:
             for run_id in (run, to):
                 if run_id not in self._runs.registry.live and self._runs.archive.get(run_id) is None:
                     raise RefusedError("run-unknown", run=run_id[:ID_MAX])
-            self._hub.move(viewer, run, to, title)
+            self._hub.move(viewer, run, to, title, demo)
             return {}
 
         return self._respond(handle)

@@ -218,7 +218,7 @@ def _add_lesson(files: SiteFiles, file: LessonFile, recorded: RecordedScript) ->
 def _add_demo(files: SiteFiles, file: DemoFile, recorded: RecordedScript) -> Plain:
     demo = file.demo
     lesson = describe_demo(demo, ID_PREFIX + demo.id, recorded)
-    lesson |= {"subject": demo.subject, "order": demo.order}
+    lesson |= {"subject": demo.subject, "order": demo.order, "then": demo.then and ID_PREFIX + demo.then}
     return _add_recording(files, lesson, recorded, demo.build_scenario(), seed_of(demo))
 
 

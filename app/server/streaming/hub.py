@@ -294,12 +294,12 @@ class Hub:
             if sid != sender:
                 self.transport.send("caption", data, sid)
 
-    def move(self, viewer: Viewer, run: str, to: str, title: str) -> None:
+    def move(self, viewer: Viewer, run: str, to: str, title: str, demo: dict[str, Any] | None = None) -> None:
         """Notify a run's other viewers that the presenter has moved to another run.
 
         Viewers who join later are also notified, with `late` set, as long as the presenter is in that run.
         """
-        data = {"run": run, "to": to, "title": title}
+        data = {"run": run, "to": to, "title": title, **({"demo": demo} if demo else {})}
         self._moves[run] = (viewer.sid, {**data, "late": True})
         for sid, other in list(self._rooms.get(run, {}).items()):
             if sid != viewer.sid and not other.scope:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import Any, Literal, NamedTuple, Protocol
+from typing import Annotated, Any, Literal, NamedTuple, Protocol
 
 import msgspec
 
@@ -59,12 +59,22 @@ class Say(msgspec.Struct):
     holds: bool = False
 
 
+class DemoPlace(msgspec.Struct):
+    """The step of a demo, counted from 1, that a presenter shows, plays towards, or has left on a detour."""
+
+    id: Annotated[str, msgspec.Meta(max_length=105)]
+    step: Annotated[int, msgspec.Meta(ge=1, le=1_000)]
+    moving: bool = False
+    detour: bool = False
+
+
 class Move(msgspec.Struct):
     """Announce that the presenter has moved to another run."""
 
     run: str
     to: str
     title: str = ""
+    demo: DemoPlace | None = None
 
 
 class Identity(NamedTuple):
@@ -224,7 +234,9 @@ class LiveEvents:
             return self._backend.refusal("lecturer-only")
         if len(params.title) > CAPTION_MAX:
             return self._backend.refusal("caption-length", most=CAPTION_MAX)
-        return self._backend.move(viewer, params.run, params.to, params.title)
+        return self._backend.move(
+            viewer, params.run, params.to, params.title, msgspec.to_builtins(params.demo)
+        )
 
     def _on_ack(self, sid: str, *arguments: Any) -> None:
         """Record an acknowledgement. This is a hot path: a malformed one is ignored, and the viewer eventually lags."""

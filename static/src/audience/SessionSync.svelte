@@ -55,7 +55,10 @@ Keeps the audience session in step with the presenter's run, cursor and lesson. 
     const lesson = progress && lessonPoll(progress, host.poll, host.requested);
     if (isLive) return { picture: null, marks: [], said: null, lesson, screen };
     const { state: cluster, landmarks, nowUs } = app.timeline;
-    const said = view === null || view.moving || screen.branch ? null : { title: view.title, text: view.say };
+    const said =
+      view === null || (view.moving && !course.talk) || screen.branch
+        ? null
+        : { title: view.title, text: view.say };
     const marks = latestLandmarks(landmarks, nowUs).map(toWireLandmark);
     return { picture: phoneView(cluster), marks, said, lesson, screen };
   }

@@ -18,7 +18,7 @@ Connects the dashboard to the class: it follows the projector, sends a student's
   import StudentBar from './StudentBar.svelte';
 
   const app = useApp();
-  const lesson = $derived(course.lesson?.id);
+  const lesson = $derived(course.talk ? undefined : course.lesson?.id);
   const classIsElsewhere = $derived(app.loaded && app.access?.whose === 'lecturer' && host.isElsewhere(app));
 
   function follows(before: string): boolean {

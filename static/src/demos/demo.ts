@@ -3,14 +3,12 @@ export interface Demo {
   id: string;
   title: string;
   about: string;
-  shows: 'pods' | 'votes';
-  source?: string;
   then?: string;
-  subject?: Subject;
+  subject?: string;
   order?: number;
 }
 
-const SUBJECTS = ['consensus', 'kubernetes', 'incidents', 'other'] as const;
+const SUBJECTS = ['own', 'consensus', 'kubernetes', 'incidents', 'other'] as const;
 type Subject = (typeof SUBJECTS)[number];
 
 /** Group demos by subject, easiest first. Subjects without demos are omitted. */

@@ -11,6 +11,12 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
   import { course, localize } from './course.svelte';
   import { lessonKeys } from './keys';
   import { readingTimeMs } from './pace';
+  import { startOf } from '../demos/talk';
+  import { isDemo } from '../wire/catalog';
+  import NotesSync from './NotesSync.svelte';
+  import { speaker } from './speaker.svelte';
+
+  const PRELOADED_US = 2_000_000;
 
   const app = useApp();
   onMount(() => keys.add(lessonKeys(app)));
@@ -36,15 +42,30 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
   $effect(() => {
     const { pace } = course;
     const hasExercise = localize(course.step?.exercise ?? {}) !== '';
-    if (pausedStep === null || pace === 'off' || pausedStep.question !== null || hasExercise || pausedStep.step === pausedStep.steps) return;
+    if (pausedStep === null || pace === 'off' || pausedStep.question !== null || hasExercise || (pausedStep.step === pausedStep.steps && !course.talk)) return;
     const timer = setTimeout(() => course.next(app), readingTimeMs(localize(pausedStep.say), pace));
     return () => clearTimeout(timer);
   });
+
+  // Load the neighbouring steps of a demo while the speaker talks. A failure is reported when the step is shown.
+  $effect(() => {
+    const { talk, at } = course;
+    if (pausedStep === null || talk === undefined) return;
+    const load = (fromUs: number, toUs: number): void => {
+      if (app.timeline.ranges().some((range) => range.fromUs <= fromUs && toUs < range.toUs)) return;
+      app.timeline.loadTimeRange(fromUs, toUs, () => course.talk === talk).catch(() => undefined);
+    };
+    untrack(() => {
+      if (at + 1 < talk.steps.length) load(startOf(talk, at + 1), startOf(talk, at + 1) + PRELOADED_US);
+      if (at > 0) load(talk.steps[at - 1]!.at_us, talk.steps[at - 1]!.at_us);
+    });
+  });
 </script>
 
+{#if speaker.channel !== null}<NotesSync />{/if}
 {#if course.opening !== null}
   {@const title = localize(course.opening.title)}
-  {@const message = title === '' ? ui('lesson-loading') : ui('lesson-opening', { title })}
+  {@const message = title === '' ? ui(isDemo(course.opening.position.id) ? 'demo-loading' : 'lesson-loading') : ui('lesson-opening', { title })}
   <div class="opening" role="status">
     <p>{message}</p>
     <progress max="1000000" value={course.opening.reachedPpm} aria-label={message}></progress>
@@ -53,7 +74,7 @@ Keeps the open lesson in step with the timeline in every view, binds its shortcu
 {:else if course.failed !== null}
   {@const title = localize(course.failed.title)}
   <div class="opening" role="alert">
-    <b>{title === '' ? ui('lesson-not-opened') : ui('lesson-failed', { title })}</b>
+    <b>{isDemo(course.failed.position.id) ? ui('demo-not-opened') : title === '' ? ui('lesson-not-opened') : ui('lesson-failed', { title })}</b>
     <p class="problem">{course.failed.problem}</p>
     {#if course.failed.failedRun}<p class="inspect"><a href={runUrl(course.failed.failedRun)}>{ui('lesson-inspect')}</a></p>{/if}
     <button class="big-button" onclick={() => course.retry(app)}>{ui('retry')}</button>

@@ -12,7 +12,7 @@ export interface LessonPosition {
 
 export function parseLessonPosition(url: Pick<Location, 'pathname' | 'search'>): LessonPosition | undefined {
   const query = new URLSearchParams(url.search);
-  const id = siteCatalog() && query.has('demo') ? DEMO_PREFIX + query.get('demo') : query.get('lesson');
+  const id = query.has('demo') ? DEMO_PREFIX + query.get('demo') : query.get('lesson');
   const step = query.get('step') ?? '';
   const branch = query.get('try') === 'on' ? parseRoute(url).run : undefined;
   const stepIndex = /^[1-9]\d{0,2}$/.test(step) ? Number(step) - 1 : 0;

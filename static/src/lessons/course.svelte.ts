@@ -5,8 +5,12 @@ import type {
   LessonModel,
   LessonQuestion,
   LessonStep,
+  Talk,
 } from '../contract/rest.gen';
 import { groupBySubject } from '../demos/demo';
+import { playlist } from '../demos/playlist.svelte';
+import { fetchModel, modelOf, runOfDemo, startOf } from '../demos/talk';
+import { showsRun } from '../page/address';
 import type { AppState } from '../page/app.svelte';
 import { restoreLayout } from '../page/layout';
 import type { Destination, LessonPlace } from '../page/navigation';
@@ -79,7 +83,10 @@ function destinationOf(
   return { run: model.run, at: { us: us ?? model.steps[step]!.at_us }, lesson: { model, step, mode } };
 }
 
-/** The lesson state: a recorded run and the instants that the steps describe. */
+/** A site without a simulator has only the lesson view. Elsewhere a demo has the ordinary stage. */
+const hasOnlyLessonView = (): boolean => can('course') && !can('simulation');
+
+/** The player of lessons and demos: a recorded run and the instants that the steps describe. */
 class Course implements Steps {
   lessons = $state.raw<readonly LessonModel[]>([]);
   /** An error message for each custom lesson that could not be loaded. */
@@ -88,6 +95,10 @@ class Course implements Steps {
   #place = $state.raw<LessonPlace>();
   /** The open lesson. */
   lesson = $derived(this.#place?.model ?? null);
+  /** The captioned steps, if the open lesson is a demo. */
+  talk = $derived(this.lesson?.talk ?? undefined);
+  /** The demo that led to the open one. */
+  previous = $state.raw<LessonModel>();
   /** The zero-based current step or, while `moving`, the upcoming one. */
   at = $derived(this.#place?.step ?? 0);
   moving = $derived(this.#place?.mode === 'playing');
@@ -122,7 +133,7 @@ class Course implements Steps {
     const { lesson, step, at, moving } = this;
     if (lesson === null || step === undefined) return null;
     const say = Object.fromEntries(
-      Object.entries(step.say).map(([language, text]) => [language, withoutMarkup(text)]),
+      Object.entries(step.say).map(([language, text]) => [language, this.talk ? text : withoutMarkup(text)]),
     );
     return {
       lesson: lesson.id,
@@ -171,7 +182,9 @@ class Course implements Steps {
   }
 
   #isAt(app: AppState, us: number | undefined): boolean {
-    return app.onLessonRecording && us !== undefined && app.targetUs === us;
+    if (!app.onLessonRecording || us === undefined) return false;
+    // A demo's step may be at the very end of its run.
+    return app.targetUs === undefined ? !!this.talk && app.timeline.headUs <= us : app.targetUs === us;
   }
 
   phase(app: AppState): Phase {
@@ -182,6 +195,7 @@ class Course implements Steps {
 
   /** Return whether the lesson's text is on screen. Details hides it. */
   isShown(app: AppState): boolean {
+    if (this.talk) return showsRun(app.view);
     return this.lesson !== null && (app.view === 'present' || app.layout === 'overview');
   }
 
@@ -193,6 +207,16 @@ class Course implements Steps {
   /** Open the position that the URL names. */
   async restore(app: AppState, position: LessonPosition): Promise<void> {
     await this.#open(app, position, 'replace', false);
+  }
+
+  /** Play a talk on the run that is shown, without any request. */
+  async showTalk(app: AppState, talk: Talk, run: string, stepIndex = 0): Promise<void> {
+    app.navigator.onLesson = (place) => this.#onLesson(app, place);
+    await app.navigate(destinationOf(modelOf(talk, run), stepIndex));
+  }
+
+  toggleAutoplay(): void {
+    this.pace = this.pace === 'off' ? 'normal' : 'off';
   }
 
   /** Try the failed lesson again. */
@@ -208,7 +232,9 @@ class Course implements Steps {
     history: 'push' | 'replace',
     retry: boolean,
   ): Promise<void> {
-    const known = this.lesson?.id === position.id && !retry ? this.lesson : undefined;
+    // A demo that is started again may have been edited.
+    const reloads = retry || (history === 'push' && isDemo(position.id));
+    const known = this.lesson?.id === position.id && !reloads ? this.lesson : undefined;
     app.navigator.onLesson = (place) => this.#onLesson(app, place);
     this.failed = null;
     this.opening = {
@@ -233,7 +259,8 @@ class Course implements Steps {
         };
       });
       if (outcome === 'failed') throw new Error(app.failure ?? '');
-      if (this.lessons.length === 0) void retryWithBackoff(() => this.load()).catch(() => undefined);
+      if (this.lessons.length === 0 && !isDemo(position.id))
+        void retryWithBackoff(() => this.load()).catch(() => undefined);
     } catch (error) {
       this.failed = { ...this.opening!, problem: errorText(error) };
     }
@@ -242,6 +269,8 @@ class Course implements Steps {
 
   /** Wait until the server has recorded a lesson. Return undefined if it is no longer wanted. */
   async #record(id: string, retry: boolean, isWanted: () => boolean): Promise<LessonModel | undefined> {
+    const run = runOfDemo(id);
+    if (run !== undefined) return retryWithBackoff(() => fetchModel(run), isWanted);
     const path = `/lessons/${encodeURIComponent(id)}`;
     const read = () => getJson<LessonModel>(path);
     const recordAgain = () =>
@@ -277,6 +306,7 @@ class Course implements Steps {
       return app.timeline.replay(false);
     }
     const { model, step, mode } = place;
+    if (model.talk && !hasOnlyLessonView()) return void (app.look = null);
     this.rechecking &&= mode === 'branch';
     if (mode === 'branch' || mode === 'solution') return this.#showExperiment(app, model);
     this.#show(app, { ...model.steps[step]!.look, ...(mode === 'playing' && NO_HIGHLIGHTS) });
@@ -289,9 +319,13 @@ class Course implements Steps {
     if (this.lesson !== null) await this.#go(app, destinationOf(this.lesson, at));
   }
 
-  async #go(app: AppState, destination: Destination): Promise<void> {
-    // An abandoned branch would keep using the server's CPU.
+  /** An abandoned branch would keep using the server's CPU. */
+  pauseBranch(app: AppState): void {
     if (!app.onLessonRecording && app.playing && app.canAct) void app.pace({ playing: false });
+  }
+
+  async #go(app: AppState, destination: Destination): Promise<void> {
+    this.pauseBranch(app);
     await app.navigate({ ...destination, search: app.onLessonRecording ? undefined : plainSearch() });
   }
 
@@ -304,13 +338,16 @@ class Course implements Steps {
     if (toUs === undefined) return this.#openNextLesson(app);
     // The lesson continues from the end of an exercise's solution.
     const fromUs = step.check?.until_us ?? step.at_us;
-    if (prefersReducedMotion() || toUs === fromUs || !this.#isAt(app, fromUs))
+    const startUs = this.talk ? startOf(this.talk, at + 1) : fromUs;
+    if (prefersReducedMotion() || toUs === startUs || !this.#isAt(app, fromUs))
       return void this.goToStep(app, at + 1);
-    const replaySpeed = speedFor(fromUs, toUs, lesson.speed);
-    void this.#go(app, { ...destinationOf(lesson, at + 1, 'playing', fromUs), replaySpeed });
+    const replaySpeed = speedFor(startUs, toUs, lesson.speed);
+    void this.#go(app, { ...destinationOf(lesson, at + 1, 'playing', startUs), replaySpeed });
   }
 
-  canMove(_: AppState, by: 1 | -1): boolean {
+  canMove(app: AppState, by: 1 | -1): boolean {
+    const endsDemo = by > 0 && this.at + 1 === this.talk?.steps.length && this.phase(app) === 'step';
+    if (endsDemo && !hasOnlyLessonView()) return playlist.after(this.lesson?.id) !== undefined;
     return by > 0 || this.at > 0;
   }
 
@@ -426,7 +463,15 @@ class Course implements Steps {
     await opened;
   }
 
+  #openNextDemo(app: AppState): void {
+    const next = playlist.after(this.lesson?.id);
+    if (next === undefined || this.opening !== null) return;
+    this.previous = this.lesson!;
+    void this.start(app, next.id).then(() => playlist.setQueued(next.id, false));
+  }
+
   #openNextLesson(app: AppState): void {
+    if (this.talk && !hasOnlyLessonView()) return this.#openNextDemo(app);
     if (this.nextLesson === undefined)
       return can('simulation') ? showPage(app, 'learn') : void this.exit(app);
     if (this.opening === null) void this.start(app, this.nextLesson.id);

@@ -57,8 +57,8 @@ export function withLesson(search: string, place?: (Omit<LessonPlace, 'model'> &
   if (place) {
     const { model, step, mode } = place;
     query.set(isDemo(model.id) ? 'demo' : 'lesson', model.id.replace(DEMO_PREFIX, ''));
-    // A reload while the recording plays must not skip to the outcome.
-    query.set('step', String(mode === 'playing' ? step : step + 1));
+    // A reload while a lesson plays must not skip to the outcome.
+    query.set('step', String(mode === 'playing' && !isDemo(model.id) ? step : step + 1));
     if (mode === 'branch') query.set('try', 'on');
   }
   return `?${query}`.replace(/\?$/, '');
@@ -79,7 +79,7 @@ function layoutOf(query: URLSearchParams): Layout | undefined {
   const view = query.get('view');
   if (view === 'overview' || view === 'panels') return view;
   // The lesson view takes the overview's place.
-  if (query.has('lesson')) return 'overview';
+  if (query.has('lesson') || query.has('demo')) return 'overview';
   return query.get('tour') === 'on' || PANEL_PARAMETERS.some((name) => query.has(name)) ? 'panels' : undefined;
 }
 

@@ -1,4 +1,4 @@
-import type { LessonLook } from '../contract/rest.gen';
+import type { LessonLook, TalkStep } from '../contract/rest.gen';
 import type { StepUnit, Timeline } from '../history/timeline';
 import type { Fields } from '../history/types';
 import { formatMessage, ui, useProtocolTerms } from '../i18n';
@@ -106,8 +106,17 @@ export class AppState {
   look = $state.raw<LessonLook | null>(null);
   /** The machines that act in the selected step of what the viewer follows, or null unless they are stepping through it. */
   spotlight = $state.raw<readonly string[] | null>(null);
+  /** A demo's step that is shown without the player, such as in the editor. */
+  draftStep = $state.raw<TalkStep>();
+  /** The demo's step whose highlight and emphasis the stage shows. A detour keeps only the emphasis. */
+  talkStep = $derived.by(() => {
+    const step = this.lesson?.model.talk?.steps[this.lesson.step];
+    return this.draftStep ?? (step && !this.onLessonRecording ? { ...step, highlight: [] } : step);
+  });
   /** Machines that a step or a lesson highlights without selecting them. */
-  highlighted: ReadonlySet<string> = $derived(new Set(this.spotlight ?? this.look?.machine));
+  highlighted: ReadonlySet<string> = $derived(
+    new Set(this.spotlight ?? this.talkStep?.highlight ?? this.look?.machine),
+  );
   /** This viewer's latest command. */
   accepted = $state.raw<Accepted | null>(null);
   /** A lesson keeps its run still until the reader's first command, so that they have time to act. */

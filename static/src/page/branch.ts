@@ -44,7 +44,7 @@ async function createBranch(app: AppState, playing: boolean): Promise<boolean> {
   let warnings = 0;
   const outcome = await app.navigate(async () => {
     if (session.preview !== null && !(await session.preview.hold())) return undefined;
-    const { run, replay_warnings = 0 } = await branchRun(session.meta!.run, seq);
+    const { run, replay_warnings = 0 } = await branchRun(session.meta!.run, seq, Boolean(lesson?.model.talk));
     warnings = replay_warnings;
     rememberOwnRun(run);
     if (playing) await playRun(run);

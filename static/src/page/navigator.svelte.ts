@@ -163,7 +163,7 @@ export class Navigator {
     const query = new URLSearchParams(location.search);
     const history = query.has('run') ? 'replace' : 'keep';
     query.delete('try');
-    if (query.has('lesson')) navigate(pageUrl('/', `?${query}`), 'replaceState');
+    if (query.has('lesson') || query.has('demo')) navigate(pageUrl('/', `?${query}`), 'replaceState');
     else void this.navigate({ history, reload: true });
     this.#app.toasts.error(formatMessage('site', 'run-elsewhere'));
     return true;

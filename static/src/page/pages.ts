@@ -15,7 +15,7 @@ export function showPage(app: AppState, page: Exclude<PageView, 'dash' | 'presen
   if (showsRun(app.view)) previous = new URL(location.href);
   // A lesson that a presenter chooses opens in presenter mode.
   if (page === 'learn' && app.view === 'present') query = '?view=present';
-  // A demo plays on the open run, so the gallery's address names it.
+  // The gallery can present the open run, so its address names it.
   const path = page === 'demos' ? runPath(app, '?view=demos') : pageUrl(`/${page}`, query);
   setUrl(path, 'pushState');
   app.view = page;

@@ -4,7 +4,7 @@ import { Timeline } from '../history/timeline';
 import type { Condition, Frame, RunMeta } from '../history/types';
 import { ui } from '../i18n';
 import { can } from '../wire/backend';
-import { findRecording, isDemo } from '../wire/catalog';
+import { findRecording } from '../wire/catalog';
 import { offlineHistory, type OfflineRun } from '../wire/offline';
 import { fetchLandmarks, fetchLeaderChanges, fetchRun, historyOf, openRun, RequestError } from '../wire/rest';
 import { retryWithBackoff } from '../wire/retry';
@@ -112,7 +112,7 @@ export class RunSession {
     );
     this.#start = { us: keyframe.at_us };
     this.driver = can('simulation') && findRecording(meta.run) !== undefined;
-    this.#app.link.state = this.driver && !isDemo(meta.run) ? 'connected' : 'none';
+    this.#app.link.state = this.driver ? 'connected' : 'none';
     this.historyLoaded = true;
   }
 

@@ -2,7 +2,7 @@ import type { Component } from 'svelte';
 import SessionSync from '../audience/SessionSync.svelte';
 import AttemptGuide from '../challenges/AttemptGuide.svelte';
 import ClassSync from '../classroom/ClassSync.svelte';
-import DemoSync from '../demos/DemoSync.svelte';
+import DemoSync from '../lessons/DemoSync.svelte';
 import Dialogs from '../dialogs/Dialogs.svelte';
 import { ui } from '../i18n';
 import LessonGuide from '../lessons/LessonGuide.svelte';

@@ -7,7 +7,6 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   import { onMount, tick, untrack } from 'svelte';
   import { attempt } from '../challenges/attempt.svelte';
   import AttemptBand from '../challenges/AttemptBand.svelte';
-  import { demoPlayer } from '../demos/player.svelte';
   import { following } from '../follow/following.svelte';
   import FollowStrip from '../follow/FollowStrip.svelte';
   import { ui } from '../i18n';
@@ -40,7 +39,6 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
 
   const app = useApp();
   const lost = $derived(app.connection === 'lost');
-  const demo = $derived(demoPlayer.find(demoPlayer.status?.id));
   const details = $derived(app.layout === 'panels');
   const hasPanel = $derived(openView(app, 'panel') !== undefined);
   const hasSide = $derived(openView(app, 'side') !== undefined);
@@ -78,12 +76,12 @@ Details opens one or two panels beside the stage, and shows a challenge's goal b
   <div class="banner">
     {#if lost}<Disconnected />{:else if app.stallReason !== ''}<p role="status">
         {app.stallReason}
-      </p>{:else if app.stored && app.loaded}<Recording />{/if}
+      </p>{:else if app.stored && app.loaded && !app.talkStep}<Recording />{/if}
   </div>
   <main class:details class:has-panel={hasPanel} class:has-side={hasSide}>
     <section class="stage" aria-label={ui('keys-cluster')} data-stage>
       {#if !app.loaded}<Waiting />
-      {:else}<Cluster topic={attempt.topic ?? demo?.shows} {QuestionBar} />{#if curves.visible}<LazyView
+      {:else}<Cluster topic={attempt.topic} {QuestionBar} />{#if curves.visible}<LazyView
             of={CURVES}
           />{/if}{/if}
     </section>

@@ -14,7 +14,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { parseRoute, preferences, showsRun, type Route } from '../page/address';
   import { parseLessonPosition } from '../lessons/address';
   import { course } from '../lessons/course.svelte';
-  import { demoPlayer } from '../demos/player.svelte';
+  import { editor } from '../demos/editor.svelte';
   import { startRun } from '../page/new_run';
   import { curves } from '../page/curves.svelte';
   import { leaveIfNavigated } from '../page/pages';
@@ -96,6 +96,8 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
 
   const presenter = new Lazy(() => import('../panels/presenter/Presenter.svelte'));
   const gallery = new Lazy(() => import('../panels/presenter/Gallery.svelte'));
+  const demoEditor = new Lazy(() => import('../panels/presenter/DemoEditor.svelte'));
+  const draft = $derived(editor.draftOn(app));
   const runs = new Lazy(() => import('../panels/runs/Runs.svelte'));
   const learn = new Lazy(() => import('../learn/Learn.svelte'));
   const practice = new Lazy(() => import('../learn/Practice.svelte'));
@@ -118,7 +120,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   });
 
   /** A link to a lesson shows the lesson view at once, also while the lesson is loading or has failed. */
-  const inLesson = $derived(course.lesson === null ? app.meta === null && (course.opening ?? course.failed) !== null : !demoPlayer.running);
+  const inLesson = $derived(course.lesson === null ? app.meta === null && (course.opening ?? course.failed) !== null : !course.talk);
 
   $effect(() => {
     document.documentElement.dataset.theme = app.theme;
@@ -142,6 +144,8 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   <LazyView of={measure}><Toasts /></LazyView>
 {:else if app.view === 'present' && !app.isNeutral}
   {#if app.loaded}<LazyView of={presenter} />{:else}<Waiting />{/if}
+{:else if draft}
+  {#key draft}<LazyView of={demoEditor}><Toasts /></LazyView>{/key}
 {:else if inLesson && app.layout === 'overview'}
   <Lesson />
 {:else if attempt.challenge !== null && app.layout === 'overview'}

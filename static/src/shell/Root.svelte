@@ -5,6 +5,7 @@ Chooses the page for the URL and the backend. The site changes between them with
 <script lang="ts">
   import { untrack, type Component } from 'svelte';
   import { track } from '../activity';
+  import { windowChannel } from '../demos/notes';
   import { saveBookmark } from '../learn/bookmark';
   import { course } from '../lessons/course.svelte';
   import { AppState } from '../page/app.svelte';
@@ -18,11 +19,13 @@ Chooses the page for the URL and the backend. The site changes between them with
     embed: () => import('./Embed.svelte'),
     beside: () => import('./SideBySide.svelte'),
     class: () => import('../classroom/Start.svelte'),
+    notes: () => import('../demos/NotesWindow.svelte'),
     contents: () => import('./Site.svelte'),
   };
 
   let path = $state(routePath());
   const page = $derived.by((): keyof typeof PAGES | undefined => {
+    if (windowChannel() !== null) return 'notes';
     if (!can('simulation')) return can('course') ? 'contents' : undefined;
     const segment = path.split('/')[1];
     return segment === 'embed' || segment === 'beside' || (segment === 'class' && can('network'))

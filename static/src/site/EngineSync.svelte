@@ -36,7 +36,7 @@ On the live site: remembers the run on screen, prepares the open lesson for its 
     };
   });
 
-  const lesson = $derived(course.step?.check ? course.lesson?.run : undefined);
+  const lesson = $derived(course.step?.check || course.talk ? course.lesson?.run : undefined);
   $effect(() => {
     // A failure is reported when the reader acts.
     if (ready && lesson !== undefined && findRecording(lesson)) twinOf(lesson).catch(() => undefined);

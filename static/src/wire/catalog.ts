@@ -14,7 +14,7 @@ export type SiteLesson = LessonModel & SiteRecording & { pictures?: Record<strin
 export interface SiteCatalog {
   lessons: SiteLesson[];
   /** Demos are recorded as lessons whose IDs start with `DEMO_PREFIX`. */
-  demos: (SiteLesson & { subject: string; order: number })[];
+  demos: (SiteLesson & { subject: string; order: number; then?: string })[];
   /** The default scenario and seed, without commands. */
   explore: SiteRecording | null;
   /** Null for a site of recordings only. */

@@ -97,6 +97,11 @@ export async function postJson<T>(path: string, body: unknown = {}): Promise<T> 
   return readBody((await request(path, { method: 'POST', headers, body: JSON.stringify(body) })).json());
 }
 
+export async function putJson<T>(path: string, body: unknown): Promise<T> {
+  const headers = { 'Content-Type': 'application/json' };
+  return readBody((await request(path, { method: 'PUT', headers, body: JSON.stringify(body) })).json());
+}
+
 export async function deleteJson<T>(path: string): Promise<T | undefined> {
   const response = await request(path, { method: 'DELETE', headers: { Accept: 'application/json' } });
   return response.status === 204 ? undefined : readBody(response.json());
@@ -127,10 +132,7 @@ export const runPath = (run: string): string => `/runs/${encodeURIComponent(run)
 
 export const fetchRuns = async (): Promise<readonly ListedRun[]> => (await getJson<RunList>('/runs')).runs;
 
-export async function renameRun(run: string, name: string): Promise<RunMeta> {
-  const headers = { 'Content-Type': 'application/json' };
-  return readBody((await request(`${runPath(run)}/name`, { method: 'PUT', headers, body: JSON.stringify({ name }) })).json());
-}
+export const renameRun = (run: string, name: string): Promise<RunMeta> => putJson(`${runPath(run)}/name`, { name });
 
 /** The run that `/` shows. */
 export const defaultRun = async (): Promise<string> => (await getJson<RunList>('/runs')).default;
@@ -189,7 +191,7 @@ export const restartRun = (run: string): Promise<{ run: string; left_out?: undef
 export const openRun = (run: string, wait = true): Promise<unknown> => postJson(`${runPath(run)}/open${wait ? '' : '?wait=false'}`);
 
 /** Create a new run that continues from an entry of this one. */
-export const branchRun = (run: string, seq: number): Promise<{ run: string; replay_warnings?: number }> => postJson(`${runPath(run)}/branch`, { at_seq: seq });
+export const branchRun = (run: string, seq: number, detour = false): Promise<{ run: string; replay_warnings?: number }> => postJson(`${runPath(run)}/branch`, { at_seq: seq, ...(detour && { detour }) });
 
 export const playRun = (run: string): Promise<unknown> => postJson(`${runPath(run)}/pace`, { playing: true });
 

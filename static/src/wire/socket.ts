@@ -33,6 +33,14 @@ export interface Moved {
   to: string;
   title: string;
   late: boolean;
+  demo?: DemoPlace;
+}
+/** The one-based step of a demo that a presenter shows, plays towards, or has left on a detour. */
+export interface DemoPlace {
+  id: string;
+  step: number;
+  moving: boolean;
+  detour: boolean;
 }
 /** The viewer's role, and whose run it has joined. Without a class, `whose` is "default" for the run that `/` shows, else "anyone". */
 export interface Access {
@@ -164,8 +172,8 @@ export class LiveSocket {
   }
 
   /** Notify the viewers of `run` that the presenter has moved to another run. */
-  move(run: string, to: string, title: string): void {
-    if (this.#socket.connected) this.#socket.emit('move', { run, to, title });
+  move(run: string, to: string, title: string, demo?: DemoPlace): void {
+    if (this.#socket.connected) this.#socket.emit('move', { run, to, title, demo });
   }
 
   #requestWithRetry<T extends { ok: boolean; refused?: Refusal }>(event: string, payload: object, isWanted = () => true): Promise<T> {

@@ -7,7 +7,7 @@ import type { LessonModel } from '../contract/rest.gen';
 import type { Engine, EngineStatus } from '../engine/types';
 import { formatMessage } from '../i18n';
 import type { Backend } from './backend';
-import { DEMO_PREFIX, findRecording, isDemo, siteCatalog } from './catalog';
+import { findRecording, siteCatalog } from './catalog';
 import { RequestError } from './request_error';
 import { recordingsBackend, recordingSettled, siteResponse, storeForOffline } from './site';
 import { sleep } from './retry';
@@ -113,7 +113,6 @@ async function forward(path: string, init?: RequestInit): Promise<Response> {
   const [, encoded = '', rest] = /^\/api\/v1\/runs\/([^/?]+)(.*)/.exec(path) ?? [];
   const run = decodeURIComponent(encoded);
   if (findRecording(run) === undefined) return engine.fetch(path, init);
-  if (isDemo(run)) throw new RequestError(0, 'recorded-demo', formatMessage('site', 'recorded-demo'));
   return engine.fetch(`/api/v1/runs/${await twinOf(run)}${rest}`, init);
 }
 
@@ -122,8 +121,7 @@ export const workerBackend: Backend = {
   async fetch(path, init) {
     const recorded = await siteResponse(path).catch((error: RequestError) => {
       // Offline, the simulator can record a lesson that was never downloaded.
-      if (error.code !== 'recording-not-loaded' || decodeURIComponent(path).includes(DEMO_PREFIX))
-        throw error;
+      if (error.code !== 'recording-not-loaded') throw error;
     });
     if (recorded !== undefined) return recorded;
     const response = forward(path, init);

@@ -3,7 +3,8 @@
 The status line: any outage and its cause, then the latest key event. A demo, lesson or counterexample replaces it.
 -->
 <script lang="ts">
-  import DemoBand from '../../demos/DemoBand.svelte';
+  import LiveCaption from '../../demos/LiveCaption.svelte';
+  import DemoBand from '../../lessons/DemoBand.svelte';
   import LessonBar from '../../lessons/LessonBar.svelte';
   import StoryBar from '../bugs/StoryBar.svelte';
   import { currentStatus } from '../../model/shared.svelte';
@@ -31,18 +32,24 @@ The status line: any outage and its cause, then the latest key event. A demo, le
 {#if guide === 'lesson'}
   <LessonBar />
 {:else if guide === 'demo'}
-  <DemoBand />
+  <DemoBand status={line} />
+{:else if guide === 'caption'}
+  <LiveCaption />
 {:else if guide === 'counterexample'}
   <StoryBar />
   <StoryReason />
 {:else}
+  {@render line()}
+{/if}
+
+{#snippet line()}
 <div class="band">
   {#if status}<p class="health" class:outage={status.outage} title="{status.state} {status.cause}"><b>{status.state}</b> {status.cause}</p>{/if}
   <p class="caption" hidden={status?.outage} title={mark ? `${seconds(mark.atUs)} s: ${captionParts.map(({ text }) => text).join('')}${reason && separator + reason}` : undefined}>
     {#if mark}<time>{seconds(mark.atUs, 2)}</time><span class="said"><Sentence of={captionParts} />{#if reason !== ''}<span class="why">{separator}{reason}</span>{/if}</span>{/if}
   </p>
 </div>
-{/if}
+{/snippet}
 
 <style>
   .band { flex: none; height: 36px; display: flex; align-items: center; gap: 16px; padding: 0 16px; }

@@ -88,6 +88,7 @@ the list.
   const hasCompute = $derived((app.kind('node'), !decree && hasComputeNodes(app.timeline.state)));
   const suggested = $derived.by((): Focus | undefined => {
     const kind = following.stepping ? following.story?.subject.kind : undefined;
+    if (kind === undefined && app.talkStep) return app.talkStep.emphasis;
     if (kind === undefined) return suggestedTopic && (suggestedTopic === 'pods' ? 'kubernetes' : 'consensus');
     if (!CONSENSUS_SUBJECTS.includes(text(kind))) return 'kubernetes';
     return stageFocus.chosen === 'kubernetes' ? 'both' : undefined;
@@ -123,6 +124,7 @@ the list.
     app.historyLoaded &&
       app.look === null &&
       suggestedTopic === undefined &&
+      app.talkStep === undefined &&
       app.view === 'dash' &&
       app.timeline.landmarks.some(({ tag }) => tag === 'state-given'),
   );

@@ -54,7 +54,12 @@ The header of every view: the destinations, the current run, and the switches fo
 
   /** Open the demos, unless a lesson, a challenge or an exported run is what the user wants to show. */
   function present(): void {
-    if (offline || course.lesson !== null || attempt.challenge !== null) setPresenterMode(app, true);
+    if (
+      offline ||
+      (course.lesson !== null && !(course.talk && app.view === 'present')) ||
+      attempt.challenge !== null
+    )
+      setPresenterMode(app, true);
     else showPage(app, 'demos');
   }
 </script>

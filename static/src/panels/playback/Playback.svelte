@@ -4,6 +4,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
 -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { canMakeDemo, editor } from '../../demos/editor.svelte';
   import { duration, seconds } from '../../geometry/time_text';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
@@ -60,6 +61,7 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
           { label: ui('restart-same-seed'), run: () => void restart(app) },
         ]),
     ...(app.isNeutral || app.view === 'present' ? [] : [{ label: ui('what-if-open'), run: openWhatIf }]),
+    ...(canMakeDemo(app) ? [{ label: ui('demo-make'), run: () => void editor.open(app) }] : []),
   ]);
   onMount(() => keys.add(transportKeys(app)));
 
@@ -86,7 +88,9 @@ The timeline: play or pause, a menu with speeds and steps, the time bar and a bu
   <div class="now">
     <b><span class="clock">{seconds(app.nowUs, detailed ? 3 : 1)}</span> s</b>
     {#if detailed}<small class="extra">{position}</small>{/if}
-    {#if !app.live && excerpt === undefined}<button onclick={() => app.seek(() => app.timeline.goLive())}>
+    {#if !app.live && excerpt === undefined && !(app.talkStep && app.onLessonRecording)}<button
+        onclick={() => app.seek(() => app.timeline.goLive())}
+      >
         {ui(isRecorded(app) ? 'overview-to-end' : 'overview-to-live')}
       </button>{/if}
   </div>

@@ -218,6 +218,8 @@ acts as a slider for keyboards and screen readers.
   }
 
   function onKey(event: KeyboardEvent): void {
+    // The clicker keeps controlling a demo after a click on the bar.
+    if (app.talkStep && event.key.startsWith('Page')) return;
     const moves: Record<string, () => void> = {
       ArrowLeft: () => step(app, -1, app.stepUnit),
       ArrowRight: () => step(app, 1, app.stepUnit),

@@ -3,14 +3,17 @@
 The page that Present opens: every demo with a picture and one sentence, by subject. Each can be played now or queued.
 -->
 <script lang="ts">
-  import { tick, type Snippet } from 'svelte';
+  import { onMount, type Snippet } from 'svelte';
   import { groupBySubject } from '../../demos/demo';
   import { pictureOf } from '../../demos/pictures';
-  import { canPresent, demoPlayer } from '../../demos/player.svelte';
+  import { canMakeDemo, editor } from '../../demos/editor.svelte';
+  import { playlist } from '../../demos/playlist.svelte';
+  import { demoIdOf } from '../../demos/talk';
+  import { speaker } from '../../lessons/speaker.svelte';
   import { ui } from '../../i18n';
   import { useApp } from '../../page/app.svelte';
   import { leavePage } from '../../page/pages';
-  import { presentStage, setPresenterMode } from '../../page/present';
+  import { setPresenterMode } from '../../page/present';
   import { DEMO_PREFIX, siteCatalog } from '../../wire/catalog';
   import Navigation from '../header/Navigation.svelte';
 
@@ -18,21 +21,15 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   let { children }: { children?: Snippet } = $props();
   const app = useApp();
   const id = $props.id();
-  const first = $derived(demoPlayer.queue[0]);
-  const mayPlay = $derived(app.loaded && canPresent(app) && !app.stored);
-  const queued = $derived(
-    demoPlayer.queue.map((demo, index) => `${index + 1}. ${demoPlayer.find(demo)?.title}`),
-  );
-  void demoPlayer.load();
+  const first = $derived(playlist.queue[0]?.id);
+  const mayPlay = $derived(app.loaded || app.failure !== null);
+  const queued = $derived(playlist.queue.map(({ title }, index) => `${index + 1}. ${title}`));
+  const play = (demo: string) => speaker.present(app, demo);
 
-  async function play(demo: string): Promise<void> {
-    presentStage(app);
-    await tick();
-    await demoPlayer.play(app, demo);
-  }
+  onMount(() => void playlist.load().catch((error: unknown) => app.toasts.failed(error)));
 
   const sitePictureOf = (demo: string): string | undefined =>
-    siteCatalog()?.demos.find((one) => one.id === DEMO_PREFIX + demo)?.pictures?.[app.theme];
+    siteCatalog()?.demos.find((one) => one.id === demo)?.pictures?.[app.theme];
 
   function onkeydown(event: KeyboardEvent): void {
     if (event.key === 'Escape' && document.querySelector('dialog[open]') === null) leavePage(app);
@@ -49,20 +46,23 @@ The page that Present opens: every demo with a picture and one sentence, by subj
     <div class="head">
       <h2 {id}>{ui('demos')}</h2>
       <p aria-live="polite">
-        {queued.join('  ') ||
-          (mayPlay || !app.loaded ? ui('picker-hint') : app.disabledReason || ui('watching-only'))}
+        {queued.join('  ') || ui('picker-hint')}
       </p>
       {#if first !== undefined}<button class="big-button" disabled={!mayPlay} onclick={() => play(first)}>
           {ui('picker-start')}
         </button>{/if}
       <button class="big-button" onclick={() => setPresenterMode(app, true)}>{ui('picker-live')}</button>
+      {#if canMakeDemo(app)}<button class="big-button" onclick={() => editor.open(app)}>
+          {ui(playlist.find(demoIdOf(app.meta!.run)) ? 'demo-edit-this' : 'demo-make-this')}
+        </button>{/if}
     </div>
-    {#each groupBySubject(demoPlayer.demos) as { subject, demos } (subject)}
+    {#each playlist.problems as problem (problem)}<p class="problem">{problem}</p>{/each}
+    {#each groupBySubject(playlist.demos) as { subject, demos } (subject)}
       <h3>{ui(`picker-subject-${subject}`)}</h3>
       <ul>
         {#each demos as demo (demo.id)}
-          {@const position = demoPlayer.queue.indexOf(demo.id) + 1}
-          {@const picture = pictureOf(demo.id, app.theme) ?? sitePictureOf(demo.id)}
+          {@const position = playlist.queue.indexOf(demo) + 1}
+          {@const picture = pictureOf(demo.id.slice(DEMO_PREFIX.length), app.theme) ?? sitePictureOf(demo.id)}
           <li>
             <button
               class="play"
@@ -81,7 +81,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
                 aria-label={ui('picker-queue-demo', { title: demo.title })}
                 aria-pressed={position > 0}
                 data-position={position || undefined}
-                onclick={() => demoPlayer.toggleQueued(demo.id)}
+                onclick={() => playlist.setQueued(demo.id, position === 0)}
               >
                 {ui('picker-queue')}
               </button>
@@ -102,6 +102,7 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   }
   main {
     padding: 0 1.4em 2em;
+    overflow-wrap: anywhere;
   }
   .head {
     position: sticky;
@@ -124,6 +125,9 @@ The page that Present opens: every demo with a picture and one sentence, by subj
   }
   .big-button {
     font-size: inherit;
+  }
+  .problem {
+    color: var(--bad);
   }
   h3 {
     padding-block: 0.4em;

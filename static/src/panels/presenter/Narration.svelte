@@ -3,9 +3,9 @@
 The text below the presenter's stage: a lesson's step, a demo's caption, a counterexample, or else the status sentence. Notices follow it.
 -->
 <script lang="ts">
-  import DemoBand from '../../demos/DemoBand.svelte';
-  import { demoPlayer } from '../../demos/player.svelte';
-  import UpNext from '../../demos/UpNext.svelte';
+  import { follower } from '../../classroom/follower.svelte';
+  import LiveCaption from '../../demos/LiveCaption.svelte';
+  import DemoBand from '../../lessons/DemoBand.svelte';
   import { seconds } from '../../geometry/time_text';
   import { ui } from '../../i18n';
   import LessonText from '../../lessons/LessonText.svelte';
@@ -17,8 +17,7 @@ The text below the presenter's stage: a lesson's step, a demo's caption, a count
 
   const app = useApp();
   const guide = $derived(guideOf(app));
-  /** The audience does not see that a demo has failed. */
-  const captioned = $derived(guide === 'demo' && !demoPlayer.failed);
+  const captioned = $derived(guide === 'demo' || guide === 'caption');
   const toast = $derived(app.toasts.list.at(-1));
   const problem = $derived(
     app.connection === 'lost'
@@ -29,13 +28,17 @@ The text below the presenter's stage: a lesson's step, a demo's caption, a count
 
 <div class="narration">
   {#if guide === 'lesson'}<LessonText big />
-  {:else if captioned}<DemoBand big />
+  {:else if guide === 'demo'}<DemoBand big controls={!follower.active}>
+      {#snippet status()}<Status />{/snippet}
+    </DemoBand>
+  {:else if guide === 'caption'}<LiveCaption big />
   {:else if guide === 'counterexample'}<StoryBar /><StoryReason />
   {:else}<Status />{/if}
   <div aria-live="polite">
-    {#if problem}<p class="bad">{problem}</p>{:else if toast && !captioned}<p>{toast.text}</p>{/if}
+    {#if problem}<p class="bad">{problem}</p>{:else if toast && (!captioned || toast.tone !== 'done')}<p>
+        {toast.text}
+      </p>{/if}
   </div>
-  <UpNext />
 </div>
 
 <style>
@@ -50,14 +53,6 @@ The text below the presenter's stage: a lesson's step, a demo's caption, a count
     height: auto;
     min-height: 0;
     font-size: var(--t-20);
-  }
-  /* These buttons take the place of the demo's controls. */
-  .narration :global(.up-next) {
-    order: -1;
-    align-items: center;
-    min-height: calc(28px * var(--zoom));
-    padding: 0;
-    font-size: var(--t-12);
   }
   p {
     color: var(--ink-2);

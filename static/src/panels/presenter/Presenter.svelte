@@ -12,8 +12,6 @@ the stage. No text is under 18 px at 1920 x 1080.
   import { attempt } from '../../challenges/attempt.svelte';
   import { follower } from '../../classroom/follower.svelte';
   import Ownership from '../../classroom/Ownership.svelte';
-  import type { Demo } from '../../demos/demo';
-  import { canPresent, demoPlayer } from '../../demos/player.svelte';
   import { following } from '../../follow/following.svelte';
   import FollowStrip from '../../follow/FollowStrip.svelte';
   import { formatMessage, ui } from '../../i18n';
@@ -45,14 +43,6 @@ the stage. No text is under 18 px at 1920 x 1080.
       Math.min((innerWidth.current ?? 0) / UNSCALED.width, (innerHeight.current ?? 0) / UNSCALED.height),
     ),
   );
-
-  /** The latest demo's run keeps its topic after the demo has ended, until the presenter selects another. */
-  let chosen = $state.raw<{ run?: string | undefined; topic?: Demo['shows'] | undefined }>({});
-  const demo = $derived(demoPlayer.find(demoPlayer.status?.id));
-  $effect(() => {
-    if (demo !== undefined) chosen = { run: app.requestedRun, topic: demo.shows };
-  });
-  const topic = $derived(chosen.run === app.meta?.run ? chosen.topic : attempt.topic);
 
   const view = $derived(viewOnStage(app));
   const polling = $derived(Boolean(host.session?.asked));
@@ -89,7 +79,7 @@ the stage. No text is under 18 px at 1920 x 1080.
         {#if !polling}{#if app.access?.in_class}<AudienceBoard />{/if}<LessonPoll />{/if}
         {#if (follower.active && course.lesson === null) || app.access?.whose === 'student' || app.access?.projected}<Ownership
           />{/if}
-        {#if canPresent(app) && !app.stored}<button class="big-button" onclick={() => showPage(app, 'demos')}>
+        {#if app.driver && !app.embedded}<button class="big-button" onclick={() => showPage(app, 'demos')}>
             {ui('demos')}
           </button>{/if}
         {#if app.canInvite && !(app.access?.in_class && app.onLessonRecording)}<button
@@ -102,11 +92,11 @@ the stage. No text is under 18 px at 1920 x 1080.
       </div>
     </Navigation>
   </div>
-  <main class:columns={follower.active && course.lesson !== null}>
+  <main class:columns={follower.active && course.lesson !== null && !course.talk}>
     <div class="figure">
       <section class="stage" aria-label={view?.label ?? ui('keys-cluster')} data-stage>
         {#if view}<div class="enlarged" style:zoom><LazyView of={view.component} /></div>
-        {:else}<Cluster {topic} minFontPx={12 * zoom} />{/if}
+        {:else}<Cluster topic={attempt.topic} minFontPx={12 * zoom} />{/if}
       </section>
       {#if polling}<aside><AudienceBoard /><LessonPoll /></aside>{/if}
     </div>

@@ -1,0 +1,89 @@
+<!--
+@component
+A demo's title, controls and caption, below the stage. The caption is plain text.
+-->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import { ui } from '../i18n';
+
+  interface Props {
+    title: string;
+    /** Where the demo is, such as "Step 2 of 5". */
+    position?: string;
+    caption: string;
+    source?: string;
+    /** Use large type for a projector. */
+    big?: boolean;
+    /** Shown in place of the caption. */
+    instead?: Snippet | undefined;
+    children?: Snippet;
+  }
+
+  let { title, position = '', caption, source = '', big = false, instead, children }: Props = $props();
+</script>
+
+<div class="demo" class:big role="group" aria-label={ui('demo-plays', { title })}>
+  <div class="bar">
+    <p class="title"><b>{title}</b> <span>{position}</span></p>
+    {@render children?.()}
+  </div>
+  {#if instead}<div class="instead">{@render instead()}</div>
+  {:else}<p class="caption" aria-live="polite" dir="auto">{caption}</p>{/if}
+  {#if source}<p class="source">{ui('demo-source', { source })}</p>{/if}
+</div>
+
+<style>
+  .demo {
+    flex: none;
+    padding-block: var(--s-1);
+    overflow-wrap: anywhere;
+  }
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s-1) var(--s-2);
+    align-items: center;
+    margin-bottom: var(--s-1);
+    font-size: var(--t-13);
+  }
+  .bar :global(.big-button) {
+    height: 2.1em;
+  }
+  .bar :global(.step-bar) {
+    margin-left: auto;
+  }
+  .title {
+    flex: 1 1 20em;
+    color: var(--ink-2);
+  }
+  span {
+    margin-left: 0.5em;
+    white-space: nowrap;
+  }
+  /* Reserve two lines, so that the layout does not shift with each caption. */
+  .caption,
+  .instead {
+    min-height: 2.5em;
+    font-size: var(--t-16);
+    line-height: 1.25;
+  }
+  .caption {
+    font-weight: 600;
+  }
+  .source {
+    font-size: var(--t-12);
+    color: var(--ink-2);
+  }
+  .big :is(.caption, .instead) {
+    font-size: var(--t-20);
+    letter-spacing: -0.01em;
+  }
+  @media (max-width: 700px) {
+    .demo.demo :is(.caption, .instead) {
+      font-size: var(--t-14);
+    }
+    .source {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,99 @@
+import type { RunTalk, Talk, TalkStep } from '../contract/rest.gen';
+import { errorText } from '../wire/request_error';
+import { putJson, RequestError, runPath } from '../wire/rest';
+import { fetchTalk } from './talk';
+
+/** A talk that is being edited. Changes are saved one request at a time, each on the revision that it was made to. */
+export class DraftTalk {
+  talk: Talk;
+  /** The zero-based selected step. */
+  at = $state(0);
+  state = $state<'saved' | 'saving' | 'failed' | 'conflict'>('saved');
+  problem = $state('');
+  readonly run: string;
+  #revision: number;
+  #stored: Talk | null;
+  #saving: Promise<boolean> | undefined;
+
+  constructor(run: string, stored: RunTalk, talk: Talk) {
+    [this.run, this.#revision, this.#stored] = [run, stored.revision, stored.talk];
+    this.talk = $state.raw(talk);
+  }
+
+  get step(): TalkStep {
+    return this.talk.steps[this.at]!;
+  }
+
+  change(fields: Partial<Talk>): void {
+    this.talk = { ...this.talk, ...fields };
+    if (this.state !== 'conflict') void this.save();
+  }
+
+  changeStep(fields: Partial<TalkStep>): void {
+    const step = { ...this.step, ...fields };
+    this.#setSteps(this.talk.steps.with(this.at, step), step);
+  }
+
+  add(step: TalkStep): void {
+    this.#setSteps([...this.talk.steps, step], step);
+  }
+
+  removeStep(): void {
+    const steps = this.talk.steps.toSpliced(this.at, 1);
+    if (steps.length > 0) this.#setSteps(steps, steps[this.at] ?? steps.at(-1)!);
+  }
+
+  #setSteps(unsorted: readonly TalkStep[], selected: TalkStep): void {
+    const steps = unsorted.toSorted((a, b) => a.at_us - b.at_us);
+    this.at = steps.indexOf(selected);
+    this.change({ steps });
+  }
+
+  /** Store all changes so far. Return whether that succeeded. */
+  save(): Promise<boolean> {
+    const putChanges = async () => {
+      while (this.talk !== this.#stored) await this.#put(this.talk);
+    };
+    if (this.#saving === undefined && this.talk === this.#stored) return Promise.resolve(true);
+    return (this.#saving ??= this.#attempt(putChanges).finally(() => (this.#saving = undefined)));
+  }
+
+  /** Delete the stored talk. A later `save` restores it. */
+  async delete(): Promise<boolean> {
+    await this.#saving;
+    return this.#attempt(() => this.#put(null));
+  }
+
+  /** End a conflict by keeping this version or the stored one. */
+  async resolve(keep: 'mine' | 'theirs'): Promise<void> {
+    const loaded = await this.#attempt(async () => {
+      ({ revision: this.#revision, talk: this.#stored } = await fetchTalk(this.run, true));
+      if (keep === 'theirs' && this.#stored !== null) [this.at, this.talk] = [0, this.#stored];
+    });
+    if (loaded && keep === 'mine') await this.save();
+  }
+
+  get isDeleted(): boolean {
+    return this.#stored === null && this.state === 'saved';
+  }
+
+  async #put(talk: Talk | null): Promise<void> {
+    const { revision } = await putJson<RunTalk>(`${runPath(this.run)}/talk`, {
+      revision: this.#revision,
+      talk,
+    });
+    [this.#revision, this.#stored] = [revision, talk];
+  }
+
+  async #attempt(request: () => Promise<void>): Promise<boolean> {
+    this.state = 'saving';
+    try {
+      await request();
+      [this.state, this.problem] = ['saved', ''];
+    } catch (error) {
+      this.state = error instanceof RequestError && error.code === 'talk-changed' ? 'conflict' : 'failed';
+      this.problem = errorText(error);
+    }
+    return this.state === 'saved';
+  }
+}

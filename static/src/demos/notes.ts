@@ -1,0 +1,37 @@
+/** The channel between the speaker's tab and its notes window. It stays inside the browser, and survives a reload of either. */
+import { pageUrl } from '../wire/root';
+import { newId } from '../wire/session';
+import { sessionStore } from '../wire/storage';
+
+const CHANNEL_KEY = 'synod-notes';
+
+/** What the notes window shows. `step` is one-based. `notice` says why the stage or the notes differ from the step's. */
+export interface NotesView {
+  title: string;
+  step: number;
+  steps: number;
+  caption: string;
+  notes: string;
+  next: string;
+  notice: string;
+}
+
+/** The window asks for the view, or moves by one step. */
+export type NotesRequest = 'view' | 1 | -1;
+
+export const openChannel = (id: string): BroadcastChannel => new BroadcastChannel(`${CHANNEL_KEY}-${id}`);
+
+/** Return the channel of the notes window that this tab has opened, if any. */
+export const speakerChannel = (): string | null => sessionStore.get(CHANNEL_KEY);
+
+/** Return the channel in the URL, if this is a notes window. */
+export const windowChannel = (): string | null => new URLSearchParams(location.search).get('speaker');
+
+/** Open the notes window, and return its channel, or null if the browser blocks it. */
+export function openNotesWindow(): string | null {
+  const id = speakerChannel() ?? newId();
+  sessionStore.set(CHANNEL_KEY, id);
+  const search = `?speaker=${id}&lang=${document.documentElement.lang}`;
+  const url = location.protocol === 'file:' ? search : pageUrl('/', search);
+  return open(url, id, 'popup,width=760,height=560') && id;
+}

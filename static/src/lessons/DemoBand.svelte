@@ -1,0 +1,117 @@
+<!--
+@component
+The open demo's caption and controls. Away from the step, on a detour or at another moment, `status` replaces the caption.
+-->
+<script lang="ts">
+  import type { Snippet } from 'svelte';
+  import CaptionBand from '../demos/CaptionBand.svelte';
+  import { editor } from '../demos/editor.svelte';
+  import { playlist } from '../demos/playlist.svelte';
+  import { runOfDemo, textOf } from '../demos/talk';
+  import { ui } from '../i18n';
+  import { sideBySideLink } from '../page/address';
+  import { useApp } from '../page/app.svelte';
+  import StepBar from '../widgets/StepBar.svelte';
+  import { can } from '../wire/backend';
+  import { course } from './course.svelte';
+  import { speaker } from './speaker.svelte';
+
+  interface Props {
+    /** Use large type for a projector. */
+    big?: boolean;
+    /** A student who follows the lecturer has none. */
+    controls?: boolean;
+    status?: Snippet;
+  }
+
+  let { big = false, controls = true, status }: Props = $props();
+  const app = useApp();
+  const { lesson, talk, at } = $derived(course);
+  const phase = $derived(course.phase(app));
+  const isAway = $derived(phase === 'branch' || phase === 'elsewhere');
+  const hasEnded = $derived(phase === 'step' && at + 1 === talk?.steps.length);
+  const upNext = $derived(hasEnded ? playlist.after(lesson?.id) : undefined);
+  const isDashboard = $derived(can('simulation') && !app.embedded);
+  const hasNotes = $derived(isDashboard ? app.driver : talk?.steps.some(({ notes }) => notes !== ''));
+  const firstPart = $derived(
+    hasEnded && playlist.find(course.previous?.id)?.then === lesson?.id ? course.previous : undefined,
+  );
+</script>
+
+{#if lesson && talk}
+  <CaptionBand
+    title={textOf(talk.title)}
+    position={phase === 'branch'
+      ? ui('demo-detour', { step: at + 1 })
+      : ui('lesson-step', { step: at + 1, steps: talk.steps.length })}
+    caption={isAway ? ui('lesson-other-moment') : textOf(talk.steps[at]!.caption)}
+    source={textOf(talk.source)}
+    instead={isAway ? status : undefined}
+    {big}
+  >
+    {#if controls}
+      {#if upNext}<b>{ui('demo-up-next', { title: upNext.title })}</b>{/if}
+      <div class="tools">
+        {#if firstPart}<a href={sideBySideLink(firstPart.run, lesson.run, '?view=overview')} target="_blank">
+            {ui('demo-compare-parts')}
+          </a>{/if}
+        <button
+          class="wide"
+          title="A"
+          aria-pressed={course.pace !== 'off'}
+          onclick={() => course.toggleAutoplay()}
+        >
+          {ui('demo-auto')}
+        </button>
+        {#if hasNotes}<button class="wide" onclick={() => speaker.openNotes(app)}>
+            {ui('demo-notes')}
+          </button>{/if}
+        {#if isDashboard && app.driver && runOfDemo(lesson.id) === app.meta?.run}<button
+            onclick={() => editor.open(app, at)}
+          >
+            {ui('demo-edit')}
+          </button>{/if}
+        {#if isDashboard}<button onclick={() => speaker.exit(app)}>{ui('demo-leave')}</button>{/if}
+      </div>
+      <StepBar
+        steps={course}
+        hasBack={!isAway}
+        nextText={isAway ? ui('lesson-return', { step: at + 1 }) : ui('lesson-next')}
+      />
+    {/if}
+  </CaptionBand>
+{/if}
+
+<style>
+  .tools {
+    display: flex;
+    flex-wrap: wrap;
+    transition: opacity var(--d-calm);
+  }
+  .tools > * {
+    display: flex;
+    align-items: center;
+    min-height: max(var(--hit), 2.1em);
+    padding: 0 0.7em;
+    border-radius: var(--r-2);
+    color: var(--ink-2);
+  }
+  .tools > :hover {
+    background: var(--surface-3);
+    color: var(--ink);
+  }
+  .tools > [aria-pressed='true'] {
+    background: var(--ink);
+    color: var(--surface);
+  }
+  @media (hover: hover) {
+    :global(.idle) .tools:not(:hover, :focus-within) {
+      opacity: 0;
+    }
+  }
+  @media (max-width: 700px) {
+    .tools > .wide {
+      display: none;
+    }
+  }
+</style>

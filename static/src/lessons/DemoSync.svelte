@@ -1,0 +1,89 @@
+<!--
+@component
+Announces a presenter's demo step to the viewers of the run, and follows another presenter's. It also reopens the editor after a reload.
+-->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { canMakeDemo, editor } from '../demos/editor.svelte';
+  import { followPresenter } from '../demos/follow';
+  import { playlist } from '../demos/playlist.svelte';
+  import { ui } from '../i18n';
+  import { useApp } from '../page/app.svelte';
+  import { can } from '../wire/backend';
+  import type { DemoPlace, Moved } from '../wire/socket';
+  import { course, localize } from './course.svelte';
+
+  const app = useApp();
+  const inDemo = $derived(course.talk !== undefined);
+  const run = $derived(app.loaded ? app.meta?.run : undefined);
+  const mayEdit = $derived(canMakeDemo(app) && app.view === 'dash');
+  /** The step that this tab has followed to. Once it shows another, its user has taken over. */
+  let followed: DemoPlace | undefined;
+  let announced: { run: string; inDemo: boolean } | undefined;
+  let moves = Promise.resolve();
+
+  const isFollowing = () =>
+    followed !== undefined && followed.id === course.lesson?.id && followed.step === course.at + 1;
+
+  $effect(() => {
+    if (inDemo && can('simulation')) untrack(() => void playlist.load().catch(() => undefined));
+  });
+
+  $effect(() => {
+    if (mayEdit) untrack(() => editor.restore(app));
+  });
+
+  $effect(() => {
+    const { lesson, at, moving } = course;
+    if (run === undefined || app.connection !== 'connected') return;
+    const presents = app.canInvite && app.view === 'present' && !isFollowing();
+    const demo = lesson?.talk
+      ? { id: lesson.id, step: at + 1, moving, detour: run !== lesson.run }
+      : undefined;
+    if (presents && (demo || announced?.inDemo))
+      for (const from of new Set([announced?.run ?? run, run]))
+        app.link.socket?.move(from, run, localize(lesson?.title ?? {}), demo);
+    announced = { run, inDemo: presents && demo !== undefined };
+  });
+
+  async function show(to: string, demo: DemoPlace): Promise<void> {
+    const isNext =
+      course.lesson?.id === demo.id && course.at + 2 === demo.step && course.phase(app) === 'step';
+    followed = demo;
+    if (demo.moving && isNext) course.next(app);
+    else
+      await course.restore(app, {
+        id: demo.id,
+        stepIndex: demo.step - 1,
+        branch: demo.detour ? to : undefined,
+      });
+  }
+
+  /** Someone who rehearses the same demo, edits it or looks at the past is not taken along. */
+  async function follow(moved: Moved): Promise<void> {
+    const { to, title, late, demo } = moved;
+    if (inDemo && app.driver && !isFollowing()) return;
+    if (!demo)
+      return inDemo
+        ? void (await app.navigate({ run: to, at: 'live', lesson: null }))
+        : followPresenter(app, moved, app.session.demo !== null);
+    if (inDemo || (app.live && !editor.draftOn(app) && !(app.driver && (late || to === run))))
+      return show(to, demo);
+    if (late || to !== run)
+      app.toasts.add({
+        text: ui('moved-elsewhere', { title }),
+        tone: 'done',
+        undo: () => show(to, demo),
+        undoText: ui('moved-there'),
+      });
+  }
+
+  $effect(() => {
+    const { moved } = app.session;
+    // A student chooses whether to follow the lecturer.
+    if (moved !== null && run !== undefined && !app.isStudent) {
+      app.session.moved = null;
+      moves = moves.then(() => follow(moved));
+    }
+  });
+</script>

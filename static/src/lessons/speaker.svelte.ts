@@ -1,0 +1,37 @@
+/** What the speaker can do around a demo, besides stepping through it. */
+import { openNotesWindow, speakerChannel } from '../demos/notes';
+import { playlist } from '../demos/playlist.svelte';
+import { runOfDemo } from '../demos/talk';
+import { ui } from '../i18n';
+import type { AppState } from '../page/app.svelte';
+import { presentStage } from '../page/present';
+import { course } from './course.svelte';
+
+class Speaker {
+  /** The channel to this tab's notes window, once one has been opened. */
+  channel = $state(speakerChannel());
+
+  /** Start a demo in presenter mode. It waits for the clicker. */
+  async present(app: AppState, id: string): Promise<void> {
+    course.pace = 'off';
+    presentStage(app);
+    playlist.setQueued(id, false);
+    await course.start(app, id);
+  }
+
+  openNotes(app: AppState): void {
+    const channel = openNotesWindow();
+    if (channel === null) app.toasts.error(ui('demo-notes-blocked'));
+    else this.channel = channel;
+  }
+
+  /** Close the demo. A user's demo leaves its run on screen. */
+  async exit(app: AppState): Promise<void> {
+    const run = runOfDemo(course.lesson?.id);
+    course.pauseBranch(app);
+    if (run === undefined) await course.exit(app);
+    else await app.navigate({ run, at: 'live', lesson: null, history: 'push', reload: app.stored });
+  }
+}
+
+export const speaker = new Speaker();

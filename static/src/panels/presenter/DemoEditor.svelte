@@ -1,0 +1,245 @@
+<!--
+@component
+The demo editor: the stage as the selected step shows it, that step's fields, and all steps on the timeline.
+-->
+<script lang="ts">
+  import { onMount, type Snippet } from 'svelte';
+  import { LIMITS, newStep } from '../../demos/draft';
+  import { editor, lastMomentUs } from '../../demos/editor.svelte';
+  import { demoIdOf, textOf, withText } from '../../demos/talk';
+  import { seconds } from '../../geometry/time_text';
+  import { ui } from '../../i18n';
+  import { speaker } from '../../lessons/speaker.svelte';
+  import { useApp } from '../../page/app.svelte';
+  import { keys } from '../../page/keys.svelte';
+  import Cluster from '../cluster/Cluster.svelte';
+  import StepForm from './StepForm.svelte';
+  import StepPins from './StepPins.svelte';
+
+  /** `children` are the page's notices. */
+  let { children }: { children?: Snippet } = $props();
+  const app = useApp();
+  const draft = editor.draftOn(app)!;
+  const count = $derived(draft.talk.steps.length);
+  const cursorUs = $derived(Math.min(Math.round(app.targetUs ?? app.nowUs), lastMomentUs(app)));
+  let form = $state<StepForm>();
+
+  $effect(() => {
+    app.draftStep = draft.step;
+    return () => (app.draftStep = undefined);
+  });
+
+  onMount(() =>
+    keys.add([
+      { key: 'PageDown', label: 'key-lesson-next', group: 'time', run: () => select(draft.at + 1) },
+      { key: 'PageUp', label: 'key-lesson-back', group: 'time', run: () => select(draft.at - 1) },
+    ]),
+  );
+
+  function select(index = draft.at): void {
+    draft.at = Math.max(0, Math.min(index, count - 1));
+    void app.moveTo({ us: draft.step.at_us });
+  }
+
+  function add(): void {
+    draft.add({ ...newStep(cursorUs), emphasis: draft.step.emphasis });
+    form?.focus();
+  }
+
+  function remove(): void {
+    const { step, at } = draft;
+    draft.removeStep();
+    select();
+    app.toasts.add({
+      text: ui('demo-step-removed', { step: at + 1 }),
+      tone: 'done',
+      action: true,
+      undo: () => (draft.add(step), select()),
+    });
+  }
+
+  function close(): void {
+    editor.close();
+    app.toasts.clearActions();
+    void app.moveTo('live');
+  }
+
+  async function present(): Promise<void> {
+    if (!(await draft.save())) return;
+    editor.close();
+    app.toasts.clearActions();
+    await speaker.present(app, demoIdOf(draft.run));
+  }
+
+  async function deleteDemo(): Promise<void> {
+    if (!(await draft.delete())) return;
+    close();
+    const undo = async () => ((await draft.save()) ? editor.open(app) : app.toasts.error(draft.problem));
+    app.toasts.add({ text: ui('demo-deleted'), tone: 'done', action: true, autoDismiss: false, undo });
+  }
+
+  async function resolve(keep: 'mine' | 'theirs'): Promise<void> {
+    await draft.resolve(keep);
+    if (draft.isDeleted) close();
+    else select();
+  }
+</script>
+
+<svelte:window onbeforeunload={(event) => draft.state !== 'saved' && event.preventDefault()} />
+
+<div class="editor">
+  <header>
+    <h1>{ui('demo-editor')}</h1>
+    <input
+      aria-label={ui('demo-title')}
+      placeholder={ui('demo-title')}
+      dir="auto"
+      maxlength={LIMITS.title}
+      bind:value={
+        () => textOf(draft.talk.title), (text) => draft.change({ title: withText(draft.talk.title, text) })
+      }
+    />
+    <span class="state">
+      {ui(draft.state === 'saved' ? 'demo-saved' : draft.state === 'saving' ? 'demo-saving' : 'demo-unsaved')}
+    </span>
+    <button class="big-button" onclick={deleteDemo}>{ui('demo-delete')}</button>
+    <button class="big-button" onclick={async () => (await draft.save()) && close()}>
+      {ui('demo-done')}
+    </button>
+    <button class="big-button primary" onclick={present}>{ui('present')}</button>
+  </header>
+  <main>
+    <!-- An action here would branch the run. -->
+    <section class="stage" aria-label={ui('keys-cluster')} data-stage><div inert><Cluster /></div></section>
+    <div class="fields">
+      {@render children?.()}
+      {#if draft.problem}
+        <div class="row problem" role="alert">
+          <p>{draft.problem}</p>
+          {#if draft.state === 'conflict'}
+            <button class="big-button" onclick={() => resolve('theirs')}>{ui('demo-keep-theirs')}</button>
+            <button class="big-button" onclick={() => resolve('mine')}>{ui('demo-keep-mine')}</button>
+          {:else}
+            <button class="big-button" onclick={() => draft.save()}>{ui('retry')}</button>
+            <button class="big-button" onclick={close}>{ui('demo-discard')}</button>
+          {/if}
+        </div>
+      {/if}
+      <StepForm {draft} bind:this={form} />
+      <div class="row timeline">
+        <StepPins {draft} onselect={select} />
+        <div class="buttons">
+          <button class="big-button" disabled={count >= LIMITS.steps} onclick={add}>
+            {ui('demo-add-step', { at: seconds(cursorUs, 1) })}
+          </button>
+          <button
+            class="big-button"
+            disabled={cursorUs === draft.step.at_us}
+            onclick={() => draft.changeStep({ at_us: cursorUs })}
+          >
+            {ui('demo-move-step', { step: draft.at + 1 })}
+          </button>
+          <button class="big-button" disabled={count === 1} onclick={remove}>
+            {ui('demo-remove-step', { step: draft.at + 1 })}
+          </button>
+        </div>
+      </div>
+    </div>
+  </main>
+</div>
+
+<style>
+  .editor,
+  main,
+  .stage,
+  .stage > div {
+    flex: 1;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+  }
+  .editor {
+    height: 100dvh;
+    min-height: 600px;
+    background: var(--surface);
+    font-size: var(--t-14);
+  }
+  header,
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s-2) var(--s-3);
+  }
+  header {
+    padding: var(--s-2) var(--s-4);
+    border-bottom: 1px solid var(--line);
+  }
+  h1 {
+    font-size: var(--t-16);
+  }
+  input {
+    flex: 2 1 14em;
+    min-width: 0;
+    height: 2.5em;
+    padding: 0 var(--s-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--r-2);
+    background: var(--surface);
+    font-weight: 600;
+  }
+  .state {
+    flex: 1 0 4.5em;
+    color: var(--ink-2);
+  }
+  header .primary.primary:enabled {
+    border-color: var(--ink);
+    background: var(--ink);
+    color: var(--bg);
+  }
+  .stage,
+  .fields {
+    position: relative;
+  }
+  .fields {
+    display: flex;
+    flex-direction: column;
+    gap: var(--s-2);
+    padding: var(--s-2) var(--s-4) var(--s-1);
+    border-top: 1px solid var(--line);
+    font-size: var(--t-13);
+  }
+  .problem p {
+    color: var(--bad);
+    font-weight: 600;
+  }
+  .buttons {
+    display: grid;
+    gap: var(--s-1);
+    min-width: 13em;
+  }
+  .fields .big-button {
+    height: 2.2em;
+  }
+  @media (max-width: 860px) {
+    .editor {
+      height: auto;
+      min-height: 100dvh;
+    }
+    header {
+      column-gap: var(--s-2);
+      font-size: var(--t-13);
+    }
+    .stage {
+      min-height: 460px;
+    }
+    .fields,
+    .timeline {
+      order: -1;
+    }
+    .buttons {
+      display: flex;
+      flex-wrap: wrap;
+    }
+  }
+</style>
