@@ -135,6 +135,8 @@ export function sentenceOf(
     shown.pods = listed(list(fields.pods).map((pod) => letterOf(state, String(pod))));
     shown.nodes = listed(list(fields.nodes));
   }
+  const isRequest = story.subject.kind === 'request';
+  if (isRequest && fields.pod) shown.pod = taskName(state, String(fields.pod));
   if ('answer' in fields) shown.answer = formatValue(fields.answer);
   if (typeof fields.kind === 'string' && code !== 'object-stored') shown.kind = termName(fields.kind);
   // Names such as `s1` and `x=7` keep their case.
@@ -142,7 +144,7 @@ export function sentenceOf(
     text.replace(/^(a|the|task) /, (word) => word[0]!.toUpperCase() + word.slice(1));
   if (code === 'event') {
     const tag = String(fields.tag);
-    const all = { ...shown, pod: value };
+    const all = isRequest ? shown : { ...shown, pod: value };
     return capitalize(has('follow', tag) ? follow(tag, all) : follow('event', { text: eventText(tag, all) }));
   }
   const other = isValue(fields.other)
@@ -160,7 +162,9 @@ function valuesOf(state: Entities, { values }: RuleLineModel): FieldsOf {
       ? value
       : isValue(value)
         ? valueName(state, value.commands)
-        : fieldText(state, value),
+        : name === 'pod' && state.get('task-number', String(value))
+          ? taskName(state, String(value))
+          : fieldText(state, value),
   ]);
   return Object.fromEntries(entries) as FieldsOf;
 }

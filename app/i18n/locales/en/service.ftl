@@ -10,6 +10,7 @@ service-retry = Retry failures
 service-sends-to = sends to { $pods }
 service-no-endpoints = knows no ready pod
 service-follow = Follow the last failed request to its cause
+service-earlier-failure = Last failure
 service-waiting = No response yet
 service-stopped = No requests
 service-succeeding = All requests succeed

@@ -10,6 +10,7 @@ service-retry = 失败后重试
 service-sends-to = 发往 { $pods }
 service-no-endpoints = 没有已知就绪的 Pod
 service-follow = 追踪最近一个失败请求的原因
+service-earlier-failure = 上次失败
 service-waiting = 尚无响应
 service-stopped = 没有请求
 service-succeeding = 请求全部成功

@@ -93,7 +93,13 @@ the list.
     if (!CONSENSUS_SUBJECTS.includes(text(kind))) return 'kubernetes';
     return stageFocus.chosen === 'kubernetes' ? 'both' : undefined;
   });
-  const topic = $derived(app.look !== null || focused ? suggestedTopic : TOPICS[stageFocus.current]);
+  /** In a lesson about requests, the Service's card takes the place of the log. */
+  const teachesRequests = $derived(
+    app.look?.panel === 'tasks' && !app.look.slot && !app.look.chart && app.kind('traffic').size > 0,
+  );
+  const topic = $derived(
+    teachesRequests ? 'pods' : app.look !== null || focused ? suggestedTopic : TOPICS[stageFocus.current],
+  );
   /** With the emphasis on Kubernetes, the workloads get a column, and the replicas and the log share one. */
   const workColumn = $derived(hasCompute && topic === 'pods' && !compact);
   const control = $derived(workColumn && app.look === null && !focused);
@@ -299,6 +305,9 @@ the list.
   .stacked > .layer.outcomes {
     height: auto;
     max-height: 25em;
+  }
+  .stacked > .layer.outcomes:has(:global([data-service])) {
+    max-height: 40em;
   }
   .stacked > :global(.layer.compute) {
     height: 30em;

@@ -34,7 +34,9 @@ one line, which opens the rest.
   <div class="row">
     <b class:bad={recent.failed > 0} data-outcome>{outcomeText(service)}</b>
     {#if failure && app.connection !== 'none' && !app.embedded}
-      <button class="stage-button" title={serviceText('follow')} onclick={follow}>{ui('why-short')}</button>
+      <button class="stage-button" title={serviceText('follow')} onclick={follow}>
+        {recent.failed > 0 ? ui('why-short') : serviceText('earlier-failure')}
+      </button>
     {/if}
   </div>
   <div class="chart"><RequestChart {seconds} /></div>

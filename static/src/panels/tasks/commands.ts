@@ -15,8 +15,7 @@ export const ONE_TASK = {
 
 /** A bad version exits with an error before it is ready. */
 const CRASHES = { 'sim/exit-code': '1', 'sim/duration': '1s', 'sim/ready-after': '60s' };
-/** With a short timeout, failures appear while their cause is still on the stage. */
-const FIRST_REQUESTS = { rate: 10, timeout_ms: 3000 };
+const FIRST_RATE = 15;
 const PRE_STOP_S = 8;
 const SCORING = 'sim/scoring';
 
@@ -82,7 +81,7 @@ export function startService(state: Entities): [Command, Command] {
   const spec = { selector: { app: name }, ports: [{ port: 80 }] };
   const service = JSON.stringify({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
   const submit = { ...command, manifest: `[${text(command.manifest)},${service}]` };
-  return [submit, { type: 'set-requests', service: name, ...FIRST_REQUESTS }];
+  return [submit, { type: 'set-requests', service: name, rate: FIRST_RATE }];
 }
 
 export const setRequests = ({ name, namespace }: Service, changes: object): Command => ({
