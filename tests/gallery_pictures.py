@@ -29,8 +29,17 @@ from tests.support.server import ROOT
 FOLDER = ROOT / "static" / "src" / "demos" / "pictures"
 THEMES = ("light", "dark")
 DIFFER_AT_THE_END = ("raft-figure-8-bug", "raft-figure-8-rule")
-LESSON_STEPS = {"log-with-holes": 1, "possible-logs": 3, "earlier-terms": 2, "changing-members": 2}
-"""These lessons are best recognised by the state that they start from."""
+LESSON_STEPS = {
+    "log-with-holes": 1,
+    "possible-logs": 3,
+    "earlier-terms": 2,
+    "changing-members": 2,
+    "both-layers": 6,
+    "unequal-pods": 2,
+    "safe-rollouts": 3,
+    "overload": 3,
+}
+"""These lessons are best recognised by another step than the middle one."""
 SIZE = (560, 280)
 STAGE_STYLE = """
     [data-stage] { position: fixed !important; inset: 0; z-index: 99; background: var(--surface); }

@@ -82,3 +82,15 @@
   state: failed
   met: 0
   steps: [{do: {type: wipe-disk, each: [a1, a2, a3], node: $each}}]
+- lesson: unequal-pods  # Turns users away.
+  state: failed
+  met: 0
+  steps: [{do: {type: set-requests, service: web, rate: 2}}]
+- lesson: safe-rollouts  # Hides the failures with retries.
+  state: failed
+  met: 0
+  steps: [{do: {type: set-requests, service: web, retries: 3}}]
+- lesson: overload  # Adds too little capacity.
+  state: open
+  met: 0
+  steps: [{do: {type: scale-object, kind: Deployment, name: web, replicas: 3}}]

@@ -3,8 +3,13 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Sequence
 from typing import Any
+
+from app.vocabulary.base import Entry
+from app.world.services.protocol import RequestEnded
+from tests.support.followed_run import FollowedRun
 
 KEY = "default/web"
 LABELS = {"app": "web"}
@@ -38,4 +43,35 @@ def pods(cores: Sequence[float]) -> list[dict[str, Any]]:
 
 
 def manifest(*documents: dict[str, Any]) -> str:
-    return "\n---\n".join(map(json.dumps, documents))
+    return json.dumps(documents)
+
+
+class WebService(FollowedRun):
+    """A run in which the documents have been applied, and their pods have had time to start."""
+
+    def __init__(self, *documents: dict[str, Any], scenario: Any = "classroom", seed: int = 42) -> None:
+        super().__init__(scenario, seed)
+        self.do("set-rate", per_1000_s=0)
+        self.do("submit-manifest", manifest=manifest(*documents or (service(), deployment())))
+        self.wait(15)
+
+    @property
+    def traffic(self) -> dict[str, Any]:
+        return self.world.view()["traffic"][KEY]
+
+    @property
+    def node(self) -> str:
+        return self.traffic["endpoints"][0]["node"]
+
+    def send(self, **settings: Any) -> None:
+        self.do("set-requests", service="web", **settings)
+
+    def outcomes(self, seconds: float) -> Counter[str]:
+        """Advance, and count the requests that end meanwhile."""
+        first = len(self.entries)
+        self.wait(seconds)
+        assert self.world.failure is None, self.world.failure
+        return Counter(one.event.outcome for one in self.entries[first:] if type(one.event) is RequestEnded)
+
+    def tagged(self, tag: str) -> list[Entry]:
+        return [one for one in self.entries if one.event.__struct_config__.tag == tag]

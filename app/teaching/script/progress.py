@@ -18,6 +18,7 @@ class Progress:
     events: the number of entries of each type since this object was created.
     results: the value that each client's latest successful operation returned.
     latencies: how many successful operations had each (client, latency in milliseconds).
+    requests, requests_us: the outcomes of requests to Services, and the total latency of the successful ones.
     commands: the accepted commands.
     quorums: the sets of voters that have chosen a value.
     """
@@ -27,6 +28,8 @@ class Progress:
         self.results: dict[str, str] = {}
         self.commands: list[dict[str, Any]] = []
         self.quorums: set[frozenset[str]] = set()
+        self.requests: Counter[str] = Counter()
+        self.requests_us = self.endpoints_removed = 0
         self._since_us = self._last_commit_us = since_us
         self._longest_stall_us = 0
         self.latencies: Counter[tuple[str, int]] = Counter()
@@ -39,6 +42,7 @@ class Progress:
         event: Any = entry.event
         tag = event.__struct_config__.tag
         self.events[tag] += 1
+        self._count_requests(tag, event)
         if tag == "operation-ended" and event.status == "ok":
             self.latencies[event.client, round(event.latency_us / MS)] += 1
             # A stale read also reports the slot that it saw.
@@ -62,6 +66,13 @@ class Progress:
                 self._lost += 1
             else:
                 self._answered += 1
+
+    def _count_requests(self, tag: str, event: Any) -> None:
+        if tag == "request-ended":
+            self.requests[event.outcome] += 1
+            self.requests_us += event.latency_us if event.outcome == "ok" else 0
+        elif tag == "endpoints-learned":
+            self.endpoints_removed += len(event.removed)
 
     def throughput(self, now_us: int) -> int:
         """Return the successful client operations per second."""

@@ -14,6 +14,7 @@ from typing import Any
 from app.teaching.script import queries
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.scene import Scene
+from app.vocabulary.ids import MS
 
 Variables = Mapping[str, Any]
 _SYMBOL = re.compile(r"\$([a-z_]+)(?:\(([^()]*)\))?")
@@ -189,6 +190,25 @@ def latency(scene: Scene, client: str) -> int:
     return median_low(samples) if samples else int(_fail("script-no-operations"))
 
 
+def request_ms(scene: Scene, _: str) -> int:
+    """Return the mean latency of the step's successful requests to Services."""
+    served = scene.progress.requests["ok"]
+    return scene.progress.requests_us // (served * MS) if served else int(_fail("script-no-requests"))
+
+
+def requests_failed(scene: Scene, _: str) -> int:
+    """Return the number of the step's failed requests."""
+    return scene.progress.requests.total() - scene.progress.requests["ok"]
+
+
+def node_of_service(scene: Scene, name: str) -> str:
+    """Return the node of a balancer's first endpoint: `$node_of_service(web)`."""
+    endpoints = (
+        scene.state.get("traffic", {}).get(name if "/" in name else f"default/{name}", {}).get("endpoints")
+    )
+    return str(endpoints[0]["node"] if endpoints else _fail("script-no-requests"))
+
+
 def rejected_nodes(scene: Scene, pod: str) -> list[str]:
     """Return the nodes that the scheduler last filtered out for a pod: `$rejected_nodes(words-0)`."""
     nodes = sorted(node for node, reasons, _, _ in _verdicts(scene, pod) if reasons)
@@ -229,6 +249,7 @@ SYMBOLS: dict[str, Callable[[Scene, str], Any]] = {
         node_of_job, free_job_name, running, max_mean, jain, said,
         slot, slot_of, key, decision,
         throughput, latency, rejected_nodes, scores, node_of_pod,
+        request_ms, requests_failed, node_of_service,
     )
 }  # fmt: skip
 

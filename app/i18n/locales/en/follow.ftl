@@ -244,9 +244,22 @@ follow-note-left = { $count } left
 follow-note-stalled = stalled
 follow-request-kept = After { $waited_us }, { $pod } is still one of the balancer's endpoints.
 follow-request-removed = Only now does the balancer remove { $pod } from its endpoints.
-follow-request-failed = The request fails after { $latency_us }, because { follow-request-outcome }.
+follow-request-failed = The request fails after { $latency_us }, because { $outcome ->
+    [no-service] the Service does not exist
+    [no-match] the Service's selector matches no pod
+    [no-port] no pod has the Service's target port
+    [no-ready] the balancer knows of no ready pod
+    [node-down] the pod's node was down
+    [unreachable] the network lost the request or its response
+    [pod-stopped] the pod had stopped listening
+    [not-listening] the pod was still starting
+    [wrong-port] nothing listens on the target port
+    [reset] the container ended before it answered
+    [queue-full] the pod's queue was full
+   *[timeout] no response arrived in time
+  }.
 follow-request-answered = The response arrives after { $latency_us }.
-follow-request-retried = The balancer tries again, because { follow-request-outcome }.
+follow-request-retried = The attempt fails, and the balancer tries again.
 follow-request-sent-stale = The balancer gets no updates from the control plane. It uses its last list, and sends the request to { $pod } on { $node }.
 follow-request-sent = The balancer believes that { $pod } on { $node } is ready, and sends it the request.
 follow-node-silent = Heartbeats from { $value } have stopped. { $known ->
@@ -289,17 +302,3 @@ follow-pods-drained = The eviction of { $pods } from { $nodes } is allowed, and 
 follow-pods-protected = A disruption budget blocks the eviction of { $pods }. The drain keeps trying.
 follow-pods-deleted = The deletion of { $pods } is committed to the log.
 follow-pods-removed = The control plane removes the old pod of { $pods }.
-follow-request-outcome = { $outcome ->
-    [no-service] the Service does not exist
-    [no-match] the Service's selector matches no pod
-    [no-port] no pod has the Service's target port
-    [no-ready] the balancer knows of no ready pod
-    [node-down] the pod's node was down
-    [unreachable] the network lost the request or its response
-    [pod-stopped] the pod had stopped listening
-    [not-listening] the pod was still starting
-    [wrong-port] nothing listens on the target port
-    [reset] the container ended before it answered
-    [queue-full] the pod's queue was full
-   *[timeout] no response arrived in time
-  }

@@ -136,4 +136,4 @@ command-record-failure = 记录 { $node } 上程序的故障
 command-invoke-operation = 向 { $to } 发送 { $f }{ OPTIONAL($value, before: " ") }
 command-set-test-phase = 进入测试阶段 { $phase }
 command-record-shortfall = 记录测试的不足之处：{ $reason }
-command-set-requests = 设置发往 Service { $service } 的请求
+command-set-requests = 向 { $service } 发送请求{ OPTIONAL($rate, before: "，每秒 ", after: " 个") }{ OPTIONAL($policy, before: "，策略为 ") }

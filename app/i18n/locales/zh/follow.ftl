@@ -244,9 +244,22 @@ follow-note-left = 剩余 { $count } 个
 follow-note-stalled = 已停滞
 follow-request-kept = { $waited_us } 后，{ $pod } 仍是负载均衡器的端点。
 follow-request-removed = 直到此刻，负载均衡器才把 { $pod } 从端点中移除。
-follow-request-failed = 请求在 { $latency_us } 后失败，原因：{ follow-request-outcome }。
+follow-request-failed = 请求在 { $latency_us } 后失败，原因：{ $outcome ->
+    [no-service] Service 不存在
+    [no-match] Service 的选择算符没有匹配任何 Pod
+    [no-port] 没有 Pod 提供 Service 的目标端口
+    [no-ready] 负载均衡器不知道任何就绪的 Pod
+    [node-down] Pod 所在的节点已宕机
+    [unreachable] 请求或响应在网络中丢失
+    [pod-stopped] Pod 已停止监听
+    [not-listening] Pod 仍在启动
+    [wrong-port] 目标端口无人监听
+    [reset] 容器在响应之前已退出
+    [queue-full] Pod 的队列已满
+   *[timeout] 响应超时
+  }。
 follow-request-answered = 响应在 { $latency_us } 后到达。
-follow-request-retried = 负载均衡器重试，原因：{ follow-request-outcome }。
+follow-request-retried = 这次尝试失败，负载均衡器进行重试。
 follow-request-sent-stale = 负载均衡器收不到控制平面的更新，于是沿用上一份列表，把请求发给 { $node } 上的 { $pod }。
 follow-request-sent = 负载均衡器认为 { $node } 上的 { $pod } 已就绪，把请求发给了它。
 follow-node-silent = { $value } 的心跳已停止。{ $known ->
@@ -289,17 +302,3 @@ follow-pods-drained = 从 { $nodes } 驱逐 { $pods } 的请求获准，并已�
 follow-pods-protected = 干扰预算阻止了对 { $pods } 的驱逐。排空操作会不断重试。
 follow-pods-deleted = { $pods } 的删除操作已提交到日志。
 follow-pods-removed = 控制平面移除了 { $pods } 的旧 Pod。
-follow-request-outcome = { $outcome ->
-    [no-service] Service 不存在
-    [no-match] Service 的选择算符没有匹配任何 Pod
-    [no-port] 没有 Pod 提供 Service 的目标端口
-    [no-ready] 负载均衡器不知道任何就绪的 Pod
-    [node-down] Pod 所在的节点已宕机
-    [unreachable] 请求或响应在网络中丢失
-    [pod-stopped] Pod 已停止监听
-    [not-listening] Pod 仍在启动
-    [wrong-port] 目标端口无人监听
-    [reset] 容器在响应之前已退出
-    [queue-full] Pod 的队列已满
-   *[timeout] 响应超时
-  }

@@ -160,8 +160,51 @@ steps:
       zh: "两个 Job 都完成了。最初的十二个 Pod 在整个故障期间一直运行，没有一个需要替换。"
     claim: {pods: 12, job: early, job_done: late}
     look: {panel: tasks}
+  - title: {en: "What users see", zh: "用户看到什么"}
+    watch: {en: "We start three web pods and send them requests.", zh: "我们启动三个 Web Pod，并向它们发送请求。"}
+    do:
+      - type: submit-manifest
+        manifest:
+          - {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+          - apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web}
+            spec:
+              replicas: 3
+              selector: {matchLabels: {app: web}}
+              template:
+                metadata: {labels: {app: web}}
+                spec: {containers: [{name: web, image: "web:1", resources: {requests: {cpu: 1}}}]}
+      - {type: set-requests, service: web, rate: 10}
+    until: {requests_succeed: true}
+    rest_s: 2
+    say:
+      en: "A **Service** spreads requests over its ready pods, called **endpoints**. Its balancer gets their list from the control plane."
+      zh: "**Service** 把请求分发给就绪的 Pod，这些 Pod 称为**端点**。它的负载均衡器从控制平面获取端点列表。"
+    claim: {requests_succeed: true}
+  - title: {en: "The service survives", zh: "服务不受影响"}
+    watch: {en: "The quorum is lost again.", zh: "再次失去多数派。"}
+    do: {type: kill-node, each: $majority_to_lose, node: $each}
+    rest_s: 6
+    let: {replicas: $down}
+    say:
+      en: "No request fails. Requests never pass through the log, and the balancer keeps its last list."
+      zh: "没有请求失败。请求从不经过日志，负载均衡器会沿用上一份列表。"
+    claim: {leader: false, requests_succeed: true}
+  - title: {en: "Until a node dies too", zh: "直到节点也宕机"}
+    watch: {en: "The node of one web pod crashes.", zh: "一个 Web Pod 所在的节点宕机。"}
+    do: {type: kill-node, node: $node_of_service(web)}
+    rest_s: 12
+    say:
+      en: "About a third of the requests now fail. Removing the dead endpoint is a write, so it must wait for a quorum."
+      zh: "现在约有三分之一的请求失败。移除失效的端点是一次写入，必须等多数派恢复。"
+    claim: {leader: false, requests_fail: node-down, unless: {endpoints_removed: 1}}
   - title: {en: "Recap", zh: "小结"}
+    watch: {en: "The replicas return, and the dead endpoint is removed.", zh: "副本恢复，失效的端点被移除。"}
+    do: {type: restart-node, each: $replicas, node: $each}
+    until: {endpoints_removed: 1, requests_within_ms: 2000}
+    within_s: 60
     say:
       en: "Consensus gives Kubernetes one reliable record of the cluster's state. Without a quorum, running pods continue, but nothing can be submitted, scheduled or replaced. That is why production clusters run three or five etcd replicas."
       zh: "共识为 Kubernetes 提供了一份可靠的集群状态记录。失去多数派时，运行中的 Pod 不受影响，但无法提交、调度或替换任何东西。正因如此，生产集群通常运行三个或五个 etcd 副本。"
-    claim: {all_up: true, broken: 0}
+    claim: {up: 5, broken: 0}

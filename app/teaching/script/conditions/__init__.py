@@ -13,6 +13,7 @@ from app.teaching.script.conditions.cluster import CLUSTER
 from app.teaching.script.conditions.consensus import CONSENSUS
 from app.teaching.script.conditions.figures import FIGURES
 from app.teaching.script.conditions.kubernetes import KUBERNETES
+from app.teaching.script.conditions.requests import REQUESTS
 from app.teaching.script.conditions.workloads import WORKLOADS
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.scene import Scene
@@ -61,7 +62,15 @@ def _nested(scene: Scene, conditions: Conditions) -> list[Check]:
 
 CONDITIONS: dict[str, Condition] = {
     condition.evaluate.__name__: condition
-    for condition in (*CLUSTER, *CONSENSUS, *KUBERNETES, *WORKLOADS, *FIGURES, Condition(unless, _nested))
+    for condition in (
+        *CLUSTER,
+        *CONSENSUS,
+        *KUBERNETES,
+        *WORKLOADS,
+        *REQUESTS,
+        *FIGURES,
+        Condition(unless, _nested),
+    )
 }
 
 
