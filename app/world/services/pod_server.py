@@ -53,7 +53,8 @@ class PodServer:
         """Queue a request that has reached the pod's node, or reject it."""
         self.advance(host)
         if problem := self._connect(host, port):
-            work.respond(host, problem, None if problem == "wrong-port" else self.changed)
+            # No entry explains the refusal of a container that is still running, such as after SIGTERM.
+            work.respond(host, problem, self.changed if self._process is None else None)
         elif len(self.queue) >= limit:
             work.respond(host, "queue-full", None)
         else:

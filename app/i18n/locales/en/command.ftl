@@ -146,4 +146,4 @@ command-record-failure = record a failure of the program on { $node }
 command-invoke-operation = send { $f }{ OPTIONAL($value, before: " ") } to { $to }
 command-set-test-phase = enter the test phase { $phase }
 command-record-shortfall = record a limitation of the test: { $reason }
-command-set-requests = send requests to { $service }{ OPTIONAL($rate, before: " at ", after: "/s") }{ OPTIONAL($policy, before: " by ") }
+command-set-requests = send requests to { $service }{ OPTIONAL($rate, before: " at ", after: "/s") }{ OPTIONAL($policy, before: ": ") }

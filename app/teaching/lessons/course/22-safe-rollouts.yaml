@@ -23,7 +23,7 @@ steps:
               selector: {matchLabels: {app: web}}
               template:
                 metadata: {labels: {app: web}}
-                spec: {containers: [{name: web, image: "web:1"}]}
+                spec: {containers: [{name: web, image: "web:1", resources: {requests: {cpu: 1}}}]}
       - {type: set-requests, service: web, rate: 10}
     until: {requests_succeed: true}
     within_s: 40
@@ -53,7 +53,7 @@ steps:
           selector: {matchLabels: {app: web}}
           template:
             metadata: {labels: {app: web}, annotations: {sim/listen-after: 5s}}
-            spec: {containers: [{name: web, image: "web:2"}]}
+            spec: {containers: [{name: web, image: "web:2", resources: {requests: {cpu: 1}}}]}
     until: {endpoints_removed: 3}
     within_s: 60
     rest_s: 3
@@ -75,7 +75,7 @@ steps:
           selector: {matchLabels: {app: web}}
           template:
             metadata: {labels: {app: web}, annotations: {sim/listen-after: 5s}}
-            spec: {containers: [{name: web, image: "web:2", readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}}]}
+            spec: {containers: [{name: web, image: "web:2", resources: {requests: {cpu: 1}}, readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}}]}
     until: {endpoints_removed: 3}
     within_s: 60
     rest_s: 1
@@ -114,7 +114,7 @@ steps:
               template:
                 metadata: {labels: {app: web}, annotations: {sim/listen-after: 5s}}
                 spec:
-                  containers: [{name: web, image: "web:2", readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}, lifecycle: {preStop: {sleep: {seconds: 5}}}}]
+                  containers: [{name: web, image: "web:2", resources: {requests: {cpu: 1}}, readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}, lifecycle: {preStop: {sleep: {seconds: 5}}}}]
       - say: {en: "Then replace them with no failure", zh: "再替换它们，且没有请求失败"}
         when: {endpoints_removed: 3, requests_succeed: true, status: availableReplicas >= 3, of: Deployment/default/web}
         solution: {type: restart-rollout, kind: Deployment, name: web}
@@ -136,7 +136,7 @@ steps:
             template:
               metadata: {labels: {app: web}, annotations: {sim/listen-after: 5s}}
               spec:
-                containers: [{name: web, image: "web:2", readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}, lifecycle: {preStop: {sleep: {seconds: 5}}}}]
+                containers: [{name: web, image: "web:2", resources: {requests: {cpu: 1}}, readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}, lifecycle: {preStop: {sleep: {seconds: 5}}}}]
       - {type: restart-rollout, kind: Deployment, name: web}
     hint: {en: "Submit the manifest, and wait for the first goal before you restart.", zh: "先提交清单，等第一个目标完成后再重启。"}
     explanation:
