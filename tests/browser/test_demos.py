@@ -1,4 +1,4 @@
-"""Playing and controlling a demo from the dashboard. tests/teaching plays every demo without a browser."""
+"""Making and presenting demos in the dashboard. tests/teaching plays every demo without a browser."""
 
 from __future__ import annotations
 
@@ -9,13 +9,24 @@ from playwright.sync_api import Page, expect
 
 from app.teaching.demos.library import known_demos
 from app.teaching.script.schema import localize
-from tests.browser.conftest import Shot
+from tests.browser.conftest import NewPage, Shot
 from tests.browser.messages import text
+from tests.browser.settling import advance, pause, settled, shown_run
 from tests.support.accessibility import axe_violations, too_small
+from tests.support.server import ServerProcess
 
 
-@pytest.mark.real_time
-@pytest.mark.look(width=1920, height=1080)
+def click(page: Page, message: str, **fields: object) -> None:
+    page.get_by_role("button", name=text(message, **fields), exact=True).click()
+
+
+def press(page: Page, key: str) -> tuple[str, str]:
+    """Press a key, and return the caption and the time that are then shown."""
+    settled(page).keyboard.press(key)
+    return settled(page).locator(".demo .caption").inner_text(), page.locator(".clock").inner_text()
+
+
+@pytest.mark.look(width=1920, height=1080, reduced_motion="reduce")
 def test_clicker_plays_the_queued_demos_in_presenter_mode(dashboard: Page, shot: Shot) -> None:
     page = dashboard
     page.goto(f"{page.url.partition('?')[0]}?view=overview")
@@ -31,26 +42,68 @@ def test_clicker_plays_the_queued_demos_in_presenter_mode(dashboard: Page, shot:
     shot(page, "demo-picker")
     page.get_by_role("button", name=text("ui-picker-start")).click()
 
-    expect(page.locator(".demo .source")).to_contain_text("EuroSys 2023")
-    page.keyboard.press("a")
-    caption = page.locator(".demo .caption")
-    expect(caption).not_to_be_empty()
-    first = caption.inner_text()
-    page.keyboard.press("Space")
-    expect(caption).not_to_have_text(first, use_inner_text=True)
-    page.keyboard.press("Shift+Space")
-    expect(caption).to_have_text(first, use_inner_text=True)
-    while "not Omni-Paxos" not in (shown := caption.inner_text()):
-        page.keyboard.press("PageDown")
-        expect(caption).not_to_have_text(shown, use_inner_text=True)
-    expect(page.get_by_role("button", name=text("ui-demo-up-next", title=rollout))).to_be_visible()
+    expect(settled(page).locator(".demo .source")).to_contain_text("EuroSys 2023")
+    second = press(page, "Space")
+    third = press(page, "PageDown")
+    assert third[0] != second[0]
+    assert press(page, "PageUp") == second
+    page.keyboard.press("Home")
+    assert press(page, "PageDown") == second
+    page.reload()
+    assert press(page, "PageDown") == third
+    for _ in [step for step in known_demos()["partial-connectivity-paxos"].demo.steps if step.say][2:]:
+        press(page, "PageDown")
+    expect(page.locator(".demo")).to_contain_text(text("ui-demo-up-next", title=rollout))
     assert too_small(page) == []
-    page.keyboard.press("PageDown")
-    expect(caption).to_contain_text("Release 1")
-    page.keyboard.press("PageDown")
-    expect(page.locator("[data-facts]")).to_contain_text("Rolling out shop:2")
-    page.get_by_role("button", name=text("ui-demo-stop")).click()
-    expect(caption).to_be_hidden()
+    press(page, "PageDown")
+    assert "Release 1" in press(page, "PageDown")[0]
+    click(page, "ui-demo-leave")
+    expect(page.locator(".demo")).to_be_hidden()
+
+
+def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
+    new_page: NewPage, dedicated_server: ServerProcess
+) -> None:
+    server = dedicated_server
+    page, viewer = (new_page(layout="overview", reduced_motion="reduce") for _ in range(2))
+    run = server.create_run(scenario="explore:raft", playing=False)
+    page.goto(f"{server.url}/r/{run}")
+    advance(page, server, 12)
+    click(page, "ui-overview-kill-leader")
+    advance(page, server, 15)
+    click(page, "ui-present")
+    click(page, "ui-demo-make-this")
+    click(page, "ui-lesson-step", step=2, steps=3)
+    caption = page.get_by_label(text("ui-demo-caption", step=2))
+    expect(caption).to_have_value(re.compile("was killed"))
+    caption.fill("<b>**Gone**</b>")
+    page.get_by_label(text("ui-demo-notes")).fill("Ask who wins.")
+    assert axe_violations(settled(page)) == []
+    page.reload()
+    expect(page.get_by_label(text("ui-demo-title"))).to_be_visible()
+    click(page, "ui-present")
+    expect(page.locator(".present .demo")).to_be_visible()
+    second = press(page, "PageDown")
+    assert second[0] == "<b>**Gone**</b>"
+    expect(page.locator(".disc.highlighted")).to_have_count(1)
+    with page.expect_popup() as popup:
+        click(page, "ui-demo-notes")
+    expect(popup.value.get_by_text("Ask who wins.")).to_be_visible()
+    viewer.goto(f"{server.url}/r/{run}")
+    viewer.get_by_role("button", name=text("ui-moved-there")).click()
+    expect(viewer.locator(".demo .caption")).to_have_text(second[0])
+
+    page.locator("[data-node=c1]").first.click(position={"x": 20, "y": 10})
+    page.get_by_role("menuitem", name=text("ui-action-kill")).click()
+    expect(viewer.locator(".demo")).to_contain_text(text("ui-demo-detour", step=2))
+    detour = pause(page, server)
+    assert press(page, "PageDown") == second
+    assert shown_run(page) == run
+    origins = {one["run"]: one["origin_code"] for one in server.request("GET", "/api/v1/runs")["runs"]}
+    assert origins[detour] == "detour"
+    popup.value.keyboard.press("PageDown")
+    for one in (page, viewer):
+        expect(one.locator(".demo .caption")).to_contain_text("became the leader")
 
 
 def test_gallery_shows_every_demo_and_presents_the_current_cluster(
@@ -59,9 +112,9 @@ def test_gallery_shows_every_demo_and_presents_the_current_cluster(
     page, demos = dashboard, known_demos()
     page.get_by_role("button", name=text("ui-present")).click()
     page.reload()
-    cards = page.get_by_role("main").get_by_role("listitem")
+    # Other tests may have made demos, which have no picture.
+    cards = page.get_by_role("main").get_by_role("listitem").filter(has=page.locator("img"))
     expect(cards).to_have_count(len(demos))
-    expect(cards.locator("img")).to_have_count(len(demos))
     expect(cards.first).to_contain_text(localize(demos["kill-the-leader"].demo.about, "en"))
     expect(cards.first.locator("img")).to_have_js_property("naturalWidth", 560)
     shot(page, "gallery")

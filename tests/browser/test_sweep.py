@@ -168,27 +168,14 @@ def test_every_lesson_step(screen: Screen, server: ServerProcess, lesson: str, l
 @pytest.mark.parametrize(
     ("demo", "language"), [*((one, "en") for one in known_demos()), ("kill-the-leader", "zh")]
 )
-def test_every_demo_caption(
-    screen: Screen, server: ServerProcess, run: str, demo: str, language: str
-) -> None:
-    run = server.request("POST", f"/api/v1/runs/{run}/demo", {"demo": demo})["run"]
-    path = f"/api/v1/runs/{run}"
-    server.request("POST", f"{path}/demo/control", {"action": "manual"})
-    eventually(lambda: server.request("GET", f"{path}/demo")["demo"]["caption"], "the first caption")
-    server.set_playback(run, speed=100)
-    screen.open(f"/r/{run}?view=present", PROJECTOR, language)
-    while True:
-        # The demo pauses the run at the end of each caption's step.
-        eventually(lambda: not server.request("GET", path)["playing"], "the end of a step")
-        status = server.request("GET", f"{path}/demo")["demo"]
-        assert status["error"] is None
-        expect(screen.page.locator(".demo .caption")).to_have_text(status["caption"][language])
-        screen.check_run(run, status["caption"]["en"][:40])
-        if status["state"] == "done":
-            break
-        server.request("POST", f"{path}/demo/control", {"action": "next"})
-        eventually(lambda last=status: server.request("GET", f"{path}/demo")["demo"] != last, "the next step")
-    server.request("POST", f"{path}/demo/control", {"action": "stop"})
+@pytest.mark.look(reduced_motion="reduce")
+def test_every_demo_caption(screen: Screen, server: ServerProcess, demo: str, language: str) -> None:
+    screen.open(f"/?demo={demo}&view=present", PROJECTOR, language)
+    shown_run(screen.page)
+    for step in server.request("GET", f"/api/v1/lessons/demo:{demo}")["talk"]["steps"]:
+        expect(screen.page.locator(".demo .caption")).to_have_text(localize(step["caption"], language))
+        screen.check(localize(step["caption"], "en")[:40])
+        screen.page.keyboard.press("PageDown")
     screen.assert_clean()
 
 

@@ -82,6 +82,20 @@ A demo's title, controls and caption, below the stage. The caption is plain text
     .demo.demo :is(.caption, .instead) {
       font-size: var(--t-14);
     }
+    .title {
+      flex: 1 1 auto;
+    }
+    span {
+      margin: 0;
+    }
+    .bar {
+      column-gap: var(--s-1);
+      margin: 0;
+    }
+    .demo {
+      padding: 0;
+    }
+    b,
     .source {
       display: none;
     }

@@ -2,6 +2,7 @@ import type { RunTalk, Talk, TalkStep } from '../contract/rest.gen';
 import { errorText } from '../wire/request_error';
 import { putJson, RequestError, runPath } from '../wire/rest';
 import { fetchTalk } from './talk';
+import { LIMITS } from './draft';
 
 /** A talk that is being edited. Changes are saved one request at a time, each on the revision that it was made to. */
 export class DraftTalk {
@@ -32,6 +33,14 @@ export class DraftTalk {
   changeStep(fields: Partial<TalkStep>): void {
     const step = { ...this.step, ...fields };
     this.#setSteps(this.talk.steps.with(this.at, step), step);
+  }
+
+  toggleHighlight(node: string): void {
+    const { highlight } = this.step;
+    const toggled = highlight.includes(node)
+      ? highlight.filter((other) => other !== node)
+      : [...highlight, node];
+    this.changeStep({ highlight: toggled.slice(-LIMITS.highlights) });
   }
 
   add(step: TalkStep): void {

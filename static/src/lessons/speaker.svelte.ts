@@ -10,9 +10,12 @@ import { course } from './course.svelte';
 class Speaker {
   /** The channel to this tab's notes window, once one has been opened. */
   channel = $state(speakerChannel());
+  /** The run that was open before the demo. */
+  #previousRun: string | undefined;
 
   /** Start a demo in presenter mode. It waits for the clicker. */
   async present(app: AppState, id: string): Promise<void> {
+    if (app.lesson === undefined && app.preview === null) this.#previousRun = app.meta?.run;
     course.pace = 'off';
     presentStage(app);
     playlist.setQueued(id, false);
@@ -27,7 +30,7 @@ class Speaker {
 
   /** Close the demo. A user's demo leaves its run on screen. */
   async exit(app: AppState): Promise<void> {
-    const run = runOfDemo(course.lesson?.id);
+    const run = runOfDemo(course.lesson?.id) ?? this.#previousRun;
     course.pauseBranch(app);
     if (run === undefined) await course.exit(app);
     else await app.navigate({ run, at: 'live', lesson: null, history: 'push', reload: app.stored });

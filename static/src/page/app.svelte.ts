@@ -153,6 +153,7 @@ export class AppState {
       this.failure === null &&
       !this.embedded &&
       !this.testEnded &&
+      this.draftStep === undefined &&
       (this.onLessonRecording ||
         (!this.live && !this.isTest) ||
         (this.driver && this.live && !this.stored && this.stallReason === '')),

@@ -71,7 +71,7 @@ The Kubernetes layer: the task queue and the compute nodes. A task moves to its 
   const addsTasks = $derived(offers(app, 'submit-tasks'));
   const scoring = $derived((app.kind('Namespace'), scoringOf(app.timeline.state)));
   const hint = $derived(
-    app.view === 'dash' && app.look === null && !app.embedded
+    app.view === 'dash' && app.look === null && !app.embedded && !app.talkStep
       ? ui(app.canCreate ? 'cluster-hint' : 'cluster-hint-read-only')
       : '',
   );

@@ -107,7 +107,9 @@ acts as a slider for keyboards and screen readers.
   /** Return the bar's time span. The whole of a story or a finished test fits the bar, however short it is. */
   function spanOf(): number {
     if (range !== undefined) return Math.max(1, range.toUs - range.fromUs);
-    return fitsRun() ? Math.max(50_000, app.timeline.headUs * 1.06) / zoom : spanUs(app.timeline.speed, zoom);
+    return fitsRun()
+      ? Math.max(50_000, app.timeline.headUs * 1.06) / zoom
+      : spanUs(app.talkStep && !app.live ? 1 : app.timeline.speed, zoom);
   }
 
   /** During a lesson, hide what comes after the cursor, because the lesson asks the reader to predict it. */

@@ -15,6 +15,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
   import Cluster from '../cluster/Cluster.svelte';
   import StepForm from './StepForm.svelte';
   import StepPins from './StepPins.svelte';
+  import { dialogs } from '../../page/dialogs.svelte';
 
   /** `children` are the page's notices. */
   let { children }: { children?: Snippet } = $props();
@@ -41,6 +42,14 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
     void app.moveTo({ us: draft.step.at_us });
   }
 
+  function highlightAt({ target, button, clientX: x, clientY: y }: PointerEvent): void {
+    const clicked = [...(target as Element).querySelectorAll<HTMLElement>('[data-node]')].find((node) => {
+      const { left, right, top, bottom } = node.getBoundingClientRect();
+      return left <= x && x <= right && top <= y && y <= bottom;
+    });
+    if (clicked && button === 0) draft.toggleHighlight(clicked.dataset.node!);
+  }
+
   function add(): void {
     draft.add({ ...newStep(cursorUs), emphasis: draft.step.emphasis });
     form?.focus();
@@ -54,7 +63,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
       text: ui('demo-step-removed', { step: at + 1 }),
       tone: 'done',
       action: true,
-      undo: () => (draft.add(step), select()),
+      undo: async () => (draft.add(step), select()),
     });
   }
 
@@ -106,13 +115,18 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
     <button class="big-button" onclick={async () => (await draft.save()) && close()}>
       {ui('demo-done')}
     </button>
+    <button class="big-button" onclick={async () => (await draft.save()) && dialogs.open('share')}>
+      {ui('nav-share')}
+    </button>
     <button class="big-button primary" onclick={present}>{ui('present')}</button>
   </header>
   <main>
-    <!-- An action here would branch the run. -->
-    <section class="stage" aria-label={ui('keys-cluster')} data-stage><div inert><Cluster /></div></section>
-    <div class="fields">
+    <!-- An action here would branch the run, so a click only highlights. -->
+    <section class="stage" aria-label={ui('keys-cluster')} data-stage onpointerup={highlightAt}>
+      <div inert><Cluster /></div>
       {@render children?.()}
+    </section>
+    <div class="fields">
       {#if draft.problem}
         <div class="row problem" role="alert">
           <p>{draft.problem}</p>
@@ -197,8 +211,7 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
     background: var(--ink);
     color: var(--bg);
   }
-  .stage,
-  .fields {
+  .stage {
     position: relative;
   }
   .fields {

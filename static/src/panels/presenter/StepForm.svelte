@@ -6,7 +6,6 @@ The fields of the demo editor's selected step.
   import { LIMITS } from '../../demos/draft';
   import type { DraftTalk } from '../../demos/draft_talk.svelte';
   import { textOf, withText } from '../../demos/talk';
-  import { duration } from '../../geometry/time_text';
   import { formatMessage, listText, ui } from '../../i18n';
   import { nodesOf } from '../../model/state';
   import { useApp } from '../../page/app.svelte';
@@ -26,9 +25,7 @@ The fields of the demo editor's selected step.
   export const focus = (): void => caption?.focus();
 
   function toggleHighlight({ currentTarget: select }: { currentTarget: HTMLSelectElement }): void {
-    const others = step.highlight.filter((node) => node !== select.value);
-    const highlight = others.length < step.highlight.length ? others : [...others, select.value];
-    draft.changeStep({ highlight: highlight.slice(-LIMITS.highlights) });
+    draft.toggleHighlight(select.value);
     select.value = '';
   }
 
@@ -37,7 +34,7 @@ The fields of the demo editor's selected step.
       ? ui('demo-play-all')
       : us === 0
         ? ui('demo-play-none')
-        : ui('demo-play-last', { span: duration(us) });
+        : ui('demo-play-last', { seconds: us / 1_000_000 });
 </script>
 
 <div class="form">
@@ -123,6 +120,7 @@ The fields of the demo editor's selected step.
     border: 1px solid var(--line-strong);
     border-radius: var(--r-2);
     background: var(--surface);
+    color: var(--ink);
   }
   textarea {
     flex: 1;

@@ -18,7 +18,8 @@ export const work = (code: string, fields?: FieldsOf): string => formatMessage('
 export const offers = (app: AppState, type: string): boolean =>
   app.canCreate &&
   !app.embedded &&
-  !app.heldByLesson &&
+  app.draftStep === undefined &&
+  (!app.heldByLesson || app.talkStep !== undefined) &&
   allows(app, type) &&
   (app.kind('node'), nodesOf(app.timeline.state, 'api').length > 0);
 
