@@ -93,12 +93,16 @@ the list.
     if (!CONSENSUS_SUBJECTS.includes(text(kind))) return 'kubernetes';
     return stageFocus.chosen === 'kubernetes' ? 'both' : undefined;
   });
-  /** In a lesson about requests, the Service's card takes the place of the log. */
+  /** In a lesson about requests, they take the room of the log. */
   const teachesRequests = $derived(
-    app.look?.panel === 'tasks' && !app.look.slot && !app.look.chart && app.kind('traffic').size > 0,
+    app.look !== null && !app.look.slot && !app.look.chart && app.kind('traffic').size > 0,
   );
   const topic = $derived(
-    teachesRequests ? 'pods' : app.look !== null || focused ? suggestedTopic : TOPICS[stageFocus.current],
+    teachesRequests && layoutLook(app)?.panel === 'tasks'
+      ? 'pods'
+      : app.look !== null || focused
+        ? suggestedTopic
+        : TOPICS[stageFocus.current],
   );
   /** With the emphasis on Kubernetes, the workloads get a column, and the replicas and the log share one. */
   const workColumn = $derived(hasCompute && topic === 'pods' && !compact);
@@ -111,7 +115,14 @@ the list.
     chart,
     strip,
   } = $derived(
-    layersOf({ look: layoutLook(app), topic, hasCompute, compact, crowded, focused: focused || workColumn }),
+    layersOf({
+      look: layoutLook(app),
+      topic,
+      hasCompute,
+      compact,
+      crowded,
+      focused: focused || workColumn || teachesRequests,
+    }),
   );
   /** A single-decree run has no log to hold the rule. In a narrow stage, the strip shows it. */
   const ruleBeside = $derived(following.stepping && width >= (BASE.decree + BASE.rule) * (minFontPx / 14));
