@@ -124,7 +124,7 @@ class TrafficEntity(Struct, frozen=True, forbid_unknown_fields=True):
 
     via: the node whose network links the balancer uses.
     sample: one in this many requests is a `RequestEntity`.
-    waiting: traffic starts with the first endpoint.
+    waiting: traffic starts once the Service's pods have started.
     stale: the balancer cannot reach a control plane that has a quorum.
     series: (at_us, successes, failures, mean latency in ms) for each of the last seconds.
     """

@@ -32,6 +32,7 @@ from app.vocabulary.base import Command
 from app.vocabulary.commands import PutKey, SubmitManifest
 from app.vocabulary.errors import SynodError
 from app.vocabulary.events import MachineSpec
+from app.world.services.protocol import SetRequests
 
 ROLES = ("storage", "compute", "client", "api", "intruder", "service")
 MACHINES_MAX = 5_000
@@ -245,25 +246,27 @@ class OpeningStep(Struct, frozen=True, forbid_unknown_fields=True):
     """A command that is part of the scenario.
 
     at_us: its virtual time.
-    command: a `put-key` or `time-out-node` command, with its `type`.
+    command: a `put-key`, `set-requests` or `time-out-node` command, with its `type`.
     """
 
     at_us: Amount
     command: dict[str, Any]
 
     def __post_init__(self) -> None:
-        if (kind := self.command.get("type")) not in ("put-key", "time-out-node"):
+        if (kind := self.command.get("type")) not in ("put-key", "set-requests", "time-out-node"):
             raise ValueError(translate("initial-opening-command", type=str(kind)[:40]))
         try:
-            self.decode()
+            command = self.decode()
         except msgspec.ValidationError as error:
             # A path within the command would be mistaken for one within the scenario.
             problem, _, path = str(error).partition(" - at `$.")
             where = f"{path.rstrip('`')}{translate('list-colon')}" if path else ""
             raise ValueError(where + without_full_stop(validation_message(problem))) from None
+        if isinstance(command, SetRequests) and (refused := command.refusal()):
+            raise ValueError(translate_code("refused", refused.code, refused.fields))
 
     def decode(self) -> Command:
-        command: Command = msgspec.convert(self.command, PutKey | TimeOutNode)
+        command: Command = msgspec.convert(self.command, PutKey | SetRequests | TimeOutNode)
         return command
 
 
@@ -289,7 +292,7 @@ class Scenario(Struct, frozen=True, forbid_unknown_fields=True):
     show_election_timers: add each replica's election timer to the cluster state. Events and digests stay the same.
     objects: Kubernetes objects that the API server applies at the start, as if they were submitted in a manifest.
     objects_at_us: when it applies them.
-    opening: `put-key` and `time-out-node` commands that every run starts with. One that is rejected is skipped.
+    opening: `put-key`, `set-requests` and `time-out-node` commands that every run starts with. Rejected ones are skipped.
     initial: replica -> the state that it starts from.
     manual_delivery: start with manual delivery, so that messages and timers wait until they are chosen.
     automatic_batches: under manual delivery, a leader proposes at once instead of waiting for its `batch` timer.

@@ -123,7 +123,7 @@ def test_lesson_has_the_same_reader_and_lists_choices() -> None:
 @pytest.mark.parametrize(
     ("command", "problem"),
     [
-        ("cut-link, both: true", "only put-key and time-out-node"),
+        ("cut-link, both: true", "only put-key, set-requests and time-out-node"),
         ("time-out-node, node: 3", "node: Expected"),
     ],
 )

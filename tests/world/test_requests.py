@@ -1,5 +1,6 @@
 """What users of a Service experience during rollouts, faults and overload."""
 
+import json
 import random
 
 import msgspec
@@ -81,6 +82,31 @@ def test_rollout_drops_requests_if_pods_exit_at_once(scenario):
 )
 def test_probe_and_pre_stop_sleep_lose_nothing(lifecycle):
     assert roll_out(deployment(3, SLOW_START, lifecycle=lifecycle, **PROBE)).keys() == {"ok"}
+
+
+@slow
+def test_scenario_starts_requests_once_all_pods_run(tmp_path):
+    def start(rate):
+        command = {"type": "set-requests", "service": "web", "rate": rate}
+        objects = [service(), deployment(20)]
+        scenario = {"extends": "classroom", "objects": objects, "opening": [{"at_us": 0, "command": command}]}
+        (tmp_path / "web.yaml").write_text(json.dumps(scenario))
+        return synod.Run(str(tmp_path / "web.yaml"))
+
+    run = start(100)
+    run.advance(35)
+    assert run.summary["services"][KEY]["ok"] > 400
+    assert run.summary["services"][KEY]["failed"] == 0
+    with pytest.raises(synod.Error, match="rate must be between"):
+        start(5000)
+
+
+def test_rate_limit_covers_all_services():
+    run = synod.Run()
+    run.do("submit-manifest", manifest=manifest(service(), service() | {"metadata": {"name": "shop"}}))
+    run.do("set-requests", service="web", rate=990)
+    with pytest.raises(synod.Error, match="add up to"):
+        run.do("set-requests", service="shop")
 
 
 @slow

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from app.orchestration.controllers.service import selects
 from app.orchestration.objects.meta import key_of
+from app.orchestration.objects.pod import PENDING
 from app.orchestration.objects.service import EndpointSlice, Service
 from app.orchestration.store import ObjectStore
 
@@ -51,6 +52,16 @@ def list_endpoints(store: ObjectStore, key: str) -> Listing:
     if not found and any(part.endpoints for part in slices):
         return Listing(problem="no-port")
     return Listing(problem="no-ready" if found or _matches_anything(store, service) else "no-match")
+
+
+def has_starting_pods(store: ObjectStore, key: str) -> bool:
+    """Return whether one of the Service's pods has a node, but is not running yet."""
+    service: Service | None = store.get(Service.KIND, key)
+    return service is not None and any(
+        pod.spec.node_name and pod.status.phase == PENDING
+        for pod in store.pods_that_may_have(service.spec.selector)
+        if pod.metadata.namespace == service.metadata.namespace and selects(service, pod.metadata.labels)
+    )
 
 
 def _matches_anything(store: ObjectStore, service: Service) -> bool:

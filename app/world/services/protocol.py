@@ -2,9 +2,21 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from msgspec import UNSET, Struct, UnsetType
 
-from app.vocabulary.base import Command, Event
+from app.faults.base import invalid_choice, out_of_range
+from app.vocabulary.base import Command, Event, Refused
+from app.world.services.policies import POLICIES
+
+LIMITS = {
+    "rate": (0, 1_000),
+    "work_ms": (1, 60_000),
+    "timeout_ms": (1, 60_000),
+    "retries": (0, 5),
+    "queue": (1, 1_000),
+}
 
 
 class SetRequests(Command, frozen=True, tag="set-requests"):
@@ -18,6 +30,18 @@ class SetRequests(Command, frozen=True, tag="set-requests"):
     retries: int | UnsetType = UNSET
     queue: int | UnsetType = UNSET
     namespace: str = "default"
+
+    def given(self) -> dict[str, Any]:
+        """Return the settings that are not omitted."""
+        names = RequestSettings.__struct_fields__
+        return {name: value for name in names if (value := getattr(self, name)) is not UNSET}
+
+    def refusal(self) -> Refused | None:
+        """Return a rejection of the first invalid setting."""
+        for name, value in self.given().items():
+            if name in LIMITS and (refused := out_of_range(name, value, *LIMITS[name])):
+                return refused
+        return None if self.policy is UNSET else invalid_choice("policy", self.policy, tuple(POLICIES))
 
 
 class RequestSettings(Struct, frozen=True):

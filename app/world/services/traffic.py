@@ -5,10 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import Any
 
-from msgspec import UNSET
 from msgspec.structs import replace
 
-from app.faults.base import invalid_choice, of_role, out_of_range
+from app.faults.base import of_role
 from app.orchestration.api.server import ApiServer
 from app.orchestration.objects.meta import key_of
 from app.orchestration.objects.service import Service
@@ -16,28 +15,20 @@ from app.orchestration.protocol.events import ContainerFinished, ContainerKilled
 from app.orchestration.store import ObjectStore
 from app.simulation.machine import UP
 from app.simulation.randomness import Stream, stream
-from app.vocabulary.base import Refused
+from app.vocabulary.base import Event, Refused
 from app.vocabulary.events import NodePaused, NodeResumed
 from app.vocabulary.ids import SECOND
 from app.world.host import CALL, Host
 from app.world.services.balancer import Balancer
 from app.world.services.data_plane import DataPlane
-from app.world.services.endpoints import Listing, list_endpoints
-from app.world.services.policies import POLICIES
-from app.world.services.protocol import RequestSettings, SetRequests
+from app.world.services.endpoints import Listing, has_starting_pods, list_endpoints
+from app.world.services.protocol import LIMITS, RequestSettings, SetRequests
 from app.world.services.transit import transit_us
 
-LIMITS = {
-    "rate": (0, 1_000),
-    "work_ms": (1, 60_000),
-    "timeout_ms": (1, 60_000),
-    "retries": (0, 5),
-    "queue": (1, 1_000),
-}
 SERVICES_MAX = 10
 SYNC_US = SECOND // 2
 """The endpoints are read at this interval, and take as long again to apply. kube-proxy's minSyncPeriod is 1 s."""
-CONTAINER_EVENTS = frozenset({ContainerStarted, ContainerFinished, ContainerKilled})
+CONTAINER_EVENTS: frozenset[type[Event]] = frozenset({ContainerStarted, ContainerFinished, ContainerKilled})
 
 
 class Traffic:
@@ -58,13 +49,12 @@ class Traffic:
     def refusal(self, command: SetRequests) -> Refused | None:
         """Validate the settings. `targets` checks that the Service exists."""
         key = key_of(command.namespace, command.service)
-        for name, value in _given(command).items():
-            if refused := (
-                out_of_range(name, value, *LIMITS[name])
-                if name in LIMITS
-                else invalid_choice(name, value, tuple(POLICIES))
-            ):
-                return refused
+        if refused := command.refusal():
+            return refused
+        rates = {name: balancer.settings.rate for name, balancer in self.balancers.items()}
+        rates[key] = command.given().get("rate", rates.get(key, RequestSettings().rate))
+        if (total := sum(rates.values())) > (limit := LIMITS["rate"][1]):
+            return Refused("total-request-rate", {"total": total, "limit": limit})
         if key in self.balancers:
             return None
         service = self._store.get(Service.KIND, key)
@@ -86,12 +76,13 @@ class Traffic:
             via = (of_role(host, "client") or of_role(host, "api"))[0]
             self.balancers[key] = Balancer(host, self.plane, key, via)
         balancer = self.balancers[key]
-        balancer.configure(host, replace(balancer.settings, **_given(command)), cause)
+        balancer.configure(host, replace(balancer.settings, **command.given()), cause)
         if is_new:
             # A proxy watches a Service before its first request arrives.
             self._listed[key] = list_endpoints(self._store, key), host.now_us
             balancer.learn(host, self._listed[key][0], cause)
-            self._start_if_ready(host, balancer)
+            if balancer.listing.endpoints or not self._expects_endpoints(host, balancer):
+                balancer.start(host)
         balancer.report(host)
 
     def on_slice_stored(self, key: str, seq: int) -> None:
@@ -116,7 +107,11 @@ class Traffic:
             balancer.stale = first_us is None or second_us is None
             if first_us is not None and second_us is not None:
                 self._send_endpoints(host, balancer, first_us + second_us + SYNC_US)
-            self._start_if_ready(host, balancer)
+            until_us = balancer.waits_until_us
+            if until_us is not None and (
+                host.now_us >= until_us or not self._expects_endpoints(host, balancer)
+            ):
+                balancer.start(host)
         if ends_second:
             self._report(host)
 
@@ -128,18 +123,15 @@ class Traffic:
             self._listed[key] = listing, at_us
             host.loop.at(at_us, CALL, balancer.learn, (listing, self._changes.pop(key, None)))
 
-    def _start_if_ready(self, host: Host, balancer: Balancer) -> None:
-        """Start new traffic, unless the Service's first endpoint may be on its way."""
-        if balancer.waits_until_us is None:
-            return
-        api = host.machines[of_role(host, "api")[0]].process
-        is_expected = not balancer.listing.endpoints and (
-            balancer.listing.problem in ("no-service", "no-ready")
+    def _expects_endpoints(self, host: Host, balancer: Balancer) -> bool:
+        """Return whether endpoints may be on their way. A new Service's first pod should not get all its traffic."""
+        api, problem = host.machines[of_role(host, "api")[0]].process, balancer.listing.problem
+        return (
+            problem in ("no-service", "no-ready")
+            or (bool(problem) and isinstance(api, ApiServer) and bool(api.open_operations()))
             or balancer.listing != list_endpoints(self._store, balancer.service)
-            or (isinstance(api, ApiServer) and bool(api.open_operations()))
+            or has_starting_pods(self._store, balancer.service)
         )
-        if not is_expected or host.now_us >= balancer.waits_until_us:
-            balancer.start(host)
 
     def _report(self, host: Host) -> None:
         used: set[str] = set()
@@ -154,11 +146,3 @@ class Traffic:
             server.report_usage(host, is_used)
             if not is_used:
                 del self.plane.servers[uid]
-
-
-def _given(command: SetRequests) -> dict[str, Any]:
-    return {
-        name: value
-        for name in RequestSettings.__struct_fields__
-        if (value := getattr(command, name)) is not UNSET
-    }

@@ -43,6 +43,7 @@ refused-already-cut = The link from { $src } to { $dst } is already cut
 refused-not-cut = The link from { $src } to { $dst } is not cut
 refused-out-of-range = { $field } must be between { $low } and { $high } (got { $value })
 refused-too-many-services = The number of Services that receive requests is limited to { $limit } per run
+refused-total-request-rate = The request rates of all Services would add up to { $total } per second; the limit is { $limit }
 refused-service-without-selector = Service { $service } does not select pods, so Synod cannot send requests to it
 refused-written-twice = { $key } is written twice; a transaction can write each key only once
 refused-value-too-long = The value would have { $length } characters; the limit is { $high }

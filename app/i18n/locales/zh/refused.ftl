@@ -43,6 +43,7 @@ refused-already-cut = { $src } 到 { $dst } 的链路已被切断
 refused-not-cut = { $src } 到 { $dst } 的链路没有被切断
 refused-out-of-range = { $field } 必须在 { $low } 到 { $high } 之间（实际为 { $value }）
 refused-too-many-services = 每次运行最多只能向 { $limit } 个 Service 发送请求
+refused-total-request-rate = 所有 Service 的请求速率之和将达到每秒 { $total } 个，上限为 { $limit }
 refused-service-without-selector = Service { $service } 不选择 Pod，Synod 无法向它发送请求
 refused-written-twice = { $key } 被写入两次；一个事务对每个键只写一次
 refused-value-too-long = 值将有 { $length } 个字符；最多允许 { $high } 个

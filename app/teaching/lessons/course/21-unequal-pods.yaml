@@ -32,6 +32,7 @@ steps:
       en: "Users send 14 requests a second, and each pod can serve ten. A **load balancer** picks a pod for every request. Like kube-proxy by default, this one picks at random."
       zh: "用户每秒发送 14 个请求，每个 Pod 每秒能处理十个。**负载均衡器**为每个请求挑选一个 Pod。和 kube-proxy 的默认行为一样，它随机挑选。"
     claim: {requests_succeed: true}
+    look: {panel: tasks}
     ask:
       en: "We add a fourth pod, with 15% of a core. What do users notice?"
       zh: "再添加第四个 Pod，它只有 15% 个核。用户会有什么感受？"
@@ -58,6 +59,7 @@ steps:
       en: "The slow pod receives 3.5 requests a second and serves 1.5. Its queue has filled, so it rejects requests, although the other pods are idle most of the time."
       zh: "慢 Pod 每秒收到 3.5 个请求，却只能处理 1.5 个。它的队列已满，开始拒绝请求，而其他 Pod 大部分时间都空闲。"
     claim: {requests_fail: queue-full}
+    look: {panel: tasks}
   - title: {en: "Taking turns", zh: "轮流分配"}
     watch: {en: "The balancer now picks the pods in turn.", zh: "负载均衡器改为依次挑选各个 Pod。"}
     do: {type: set-requests, service: web, policy: round-robin}
@@ -67,11 +69,13 @@ steps:
       en: "**Round-robin** removes the luck, but the slow pod still gets a quarter. Another {lost} requests failed, and the others took {in_turn} ms on average."
       zh: "**轮询**消除了随机性，但慢 Pod 仍然分到四分之一。又有 {lost} 个请求失败，其余请求平均耗时 {in_turn} ms。"
     claim: {requests_fail: queue-full}
+    look: {panel: tasks}
   - title: {en: "A better policy", zh: "更好的策略"}
     say:
       en: "The balancer can count each pod's unanswered requests. **Least requests** picks the pod with the fewest. **Two choices** compares only two random pods, which is cheaper in a large service."
       zh: "负载均衡器可以统计每个 Pod 尚未响应的请求。**最少请求**策略选择数量最少的 Pod。**二选一**策略只比较两个随机的 Pod，在大型服务中开销更小。"
     claim: {fields: {policy: round-robin}, of: traffic/default/web}
+    look: {panel: tasks}
     ask: {en: "Must the balancer know each pod's CPU to end the failures?", zh: "要消除失败，负载均衡器必须知道每个 Pod 的 CPU 吗？"}
     answers:
       - say: {en: "Yes.", zh: "必须知道。"}
@@ -105,8 +109,10 @@ steps:
       en: "No request failed, and the mean latency fell from {in_turn} to {least} ms. About 500 ms of that is this lesson's slow network."
       zh: "没有请求失败，平均延迟从 {in_turn} ms 降到了 {least} ms。其中约 500 ms 来自本课放慢的网络。"
     claim: {requests_succeed: true, increasing: [$least, $in_turn]}
+    look: {panel: tasks}
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "Random and round-robin give every pod an equal share, which suits only equal pods. Policies that count open requests adapt to slow pods without any configuration."
       zh: "随机和轮询让每个 Pod 分到相同的份额，只适合能力相同的 Pod。统计未完成请求的策略无需任何配置，就能适应较慢的 Pod。"
     claim: {broken: 0}
+    look: {panel: tasks}

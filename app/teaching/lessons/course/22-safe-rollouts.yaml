@@ -32,6 +32,7 @@ steps:
       en: "A **rolling update** replaces these pods one at a time. It stops an old pod only when a new one is ready. Our next version needs five seconds to start."
       zh: "**滚动更新**会逐个替换这些 Pod：新 Pod 就绪之后，才停止一个旧 Pod。我们的下一个版本需要五秒才能启动。"
     claim: {requests_succeed: true}
+    look: {panel: tasks}
     ask: {en: "Three pods are ready at all times. Will requests fail?", zh: "始终有三个 Pod 就绪。请求会失败吗？"}
     answers:
       - say: {en: "No.", zh: "不会。"}
@@ -62,6 +63,7 @@ steps:
       en: "{plain} requests failed. New pods received traffic before they were listening. A **readiness probe** prevents that: the kubelet tests the pod, and reports it ready only once it answers."
       zh: "有 {plain} 个请求失败。新 Pod 还没开始监听就收到了流量。**就绪探针**可以避免这种情况：kubelet 先探测 Pod，得到响应后才报告它就绪。"
     claim: {requests_fail: not-listening}
+    look: {panel: tasks}
   - title: {en: "Too late", zh: "来得太晚"}
     watch: {en: "We roll out again, with a readiness probe.", zh: "我们加上就绪探针，再发布一次。"}
     do:
@@ -84,11 +86,13 @@ steps:
       en: "New pods lost nothing, but {probed} requests failed at the old ones. The kubelet stops a deleted pod at once, while the news takes longer to reach the balancer. Neither waits for the other."
       zh: "新 Pod 没有丢请求，但仍有 {probed} 个请求在旧 Pod 上失败。kubelet 会立即停止被删除的 Pod，而这个消息要更久才能传到负载均衡器。两者互不等待。"
     claim: {requests_fail: pod-stopped, unless: {requests_fail: not-listening}}
+    look: {panel: tasks}
   - title: {en: "Wait before stopping", zh: "先等待，再停止"}
     say:
       en: "A **preStop hook** runs before a container is asked to stop. If it sleeps, the pod keeps serving until the balancer has removed it. We have prepared a manifest with a five-second sleep."
       zh: "**preStop 钩子**在容器收到停止信号之前运行。让它休眠一会儿，Pod 就能继续服务，直到被负载均衡器移除。我们准备了一份休眠五秒的清单。"
     claim: {status: availableReplicas >= 3, of: Deployment/default/web}
+    look: {panel: tasks}
     ask: {en: "Which rollout is the first to lose nothing?", zh: "哪一次发布才开始不丢请求？"}
     answers:
       - say: {en: "The one that adds the hook.", zh: "添加钩子的那一次。"}
@@ -149,8 +153,10 @@ steps:
       en: "The sleep counts towards the pod's **termination grace period**, which is 30 seconds by default. After that, the kubelet stops the container even if the hook is still running."
       zh: "休眠时间计入 Pod 的**终止宽限期**，默认为 30 秒。宽限期过后，即使钩子仍在运行，kubelet 也会停止容器。"
     claim: {requests_succeed: true}
+    look: {panel: tasks}
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "A balancer always acts on old information. A readiness probe protects the start of a pod's life, and a preStop sleep protects its end. A safe rollout needs both."
       zh: "负载均衡器依据的信息总是滞后的。就绪探针保护 Pod 的启动阶段，preStop 休眠保护它的终止阶段。安全的发布两者缺一不可。"
     claim: {broken: 0}
+    look: {panel: tasks}

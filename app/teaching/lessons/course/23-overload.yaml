@@ -33,6 +33,7 @@ steps:
       en: "A request needs 100 ms of CPU on average, so two pods with one core each can serve 20 a second. At half that rate, a response takes {calm} ms, mostly in the network."
       zh: "每个请求平均需要 100 ms 的 CPU 时间，所以两个单核 Pod 每秒能处理 20 个。速率只有一半时，响应耗时 {calm} ms，主要花在网络上。"
     claim: {requests_succeed: true}
+    look: {panel: tasks}
   - title: {en: "Too many requests", zh: "请求过多"}
     watch: {en: "The rate rises to 32 a second. Watch the queues.", zh: "速率升到每秒 32 个。观察队列。"}
     do: {type: set-requests, service: web, rate: 32}
@@ -42,6 +43,7 @@ steps:
       en: "This is **overload**. The queues filled, the mean latency rose to {busy} ms, and {lost} requests were rejected. A queue absorbs a burst, but not a lasting excess."
       zh: "这就是**过载**。队列被填满，平均延迟升到 {busy} ms，{lost} 个请求被拒绝。队列能吸收突发流量，却应付不了持续的超额。"
     claim: {requests_fail: queue-full, increasing: [$calm, $busy]}
+    look: {panel: tasks}
     ask: {en: "What if the balancer retries each failure twice?", zh: "如果负载均衡器对每次失败重试两次，会怎样？"}
     answers:
       - say: {en: "The failures end.", zh: "不再有失败。"}
@@ -59,11 +61,13 @@ steps:
       en: "Another {lost} requests failed, now after up to three attempts each. Retries multiply the traffic just when the service can least afford it. This is called a **retry storm**."
       zh: "又有 {lost} 个请求失败，而且每个最多尝试了三次。重试恰恰在服务最吃紧的时候让流量成倍增长，这称为**重试风暴**。"
     claim: {requests_fail: queue-full}
+    look: {panel: tasks}
   - title: {en: "More capacity", zh: "增加容量"}
     say:
       en: "Users send 32 requests a second, and one pod serves ten."
       zh: "用户每秒发送 32 个请求，每个 Pod 能处理十个。"
     claim: {fields: {rate: 32}, of: traffic/default/web}
+    look: {panel: tasks}
     ask: {en: "When do the failures end after you scale up?", zh: "扩容之后，失败何时停止？"}
     answers:
       - say: {en: "At once.", zh: "立即停止。"}
@@ -111,8 +115,10 @@ steps:
       en: "The **HorizontalPodAutoscaler** measured the CPU that the requests use, and added pods. It reacts only after the load has risen, so its target must leave spare capacity."
       zh: "**Pod 水平自动扩缩器**测量了请求消耗的 CPU，并增加了 Pod。它只能在负载上升之后作出反应，所以目标值必须留有余量。"
     claim: {requests_within_ms: 1000}
+    look: {panel: tasks}
   - title: {en: "Recap", zh: "小结"}
     say:
       en: "Above capacity, queues fill and requests fail under every policy. Retries hide the failure of one pod, but add to an overload. Only more capacity or less traffic ends it."
       zh: "负载超过容量时，无论采用哪种策略，队列都会填满，请求都会失败。重试能掩盖单个 Pod 的故障，却会加重过载。只有增加容量或减少流量才能消除过载。"
     claim: {broken: 0}
+    look: {panel: tasks}

@@ -47,4 +47,4 @@ initial-verdict-between = It is unknown whether this state is possible. It needs
 initial-verdict-per-slot = This state is possible if phase 1 runs separately for each slot. The search found no history in which each ballot has one quorum for all slots.
 initial-history-term = Term { $term }: { $node } is elected by { $voters }.{ OPTIONAL($logs, before: " Logs become ", after: ".") }{ OPTIONAL($commit, before: " It commits entry ", after: ".") }
 initial-history-ballot = Ballot { $ballot }{ OPTIONAL($slot, before: ", slot ") }: promised by { $quorum }. { $value } is accepted by { $voters }.
-initial-opening-command = An opening takes only put-key and time-out-node, not { $type }. Put other commands in a file for synod simulate --commands
+initial-opening-command = An opening takes only put-key, set-requests and time-out-node, not { $type }. Put other commands in a file for synod simulate --commands

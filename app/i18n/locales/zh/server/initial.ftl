@@ -47,4 +47,4 @@ initial-verdict-between = 无法确定此状态是否可能出现。它需要在
 initial-verdict-per-slot = 如果每个槽位单独执行第一阶段，此状态就可能出现。搜索没有找到每个提案编号对所有槽位使用同一法定人数的历史。
 initial-history-term = 任期 { $term }：{ $node } 由 { $voters } 选出。{ OPTIONAL($logs, before: "日志变为 ", after: "。") }{ OPTIONAL($commit, before: "它提交条目 ", after: "。") }
 initial-history-ballot = 提案编号 { $ballot }{ OPTIONAL($slot, before: "，槽位 ") }：{ $quorum } 作出承诺，{ $voters } 接受 { $value }。
-initial-opening-command = opening 只接受 put-key 和 time-out-node，不接受 { $type }。其他命令请写入文件，交给 synod simulate --commands
+initial-opening-command = opening 只接受 put-key、set-requests 和 time-out-node，不接受 { $type }。其他命令请写入文件，交给 synod simulate --commands
