@@ -80,7 +80,7 @@ class Screen(msgspec.Struct, frozen=True):
     """
 
     run: Annotated[str, msgspec.Meta(max_length=64)]
-    lesson: Annotated[str, msgspec.Meta(max_length=64)] = ""
+    lesson: Annotated[str, msgspec.Meta(max_length=105)] = ""
     step: Annotated[int, msgspec.Meta(ge=0, le=1_000)] = 0
     moving: bool = False
     branch: bool = False
