@@ -86,13 +86,7 @@ def write_site(
         catalog["lessons"].append(_add_lesson(files, lesson, recorded))
         on_recorded()
     for demo in demos:
-        is_installed = demo.demo.id in known_demos()
-        recorded = (
-            _cached(demo.source.text, partial(record_demo, demo), cache)
-            if is_installed
-            else record_demo(demo)
-        )
-        catalog["demos"].append(_add_demo(files, demo, recorded))
+        catalog["demos"].append(_add_demo(files, demo, _record_demo(demo, cache)))
         on_recorded()
     licenses = SCRIPT.with_name("licenses.txt").read_text("utf-8")
     if engine is None:
@@ -150,6 +144,13 @@ def _record_lesson(file: LessonFile, cache: Cache) -> RecordedScript:
     return (
         _cached(file.source.text, partial(record, file), cache) if file in builtin_lessons() else record(file)
     )
+
+
+def _record_demo(file: DemoFile, cache: Cache) -> RecordedScript:
+    """Record a demo. The user's own are not cached, because they may depend on other files."""
+    if file.demo.id not in known_demos():
+        return record_demo(file)
+    return _cached(file.source.text, partial(record_demo, file), cache)
 
 
 def _cached(script: str, record: Callable[[], RecordedScript], cache: Cache) -> RecordedScript:

@@ -325,3 +325,18 @@ def test_class_survives_a_restart_and_a_new_class_revokes_it(tmp_path: Path) -> 
         assert error(student.post("/class/join", code=first.code)) == (404, "class-code")
         assert student.post("/class/join", code=room.code).json["name"] == "Student 1"
         assert room.lecturer.get(f"/runs/{run}").status_code == 200
+
+
+def test_student_reads_only_the_notes_of_their_own_demo(room: Class) -> None:
+    student = room.join()
+    own, shared = student.sandbox(), room.lecturer.get("/runs").json["default"]
+    body = {
+        "revision": 0,
+        "talk": {"title": "Talk", "steps": [{"at_us": 0, "caption": "Hi", "notes": "private"}]},
+    }
+    for member, run, status in ((student, shared, 403), (room.lecturer, shared, 200), (student, own, 200)):
+        assert member.client.put(f"{API}/runs/{run}/talk", json=body).status_code == status
+    assert "private" in student.get(f"/runs/{own}/talk?notes=true").text
+    assert student.get(f"/runs/{shared}/talk?notes=true").status_code == 403
+    assert student.get(f"/runs/{shared}/talk").json["talk"]["steps"][0]["notes"] == ""
+    assert [talk["run"] for talk in student.get("/talks").json["talks"]] == [own]

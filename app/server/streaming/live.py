@@ -126,7 +126,9 @@ class Backend(Protocol):
 
     def send_caption(self, viewer: Viewer, title: str, text: str, holds: bool) -> Response: ...
 
-    def move(self, viewer: Viewer, run: str, to: str, title: str) -> Response: ...
+    def move(
+        self, viewer: Viewer, run: str, to: str, title: str, demo: dict[str, Any] | None
+    ) -> Response: ...
 
     def refusal(self, code: str, **fields: str | int) -> Response:
         """Return `{ok: false, refused: {code, fields, sentence}}`."""

@@ -57,7 +57,7 @@ class Player:
         result, as in a lesson (do, until, rest_s, let, claim, say).
     index: the current step.
     variables: those that `let` has defined so far.
-    skip_rests: set this to ignore `rest_s` until the next caption.
+    skip_rests: set this to ignore `rest_s` until the next caption, except where a claim may depend on it.
     """
 
     def __init__(self, steps: Sequence[Step], scene: Scene, announce: bool) -> None:
@@ -167,7 +167,7 @@ class Player:
                     )
                 yield Wait(deadline_us + 1, polling=True)
         end_us = scene.now_us + int(step.rest_s * SECOND)
-        while scene.now_us < end_us and not self.skip_rests:
+        while scene.now_us < end_us and (step.claim or not self.skip_rests):
             yield Wait(end_us)
 
     def _check_claim(self, step: Step) -> None:
