@@ -73,8 +73,7 @@ def write_site(
 ) -> int:
     """Write the site, once everything is recorded. Return its size in bytes.
 
-    engine: None for a site of recordings only.
-    Raises: SiteError, ScriptError, ScenarioError or OSError.
+    engine: None for a site of recordings only. Raises: SiteError, ScriptError, ScenarioError or OSError.
     """
     check_front_end()
     files, cache = SiteFiles(directory), cache or Cache()
@@ -82,16 +81,15 @@ def write_site(
     course, environment = _own_material(lessons, demos, first_run) if engine else ({}, {})
     for lesson in lessons:
         recorded = prerecorded(lesson) or _record_lesson(lesson, cache)
-        course[f"{PRERECORDED}/{recording_name(lesson.source.text)}"] = msgspec.msgpack.encode(recorded)
+        course |= _engine_recording(lesson, recorded)
         catalog["lessons"].append(_add_lesson(files, lesson, recorded))
         on_recorded()
     for demo in demos:
         catalog["demos"].append(_add_demo(files, demo, _record_demo(demo, cache)))
         on_recorded()
-    licenses = SCRIPT.with_name("licenses.txt").read_text("utf-8")
     if engine is None:
         # Without pictures, because its first page lists the whole course, and must stay under 1 MB.
-        return _write_page(files, catalog, licenses, on_demand=())
+        return _write_page(files, catalog, "", on_demand=())
     for row in catalog["demos"]:
         row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
     # The engine plays lessons and demos itself, so it needs none of the files so far to work offline.
@@ -101,11 +99,12 @@ def write_site(
     worker = SCRIPT.with_name("worker.js").read_bytes()
     catalog["engine"] = add_engine(files, engine, worker, course, environment, cache)
     catalog["explore"] = _add_first_run(files, first_run)
-    return _write_page(files, catalog, f"{licenses}\n{engine.licenses}", on_demand)
+    return _write_page(files, catalog, f"\n{engine.licenses}", on_demand)
 
 
-def _write_page(files: SiteFiles, catalog: Plain, licenses: str, on_demand: Collection[str]) -> int:
+def _write_page(files: SiteFiles, catalog: Plain, more_licenses: str, on_demand: Collection[str]) -> int:
     """Add the dashboard and write everything. on_demand: the assets that a browser stores only once they are used."""
+    licenses = SCRIPT.with_name("licenses.txt").read_text("utf-8") + more_licenses
     # As separate files, only the fonts of the scripts in use are loaded.
     style = SCRIPT.with_suffix(".css").read_text("utf-8")
     style = INLINE_FONT.sub(lambda font: files.add(b64decode(font[1]), ".woff2"), style)
@@ -137,6 +136,18 @@ def check_front_end() -> None:
     """Raise SiteError unless the front end is built."""
     if not (SCRIPT.exists() and SCRIPT.with_name("service_worker.js").exists()):
         raise SiteError(translate("error-site-unbuilt"))
+
+
+def _engine_recording(lesson: LessonFile, recorded: RecordedScript) -> Files:
+    """Return a recording as a file of the engine, which every visitor downloads.
+
+    Logs with user requests are too large for that, so the engine records those lessons when it needs them.
+    """
+    if any(
+        command.get("type") == "set-requests" for step in lesson.lesson.steps for command in step.commands
+    ):
+        return {}
+    return {f"{PRERECORDED}/{recording_name(lesson.source.text)}": msgspec.msgpack.encode(recorded)}
 
 
 def _record_lesson(file: LessonFile, cache: Cache) -> RecordedScript:
