@@ -13,6 +13,8 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
   import { useApp } from '../page/app.svelte';
   import StepBar from '../widgets/StepBar.svelte';
   import { can } from '../wire/backend';
+  import { findRecording } from '../wire/catalog';
+  import { twinOf } from '../wire/worker.svelte';
   import { course } from './course.svelte';
   import { speaker } from './speaker.svelte';
 
@@ -36,6 +38,14 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
   const firstPart = $derived(
     hasEnded && playlist.find(course.previous?.id)?.then === lesson?.id ? course.previous : undefined,
   );
+
+  /** On the site, only the simulator's runs can be compared. Without them there is no link. */
+  function comparisonLink(...runs: string[]): Promise<string> {
+    return Promise.all(runs.map(async (run) => (findRecording(run) ? twinOf(run) : run))).then(
+      ([one, other]) => sideBySideLink(one!, other!, '?view=overview'),
+      () => '',
+    );
+  }
 </script>
 
 {#if lesson && talk}
@@ -52,9 +62,12 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
     {#if controls}
       {#if upNext}<b>{ui('demo-up-next', { title: upNext.title })}</b>{/if}
       <div class="tools">
-        {#if firstPart}<a href={sideBySideLink(firstPart.run, lesson.run, '?view=overview')} target="_blank">
-            {ui('demo-compare-parts')}
-          </a>{/if}
+        {#if firstPart}{#await comparisonLink(firstPart.run, lesson.run) then href}{#if href}<a
+                {href}
+                target="_blank"
+              >
+                {ui('demo-compare-parts')}
+              </a>{/if}{/await}{/if}
         <button
           class="wide"
           title="A"
