@@ -43,7 +43,8 @@ a column of the stage or, if `brief`, two lines below the nodes.
   async function addService(): Promise<void> {
     if (app.look === null) stageFocus.choose('kubernetes');
     const [submit, send] = startService(app.timeline.state);
-    if ((await app.send(submit, { text: serviceText('add-about') })).ok) await app.send(send, { quiet: true });
+    if ((await app.send(submit, { text: serviceText('add-about') })).ok)
+      await app.send(send, { quiet: true });
   }
 </script>
 
