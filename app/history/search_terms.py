@@ -1,4 +1,4 @@
-"""The words under which a summary's lines are indexed, and the conditions that a typed query stands for.
+"""Choose the index terms of summary lines, and parse search queries into conditions.
 
 A topic such as `#kill` is derived from a line's code, not from its text. The messages `summary-words-*` list what
 people type for each topic, and a query may use those of any language.

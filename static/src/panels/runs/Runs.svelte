@@ -81,7 +81,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   const PAGE_ROWS = 100;
   let shownRows = $state(PAGE_ROWS);
   const summaries = new SvelteMap<string, RunSummary>();
-  /** The summaries that the user opened or closed. A search's only result opens by itself. */
+  /** The summaries that the user opened or closed. A search's only result opens automatically. */
   const toggled = new SvelteMap<string, boolean>();
   const checked = new SvelteSet<string>();
   const deletable = $derived(matching.filter(controls));
