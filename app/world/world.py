@@ -206,6 +206,9 @@ class World:
         safe, sealed = self._secrets.seal_command(command)
         if isinstance(safe, Refused):
             return safe
+        check_target = (
+            check_target or type(safe) is SetRequests
+        )  # No release has logged one without the check.
         refused = refusal(host, safe) or (self.missing_target(safe) if check_target else None)
         if refused is not None:
             return refused

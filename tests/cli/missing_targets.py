@@ -14,7 +14,8 @@ Fields = dict[str, Any]
 
 REFERENCES: Fields = {
     **dict.fromkeys(
-        ("node", "src", "dst", "target", "claims", "client", "replica", "zone", "partition", "fault", "name", "pool"),
+        ("node", "src", "dst", "target", "claims", "client", "replica", "zone", "partition", "fault", "name", "pool",
+         "service"),
         MISSING,
     ),
     "namespace": MISSING,
@@ -35,7 +36,7 @@ PLAIN_TEXT = {
     "strategies", "thresholds", "target_thresholds", "labels", "taints", "extended", "expander", "verb", "object",
     "resource_version", "uid", "patch_type", "subresource", "manager", "field_validation", "objects",
     "full_validation", "accepted", "stdout", "stderr", "wake_us", "problem", "detail", "to", "f", "phase", "reason",
-    "only_inside", "timer", "reports", "states", "hint",
+    "only_inside", "timer", "reports", "states", "hint", "policy",
 }  # fmt: skip
 """Other text fields. A missing container or taint is only detected when the write commits, and is tested separately."""
 VALID: Fields = {
