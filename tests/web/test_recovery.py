@@ -51,6 +51,7 @@ BODIES: dict[str, Plain] = {
     "control": {"action": "stop"},
     "documents": {"kind": "Pod", "key": "default/web", "fields": {"metadata": {"name": "web"}}},
     "preview": {"manifest": json.dumps(POD)},
+    "talk": {"revision": 9, "talk": None},
     "futures": {"count": 1, "horizon_s": 0.01},
 }
 """A body for each route that changes or copies a run, by the last part of its path."""
