@@ -30,9 +30,12 @@ if TYPE_CHECKING:
 @click.option("--from", "from_us", type=DURATION, default="0s", show_default=True)
 @click.option("--to", "to_us", type=DURATION)
 @click.option("--include-secrets", is_flag=True)
+@click.option("--include-notes", is_flag=True)
 @plugin_option
 @database_option
-def export(run: str, from_us: int, to_us: int | None, include_secrets: bool, **files: str | None) -> None:
+def export(
+    run: str, from_us: int, to_us: int | None, include_secrets: bool, include_notes: bool, **files: str | None
+) -> None:
     """Write one file for each format option that is given."""
     from app.history.reader import Reader
     from app.server.files.exporting import export_chunks
@@ -57,19 +60,24 @@ def export(run: str, from_us: int, to_us: int | None, include_secrets: bool, **f
         if requested and from_us > stored.head_us:
             warn(translate("cli-export-empty-range", run=run, end=seconds(stored.head_us)))
         if run_file is not None and archive is not None:
-            _save_run(run_file, archive, stored, include_secrets)
+            _save_run(run_file, archive, stored, include_secrets, include_notes)
         for name, file in requested.items():
-            _write(file, export_chunks(reader, stored, name, extensions[name], from_us, to_us))
+            _write(
+                file,
+                export_chunks(reader, stored, name, extensions[name], from_us, to_us, None, include_notes),
+            )
 
 
-def _save_run(file: str, archive: Archive, stored: StoredRun, include_secrets: bool) -> None:
+def _save_run(
+    file: str, archive: Archive, stored: StoredRun, include_secrets: bool, include_notes: bool
+) -> None:
     """Write a `.synod` file and report the Secrets whose values it lacks."""
     from app.history.run_file import RunFileError
     from app.server.files.run_file import save
     from app.server.runs.replays import format_names
 
     try:
-        text, omitted = save(archive, stored, include_secrets=include_secrets)
+        text, omitted = save(archive, stored, include_secrets=include_secrets, include_notes=include_notes)
     except RunFileError as error:
         raise CliError(str(error)) from None
     _write(file, [text], 0o600 if include_secrets else 0o666)

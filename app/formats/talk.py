@@ -38,12 +38,16 @@ class TalkStep(Struct, frozen=True, forbid_unknown_fields=True):
 
 
 class Talk(Struct, frozen=True, forbid_unknown_fields=True):
-    """Steps in time order. source: a publication to cite. speed: the lowest playback speed."""
+    """Steps in time order. source: a publication to cite. speed: the lowest playback speed.
+
+    outdated: it was written for a run that this one does not reproduce, so it is not played until it has been reviewed.
+    """
 
     title: Text
     steps: list[TalkStep]
     source: Text = ""
     speed: Annotated[float, Meta(ge=0.05, le=1)] = 1.0
+    outdated: bool = False
 
     def without_notes(self) -> Talk:
         """Return what viewers may see."""

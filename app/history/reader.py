@@ -67,7 +67,7 @@ class Reader:
     """
 
     def __init__(self, database: Database) -> None:
-        self._engine = database.relaxed
+        self.database, self._engine = database, database.relaxed
         self.throttle = QueryThrottle()
 
     def wire_entries(self, run: str, from_seq: int = 0, budget: QueryBudget | None = None) -> Iterator[bytes]:

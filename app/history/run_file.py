@@ -73,6 +73,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     run_name: what the user called the run.
     omitted_secrets: the Secrets whose values are not in the file.
     clock: the wall-clock times behind the timestamps that Kubernetes clients have read; see `clock_anchors.py`.
+    talk: the `Talk` of a demo. A reader validates it separately.
     """
 
     synod: int
@@ -88,6 +89,7 @@ class RunFile(Struct, frozen=True, omit_defaults=True):
     run_name: Annotated[str, Meta(max_length=100, pattern=r"^[^\x00-\x1f\x7f]*\Z")] = ""
     omitted_secrets: tuple[str, ...] = ()
     clock: tuple[_Anchor, ...] = ()
+    talk: dict[str, Any] | None = None
 
 
 def sample_digests(stored: StoredRun, digests: dict[int, str]) -> dict[int, str]:

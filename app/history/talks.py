@@ -36,6 +36,11 @@ class Talks:
             return StoredTalk()
         return StoredTalk(row.revision, msgspec.json.decode(row.data, type=Talk) if row.data else None)
 
+    def shared(self, run: str, include_notes: bool) -> Talk | None:
+        """Return a run's talk for a file that leaves the server."""
+        talk = self.get(run).talk
+        return talk if talk is None or include_notes else talk.without_notes()
+
     def of_owner(self, owner: str) -> list[tuple[str, str, Talk]]:
         """Return `(run, origin, talk)` for the newest runs of a student, or of no student."""
         query = select(Run.run, Run.origin, RunTalk.data).join(RunTalk, RunTalk.run == Run.run)

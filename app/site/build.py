@@ -17,7 +17,7 @@ from flask import Flask, render_template
 from app.environment import manual
 from app.environment.config import Settings
 from app.formats.chunks import unpack
-from app.history.exports.replay import SCRIPT
+from app.history.exports.replay import SCRIPT, style_sheet
 from app.i18n import translate
 from app.i18n.language import LANGUAGES, use_locale
 from app.runs.engine import core_version
@@ -47,6 +47,7 @@ ROOT = Path(__file__).parents[2]
 INLINE_FONT = re.compile(r"data:font/woff2;base64,([\w+/=]+)")
 EMPTY_KEYFRAME = {"seq": -1, "at_us": 0, "digest": "", "view": {}}
 FIRST_RUN, FIRST_RUN_US, FIRST_RUN_BYTES_MAX = "site:explore", 40 * SECOND, 90_000
+OFFLINE_PAGE = f"{PACKAGES}/{SCRIPT.relative_to(ROOT).with_suffix('').as_posix()}"
 PRERECORDED = f"{PACKAGES}/app/teaching/recordings/built"
 
 
@@ -92,12 +93,15 @@ def write_site(
         return _write_page(files, catalog, "", on_demand=())
     for row in catalog["demos"]:
         row |= _add_pictures(files, row["id"].removeprefix(ID_PREFIX))
+    style = _add_compressed(files, style_sheet().encode())
     # The engine plays lessons and demos itself, so it needs none of the files so far to work offline.
     on_demand = files.urls
     for row in catalog["lessons"]:
         row |= _add_pictures(files, f"lesson-{row['id']}")
     worker = SCRIPT.with_name("worker.js").read_bytes()
     catalog["engine"] = add_engine(files, engine, worker, course, environment, cache)
+    script = _add_compressed(files, SCRIPT.read_bytes())
+    catalog["engine"]["offline_page"] = {f"{OFFLINE_PAGE}.js": script, f"{OFFLINE_PAGE}.css": style}
     catalog["explore"] = _add_first_run(files, first_run)
     return _write_page(files, catalog, f"\n{engine.licenses}", on_demand)
 

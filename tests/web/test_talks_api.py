@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import base64
+import gzip
+import io
+import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import msgpack
 import pytest
 from click.testing import CliRunner
 from flask.testing import FlaskClient
@@ -128,3 +133,57 @@ def test_lesson_check_plays_a_demo_file(folder: Path, old: str, new: str, code: 
     result = CliRunner().invoke(lesson, ["check", str(folder / "mine.yaml")])
     assert result.exit_code == code, result.output
     assert message in result.output
+
+
+def opened(client: FlaskClient, file: dict[str, Any]) -> Any:
+    run = client.post(f"{API}/files", json={"file": json.dumps(file)}).get_json()["run"]
+    return run, client.get(f"{API}/runs/{run}/talk?notes=true").get_json()["talk"]
+
+
+def enclosed_talk(page: str, run: str) -> Any:
+    packed = page.partition('id="enclosed-run">')[2].partition("<")[0]
+    metadata = next(iter(msgpack.Unpacker(io.BytesIO(gzip.decompress(base64.b64decode(packed))))))
+    return metadata["answers"][f"/runs/{run}/talk"]["talk"]
+
+
+@pytest.fixture
+def demo(folder: Path) -> Iterator[tuple[FlaskClient, str]]:
+    """Yield a run with two steps, of which the second is later than its last entry."""
+    with serving(folder) as client:
+        run = client.post(f"{API}/runs", json={"scenario": "intro", "playing": False}).get_json()["run"]
+        client.post(f"{API}/runs/{run}/pace", json={"until": "2s", "wait": True})
+        assert save(client, run, TALK | {"steps": [STEP, STEP | {"at_us": 1_999_999}]}).status_code == 200
+        yield client, run
+
+
+@pytest.mark.parametrize(("query", "notes"), [("", ""), ("?include_notes=true", "private")])
+def test_file_and_page_have_the_captions_and_notes_only_on_request(demo, query, notes) -> None:
+    client, run = demo
+    file, page = (f"{API}/runs/{run}/{path}{query}" for path in ("file", "exports/replay.html"))
+    for talk in (opened(client, client.get(file).get_json())[1], enclosed_talk(client.get(page).text, run)):
+        assert [(step["caption"], step["notes"]) for step in talk["steps"]] == [(STEP["caption"], notes)] * 2
+        assert not talk["outdated"]
+    assert {client.get(path, headers=WATCH).status_code for path in (file, page)} == {403 if notes else 200}
+
+
+@pytest.mark.parametrize(("query", "times"), [("from_us=5", [1_999_999]), ("from_us=5&to_us=9", [])])
+def test_page_of_a_time_range_has_only_its_steps(demo, query, times) -> None:
+    client, run = demo
+    talk = enclosed_talk(client.get(f"{API}/runs/{run}/exports/replay.html?{query}").text, run)
+    assert [step["at_us"] for step in (talk["steps"] if talk else [])] == times
+
+
+def test_demo_that_replays_differently_is_outdated_also_when_saved_again(demo) -> None:
+    client, run = demo
+    file = client.get(f"{API}/runs/{run}/file").get_json()
+    other, talk = opened(client, file | {"seed": file["seed"] + 1, "behaviour": "b99"})
+    assert talk["outdated"]
+    assert opened(client, client.get(f"{API}/runs/{other}/file").get_json())[1]["outdated"]
+    assert not opened(client, file | {"behaviour": "b99"})[1]["outdated"]
+
+
+def test_file_with_an_invalid_demo_is_rejected(demo) -> None:
+    client, run = demo
+    file = client.get(f"{API}/runs/{run}/file").get_json() | {"talk": TALK | {"steps": []}}
+    response = client.post(f"{API}/files", json={"file": json.dumps(file)})
+    assert (response.status_code, "The demo in this file" in response.text) == (422, True)

@@ -43,11 +43,15 @@ _CHUNK_BYTES = 3 * 4_096
 """A multiple of three, because Base64 encodes three bytes as four characters."""
 
 
+def style_sheet() -> str:
+    """Return the page's CSS."""
+    return _OTHER_SCRIPTS.sub("", SCRIPT.with_suffix(".css").read_text("utf-8"))
+
+
 def page(segment: RunSegment) -> Iterator[str]:
     """Yield the text of the HTML file."""
-    style = _OTHER_SCRIPTS.sub("", SCRIPT.with_suffix(".css").read_text("utf-8"))
     title = f"{segment.metadata['scenario']}, seed {segment.metadata['seed']} - Synod"
-    yield HEAD.format(policy=escape(POLICY), title=escape(title), style=style)
+    yield HEAD.format(policy=escape(POLICY), title=escape(title), style=style_sheet())
     yield from _gzip_base64(_encode_segment(segment))
     # Escape the sequences that would close the script element or hide its end tag.
     script = SCRIPT.read_text("utf-8").replace("</script", "\\x3C/script").replace("<!--", "\\x3C!--")

@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 from msgspec.structs import replace
 
+from app.formats.talk import Talk
 from app.history.archive import StoredCommand, StoredRun
 from app.history.clock_anchors import Anchor
 from app.history.reader import EntryFilter, Reader
@@ -38,6 +39,7 @@ class Script(msgspec.Struct, frozen=True):
     plan: None if every command is known to be accepted as entry `seq`; otherwise the run is a replay.
     clock: the anchors of the original run, so that objects keep their timestamps.
     version: the simulation version that executed the commands before, until they have been `adapted`.
+    talk: the captions that were written for the original run.
     """
 
     scenario: str
@@ -51,6 +53,7 @@ class Script(msgspec.Struct, frozen=True):
     plan: ReplayPlan | None = None
     clock: Sequence[Anchor] = ()
     version: str | None = None
+    talk: Talk | None = None
 
 
 def to_stored_commands(commands: Iterable[Plain]) -> list[StoredCommand]:

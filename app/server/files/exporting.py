@@ -6,10 +6,12 @@ from collections.abc import Iterator
 
 import msgspec
 
+from app.formats.talk import Talk
 from app.history.archive import StoredRun
 from app.history.batching import QueryBudget
 from app.history.exports import EXPORTS, RunSegment
 from app.history.reader import Reader
+from app.history.talks import Talks
 from app.runs.info import run_metadata
 from app.server.common.verdicts import checks, verdicts
 from app.world.wire import entry_as_dict
@@ -26,11 +28,13 @@ def export_chunks(
     from_us: int = 0,
     to_us: int | None = None,
     budget: QueryBudget | None = None,
+    include_notes: bool = False,
 ) -> Iterator[str]:
     """Return the exported file as an iterator of chunks.
 
     Args:
         budget: Yields between batches.
+        include_notes: The page of a demo also has the speaker notes.
     """
     export, run = EXPORTS[name], stored.run
     write = export.writers[extension]
@@ -38,20 +42,38 @@ def export_chunks(
         return write(map(entry_as_dict, reader.of_types(run, export.history_types, to_us, budget)), from_us)
     if not export.playable:
         return write(map(entry_as_dict, reader.entries_between(run, from_us, to_us, budget)))
-    from_us, until_us = min(from_us, stored.head_us), stored.head_us if to_us is None else to_us
+    talk = Talks(reader.database).shared(run, include_notes)
+    return write(_segment(reader, stored, talk, from_us, to_us, budget))
+
+
+def _segment(
+    reader: Reader,
+    stored: StoredRun,
+    talk: Talk | None,
+    from_us: int,
+    to_us: int | None,
+    budget: QueryBudget | None,
+) -> RunSegment:
+    """Return a time range, with the steps of the talk that are in it."""
+    run, end_us = stored.run, max(stored.head_us, talk.steps[-1].at_us + 1 if talk else 0)
+    from_us, until_us = min(from_us, stored.head_us), end_us if to_us is None else min(to_us, end_us)
     keyframe = reader.starting_keyframe(run, at_us=from_us - 1)
     entries = (
         entry
         for entry in reader.entries_between(run, keyframe.at_us, to_us, budget)
         if entry[0] > keyframe.seq
     )
-    metadata = run_metadata(stored) | {"head_seq": stored.head_seq, "now_us": min(until_us, stored.head_us)}
+    metadata = run_metadata(stored) | {"head_seq": stored.head_seq, "now_us": until_us}
     metadata |= {"state": "stored", "playing": False, "speed": 1.0, "true_speed": 0.0}
     # A standalone page has no server, so embed the API responses that it needs.
     verdict_rows, _ = verdicts(reader, stored, limit=VERDICTS_MAX)
     metadata["answers"] = {
         f"/runs/{run}/verdicts": {"verdicts": verdict_rows, "next": None},
+        f"/runs/{run}/talk": {"revision": 0, "talk": None},
         "/checks": checks(),
     }
-    state = msgspec.msgpack.decode(keyframe.view)
-    return write(RunSegment(metadata, state, keyframe.seq, max(from_us, keyframe.at_us), entries))
+    from_us = max(from_us, keyframe.at_us)
+    if talk and (steps := [step for step in talk.steps if from_us <= step.at_us <= until_us]):
+        in_range = msgspec.to_builtins(msgspec.structs.replace(talk, steps=steps))
+        metadata["answers"][f"/runs/{run}/talk"] = {"revision": 0, "talk": in_range}
+    return RunSegment(metadata, msgspec.msgpack.decode(keyframe.view), keyframe.seq, from_us, entries)

@@ -8,10 +8,12 @@ from typing import Any, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
+from app.formats.talk import Talk, parse_talk
 from app.history.archive import Archive, StoredCommand, StoredRun
 from app.history.clock_anchors import ClockAnchors
 from app.history.reader import Reader
 from app.history.run_file import FORMAT, RunFile, RunFileError, TimedCommand, encode, read, sample_digests
+from app.history.talks import Talks
 from app.i18n import translate
 from app.runs.acceptance import version_number
 from app.runs.info import Origin
@@ -41,7 +43,11 @@ class SavedRun(NamedTuple):
 
 
 def save(
-    archive: Archive, stored: StoredRun, cursor_us: int | None = None, include_secrets: bool = False
+    archive: Archive,
+    stored: StoredRun,
+    cursor_us: int | None = None,
+    include_secrets: bool = False,
+    include_notes: bool = False,
 ) -> SavedRun:
     """Write a run as a file, up to the end of its stored log. Raises RunFileError if that file could not be opened."""
     commands = [
@@ -50,12 +56,13 @@ def save(
         if item.seq <= stored.head_seq and item.at_us <= stored.head_us
     ]
     outcomes = stored_outcomes(Reader(archive.database), stored, commands)
+    talk = Talks(archive.database).shared(stored.run, include_notes)
     file = RunFile(
         synod=FORMAT,
         run=stored.run,
         name=stored.scenario,
         seed=stored.seed,
-        until_us=stored.head_us + 1,
+        until_us=max(stored.head_us, talk.steps[-1].at_us if talk else 0) + 1,
         behaviour=stored.core_version,
         digests=sample_digests(stored, archive.digests(stored.run)),
         commands=[_timed(item, outcomes.get(item.n, Outcome())) for item in commands],
@@ -66,6 +73,7 @@ def save(
         clock=tuple(
             item for item in ClockAnchors(archive.database).of(stored.run) if item[0] <= stored.head_us
         ),
+        talk=msgspec.to_builtins(talk),
     )
     return SavedRun(call_in_thread(lambda: encode(file)), file.omitted_secrets)
 
@@ -83,15 +91,26 @@ def _timed(item: StoredCommand, outcome: Outcome) -> TimedCommand:
 
 
 def save_with_secrets(archive: Archive, stored: StoredRun) -> str:
-    """Return the text of a run's file with its Secret values, to move the run from one database to another."""
-    return save(archive, stored, include_secrets=True).text
+    """Return the text of a run's file with its Secret values and speaker notes, to move it to another database."""
+    return save(archive, stored, include_secrets=True, include_notes=True).text
 
 
 def run_file_text(
-    runs: RunControl, run: str, cursor_us: int | None = None, include_secrets: bool = False
+    runs: RunControl,
+    run: str,
+    cursor_us: int | None = None,
+    include_secrets: bool = False,
+    include_notes: bool = False,
 ) -> str:
     """Return the text of a run's file, up to the current time. Raises RefusedError or RunFileError."""
-    return save(runs.archive, runs.flush_run(run), cursor_us, include_secrets).text
+    return save(runs.archive, runs.flush_run(run), cursor_us, include_secrets, include_notes).text
+
+
+def _talk_of(file: RunFile) -> Talk | None:
+    try:
+        return None if file.talk is None else parse_talk(file.talk, file.until_us)
+    except ValueError as error:
+        raise RunFileError(translate("error-run-file-talk", problem=str(error))) from None
 
 
 def parse_script(text: str, engine: Engine) -> Script:
@@ -110,6 +129,7 @@ def parse_script(text: str, engine: Engine) -> Script:
         name=file.run_name,
         clock=file.clock,
         version=file.behaviour,
+        talk=_talk_of(file),
     )
     outcomes = {
         n: Outcome(item.outcome, item.failed_objects)

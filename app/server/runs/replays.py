@@ -11,6 +11,7 @@ import msgspec
 
 from app.experiments.workers.tasks import Task
 from app.history.clock_anchors import ClockAnchors
+from app.history.talks import Talks
 from app.i18n import translate, translate_code
 from app.runs.info import Origin
 from app.runs.ports import Shared
@@ -79,10 +80,12 @@ class Replays:
         """
         run = run or new_run_id()
         meta = yield from self.follow(run, on_progress, script)
-        if script.version is None or not self.report(run).not_reapplied:
-            return meta
-        yield from self._discard(run)
-        return (yield from self.follow(run, on_progress, adapted(script)))
+        if script.version is not None and self.report(run).not_reapplied:
+            yield from self._discard(run)
+            meta = yield from self.follow(run, on_progress, adapted(script))
+        if script.talk is not None and self.report(run).identical:
+            Talks(self._runs.database).put(run, script.talk)
+        return meta
 
     def follow(self, run: str, on_progress: OnProgress, script: Script | None = None) -> Task[Plain]:
         """Wait for a run's replay, after creating it from `script`, if given. The run is deleted if the job stops."""
@@ -215,6 +218,9 @@ class Replays:
         )
         if script.clock:
             ClockAnchors(self._runs.database).add(live.run, script.clock)
+        if script.talk is not None:
+            # Until the replay proves identical, the captions may describe other events.
+            Talks(self._runs.database).put(live.run, msgspec.structs.replace(script.talk, outdated=True))
         return live.meta()
 
 

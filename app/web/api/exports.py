@@ -14,7 +14,7 @@ from app.i18n import translate_code
 from app.server.common.errors import RefusedError
 from app.server.files.exporting import export_chunks
 from app.server.service import Synod
-from app.web.access import run_readers, watchers
+from app.web.access import role_on, run_readers, watchers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunPath, Seq
 
@@ -37,10 +37,11 @@ class ExportPath(RunPath):
 
 
 class ExportQuery(Query):
-    """An inclusive range of virtual time."""
+    """An inclusive range of virtual time. include_notes: add a demo's speaker notes to its page; needs the drive role."""
 
     from_us: Seq = 0
     to_us: Seq | None = None
+    include_notes: bool = False
 
 
 class ExportModel(BaseModel):
@@ -74,6 +75,8 @@ def exports_api(synod: Synod) -> Any:
     def export_run(path: ExportPath, query: ExportQuery) -> Response:
         """Export a run, or a time range of it, as a file. The response is streamed."""
         synod.runs.flush_run(path.run)
+        if query.include_notes and role_on(path.run) != "drive":
+            raise RefusedError("watch-only", 403)
         if path.file not in FILES:
             raise RefusedError("export-unknown", 404, file=path.file, allowed=", ".join(FILES))
         name = FILES[path.file]
@@ -83,7 +86,13 @@ def exports_api(synod: Synod) -> Any:
         suffix = Path(path.file).suffix
         reader, span = synod.runs.reader, (query.from_us, query.to_us)
         text = export_chunks(
-            reader, synod.runs.stored(path.run), name, suffix, *span, reader.throttle.begin()
+            reader,
+            synod.runs.stored(path.run),
+            name,
+            suffix,
+            *span,
+            reader.throttle.begin(),
+            query.include_notes,
         )
         response = Response(text, mimetype=MIME_TYPES.get(suffix, "text/plain"))
         response.headers["Content-Disposition"] = f'attachment; filename="{path.run}-{path.file}"'

@@ -32,10 +32,14 @@ class RunText(Strict):
 
 
 class SavedQuery(Query):
-    """cursor_us: the moment that the file shows first. include_secrets: add Secret values; needs the drive role."""
+    """cursor_us: the moment that the file shows first.
+
+    include_secrets, include_notes: add Secret values, or a demo's speaker notes. Both need the drive role.
+    """
 
     cursor_us: int | None = Field(None, ge=0, le=UNTIL_US_MAX)
     include_secrets: bool = False
+    include_notes: bool = False
 
 
 class OpenedRun(RunMeta, ReplayReportModel):
@@ -79,10 +83,10 @@ def run_file_api(synod: Synod) -> Any:
 
         `omitted_secrets` in the file lists the Secrets without values.
         """
-        if query.include_secrets and role_on(path.run) != "drive":
+        if (query.include_secrets or query.include_notes) and role_on(path.run) != "drive":
             return error_response(403, "watch-only", translate_code("refused", "watch-only"))
         response = Response(
-            run_file_text(synod.runs, path.run, query.cursor_us, query.include_secrets),
+            run_file_text(synod.runs, path.run, query.cursor_us, query.include_secrets, query.include_notes),
             mimetype="application/json",
         )
         response.headers["Content-Disposition"] = f'attachment; filename="{path.run}{EXTENSION}"'

@@ -33,12 +33,16 @@ class TalkStep(BaseModel):
 
 
 class Talk(BaseModel):
-    """The steps that make a run a demo, in time order. source: a publication to cite."""
+    """The steps that make a run a demo, in time order. source: a publication to cite.
+
+    outdated: they came in a file that replayed differently, so the dashboard does not play them.
+    """
 
     title: Text
     steps: list[TalkStep]
     source: Text
     speed: float
+    outdated: bool = False
 
 
 class RunTalk(BaseModel):

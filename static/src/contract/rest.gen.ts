@@ -1863,8 +1863,13 @@ export interface TakenModel {
   status: 'ok' | 'pending' | 'submitted';
 }
 
-/** The steps that make a run a demo, in time order. source: a publication to cite. */
+/**
+ * The steps that make a run a demo, in time order. source: a publication to cite.
+ *
+ * outdated: they came in a file that replayed differently, so the dashboard does not play them.
+ */
 export interface Talk {
+  outdated?: boolean;
   source: string | Readonly<Record<string, string>>;
   speed: number;
   steps: readonly TalkStep[];

@@ -16,6 +16,8 @@ export interface EngineManifest {
   stdlib: Asset;
   /** The other archives, which are also compressed with Zstandard. */
   archives: Asset[];
+  /** The URLs of the files that only the export of an offline page reads, by their paths. */
+  offline_page: Record<string, string>;
   info: Record<string, string>;
   env: Record<string, string>;
 }
@@ -115,6 +117,23 @@ export async function loadRuntime(
   const pyodide = await python;
   setTimeout(() => releaseImported(pyodide, unpacked.splice(0)), RELEASE_AFTER_MS);
   return pyodide;
+}
+
+/** Download the files for exporting an offline page. None is written unless all arrive. */
+export async function loadOfflinePage(
+  { FS }: PyodideInterface,
+  manifest: EngineManifest,
+  baseUrl: string,
+): Promise<void> {
+  const cache = await openAssetCache(baseUrl);
+  const files = Object.entries(manifest.offline_page).map(async ([path, url]) => {
+    const response = await readAsset(new URL(url, baseUrl), '', cache, () => {});
+    return [path, new Uint8Array(await response.arrayBuffer())] as const;
+  });
+  for (const [path, data] of await Promise.all(files)) {
+    FS.mkdirTree(path.slice(0, path.lastIndexOf('/')));
+    FS.writeFile(path, data, { canOwn: true });
+  }
 }
 
 /** Return an asset's decompressed content. A download is cached once its gzip checksum has been verified. */

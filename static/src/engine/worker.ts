@@ -2,7 +2,7 @@
 import { decode, encode } from '@msgpack/msgpack';
 import { JobWorker } from './job_worker';
 import { DOWNLOADING, type FromEngine, type ToEngine } from './messages';
-import { loadRuntime, type EngineManifest, type PyodideInterface } from './runtime';
+import { loadOfflinePage, loadRuntime, type EngineManifest, type PyodideInterface } from './runtime';
 import { StoredFile, type Changes } from './storage';
 import type { EngineStatus } from './types';
 
@@ -130,7 +130,13 @@ async function serve(start: Start): Promise<void> {
     engine = open(`${FOLDER}/unsaved`);
   }
   const wake = loop(() => engine.turn());
-  onmessage = ({ data }: MessageEvent<ToEngine>) => {
+  let offlinePage: Promise<unknown> | undefined;
+  onmessage = async ({ data }: MessageEvent<ToEngine>) => {
+    // Without these files, Python reports that this export is unavailable.
+    if (data.kind === 'request' && data.target.includes('/exports'))
+      await (offlinePage ??= loadOfflinePage(python, start.manifest, start.site).catch(
+        () => (offlinePage = undefined),
+      ));
     try {
       withCopy(python, encode(data, { ignoreUndefined: true }), (copy) => engine.receive(copy));
     } catch (error) {

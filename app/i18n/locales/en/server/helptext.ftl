@@ -70,6 +70,7 @@ helptext-runs-export--html = Write a standalone page that replays the run (.html
 helptext-runs-export--from-us = Start of the exported range, in virtual time.
 helptext-runs-export--to-us = End of the exported range. Defaults to the end of the run.
 helptext-runs-export--include-secrets = Include Secret values in the .synod file, and make the file readable only by you.
+helptext-runs-export--include-notes = Include a demo's speaker notes in the .synod file and the HTML page.
 helptext-runs-verify = Exits with status 1 and reports the first difference if the replay does not match the recording.
 helptext-runs-verify--run = ID of the recorded run.
 helptext-runs-diff = Prints the first log entry that differs and compares the metrics of both runs. If one log is a prefix of the other, the runs count as the same. Exits with status 1 if they differ.

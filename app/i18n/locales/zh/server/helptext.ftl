@@ -70,6 +70,7 @@ helptext-runs-export--html = 导出可独立重放该运行的网页（.html）�
 helptext-runs-export--from-us = 导出范围的起点（虚拟时间）。
 helptext-runs-export--to-us = 导出范围的终点。默认为运行结束时。
 helptext-runs-export--include-secrets = 在 .synod 文件中包含 Secret 的值，并将文件设为仅你本人可读。
+helptext-runs-export--include-notes = 在 .synod 文件和 HTML 页面中包含演示的演讲者备注。
 helptext-runs-verify = 若重放与记录不一致，则报告第一处差异并以状态 1 退出。
 helptext-runs-verify--run = 已记录运行的 ID。
 helptext-runs-diff = 输出第一条不同的日志条目，并比较两次运行的指标。若一份日志是另一份的前缀，则视为相同。两者不同时以状态 1 退出。
