@@ -4,10 +4,12 @@ import { mount } from 'svelte';
 import { watchPage } from './activity';
 import './tokens.css';
 import './base.css';
+import { deck } from './demos/deck.svelte';
+import { isSlideFrame } from './demos/printing';
 import { preferences } from './page/address';
 import Root from './shell/Root.svelte';
 import { hooks } from './wire/rest';
-import { loadLanguage } from './i18n';
+import { languageOf, loadLanguage } from './i18n';
 import { answerImageRequests } from './widgets/export/frames';
 import { routePath } from './wire/root';
 
@@ -18,4 +20,5 @@ function start(): void {
   mount(Root, { target: document.getElementById('app') ?? document.body });
 }
 
-void loadLanguage(preferences.language()).then(start, start);
+deck.listen();
+void loadLanguage(isSlideFrame() ? languageOf([parent.document.documentElement.lang]) : preferences.language()).then(start, start);

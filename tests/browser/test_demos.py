@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 
 import pytest
@@ -104,6 +105,79 @@ def test_run_becomes_a_talk_with_notes_a_detour_and_a_viewer(
     popup.value.keyboard.press("PageDown")
     for one in (page, viewer):
         expect(one.locator(".demo .caption")).to_contain_text("became the leader")
+
+
+@pytest.fixture
+def talk_run(server: ServerProcess) -> str:
+    run = server.create_run(scenario="explore", playing=False)
+    server.play_to(run, 8)
+    steps = [
+        {"at_us": 4_000_000, "caption": "One </script>", "notes": "Private"},
+        {"at_us": 7_000_000, "caption": "第二", "play_us": 0, "highlight": ["c1"], "emphasis": "kubernetes"},
+    ]
+    talk = {"title": "Mine", "steps": steps}
+    server.request("PUT", f"/api/v1/runs/{run}/talk", {"revision": 0, "talk": talk})
+    return run
+
+
+@pytest.mark.patient
+def test_shared_demo_keeps_its_captions(
+    new_page: NewPage, server: ServerProcess, talk_run: str, tmp_path
+) -> None:
+    page, offline = new_page(1366, 650, layout="overview"), new_page(offline=True)
+    page.goto(f"{server.url}/?view=present&demo=run.{talk_run}&step=2")
+    click(settled(page), "ui-nav-share")
+    link = page.get_by_role("textbox", name=text("ui-share-whole")).input_value()
+    with page.expect_download() as saved:
+        page.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
+    saved.value.save_as(tmp_path / "talk.html")
+    with page.expect_download() as saved:
+        click(page, "ui-share-gif-save")
+    assert len(re.findall(rb"\x21\xf9\x04.{4}\x00\x2c", saved.value.path().read_bytes(), re.DOTALL)) == 2
+    page.goto(link)
+    offline.goto((tmp_path / "talk.html").as_uri())
+    for one in (page, offline):
+        expect(one.locator(".present .caption")).to_have_text("One </script>")
+        assert press(one, "PageDown") == ("第二", "7.0")
+    expect(offline.get_by_role("button", name=text("ui-demo-notes"))).to_have_count(0)
+    assert len(re.findall(rb"/Type /Page\b", offline.pdf(prefer_css_page_size=True))) == 2
+    offline.evaluate("dispatchEvent(new Event('beforeprint'))")
+    expect(offline.locator(".slide .caption")).to_have_text(["One </script>", "第二"])
+    expect(offline.locator(".slide").last.locator(".highlighted")).to_have_count(1)
+
+
+def test_demo_that_replays_differently_waits_for_a_review(
+    page: Page, server: ServerProcess, talk_run: str
+) -> None:
+    file = server.request("GET", f"/api/v1/runs/{talk_run}/file") | {"seed": 1, "behaviour": "b99"}
+    run = server.request("POST", "/api/v1/files", {"file": json.dumps(file)})["run"]
+    for path in (f"/embed/{run}?step=1", f"/?demo=run.{run}"):
+        page.goto(server.url + path)
+        expect(page.get_by_role("alert")).to_contain_text(text("ui-demo-outdated"))
+        expect(page.locator(".demo")).to_have_count(0)
+    page.goto(f"{server.url}/r/{run}?view=demos")
+    click(page, "ui-demo-edit-this")
+    click(page, "ui-demo-reviewed")
+    click(page, "ui-present")
+    expect(page.locator(".present .caption")).to_have_text("One </script>")
+
+
+def test_embedded_demo_takes_the_clicker_and_returns_it(
+    page: Page, server: ServerProcess, talk_run: str
+) -> None:
+    frame = f"""<iframe src="/embed/{talk_run}?step=1" width="1100" height="600"
+        onload="this.contentWindow.postMessage('slide:start', '*')"></iframe>"""
+    deck = f"{frame}<script>onmessage = ({{ data }}) => (document.title = data)</script>"
+    page.route("**/deck", lambda route: route.fulfill(content_type="text/html", body=deck))
+    page.goto(f"{server.url}/deck")
+    caption = page.frame_locator("iframe").locator(".demo .caption")
+    expect(caption).to_have_text("One </script>")
+    expect(page.locator("iframe")).to_be_focused()
+    page.keyboard.press("PageDown")
+    expect(caption).to_have_text("第二")
+    expect(page.frame_locator("iframe").locator("html")).to_have_attribute("data-page-state", "settled")
+    page.keyboard.press("PageDown")
+    expect(page).to_have_title('{"method":"next"}')
 
 
 def test_gallery_shows_every_demo_and_presents_the_current_cluster(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import base64
 import json
 import re
 import zlib
@@ -183,6 +184,30 @@ def test_a_servers_link_opens_with_the_same_digest(
     go_to(running, "ui-runs")
     running.get_by_role("searchbox").fill("classroom, a leader was elected")
     expect(running.get_by_role("link", name="became the leader")).to_be_visible()
+
+
+@pytest.mark.patient
+def test_a_demo_arrives_in_a_file_and_leaves_as_an_offline_page(
+    running: Page, server: ServerProcess, new_page: NewPage, tmp_path
+) -> None:
+    run = server.create_run(scenario="explore", playing=False)
+    server.play_to(run, 2)
+    talk = {"title": "Mine", "steps": [{"at_us": 1_000_000, "caption": "From a server"}]}
+    file = server.request("GET", f"/api/v1/runs/{run}/file") | {"talk": talk}
+    packed = zlib.compress(json.dumps(file).encode(), wbits=-zlib.MAX_WBITS)
+    go_to(running, "ui-runs")
+    open_link(running, f"{server.url}/#synod={base64.urlsafe_b64encode(packed).decode()}")
+    expect(running.locator(".present .caption")).to_have_text("From a server")
+    button(running, "ui-nav-share").click()
+    with running.expect_download() as download:
+        running.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
+    download.value.save_as(tmp_path / "talk.html")
+    button(running, "ui-close").click()
+    button(running, "ui-demo-leave").click()
+    go_to(running, "ui-nav-explore")
+    offline = new_page(offline=True)
+    offline.goto((tmp_path / "talk.html").as_uri())
+    expect(offline.locator(".present .caption")).to_have_text("From a server")
 
 
 def test_a_measurement_can_be_cancelled_and_saved(running: Page) -> None:

@@ -1,4 +1,5 @@
 /** The channel between the speaker's tab and its notes window. It stays inside the browser, and survives a reload of either. */
+import { hasEnclosedRun } from '../wire/offline';
 import { pageUrl } from '../wire/root';
 import { newId } from '../wire/session';
 import { sessionStore } from '../wire/storage';
@@ -32,6 +33,6 @@ export function openNotesWindow(): string | null {
   const id = speakerChannel() ?? newId();
   sessionStore.set(CHANNEL_KEY, id);
   const search = `?speaker=${id}&lang=${document.documentElement.lang}`;
-  const url = location.protocol === 'file:' ? search : pageUrl('/', search);
+  const url = hasEnclosedRun() ? search : pageUrl('/', search);
   return open(url, id, 'popup,width=760,height=560') && id;
 }

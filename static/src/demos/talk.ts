@@ -62,9 +62,16 @@ export function modelOf(talk: Talk, run: string): LessonModel {
 export const fetchTalk = (run: string, notes = false): Promise<RunTalk> =>
   getJson(`${runPath(run)}/talk${notes ? '?notes=true' : ''}`);
 
+/** Return a run's talk, or null if it has none. Throws a user-facing Error if it must not be played. */
+export async function fetchPlayable(run: string): Promise<Talk | null> {
+  const { talk } = await fetchTalk(run);
+  if (talk?.outdated) throw new Error(ui('demo-outdated'));
+  return talk;
+}
+
 /** Load the demo that was made from a run, without its notes. */
 export async function fetchModel(run: string): Promise<LessonModel> {
-  const { talk } = await fetchTalk(run);
+  const talk = await fetchPlayable(run);
   if (talk === null) throw new Error(ui('demo-none', { run }));
   return modelOf(talk, run);
 }

@@ -3,7 +3,10 @@
 Exports a panel as a PNG or SVG image for slides.
 -->
 <script lang="ts">
+  import type { Talk } from '../contract/rest.gen';
+  import { textOf } from '../demos/talk';
   import { seconds } from '../geometry/time_text';
+  import { course } from '../lessons/course.svelte';
   import { useApp } from '../page/app.svelte';
   import { saveAs } from '../page/download';
   import { visiblePanels, renderPng, renderSvg } from '../widgets/export/image';
@@ -11,6 +14,8 @@ Exports a panel as a PNG or SVG image for slides.
   import SaveVideo from './SaveVideo.svelte';
   import ShareSection from './ShareSection.svelte';
 
+  /** The demo that is being shared. */
+  let { talk }: { talk?: Talk } = $props();
   const app = useApp();
   const panels = visiblePanels();
   let selectedIndex = $state(0);
@@ -18,10 +23,11 @@ Exports a panel as a PNG or SVG image for slides.
   const panel = $derived(panels[selectedIndex]);
   const fileName = $derived(`${app.meta?.run ?? 'synod'}-${seconds(app.nowUs).replaceAll(',', '')}s`);
 
-  async function save(renderImage: (panel: HTMLElement) => Promise<Blob>, extension: string): Promise<void> {
+  async function save(renderImage: typeof renderPng, extension: string): Promise<void> {
     busy = true;
     try {
-      saveAs(await renderImage(panel!), `${fileName}.${extension}`);
+      const step = app.draftStep ?? (course.isAtStep(app) ? app.talkStep : undefined);
+      saveAs(await renderImage(panel!, step && textOf(step.caption)), `${fileName}.${extension}`);
     } catch (error) {
       app.toasts.failed(error);
     }
@@ -36,6 +42,6 @@ Exports a panel as a PNG or SVG image for slides.
       <button class="big-button" disabled={busy} onclick={() => save(renderPng, 'png')}>{ui('share-image-save')}</button>
       <button class="big-button" disabled={busy} onclick={() => save(renderSvg, 'svg')}>{ui('share-svg-save')}</button>
     </div>
-    <SaveVideo {panel} />
+    <SaveVideo {panel} {talk} />
   </ShareSection>
 {/if}

@@ -1,65 +1,70 @@
 <!--
 @component
-Exports a few seconds of a panel as a video or GIF. The replay affects only this viewer.
+Exports a whole demo, or a few seconds of a panel, as a video or GIF. The replay affects only this viewer.
 -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
+  import type { Talk } from '../contract/rest.gen';
+  import { clipsOf } from '../lessons/clips';
   import { seconds } from '../geometry/time_text';
   import { useApp } from '../page/app.svelte';
-  import { canRecordVideo, recordWebm, recordGif } from '../widgets/export/video';
+  import { canRecordVideo, recordWebm, recordGif, type Clip, type Seek } from '../widgets/export/video';
   import { saveAs } from '../page/download';
   import { ui } from '../i18n';
 
-  interface Props {
-    panel: HTMLElement;
-  }
-
-  let { panel }: Props = $props();
+  let { panel, talk }: { panel: HTMLElement; talk?: Talk } = $props();
   const app = useApp();
   let durationS = $state(10);
-  let fromUs = $state(0);
-  let untilUs = $state(0);
+  let clips = $state.raw<readonly Clip[]>([]);
+  let index = $state(0);
   let cancel = $state.raw<AbortController | null>(null);
-  const progress = $derived(Math.min(1, Math.max(0, (app.nowUs - fromUs) / Math.max(1, untilUs - fromUs))));
+  const progress = $derived.by(() => {
+    const { fromUs = 0, untilUs = 0 } = clips[index] ?? {};
+    return (index + Math.min(1, Math.max(0, (app.nowUs - fromUs) / Math.max(1, untilUs - fromUs)))) / Math.max(1, clips.length);
+  });
 
   onDestroy(() => cancel?.abort());
 
-  /** Record from the cursor or, at the end of the log, the preceding seconds. */
+  /** Return the seconds from the cursor or, at the end of the log, the preceding ones. */
+  function clipAtCursor(): Clip {
+    const { live, nowUs, headUs } = app.timeline;
+    const durationUs = durationS * 1_000_000;
+    const fromUs = live ? Math.max(0, nowUs - durationUs) : nowUs;
+    return { fromUs, untilUs: Math.min(fromUs + durationUs, live ? nowUs : headUs), speed: 1, restMs: 0 };
+  }
+
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    const record = event.submitter?.dataset.ending === 'gif' ? recordAsGif : recordAsWebm;
-    const { timeline } = app;
+    const extension = event.submitter?.dataset.ending ?? 'webm';
+    const { timeline, draftStep } = app;
     const { live, nowUs } = timeline;
-    const durationUs = durationS * 1_000_000;
-    const cancelled = (cancel = new AbortController());
-    fromUs = live ? Math.max(0, nowUs - durationUs) : nowUs;
-    untilUs = Math.min(fromUs + durationUs, live ? nowUs : timeline.headUs);
+    const { signal } = (cancel = new AbortController());
+    const seek: Seek = (us, clip) => {
+      timeline.replay(false);
+      [index, app.draftStep] = [clip, talk?.steps[clip]];
+      return app.seek(() => timeline.seekUs(us));
+    };
+    const play = ({ speed, untilUs }: Clip) => {
+      timeline.replay(true, speed);
+      return () => timeline.live || timeline.nowUs >= untilUs || timeline !== app.timeline;
+    };
+    [clips, index] = [talk ? clipsOf(talk) : [clipAtCursor()], 0];
     try {
-      await app.seek(() => timeline.seekUs(fromUs));
-      const video = await record(cancelled.signal);
-      if (video !== null) saveAs(video, `${app.meta?.run ?? 'synod'}-${seconds(fromUs).replaceAll(',', '')}s.${record === recordAsGif ? 'gif' : 'webm'}`);
+      const video = await (extension === 'gif' ? recordGif(panel, clips, seek, signal) : recordWebm(panel, clips, seek, play, signal));
+      if (video !== null) saveAs(video, `${app.meta?.run ?? 'synod'}-${seconds(clips[0]!.fromUs).replaceAll(',', '')}s.${extension}`);
     } catch (error) {
       app.toasts.failed(error);
     }
     timeline.replay(false);
+    app.draftStep = draftStep;
     await app.seek(() => (live ? timeline.goLive() : timeline.seekUs(nowUs)));
     cancel = null;
-  }
-
-  function recordAsWebm(cancelled: AbortSignal): Promise<Blob | null> {
-    const { timeline } = app;
-    const isOver = (): boolean => timeline.live || timeline.nowUs >= untilUs || timeline !== app.timeline;
-    return recordWebm(panel, () => timeline.replay(true, 1), isOver, cancelled);
-  }
-
-  function recordAsGif(cancelled: AbortSignal): Promise<Blob | null> {
-    const { timeline } = app;
-    return recordGif(panel, fromUs, untilUs, (us) => app.seek(() => timeline.seekUs(us)), cancelled);
   }
 </script>
 
 <form class="row" onsubmit={save}>
-  <label>{ui('share-video')} <input type="number" min="1" max="120" required disabled={cancel !== null} bind:value={durationS} /></label>
+  {#if talk}<p>{ui('share-video-demo')}</p>
+  {:else}<label>{ui('share-video')} <input type="number" min="1" max="120" required disabled={cancel !== null} bind:value={durationS} /></label>{/if}
   {#if cancel === null}
     {#if canRecordVideo()}<button class="big-button">{ui('share-video-save')}</button>{/if}
     <button class="big-button" data-ending="gif">{ui('share-gif-save')}</button>

@@ -1,10 +1,14 @@
 <!--
 @component
-Ways to share a run: links, an image or video, an offline page, embed code and data files.
+Ways to share a run: links, an image or video, an offline page, embed code and data files. While a demo is shown or edited,
+they share that.
 -->
 <script lang="ts">
   import { useApp } from '../page/app.svelte';
-  import { momentLink } from '../page/address';
+  import { fetchTalk, demoIdOf } from '../demos/talk';
+  import { editor } from '../demos/editor.svelte';
+  import { course } from '../lessons/course.svelte';
+  import { momentLink, withLesson } from '../page/address';
   import { openPanels } from '../page/layout';
   import { openView } from '../page/views.svelte';
   import Dialog from '../widgets/Dialog.svelte';
@@ -17,19 +21,29 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
   import SaveImage from './SaveImage.svelte';
   import ShareFiles from './ShareFiles.svelte';
   import ShareSection from './ShareSection.svelte';
-  import { serverAddress } from '../wire/root';
+  import { publicUrl, serverAddress } from '../wire/root';
 
   interface Props {
     onclose: () => void;
   }
 
+  /** An offline demo includes this much before its first step, because the stage also shows recent history. */
+  const CONTEXT_US = 120_000_000;
+
   let { onclose }: Props = $props();
   const app = useApp();
   const run = app.meta?.run ?? '';
   const isSandbox = app.access?.whose === 'own' || app.access?.whose === 'student';
-  const cursorLink = inCurrentLayout(momentLink(serverAddress(), run, app.timeline.cursorSeq));
-  const cursorUs = app.live ? undefined : app.nowUs;
+  const talk = app.onLessonRecording ? course.talk : editor.draftOn(app)?.talk;
+  const link = talk
+    ? publicUrl('/', withLesson('view=present', { model: course.lesson ?? { id: demoIdOf(run) }, step: 0, mode: 'step' }))
+    : inCurrentLayout(momentLink(serverAddress(), run, app.timeline.cursorSeq));
+  const cursorUs = app.live || talk ? undefined : app.nowUs;
   const file = fetchText(savedLink(run, cursorUs));
+  const hasNotes = app.driver && fetchTalk(run, true).then((stored) => stored.talk?.steps.some(({ notes }) => notes !== ''), () => false);
+  let includeNotes = $state(false);
+  const range = talk && { from_us: String(Math.max(0, talk.steps[0]!.at_us - CONTEXT_US)), to_us: String(talk.steps.at(-1)!.at_us + 1) };
+  const pageQuery = $derived(String(new URLSearchParams({ ...range, ...(includeNotes && { include_notes: 'true' }) })));
 
   /** Make a link open the panels that are on screen. */
   function inCurrentLayout(link: string): string {
@@ -38,21 +52,27 @@ Ways to share a run: links, an image or video, an offline page, embed code and d
     return url.href;
   }
 
-  /** Make an embed show the wide panel that is open, or else the stage. */
+  /** Make an embed show the demo, the wide panel that is open, or else the stage. */
   function withCurrentView(link: string): string {
     const url = new URL(link);
-    url.searchParams.set('view', openView(app, 'panel')?.id ?? 'overview');
+    if (talk) url.searchParams.set('step', '1');
+    else url.searchParams.set('view', openView(app, 'panel')?.id ?? 'overview');
     return url.href;
   }
 </script>
 
-<Dialog title={ui('share')} wide focusField={false} {onclose}>
+<Dialog title={ui(talk ? 'share-demo' : 'share')} wide focusField={false} {onclose}>
   <ShareSection title={ui('share-section-link')}>
-    {#if can('network')}<CopyField description={isSandbox ? ui('share-here-sandbox') : ui('share-here')} value={cursorLink} />{/if}
+    {#if can('network')}<CopyField description={ui(isSandbox ? 'share-here-sandbox' : talk ? 'share-here-demo' : 'share-here')} value={link} />{/if}
     <RunLink {file} description={can('network') ? ui('share-whole') : formatMessage('site', 'share-link')} />
   </ShareSection>
-  <SaveImage />
-  <ShareFiles runs={[run]} label={(name) => ui('share-download', { file: name })} embedUrl={withCurrentView} {cursorUs}>
-    <SaveRun {run} driver={app.driver} {cursorUs} {file} />
+  <SaveImage {talk} />
+  {#await hasNotes then shown}
+    {#if shown}
+      <ShareSection title={ui('demo-notes')}><label class="row"><input type="checkbox" bind:checked={includeNotes} />{ui('share-notes')}</label></ShareSection>
+    {/if}
+  {/await}
+  <ShareFiles runs={[run]} label={(name) => ui('share-download', { file: name })} embedUrl={withCurrentView} {cursorUs} {pageQuery}>
+    <SaveRun {run} driver={app.driver} {cursorUs} {includeNotes} {file} />
   </ShareFiles>
 </Dialog>

@@ -59,7 +59,7 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
     const untilUs = Math.min(cursorUs + durationS * 1_000_000, endUs);
     const fromUs = Math.max(0, untilUs - durationS * 1_000_000);
     try {
-      return await recordGifOfImages(fromUs, untilUs, async (atUs) => {
+      return await recordGifOfImages([{ fromUs, untilUs, speed: 1, restMs: 0 }], async (atUs) => {
         progress = (atUs - fromUs) / Math.max(1, untilUs - fromUs);
         await show(atUs);
         return renderFrames(frames);

@@ -23,11 +23,13 @@ The sections that a run and a comparison share: offline pages, embed code and da
     embedUrl?: (url: string) => string;
     /** The moment at which a live embed opens. */
     cursorUs?: number;
+    /** The query of the offline page's URL, such as its time range. */
+    pageQuery?: string;
     /** The controls that save the run files. */
     children: Snippet;
   }
 
-  let { runs, label, embedUrl = (url) => url, cursorUs, children }: Props = $props();
+  let { runs, label, embedUrl = (url) => url, cursorUs, pageQuery = '', children }: Props = $props();
   const app = useApp();
   const formats = fetchExports();
   const isPage = (format: ExportModel): boolean => format.file.endsWith('.html');
@@ -45,21 +47,22 @@ The sections that a run and a comparison share: offline pages, embed code and da
     const sources = await Promise.all(runs.map(sourceOf));
     // A live embed downloads the simulator, which a reader who never scrolls to it does not need.
     const attributes = can('network') ? 'height="600"' : 'height="800" title="Synod" loading="lazy"';
-    return sources.map((url) => `<iframe src="${url}" width="720" ${attributes}></iframe>`).join(' ');
+    const width = app.talkStep ? 1100 : 720;
+    return sources.map((url) => `<iframe src="${url}" width="${width}" ${attributes}></iframe>`).join(' ');
   }
   const embed = embedCode();
 </script>
 
-{#snippet downloads(file: string, shown: string)}
-  {#each runs as run, index (index)}<a class="big-button" {...downloadLink(app, exportLink(run, file))}>{label(shown, index)}</a>{/each}
+{#snippet downloads(file: string, shown: string, query = '')}
+  {#each runs as run, index (index)}<a class="big-button" {...downloadLink(app, exportLink(run, file) + (query && `?${query}`))}>{label(shown, index)}</a>{/each}
 {/snippet}
 
 <ShareSection title={ui('share-section-offline')}>
   {#await formats then all}
     {@const page = all.find(isPage)}
     <div class="row">
-      {#if page !== undefined}{@render downloads(page.file, 'HTML')}{/if}
-      <p>{page !== undefined ? ui('share-offline') : can('network') ? ui('share-offline-unavailable') : formatMessage('site', 'share-offline')}</p>
+      {#if page !== undefined}{@render downloads(page.file, 'HTML', pageQuery)}{/if}
+      <p>{page !== undefined ? ui(app.talkStep ? 'share-offline-demo' : 'share-offline') : can('network') ? ui('share-offline-unavailable') : formatMessage('site', 'share-offline')}</p>
     </div>
   {:catch problem}<p role="alert">{problem.message}</p>{/await}
 </ShareSection>

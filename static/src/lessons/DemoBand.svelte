@@ -7,13 +7,17 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
   import CaptionBand from '../demos/CaptionBand.svelte';
   import { editor } from '../demos/editor.svelte';
   import { playlist } from '../demos/playlist.svelte';
+  import { prepareSlides } from '../demos/printing';
   import { runOfDemo, textOf } from '../demos/talk';
   import { ui } from '../i18n';
   import { sideBySideLink } from '../page/address';
   import { useApp } from '../page/app.svelte';
+  import { dialogs } from '../page/dialogs.svelte';
   import StepBar from '../widgets/StepBar.svelte';
   import { can } from '../wire/backend';
   import { findRecording } from '../wire/catalog';
+  import { hasEnclosedRun } from '../wire/offline';
+  import { routePath } from '../wire/root';
   import { twinOf } from '../wire/worker.svelte';
   import { course } from './course.svelte';
   import { speaker } from './speaker.svelte';
@@ -33,7 +37,7 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
   const isAway = $derived(phase === 'branch' || phase === 'elsewhere');
   const hasEnded = $derived(phase === 'step' && at + 1 === talk?.steps.length);
   const upNext = $derived(hasEnded ? playlist.after(lesson?.id) : undefined);
-  const isDashboard = $derived(can('simulation') && !app.embedded);
+  const isDashboard = $derived(can('simulation') && !routePath().startsWith('/embed'));
   const hasNotes = $derived(isDashboard ? app.driver : talk?.steps.some(({ notes }) => notes !== ''));
   const firstPart = $derived(
     hasEnded && playlist.find(course.previous?.id)?.then === lesson?.id ? course.previous : undefined,
@@ -83,6 +87,15 @@ The open demo's caption and controls. Away from the step, on a detour or at anot
             onclick={() => editor.open(app, at)}
           >
             {ui('demo-edit')}
+          </button>{/if}
+        {#if isDashboard && app.view === 'present' && app.onLessonRecording}<button
+            class="wide"
+            onclick={() => dialogs.open('share')}
+          >
+            {ui('nav-share')}
+          </button>{/if}
+        {#if hasEnclosedRun()}<button class="wide" onclick={() => prepareSlides().then(print)}>
+            {ui('demo-print')}
           </button>{/if}
         {#if isDashboard}<button onclick={() => speaker.exit(app)}>{ui('demo-leave')}</button>{/if}
       </div>

@@ -1,6 +1,7 @@
 <!--
 @component
-Announces a presenter's demo step to the viewers of the run, and follows another presenter's. It also reopens the editor after a reload.
+Announces a presenter's demo step to the viewers of the run, and follows another presenter's. It also reopens the editor after a reload,
+and starts the demo of a file that has been opened.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';
@@ -9,6 +10,8 @@ Announces a presenter's demo step to the viewers of the run, and follows another
   import { playlist } from '../demos/playlist.svelte';
   import { ui } from '../i18n';
   import { useApp } from '../page/app.svelte';
+  import { importer } from '../page/imports.svelte';
+  import { presentStage } from '../page/present';
   import { can } from '../wire/backend';
   import type { DemoPlace, Moved } from '../wire/socket';
   import { course, localize } from './course.svelte';
@@ -31,6 +34,12 @@ Announces a presenter's demo step to the viewers of the run, and follows another
 
   $effect(() => {
     if (mayEdit) untrack(() => editor.restore(app));
+  });
+
+  $effect(() => {
+    if (run === undefined || run !== importer.wholeRun || app.navigating) return;
+    importer.wholeRun = undefined;
+    untrack(() => void course.showTalk(app).then((isDemo) => isDemo && presentStage(app)));
   });
 
   $effect(() => {

@@ -5,11 +5,10 @@ import type {
   LessonModel,
   LessonQuestion,
   LessonStep,
-  Talk,
 } from '../contract/rest.gen';
 import { groupBySubject } from '../demos/demo';
 import { playlist } from '../demos/playlist.svelte';
-import { fetchModel, modelOf, runOfDemo, startOf } from '../demos/talk';
+import { demoIdOf, fetchModel, fetchPlayable, modelOf, runOfDemo, startOf } from '../demos/talk';
 import { showsRun } from '../page/address';
 import type { AppState } from '../page/app.svelte';
 import { restoreLayout } from '../page/layout';
@@ -209,10 +208,21 @@ class Course implements Steps {
     await this.#open(app, position, 'replace', false);
   }
 
-  /** Play a talk on the run that is shown, without any request. */
-  async showTalk(app: AppState, talk: Talk, run: string, stepIndex = 0): Promise<void> {
+  /** Play the talk of the run that is shown, and return whether it has one. If it cannot be played, `failed` says why. */
+  async showTalk(app: AppState, stepIndex = 0): Promise<boolean> {
+    const { run } = app.meta!;
     app.navigator.onLesson = (place) => this.#onLesson(app, place);
-    await app.navigate(destinationOf(modelOf(talk, run), stepIndex));
+    try {
+      const outcome = await app.navigate(async () => {
+        const talk = await fetchPlayable(run);
+        return talk === null ? undefined : destinationOf(modelOf(talk, run), stepIndex);
+      });
+      return outcome === 'ready' && this.lesson?.run === run;
+    } catch (error) {
+      const position = { id: demoIdOf(run), stepIndex };
+      this.failed = { position, title: {}, reachedPpm: 0, problem: errorText(error) };
+      return false;
+    }
   }
 
   toggleAutoplay(): void {

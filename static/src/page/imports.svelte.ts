@@ -19,6 +19,8 @@ class Importer {
   current = $state.raw<OpeningAnswer | null>(null);
   /** Whether the current import is of a cluster dump. */
   isCluster = $state(false);
+  /** The run of the latest file, unless that names a moment. If it is a demo, that opens. */
+  wholeRun = $state<string>();
   #cancelled = '';
 
   /** Import a file and return the new run and its saved cursor, or undefined if cancelled. Throws a user-facing Error. */
@@ -26,6 +28,7 @@ class Importer {
     const status = await this.#follow(await startImport(file), false);
     if (status === undefined) return undefined;
     const at = status.cursor_us === null ? undefined : { us: status.cursor_us };
+    this.wholeRun = at === undefined && typeof file === 'string' ? status.run : undefined;
     const warned = Object.entries(status.reports).flatMap(([run, report]) => (report.warnings.length > 0 ? [run] : []));
     return { warned, run: status.run, sentence: status.sentence, at, not_opened: Object.entries(status.left_out) };
   }

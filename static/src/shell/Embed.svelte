@@ -1,7 +1,7 @@
 <!--
 @component
 A run's stage and timeline, for an iframe. A run that the URL names is read-only. Otherwise the reader gets their own copy of the run in
-the URL's fragment, or of the default cluster, with the usual actions.
+the URL's fragment, or of the default cluster, with the usual actions. Either can be a demo.
 -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
@@ -34,6 +34,9 @@ the URL's fragment, or of the default cluster, with the usual actions.
   import { publicUrl, routePath } from '../wire/root';
   import { decodeRunLink } from '../wire/run_link';
   import { stageKeys } from './stage_keys';
+  import { deck } from '../demos/deck.svelte';
+  import { course } from '../lessons/course.svelte';
+  import LessonGuide from '../lessons/LessonGuide.svelte';
   import { serviceChanges } from '../model/health/outages';
 
   interface Props {
@@ -62,7 +65,10 @@ the URL's fragment, or of the default cluster, with the usual actions.
     else {
       app.panel = params.view;
       const at = params.fromUs ?? (params.toUs === undefined ? undefined : 0);
-      void app.navigate({ run: params.run, at: at === undefined ? undefined : { us: at }, history: 'keep' });
+      const step = Number(new URLSearchParams(location.search).get('step'));
+      void app
+        .navigate({ run: params.run, at: at === undefined ? undefined : { us: at }, history: 'keep' })
+        .then((outcome) => outcome === 'ready' && step >= 1 && course.showTalk(app, Math.floor(step) - 1));
     }
     const stopLoop = startAnimationLoop(app);
     return () => {
@@ -78,7 +84,24 @@ the URL's fragment, or of the default cluster, with the usual actions.
     const file = await decodeRunLink(location.hash);
     const imported = file === undefined ? undefined : await importer.open(file);
     const outcome = await app.navigate({ run: imported?.run, at: imported?.at, history: 'keep' });
-    if (outcome === 'ready' && imported && !imported.at && (await app.session.rebuilt()) && app.canAct) await app.pace({ playing: true });
+    if (outcome !== 'ready' || !imported || imported.at || (await course.showTalk(app))) return;
+    if ((await app.session.rebuilt()) && app.canAct) await app.pace({ playing: true });
+  }
+
+  const CLICKER: Readonly<Record<string, 1 | -1>> = { PageDown: 1, ArrowRight: 1, ' ': 1, PageUp: -1, ArrowLeft: -1 };
+  const inDemo = $derived(course.talk !== undefined);
+  $effect(() => {
+    if (inDemo && deck.isShown) focus();
+  });
+
+  /** Step through a demo, and beyond its ends through the slides around it. */
+  function onKey(event: KeyboardEvent): void {
+    const by = CLICKER[event.key];
+    const isClick = event.key.startsWith('Page') || event.target === document.body;
+    if (!inDemo || by === undefined || !isClick) return void (isOwn && keys.handle(event));
+    event.preventDefault();
+    if (course.canMove(app, by)) course.move(app, by);
+    else deck.move(by);
   }
 
   $effect(() => {
@@ -137,7 +160,7 @@ the URL's fragment, or of the default cluster, with the usual actions.
   });
 </script>
 
-<svelte:window onmessage={onMessage} onclick={blurClickedButton} onkeydown={(event) => isOwn && keys.handle(event)} />
+<svelte:window onmessage={onMessage} onclick={blurClickedButton} onkeydown={onKey} />
 
 <main class="embed" class:own={isOwn}>
   <section class="r-map" class:behind={behind && app.loaded && app.failure === null} aria-label={view?.label ?? ui('keys-cluster')} data-stage>
@@ -158,18 +181,20 @@ the URL's fragment, or of the default cluster, with the usual actions.
   </section>
   {#if isOwn}
     <div class="controls">
-      {#if app.loaded}<Status /><FollowStrip /><QuickActions />{/if}
+      {#if app.loaded}{#if inDemo}<Caption />{:else}<Status />{/if}<FollowStrip /><QuickActions />{/if}
       <a href={publicUrl('/') + location.hash} target="_blank">Synod</a>
       <Toasts />
     </div>
   {/if}
-  {#if app.loaded && !params?.follows}<div class="timeline"><Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} /></div>{/if}
+  {#if app.loaded && !params?.follows && (isOwn || !inDemo)}<div class="timeline"><Playback excerpt={isOwn ? undefined : { fromUs, toUs, onplay: play }} /></div>{/if}
 </main>
+{#if inDemo || course.failed !== null}<LessonGuide />{/if}
 {#if isOwn}<DetailsDialog /><Dialogs />{/if}
 
 <style>
   .embed { height: 100dvh; display: flex; flex-direction: column; }
   .r-map { flex: 1; min-height: 0; position: relative; display: flex; flex-direction: column; background: var(--surface); }
+  .r-map > :global(.demo) { padding-inline: 10px; }
   .charts { position: absolute; right: 4px; bottom: 4px; background: var(--surface); }
   .timeline { flex: none; border-top: 1px solid var(--line); background: var(--surface); font-size: var(--t-14); }
   /* Hidden rather than unmounted, so that the view keeps its layout between seeks. */
@@ -182,7 +207,7 @@ the URL's fragment, or of the default cluster, with the usual actions.
   .own .r-map { overflow: auto; }
   .own .timeline { height: 66px; }
   .controls { position: relative; display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--s-4); padding: 0 10px 8px; }
-  .controls > :global(:is(.status, .follow)) { flex: 1 1 100%; min-width: 0; }
+  .controls > :global(:is(.status, .follow, .demo)) { flex: 1 1 100%; min-width: 0; }
   .controls :global(.toasts) { bottom: 100%; }
   .controls a { margin-left: auto; color: var(--ink-2); }
 </style>

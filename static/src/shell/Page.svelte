@@ -15,6 +15,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { parseLessonPosition } from '../lessons/address';
   import { course } from '../lessons/course.svelte';
   import { editor } from '../demos/editor.svelte';
+  import { prepareSlides } from '../demos/printing';
   import { startRun } from '../page/new_run';
   import { curves } from '../page/curves.svelte';
   import { leaveIfNavigated } from '../page/pages';
@@ -79,10 +80,19 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
       if (file !== undefined) return void (await startRun(app, { file }));
       if (isStateLink(location.hash) && ((await (await import('../dialogs/setup_link')).openSetupLink(app)) || app.navigating)) return;
     }
-    const { run, at } = can('simulation') ? parseRoute(location) : { run: app.meta?.run, at: undefined };
+    if (!can('simulation')) return openEnclosed();
+    const { run, at } = parseRoute(location);
     // History entries of the same run differ only in their panels, so the cursor stays.
     const isShown = app.loaded && (run ?? app.meta?.run) === app.meta?.run;
     await app.navigate({ run, at: isShown ? undefined : at, lesson: null, history: 'keep' });
+  }
+
+  /** Open an offline page's run. A demo starts in presenter mode, unless the URL names another view. */
+  async function openEnclosed(): Promise<void> {
+    const position = parseLessonPosition(location);
+    if (app.loaded || (await app.navigate({ history: 'keep' })) !== 'ready') return;
+    if (!(await course.showTalk(app, position?.stepIndex))) return;
+    if (!new URLSearchParams(location.search).has('view')) app.view = 'present';
   }
 
   const showError = (error: unknown): void => app.showFailure(errorText(error));
@@ -117,6 +127,11 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
     const isLoading = loading;
     // Wait until the components that bind keys are mounted.
     void tick().then(() => keys.setLoading(isLoading));
+  });
+
+  const isPrintable = $derived(!loading && course.talk !== undefined && !can('simulation'));
+  $effect(() => {
+    if (isPrintable) afterPaint(() => void prepareSlides());
   });
 
   /** A link to a lesson shows the lesson view at once, also while the lesson is loading or has failed. */

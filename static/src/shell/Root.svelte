@@ -6,6 +6,7 @@ Chooses the page for the URL and the backend. The site changes between them with
   import { untrack, type Component } from 'svelte';
   import { track } from '../activity';
   import { windowChannel } from '../demos/notes';
+  import { isSlideFrame } from '../demos/printing';
   import { saveBookmark } from '../learn/bookmark';
   import { course } from '../lessons/course.svelte';
   import { AppState } from '../page/app.svelte';
@@ -20,11 +21,13 @@ Chooses the page for the URL and the backend. The site changes between them with
     beside: () => import('./SideBySide.svelte'),
     class: () => import('../classroom/Start.svelte'),
     notes: () => import('../demos/NotesWindow.svelte'),
+    slides: () => import('./Slides.svelte'),
     contents: () => import('./Site.svelte'),
   };
 
   let path = $state(routePath());
   const page = $derived.by((): keyof typeof PAGES | undefined => {
+    if (isSlideFrame()) return 'slides';
     if (windowChannel() !== null) return 'notes';
     if (!can('simulation')) return can('course') ? 'contents' : undefined;
     const segment = path.split('/')[1];

@@ -156,10 +156,11 @@ export const fetchExports = async (): Promise<readonly ExportModel[]> => (await 
 export const exportLink = (run: string, file?: string): string => `${BASE}${runPath(run)}/${file === undefined ? 'file' : `exports/${encodeURIComponent(file)}`}`;
 
 /** Return the download URL of a run file that opens at `cursorUs`. */
-export function savedLink(run: string, cursorUs: number | undefined, includeSecrets = false): string {
+export function savedLink(run: string, cursorUs: number | undefined, includeSecrets = false, includeNotes = false): string {
   const query = new URLSearchParams();
   if (cursorUs !== undefined) query.set('cursor_us', String(Math.round(cursorUs)));
   if (includeSecrets) query.set('include_secrets', 'true');
+  if (includeNotes) query.set('include_notes', 'true');
   return `${exportLink(run)}?${query}`.replace(/\?$/, '');
 }
 

@@ -19,5 +19,5 @@ site-kubectl = kubectl needs a Synod server: run "make run" in a clone of Synod,
 site-share-link = This link contains the run, without Secret values. To open it on a Synod server, paste it under Runs:
 site-share-side = Link that contains run { $side }:
 site-share-embed = For a blog post or slides. Each reader gets a live copy of this run:
-site-share-offline = To save a run as an HTML file, open its link on a Synod server.
+site-share-offline = The offline page could not be downloaded. Reconnect, and open Share again.
 site-licenses = Licences of the software in this site

@@ -376,6 +376,9 @@ ui-chart-cpu = CPU usage
 ui-chart-imbalance = Task balance, max/mean
 ui-chart-jain = Task balance, Jain
 ui-share-here = Link to this moment, for anyone who can reach this server:
+ui-share-here-demo = Link to this demo, for anyone who can reach this server:
+ui-share-demo = Share this demo
+ui-share-notes = Include them in the offline page and the run file
 ui-share-here-sandbox = Link to this moment. Other students can open it only while this sandbox is on the projector:
 ui-share-section-link = Link
 ui-share-section-image = Image or video
@@ -384,6 +387,7 @@ ui-share-section-embed = Embed code
 ui-share-section-data = Data
 ui-share-download = Download { $file }
 ui-share-offline = Plays the run in a browser, without a server.
+ui-share-offline-demo = The whole talk in one file. It prints as one slide per step.
 ui-share-offline-unavailable = This server was built without the offline page.
 ui-share-format = Data format
 ui-share-file = The run file is small. Synod replays it and checks that the result is identical.
@@ -398,12 +402,13 @@ ui-replay-warnings = { $count } replay { $count ->
    *[other] warnings
   }
 ui-share-whole = Self-contained link, without Secret values. On another server, paste it under Runs:
-ui-share-embed = For another web page. It gives read-only access to this run only:
+ui-share-embed = For a page whose origin is in SYNOD_EMBED_ORIGINS. It gives read-only access to this run only:
 ui-share-part = Area
 ui-share-svg-save = Save as SVG
 ui-share-gif-save = Save as GIF
 ui-share-image-save = Save as PNG
 ui-share-video = Video length (seconds):
+ui-share-video-demo = All steps, with captions:
 ui-share-video-save = Save as WebM
 ui-share-video-recording = Recording video
 ui-cancel = Cancel
@@ -1028,6 +1033,11 @@ ui-demo-plays = Demo { $title }
 ui-demo-loading = Opening the demo ...
 ui-demo-not-opened = The demo could not be opened
 ui-demo-none = Run { $run } has no demo.
+ui-demo-outdated = This version of Synod replays the run differently, so its captions may describe other events. Open the file with the version that saved it, or check the steps under Present.
+ui-demo-outdated-review = This run did not replay as it was recorded. Check that each caption is still true.
+ui-demo-reviewed = The captions are correct
+ui-demo-print = Print slides
+ui-demo-print-unprepared = The slides are still being drawn. Print again in a moment.
 ui-demo-length = { $count } { $count ->
     [one] step
    *[other] steps

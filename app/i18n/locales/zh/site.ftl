@@ -19,5 +19,5 @@ site-kubectl = kubectl 需要 Synod 服务器：请在 Synod 的代码目录中�
 site-share-link = 此链接包含整个运行（不含 Secret 的值）。要在 Synod 服务器上打开，请将它粘贴到“运行”页面：
 site-share-side = 包含运行 { $side } 的链接：
 site-share-embed = 用于博客文章或幻灯片。每位读者都会得到此运行的实时副本：
-site-share-offline = 要将运行保存为 HTML 文件，请在 Synod 服务器上打开它的链接。
+site-share-offline = 无法下载离线页面。请恢复网络连接后重新打开“分享”。
 site-licenses = 本站所含软件的许可证

@@ -139,6 +139,14 @@ The demo editor: the stage as the selected step shows it, that step's fields, an
           {/if}
         </div>
       {/if}
+      {#if draft.talk.outdated}
+        <div class="row problem" role="alert">
+          <p>{ui('demo-outdated-review')}</p>
+          <button class="big-button" onclick={() => draft.change({ outdated: false })}>
+            {ui('demo-reviewed')}
+          </button>
+        </div>
+      {/if}
       <StepForm {draft} bind:this={form} />
       <div class="row timeline">
         <StepPins {draft} onselect={select} />

@@ -13,14 +13,15 @@ The download of a run's `.synod` file. It names the Secrets whose values are omi
     /** Whether the user may read Secret values. */
     driver: boolean;
     cursorUs?: number;
+    includeNotes?: boolean;
     /** The file without Secret values, if the caller already fetches it. */
     file?: Promise<string>;
   }
 
-  let { run, driver, cursorUs, file }: Props = $props();
+  let { run, driver, cursorUs, includeNotes, file }: Props = $props();
   const app = useApp();
   let included = $state(false);
-  const href = $derived(savedLink(run, cursorUs, included));
+  const href = $derived(savedLink(run, cursorUs, included, includeNotes));
   const omitted = $derived((file ?? fetchText(savedLink(run, cursorUs))).then(omittedSecrets));
 
   function omittedSecrets(text: string): string {

@@ -30,11 +30,11 @@ export async function atExportResolution<T>(work: () => Promise<T>): Promise<T> 
   }
 }
 
-/** Render a panel as a PNG at twice its on-screen size. */
-export const renderPng = (panel: HTMLElement): Promise<Blob> =>
+/** Render a panel as a PNG at twice its on-screen size. `caption` replaces the page's. */
+export const renderPng = (panel: HTMLElement, caption?: string): Promise<Blob> =>
   atExportResolution(async () => {
     const canvas = document.createElement('canvas');
-    const sheet = layOut(panel);
+    const sheet = layOut(panel, caption);
     [canvas.width, canvas.height] = [Math.round(sheet.width * RATIO), Math.round(sheet.height * RATIO)];
     const g = canvas.getContext('2d')!;
     g.setTransform(RATIO, 0, 0, RATIO, 0, 0);
@@ -49,12 +49,12 @@ export async function blobOf(canvas: HTMLCanvasElement, type: string): Promise<B
 }
 
 /** Render a panel as an SVG with vector shapes and real text. */
-export async function renderSvg(panel: HTMLElement): Promise<Blob> {
+export async function renderSvg(panel: HTMLElement, caption?: string): Promise<Blob> {
   const ruler = document.createElement('canvas').getContext('2d')!;
   const { drawn, stop } = recordDrawing((width, height) => new SvgBrush(width, height, ruler));
   try {
     await tick();
-    const sheet = layOut(panel);
+    const sheet = layOut(panel, caption);
     const [width, height] = [Math.round(sheet.width), Math.round(sheet.height)];
     const brush = new SvgBrush(width, height, ruler);
     paint(sheet, brush as unknown as Brush, new PagePainter(brush as unknown as Brush, (canvas) => drawn.get(canvas)));
@@ -72,11 +72,12 @@ export interface Sheet {
   blocks: readonly { element: Element; top: number; height: number }[];
   caption: readonly string[];
   captionTop: number;
+  captionFont: string;
   colours: Colours;
 }
 
 /** Lay out a panel for export. `reservedLines` is the number of caption lines to reserve (by default, as many as needed). */
-export function layOut(panel: HTMLElement, reservedLines?: number): Sheet {
+export function layOut(panel: HTMLElement, text?: string, reservedLines?: number): Sheet {
   const colours = coloursOf(panel);
   const width = panel.getBoundingClientRect().width - panel.clientLeft;
   const blocks: { element: Element; top: number; height: number }[] = [];
@@ -90,12 +91,11 @@ export function layOut(panel: HTMLElement, reservedLines?: number): Sheet {
     top += height;
   }
   const ruler = document.createElement('canvas').getContext('2d')!;
-  ruler.font = fontOf(colours);
-  const source = captionOf(panel);
-  const captionText = source?.innerText.replace(/\s+/g, ' ').trim() ?? '';
-  const caption = wrapText(captionText, width - 2 * MARGIN, (text) => ruler.measureText(text).width).slice(0, reservedLines);
-  const lines = source === null ? 0 : (reservedLines ?? caption.length);
-  return { width, height: Math.max(1, top) + (lines === 0 ? 0 : lines * LINE + MARGIN), blocks, caption, captionTop: top, colours };
+  const captionFont = (ruler.font = `500 ${text === undefined ? 14 : 18}px ${colours['font-ui']}`);
+  const source = text ?? captionOf(panel)?.innerText;
+  const caption = wrapText(source?.replace(/\s+/g, ' ').trim() ?? '', width - 2 * MARGIN, (line) => ruler.measureText(line).width).slice(0, reservedLines);
+  const lines = source === undefined ? 0 : (reservedLines ?? caption.length);
+  return { width, height: Math.max(1, top) + (lines === 0 ? 0 : lines * LINE + MARGIN), blocks, caption, captionTop: top, captionFont, colours };
 }
 
 /** Return the panel's own caption, or else the sentence that the page shows below the stage. */
@@ -112,9 +112,7 @@ function heightOf(element: Element): number {
   return height === 0 ? box.height : Math.min(box.height, bottom - box.top + MARGIN);
 }
 
-const fontOf = (colours: Colours): string => `500 14px ${colours['font-ui']}`;
-
-export function paint({ width, height, blocks, caption, captionTop, colours }: Sheet, g: Brush, painter: PagePainter): void {
+export function paint({ width, height, blocks, caption, captionTop, captionFont, colours }: Sheet, g: Brush, painter: PagePainter): void {
   g.fillStyle = colours.surface;
   g.fillRect(0, 0, width, height);
   for (const { element, top, height } of blocks) {
@@ -126,17 +124,19 @@ export function paint({ width, height, blocks, caption, captionTop, colours }: S
     painter.paint(element);
     g.restore();
   }
-  Object.assign(g, { font: fontOf(colours), fillStyle: colours.ink, textAlign: 'left', textBaseline: 'middle' });
+  Object.assign(g, { font: captionFont, fillStyle: colours.ink, textAlign: 'left', textBaseline: 'middle' });
   caption.forEach((line, at) => g.fillText(line, MARGIN, captionTop + (at + 0.5) * LINE));
 }
 
-/** Wrap text to a width. Words are never split. */
+/** Wrap text to a width. Only a word that is wider than a line, such as a Chinese sentence, is split. */
 export function wrapText(text: string, width: number, measure: (text: string) => number): string[] {
   const lines: string[] = [];
-  for (const word of text.split(' ').filter((panel) => panel !== '')) {
-    const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && measure(longer) <= width) lines[lines.length - 1] = longer;
-    else lines.push(word);
+  for (const word of text.split(' ').filter((part) => part !== '')) {
+    for (const [index, piece] of (measure(word) <= width ? [word] : [...word]).entries()) {
+      const longer = `${lines.at(-1)}${index === 0 ? ' ' : ''}${piece}`;
+      if (lines.length > 0 && measure(longer) <= width) lines[lines.length - 1] = longer;
+      else lines.push(piece);
+    }
   }
   return lines;
 }

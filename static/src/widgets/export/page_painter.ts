@@ -72,6 +72,14 @@ export class PagePainter {
     const { g } = this;
     const corner = style.borderTopLeftRadius;
     const radius = Math.min((parseFloat(corner) || 0) * (corner.endsWith('%') ? width / 100 : 1), width / 2, height / 2);
+    // Highlights are rings: shadows without offset or blur, of which the first is on top.
+    for (const [, colour, spread] of [...style.boxShadow.matchAll(/(\w+\([^)]*\)) 0px 0px 0px ([\d.]+)px(?! inset)/g)].reverse()) {
+      const wide = Number(spread);
+      this.#setStroke({ wide, colour: colour!, lineStyle: 'solid' });
+      g.beginPath();
+      g.roundRect(left - wide / 2, top - wide / 2, width + wide, height + wide, radius + wide / 2);
+      if (wide > 0) g.stroke();
+    }
     if (!/^transparent$|, 0\)$|\/ 0\)$/.test(style.backgroundColor)) {
       g.fillStyle = style.backgroundColor;
       g.beginPath();
