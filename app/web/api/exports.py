@@ -53,6 +53,17 @@ class Exports(BaseModel):
     exports: list[ExportModel]
 
 
+def _export_name(synod: Synod, path: ExportPath) -> str:
+    """Return the export that writes a file. Raises RefusedError if there is none, or it cannot write this run."""
+    if path.file not in FILES:
+        raise RefusedError("export-unknown", 404, file=path.file, allowed=", ".join(FILES))
+    name = FILES[path.file]
+    rejection = check_export(name, msgspec.msgpack.decode(synod.runs.reader.keyframe(path.run).view))
+    if rejection is not None:
+        raise RefusedError(rejection.code, 422, **rejection.fields)
+    return name
+
+
 def exports_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("exports", "Exports of runs in formats for other tools.")
@@ -77,12 +88,7 @@ def exports_api(synod: Synod) -> Any:
         synod.runs.flush_run(path.run)
         if query.include_notes and role_on(path.run) != "drive":
             raise RefusedError("watch-only", 403)
-        if path.file not in FILES:
-            raise RefusedError("export-unknown", 404, file=path.file, allowed=", ".join(FILES))
-        name = FILES[path.file]
-        rejection = check_export(name, msgspec.msgpack.decode(synod.runs.reader.keyframe(path.run).view))
-        if rejection is not None:
-            raise RefusedError(rejection.code, 422, **rejection.fields)
+        name = _export_name(synod, path)
         suffix = Path(path.file).suffix
         reader, span = synod.runs.reader, (query.from_us, query.to_us)
         text = export_chunks(

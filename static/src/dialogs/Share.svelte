@@ -43,7 +43,7 @@ they share that.
   const hasNotes = app.driver && fetchTalk(run, true).then((stored) => stored.talk?.steps.some(({ notes }) => notes !== ''), () => false);
   let includeNotes = $state(false);
   const range = talk && { from_us: String(Math.max(0, talk.steps[0]!.at_us - CONTEXT_US)), to_us: String(talk.steps.at(-1)!.at_us + 1) };
-  const pageQuery = $derived(String(new URLSearchParams({ ...range, ...(includeNotes && { include_notes: 'true' }) })));
+  const pageQuery = $derived(String(new URLSearchParams({ ...range, ...(includeNotes ? { include_notes: 'true' } : {}) })));
 
   /** Make a link open the panels that are on screen. */
   function inCurrentLayout(link: string): string {
