@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import groupby
 
 import msgspec
 import pytest
@@ -210,3 +211,8 @@ def test_worker_job_returns_the_same_recording() -> None:
     result = collect_result(record_lesson_job(file.source.text, file.source.name), progress.append)
     assert msgspec.convert(result, Recording) == record_lesson(file)
     assert progress == list(range(1, len(file.lesson.steps) + 1))
+
+
+def test_each_track_after_the_introduction_is_numbered_without_gaps() -> None:
+    tracks = [track for track, _ in groupby(file.lesson.track for file in COURSE[1:])]
+    assert len(tracks) == len(set(tracks))
