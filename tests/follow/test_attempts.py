@@ -122,3 +122,15 @@ def test_a_task_is_lost_with_the_api_server_unless_a_leader_receives_it(is_isola
     run.wait(5)
     found = codes(run.follow(command=command))
     assert ("submission-lost" in found, "started" in found) == (is_isolated, not is_isolated)
+
+
+def test_retries_to_a_paused_replica_do_not_fill_the_story():
+    run = FollowedRun("explore")
+    run.do("pause-node", node="s2")
+    for node in ("s1", "s3"):
+        run.do("kill-node", node=node)
+    steps = run.follow(command=run.do("submit-tasks", client="w1", count=1)).steps
+    held = [
+        (one.fields["kind"], one.fields["src"]) for one in steps if one.fields.get("tag") == "message-held"
+    ]
+    assert len(held) == len(set(held)) > 0

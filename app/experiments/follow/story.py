@@ -307,7 +307,8 @@ class Story:
     ) -> None:
         """Describe this instant by an event's own message."""
         event = entry.event
-        fields = {name: getattr(event, name) for name in event.__struct_fields__ if name not in _VARYING}
+        hidden = _VARYING | _COUNTERS if isinstance(event, _INTERFERENCE) else _VARYING
+        fields = {name: getattr(event, name) for name in event.__struct_fields__ if name not in hidden}
         plain = {"tag": event.__struct_config__.tag, **msgspec.to_builtins(fields)}
         self._offer(_Note("event", plain, phase, nodes, query, weight))
 
@@ -349,6 +350,8 @@ class Story:
 
 _VARYING = frozenset({"id", "sent_us", "arrives_us", "at_us", "fields", "running", "attempt", "until_us"})
 """Event fields that messages do not show. Without them, repeated events are equal."""
+_COUNTERS = frozenset({"waiting", "refused"})
+"""The same for the events of one message: how many others its receiver has queued or rejected."""
 
 
 def host_of(world: World) -> Host:
