@@ -8,12 +8,13 @@ const nameOf = (id: string, number: number): string =>
 describe('taskName', () => {
   it.each([
     [0, 'A'],
-    [25, 'Z'],
-    [26, 'AA'],
-    [701, 'ZZ'],
-    [702, 'AAA'],
-    [18_277, 'ZZZ'],
-    [18_278, 'A'],
+    [14, 'P'],
+    [24, 'Z'],
+    [25, 'AA'],
+    [649, 'ZZ'],
+    [650, 'AAA'],
+    [16_274, 'ZZZ'],
+    [16_275, 'A'],
   ])('names pod number %i %s', (number, expected) => {
     expect(nameOf('default/job-54-0', number)).toBe(expected);
   });

@@ -1,10 +1,11 @@
 /** Short names for pods, which a task's square and its log entries share: A, B, C in order of creation. */
 import type { Entities } from './state';
 
-const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+/** There is no O, because "Queue O" reads as an empty queue. */
+const LETTERS = 'ABCDEFGHIJKLMNPQRSTUVWXYZ';
 const LENGTH_MAX = 3;
 /** The number of names from A to ZZZ, after which they repeat. */
-const NAMES = 26 + 26 ** 2 + 26 ** 3;
+const NAMES = LETTERS.length + LETTERS.length ** 2 + LETTERS.length ** 3;
 
 /** Count like a spreadsheet's columns: A to Z, AA, AB and so on. */
 const letters = (index: number): string =>
