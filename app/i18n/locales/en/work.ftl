@@ -55,6 +55,7 @@ work-attempt = (try { $attempt })
 work-priority = priority { $priority }
 work-about-task = { $task }: { $text }
 work-when-placed = { $task }, when placed
+work-when-tried = { $task }, last attempt
 work-refused-cpu = Insufficient cpu
 work-refused-memory = Insufficient memory
 work-refused-cordoned = node is cordoned

@@ -51,6 +51,7 @@ work-attempt = （第 { $attempt } 次）
 work-priority = 优先级 { $priority }
 work-about-task = { $task }：{ $text }
 work-when-placed = { $task } 调度时
+work-when-tried = { $task } 上次尝试时
 work-refused-cpu = CPU 不足
 work-refused-memory = 内存不足
 work-refused-cordoned = 节点已停止调度

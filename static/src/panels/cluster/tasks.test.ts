@@ -138,6 +138,16 @@ describe('the tiles', () => {
     expect(tilesOf(state, NO_FAILURES, 'default/a')[0]!.note?.lines).toEqual([expected]);
   });
 
+  it.each([
+    ['1', 'a, last attempt: Insufficient cpu'],
+    ['64', 'a: Insufficient cpu'],
+  ])('date the rejection of a waiting pod with %s CPU only if the node has room now', (cpu, expected) => {
+    const rows = [['c1', { NodeResourcesFit: ['Insufficient cpu'] }, {}, 0]];
+    const placement = { 'default/a': { 1: { attempt: 1, node: '', rows } } };
+    const state = cluster({ placement, Pod: { 'default/a': pod('a', '', 'Pending', cpu) } });
+    expect(tilesOf(state, NO_FAILURES, 'default/a')[0]!.note?.lines).toEqual([expected]);
+  });
+
   it('say that a pod was preempted', () => {
     const victim = {
       ...pod('a', 'c1', 'Running', '1'),

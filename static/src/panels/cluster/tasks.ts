@@ -241,13 +241,26 @@ function refusalText(reason: string): string {
   return code === undefined ? reason : formatMessage('work', `refused-${code}`);
 }
 
+/** Name a pod in a node's refusal, and say when that was if the node may have changed since. */
+function refusedName(state: Entities, id: string, { node, refusals }: Verdict): string {
+  const [task, object, bar] = [taskName(state, id), state.get('Pod', id), barsOf(state).get(node)];
+  if (object === undefined) return task;
+  const pod = podOf(id, object);
+  if (pod.phase !== 'Pending') return formatMessage('work', 'when-placed', { task });
+  const reason = refusals[0]?.[1][0];
+  const lacked = (['cpu', 'memory'] as const).find((one) => reason === `Insufficient ${one}`);
+  const hasRoom = pod.node === '' && lacked && bar && freeOf(bar[lacked]) >= requestOf(pod, lacked);
+  return hasRoom ? formatMessage('work', 'when-tried', { task }) : task;
+}
+
 /** Describe how the scheduler filtered or scored a node for a pod. */
-function verdictNote({ node, refusals, total, won }: Verdict, task: string, isPast: boolean): Note {
-  const subject = isPast ? formatMessage('work', 'when-placed', { task }) : task;
+function verdictNote(state: Entities, pod: string, verdict: Verdict): Note {
+  const [task, { node, refusals, total, won }] = [taskName(state, pod), verdict];
   const reasons = refusals.flatMap(([, texts]) => texts);
   if (reasons.length > 0) {
     const description = ui('task-filtered-about', { node, task, reasons });
-    return { kind: 'filtered', lines: [aboutTask(subject, refusalText(reasons[0]!))], description };
+    const line = aboutTask(refusedName(state, pod, verdict), refusalText(reasons[0]!));
+    return { kind: 'filtered', lines: [line], description };
   }
   // The scheduler skips scoring if only one node passes the filters.
   const line = total === undefined ? ui('task-passed') : ui('task-score', { total });
@@ -275,11 +288,7 @@ function notesOf(
   options: NoteOptions,
 ): Map<string, Note> {
   const verdicts = (options.decision ?? attemptsOf(state.get('placement', pod) ?? {}).at(-1))?.rows ?? [];
-  // The nodes may have changed since a pod that has started was placed.
-  const isPast = (at(state.get('Pod', pod), 'status', 'phase') ?? 'Pending') !== 'Pending';
-  const notes = new Map(
-    verdicts.map((verdict) => [verdict.node, verdictNote(verdict, taskName(state, pod), isPast)]),
-  );
+  const notes = new Map(verdicts.map((verdict) => [verdict.node, verdictNote(state, pod, verdict)]));
   for (const failure of failures) {
     const lines = failureLines(failure, nowUs).slice(0, options.hideCountdowns ? 1 : 2);
     const description = options.hideCountdowns ? lines[0]! : failureSentence(failure, nowUs);
