@@ -73,6 +73,18 @@ it.each([
   expect([...listed.flatMap(({ lines }) => lines), ...notes].at(-1)).toMatch(expected);
 });
 
+it('lists the workload behind a Service first', () => {
+  const deployment = (name: string) => ({
+    metadata: { name },
+    spec: { template: { metadata: { labels: { app: name } } } },
+  });
+  const state = stateOf({
+    Deployment: { 'default/api': deployment('api'), 'default/web': deployment('web') },
+    ...workload('Service', { selector: { app: 'web' } }, {}),
+  });
+  expect(workloadFacts(state, 3).listed.map((one) => one.workload.name)).toEqual(['web', 'api']);
+});
+
 it('gives each release its own colour, which stays when the other has gone', () => {
   const both = familyStyles(rollout(3, {}, { 'default/a': pod('a', 'old'), 'default/b': pod('b', 'new') }));
   expect(both.get('default/a')!.hue).not.toBe(both.get('default/b')!.hue);

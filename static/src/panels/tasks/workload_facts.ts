@@ -64,28 +64,47 @@ function factsOf(state: Entities, workload: Workload): WorkloadFacts {
   };
 }
 
-function serviceTexts(state: Entities, limit: number): string[] {
+/** Return the Services that have a selector. `selects` takes the key of a pod or workload, and the pod or its template. */
+function selectingServices(
+  state: Entities,
+): { key: string; selects: (id: string, pod: unknown) => boolean }[] {
   const services = [...state.kind('Service')].filter(([, service]) => at(service, 'spec', 'selector'));
-  return services.slice(0, limit).map(([key, service]) => {
-    const selects = selectorOf({ matchLabels: at(service, 'spec', 'selector') });
-    const pods = podsOf(state).filter(
-      ({ id, ready, deleting }) =>
-        ready &&
-        !deleting &&
-        id.split('/')[0] === key.split('/')[0] &&
-        selects(record(at(state.get('Pod', id), 'metadata', 'labels'))),
-    );
-    return formatMessage('work', 'service', { name: key, count: pods.length });
+  return services.map(([key, service]) => {
+    const matches = selectorOf({ matchLabels: at(service, 'spec', 'selector') });
+    return {
+      key,
+      selects: (id, pod) =>
+        id.split('/')[0] === key.split('/')[0] && matches(record(at(pod, 'metadata', 'labels'))),
+    };
   });
 }
 
-/** Describe up to `limit` long-running workloads, and count the rest. If there are more, those in trouble come first. */
+function serviceTexts(state: Entities, limit: number): string[] {
+  return selectingServices(state)
+    .slice(0, limit)
+    .map(({ key, selects }) => {
+      const pods = podsOf(state).filter(
+        ({ id, ready, deleting }) => ready && !deleting && selects(id, state.get('Pod', id)),
+      );
+      return formatMessage('work', 'service', { name: key, count: pods.length });
+    });
+}
+
+/**
+ * Describe up to `limit` long-running workloads, and count the rest. Those behind a Service come first, next to its card. If there are more
+ * than `limit`, those in trouble precede them.
+ */
 export function workloadFacts(
   state: Entities,
   limit: number,
 ): { listed: WorkloadFacts[]; more: number; notes: string[] } {
   const all = workloads(state);
   const serving = all.filter(({ scalable, rollable }) => scalable || rollable);
+  const services = selectingServices(state);
+  const isExposed = ({ kind, key }: Workload): boolean =>
+    services.some(({ selects }) => selects(key, at(state.get(kind, key), 'spec', 'template')));
+  const exposed = new Set(serving.filter(isExposed));
+  serving.sort((a, b) => Number(exposed.has(b)) - Number(exposed.has(a)));
   if (serving.length > limit) serving.sort((a, b) => Number(a.settled) - Number(b.settled));
   const some = (isWanted: (workload: Workload) => boolean): Workload[] => all.filter(isWanted).slice(-limit);
   return {
