@@ -44,6 +44,7 @@ def test_summary_reports_requests_that_were_set_together_with_their_service():
     assert result["failed"] == 0
     assert 400 < result["mean_ms"] < result["p99_ms"]
     assert "Poisson" in result["assumptions"]
+    assert "session affinity" in result["assumptions"]
     run.do("delete-object", kind="Service", name="web")
     run.advance(6)
     run.do("set-requests", service="web", rate=0)

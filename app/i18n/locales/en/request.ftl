@@ -10,4 +10,4 @@ request-reason-wrong-port = nothing listens on the target port
 request-reason-reset = the container ended before it answered
 request-reason-queue-full = the pod's queue was full
 request-reason-timeout = no response arrived in time
-request-assumptions = Arrivals are Poisson, and work is exponential. A pod serves one request at a time, at its CPU limit or on one core, whatever else runs on its node. One balancer, which never fails, learns of endpoints 0.5 to 1 s late, plus the network delay. Connections are not reused, and lost packets are not resent. Latencies cover successful requests only.
+request-assumptions = Arrivals are Poisson, and work is exponential. A pod serves one request at a time, at its CPU limit or on one core, whatever else runs on its node. One balancer, which never fails, learns of endpoints 0.5 to 1 s late, plus the network delay. It uses the Service's first port, and ignores session affinity and traffic policies. Connections are not reused, and lost packets are not resent. Latencies cover successful requests only.

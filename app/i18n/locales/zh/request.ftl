@@ -10,4 +10,4 @@ request-reason-wrong-port = 目标端口无人监听
 request-reason-reset = 容器在响应之前已退出
 request-reason-queue-full = Pod 的队列已满
 request-reason-timeout = 响应超时
-request-assumptions = 请求按泊松过程到达，工作量服从指数分布。Pod 一次处理一个请求，速度取决于其 CPU 限制（未设置时为一个核），不受节点上其他负载影响。唯一的负载均衡器不会故障，获知端点变化的延迟为 0.5 到 1 秒，另加网络延迟。连接不复用，丢包不重传。延迟只统计成功的请求。
+request-assumptions = 请求按泊松过程到达，工作量服从指数分布。Pod 一次处理一个请求，速度取决于其 CPU 限制（未设置时为一个核），不受节点上其他负载影响。唯一的负载均衡器不会故障，获知端点变化的延迟为 0.5 到 1 秒，另加网络延迟。它使用 Service 的第一个端口，并忽略会话亲和性与流量策略。连接不复用，丢包不重传。延迟只统计成功的请求。
