@@ -132,6 +132,31 @@ def test_grace_period_limits_the_hook_and_the_shutdown(sleep, stop, expected_s):
 
 
 @slow
+@pytest.mark.parametrize("publishes", [False, True])
+def test_endpoint_conditions_match_a_real_control_plane(publishes):
+    # Ready, serving and terminating, as kube-controller-manager v1.34.3 set them. It left out the finished pod.
+    real = {
+        "up": (True, True, False),
+        "unready": (publishes, False, False),
+        "up-deleted": (publishes, True, True),
+        "unready-deleted": (publishes, False, True),
+    }
+    scripts = {"up": {}, "unready": {"sim/ready-after": "1h"}, "finished": {"sim/duration": "1s"}}
+    documents = [service(publishNotReadyAddresses=publishes)]
+    for name in [*real, "finished"]:
+        owner = deployment(1, scripts[name.removesuffix("-deleted")], lifecycle=hook("sleep", "20"), **PROBE)
+        pod = owner["spec"]["template"]
+        pod["metadata"]["name"], pod["spec"]["restartPolicy"] = name, "Never"
+        documents.append({"apiVersion": "v1", "kind": "Pod", **pod})
+    run = WebService(*documents)
+    for name in ("up-deleted", "unready-deleted"):
+        run.do("delete-object", kind="Pod", name=name)
+    run.wait(6)
+    found = [one for part in run.world.objects.objects["EndpointSlice"].values() for one in part.endpoints]
+    assert {one.target_ref.name: msgspec.structs.astuple(one.conditions) for one in found} == real
+
+
+@slow
 def test_terminating_pods_serve_while_no_other_is_ready():
     run = WebService(service(), deployment(1, lifecycle=hook("sleep", "10")))
     run.send(rate=5)
