@@ -8,7 +8,7 @@ The rule that a node applied in the selected step, as pseudocode with the actual
   import { useApp } from '../page/app.svelte';
   import Dialog from '../widgets/Dialog.svelte';
   import { following } from './following.svelte';
-  import { codeOf } from './scene';
+  import { actorOf, codeOf } from './scene';
 
   interface Props {
     /** The card is part of the strip, because the stage has no place for it. */
@@ -42,7 +42,7 @@ The rule that a node applied in the selected step, as pseudocode with the actual
     data-rule={applied.name}
   >
     <header>
-      <h3>{formatMessage('rule', 'title', { node: applied.node })}</h3>
+      <h3>{formatMessage('rule', 'title', { node: actorOf(applied) })}</h3>
       <span class:modified={applied.modified}>
         {applied.modified
           ? formatMessage('rule', 'planted')
@@ -61,7 +61,7 @@ The rule that a node applied in the selected step, as pseudocode with the actual
 {#if showsSource && applied}
   <Dialog
     wide
-    title={formatMessage('rule', 'source-title', { node: applied.node })}
+    title={formatMessage('rule', 'source-title', { node: actorOf(applied) })}
     onclose={() => (showsSource = false)}
   >
     {#each sources as { id, name, text, planted } (id)}

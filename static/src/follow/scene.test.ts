@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AppliedRuleModel, FollowedModel, FollowedStep } from '../contract/rest.gen';
 import { ClusterState } from '../history/state';
-import { codeOf, fieldText, reasonOf, sentenceOf, phasesOf } from './scene';
+import { actorOf, codeOf, fieldText, reasonOf, sentenceOf, phasesOf } from './scene';
 
 const state = ClusterState.of({});
 const free = { term: 3, currentTerm: 2, votedFor: 's1' };
@@ -28,6 +28,11 @@ describe('a rule', () => {
     expect(reasonOf(state, vote(true, false))).toContain(
       "index 5 in term 1, and the voter's at index 4 in term 2",
     );
+  });
+
+  it('is attributed to the balancer, not to the client whose links it uses', () => {
+    const applied = vote(true, true);
+    expect([applied, { ...applied, name: 'balance-random' }].map(actorOf)).toEqual(['s2', 'the balancer']);
   });
 
   it('gives no reason of its own when a planted bug ran', () => {

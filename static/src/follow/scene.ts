@@ -92,6 +92,10 @@ function subjectName(state: Entities, { subject, algorithm }: FollowedModel, ste
     : worded(algorithm, 'first-entry', {});
 }
 
+/** Name who applied a rule. The balancer only shares the network links of the client that is recorded as its node. */
+export const actorOf = ({ name, node }: AppliedRuleModel): string =>
+  name.startsWith('balance-') ? serviceText('the-balancer') : node;
+
 /** Name what is followed. */
 export function titleOf(state: Entities, story: FollowedModel, step?: FollowedStep): string {
   const isElection = story.subject.kind === 'election' && story.subject.value === undefined;

@@ -20,6 +20,7 @@ service-key-failed = { $count } failed
 service-key-latency = mean { $latency }
 service-chart = Requests in the last { $span_us }: up to { $most } per second, with a mean latency of up to { $slowest_us }
 service-balancer = Balancer
+service-the-balancer = the balancer
 service-balancer-about = A line leads to each pod that the balancer believes ready, and ends at its queue. Dots are requests.
 service-believed = sees { $count } ready
 service-sample = 1 in { $every } drawn

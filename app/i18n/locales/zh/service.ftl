@@ -20,6 +20,7 @@ service-key-failed = 失败 { $count } 个
 service-key-latency = 平均 { $latency }
 service-chart = 最近 { $span_us } 的请求：每秒最多 { $most } 个，平均延迟最高 { $slowest_us }
 service-balancer = 负载均衡器
+service-the-balancer = 负载均衡器
 service-balancer-about = 每条线通向一个负载均衡器认为就绪的 Pod，末端是它的队列。圆点是请求。
 service-believed = 认为 { $count } 个就绪
 service-sample = 抽样 1/{ $every }
