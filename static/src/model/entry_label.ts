@@ -65,9 +65,10 @@ function namesOf(state: Entities, [code = 'no-op', a = '', b = '', c = '']: read
     case 'unschedulable':
     case 'release':
       return ofTask(code, a);
+    // Any deletion by a controller is labelled "evict", including those of a rollout or of scaling down.
     case 'evict':
     case 'delete':
-      return a === 'Pod' ? ofTask(code, b) : [word('del')];
+      return a === 'Pod' ? ofTask('delete', b) : [word('del')];
     case 'create':
     case 'apply':
       // A pod gets its letter only when this entry is applied.

@@ -47,7 +47,6 @@ grid-entry-succeeded = { $name } done
 grid-entry-failed = { $name } fails
 grid-entry-status = { $name } status
 grid-entry-release = { $name } gone
-grid-entry-evict = evict { $name }
 grid-entry-delete = stop { $name }
 grid-entry-create = create
 grid-entry-update = update

@@ -47,7 +47,6 @@ grid-entry-succeeded = { $name }完成
 grid-entry-failed = { $name }失败
 grid-entry-status = { $name }状态
 grid-entry-release = { $name }移除
-grid-entry-evict = 驱逐{ $name }
 grid-entry-delete = 删除{ $name }
 grid-entry-create = 创建
 grid-entry-update = 更新
