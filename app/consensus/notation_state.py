@@ -10,19 +10,26 @@ from app.consensus.notation import HOLE, NotationError, read_acceptor, read_log,
 
 Fields = dict[str, Any]
 
-_NAME = r"(?:server|node|replica|acceptor|follower|peer|log|服务器|节点|副本|接受者|[snr]|a(?! |[0-9]+,? [a-r]2\b))"
+_NAME = r"(?:server|node|replica|acceptor|follower|peer|log|服务器|节点|副本|接受者|[snrp]|a(?! |[0-9]+,? [a-r]2\b))"
+_NOTE = r"(?:leader|领导者|crashed|宕机|(?:current ?term|commit ?index|commit|term)=[0-9]{1,3})"
+_NOTES = rf"\((?:[, ]*(?:{_NOTE}|follower|down|(?:term|commit) [0-9]{{1,3}}))+\)"
 _LABEL = re.compile(
-    rf"(?:{_NAME} ?(?P<number>[0-9]{{1,2}})\b|(?P<leader>leader|领导者)"
+    rf"(?:{_NAME}[ _]?(?P<number>[0-9]{{1,2}})\b|(?P<leader>leader(?: (?:for|of|in) term [0-9]{{1,3}})?|领导者)"
     rf"|(?:{_NAME} )?(?:\(?[a-z]\)|[a-z](?=[:.\t]| [0-9]+ [0-9]))|follower|跟随者)"
-    r"(?: ?\((?P<notes>(?:[, ]*(?:leader|follower|crashed|down|term[ =][0-9]{1,3}))+)\))?"
+    rf"(?: ?(?P<notes>{_NOTES}))?"
     r"(?: ?[:=.] ?[|\t]?| ?[|\t,]| (?!- )|$)",
     re.IGNORECASE,
 )
+_FINAL_NOTES = re.compile(rf"(?:[ ,;|\t]{_NOTE}|[ ,;|\t]?{_NOTES})(?=[ ,;|\t]*$)", re.IGNORECASE)
 _HEADING = re.compile(
-    r"(?:(?:log )?index|slot|索引|槽位)(?P<numbers>[\s:|,0-9]*)|[-:| ]*---[-:| ]*", re.IGNORECASE
+    r"(?:(?:log )?index|slot|entry|position|(?:server|node|replica)(?= ?[|\t])|(?:日志)?索引|槽位)"
+    r"(?P<numbers>[\s:|,0-9]*)|[-:| ]*---[-:| ]*",
+    re.IGNORECASE,
 )
-_NEXT_REPLICA = re.compile(r" / |[;,]? (?=[SsAa][0-9]:)")
+_NEXT_REPLICA = re.compile(r" / |(?:[;,] ?| )(?=(?:[SsAa]|节点|服务器)[0-9]:)")
+_NEXT_NAME = re.compile(r"[;,]? (?=[SA][2-9] [0-9(\[])")
 _THREE_NUMBERS = re.compile(r"(?<![\w.=])[0-9]{1,3} +[0-9]{1,3} +[0-9]{1,3}(?![\w.])")
+_SUBSCRIPTS = str.maketrans("₀₁₂₃₄₅₆₇₈₉", "0123456789")
 
 
 def read_lines(text: str, protocol: str, first: int, limit: int) -> dict[str, Fields]:
@@ -31,23 +38,65 @@ def read_lines(text: str, protocol: str, first: int, limit: int) -> dict[str, Fi
     first: the number of the first line's replica, unless that line names it.
     limit: the highest number.
     """
-    lines = [
-        simplified(part, protocol).lstrip("| ")
-        for line in text.splitlines()
-        for part in _NEXT_REPLICA.split(line)
-    ]
-    labelled = [(line, _LABEL.match(line)) for line in lines if line and not _is_heading(line)]
-    from_zero = any(label and label["number"] == "0" for _, label in labelled)
+    labelled = [(line, _LABEL.match(line)) for line in _replica_lines(text, protocol)]
+    numbers = [label and label["number"] for _, label in labelled]
+    # Names start at 0, or the followers are numbered from 1 after their leader.
+    offset = "0" in numbers or (numbers[:2] == [None, "1"] and labelled[0][1] is not None)
     replicas: dict[str, Fields] = {}
     number = first - 1
     for line, label in labelled:
-        number = int(label["number"]) + from_zero if label and label["number"] else number + 1
+        number = int(label["number"]) + offset if label and label["number"] else number + 1
         node = f"{'a' if protocol == 'singledecree' else 's'}{number}"
         if node in replicas or not 1 <= number <= limit:
             raise NotationError("repeated" if node in replicas else "replicas", protocol, line, limit)
-        replica = _read_replica(line[label.end() :] if label else line, protocol)
-        replicas[node] = replica | (_label_fields(label) if label else {})
+        log = line[label.end() :] if label else line
+        notes = f"{label['leader'] or ''} {label['notes'] or ''}" if label else ""
+        while protocol != "singledecree" and (note := _FINAL_NOTES.search(log)):
+            log, notes = log[: note.start()], f"{notes} {note[0]}"
+        replicas[node] = _read_replica(log, protocol) | _note_fields(notes.lower())
     return replicas
+
+
+def _replica_lines(text: str, protocol: str) -> list[str]:
+    """Split text into one line for each replica, without a table's heading."""
+    rows = [_plain_row(row, protocol) for row in text.splitlines()]
+    rows = [row for row in rows if row.strip("| ") and not _is_heading(row.lstrip("| \t"))]
+    is_numbered = len(rows) > 1 and "2" in rows[0] and _is_heading(f"index {rows[0]}")
+    label = is_numbered and _LABEL.match(rows[1].lstrip("| "))
+    # Bare column numbers could be a log, unless the corner cell is empty or the first replica follows.
+    if label and (label["number"] in ("0", "1") or re.match(r"\t|\| ?\|", rows[0])):
+        del rows[0]
+    # For an acceptor, `1: 7` is a ballot and its value.
+    mark = r"[.)] " if protocol == "singledecree" else r"(?:[.)] |: ?[0-9\[])"
+    if len(rows) > 1 and all(re.match(f"{n}{mark}", row) for n, row in enumerate(rows, 1)):
+        rows = [re.sub(r"([0-9]+). ?", r"n\1: ", row, count=1) for row in rows]
+    lines: list[str] = []
+    for part in (part.lstrip("| ") for row in rows for part in _split_row(row, protocol)):
+        if lines and lines[-1].endswith(":") and _LABEL.fullmatch(lines[-1]) and not _LABEL.match(part):
+            lines[-1] += f" {part}"
+        elif part:
+            lines.append(part)
+    return lines
+
+
+def _plain_row(row: str, protocol: str) -> str:
+    """Simplify a line, and remove its bullet, its full stop and the markup of a LaTeX table."""
+    row = simplified(row.translate(_SUBSCRIPTS), protocol)
+    if latex := re.fullmatch(r"(.*&.*)\\\\(?: ?\\hline)?", row):
+        row = latex[1].replace("&", "|").rstrip()
+    bullet = "[-*•]" if protocol == "raft" else "•"
+    return re.sub(rf"^{bullet} (?=\S)|(?<=[\w)\]])[.。]$", "", row)
+
+
+def _split_row(row: str, protocol: str) -> list[str]:
+    """Split a line that has several replicas."""
+    # Groups of two numbers could be the entries of one log, each with its index.
+    logs = re.split(r"; ?|(?<=\]),? ?(?=\[)", re.sub(r"^\[ ?(\[.*\]) ?\]$", r"\1", row))
+    is_numeric = all(re.fullmatch(r"[0-9, \[\]]*", log) for log in logs)
+    if protocol != "singledecree" and is_numeric and any(len(re.findall("[0-9]+", log)) > 2 for log in logs):
+        return logs
+    parts = _NEXT_NAME.split(row) if re.match("[SA]1 ", row) else [row]
+    return [one for part in parts for one in _NEXT_REPLICA.split(part)]
 
 
 def _is_heading(line: str) -> bool:
@@ -58,11 +107,10 @@ def _is_heading(line: str) -> bool:
     )
 
 
-def _label_fields(label: re.Match[str]) -> Fields:
-    notes = (label["notes"] or "").lower()
-    fields: Fields = {"term": int(term[0])} if (term := re.search("[0-9]+", notes)) else {}
-    flags = {"leader": label["leader"] or "leader" in notes, "down": "crashed" in notes or "down" in notes}
-    return fields | {name: True for name, is_set in flags.items() if is_set}
+def _note_fields(notes: str) -> Fields:
+    numbers = {name: int(number) for name, number in re.findall("(term|commit)[a-z =]+([0-9]+)", notes)}
+    flags = {"leader": "leader|领导者", "down": "crashed|down|宕机"}
+    return numbers | {name: True for name, words in flags.items() if re.search(words, notes)}
 
 
 def read_initial(initial: Any, protocol: str) -> Any:

@@ -71,6 +71,47 @@ def test_pasted_text(protocol: str, text: str, expected: str) -> None:
 
 
 @pytest.mark.parametrize(
+    "text",
+    [
+        "\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1\t",
+        "\t1\t2\t3\nA\t1\t1\t2\nB\t1\t1\t",
+        "Node\t1\t2\t3\nS1\t1\t1\t2\nS2\t1\t1",
+        "   1 2 3\nS1 1 1 2\nS2 1 1",
+        "| | 1 | 2 | 3 |\n|---|---|---|---|\n| S1 | 1 | 1 | 2 |\n| S2 | 1 | 1 | |",
+        "S1 & 1 & 1 & 2 \\\\ \\hline\nS2 & 1 & 1 & \\\\",
+        "日志索引 1 2 3\n节点1\uff1a1、1、2\uff1b节点2\uff1a1、1。",
+        "1 1 2; 1 1",
+        "[[1, 1, 2], [1, 1]]",
+        "S1 1 1 2 S2 1 1",
+        "S₁:\n1 1 2\nS_2:\n1 1",
+        "Leader: 1 1 2\nFollower 1: 1 1",
+        "1: 1 1 2\n2: 1 1",
+        "1. 1 1 2\n2. 1 1",
+        "- P1: 1, 1, 2.\n- P2: 1, 1.",
+    ],
+)
+def test_any_layout_of_two_logs(text: str) -> None:
+    assert pasted("raft", text) == "s1 1:1: 2:1: 3:2: / s2 1:1: 2:1:"
+
+
+def test_first_log_is_not_taken_for_column_numbers() -> None:
+    assert pasted("raft", "1 2\nS2: 1") == "s1 1:1: 2:2: / s2 1:1:"
+
+
+@pytest.mark.parametrize(
+    ("text", "fields"),
+    [
+        ("1 2 leader", {"leader": True}),
+        ("S1: [1, 2] (crashed, term 3)", {"down": True, "term": 3}),
+        ("1 2 commitIndex = 1, currentTerm = 3", {"commit": 1, "term": 3}),
+        ("leader for term 8: 1 2", {"leader": True, "term": 8}),
+    ],
+)
+def test_note_about_a_replica_is_not_a_value(text: str, fields: dict[str, Any]) -> None:
+    assert read_lines(text, "raft", 1, 9) == {"s1": {"log": ["1", "2"], **fields}}
+
+
+@pytest.mark.parametrize(
     ("protocol", "text", "advice"),
     [
         *(
