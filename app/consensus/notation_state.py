@@ -49,11 +49,8 @@ def read_lines(text: str, protocol: str, first: int, limit: int) -> dict[str, Fi
         node = f"{'a' if protocol == 'singledecree' else 's'}{number}"
         if node in replicas or not 1 <= number <= limit:
             raise NotationError("repeated" if node in replicas else "replicas", protocol, line, limit)
-        log = line[label.end() :] if label else line
         notes = f"{label['leader'] or ''} {label['notes'] or ''}" if label else ""
-        while protocol != "singledecree" and (note := _FINAL_NOTES.search(log)):
-            log, notes = log[: note.start()], f"{notes} {note[0]}"
-        replicas[node] = _read_replica(log, protocol) | _note_fields(notes.lower())
+        replicas[node] = _read_replica(line[label.end() :] if label else line, protocol) | _note_fields(notes)
     return replicas
 
 
@@ -108,6 +105,7 @@ def _is_heading(line: str) -> bool:
 
 
 def _note_fields(notes: str) -> Fields:
+    notes = notes.lower()
     numbers = {name: int(number) for name, number in re.findall("(term|commit)[a-z =]+([0-9]+)", notes)}
     flags = {"leader": "leader|领导者", "down": "crashed|down|宕机"}
     return numbers | {name: True for name, words in flags.items() if re.search(words, notes)}
@@ -136,6 +134,12 @@ def _read_replica(replica: Any, protocol: str, pairs: bool = False) -> Fields:
     written = fields.pop(name, None)
     if written is None:
         return fields
+    if name == "log" and isinstance(written, str):
+        written = simplified(written, protocol)
+        while note := _FINAL_NOTES.search(written):
+            written, fields = written[: note.start()], _note_fields(note[0]) | fields
+        if len(_split_row(written, protocol)) > 1:
+            raise NotationError("several", protocol, written)
     if name == "log":
         return fields | {"log": _read_entries(written, protocol, pairs)}
     if "value" in fields or isinstance(written, int | float | dict):

@@ -85,6 +85,7 @@ def test_pasted_text(protocol: str, text: str, expected: str) -> None:
         "S1 1 1 2 S2 1 1",
         "S₁:\n1 1 2\nS_2:\n1 1",
         "Leader: 1 1 2\nFollower 1: 1 1",
+        "leader for term 8: 1 1 2\n(a) 1 1",
         "1: 1 1 2\n2: 1 1",
         "1. 1 1 2\n2. 1 1",
         "- P1: 1, 1, 2.\n- P2: 1, 1.",
@@ -102,13 +103,13 @@ def test_first_log_is_not_taken_for_column_numbers() -> None:
     ("text", "fields"),
     [
         ("1 2 leader", {"leader": True}),
-        ("S1: [1, 2] (crashed, term 3)", {"down": True, "term": 3}),
+        ("[1, 2] (crashed, term 3)", {"down": True, "term": 3}),
         ("1 2 commitIndex = 1, currentTerm = 3", {"commit": 1, "term": 3}),
-        ("leader for term 8: 1 2", {"leader": True, "term": 8}),
     ],
 )
 def test_note_about_a_replica_is_not_a_value(text: str, fields: dict[str, Any]) -> None:
-    assert read_lines(text, "raft", 1, 9) == {"s1": {"log": ["1", "2"], **fields}}
+    expected = {"s1": {"log": ["1", "2"], **fields}}
+    assert read_lines(text, "raft", 1, 9) == read_initial({"s1": text}, "raft") == expected
 
 
 @pytest.mark.parametrize(
@@ -121,6 +122,7 @@ def test_note_about_a_replica_is_not_a_value(text: str, fields: dict[str, Any]) 
         *(("raft", text, "several ways") for text in ("(1,1) (2,1)", "1 1, 2 2", "1 set x 5 2 set y 6")),
         ("raft", "1\n" * 10, "9 replicas"),
         ("raft", "1 " * 31, "30 entries"),
+        ("raft", "S1: 1 1 2; 1 1", "several logs"),
         ("raft", "1\ns1: 2", "same replica"),
         ("singledecree", "(1, A) (2, B)", "3 blue"),
     ],

@@ -36,6 +36,7 @@ initial-notation-unreadable = Cannot read "{ $text }". { $protocol ->
        *[other] Write a log as ballots from 1 to { $limit } with values, such as "1.1 x=3*, -, 2.1 y=4", where * means chosen and - is a hole.
     }
 initial-notation-ambiguous = "{ $text }" can be read in several ways. Leave out indexes, put commas between entries, and quote a value with a number: 1, 1 "add 5", 2 "7".
+initial-notation-several = "{ $text }" looks like several logs. Give each replica its own line, as in "s1: 1 1 2".
 initial-notation-repeated = "{ $text }" is a second line for the same replica. Write one line for each.
 initial-notation-replicas = There is no replica for "{ $text }". The limit is { $limit } replicas.
 initial-notation-entries = The log "{ $text }" has more than { $limit } entries.

@@ -36,6 +36,7 @@ initial-notation-unreadable = 无法识别“{ $text }”。{ $protocol ->
        *[other] 请用 1 到 { $limit } 的提案编号和值表示日志，例如“1.1 x=3*, -, 2.1 y=4”，其中 * 表示已选定，- 表示空洞。
     }
 initial-notation-ambiguous = “{ $text }”有多种读法。请省略索引，用逗号分隔条目，并给含数字的值加引号：1, 1 "add 5", 2 "7"。
+initial-notation-several = “{ $text }”像是多份日志。请每个副本写一行，例如“s1: 1 1 2”。
 initial-notation-repeated = “{ $text }”是同一个副本的第二行。每个副本请只写一行。
 initial-notation-replicas = “{ $text }”没有对应的副本。最多只能有 { $limit } 个副本。
 initial-notation-entries = 日志“{ $text }”超过了 { $limit } 个条目。
