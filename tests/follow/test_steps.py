@@ -70,6 +70,7 @@ def test_a_write_on_a_minority_is_lost(scenario):
     assert in_order(followed, "stored", "campaign", "elected", "lost")
     assert "chosen" not in codes(followed)
     assert {"stepped-down", "overwritten" if "raft" in scenario else "superseded"} <= set(codes(followed))
+    assert followed.steps[-1].phase != 2, "the entry is no longer waiting to be stored"
     assert followed.state == "finished"
 
 

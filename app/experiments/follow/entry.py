@@ -301,7 +301,7 @@ class EntryStory(RequestStory):
             self._describe_at(
                 slot,
                 code,
-                ACCEPT,
+                DECIDE if placement.lost else ACCEPT,
                 node,
                 self._store_rule(node, entry, slot=slot) if code != "superseded" else None,
                 weight=3 + len(fields),
