@@ -24,6 +24,7 @@ value-rollback = roll back { $arg0 } { $arg1 }
 value-delete = delete { $arg0 } { $arg1 }
 value-append = append { $arg0 } + { $arg1 }
 value-range = range { $arg0 } …{ OPTIONAL($arg1, before: " ") }
+value-read-objects = read Kubernetes objects
 value-txn = txn { OPTIONAL($arg0, before: " if ", after: ":") } { $arg1 }
 value-evict = evict { $arg0 } { $arg1 }
 value-unschedulable = { $arg0 } is unschedulable

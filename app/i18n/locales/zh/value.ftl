@@ -24,6 +24,7 @@ value-rollback = 回滚 { $arg0 } { $arg1 }
 value-delete = 删除 { $arg0 } { $arg1 }
 value-append = 追加 { $arg0 } + { $arg1 }
 value-range = 范围 { $arg0 } …{ OPTIONAL($arg1, before: " ") }
+value-read-objects = 读取 Kubernetes 对象
 value-txn = 事务 { OPTIONAL($arg0, before: " 若 ", after: "：") } { $arg1 }
 value-evict = 驱逐 { $arg0 } { $arg1 }
 value-unschedulable = { $arg0 } 无法调度

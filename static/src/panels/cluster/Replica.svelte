@@ -8,7 +8,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
   import { termName } from '../../i18n';
   import { termColour } from '../../model/terms';
   import Pips from './Pips.svelte';
-  import { DETAILED_MAX, type Replica } from './replicas';
+  import { DETAILED_MAX, fitsDisc, type Replica } from './replicas';
 
   interface Props {
     replica: Replica;
@@ -39,7 +39,7 @@ A storage node on the stage or on a phone: its term or ballot, its election time
   }: Props = $props();
   const { node, state, label, ballot, ballotLabel, ballotNumber, tally } = $derived(replica);
   const detailed = $derived(count <= DETAILED_MAX && !small);
-  const ballotFits = $derived(detailed && ballotLabel.length <= (count <= 5 ? 9 : 8));
+  const ballotFits = $derived(detailed && fitsDisc(ballotLabel, count));
 </script>
 
 {#snippet disc()}

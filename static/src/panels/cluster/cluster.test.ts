@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { machine, stateOf, storage } from '../../model/fixture';
 import type { Fields } from '../../model/state';
 import { distanceToSegment } from '../../geometry/plane';
-import { partitionSides, replicasOf, timerLeft } from './replicas';
+import { fitsDisc, partitionSides, replicasOf, timerLeft } from './replicas';
 import { firstCrossing, ringOf } from './ring';
 import { packetsOf } from './traffic';
 
@@ -62,6 +62,10 @@ describe('messages', () => {
 });
 
 describe('replicas', () => {
+  it.each([['term 12', true], ['任期 12', true], ['ballot 3.s3', false], ['编号 3.s3', false]])('fits "%s" in a disc: %s', (line, fits) => {
+    expect(fitsDisc(line, 5)).toBe(fits);
+  });
+
   it.each([[1_000, 1], [4_000, 0.25], [6_000, 0]])('at %d us, %d of the election timeout is left', (nowUs, left) => {
     expect(timerLeft(cluster({ memory: { s2: { timer_from_us: 1_000, timer_due_us: 5_000 } } }), 's2', nowUs)).toBe(left);
   });

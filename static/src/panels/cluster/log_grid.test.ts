@@ -270,6 +270,7 @@ it.each([
   [[['register', 'c1']], 'c1 joins'],
   [[['node', 'c1', 'NodeStatusUnknown']], 'c1 lost'],
   [[['open-session']], 'connect'],
+  [[['read-objects']], 'read'],
   [[], 'no-op'],
 ])('labels %j as %s', (value, expected) => {
   expect(entryLabel(stateOf({ 'task-number': { 'default/job-1-3': { number: 0 } } }), value)).toBe(expected);

@@ -13,6 +13,9 @@ export const DETAILED_MAX = 7;
 /** Return the radius of a replica's disc in pixels, where text is 14 px. */
 export const radiusOf = (count: number): number => (count <= 5 ? 29 : count <= DETAILED_MAX ? 26 : 17);
 
+/** Return whether a line of text fits inside a replica's disc. A Chinese character is as wide as 2.5 digits and letters. */
+export const fitsDisc = (line: string, count: number): boolean => line.length + 1.5 * (line.match(/\p{Script=Han}/gu)?.length ?? 0) <= (count <= 5 ? 9 : 8);
+
 export interface Replica {
   node: string;
   /** "stale" is a replica that believes it leads, but cannot commit. "outdated" cannot be elected because of its log. */
