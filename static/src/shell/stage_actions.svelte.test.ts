@@ -108,6 +108,10 @@ class Stage {
     );
   }
 
+  rowOf(label: string, node: string): number {
+    return nodeMenu(this.#app, node, () => {}).findIndex((item) => item.label === label);
+  }
+
   /** Click a button, or an item in a machine's menu, and then take ten seconds. */
   async click(label: string, node?: string): Promise<void> {
     (node === undefined ? this.buttons() : this.menu(node))
@@ -348,3 +352,11 @@ it.each(PROTOCOLS)(
     }
   },
 );
+
+it('keeps Kill in its row while the replica is elected', async () => {
+  const stage = await Stage.open('explore');
+  const rows = [stage.rowOf('Kill', 's2')];
+  await stage.click('Time out', 's2');
+  expect(stage.says.leaders).toEqual(['s2']);
+  expect([...rows, stage.rowOf('Kill', 's2')]).toEqual([1, 1]);
+});

@@ -174,10 +174,11 @@ export function nodeMenu(app: AppState, node: string, openForm: OpenForm): MenuI
     ...(canPropose(state, node) ? PROPOSED_VALUES : []).flatMap((value) =>
       sending(app, ui('decree-propose', { value: valueName(value) }), { type: 'propose-value', node, value }),
     ),
-    ...(elects && !leads && fields.state !== 'down'
+    // A leader keeps this item, so that the others do not move under the pointer when it is elected.
+    ...(elects && fields.state !== 'down'
       ? acting(app, 'time-out-node', {
           label: stage('time-out'),
-          disabled: !isUp,
+          disabled: !isUp || leads,
           run: () => timeOut(app, node),
         })
       : []),
