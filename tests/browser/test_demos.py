@@ -155,11 +155,15 @@ def test_demo_that_replays_differently_waits_for_a_review(
         page.goto(server.url + path)
         expect(page.get_by_role("alert")).to_contain_text(text("ui-demo-outdated"))
         expect(page.locator(".demo")).to_have_count(0)
-    page.goto(f"{server.url}/r/{run}?view=demos")
+    page.goto(f"{server.url}/r/{run}?view=overview")
+    click(page, "ui-cluster-add-task")
+    expect(page.locator(".follow")).to_be_visible()
+    click(page, "ui-present")
     click(page, "ui-demo-edit-this")
     click(page, "ui-demo-reviewed")
     click(page, "ui-present")
     expect(page.locator(".present .caption")).to_have_text("One </script>")
+    expect(page.locator(".follow"), "what was followed before stays out of the talk").to_have_count(0)
 
 
 def test_embedded_demo_takes_the_clicker_and_returns_it(

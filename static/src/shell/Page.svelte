@@ -3,7 +3,7 @@
 The dashboard. It opens the run in the URL, runs the animation loop and handles shortcuts.
 -->
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { OVERLAYS } from '../panels';
   import { decodeRunLink, isStateLink } from '../wire/run_link';
   import { can } from '../wire/backend';
@@ -16,6 +16,7 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
   import { course } from '../lessons/course.svelte';
   import { editor } from '../demos/editor.svelte';
   import { prepareSlides } from '../demos/printing';
+  import { following } from '../follow/following.svelte';
   import { startRun } from '../page/new_run';
   import { curves } from '../page/curves.svelte';
   import { leaveIfNavigated } from '../page/pages';
@@ -127,6 +128,12 @@ The dashboard. It opens the run in the URL, runs the animation loop and handles 
     const isLoading = loading;
     // Wait until the components that bind keys are mounted.
     void tick().then(() => keys.setLoading(isLoading));
+  });
+
+  // What was selected or followed before would look like a highlight, and give away later steps.
+  const showsTalk = $derived(draft !== undefined || (course.talk !== undefined && app.onLessonRecording));
+  $effect(() => {
+    if (showsTalk) untrack(() => (following.close(app), app.select(null)));
   });
 
   const isPrintable = $derived(!loading && course.talk !== undefined && !can('simulation'));
