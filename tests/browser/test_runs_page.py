@@ -40,6 +40,8 @@ def test_own_run_comes_first_with_its_leaders_and_outage(
     expect(page.get_by_role("rowheader")).to_have_count(1)
     page.get_by_role("link", name=f"The leader {first} was killed").click()
     expect(page.get_by_text("No leader").first).to_be_visible()
+    page.go_back()
+    expect(page.get_by_role("searchbox")).to_have_value("tuesday, one leader crashed")
 
 
 def test_selected_runs_are_deleted_after_confirmation(

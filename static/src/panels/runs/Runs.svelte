@@ -7,7 +7,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import { SvelteMap, SvelteSet } from 'svelte/reactivity';
   import type { ListedRun, RunSummary } from '../../contract/rest.gen';
   import { displayName } from '../../model/run_name';
-  import { sideBySideLink } from '../../page/address';
+  import { sideBySideLink, storeUrlOption, urlOptions } from '../../page/address';
   import { startRun as beginRun, scenarioWithProtocol, compareProtocols, paramsOf, type NewRunRequest } from '../../page/new_run';
   import { isOwnRun, isTeachingRun, splitByOwner } from '../../page/own_runs';
   import { leaveIfNavigated, leavePage } from '../../page/pages';
@@ -47,7 +47,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
 
   let runs = $state.raw<readonly ListedRun[] | null>(null);
   let scenarios = $state.raw<readonly ScenarioRow[]>([]);
-  let query = $state('');
+  let query = $state(urlOptions('q', 1)[0] ?? '');
   let showTeaching = $state(false);
   const search = new RunSearch();
   const found = $derived(withTitleMatches(search.runs, runs ?? [], query));
@@ -207,7 +207,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
       <h2 id="runs-title">{ui('runs')}</h2>
       {#if selected.length > 0}<button class="btn" onclick={() => (deleting = selected)}>{ui('runs-delete-count', { count: selected.length })}</button>{/if}
       <label class="filter"><input type="checkbox" bind:checked={showTeaching} />{ui('runs-show-teaching', { count: teachingCount })}</label>
-      <input type="search" maxlength="200" aria-label={ui('runs-search')} placeholder={ui('runs-search-example')} bind:value={query} />
+      <input type="search" maxlength="200" aria-label={ui('runs-search')} placeholder={ui('runs-search-example')} bind:value={query} oninput={({ currentTarget }) => storeUrlOption('q', currentTarget.value, '')} />
     </div>
     {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem} {#if submission.retry}<button class="btn" onclick={submission.retry} {@attach (button) => button.focus()}>{ui('retry')}</button>{/if}</p>{/if}
     {#if runs === null}
