@@ -61,16 +61,17 @@ def _satisfying(
 ) -> set[str]:
     line = SummaryLine
     matches = [line.words.contains(term_pattern(term), autoescape=True) for term in terms]
-    if condition.length_us:
-        comparison, length_us = condition.length_us
-        end_us = case((Run.reached_us > Run.head_us, Run.reached_us), else_=Run.head_us)
-        matches.append(_COMPARE[comparison](func.coalesce(line.until_us, end_us) - line.at_us, length_us))
-    occurrences = select(func.coalesce(func.sum(line.occurrences), 0)).where(line.run == Run.run, *matches)
-    comparison, count = condition.count or (">", 0)
+    end_us = case((Run.reached_us > Run.head_us, Run.reached_us), else_=Run.head_us)
+    length_us = func.coalesce(line.until_us, end_us) - line.at_us
+    if condition.length_us and condition.is_total and not condition.count:
+        amount, (comparison, count) = func.sum(length_us), condition.length_us
+    else:
+        amount, (comparison, count) = func.sum(line.occurrences), condition.count or (">", 0)
+        if condition.length_us:
+            matches.append(_COMPARE[condition.length_us[0]](length_us, condition.length_us[1]))
+    total = select(func.coalesce(amount, 0)).where(line.run == Run.run, *matches).correlate(Run)
     if _COMPARE[comparison](0, count) and not any(term.startswith("#") for term in terms):
         return set()  # The absence of an unknown word proves nothing.
     query = select(Run.run).join(Summary).where(Run.run.in_(runs))
     with database.reading() as connection:
-        return set(
-            connection.scalars(query.where(_COMPARE[comparison](occurrences.scalar_subquery(), count)))
-        )
+        return set(connection.scalars(query.where(_COMPARE[comparison](total.scalar_subquery(), count))))

@@ -48,12 +48,14 @@ _NUMBER = r"[0-9]{1,9}(?:\.[0-9]+)?"
 class Condition(Struct):
     """Selects the runs that have lines with all `terms`.
 
-    count: compared with how often that happened. length_us: compared with the length of each outage.
+    count: compared with how often that happened. length_us: compared with the length of each outage or, with
+    `is_total`, of all together.
     """
 
     terms: list[str] = []
     count: tuple[str, int] | None = None
     length_us: tuple[str, int] | None = None
+    is_total: bool = False
 
 
 def index_words(line: Line, texts: Iterable[str]) -> str:
@@ -89,6 +91,9 @@ def parse_query(query: str) -> list[Condition]:
         elif re.fullmatch(_NUMBER, token):
             _add_number(conditions, float(token), comparison, following)
             comparison = ""
+        elif name == "downtime":
+            _add_term(conditions, "#outage")
+            conditions[-1].is_total = True
         elif name not in (*UNITS_US, "plus"):
             _add_term(conditions, token)
     for condition in conditions:
@@ -132,7 +137,7 @@ def _add_term(conditions: list[Condition], term: str) -> None:
 
 
 def _is_event(term: str) -> bool:
-    return term.startswith("#") and term[1:] in EVENT_TOPICS
+    return term.startswith("#") and term[1:] in (*EVENT_TOPICS, "downtime")
 
 
 def _event_of(condition: Condition) -> str:
@@ -150,7 +155,7 @@ def _tokens(query: str) -> list[str]:
 @cache
 def _vocabulary() -> tuple[dict[str, str], re.Pattern[str]]:
     """Return the tokens for each known phrase, and the pattern that splits a query."""
-    names = (*EVENT_TOPICS, *CAUSE_TOPICS, *ROLE_TOPICS, *COMPARISONS, *UNITS_US, "and", "plus")
+    names = (*EVENT_TOPICS, *CAUSE_TOPICS, *ROLE_TOPICS, *COMPARISONS, *UNITS_US, "and", "plus", "downtime")
     tokens = {name: f"#{name}" for name in names} | {str(number): str(number) for number in range(11)}
     tokens |= {"ignored": "", "several": "#least 2", "failed-request": "request failed"}
     meanings: dict[str, str] = {}

@@ -30,12 +30,14 @@ SEARCHES = {
         the one in which two leaders were killed, with its downtime; two leader failures; two outages; 两个领导者宕机;
         杀了两个领导者; 领导者被杀两次; explore 2 dead leaders; r2""",
     "r1 r2 r3 r5": "two leaders; leader killed; outage; downtime; failover; 不可用",
-    "r2 r3": "at least two leaders killed; 2+ leaders killed; more than one outage; multiple outages",
-    "r3": "lost quorum; no quorum; outage over 14s; outage > 14.5 seconds; 失去法定人数",
+    "r2 r3": """at least two leaders killed; 2+ leaders killed; more than one outage; multiple outages;
+        downtime over 7 s; 停机超过 7 秒""",
+    "r0 r1 r4 r5": "less than 7 seconds of downtime",
+    "r3": "outage over 7 s; lost quorum; no quorum; outage over 14s; outage > 14.5 seconds; 失去法定人数",
     "r0 r4": "no outage; no leader killed; without downtime",
     "r1 r4": "follower killed; killing followers",
     "r5": "partition; isolated; partition leader killed; leader killed and network partition",
-    "r0": "lecture 7; LECT",
+    "r0": "lecture 7; LECT; nobody was killed",
     "": "violation; four leaders killed; %; _; (.*; \x00; s10 killed; 99999999999999999999 outages; no such run",
 }
 
