@@ -8,6 +8,13 @@ const withoutPictures: Plugin = {
   load: (id) => (id.endsWith('/demos/pictures.ts') ? 'export const pictureOf = () => undefined;' : null),
 };
 
+/** An inlined worker is a data: URL, which the pages' policies forbid. GIFs are encoded on the main thread instead. */
+const withoutGifWorker: Plugin = {
+  name: 'without-gif-worker',
+  enforce: 'pre',
+  load: (id) => (/modern-gif.*worker.*\?url$/.test(id) ? 'export default undefined;' : null),
+};
+
 /** Builds the static site's workers, each as one file. */
 const withWorkers: Plugin = {
   name: 'with-workers',
@@ -33,7 +40,7 @@ const withWorkers: Plugin = {
 // Builds the dashboard as one script and one style sheet with inlined fonts, which `synod export --html` embeds
 // (app/history/exports/replay.py). It must run after the main build, which empties dist.
 export default defineConfig({
-  plugins: [svelte(), withoutPictures, withWorkers],
+  plugins: [svelte(), withoutPictures, withoutGifWorker, withWorkers],
   publicDir: false,
   css: { postcss: { plugins: [scaleOnLargeScreens] } },
   build: {

@@ -202,6 +202,9 @@ def test_a_demo_arrives_in_a_file_and_leaves_as_an_offline_page(
     with running.expect_download() as download:
         running.get_by_role("link", name=text("ui-share-download", file="HTML")).click()
     download.value.save_as(tmp_path / "talk.html")
+    with running.expect_download() as download:
+        button(running, "ui-share-gif-save").click()
+    assert download.value.path().read_bytes().startswith(b"GIF89a")
     button(running, "ui-close").click()
     button(running, "ui-demo-leave").click()
     go_to(running, "ui-nav-explore")
