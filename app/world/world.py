@@ -206,9 +206,8 @@ class World:
         safe, sealed = self._secrets.seal_command(command)
         if isinstance(safe, Refused):
             return safe
-        check_target = (
-            check_target or type(safe) is SetRequests
-        )  # No release has logged one without the check.
+        # Replays skip the check for the sake of older logs, none of which has this command.
+        check_target = check_target or type(safe) is SetRequests
         refused = refusal(host, safe) or (self.missing_target(safe) if check_target else None)
         if refused is not None:
             return refused
