@@ -162,10 +162,9 @@ def _vocabulary() -> tuple[dict[str, str], re.Pattern[str]]:
     for language in LANGUAGES:
         with use_locale(language):
             for name, token in tokens.items():
-                phrases = translate_code("summary", f"words-{name}").split("|")
-                meanings |= {phrase.strip(): token for phrase in phrases}
-    known = "|".join(
-        re.escape(phrase) + (f"(?!{_WORD})" if re.match(_WORD, phrase[-1]) else "")
-        for phrase in sorted(meanings, key=len, reverse=True)
-    )
+                synonyms = translate_code("summary", f"words-{name}").split("|")
+                meanings |= {phrase.strip(): token for phrase in synonyms}
+    phrases = "|".join(map(re.escape, sorted(meanings, key=len, reverse=True)))
+    # A phrase must not end inside a word. Checking that once per phrase would take a second to compile.
+    known = f"(?:{phrases})(?!(?<={_WORD}){_WORD})"
     return meanings, re.compile(rf"{known}|{_NUMBER}(?!{_WORD})|{_WORD}+|(?:(?!{known})[{_HAN}])+")
