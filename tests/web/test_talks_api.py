@@ -18,7 +18,9 @@ from flask.testing import FlaskClient
 
 from app import create_app
 from app.cli.lesson import lesson
-from app.formats.talk import CAPTION_MAX
+from app.formats.talk import CAPTION_MAX, parse_talk
+from app.history.talks import Talks
+from app.server.runs.replays import Replays
 from tests.patience import eventually
 from tests.web.conftest import browser, settings
 
@@ -180,6 +182,19 @@ def test_demo_that_replays_differently_is_outdated_also_when_saved_again(demo) -
     assert talk["outdated"]
     assert opened(client, client.get(f"{API}/runs/{other}/file").get_json())[1]["outdated"]
     assert not opened(client, file | {"behaviour": "b99"})[1]["outdated"]
+
+
+def test_edit_during_the_import_is_kept(demo, monkeypatch) -> None:
+    client, run = demo
+    follow = Replays.follow
+
+    def follow_and_edit(replays, imported, *arguments):
+        meta = yield from follow(replays, imported, *arguments)
+        assert Talks(replays._runs.database).put(imported, parse_talk(TALK | {"title": "Edited"}, 0), 1)
+        return meta
+
+    monkeypatch.setattr(Replays, "follow", follow_and_edit)
+    assert opened(client, client.get(f"{API}/runs/{run}/file").get_json())[1]["title"] == "Edited"
 
 
 def test_file_with_an_invalid_demo_is_rejected(demo) -> None:

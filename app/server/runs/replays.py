@@ -84,7 +84,8 @@ class Replays:
             yield from self._discard(run)
             meta = yield from self.follow(run, on_progress, adapted(script))
         if script.talk is not None and self.report(run).identical:
-            Talks(self._runs.database).put(run, script.talk)
+            # Only `_create` has written the talk so far, unless a user has edited it during the replay.
+            Talks(self._runs.database).put(run, script.talk, revision=1)
         return meta
 
     def follow(self, run: str, on_progress: OnProgress, script: Script | None = None) -> Task[Plain]:
