@@ -1,4 +1,4 @@
-"""The Runs page: its order, filter, timelines and navigation."""
+"""The Runs page: its order, filter, timelines, files and navigation."""
 
 from __future__ import annotations
 
@@ -7,7 +7,9 @@ import re
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewRun, Shot
+from tests.browser.dashboard import Dashboard
 from tests.browser.messages import pattern, text
+from tests.browser.settling import pause
 from tests.support.accessibility import axe_violations
 from tests.support.server import ServerProcess
 
@@ -56,6 +58,22 @@ def test_selected_runs_are_deleted_after_confirmation(
     expect(page.get_by_role("dialog")).to_have_count(0)
     expect(page.get_by_role("row").filter(has_text=runs[1])).to_have_count(0)
     assert {one["run"] for one in server.request("GET", "/api/v1/runs")["runs"]} & set(runs) == {runs[2]}
+
+
+def test_run_is_exported_and_its_file_is_uploaded(page: Page, server: ServerProcess, run: str) -> None:
+    page.goto(f"{server.url}/runs?q={run}")
+    page.get_by_role("row").filter(has_text=run).get_by_role("button", name=text("ui-save-as")).click()
+    with page.expect_download() as saved:
+        page.get_by_role("link", name="operations.csv").click()
+    assert saved.value.suggested_filename == f"{run}-operations.csv"
+    assert saved.value.path().read_text("utf-8-sig").startswith("client,session,")
+    with page.expect_download() as saved:
+        page.get_by_role("link", name=f"{run}.synod").click()
+
+    page.get_by_label(text("ui-scenario-file")).set_input_files(saved.value.path())
+    page.get_by_role("button", name=text("ui-begin"), exact=True).click()
+    expect(Dashboard(page).toast(pattern("ui-file-opened", sentence=re.compile("identical")))).to_be_visible()
+    assert pause(page, server) != run
 
 
 def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, server: ServerProcess) -> None:
