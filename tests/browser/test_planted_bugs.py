@@ -83,13 +83,22 @@ def test_a_search_finds_a_planted_bug_and_opens_it(dashboard: Page, shot: Shot) 
 
 @pytest.mark.run(scenario="explore")
 @pytest.mark.patient
-def test_what_if_runs_are_summarised_and_can_be_opened(dashboard: Page, shot: Shot) -> None:
+def test_what_if_runs_are_stopped_summarised_and_opened(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     original_url = dashboard.url
     ui.playback.get_by_role("button", name=text("ui-transport-more")).click()
     dashboard.get_by_role("menuitem", name=text("ui-what-if-open")).click()
     futures = dashboard.get_by_role("region", name=text("ui-what-if"))
     expect(futures.get_by_label(text("ui-what-if-count"))).to_be_focused()
+    # The largest batch would take many minutes.
+    futures.get_by_label(text("ui-what-if-count")).select_option("500")
+    futures.get_by_label(text("ui-what-if-horizon")).select_option("300")
+    futures.get_by_role("button", name=text("ui-what-if-from-now")).click()
+    with dashboard.expect_request(lambda request: request.method == "DELETE") as stop:
+        futures.get_by_role("button", name=text("ui-search-stop")).click()
+    expect(futures.get_by_role("progressbar")).to_have_count(0)
+    assert dashboard.request.get(stop.value.url).json()["state"] == "stopped"
+
     futures.get_by_label(text("ui-what-if-count")).select_option("20")
     futures.get_by_label(text("ui-what-if-horizon")).select_option("20")
     futures.get_by_role("button", name=text("ui-what-if-from-now")).click()
