@@ -146,6 +146,23 @@ def test_shared_demo_keeps_its_captions(
     expect(offline.locator(".slide").last.locator(".highlighted")).to_have_count(1)
 
 
+def test_autoplay_advances_a_demo_until_it_is_switched_off(
+    new_page: NewPage, server: ServerProcess, talk_run: str
+) -> None:
+    page = new_page(layout="overview", reduced_motion="reduce")
+    page.clock.install()
+    page.goto(f"{server.url}/?view=present&demo=run.{talk_run}")
+    caption = page.locator(".demo .caption")
+    expect(caption).to_have_text("One </script>")
+    click(settled(page), "ui-demo-auto")
+    page.clock.fast_forward(10_000)
+    expect(caption).to_have_text("第二")
+    click(page, "ui-demo-auto")
+    press(page, "PageUp")
+    page.clock.fast_forward(10_000)
+    assert settled(page).locator(".demo .caption").inner_text() == "One </script>"
+
+
 def test_demo_that_replays_differently_waits_for_a_review(
     page: Page, server: ServerProcess, talk_run: str
 ) -> None:
