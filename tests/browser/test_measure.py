@@ -57,3 +57,24 @@ def test_page_starts_from_the_open_design_and_a_click_on_a_distribution_opens_th
     page.go_back()
     expect(page.get_by_role("row")).to_have_count(4)
     expect(page.get_by_role("spinbutton", name=text("ui-measure-seeds"))).to_have_value("5")
+
+
+def with_one_short_trial(route):
+    """Measure each point once at a fixed load. Searching for the best load with every seed takes most of a minute."""
+    request = route.request.post_data_json
+    if request is not None:
+        request |= {"seeds": 1, "settings": request["settings"] | {"concurrency": "128"}}
+    route.continue_(post_data=request)
+
+
+@pytest.mark.run(scenario="classroom:raft")
+def test_scalability_tile_opens_the_curve_of_its_protocol(dashboard):
+    dashboard.route("**/api/v1/measurements", with_one_short_trial)
+    dashboard.locator("[data-property=scalability]").get_by_role("button").click()
+    button(dashboard, "ui-scalability-curve").click()
+    points = dashboard.locator(".plot circle")
+    expect(points).to_have_count(4)
+    expect(dashboard.locator("footer code")).to_contain_text("protocol=raft")
+    tops = points.evaluate_all("(all) => all.map((one) => one.cy.baseVal.value)")
+    assert tops == sorted(set(tops)), "throughput falls as replicas are added"
+    dashboard.unroute("**/api/v1/measurements")
