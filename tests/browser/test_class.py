@@ -207,6 +207,17 @@ class Lecture:
         self.shots("results")
         assert axe_violations(self.lecturer) == []
 
+    def start_a_new_class(self) -> None:
+        dialog = self.lecturer.get_by_role("dialog")
+        dialog.get_by_role("button", name=text("ui-class-join-link")).click()
+        link = dialog.get_by_role("textbox")
+        old_link = link.input_value()
+        button(self.lecturer, "ui-class-renew").click()
+        button(self.lecturer, "ui-class-renew-confirm").click()
+        expect(link).not_to_have_value(old_link)
+        for student in (self.ana, self.ben):
+            expect(student.get_by_role("alert")).to_contain_text(text("refused-class-link"))
+
 
 @pytest.fixture
 def lecture(class_server: ServerProcess, open_page: Open, shot: Shot) -> Lecture:
@@ -217,8 +228,8 @@ def lecture(class_server: ServerProcess, open_page: Open, shot: Shot) -> Lecture
 
 
 @pytest.mark.real_time
-# A student's request may be on its way when the sandbox leaves the projector.
-@pytest.mark.console_errors("status of 403")
+# A student's request may be on its way when the sandbox leaves the projector, or when the class ends.
+@pytest.mark.console_errors("status of (401|403)")
 def test_whole_class_with_one_join(lecture: Lecture) -> None:
     assert "█" in lecture.server.log.read_text("utf-8"), "the QR code"
     lecture.poll_about_the_cluster()
@@ -226,8 +237,10 @@ def test_whole_class_with_one_join(lecture: Lecture) -> None:
     lecture.ask_a_lesson_question_across_a_restart()
     lecture.solve_the_exercise()
     lecture.read_the_results()
+    lecture.start_a_new_class()
     lecture.server.stop()
-    exported = subprocess.check_output((*SYNOD, "class-results"), cwd=ROOT, env=lecture.server.environment())
+    command = (*SYNOD, "class-results", "--number", "1")
+    exported = subprocess.check_output(command, cwd=ROOT, env=lecture.server.environment())
     columns = (
         "questions_answered",
         "answers_correct",
