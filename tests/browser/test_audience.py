@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import NewPage, Shot
 from tests.browser.dashboard import Dashboard
 from tests.browser.messages import text
-from tests.browser.settling import advance
+from tests.browser.settling import advance, settled
 from tests.support.server import ServerProcess
 
 Phone = Callable[[str], Page]
@@ -92,3 +92,23 @@ def test_phone_keeps_its_node_after_a_reload(dashboard: Page, phone: Phone) -> N
     expect(page.get_by_text(text("audience-over-kicked"))).to_be_visible()
     dialog.get_by_role("button", name=text("audience-end-room")).click()
     expect(dialog).to_be_hidden()
+
+
+@pytest.mark.look(reduced_motion="reduce")
+def test_phone_answers_a_lesson_question_in_its_own_language(
+    page: Page, server: ServerProcess, phone: Phone
+) -> None:
+    page.goto(f"{server.url}/?lesson=why-a-majority&step=5")
+    expect(settled(page).get_by_text("Which value will p2 propose?")).to_be_visible()
+    page.keyboard.press("q")
+    dialog = page.get_by_role("dialog", name=text("audience-title"))
+    code = dialog.get_by_text(re.compile(r"^[2-9A-Z]{5}$")).inner_text()
+    page.keyboard.press("Escape")
+    guest = phone(f"/join/{code}?lang=zh")
+    guest.get_by_label(text("audience-your-name", locale="zh")).fill("小明")
+    guest.get_by_role("button", name=text("audience-join", locale="zh")).click()
+    expect(guest.get_by_role("heading", name="p2 会提议哪个值？")).to_be_visible()
+    guest.get_by_role("button", name="蓝色：").click()
+    expect(page.get_by_text(text("audience-votes", votes=1))).to_be_visible()
+    page.get_by_role("button", name=text("audience-reveal")).click()
+    expect(guest.get_by_text(text("audience-right", locale="zh"))).to_be_visible()
