@@ -13,6 +13,7 @@ from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import pytest
+from PIL import Image, ImageChops
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
@@ -65,7 +66,11 @@ def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: s
     for shown in maps:
         expect(shown.locator("time")).to_have_text("0.00")
     shot(page, "beside")
+    share_both_sides(page, server, run, branch)
 
+
+def share_both_sides(page: Page, server: ServerProcess, run: str, branch: str) -> None:
+    """Check each format in the Share dialog, with the cursor at the start of the runs."""
     page.get_by_role("button", name=text("ui-nav-share")).click()
     link = page.get_by_role("textbox", name=text("ui-side-by-side-link"))
     expect(link).to_have_value(f"{server.url}/beside/{run}/{branch}")
@@ -73,6 +78,18 @@ def test_two_branches_run_on_one_clock(page: Page, server: ServerProcess, run: s
         page.get_by_role("button", name=text("ui-share-image-save")).click()
     (width,) = struct.unpack(">I", saved.value.path().read_bytes()[16:20])
     assert width == pytest.approx(2 * page.evaluate("innerWidth"), abs=4), "both sides at twice their size"
+
+    page.get_by_label(text("ui-share-video"), exact=True).fill("1")
+    with page.expect_download() as saved:
+        page.get_by_role("button", name=text("ui-share-gif-save")).click()
+    with Image.open(saved.value.path()) as gif:
+        assert (gif.format, gif.width, gif.n_frames) == ("GIF", 1280, 8)
+        first = gif.convert("RGB")
+        gif.seek(7)
+        changed = ImageChops.difference(first, gif.convert("RGB")).getbbox()
+    assert changed is not None
+    assert changed[0] < 640 < changed[2], "both sides move"
+    expect(page.get_by_role("slider", name=text("ui-time"))).to_have_attribute("aria-valuetext", "0.000 s")
 
     embed = page.get_by_role("textbox", name=text("ui-side-by-side-embed"))
     expect(embed).to_have_value(re.compile(f"/embed/{run}.*/embed/{branch}"))
