@@ -57,19 +57,27 @@ def test_png_is_double_size_and_includes_the_caption(dashboard: Page, tmp_path: 
     assert height > 2 * drawn["height"] + 20
 
 
-def test_svg_contains_text_and_paths(dashboard: Page, tmp_path: Path) -> None:
-    words = {text("ui-cluster-queue"), *text("ui-overview-leader", node="s1").split()}
-    Dashboard(dashboard).open("log")
-    dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
-    dashboard.get_by_role("combobox", name=text("ui-share-part")).select_option(text("ui-keys-cluster"))
-    with dashboard.expect_download() as saved:
-        dashboard.get_by_role("button", name=text("ui-share-svg-save")).click()
-    saved.value.save_as(tmp_path / "slide.svg")
-    svg = ET.parse(tmp_path / "slide.svg").getroot()
+def words_in_svg(page: Page, part: str) -> set[str]:
+    """Save a part of the page from the Share dialog, check that it is a vector image, and return its words."""
+    page.get_by_role("combobox", name=text("ui-share-part")).select_option(text(part))
+    with page.expect_download() as saved:
+        page.get_by_role("button", name=text("ui-share-svg-save")).click()
+    svg = ET.parse(saved.value.path()).getroot()
     tags = [element.tag.rsplit("}")[-1] for element in svg.iter()]
     assert tags.count("path") > 20
     assert "image" not in tags
-    assert words <= {word for line in svg.itertext() for word in line.split()}
+    return {word for line in svg.itertext() for word in line.split()}
+
+
+def test_svg_of_the_stage_and_of_the_log_contains_text_and_paths(dashboard: Page) -> None:
+    on_stage = {text("ui-cluster-queue"), *text("ui-overview-leader", node="s1").split()}
+    cells = Dashboard(dashboard).open("log").locator("[data-cell]")
+    expect(cells.last).not_to_be_empty()
+    dashboard.get_by_role("button", name=text("ui-nav-share"), exact=True).click()
+    assert on_stage <= words_in_svg(dashboard, "ui-keys-cluster")
+    in_log = words_in_svg(dashboard, "ui-view-log")
+    assert {"s1", "s5", *cells.last.inner_text().split()} <= in_log
+    assert text("ui-cluster-queue") not in in_log
 
 
 @pytest.mark.patient
