@@ -8,6 +8,7 @@ Tells a student which quota they have reached, and lists the runs that they can 
   import { ui } from '../i18n';
   import { spanText } from '../i18n/format';
   import Dialog from '../widgets/Dialog.svelte';
+  import { errorText } from '../wire/request_error';
   import { deleteJson, fetchRuns, getJson, type RequestError, runPath } from '../wire/rest';
   import Jobs from './Jobs.svelte';
   import { runUrl } from '../wire/root';
@@ -23,8 +24,7 @@ Tells a student which quota they have reached, and lists the runs that they can 
   let problem = $state('');
   const isAboutRuns = $derived(error.code === 'student-runs-max');
 
-  const report = (failure: unknown): void =>
-    void (problem = failure instanceof Error ? failure.message : String(failure));
+  const report = (failure: unknown): void => void (problem = errorText(failure));
   const remove = (path: string): void => void deleteJson(path).then(() => onclose(true), report);
 
   async function load(): Promise<void> {

@@ -9,6 +9,7 @@ The page behind the join link: a form for a new student, and then the lecturer's
   import { formatMessage, LANGUAGES, ui } from '../i18n';
   import { localize } from '../lessons/course.svelte';
   import { preferences, switchLanguage } from '../page/address';
+  import { errorText } from '../wire/request_error';
   import { getJson, postJson, RequestError } from '../wire/rest';
   import { pageRole, pageStudent } from '../wire/session';
   import { isTransient } from '../wire/transient';
@@ -41,7 +42,7 @@ The page behind the join link: a form for a new student, and then the lecturer's
       await work();
     } catch (error) {
       const mayPass = error instanceof RequestError && (isTransient(error) || error.status === 409);
-      problem = { text: error instanceof Error ? error.message : String(error), retry: mayPass ? () => attempt(work) : undefined };
+      problem = { text: errorText(error), retry: mayPass ? () => attempt(work) : undefined };
     }
     busy = false;
   }

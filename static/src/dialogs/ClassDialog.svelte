@@ -9,6 +9,7 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
   import { formatMessage, ui } from '../i18n';
   import { dialogs } from '../page/dialogs.svelte';
   import Dialog from '../widgets/Dialog.svelte';
+  import { errorText } from '../wire/request_error';
   import { getJson, postJson } from '../wire/rest';
   import JoinLink from './JoinLink.svelte';
   import { repeat } from '../wire/retry';
@@ -29,7 +30,7 @@ The lecturer's Class view. The join link and the results are separate tabs, so t
     try {
       [roster, problem] = [await request, ''];
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorText(error);
     }
   }
 

@@ -13,6 +13,7 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
   import { blobOf } from '../widgets/export/image';
   import { recordGifOfImages } from '../widgets/export/video';
   import { can } from '../wire/backend';
+  import { errorText } from '../wire/request_error';
   import { fetchText, savedLink } from '../wire/rest';
   import CopyField from './CopyField.svelte';
   import RunLink from './RunLink.svelte';
@@ -48,7 +49,7 @@ Ways to share the side-by-side view: its link, an image or animation of both sid
       const file = await render();
       if (file !== null) saveAs(file, name);
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorText(error);
     }
     busy = false;
   }

@@ -3,6 +3,7 @@ import type { MeasurementStatus, NewMeasurement, OpenedTrial } from '../contract
 import type { AppState } from '../page/app.svelte';
 import type { Locate } from '../page/navigator.svelte';
 import { rememberOwnRun } from '../page/own_runs';
+import { errorText } from '../wire/request_error';
 import { deleteJson, getJson, postJson } from '../wire/rest';
 import { poll } from '../wire/retry';
 import { pageUrl, routePath, setUrl } from '../wire/root';
@@ -76,7 +77,7 @@ export class Measurement {
   }
 
   #fail(error: unknown): void {
-    this.problem = error instanceof Error ? error.message : String(error);
+    this.problem = errorText(error);
   }
 
   #lose(error: unknown): void {

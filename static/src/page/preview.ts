@@ -98,7 +98,7 @@ export class Preview {
   }
 
   /** Return whether this previews the default run, and `run` is that one. */
-  standsFor(run: string | undefined): boolean {
+  previews(run: string | undefined): boolean {
     return this.#isDefault && run === home;
   }
 

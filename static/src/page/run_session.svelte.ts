@@ -136,7 +136,7 @@ export class RunSession {
 
   /** Return whether this is `run`, which is undefined for the default run. */
   shows(run: string | undefined): boolean {
-    return (run !== undefined && run === this.meta?.run) || (this.preview?.standsFor(run) ?? false);
+    return (run !== undefined && run === this.meta?.run) || (this.preview?.previews(run) ?? false);
   }
 
   get joined(): boolean {

@@ -1,6 +1,7 @@
 import { onDestroy } from 'svelte';
 import type { AppState } from './app.svelte';
 import type { Command } from '../wire/socket';
+import { errorText } from '../wire/request_error';
 import { RequestError } from '../wire/rest';
 import { isWorthRetrying } from '../wire/transient';
 import { refusalText } from '../i18n';
@@ -43,7 +44,7 @@ export class FormSubmission {
     } catch (error) {
       if (error instanceof RequestError && isWorthRetrying(error)) this.retry = () => this.run(work);
       if (this.#destroyed) this.#app.toasts.failed(error, this.retry);
-      else this.problem = error instanceof Error ? error.message : String(error);
+      else this.problem = errorText(error);
     } finally {
       this.busy = false;
     }

@@ -1,6 +1,7 @@
 import { has, plural, ui, formatMessage } from '../i18n';
 import { faultDescription, faultTitle } from '../i18n/faults';
 import { FAULTS } from '../contract/faults.gen';
+import { errorText } from '../wire/request_error';
 import { RequestError } from '../wire/rest';
 import type { CommandResponse, Command, Refusal } from '../wire/socket';
 import { isWorthRetrying } from '../wire/transient';
@@ -127,7 +128,7 @@ export class Toasts {
 
   /** Show an error, with `retry` if it may be temporary. Connection errors are dismissed automatically, because the banner reports them. */
   failed(error: unknown, retry?: () => unknown): void {
-    const text = error instanceof Error ? error.message : String(error);
+    const text = errorText(error);
     const offered = error instanceof RequestError && isWorthRetrying(error) ? retry : undefined;
     this.add({ text, tone: 'refused', autoDismiss: error instanceof RequestError && error.status === 0, retry: offered });
   }

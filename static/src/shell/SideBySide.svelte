@@ -16,6 +16,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   import Navigation from '../panels/header/Navigation.svelte';
   import { isStartup, type Span } from '../panels/playback/scene';
   import { retryWithBackoff } from '../wire/retry';
+  import { errorText } from '../wire/request_error';
   import { fetchRun, getJson, postJson, runPath } from '../wire/rest';
   import { countText, scenarioName, spanText, ui } from '../i18n';
   import ClockBar from './ClockBar.svelte';
@@ -56,7 +57,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   let sharing = $state(false);
   const names = $derived(difference?.names ?? runs.map((run, side) => metas[side]?.name || scenarioName(metas[side]?.scenario ?? run)));
 
-  const showError = (error: unknown): void => void (problem = error instanceof Error ? error.message : String(error));
+  const showError = (error: unknown): void => void (problem = errorText(error));
 
   async function compare(): Promise<void> {
     difference = await retryWithBackoff(() => getJson<Difference>(`${runPath(runs[0]!)}/difference/${encodeURIComponent(runs[1]!)}?default_names=true`));

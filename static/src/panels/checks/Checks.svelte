@@ -7,6 +7,7 @@ each invariant from the literature is covered.
   import { checkName } from '../../model/check_name';
   import { useApp } from '../../page/app.svelte';
   import Icon from '../../widgets/Icon.svelte';
+  import { errorText } from '../../wire/request_error';
   import { getJson, runPath } from '../../wire/rest';
   import { countText, instantText, ui } from '../../i18n';
   import { polledDataOf } from '../properties/polled_data.svelte';
@@ -66,7 +67,7 @@ each invariant from the literature is covered.
       }
       keysFailure = null;
     } catch (error) {
-      keysFailure = error instanceof Error ? error.message : String(error);
+      keysFailure = errorText(error);
     }
     checking = false;
   }

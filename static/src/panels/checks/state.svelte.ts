@@ -1,5 +1,6 @@
 import type { AppState } from '../../page/app.svelte';
 import { retryWithBackoff } from '../../wire/retry';
+import { errorText } from '../../wire/request_error';
 import { getJson } from '../../wire/rest';
 import type { Check, InvariantRow } from './scene';
 
@@ -17,7 +18,7 @@ class CheckTable {
       const found = await retryWithBackoff(() => getJson<{ checks: Check[]; invariants: InvariantRow[] }>('/checks'));
       [this.checks, this.invariants, this.failure] = [found.checks, found.invariants, null];
     } catch (error) {
-      this.failure = error instanceof Error ? error.message : String(error);
+      this.failure = errorText(error);
       this.#loadStarted = false;
     }
   }

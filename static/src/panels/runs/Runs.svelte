@@ -24,6 +24,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import { ui } from '../../i18n';
   import { isDatabase, readFileText } from '../../wire/files';
   import { requestPersistence } from '../../wire/progress_store';
+  import { errorText } from '../../wire/request_error';
   import { exportLink, fetchExports, fetchRuns, fetchScenarios, getJson, renameRun, runPath, verifyRun, type ScenarioRow } from '../../wire/rest';
   import { decodeRunLink } from '../../wire/run_link';
   import { asTree, byPurpose, runRow, verifiedText, withAncestorsFirst, withTitleMatches } from './scene';
@@ -116,7 +117,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     try {
       [runs, scenarios] = await Promise.all([fetchRuns(), fetchScenarios()]);
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorText(error);
     }
   }
 
@@ -132,7 +133,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     try {
       if (exports.length === 0) exports = byPurpose(await fetchExports());
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorText(error);
     }
   }
 
@@ -144,7 +145,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
       requestPersistence();
       runs = runs?.map((one) => (one.run === run ? { ...one, name: renamed.name ?? '' } : one)) ?? null;
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorText(error);
     }
   }
 
@@ -161,7 +162,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
       const result = await verifyRun(run);
       results.set(run, { text: verifiedText(result), good: result.identical });
     } catch (error) {
-      results.set(run, { text: error instanceof Error ? error.message : String(error), good: false });
+      results.set(run, { text: errorText(error), good: false });
     }
   }
 
@@ -183,7 +184,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     try {
       navigate(await compareProtocols(scenario, seed));
     } catch (error) {
-      problem = error instanceof Error ? error.message : String(error);
+      problem = errorText(error);
       comparing = false;
     }
   }

@@ -1,4 +1,5 @@
 /** Fetches suggestions for a pending pod, once per scheduling attempt. */
+import { errorText } from '../../wire/request_error';
 import { getJson, runPath } from '../../wire/rest';
 import type { Suggestion } from './remedy';
 import { sleep } from '../../wire/retry';
@@ -61,7 +62,7 @@ export class Advice {
         // The same suggestion may apply to several nodes, so deduplicate it.
         if (params.key === this.#requestKey) this.#setResult('ready', [...new Map(suggestions.map((one) => [one.sentence, one])).values()]);
       } catch (error) {
-        if (params.key === this.#requestKey) this.#setResult('failed', [], error instanceof Error ? error.message : String(error));
+        if (params.key === this.#requestKey) this.#setResult('failed', [], errorText(error));
       }
       await sleep(PAUSE_MS);
     }
