@@ -5,6 +5,7 @@ import { ToyRun } from '../history/testing';
 import { Timeline } from '../history/timeline';
 import { startAnimationLoop } from './animation_loop.svelte';
 import { AppState } from './app.svelte';
+import { showTimeline } from './testing';
 
 // Mocking isolates this file, so no work is pending from other tests.
 vi.mock('../model/after_paint', () => ({ afterPaint: () => {} }));
@@ -25,7 +26,7 @@ beforeEach(async () => {
   [app, run] = [new AppState(), new ToyRun()];
   const timeline = new Timeline();
   timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, run.meta(), 0);
-  app.use(timeline);
+  showTimeline(app, timeline);
   app.connection = 'connected';
   deliver(3 * S, false);
   const stop = startAnimationLoop(app);

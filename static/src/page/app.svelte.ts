@@ -231,12 +231,6 @@ export class AppState {
     return this.live ? undefined : this.nowUs;
   }
 
-  /** Display a timeline that has no server. */
-  use(timeline: Timeline): void {
-    this.navigator.show({ timeline });
-    this.update(0);
-  }
-
   /** Show an error in place of the run. */
   showFailure(problem: string): void {
     this.navigator.dispatch({ type: 'lost', problem });

@@ -4,6 +4,7 @@ import { onTestFinished, vi } from 'vitest';
 import type { LessonModel, LessonStep } from '../contract/rest.gen';
 import type { Channel } from '../engine/types';
 import { emptyKeyframe, ToyRun } from '../history/testing';
+import type { Timeline } from '../history/timeline';
 import type { RunMeta } from '../history/types';
 import { pageUrl, setUrl } from '../wire/root';
 import { serverBackend } from '../wire/server';
@@ -146,4 +147,10 @@ export class FakeServer {
       arrayBuffer: async () => encode(body).slice().buffer,
     } as Response;
   }
+}
+
+/** Display a timeline that has no backend. */
+export function showTimeline(app: AppState, timeline: Timeline): void {
+  app.navigator.show({ timeline });
+  app.update(0);
 }

@@ -7,6 +7,7 @@ import { dialogs } from '../page/dialogs.svelte';
 import { ToyRun } from '../history/testing';
 import { Timeline } from '../history/timeline';
 import { AppState, appContext } from '../page/app.svelte';
+import { showTimeline } from '../page/testing';
 import { keys } from '../page/keys.svelte';
 import Term from '../i18n/Term.svelte';
 import Events from './events/Events.svelte';
@@ -32,7 +33,7 @@ function page(script: (run: ToyRun) => void): AppState {
   timeline.receive(run.frame(0, { playing: false }), 10);
   timeline.advance(10);
   const app = new AppState();
-  app.use(timeline);
+  showTimeline(app, timeline);
   app.update(20);
   return app;
 }

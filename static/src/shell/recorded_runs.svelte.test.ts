@@ -8,6 +8,7 @@ import { Timeline } from '../history/timeline';
 import type { WireEntry } from '../history/types';
 import { formatMessage, ui, useProtocolTerms } from '../i18n';
 import { AppState, appContext } from '../page/app.svelte';
+import { showTimeline } from '../page/testing';
 import Cluster from '../panels/cluster/Cluster.svelte';
 import Summary from '../panels/header/Summary.svelte';
 import Status from '../panels/overview/Status.svelte';
@@ -41,7 +42,7 @@ function show(name: string, atS: number): void {
   timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, toy.meta(), 0);
   timeline.receive({ ...toy.frame(0, { playing: false }), entries, head_us: atS * 1e6 }, 0);
   timeline.advance(10_000);
-  app.use(timeline);
+  showTimeline(app, timeline);
   const options = { context: appContext(app), props: {} };
   render(Cluster, options);
   render(Summary, options);

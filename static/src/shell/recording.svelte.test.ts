@@ -5,6 +5,7 @@ import { Timeline } from '../history/timeline';
 import { ToyRun } from '../history/testing';
 import { branchRun, fetchRun, openRun, playRun } from '../wire/rest';
 import { AppState, appContext } from '../page/app.svelte';
+import { showTimeline } from '../page/testing';
 import Recording from './Recording.svelte';
 
 vi.mock('../wire/rest', async (original) => ({
@@ -19,7 +20,7 @@ function recording() {
   run.until(5_000_000);
   timeline.receive(run.frame(0, { playing: false }), 0);
   const app = new AppState();
-  app.use(timeline);
+  showTimeline(app, timeline);
   app.driver = true;
   const opened = vi.mocked(fetchRun);
   render(Recording, { context: appContext(app) });

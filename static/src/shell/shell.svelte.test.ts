@@ -4,6 +4,7 @@ import { ToyRun } from '../history/testing';
 import { stateOf } from '../model/fixture';
 import { parseRoute, momentLink } from '../page/address';
 import { AppState } from '../page/app.svelte';
+import { showTimeline } from '../page/testing';
 import { keyName, keyNames, keys } from '../page/keys.svelte';
 import { FAULTS } from '../contract/faults.gen';
 import { faultTitle } from '../i18n/faults';
@@ -180,7 +181,7 @@ describe('undo', () => {
     expect(undone).toEqual(['new']);
     expect(app.toasts.list.at(-1)?.text).toContain('Nothing');
     action('of another run');
-    app.use(new Timeline());
+    showTimeline(app, new Timeline());
     await app.toasts.undo();
     expect(undone).toEqual(['new']);
     vi.useRealTimers();
@@ -189,7 +190,7 @@ describe('undo', () => {
   it.each(FAULTS.filter((fault) => fault.end === 'end-fault'))('undoing $name names the fault', async (fault) => {
     const app = new AppState();
     const { timeline } = toyTimeline((toy) => void toy.until(1_000_000));
-    app.use(timeline);
+    showTimeline(app, timeline);
     const sent = vi.spyOn(app, 'send').mockResolvedValue({ ok: true, seq: 1, at_us: 0 } as never);
     app.toasts.accepted(app, { type: fault.begin }, { ok: true, seq: 1, at_us: 0 } as never, { undo: { command: () => ({ type: 'end-fault', fault: 'f1' }) } });
     await app.toasts.undo();
@@ -207,7 +208,7 @@ describe('the app', () => {
   it('notifies a kind\'s readers when it disappears as well as when it appears', async () => {
     const { timeline } = toyTimeline((toy) => (toy.until(3_000_000), toy.cutZone('b'), toy.until(4_000_000)));
     const app = new AppState();
-    app.use(timeline);
+    showTimeline(app, timeline);
     const seen: number[] = [];
     const stop = $effect.root(() => {
       $effect(() => void seen.push(app.kind('partition').size));
@@ -222,7 +223,7 @@ describe('the app', () => {
   it('in the past nothing is sent, and the toast says how to return', async () => {
     const { timeline } = toyTimeline((toy) => void toy.until(4_000_000));
     const app = new AppState();
-    app.use(timeline);
+    showTimeline(app, timeline);
     await app.seek(() => timeline.seekUs(1_000_000));
     const response = await app.send({ type: 'kill-node', node: 's1' });
     expect(response).toMatchObject({ ok: false, refused: { code: 'cursor-in-past' } });

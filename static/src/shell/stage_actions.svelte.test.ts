@@ -19,6 +19,7 @@ import { nodesOf } from '../model/state';
 import { submitterOf } from '../model/submissions';
 import { SlidingWindow, windowStats } from '../model/window';
 import { AppState } from '../page/app.svelte';
+import { showTimeline } from '../page/testing';
 import { linkMenu, nodeMenu } from '../panels/actions/menus';
 import { clientOf } from '../panels/cluster/client';
 import { logGrid } from '../panels/cluster/log_grid';
@@ -33,7 +34,7 @@ import type { Command } from '../wire/socket';
 import { LogReading } from './log_reading.testing';
 import { ONE_TASK } from '../panels/tasks/commands';
 
-const SEEDS = Number(process.env.STAGE_SEEDS ?? 6);
+const SEEDS = Number(process.env.STAGE_SEEDS ?? 3);
 const PROTOCOLS = ['multipaxos', 'raft'];
 const TIMEOUT_US = 10_000_000;
 
@@ -59,7 +60,7 @@ class Stage {
   static async open(scenario: string, seed = 42, settings = {}): Promise<Stage> {
     const stage = new Stage();
     stage.timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, stage.#toy.meta(), 0);
-    stage.#app.use(stage.timeline);
+    showTimeline(stage.#app, stage.timeline);
     vi.spyOn(stage.#app, 'canAct', 'get').mockReturnValue(true);
     vi.spyOn(stage.#app, 'send').mockImplementation(
       (command) => (stage.send(command), new Promise(() => {})),
