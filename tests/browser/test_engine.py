@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from base64 import b64decode
+from itertools import count
 
 import msgspec
 import pytest
@@ -94,23 +95,30 @@ class TestPyodide(HostContract):
         assert host.command(run, type="submit-manifest", manifest=json.dumps(definition))["seq"]
 
 
-def test_only_the_latest_of_two_workers_saves(host, live_site):
+def fill_and_free_storage(worker, site):
+    """Name a run while storage is full. Chromium caches the quota, so keep writing until it notices a change."""
+    session, origin = worker.page.context.new_cdp_session(worker.page), re.match(r"http://[^/]+", site)[0]
+    path, names = f"/runs/{worker.paused_run(seconds=1)}/name", count()
+
+    def storage_after_a_write():
+        worker.call("PUT", path, {"name": str(next(names))})
+        return worker.storage()
+
+    session.send("Storage.overrideQuotaForOrigin", {"origin": origin, "quotaSize": 1})
+    eventually(lambda: storage_after_a_write() == "full", "storage is full")
+    worker.name_a_run("while full")
+    session.send("Storage.overrideQuotaForOrigin", {"origin": origin})
+    eventually(lambda: storage_after_a_write() == "saving", "storage has room")
+
+
+def test_only_the_latest_worker_saves_and_it_catches_up_after_full_storage(host, live_site):
     host.name_a_run("before")
     second = PageWorker(host.page.context, live_site)
     host.name_a_run("lost")
     second.name_a_run("after")
     assert (host.storage(), "lost" in host.names()) == ("taken", True)
+    fill_and_free_storage(second, live_site)
     second.page.close()
     host.crash()
-    assert (host.storage(), host.names() & {"before", "lost", "after"}) == ("saving", {"before", "after"})
-
-
-def test_full_storage_is_reported_and_catches_up_later(host, live_site):
-    session, origin = host.page.context.new_cdp_session(host.page), re.match(r"http://[^/]+", live_site)[0]
-    session.send("Storage.overrideQuotaForOrigin", {"origin": origin, "quotaSize": 1})
-    eventually(lambda: host.paused_run(seconds=1) and host.storage() == "full", "storage is full")
-    host.name_a_run("while full")
-    session.send("Storage.overrideQuotaForOrigin", {"origin": origin})
-    eventually(lambda: host.paused_run(seconds=1) and host.storage() == "saving", "storage has room")
-    host.crash()
-    assert "while full" in host.names()
+    saved = host.names() & {"before", "lost", "after", "while full"}
+    assert (host.storage(), saved) == ("saving", {"before", "after", "while full"})

@@ -57,7 +57,11 @@ def synod(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Callable[[str], 
 
     def run(command: str) -> Result:
         words = shlex.split(command.replace("{server}", f"--server {server.url}"))
-        return app.test_cli_runner().invoke(args=words)
+        result = app.test_cli_runner().invoke(args=words)
+        # A trace of 10,000 pods would otherwise keep playing during the remaining tests.
+        if "--server" in words:
+            server.pause_all()
+        return result
 
     yield run
     app.extensions["synod"].stop()

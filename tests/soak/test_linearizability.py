@@ -24,7 +24,7 @@ from tests.soak.kube.workload import Round
 from tests.support.server import ROOT, ServerProcess
 
 SEEDS = [int(seed) for seed in os.environ.get("TEST_SEEDS", "1").split(",")]
-SPEED = 10
+SPEED = 4
 STORAGE = ("s1", "s2", "s3", "s4", "s5")
 KINDS = (ConfigMap, Secret, Lease, Deployment, NodeLabels)
 ENTRY_POINTS = (

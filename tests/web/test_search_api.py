@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import msgspec
 import pytest
 from flask.testing import FlaskClient
 
+from app import create_app
 from app.scenarios import load_scenario, to_plain
 from tests.support.polling import until
+from tests.web.conftest import browser, settings
 
 API = "/api/v1"
 
@@ -144,15 +147,21 @@ def test_builtin_trace_opens_at_its_violation(client: FlaskClient) -> None:
     assert meta["violations"] >= 1
 
 
-def test_trace_opens_while_all_workers_are_busy(client: FlaskClient) -> None:
-    processes = client.application.extensions["synod"].processes
-    pool = processes.share(processes.workers_max)
-    text = msgspec.json.encode(to_plain(load_scenario("search"))).decode()
-    job = {"scenario": text, "name": "search", "switch": "", "until_found": False, "keep": 0}
-    busy = [pool.submit("trials", **job, first=0, count=120) for _ in range(pool.size)]
-    trace = client.get(f"{API}/traces").get_json()["traces"][0]
-    assert client.post(f"{API}/traces/{trace['switch']}/open").status_code == 201
-    assert not any(one.done() for one in busy), "it waited for a search"
+def test_trace_opens_while_all_workers_are_busy(tmp_path: Path) -> None:
+    """It has its own server, whose end stops the jobs."""
+    app = create_app(settings(tmp_path))
+    synod, client = app.extensions["synod"], browser(app)
+    synod.start()
+    try:
+        pool = synod.processes.share(synod.processes.workers_max)
+        text = msgspec.json.encode(to_plain(load_scenario("search"))).decode()
+        job = {"scenario": text, "name": "search", "switch": "", "until_found": False, "keep": 0}
+        busy = [pool.submit("trials", **job, first=0, count=10_000) for _ in range(pool.size)]
+        trace = client.get(f"{API}/traces").get_json()["traces"][0]
+        assert client.post(f"{API}/traces/{trace['switch']}/open").status_code == 201
+        assert not any(one.done() for one in busy), "it waited for a search"
+    finally:
+        synod.stop()
 
 
 @pytest.mark.slow
