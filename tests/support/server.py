@@ -16,6 +16,8 @@ from tests.patience import PATIENCE_S, eventually
 from tests.support.ports import reserve_port
 
 ROOT = Path(__file__).parent.parent.parent
+ABSENT = Path(__file__).with_name("absent")
+"""Hides packages that an installation does not have. Importing them would take a sixth of a server's startup."""
 
 
 class ApiError(AssertionError):
@@ -85,7 +87,7 @@ class ServerProcess:
             self.process = subprocess.Popen(
                 self.command,
                 cwd=self.checkout,
-                env=self.environment(),
+                env={"PYTHONPATH": str(ABSENT), **self.environment()},
                 stdin=subprocess.DEVNULL,
                 stdout=sink,
                 stderr=subprocess.STDOUT,
