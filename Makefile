@@ -34,7 +34,7 @@ test: stages  ## Run the static checks and the quick tests of every feature (STA
 	@:
 
 .PHONY: test-slow
-test-slow: stages  ## Run the other tests: more seeds, real servers, installation, most browser tests and type checks for other platforms
+test-slow: stages  ## Run the other tests: more seeds, real servers, installation, most browser tests and type checks for Windows
 	@:
 
 # `make test test-slow` runs both as one queue.
@@ -43,8 +43,8 @@ stages:
 	@$(RUN_STAGES) $(addprefix --target=,$(filter test test-slow,$(MAKECMDGOALS))) $(STAGES)
 
 .PHONY: test-seeds
-test-seeds:  ## Run the wide seed ranges that CI leaves out, after a change to the simulation core
-	@$(RUN_STAGES) seeds
+test-seeds:  ## Run the seeds and cases that CI leaves out, after a change to the core, a lesson or a demo
+	@$(RUN_STAGES) --target=test-seeds $(STAGES)
 
 .PHONY: check
 check:  ## Run the Python linters, the type checker and the quick Python tests

@@ -1,4 +1,4 @@
-"""Run the stages of `make test`, `make test-slow` and `make check` in parallel, and print their times.
+"""Run the stages of `make test`, `make test-slow`, `make test-seeds` and `make check` in parallel, and print their times.
 
 A failed stage does not stop the others. Its output is printed; the output of every stage is in `.build/stages/`.
 The processes that a stage starts are terminated when it ends, or when this program is interrupted.
@@ -29,7 +29,7 @@ BIN = ".venv/bin/"
 MARK = "STAGE_MARK"
 """Environment variable that identifies a stage's processes, even those that have moved to another session."""
 GRACE_S = 10
-QUICK, SLOW = "test", "test-slow"
+QUICK, SLOW, WIDE = TARGETS = "test", "test-slow", "test-seeds"
 SEED = 1
 """Fixes the order of the tests and of their sets, so that a failure can be repeated. Plain `pytest` draws new seeds."""
 
@@ -71,12 +71,13 @@ def all_stages(targets: set[str]) -> list[Stage]:
     markers = (
         "not wide" + ("" if QUICK in targets else " and slow") + ("" if SLOW in targets else " and not slow")
     )
-    built, tools = ("front end",), ("system", "go", "etcd")
+    built, tools = ("front end",), ("system", "lessons", "go", "etcd")
     return [
         Stage("ruff", [f"{BIN}ruff", "check", "."]),
         Stage("format", [f"{BIN}ruff", "format", "--check", "."]),
-        Stage("system", [".ci/system.sh"], targets=(QUICK, SLOW)),
+        Stage("system", [".ci/system.sh"], targets=TARGETS),
         Stage("front end", ["make", "static/dist/manifest.json"]),
+        Stage("lessons", ["make", ".build/recorded"], targets=TARGETS),
         Stage("go", [".ci/go.sh"], targets=(SLOW,)),
         Stage("etcd", [".ci/etcd_raft.sh", "--only-in-ci"], targets=(SLOW,)),
         Stage("vitest", [".ci/npm.sh", "run", "test"], after=built),
@@ -87,9 +88,9 @@ def all_stages(targets: set[str]) -> list[Stage]:
             Stage(
                 f"mypy {platform}",
                 [f"{BIN}mypy", "--platform", platform, "--cache-dir", f".mypy_cache/{platform}"],
-                targets=(SLOW,),
+                targets=(target,),
             )
-            for platform in ("win32", "darwin")
+            for platform, target in (("win32", SLOW), ("darwin", WIDE))
         ),
         Stage("actionlint", [".ci/actionlint.sh"], waits_for=("go",), targets=(SLOW,)),
         Stage("imports", [f"{BIN}lint-imports", "--no-logo"]),
@@ -98,8 +99,14 @@ def all_stages(targets: set[str]) -> list[Stage]:
         Stage(
             "pytest", pytest(markers, "--ignore", "tests/browser"), after=built, waits_for=tools, targets=()
         ),
-        Stage("browser", pytest(markers, "tests/browser"), after=("system", *built), targets=()),
-        Stage("seeds", pytest("wide", "--ignore", "tests/browser"), targets=()),
+        Stage("browser", pytest(markers, "tests/browser"), after=("system", "lessons", *built), targets=()),
+        Stage(
+            "stage seeds",
+            ["env", "STAGE_SEEDS=12", ".ci/npm.sh", "run", "test", "--", "stage_actions"],
+            after=built,
+            targets=(WIDE,),
+        ),
+        Stage("seeds", pytest("wide"), after=built, waits_for=tools, targets=(WIDE,)),
     ]
 
 
@@ -108,7 +115,7 @@ def main() -> int:
     parser.add_argument(
         "--since", type=float, default=time.time(), help="start of the set-up, as a Unix time"
     )
-    parser.add_argument("--target", action="append", choices=(QUICK, SLOW), help=f"default: {QUICK}")
+    parser.add_argument("--target", action="append", choices=TARGETS, help=f"default: {QUICK}")
     parser.add_argument("names", nargs="*", metavar="STAGE")
     arguments = parser.parse_args()
     setup = Stage("set-up", [], outcome="passed", seconds=time.time() - arguments.since)
