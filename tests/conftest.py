@@ -5,7 +5,9 @@ from __future__ import annotations
 import gc
 import json
 import os
+import re
 import socket
+from collections import Counter
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -31,7 +33,7 @@ from tests.support.required import missing  # noqa: E402
 __all__ = ["postgres_server", "postgres_url"]
 
 ROOT = Path(__file__).parent.parent
-SWEEPS = pytest.StashKey[set[str]]()
+CASES = pytest.StashKey[Counter[str]]()
 
 # Use the same examples on every run, because flaky tests teach people to ignore failures.
 settings.register_profile(
@@ -49,7 +51,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """Mark browser and PostgreSQL tests, which are slow unless marked `quick`, and the slow cases of each sweep."""
+    """Mark browser and PostgreSQL tests, which are slow unless marked `quick`, and the slow and wide cases."""
     if item.nodeid.startswith("tests/browser/"):
         item.add_marker("browser")
     if "postgres_url" in getattr(item, "fixturenames", ()):
@@ -57,11 +59,17 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     markers = {marker.name for marker in item.iter_markers()}
     if markers & {"browser", "postgres"} and "quick" not in markers:
         item.add_marker("slow")
-    if "sweep" in markers:
-        sweeps, function = item.config.stash.setdefault(SWEEPS, set()), item.nodeid.partition("[")[0]
-        if function in sweeps:
-            item.add_marker("slow")
-        sweeps.add(function)
+    cases = item.config.stash.setdefault(CASES, Counter())
+    function, _, case = item.nodeid.partition("[")
+    if "sweep" in markers and cases[function]:
+        item.add_marker("slow")
+    if (in_ci := item.get_closest_marker("in_ci")) and not _runs_in_ci(cases[function], case, **in_ci.kwargs):
+        item.add_marker("wide")
+    cases[function] += 1
+
+
+def _runs_in_ci(index: int, case: str, every: int = 1, only: str = "", without: str = "") -> bool:
+    return index % every == 0 and bool(re.search(only, case)) and not (without and re.search(without, case))
 
 
 @pytest.hookimpl(trylast=True)

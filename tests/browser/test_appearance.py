@@ -101,6 +101,7 @@ def test_no_text_is_clipped_or_overlapping(page: Page, server: ServerProcess, ru
     assert not problems, "\n".join(problems)
 
 
+@pytest.mark.wide
 @REDUCED_MOTION
 def test_imported_cluster_names_are_not_clipped(page: Page, server: ServerProcess) -> None:
     """Nodes and zones have long cloud-style names, and the log is paused on the cordon of a node."""

@@ -112,6 +112,7 @@ def test_replica_loses_an_election_because_of_its_log(page: Page, server: Server
     expect(user.button("ui-lesson-next")).to_be_disabled()
 
 
+@pytest.mark.wide
 def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: Shot) -> None:
     user = User(page, server)
     page.get_by_role("button", name=text("ui-cluster-add-task")).click()

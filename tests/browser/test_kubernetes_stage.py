@@ -76,6 +76,7 @@ def test_a_bad_rollout_is_undone_and_a_good_one_completes(stage, page):
     expect(page.locator("[data-facts]")).to_contain_text(text("work-counts", desired=5, serving=5))
 
 
+@pytest.mark.wide
 def test_running_tasks_survive_the_loss_of_the_quorum_and_new_ones_wait(stage, page):
     stage.submit({})
     stage.advance(10)

@@ -90,6 +90,7 @@ def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server
     expect(button(overview, "ui-overview-partition")).to_be_enabled()
 
 
+@pytest.mark.wide
 def test_layout_is_remembered_and_restored_by_back_and_forward(
     overview: Page, server: ServerProcess, run: str
 ) -> None:

@@ -37,6 +37,7 @@ def test_a_dead_node_fails_requests_until_the_balancer_learns(page: Page, server
     expect(page.locator("[data-rule]")).to_have_attribute("data-rule", "balance-round-robin")
 
 
+@pytest.mark.wide
 def test_a_rollout_loses_no_request_once_it_is_made_safe(page: Page, server: ServerProcess) -> None:
     stage, failed = Stage(page, server, "explore"), []
     stage.button("service-add").click()

@@ -53,6 +53,7 @@ def measure(page: Page, cdp: CDPSession, server: ServerProcess, run: str) -> Siz
     )
 
 
+@pytest.mark.wide
 @pytest.mark.real_time
 def test_page_and_server_do_not_grow(dashboard: Page, server: ServerProcess, run: str) -> None:
     page = dashboard

@@ -1,4 +1,4 @@
-"""Every step of every lesson and demo, and seeded moments of faulty runs. Each is visited once.
+"""Every step of every lesson and demo, and seeded moments of faulty runs. Each is visited once; CI visits a sample.
 
 At each one, the screen has no placeholder and no clipped or overlapping text, and its parts agree on who leads.
 """
@@ -74,6 +74,8 @@ DRAWINGS = {
     },
 }
 """By lesson and step title: how many elements match each selector."""
+LESSONS_IN_CI = (*DRAWINGS, "a-vote", "log-with-holes", "unequal-pods")
+"""These show every kind of drawing."""
 
 
 def leader_words(language: str) -> dict[str, str]:
@@ -137,6 +139,7 @@ def expect_subjects(page: Page, look: dict) -> None:
 
 
 # With reduced motion, the next step is a seek instead of a replay.
+@pytest.mark.in_ci(only="|".join(f"{lesson}-en" for lesson in LESSONS_IN_CI) + "|why-a-majority-zh")
 @pytest.mark.look(reduced_motion="reduce")
 @pytest.mark.parametrize(
     ("lesson", "language"), [*((one, "en") for one in LESSONS), *((one, "zh") for one in CHINESE_LESSONS)]
@@ -165,6 +168,7 @@ def test_every_lesson_step(screen: Screen, server: ServerProcess, lesson: str, l
     screen.assert_clean()
 
 
+@pytest.mark.in_ci(every=3)
 @pytest.mark.parametrize(
     ("demo", "language"), [*((one, "en") for one in known_demos()), ("kill-the-leader", "zh")]
 )
@@ -191,6 +195,7 @@ def scenario_with(protocol: str, replicas: int) -> dict[str, Any]:
     return scenario | {"machines": storage + others}
 
 
+@pytest.mark.in_ci(without="multipaxos-1-|panels")
 @pytest.mark.parametrize(
     ("protocol", "replicas", "view", "size", "language"),
     [
@@ -229,6 +234,7 @@ def test_seeded_moments_of_a_faulty_run(
     screen.assert_clean()
 
 
+@pytest.mark.wide
 def test_every_challenge(screen: Screen, server: ServerProcess) -> None:
     languages = cycle(LANGUAGES)
     for challenge in server.request("GET", "/api/v1/challenges")["challenges"]:

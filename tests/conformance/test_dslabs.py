@@ -218,6 +218,7 @@ def test_one_partition_and_heal() -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.in_ci(without="by-")
 @pytest.mark.parametrize(
     ("per_1000_s", "loss_ppm", "turns", "min_completed", "reads"),
     [

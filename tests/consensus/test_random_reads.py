@@ -121,7 +121,7 @@ class Trial:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("reads", ["log", "read-index", "lease"])
-@pytest.mark.parametrize("seed", wide(range(20), in_ci=3), ids=lambda seed: f"seed-{seed}")
+@pytest.mark.parametrize("seed", wide(range(20), in_ci=1), ids=lambda seed: f"seed-{seed}")
 def test_reads_are_linearizable_under_random_faults(seed: int, reads: str) -> None:
     trial = Trial(seed, reads)
     trial.run(faults=40)

@@ -89,6 +89,7 @@ def done(*operation: str, result: Any = None, status: str = "ok") -> list[tuple[
 
 
 @pytest.mark.slow
+@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize("scenario", ["classroom", "raft"])
 def test_every_range_of_a_run_with_faults_is_valid(scenario: str) -> None:
     commands = [

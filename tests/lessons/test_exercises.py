@@ -59,6 +59,7 @@ def attempted(file, steps, rest_s=25, recording=None):
 
 
 @pytest.mark.sweep
+@pytest.mark.in_ci(without="safe-rollouts")
 @each
 @pytest.mark.parametrize("pause_s", [0.2, *(pytest.param(one, marks=pytest.mark.wide) for one in (0.5, 2))])
 def test_solution_passes_at_any_pace_with_the_same_outcome(file, pause_s, monkeypatch):
@@ -72,6 +73,7 @@ def test_solution_passes_at_any_pace_with_the_same_outcome(file, pause_s, monkey
 
 
 @pytest.mark.sweep
+@pytest.mark.in_ci(without="safe-rollouts|measure-it")
 @each
 def test_omitting_reordering_or_hurrying_the_solution_does_not_pass(file):
     assert [str(shortcut) for shortcut in find_shortcuts(file, recording_of(file.lesson.id))] == []

@@ -91,6 +91,7 @@ def parallel_plans():
 
 
 @pytest.mark.slow
+@pytest.mark.in_ci(only="3")
 @pytest.mark.parametrize("workers", [1, 3])
 def test_result_is_the_same_on_any_number_of_workers(workers):
     with closing(LocalPool(workers)) as pool:

@@ -244,6 +244,7 @@ def test_the_verdict_says_which_rules_were_not_checked():
 @pytest.mark.parametrize(
     "seed", [*range(3), *(pytest.param(n, marks=pytest.mark.slow) for n in range(3, 40))]
 )
+@pytest.mark.in_ci(every=2)
 def test_a_correct_program_raises_no_alarm_however_it_saves_and_reports(seed):
     assert run_raft(random_style(seed), seed).observer.verdict is None
 

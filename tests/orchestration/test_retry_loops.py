@@ -78,6 +78,7 @@ def rejections(entries: list[Entry]) -> list[int]:
 
 
 @pytest.mark.slow
+@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize(
     ("kind", "spec"),
     [

@@ -11,7 +11,7 @@ from tests.world.runs import Follower, difference, plain, run_with_faults
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", wide(range(8), in_ci=2))
+@pytest.mark.parametrize("number", wide(range(8), in_ci=1))
 @pytest.mark.parametrize(("first_seed", "steps", "every"), [(8, 7, 1), (0, 14, 20)], ids=["short", "long"])
 def test_fold_equals_view_at_the_end_of_every_instant(first_seed, steps, every, number):
     seed = first_seed + number

@@ -137,6 +137,7 @@ def mistakes(items, namespace):
 
 
 @pytest.mark.slow
+@pytest.mark.in_ci(without="volume|pod|account")
 @pytest.mark.parametrize("obstacle", OBSTACLES)
 def test_mistaken_command_never_makes_a_drain_safe(obstacle):
     rng = random.Random(obstacle)

@@ -36,7 +36,7 @@ SURVIVED = range(150)
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", SEARCHABLE_PROTOCOLS)
-@pytest.mark.parametrize("first", wide(SURVIVED[::25], in_ci=2))
+@pytest.mark.parametrize("first", wide(SURVIVED[::25], in_ci=1))
 def test_the_correct_protocol_survives(first: int, protocol: str) -> None:
     scenario = load_scenario(f"search:{protocol}")
     broken = {seed: trial(scenario, seed).violations for seed in range(first, first + 25)}

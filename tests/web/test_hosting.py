@@ -50,6 +50,7 @@ def try_reconnect(server: Hosted, viewer: ViewerClient) -> bool:
     return True
 
 
+@pytest.mark.in_ci(without="threads")
 @pytest.mark.parametrize(
     "command",
     [
@@ -97,7 +98,7 @@ def test_flask_reloader_starts_one_server(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
-        pytest.param(["--workers", "3"], "--workers 1", id="several processes"),
+        pytest.param(["--workers", "2"], "--workers 1", id="several processes"),
         pytest.param(["--worker-class", "sync"], "-k gevent", id="one request at a time"),
         pytest.param(
             ["--preload"],

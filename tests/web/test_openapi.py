@@ -35,7 +35,7 @@ CHECKS: list[Any] = [
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("examples", [4, pytest.param(12, marks=pytest.mark.wide)])
+@pytest.mark.parametrize("examples", [2, pytest.param(12, marks=pytest.mark.wide)])
 def test_every_operation_conforms_to_the_schema(app: Flask, client: FlaskClient, examples: int) -> None:
     schema = schemathesis.openapi.from_wsgi("/api/docs/openapi.json", app)
     operations = [result.ok() for result in schema.get_all_operations() if not isinstance(result, Err)]

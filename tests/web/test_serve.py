@@ -27,6 +27,7 @@ def start(folder: Path, *flags: str, **changes: str) -> subprocess.CompletedProc
 
 
 @pytest.mark.slow
+@pytest.mark.in_ci(without="invalid address")
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
@@ -105,6 +106,7 @@ def test_first_run_is_explore_by_default(tmp_path: Path, monkeypatch: pytest.Mon
 
 
 @pytest.mark.slow
+@pytest.mark.wide
 def test_scenario_setting_applies_only_to_the_first_run(tmp_path: Path) -> None:
     server = ServerProcess(tmp_path)
     server.start()

@@ -224,6 +224,7 @@ def paper_states(rng: random.Random, count: int) -> Iterator[list[dict[str, Any]
 
 
 @pytest.mark.sweep
+@pytest.mark.in_ci(every=4)
 @pytest.mark.parametrize("seed", range(12))
 def test_states_of_the_papers_raft_pass_whatever_is_omitted(seed: int) -> None:
     rng, count = random.Random(seed), 3 + seed % 4

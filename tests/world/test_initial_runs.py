@@ -101,6 +101,7 @@ def sampled_states(protocol: str, seed: int, replicas: int) -> Iterator[dict[str
 
 
 @pytest.mark.sweep
+@pytest.mark.in_ci(every=4)
 @pytest.mark.parametrize(("protocol", "seed"), CASES)
 def test_states_of_real_runs_are_never_rejected(protocol: str, seed: int) -> None:
     replicas = 3 + seed % 4
@@ -147,6 +148,7 @@ def accepted_state(protocol: str, rng: random.Random, replicas: int) -> dict[str
 
 
 @pytest.mark.sweep
+@pytest.mark.in_ci(every=4)
 @pytest.mark.parametrize(("protocol", "seed"), CASES)
 def test_accepted_states_stay_safe_under_any_schedule(protocol: str, seed: int) -> None:
     rng = random.Random(seed)

@@ -30,6 +30,7 @@ CASES = [
 ]
 
 
+@pytest.mark.in_ci(without="round-robin|two-choices")
 @pytest.mark.parametrize(("cores", "rate", "policy", "expected", "count"), CASES)
 def test_latency_matches_the_reference(cores, rate, policy, expected, count):
     plain = to_plain(load_scenario("classroom"))

@@ -289,7 +289,7 @@ def disturb(run, rng):
 
 
 @slow
-@pytest.mark.parametrize("seed", wide(range(60), 4))
+@pytest.mark.parametrize("seed", wide(range(60), 2))
 def test_under_faults_each_request_ends_once_and_no_dead_pod_answers(seed):
     rng = random.Random(seed)
     workload = deployment(5, rng.choice([{}, {"sim/duration": "9s"}, {"sim/stop": "1s"}]))

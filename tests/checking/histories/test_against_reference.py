@@ -16,6 +16,7 @@ from app.checking.linearizability import BUDGET, Semantics
 from app.checking.linearizability.jsonl import read_events
 from tests.checking.histories import reference
 from tests.checking.histories.faulty import random_calls, to_events
+from tests.support.seeds import wide
 
 HISTORIES = 1_000
 REFERENCES: dict[str, Callable[[list[reference.Call]], bool]] = {
@@ -44,9 +45,10 @@ def compare(
     is_valid: Callable[[list[reference.Call]], bool],
     convert: Callable[[list[dict[str, Any]]], list[dict[str, Any]]] = list,
     consistency: str = "",
+    histories: int = HISTORIES,
 ) -> None:
     verdicts: Counter[str] = Counter()
-    for seed in range(HISTORIES):
+    for seed in range(histories):
         rng = random.Random(seed)
         calls = random_calls(rng, model, rng.randint(1, 8), rng.choice([0.1, 0.3]), rng.randint(1, 4))
         informative = [call for call in calls if call.f == "read" or model not in ("set", "bank", "counter")]
@@ -57,7 +59,7 @@ def compare(
             f"seed {seed}: {calls}"
         )
         verdicts[expected] += 1
-    assert min(verdicts["valid"], verdicts["invalid"]) > HISTORIES // 10
+    assert min(verdicts["valid"], verdicts["invalid"]) > histories // 10
 
 
 @pytest.mark.sweep
@@ -77,8 +79,9 @@ WEAKER: dict[str, Callable[[list[reference.Call]], bool]] = {
 @pytest.mark.slow
 @pytest.mark.parametrize("consistency", WEAKER)
 @pytest.mark.parametrize("model", ["list-append", "rw-register"])
-def test_weaker_consistency_model_matches_the_reference(model: str, consistency: str) -> None:
-    compare(model, WEAKER[consistency], consistency=consistency)
+@pytest.mark.parametrize("histories", wide([250, HISTORIES], in_ci=1))
+def test_weaker_consistency_model_matches_the_reference(model: str, consistency: str, histories: int) -> None:
+    compare(model, WEAKER[consistency], consistency=consistency, histories=histories)
 
 
 @pytest.mark.slow

@@ -43,6 +43,7 @@ def to_batch_history(events: list[Event]) -> BatchHistory:
 
 
 @pytest.mark.slow
+@pytest.mark.in_ci(only="600")
 @pytest.mark.parametrize(("logs", "operations"), [(2_500, 5), (600, 8)])
 def test_verdict_matches_brute_force(logs: int, operations: int) -> None:
     rng = random.Random(f"together {operations}")
