@@ -90,7 +90,7 @@ def test_every_claim_holds(file: LessonFile) -> None:
 @pytest.mark.wide
 @each
 def test_recording_is_deterministic(file: LessonFile) -> None:
-    assert record_lesson(file) == recording_of(file.lesson.id)
+    assert msgspec.json.encode(record_lesson(file)) == msgspec.json.encode(recording_of(file.lesson.id))
 
 
 @pytest.mark.wide
