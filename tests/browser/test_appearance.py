@@ -56,6 +56,7 @@ def ui(page: Page, server: ServerProcess, busy_run: str) -> Dashboard:
     return ui
 
 
+@pytest.mark.wide
 @REDUCED_MOTION
 def test_dashboard_fits_the_screen_and_is_accessible_in_both_themes(ui: Dashboard, shot: Shot) -> None:
     page = ui.page

@@ -39,6 +39,7 @@ def test_a_prime_count_survives_a_crash_and_a_partition(stage, page):
     assert page.evaluate("document.documentElement.scrollHeight") == 650
 
 
+@pytest.mark.wide
 def test_a_task_waits_for_a_gap_until_a_node_is_added(stage, page):
     stage.submit({"ui-tasks-how-many": 7, "ui-cpu-each": 2.5})
     stage.advance(10)

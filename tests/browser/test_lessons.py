@@ -126,6 +126,7 @@ def test_exercise_runs_on_a_branch_that_history_restores(page: Page, server: Ser
     at_step(page, 1)
 
 
+@pytest.mark.wide
 def test_shortcut_branches_and_the_reader_can_leave_and_return(page: Page, server: ServerProcess) -> None:
     page.goto(f"{server.url}/?lesson=test-replicas")
     at_step(page, 1)

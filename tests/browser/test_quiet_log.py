@@ -32,6 +32,7 @@ def slots(page) -> list[int]:
     return [int(slot) for slot in page.locator(".log thead th").all_inner_texts()]
 
 
+@pytest.mark.wide
 def test_idle_cluster_shows_its_last_writes_and_their_cost(page, idle):
     expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
     expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")

@@ -55,6 +55,7 @@ def test_dashboard_connects_despite_another_applications_cookie(page: Page, url:
     assert "?token=embed." in code
 
 
+@pytest.mark.wide
 def test_two_embeds_work_and_leave_the_drive_token_in_place(page: Page, url: str) -> None:
     page.request.get(f"{url}/?token=drive-token")
     # A page of the same origin, which shares its cookie and session storage with the frames.

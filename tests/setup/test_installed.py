@@ -63,7 +63,6 @@ def pipx_environment(tmp_path_factory):
         "PIPX_BIN_DIR": str(folder / "bin"),
         "PIPX_MAN_DIR": str(folder / "man"),
         "PIPX_DEFAULT_BACKEND": "pip",
-        "PIP_COMPILE": "0",  # The tests import only a fraction of the installed modules.
         "PIP_CACHE_DIR": str(folder / "cache"),
         "PIP_CONSTRAINT": str(write_pins(folder)),
     }
