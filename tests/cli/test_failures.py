@@ -115,6 +115,7 @@ def assert_failure(result: Result, message: str, lines: int = 1) -> None:
     assert len(result.stderr.splitlines()) == lines, result.stderr
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("error", "message"),
     [
@@ -202,6 +203,7 @@ def dying_workers(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Worker, "_ensure_process", start_and_kill)
 
 
+@pytest.mark.sweep
 @pytest.mark.usefixtures("dying_workers")
 @pytest.mark.parametrize(
     "line",

@@ -81,6 +81,7 @@ def test_exactly_these_commands_have_the_option() -> None:
     assert accepting == expected | {"runs send", "simulate", "pod explain"}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("command", CASES.values(), ids=CASES)
 def test_command_line(server: tuple[Any, str, str], command: Fields) -> None:
     arguments = [*arguments_of(command), "--server", server[2]]

@@ -38,6 +38,7 @@ def test_python_takes_the_same_settings(cli: Any) -> None:
         synod.Run("datacenter", settings={"replicas": 0})
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "command",
     [

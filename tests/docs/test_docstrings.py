@@ -78,6 +78,7 @@ def test_described_parameters_and_attributes_exist(modules: Modules) -> None:
     assert not wrong, "docstrings describe names that do not exist:\n" + "\n".join(wrong)
 
 
+@pytest.mark.slow
 def test_methods_called_in_examples_exist(modules: Modules) -> None:
     nodes = [node for nodes in modules.values() for node in nodes]
     known = {node.name for node in nodes if isinstance(node, Definition)}

@@ -128,6 +128,7 @@ def test_ctrl_c_loses_nothing(server: ServerProcess) -> None:
     assert digest_of(wires(server, run, seen["head_seq"])) == seen["digest"]
 
 
+@pytest.mark.slow
 def test_paused_run_is_restored_exactly(server: ServerProcess) -> None:
     run = server.request("GET", "/api/v1/runs")["default"]
     before = server.request("POST", f"/api/v1/runs/{run}/pace", {"playing": False})

@@ -46,6 +46,7 @@ def run(workload, program, **options):
     return run_fake(workload, lambda node, request, at_s: program(store, request, at_s), **options)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("program", DEGENERATE)
 @pytest.mark.parametrize("workload", CLIENT_WORKLOADS)
 def test_a_degenerate_program_is_never_valid(workload, program):

@@ -4,12 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
+import pytest
+
 from app.runs.engine import real_engine
 from app.runs.run_state import RunState
 from app.scenarios import load_scenario
 from app.server.common.scenario_text import text_of
 
 
+@pytest.mark.slow
 def test_digest_of_an_earlier_entry_is_stable() -> None:
     engine = real_engine()
     digest, digests = engine.digest(), []

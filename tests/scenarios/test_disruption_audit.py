@@ -270,6 +270,7 @@ CASES = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("items", "verdict", "reason"), CASES.values(), ids=CASES)
 def test_verdict_and_its_reason(items, verdict, reason):
     found = drain(items)

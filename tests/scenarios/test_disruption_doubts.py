@@ -200,6 +200,7 @@ HEALTHY = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("items", HEALTHY.values(), ids=HEALTHY)
 def test_healthy_cluster_is_safe_and_lists_its_assumptions(items):
     found = predictions(live([*NODES, *items]))
@@ -271,6 +272,7 @@ CERTAIN = {
 }
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("items", CERTAIN.values(), ids=CERTAIN)
 def test_accepting_every_doubt_does_not_hide_a_failure(items):
     assert predictions(live([*NODES, *items]), *NAMES).verdict == "unsafe"

@@ -71,6 +71,7 @@ def test_phone_joins_with_only_the_code(
     assert set(update["picture"]["node"]) > {"s1", "s5", "c6"}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("token", [None, WATCH, "wrong"])
 def test_hosting_requires_the_drive_token(
     connect: Callable[..., AudienceClient], run: str, token: str | None

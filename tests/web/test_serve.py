@@ -85,6 +85,7 @@ def test_second_start_prints_the_url_of_the_running_server(tmp_path: Path) -> No
     assert "Port" not in result.stderr
 
 
+@pytest.mark.slow
 def test_first_run_is_explore_by_default(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     server = ServerProcess(tmp_path)
     environment = {name: value for name, value in server.environment().items() if name != "SYNOD_SCENARIO"}

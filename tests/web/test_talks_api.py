@@ -97,6 +97,7 @@ def test_invalid_step_is_refused(client: FlaskClient, run: str, change: dict[str
     assert client.get(f"{API}/runs/{run}/talk").get_json()["talk"] is None
 
 
+@pytest.mark.slow
 def test_demos_survive_a_restart_and_only_speakers_get_their_notes(folder: Path) -> None:
     with serving(folder) as client:
         run = client.post(f"{API}/runs", json={"scenario": "intro", "playing": False}).get_json()["run"]

@@ -32,6 +32,7 @@ def nodes_of(run, job):
     ]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seed", wide(range(60), in_ci=6))
 def test_a_computation_gives_the_right_answer_once_under_faults(seed):
     rng, run = random.Random(seed), Run("explore:raft" if seed % 2 else "explore", seed)

@@ -50,6 +50,7 @@ def lowered(request, monkeypatch):
     return request.param
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("histories", SIZES)
 def test_correct_history_is_never_rejected(lowered, histories):
     rng, gave_up = random.Random(f"correct {lowered}"), 0
