@@ -40,3 +40,9 @@ describe('a step of a story', () => {
     ['nothing, where nothing came of it', { seq: null, atUs: 11, text: 'Kill s1' }, undefined],
   ])('is explained by %s', (_, step, seq) => expect(markOfStep(marks, step)?.seq).toBe(seq));
 });
+
+it("a step at the start of a run is not explained by the run's initial voters", () => {
+  const voters = (number: number) => ({ seq: 3, atUs: 0, tag: 'configuration-in-force', fields: { number } });
+  const step = { seq: null, atUs: 0, text: 'Put k0 = v1 as w2' };
+  expect([0, 1].map((number) => markOfStep([voters(number)], step))).toEqual([undefined, voters(1)]);
+});

@@ -50,10 +50,12 @@ export const reasonOfMark = (mark: Landmark | undefined): string => (mark === un
 /** Explain a violation by its message code. */
 export const reasonOfVerdict = (code: string | undefined): string => (code === undefined ? '' : reasonOfKind(code));
 
+const isInitialConfiguration = ({ tag, fields }: Landmark): boolean => tag === 'configuration-in-force' && fields.number === 0;
+
 /** Return the key event that a story step caused at its instant. If there are several, prefer one about a machine that the step names. */
 export function markOfStep(landmarks: readonly Landmark[], step: { seq: number | null; atUs: number; text: string }): Landmark | undefined {
   if (step.seq !== null) return landmarks.find(({ seq }) => seq === step.seq);
-  const candidates = landmarks.filter((mark) => mark.atUs === step.atUs && reasonOfMark(mark) !== '');
+  const candidates = landmarks.filter((mark) => mark.atUs === step.atUs && reasonOfMark(mark) !== '' && !isInitialConfiguration(mark));
   const words = new Set(step.text.split(/[^A-Za-z0-9-]+/));
   return candidates.find(({ fields }) => words.has(String(fields.node))) ?? candidates[0];
 }
