@@ -3,12 +3,14 @@
 Code blocks may contain commands and files of other programs. The page's prose may then mention those too.
 """
 
+import os
 import re
 import shlex
 import subprocess
 from collections import Counter
 from functools import cache
 from importlib.util import find_spec
+from pathlib import Path
 
 import click
 
@@ -24,15 +26,16 @@ HEADING = re.compile(r"^#+ (.+)$", re.MULTILINE)
 FILE = re.compile(r"[\w./-]*\w\.(?:py|ts|svelte|css|html|yaml|toml|md|sh|png)|[\w.-]+/[\w./-]*")
 NAME = re.compile(r"[A-Za-z_][\w-]*\w")
 ELSEWHERE = re.compile(r"/(?:etc|usr|var|opt|srv|tmp|run|proc|dev|home|PATH)\b")
-GENERATED = (
+UNTRACKED = (
     "static/dist",
     "static/manual",
     "static/node_modules",
     "tests/browser/artefacts",
     ".venv",
     ".build",
+    "../shared",
 )
-"""Generated paths, which a fresh clone does not have."""
+"""Generated and optional paths, which a fresh clone does not have."""
 PATH_COLUMNS = ("module", "room", "package", "file", "directory")
 """Headings of table columns that list modules or directories, with or without file extensions."""
 
@@ -43,6 +46,16 @@ def files():
     command = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
     listed = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout
     return [name for name in listed.splitlines() if (ROOT / name).is_file()]
+
+
+@cache
+def project_paths():
+    return {ROOT / path for name in files() for path in (name, *Path(name).parents)}
+
+
+def in_project(path):
+    """Return whether every clone has this file or directory, regardless of what else is on this disk."""
+    return Path(os.path.normpath(path)) in project_paths()
 
 
 def pages():
@@ -132,8 +145,8 @@ def wrong_link(page, text, target):
     if re.match(r"\w+:", target):
         return
     path, _, anchor = target.partition("#")
-    destination = (page.parent / path).resolve() if path else page
-    if not destination.exists():
+    destination = page.parent / path if path else page
+    if not in_project(destination):
         yield f"link {target}"
     elif anchor and anchor not in anchors(text if destination == page else destination.read_text()):
         yield f"anchor {target}"
@@ -247,13 +260,13 @@ def is_file(page, name):
     The extension is optional. A bare file name may be anywhere in the page's package.
     """
     name = name.rstrip("/")
-    if name.startswith(GENERATED) or any(
+    if name.startswith(UNTRACKED) or any(
         f"/{name}" == file[-len(name) - 1 :] and file.startswith(package_of(page)) for file in files()
     ):
         return True
     starts = [page.parent, *page.parent.parents, ROOT / "app", ROOT / "static/src"]
     return any(
-        (start / (name + end)).exists()
+        in_project(start / (name + end))
         for start in starts
         if start.is_relative_to(ROOT)
         for end in ("", ".py", ".ts", ".gen.ts")
@@ -263,9 +276,8 @@ def is_file(page, name):
 def is_kind(span):
     """Return whether a name with a slash is not a project path, like `batch/v1` or `sim/duration`."""
     first = span.partition("/")[0]
-    return (
-        "/" in span and not (ROOT / first).exists() and not re.search(r"\.(?:py|ts|svelte|toml|md|sh)$", span)
-    )
+    is_path = first == ".." or in_project(ROOT / first) or re.search(r"\.(?:py|ts|svelte|toml|md|sh)$", span)
+    return "/" in span and not is_path
 
 
 def module_cells(prose):

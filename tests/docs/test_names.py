@@ -51,6 +51,9 @@ def test_source_files_refer_to_existing_pages():
         ("see [below](#no-such-heading)", "anchor #no-such-heading"),
         ("`app/faults/kil.py`", "file app/faults/kil.py"),
         ("`app/nowhere`", "file app/nowhere"),
+        ("see [this clone's HEAD](.git)", "link .git"),
+        ("see [its parent](..)", "link .."),
+        ("`../sibling/notes`", "file ../sibling/notes"),
         ("`nowhere.py`", "file nowhere.py"),
         ("| module | does |\n|---|---|\n| `nowhere` | nothing |\n", "module nowhere"),
         ("`synod kil s1`", "command synod kil s1"),
@@ -81,6 +84,7 @@ def test_broken_reference_is_reported(text, wrong):
     [
         "`synod kill s1`, `SYNOD_PORT=8080 synod`, `make test STAGES=mypy`, `python -m tests.bench loop`",
         "`World.view`, `kill-node`, `app/faults/kill.py`, `/r/<run>?at=<seq>`, `/runs/{run}/pace`, `/etc/nginx`",
+        "`../shared/may-be-absent`, `static/dist`",
         "`--workers` of another program:\n\n```sh\ngunicorn --workers 1\n```\n",
         "[a heading](#a-heading-with-code)\n\n## A heading, with `code`\n",
     ],
