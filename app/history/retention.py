@@ -1,20 +1,24 @@
 """Keep the stored runs within `SYNOD_RETAIN_BYTES`. The policy is documented in docs/guides/storage.md.
 
 Trimming a run moves its `first_seq` forward to one of its keyframes, so every remaining entry can still be shown. Its
-scenario, seed, commands and verdicts stay, and so do the entries that another branch still uses.
+scenario, seed, commands and verdicts stay, and so do the entries that another branch still uses. A run with a talk
+is never trimmed beyond the talk's first step.
 """
 
 from __future__ import annotations
 
 import logging
+import math
 from collections import deque
 from collections.abc import Callable, Iterator
 from functools import partial
 from typing import NamedTuple
 
+import msgspec
 from sqlalchemy import Connection, func, select, update
 
 from app.formats.chunks import KEYFRAME_ENTRIES
+from app.formats.talk import Talk
 from app.history.database import Database
 from app.history.lineage import GONE, delete_rows, delete_run, delete_unused, segments, unused_ranges
 from app.history.models import Chunk, Classroom, Command, Keyframe, Run, RunTalk, Snapshot, Student
@@ -25,6 +29,8 @@ CHECK_PERCENT = 1
 """The limit is checked whenever this share of it has been written."""
 RESERVE_PERCENT = 5
 """A playing run keeps this share of the limit for its newest events, so that its recent past can always be viewed."""
+TALKS_PERCENT = 50
+"""What talks protect counts up to this share of the limit. A talk's run may play on, and would displace all others."""
 _IS_OWN_DEMO = Run.run.in_(select(RunTalk.run).where(RunTalk.data != "")) & ~Run.origin.contains('"script":')
 """The recording of a demo file does not count, because it can be made again."""
 
@@ -90,22 +96,29 @@ class Retention:
         with self._database.reading() as connection:
             total = connection.execute(select(func.coalesce(func.sum(Run.bytes), 0))).scalar_one()
             excess = int(total) - self._limit_bytes
-            candidates = _candidates(connection) if excess > 0 else []
+            protected = _protected_bytes(connection) if excess > 0 else 0
+            exempt = max(0, protected - self._limit_bytes * TALKS_PERCENT // 100)
+            candidates = _candidates(connection) if excess > exempt else []
         for candidate, action, reason in self._steps(candidates):
             with self._database.relaxed.begin() as connection:
-                removal = action(connection, candidate.run, excess)
+                removal = action(connection, candidate.run, excess - exempt)
             if removal is not None:
                 excess -= removal.freed_bytes
                 log.warning(
                     f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}): removed {removal.what} of run "
                     f"{candidate.label} and freed {removal.freed_bytes:,} bytes. {reason}"
                 )
-            if excess <= 0:
+            if excess <= exempt:
                 break
         if excess > 0 and not self._warned:
+            cause = (
+                f"runs with a demo keep {protected:,} bytes from its first step on"
+                if exempt
+                else "only named and live runs, demos and students' sandboxes are left"
+            )
             log.warning(
-                f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}) by {excess:,} bytes, but only named and "
-                "live runs and students' sandboxes are left. Raise the limit or delete some runs."
+                f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}) by {excess:,} bytes, but {cause}. "
+                "Raise the limit or delete some runs."
             )
         self._warned = excess > 0
 
@@ -144,8 +157,20 @@ def _candidates(connection: Connection) -> list[_Candidate]:
     return [_Candidate(*row) for row in connection.execute(query)]
 
 
+def _protected_bytes(connection: Connection) -> int:
+    """Return the size of what cannot be trimmed from the runs that have a talk."""
+    total = 0
+    for run, size in connection.execute(select(Run.run, Run.bytes).where(_IS_OWN_DEMO)).all():
+        if cuts := _cut_points(connection, run):
+            size -= sum(length for seq, length in _exclusive_rows(connection, run) if seq < cuts[-1])
+        total += max(0, size)
+    return total
+
+
 def _trim(connection: Connection, run: str, excess: int, reserve_bytes: int = 0) -> _Removal | None:
     """Remove a run's oldest events, up to the first keyframe that frees `excess` bytes or the last one allowed."""
+    # Lock the run's row, as saving a talk does, so that a talk cannot appear between reading and cutting.
+    connection.execute(update(Run).where(Run.run == run).values(name=Run.name))
     rows = deque(_exclusive_rows(connection, run))
     spare = sum(size for _, size in rows) - reserve_bytes
     first_seq, freed = None, 0
@@ -172,13 +197,23 @@ def _cut_points(connection: Connection, run: str) -> list[int]:
     """
     first_seq = connection.execute(select(Run.first_seq).where(Run.run == run)).scalar_one()
     starts: list[int] = []
-    keyframes: list[int] = []
+    keyframes: list[tuple[int, int]] = []
     for part in segments(connection, run):
         later = part.condition(Chunk, Chunk.last_seq) & (Chunk.first_seq > first_seq)
         starts += connection.execute(select(Chunk.first_seq).where(later).order_by(Chunk.first_seq)).scalars()
-        query = select(Keyframe.seq).where(part.condition(Keyframe, Keyframe.seq)).order_by(Keyframe.seq)
-        keyframes += connection.execute(query).scalars()
-    return [seq for seq in keyframes if starts and starts[0] <= seq < starts[-1]]
+        query = select(Keyframe.seq, Keyframe.at_us).where(part.condition(Keyframe, Keyframe.seq))
+        keyframes += [(seq, at_us) for seq, at_us in connection.execute(query.order_by(Keyframe.seq))]
+    first_us = max((at_us for seq, at_us in keyframes if seq <= first_seq), default=0)
+    talk_us = _first_step_us(connection, run, first_us)
+    return [seq for seq, at_us in keyframes if starts and starts[0] <= seq < starts[-1] and at_us < talk_us]
+
+
+def _first_step_us(connection: Connection, run: str, first_us: int) -> float:
+    """Return the time of the first step of a run's talk that has not been trimmed yet, or infinity."""
+    query = select(RunTalk.data).join(Run, Run.run == RunTalk.run).where(Run.run == run, _IS_OWN_DEMO)
+    data = connection.execute(query).scalar()
+    steps = msgspec.json.decode(data, type=Talk).steps if data else []
+    return min((step.at_us for step in steps if step.at_us >= first_us), default=math.inf)
 
 
 def _exclusive_rows(connection: Connection, run: str) -> list[tuple[int, int]]:

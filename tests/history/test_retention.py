@@ -11,12 +11,14 @@ from sqlalchemy import func, select, update
 from app.checking.linearizability import MODELS, Semantics, check
 from app.checking.linearizability.jsonl import read_events
 from app.formats.edn import edn_values
+from app.formats.talk import Talk, TalkStep
 from app.history.archive import Archive
 from app.history.classes import Classes, StoredClass, StoredStudent
 from app.history.database import Database
 from app.history.models import Chunk, Command, Keyframe, Run, Snapshot
 from app.history.ownership import Creator, creator
 from app.history.reader import EntryFilter, Reader
+from app.history.talks import Talks
 from app.server.files.exporting import export_chunks
 from app.vocabulary.state import fold
 from tests.history.conftest import Recording
@@ -241,3 +243,41 @@ def test_sandboxes_of_the_current_class_are_never_deleted(database: Database, ar
         context.run(record, archive, student)
     retain(database, 1)
     assert [run.run for run in archive.runs()] == ["current"]
+
+
+def save_talk(database: Database, run: str, *seconds: int) -> None:
+    Talks(database).put(run, Talk("Mine", [TalkStep(at_s * SECOND, "A step") for at_s in seconds]))
+
+
+def first_us(database: Database, run: str) -> int:
+    return Reader(database).starting_keyframe(run, -1).at_us
+
+
+@pytest.mark.slow
+def test_run_is_trimmed_only_up_to_its_talk(database: Database, archive: Archive) -> None:
+    recording = record(archive, "talk")
+    save_talk(database, "talk", 0, 49)
+    retain(database, 100)
+    assert archive.get("talk").first_seq == 0
+    save_talk(database, "talk", 29, 49)
+    retain(database, 100)
+    assert 0 < first_us(database, "talk") < 29 * SECOND
+    assert_readable(archive, recording)
+    save_talk(database, "talk", 0)  # A step that is already lost protects nothing.
+    retain(database, 100)
+    assert first_us(database, "talk") > 29 * SECOND
+
+
+@pytest.mark.slow
+def test_talk_takes_at_most_half_of_the_limit_from_other_runs(
+    database: Database, archive: Archive, caplog
+) -> None:
+    record(archive, "unnamed")
+    limit = total_bytes(database) * 19 // 10
+    playing = Recording(Archive(database, limit, core_version="core"), "talk")
+    save_talk(database, "talk", 0)
+    playing.advance(130 * SECOND)
+    assert removals(caplog) == [("events", "unnamed")]
+    assert limit // 4 < archive.get("unnamed").bytes <= limit // 2
+    assert archive.get("talk").first_seq == 0
+    assert "runs with a demo keep" in caplog.messages[-1]
