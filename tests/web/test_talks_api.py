@@ -19,6 +19,7 @@ from flask.testing import FlaskClient
 from app import create_app
 from app.cli.lesson import lesson
 from app.formats.talk import CAPTION_MAX, parse_talk
+from app.history.retention import Retention
 from app.history.talks import Talks
 from app.server.runs.replays import Replays
 from tests.patience import eventually
@@ -143,10 +144,10 @@ def opened(client: FlaskClient, file: dict[str, Any]) -> Any:
     return run, client.get(f"{API}/runs/{run}/talk?notes=true").get_json()["talk"]
 
 
-def enclosed_talk(page: str, run: str) -> Any:
+def enclosed_talk(page: str, run: str, field: str = "talk") -> Any:
     packed = page.partition('id="enclosed-run">')[2].partition("<")[0]
     metadata = next(iter(msgpack.Unpacker(io.BytesIO(gzip.decompress(base64.b64decode(packed))))))
-    return metadata["answers"][f"/runs/{run}/talk"]["talk"]
+    return metadata["answers"][f"/runs/{run}/talk"][field]
 
 
 @pytest.fixture
@@ -174,6 +175,21 @@ def test_page_of_a_time_range_has_only_its_steps(demo, query, times) -> None:
     client, run = demo
     talk = enclosed_talk(client.get(f"{API}/runs/{run}/exports/replay.html?{query}").text, run)
     assert [step["at_us"] for step in (talk["steps"] if talk else [])] == times
+
+
+@pytest.mark.slow
+def test_trimmed_demo_says_so_and_its_file_restores_it(client: FlaskClient) -> None:
+    run = client.post(f"{API}/runs", json={"scenario": "classroom", "playing": False}).get_json()["run"]
+    client.post(f"{API}/runs/{run}/pace", json={"until": "40s", "wait": True})
+    runs = client.application.extensions["synod"].runs
+    runs.flush_run(run)
+    Retention(runs.database, 100, "").enforce()
+    assert save(client, run, TALK).status_code == 200
+    assert client.get(f"{API}/runs/{run}/talk").get_json()["trimmed"]
+    assert enclosed_talk(client.get(f"{API}/runs/{run}/exports/replay.html").text, run, "trimmed")
+    restored, talk = opened(client, client.get(f"{API}/runs/{run}/file").get_json())
+    assert not talk["outdated"]
+    assert "trimmed" not in client.get(f"{API}/runs/{restored}/talk").get_json()
 
 
 def test_demo_that_replays_differently_is_outdated_also_when_saved_again(demo) -> None:

@@ -72,8 +72,9 @@ def _segment(
         f"/runs/{run}/talk": {"revision": 0, "talk": None},
         "/checks": checks(),
     }
-    from_us = max(from_us, keyframe.at_us)
     if talk and (steps := [step for step in talk.steps if from_us <= step.at_us <= until_us]):
         in_range = msgspec.to_builtins(msgspec.structs.replace(talk, steps=steps))
-        metadata["answers"][f"/runs/{run}/talk"] = {"revision": 0, "talk": in_range}
+        trimmed = steps[0].at_us < keyframe.at_us
+        metadata["answers"][f"/runs/{run}/talk"] = {"revision": 0, "talk": in_range, "trimmed": trimmed}
+    from_us = max(from_us, keyframe.at_us)
     return RunSegment(metadata, msgspec.msgpack.decode(keyframe.view), keyframe.seq, from_us, entries)

@@ -46,10 +46,11 @@ class Talk(BaseModel):
 
 
 class RunTalk(BaseModel):
-    """talk: null if the run is not a demo."""
+    """talk: null if the run is not a demo. trimmed: retention has removed the events of a step."""
 
     revision: int
     talk: Talk | None
+    trimmed: bool = False
 
 
 class SaveTalk(Strict):
@@ -98,7 +99,10 @@ def talks_api(synod: Synod) -> Any:
             raise RefusedError("watch-only", 403)
         revision, talk = Talks(synod.runs.database).get(run)
         visible = talk if talk is None or query.notes else talk.without_notes()
-        return jsonify(revision=revision, talk=msgspec.to_builtins(visible))
+        body = {"revision": revision, "talk": msgspec.to_builtins(visible)}
+        if talk and talk.steps[0].at_us < synod.runs.reader.starting_keyframe(run, -1).at_us:
+            body["trimmed"] = True
+        return jsonify(body)
 
     @api.put("/runs/<run>/talk", responses={200: RunTalk})
     @driver_only

@@ -1520,10 +1520,11 @@ export interface RunSummary {
   violations: readonly string[];
 }
 
-/** talk: null if the run is not a demo. */
+/** talk: null if the run is not a demo. trimmed: retention has removed the events of a step. */
 export interface RunTalk {
   revision: number;
   talk: Talk | null;
+  trimmed?: boolean;
 }
 
 /** file: the text of a `.synod` file, at most 200 MB. */

@@ -1033,6 +1033,7 @@ ui-demo-plays = Demo { $title }
 ui-demo-loading = Opening the demo ...
 ui-demo-not-opened = The demo could not be opened
 ui-demo-none = Run { $run } has no demo.
+ui-demo-trimmed = Some events of this demo were removed to save space. To restore them, save its run as a .synod file and open that file.
 ui-demo-outdated = This version of Synod replays the run differently, so its captions may describe other events. Open the file with the version that saved it, or check the steps under Present.
 ui-demo-outdated-review = This run did not replay as it was recorded. Check that each caption is still true.
 ui-demo-reviewed = The captions are correct

@@ -935,6 +935,7 @@ ui-demo-plays = 演示 { $title }
 ui-demo-loading = 正在打开演示……
 ui-demo-not-opened = 无法打开演示
 ui-demo-none = 运行 { $run } 没有演示。
+ui-demo-trimmed = 为节省空间，此演示的部分事件已被删除。如需恢复，请将其运行保存为 .synod 文件，再打开该文件。
 ui-demo-outdated = 此版本的 Synod 重放该运行的结果不同，字幕描述的可能是其他事件。请用保存该文件的版本打开，或在“演示”中检查各个步骤。
 ui-demo-outdated-review = 此运行的重放结果与录制时不同。请检查每条字幕是否仍然正确。
 ui-demo-reviewed = 字幕无误
