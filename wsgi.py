@@ -1,6 +1,7 @@
-"""The application object, for the `flask` command and for servers such as gunicorn.
+"""The application object, for the `flask` command and for servers such as gunicorn. `python wsgi.py` serves it.
 
-Importing it starts the services only if the importing process is about to serve requests.
+Importing it starts the services only if the importing process is about to serve requests. Only `python wsgi.py` and
+`flask run` build a missing front end.
 """
 
 from __future__ import annotations
@@ -9,6 +10,12 @@ import sys
 
 if not __debug__:
     sys.exit("Synod checks itself with assertions: start it without -O and PYTHONOPTIMIZE.")
+
+if __name__ == "__main__":
+    # The server creates its own application, because gevent must patch the standard library before Flask is imported.
+    from app.entry.program import main
+
+    sys.exit(main(sys.argv[1:], build_page=True))
 
 try:
     from app import create_app

@@ -14,13 +14,13 @@ from app.environment.compat import FLASK_COMMANDS
 from app.environment.gc_threshold import collect_less_often
 
 
-def main(arguments: Sequence[str]) -> int:
-    """Run the program and return its exit status."""
+def main(arguments: Sequence[str], build_page: bool = False) -> int:
+    """Run the program and return its exit status. build_page: build a missing front end before serving."""
     collect_less_often()
     _write_utf8_when_redirected()
     try:
         if COMPLETION_VARIABLE not in os.environ and (options := _server_options(arguments)) is not None:
-            return _serve(options)
+            return _serve(options, build_page)
         return _run_command(list(arguments))
     except KeyboardInterrupt:
         print("\nInterrupted during startup.", file=sys.stderr)
@@ -63,7 +63,7 @@ def _server_options(arguments: Sequence[str]) -> dict[str, Any] | None:
     return None if unknown else vars(options)
 
 
-def _serve(options: dict[str, Any]) -> int:
+def _serve(options: dict[str, Any], build_page: bool) -> int:
     overrides = {}
     if options["is_class"]:
         os.environ["SYNOD_CLASS_MODE"] = "1"
@@ -78,7 +78,7 @@ def _serve(options: dict[str, Any]) -> int:
     # This import applies gevent's monkey patches.
     from app.entry import serve
 
-    return serve.main(options["open"], overrides)
+    return serve.main(options["open"], overrides, build_page)
 
 
 def _run_command(arguments: list[str]) -> int:

@@ -122,11 +122,12 @@ def exit_on_interrupt(*_: Any) -> None:
     os._exit(INTERRUPTED_STATUS)
 
 
-def main(open_page: bool = False, options: Mapping[str, str] | None = None) -> int:
+def main(open_page: bool = False, options: Mapping[str, str] | None = None, build_page: bool = False) -> int:
     """Serve until Ctrl-C and return the exit status.
 
     open_page: open the dashboard in a browser once the server is ready.
     options: for each variable that was set by a command-line option, that option's name, for error messages.
+    build_page: first build the front end if it is missing.
     """
     signal.signal(signal.SIGINT, exit_on_interrupt)
     # For the terminal only: each request has its own language.
@@ -136,12 +137,16 @@ def main(open_page: bool = False, options: Mapping[str, str] | None = None) -> i
         print(translate("error-assertions"), file=sys.stderr)
         return 2
     from app.history.database import DatabaseError
+    from app.web.hosting import build_missing_page
     from app.world.scenario import ScenarioError
 
     for message in setting_warnings(os.environ):
         print(message, file=sys.stderr, flush=True)
     try:
-        serve(read_settings().with_tokens(), open_page)
+        settings = read_settings().with_tokens()
+        if build_page:
+            build_missing_page()
+        serve(settings, open_page)
     except (SettingsError, StartError, DatabaseError, ScenarioError) as error:
         message = str(error)
         for variable, option in (options or {}).items():
