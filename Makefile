@@ -21,9 +21,27 @@ help:  ## List the targets
 	@awk -F ':.*##' '/^[a-z][a-z-]*:.*##/ {printf "  make %-14s %s\n", $$1, $$2}' $(firstword $(MAKEFILE_LIST))
 
 .PHONY: run
-run: .venv/.installed  ## Start the server and print its URL (OPEN=1 opens a browser)
-	@$(MAKE) --silent --jobs=3 static/dist/manifest.json optional-manual .build/recorded
+run:  ## Start the server and print its URL (OPEN=1 opens a browser)
+	@$(MAKE) --silent --jobs=2 .venv/.installed static/dist/manifest.json
+	@exec $(MAKE) --silent --jobs=2 serve extras
+
+.PHONY: serve
+serve:
 	@exec $(PY) -m synod $(if $(OPEN),--open)
+
+# The server does not wait for these. It records a lesson itself if that is opened first.
+.PHONY: extras
+extras:
+	@nice $(MAKE) --keep-going manual .build/recorded >.build/extras.log 2>&1 || \
+		echo "The manual or the lessons could not be built: see .build/extras.log. The server runs without them." >&2
+
+.PHONY: watch
+watch: .venv/.installed static/node_modules/.installed  ## Start a server that reloads when you edit the page or Python
+	@PATH=$$(cat .build/node-path):$$PATH; cd static; exec node_modules/.bin/vite --config vite.watch.config.ts
+
+.PHONY: dist
+dist: | .build/uv/bin/uv  ## Build the sdist, and from it the wheel, into DIST=.build/dist
+	@./.ci/uv.sh build --quiet --python .build/uv/bin/python --out-dir "$(or $(DIST),.build/dist)"
 
 .PHONY: site
 site: .venv/.installed static/dist/manifest.json manual  ## Write the simulator as a static website into .build/site
@@ -156,11 +174,7 @@ static/manual/index.html: .build/manual/.installed $(MANUAL)
 	@echo "manual: building"
 	@.build/manual/bin/python manual/build.py
 
-.PHONY: optional-manual
-optional-manual:
-	@$(MAKE) manual || echo "manual: could not be built; the server starts without it" >&2
-
-# A lesson that fails here does not keep the server from starting.
 .build/recorded: $(SERVER) | .venv/.installed
 	@echo "lessons: recording"
-	@if $(PY) -m app.teaching.recordings; then touch $@; fi
+	@$(PY) -m app.teaching.recordings
+	@touch $@

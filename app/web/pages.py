@@ -6,6 +6,7 @@ import base64
 import hashlib
 import json
 import mimetypes
+import os
 import re
 from pathlib import Path
 from typing import Any
@@ -53,6 +54,9 @@ class Assets:
 
     def _refresh(self) -> bool:
         """Reload the manifest if it changed. Return False if the front end has not been built."""
+        if os.environ.get("BEHIND_VITE"):  # Set by static/vite.watch.config.ts, which serves the source files.
+            self._scripts = ["@vite/client", self._entry]
+            return True
         try:
             built_ns = self._manifest.stat().st_mtime_ns
         except OSError:
