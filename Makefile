@@ -11,7 +11,6 @@ MAKEFLAGS += --no-print-directory
 unexport PYTHONPATH PYTHONHOME VIRTUAL_ENV PYTHONDONTWRITEBYTECODE
 
 PY := .venv/bin/python
-RUN_STAGES = since=$$(date +%s); $(MAKE) --jobs=2 .venv/.installed-dev manual; exec $(PY) .ci/stages.py --since $$since
 FRONT_END := $(shell find static/src -type f 2>/dev/null) $(wildcard app/i18n/locales/*/*.ftl static/*.ts static/svelte.config.js static/tsconfig.json)
 SERVER := $(shell find app -name '*.py' -o -name '*.yaml' -o -name '*.json*' -o -name '*.ftl' -o -name '*.txt' 2>/dev/null)
 MANUAL := $(shell find docs manual static/pictures -type f 2>/dev/null; find app tests -name '*.md' 2>/dev/null) $(wildcard *.md)
@@ -47,26 +46,24 @@ dist: | .build/uv/bin/uv  ## Build the sdist, and from it the wheel, into DIST=.
 site: .venv/.installed static/dist/manifest.json manual  ## Write the simulator as a static website into .build/site
 	@$(PY) -m synod site .build/site $(SITE_OPTIONS)
 
-.PHONY: test
-test: stages  ## Run the static checks and the quick tests of every feature (STAGES="mypy pytest" selects stages)
+CHECKS := test check test-slow test-seeds
+.PHONY: $(CHECKS)
+test: stages  ## Run the quick tests of every feature (STAGES=pytest or STAGES=vitest selects one language)
+check: stages  ## Run the linters and type checkers (STAGES="ruff mypy" selects some)
+test-slow: stages  ## Run the other tests: real servers, installation, the browser, PostgreSQL, and types on Windows and macOS
+test-seeds: stages  ## Run the seeds that CI leaves out, after a change to the core, a lesson or a demo
+$(CHECKS):
 	@:
 
-.PHONY: test-slow
-test-slow: stages  ## Run the other tests: more seeds, real servers, installation, most browser tests and type checks for Windows
-	@:
-
-# `make test test-slow` runs both as one queue.
+# Several of these targets, as in `make check test`, run as one queue.
 .PHONY: stages
 stages:
-	@$(RUN_STAGES) $(addprefix --target=,$(filter test test-slow,$(MAKECMDGOALS))) $(STAGES)
+	@since=$$(date +%s); $(MAKE) --silent --jobs=2 dev; \
+	exec $(PY) .ci/stages.py --since $$since $(addprefix --target=,$(filter $(CHECKS),$(MAKECMDGOALS))) $(STAGES)
 
-.PHONY: test-seeds
-test-seeds:  ## Run the seeds and cases that CI leaves out, after a change to the core, a lesson or a demo
-	@$(RUN_STAGES) --target=test-seeds $(STAGES)
-
-.PHONY: check
-check:  ## Run the Python linters, the type checker and the quick Python tests
-	@$(RUN_STAGES) ruff format imports mypy pytest
+.PHONY: test-tools
+test-tools:  ## Install Chromium and PostgreSQL for test-slow, with apt
+	@ALLOW_APT=1 ./.ci/system.sh
 
 .PHONY: soak
 soak: .venv/.installed-dev static/dist/manifest.json  ## Inject server and database failures for an hour; check durability and linearizability

@@ -51,7 +51,11 @@ class Hook(BuildHookInterface[Any]):
         if self.is_unpacked:
             return required
         groups = project["dependency-groups"]
-        return [*required, *groups["manual"], *(() if FRONT_END["system_npm"](self.root_path) else groups["node"])]
+        return [
+            *required,
+            *groups["manual"],
+            *(() if FRONT_END["system_npm"](self.root_path) else groups["node"]),
+        ]
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
         """Prepare the files that go into the archive."""

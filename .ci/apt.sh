@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Install Debian packages, or print the command to run if that needs root: `.ci/apt.sh REQUIRED_BY PACKAGE...`.
+# Install Debian packages if ALLOW_APT is set, or else print the command to run: `.ci/apt.sh REQUIRED_BY PACKAGE...`.
 # With `--unpack FOLDER` first, only extract their files into that folder, without dependencies.
 set -euo pipefail
 folder=
@@ -12,6 +12,9 @@ shift
 
 if ! command -v apt-get >/dev/null; then
     echo "$required_by needs $* (Debian package names), but apt-get was not found. Install your system's equivalents, then run make again." >&2
+    exit 1
+elif [ -z "$folder${ALLOW_APT:-}" ]; then
+    echo "$required_by needs $*. Run 'sudo apt install $*', then run make again." >&2
     exit 1
 elif [ -n "$folder" ] || [ "$(id -u)" -eq 0 ]; then
     as_root=()

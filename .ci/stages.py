@@ -17,6 +17,7 @@ import sys
 import threading
 import time
 import uuid
+from collections import Counter
 from dataclasses import dataclass, field
 from pathlib import Path
 
@@ -29,7 +30,12 @@ BIN = ".venv/bin/"
 MARK = "STAGE_MARK"
 """Environment variable that identifies a stage's processes, even those that have moved to another session."""
 GRACE_S = 10
-QUICK, SLOW, WIDE = TARGETS = "test", "test-slow", "test-seeds"
+PROGRESS_S = 120 if os.environ.get("CI") else 15
+QUICK, STATIC, SLOW, WIDE = TARGETS = "test", "check", "test-slow", "test-seeds"
+LEFT_OUT = """Skipped by make test:
+  make check      linters and type checkers
+  make test-slow  slow tests, and those that need Chromium or PostgreSQL (make test-tools installs both), Go or ../shared
+"""
 SEED = 1
 """Fixes the order of the tests and of their sets, so that a failure can be repeated. Plain `pytest` draws new seeds."""
 
@@ -56,12 +62,16 @@ class Stage:
     mark: str = field(default_factory=lambda: uuid.uuid4().hex)
     tests: dict[str, int] = field(default_factory=dict)
 
+    @property
+    def log(self) -> Path:
+        return LOGS / f"{self.name.replace(' ', '-')}.log"
 
-def pytest(markers: str, *arguments: str) -> list[str]:
+
+def pytest(markers: str, *arguments: str, workers: int = WORKERS) -> list[str]:
     """Return the command that runs tests from one queue of modules, in the order that tests/conftest.py gives."""
     return [
         *(f"{BIN}python", "-m", "pytest", "-q", f"--randomly-seed={SEED}", "--maxfail=5", "-m", markers),
-        *("-n", str(WORKERS), "--dist", "loadfile", "--no-loadscope-reorder"),
+        *("-n", str(workers), "--dist", "loadfile", "--no-loadscope-reorder"),
         *("-p", "tests.durations", f"--record-durations={LOGS / DURATIONS}", *arguments),
     ]
 
@@ -71,41 +81,46 @@ def all_stages(targets: set[str]) -> list[Stage]:
     markers = (
         "not wide" + ("" if QUICK in targets else " and slow") + ("" if SLOW in targets else " and not slow")
     )
-    built, tools = ("front end",), ("system", "lessons", "go", "etcd")
+    built, tools = ("front end",), ("manual", "lessons", "go", "etcd")
+    projects = [*["--project=quick"] * (QUICK in targets), *["--project=slow*"] * (SLOW in targets)]
+    vitest = [".ci/npm.sh", "run", "test", "--"]
+    # The quick tests need no build, and rarely wait.
+    needs, workers = (built, WORKERS) if SLOW in targets else ((), min(CPUS, WORKERS))
     return [
-        Stage("ruff", [f"{BIN}ruff", "check", "."]),
-        Stage("format", [f"{BIN}ruff", "format", "--check", "."]),
-        Stage("system", [".ci/system.sh"], targets=TARGETS),
-        Stage("front end", ["make", "static/dist/manifest.json"]),
-        Stage("lessons", ["make", ".build/recorded"], targets=TARGETS),
-        Stage("go", [".ci/go.sh"], targets=(SLOW,)),
+        Stage("ruff", [f"{BIN}ruff", "check", "."], targets=(STATIC,)),
+        Stage("format", [f"{BIN}ruff", "format", "--check", "."], targets=(STATIC,)),
+        Stage("front end", ["make", "build"], targets=()),
+        Stage("manual", ["make", "manual"], targets=(SLOW, WIDE)),
+        Stage("lessons", ["make", ".build/recorded"], targets=(SLOW, WIDE)),
+        Stage("go", [".ci/go.sh"], targets=(SLOW, WIDE)),
         Stage("etcd", [".ci/etcd_raft.sh", "--only-in-ci"], targets=(SLOW,)),
-        Stage("vitest", [".ci/npm.sh", "run", "test"], after=built),
-        Stage("svelte-check", [".ci/npm.sh", "run", "check"], after=built),
-        Stage("lint", [".ci/npm.sh", "run", "lint"], after=built),
-        Stage("mypy", [f"{BIN}mypy"]),
+        Stage("vitest", [*vitest, *projects], after=needs, targets=(QUICK, SLOW)),
+        Stage("svelte-check", [".ci/npm.sh", "run", "check"], targets=(STATIC,)),
+        Stage("lint", [".ci/npm.sh", "run", "lint"], targets=(STATIC,)),
+        Stage("mypy", [f"{BIN}mypy"], targets=(STATIC,)),
         *(
             Stage(
                 f"mypy {platform}",
                 [f"{BIN}mypy", "--platform", platform, "--cache-dir", f".mypy_cache/{platform}"],
-                targets=(target,),
+                targets=(SLOW,),
             )
-            for platform, target in (("win32", SLOW), ("darwin", WIDE))
+            for platform in ("win32", "darwin")
         ),
-        Stage("actionlint", [".ci/actionlint.sh"], waits_for=("go",), targets=(SLOW,)),
-        Stage("imports", [f"{BIN}lint-imports", "--no-logo"]),
-        Stage("deptry", [f"{BIN}deptry", "."]),
-        Stage("tests", pytest(markers), after=built, waits_for=tools, targets=(QUICK, SLOW)),
+        Stage("actionlint", [".ci/actionlint.sh"], waits_for=("go",), targets=(STATIC,)),
+        Stage("imports", [f"{BIN}lint-imports", "--no-logo"], targets=(STATIC,)),
+        Stage("deptry", [f"{BIN}deptry", "."], targets=(STATIC,)),
+        Stage("tests", pytest(markers), after=built, waits_for=tools, targets=(SLOW,)),
         Stage(
-            "pytest", pytest(markers, "--ignore", "tests/browser"), after=built, waits_for=tools, targets=()
+            "pytest",
+            pytest(markers, "--ignore", "tests/browser", workers=workers),
+            after=needs,
+            waits_for=tools,
+            targets=() if SLOW in targets else (QUICK,),
         ),
-        Stage("browser", pytest(markers, "tests/browser"), after=("system", "lessons", *built), targets=()),
         Stage(
-            "stage seeds",
-            ["env", "STAGE_SEEDS=12", ".ci/npm.sh", "run", "test", "--", "stage_actions"],
-            after=built,
-            targets=(WIDE,),
+            "browser", pytest("not wide", "tests/browser"), after=("manual", "lessons", *built), targets=()
         ),
+        Stage("stage seeds", ["env", "STAGE_SEEDS=12", *vitest, "stage_actions"], targets=(WIDE,)),
         Stage("seeds", pytest("wide"), after=built, waits_for=tools, targets=(WIDE,)),
     ]
 
@@ -119,7 +134,8 @@ def main() -> int:
     parser.add_argument("names", nargs="*", metavar="STAGE")
     arguments = parser.parse_args()
     setup = Stage("set-up", [], outcome="passed", seconds=time.time() - arguments.since)
-    stages = select_stages(arguments.names, set(arguments.target or [QUICK]), parser)
+    targets = set(arguments.target or [QUICK])
+    stages = select_stages(arguments.names, targets, parser)
     LOGS.mkdir(parents=True, exist_ok=True)
     (LOGS / DURATIONS).unlink(missing_ok=True)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
@@ -128,7 +144,9 @@ def main() -> int:
         Runner(stages).run()
     except KeyboardInterrupt:
         return 130
-    if (LOGS / DURATIONS).exists():
+    if targets == {QUICK}:
+        print(f"\n{LEFT_OUT}", end="")
+    elif (LOGS / DURATIONS).exists():
         runpy.run_path("tests/durations.py")["print_totals"](LOGS / DURATIONS)
     report([setup, *stages], time.time() - arguments.since)
     return int(any(stage.outcome != "passed" for stage in stages))
@@ -167,20 +185,18 @@ class Runner:
             raise
 
     def run_all(self) -> None:
-        threads = []
         with self.change:
-            while any(stage.outcome == "waiting" for stage in self.stages):
+            while any(stage.outcome in {"waiting", "running"} for stage in self.stages):
                 stage = self.next_ready()
                 if stage is None:
-                    if self.free < CPUS:  # Otherwise the remaining stages have just become "not run".
-                        self.change.wait()
+                    running = [one for one in self.stages if one.outcome == "running"]
+                    if running and not self.change.wait(PROGRESS_S):
+                        print("running", ", ".join(map(progress, running)), flush=True)
                     continue
                 stage.outcome = "running"
                 self.free -= 1
-                threads.append(threading.Thread(target=self.perform, args=(stage,), daemon=True))
-                threads[-1].start()
-        for thread in threads:
-            thread.join()
+                stage.log.write_text("")
+                threading.Thread(target=self.perform, args=(stage,), daemon=True).start()
 
     def next_ready(self) -> Stage | None:
         outcomes = {stage.name: stage.outcome for stage in self.stages}
@@ -196,7 +212,10 @@ class Runner:
 
     def perform(self, stage: Stage) -> None:
         started = time.monotonic()
-        passed = execute(stage)
+        try:
+            passed = execute(stage)
+        except OSError as error:
+            passed, stage.output = False, str(error)
         if self.interrupted:
             return
         stage.seconds = time.monotonic() - started
@@ -215,7 +234,7 @@ class Runner:
 
 def execute(stage: Stage) -> bool:
     """Run a stage until it exits or stops producing output. Return whether it passed."""
-    log = LOGS / f"{stage.name.replace(' ', '-')}.log"
+    log = stage.log
     environment = {**os.environ, "VERBOSE": "1", "NO_COLOR": "1", "COLUMNS": "120", MARK: stage.mark}
     environment["PYTHONHASHSEED"] = str(SEED)
     with log.open("w") as sink:
@@ -275,6 +294,19 @@ def processes_of(stage: Stage) -> list[int]:
     return found
 
 
+def progress(stage: Stage) -> str:
+    """Return a running stage's name, with the last percentage that pytest printed."""
+    return " ".join([stage.name, *re.findall(r"\[ *(\d+%)\]", stage.log.read_text(errors="replace"))[-1:]])
+
+
+def skip_reasons(output: str) -> Counter[str]:
+    """Count the tests that pytest skipped, by reason."""
+    reasons: Counter[str] = Counter()
+    for count, reason in re.findall(r"^SKIPPED \[(\d+)\] \S+ (.*)$", output, re.MULTILINE):
+        reasons[reason] += int(count)
+    return reasons
+
+
 def summary_line(output: str) -> str:
     """Return a test runner's summary line, such as `12 passed in 0.31s`."""
     lines = [line.strip() for line in output.splitlines() if re.search(r"\d+ (passed|failed)\b", line)]
@@ -319,6 +351,8 @@ def report(stages: list[Stage], total_s: float) -> None:
             f"tests: {sums['passed']} passed, {sums['failed'] + sums['error']} failed, {sums['skipped']} skipped"
         )
     for stage in stages:
+        for reason, count in skip_reasons(stage.output).items():
+            print(f"skipped {count}: {reason}")
         for name in failed_tests(stage.output) if stage.outcome == "FAILED" else []:
             print(f"failed: {name[:200]}")
 

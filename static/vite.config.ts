@@ -5,10 +5,14 @@ import { defineConfig } from 'vitest/config';
 import { chunkOf } from './chunks.ts';
 import { scaleOnLargeScreens } from './large_screens.ts';
 
-/** Tests that mock a module. They need isolation, or the mock would leak into other files. */
-const MOCKING = readdirSync('src', { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.test.ts') && readFileSync(`src/${file}`, 'utf8').includes('vi.mock('))
+const TESTS = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.test.ts'))
   .map((file) => `src/${file}`);
+const testsWith = (pattern: RegExp): string[] => TESTS.filter((file) => pattern.test(readFileSync(file, 'utf8')));
+/** Tests that mock a module. They need isolation, or the mock would leak into other files. */
+const MOCKING = testsWith(/vi\.mock\(/);
+/** Tests that start Python or compile components. Like the isolated ones, they run in `make test-slow`. */
+const SLOW = [...testsWith(/child_process|@testing-library/), 'src/**/*.svelte.test.ts'];
 
 // Flask serves static/dist as /static/ and finds the hashed names in dist/manifest.json,
 // under the key of the entry, "src/main.ts".
@@ -44,8 +48,9 @@ export default defineConfig({
     unstubGlobals: true,
     // Isolating every file took three quarters of the run time.
     projects: [
-      { extends: true, test: { name: 'shared', include: ['src/**/*.test.ts'], exclude: MOCKING, isolate: false } },
-      { extends: true, test: { name: 'mocking', include: MOCKING } },
+      { extends: true, test: { name: 'quick', include: ['src/**/*.test.ts'], exclude: [...SLOW, ...MOCKING], isolate: false } },
+      { extends: true, test: { name: 'slow', include: SLOW, exclude: MOCKING, isolate: false } },
+      { extends: true, test: { name: 'slow-isolated', include: MOCKING } },
     ],
   },
 });

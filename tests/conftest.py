@@ -18,6 +18,7 @@ from flask import request_started
 from hypothesis import HealthCheck, settings
 from hypothesis.internal.conjecture import providers
 
+from app.environment import front_end
 from app.i18n.language import ENGLISH, use_locale
 from app.orchestration.scheduler.plugins import PLUGINS
 from app.scenarios.plugin_files import VARIABLE as PLUGINS_VARIABLE
@@ -33,6 +34,7 @@ from tests.support.required import missing  # noqa: E402
 __all__ = ["postgres_server", "postgres_url"]
 
 ROOT = Path(__file__).parent.parent
+SLOW_FIXTURES = {"shared_dir", "built_manual", "built_page"}
 CASES = pytest.StashKey[Counter[str]]()
 
 # Use the same examples on every run, because flaky tests teach people to ignore failures.
@@ -50,14 +52,23 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--shots", action="store_true", help="save the screenshots of browser tests")
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    """Without `-m`, select the quick tests, or all that CI runs of the folders and files that are named."""
+    if config.option.markexpr or any("[" in argument for argument in config.args):
+        return
+    is_whole_suite = {Path(argument).resolve() for argument in config.args} <= {ROOT, ROOT / "tests"}
+    config.option.markexpr = "not wide and not slow" if is_whole_suite else "not wide"
+
+
 def pytest_itemcollected(item: pytest.Item) -> None:
-    """Mark browser and PostgreSQL tests, which are slow unless marked `quick`, and the slow and wide cases."""
+    """Mark as slow the tests that need more than a plain clone has, and all cases of a `sweep` but the first."""
+    fixtures = set(getattr(item, "fixturenames", ()))
     if item.nodeid.startswith("tests/browser/"):
         item.add_marker("browser")
-    if "postgres_url" in getattr(item, "fixturenames", ()):
+    if "postgres_server" in fixtures:
         item.add_marker("postgres")
     markers = {marker.name for marker in item.iter_markers()}
-    if markers & {"browser", "postgres"} and "quick" not in markers:
+    if markers & {"browser", "postgres"} or fixtures & SLOW_FIXTURES:
         item.add_marker("slow")
     cases = item.config.stash.setdefault(CASES, Counter())
     function, _, case = item.nodeid.partition("[")
@@ -169,6 +180,13 @@ def closed_address() -> Iterator[str]:
     with socket.socket() as reserved:
         reserved.bind(("127.0.0.1", 0))
         yield f"127.0.0.1:{reserved.getsockname()[1]}"
+
+
+@pytest.fixture(scope="session")
+def built_page() -> None:
+    """Require the front end, which `make test-slow` builds first."""
+    if front_end.is_missing(ROOT):
+        missing("needs `make build`")
 
 
 @pytest.fixture(scope="session")

@@ -54,7 +54,9 @@ class Assets:
 
     def _refresh(self) -> bool:
         """Reload the manifest if it changed. Return False if the front end has not been built."""
-        if os.environ.get("BEHIND_VITE"):  # Set by static/vite.watch.config.ts, which serves the source files.
+        if os.environ.get(
+            "BEHIND_VITE"
+        ):  # Set by static/vite.watch.config.ts, which serves the source files.
             self._scripts = ["@vite/client", self._entry]
             return True
         try:

@@ -60,7 +60,7 @@ def test_export_escapes_text_and_has_no_urls() -> None:
     assert "://" not in text
 
 
-@pytest.mark.skipif(not EXPORTS["html"].is_available, reason="the page is not built: make build")
+@pytest.mark.usefixtures("built_page")
 def test_twenty_second_export_is_under_size_limit() -> None:
     assert len("".join(replay.page(time_range(10, 30)))) < SIZE_MAX
 

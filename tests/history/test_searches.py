@@ -20,7 +20,6 @@ PARAMS: dict[str, Any] = {
 }
 
 
-@pytest.mark.quick
 def test_search_progress_is_stored(database: Database) -> None:
     searches = Searches(database)
     stored = searches.create(**PARAMS)

@@ -20,9 +20,7 @@ import pytest
 from tests.support.ports import reserve_port
 from tests.support.required import missing
 
-INSTALL_HINT = (
-    "PostgreSQL is not installed: apt install postgresql (make test installs it if it has permission)"
-)
+INSTALL_HINT = "needs PostgreSQL, which `make test-tools` installs"
 # The data is temporary, so it does not need to survive a power failure.
 NO_DURABILITY = "-c fsync=off -c full_page_writes=off -c synchronous_commit=off"
 

@@ -10,7 +10,7 @@ from tests.support.required import missing
 
 @pytest.fixture(scope="session")
 def built_manual() -> Path:
-    """Return the manual's folder, which `make test` builds first."""
+    """Return the manual's folder, which `make test-slow` builds first."""
     if not manual.is_built():
         missing("needs `make manual`")
     return manual.BUILT
