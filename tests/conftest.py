@@ -34,7 +34,7 @@ from tests.support.required import missing  # noqa: E402
 __all__ = ["postgres_server", "postgres_url"]
 
 ROOT = Path(__file__).parent.parent
-SLOW_FIXTURES = {"shared_dir", "built_manual", "built_page"}
+SLOW_FIXTURES = {"shared_dir", "built_manual", "built_page", "go"}
 CASES = pytest.StashKey[Counter[str]]()
 
 # Use the same examples on every run, because flaky tests teach people to ignore failures.
@@ -95,11 +95,15 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     )
 
 
+def pytest_sessionstart() -> None:
+    """Collect garbage less often, to speed up the run."""
+    gc.set_threshold(50_000, 20, 50)
+
+
 def pytest_collection_finish() -> None:
-    """Freeze the collected tests and collect garbage less often, to speed up the run."""
+    """Exempt the collected tests from garbage collection."""
     gc.collect()
     gc.freeze()
-    gc.set_threshold(50_000, 20, 50)
 
 
 @pytest.fixture(scope="session", autouse=True)

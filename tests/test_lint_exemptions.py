@@ -23,6 +23,7 @@ def test_every_exempt_file_exists() -> None:
     assert not missing, f"remove these lines from .prettierignore: {missing}"
 
 
+@pytest.mark.slow
 def test_only_files_that_predate_the_linters_are_exempt() -> None:
     listing = subprocess.run(
         ["git", "ls-tree", "-r", "--name-only", LAST_COMMIT_WITHOUT_LINT],

@@ -1,6 +1,7 @@
 """A `make test` stage leaves no process behind when it finishes, hangs or is interrupted."""
 
 import importlib.util
+import os
 import signal
 import subprocess
 import sys
@@ -61,6 +62,40 @@ def test_failure_stops_only_the_stages_that_need_it(stages):
     dependent = stages.Stage("dependent", ["true"], after=("tolerant",))
     stages.Runner([failing, tolerant, dependent]).run()
     assert [stage.outcome for stage in (failing, tolerant, dependent)] == ["FAILED", "FAILED", "not run"]
+
+
+def test_make_test_builds_nothing_and_ci_runs_no_stage_twice(stages):
+    quick, rest = (stages.select_stages([], targets, None) for targets in ({"test"}, {"check", "test-slow"}))
+    assert [stage.name for stage in quick] == ["vitest", "pytest"]
+    selections = [
+        [word for stage in selected for word in stage.command if word.startswith(("--project", "not wide"))]
+        for selected in (quick, rest)
+    ]
+    assert selections == [
+        ["--project=quick", "not wide and not slow"],
+        ["--project=slow*", "not wide and slow"],
+    ]
+
+
+def test_system_packages_are_not_installed_unasked(tmp_path):
+    (tmp_path / "apt-get").write_text("#!/bin/sh\ntouch called")
+    (tmp_path / "apt-get").chmod(0o755)
+    command, variables = (
+        [STAGES.with_name("apt.sh"), "A test", "tool"],
+        {"PATH": f"{tmp_path}:{os.environ['PATH']}"},
+    )
+    done = subprocess.run(command, cwd=tmp_path, env=variables, capture_output=True, text=True)
+    assert "sudo apt install tool" in done.stderr
+    assert not (tmp_path / "called").exists()
+
+
+def test_progress_and_skips_are_read_from_the_output(stages):
+    stage = stages.Stage("pytest", [])
+    stage.log.write_text(".. [  4%]\n.. [ 12%]\n.")
+    assert stages.progress(stage) == "pytest 12%"
+    assert stages.skip_reasons("SKIPPED [2] a.py:1: needs Go\nSKIPPED [3] b.py:7: needs Go") == {
+        "needs Go": 5
+    }
 
 
 def test_report_ends_with_failed_test_names(stages, capsys):

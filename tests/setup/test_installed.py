@@ -132,7 +132,26 @@ class Server:
         return output
 
 
-def test_installed_server_runs_a_job(installed, home):
+@pytest.fixture(scope="module")
+def packages(tmp_path_factory):
+    """Return a directory with the sdist and the wheel that a release has."""
+    folder = tmp_path_factory.mktemp("dist")
+    run("make", "dist", f"DIST={folder}")
+    return folder
+
+
+@pytest.fixture
+def installed_wheel(packages, tmp_path):
+    """Install the wheel that was built from the sdist, and return its `bin` directory."""
+    commands, wheel = tmp_path / "venv/bin", packages / f"synod-{release()[0]}-py3-none-any.whl"
+    run(UV, "venv", "--quiet", commands.parent)
+    run(UV, "pip", "install", "--quiet", "--python", commands / "python", "-c", write_pins(tmp_path), wheel)
+    return commands
+
+
+@pytest.mark.parametrize("installation", ["installed", "installed_wheel"])
+def test_installed_server_runs_a_job(request, installation, home):
+    installed = request.getfixturevalue(installation)
     server = Server(installed, home)
     try:
         page = server.get("/")
@@ -154,9 +173,8 @@ def test_installed_server_runs_a_job(installed, home):
     assert list(home.rglob("synod.sqlite"))
 
 
-def test_sdist_contains_what_only_a_checkout_can_build(tmp_path):
-    run(UV, "build", "--quiet", "--sdist", "--out-dir", tmp_path)
-    with tarfile.open(next(tmp_path.glob("*.tar.gz"))) as archive:
+def test_sdist_contains_what_only_a_checkout_can_build(packages):
+    with tarfile.open(next(packages.glob("*.tar.gz"))) as archive:
         names = {name.partition("/")[2] for name in archive.getnames()}
     assert {"build.json", "static/dist/manifest.json", "static/manual/index.html"} <= names
     sources = run("git", "ls-files", "app", "migrations", "templates", ":(glob)*.py").splitlines()
