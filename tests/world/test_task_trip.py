@@ -32,16 +32,21 @@ def nodes_of(run, job):
     ]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", wide(range(60), in_ci=6))
 def test_a_computation_gives_the_right_answer_once_under_faults(seed):
     rng, run = random.Random(seed), Run("explore:raft" if seed % 2 else "explore", seed)
     run.advance(12)
+    # The client crashes with a task under way, whose result must not be taken for that of its next task.
+    run.do("submit-computation", client="w2", what="primes", size=1_000, pieces=1, duration_ms=12_000)
+    run.advance(rng.choice([4, 8]))
+    run.do("kill-node", node="w2")
+    run.do("restart-node", node="w2")
     run.do("set-network", loss_ppm=50_000, duplicate_ppm=200_000, reorder_ppm=100_000)
     run.do("submit-computation", client="w2", **PRIMES)
     for _ in range(12):
         run.advance(rng.choice([0.3, 1, 6]))
-        node = rng.choice(["api1", "api1", "s1", "s2", "s3", "c1", "c2", "c4"])
+        node = rng.choice(["api1", "api1", "s1", "s2", "s3", "c1", "c2", "c4", "w1"])
         if rng.random() < 0.3:
             run.do("partition", groups=[[node], ["w2", "s4", "s5"]])
         else:
@@ -49,7 +54,7 @@ def test_a_computation_gives_the_right_answer_once_under_faults(seed):
     run.do("heal-everything")
     run.advance(100)
     assert answers(run) == [("w2", "Complete", {"primes": 9592, "upto": 100_000})]
-    assert len(run.entries_of("job-started")) == 1
+    assert len(run.entries_of("job-started")) == 2
 
 
 def test_a_result_waits_for_a_client_that_is_cut_off(run):
