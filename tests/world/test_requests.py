@@ -13,7 +13,7 @@ from app.vocabulary.state import fold
 from app.world.entities import TrafficEntity
 from app.world.services.policies import POLICIES
 from tests.support.seeds import wide
-from tests.support.web_service import KEY, PROBE, WebService, deployment, manifest, service
+from tests.support.web_service import KEY, PROBE, WebService, deployment, manifest, pods, service
 
 WEB = {"kind": "Deployment", "name": "web"}
 SLOW_START = {"sim/listen-after": "6s"}
@@ -64,6 +64,36 @@ def test_summary_reports_requests_that_were_set_together_with_their_service():
 def test_bad_input_is_rejected(fields, error):
     with pytest.raises(synod.Error, match=error):
         synod.Run().do("set-requests", service="web", **fields)
+
+
+@slow
+@pytest.mark.parametrize("cores", [0.5, 2])
+def test_cpu_limit_sets_the_throughput_of_a_busy_pod(cores):
+    run = WebService(service(), *pods([cores]))
+    run.send(rate=250, work_ms=10)
+    run.wait(2)
+    assert run.outcomes(6)["ok"] / 6 == pytest.approx(cores * 100, rel=0.15)
+
+
+@slow
+def test_paused_node_keeps_its_queue_and_serves_it_when_it_resumes():
+    run = WebService(service(), *pods([1]))
+    run.send(queue=5, work_ms=10)
+    run.do("pause-node", node=run.node)
+    run.wait(2)
+    run.send(rate=0)
+    assert run.outcomes(2).keys() == {"queue-full"}
+    run.do("resume-node", node=run.node)
+    assert run.outcomes(2) == {"ok": 5}
+
+
+@slow
+def test_requests_are_lost_at_the_rate_of_their_link():
+    run = WebService(service(), *pods([1]))
+    run.send(rate=100, work_ms=1)
+    run.do("lose-on-link", src=run.traffic["via"], dst=run.node, loss_ppm=500_000, both=False)
+    run.wait(3)
+    assert run.outcomes(4) == pytest.approx({"ok": 200, "unreachable": 200}, rel=0.2)
 
 
 @slow
