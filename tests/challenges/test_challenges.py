@@ -89,9 +89,7 @@ def test_challenge_can_be_won_but_not_by_waiting(name: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=() if name == "two-faults" else pytest.mark.wide) for name in LIMITED]
-)
+@pytest.mark.parametrize("name", LIMITED)
 def test_polled_score_is_that_of_a_fresh_replay(name: str) -> None:
     challenge, replays = builtin_challenges()[name], Replays(2)
     winning = challenge.commands() + SOLUTIONS[name](challenge)

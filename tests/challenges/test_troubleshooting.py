@@ -74,7 +74,6 @@ ATTEMPTS = [
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize(("name", "command", "message"), ATTEMPTS)
 def test_attempt(name, command, message):
     challenge = builtin_challenges()[name]

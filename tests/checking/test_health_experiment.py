@@ -30,7 +30,6 @@ protocols = pytest.mark.parametrize("protocol", ["multipaxos", "raft"])
 
 
 @pytest.mark.sweep
-@pytest.mark.in_ci(without="raft$")
 @protocols
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 def test_each_fault_once_then_three_times_at_full_strength(fault, protocol):

@@ -15,6 +15,7 @@ from app.experiments.search.overrides import draw_overrides
 from app.experiments.search.trial import trial
 from app.scenarios import load_scenario
 from app.world.world import World
+from tests.support.seeds import wide
 
 LIMITS = [
     (slots, "KEEP_SLOTS"),
@@ -38,11 +39,11 @@ def log_of(scenario_name, seed):
     return [entry for entries in execute(world, outcome.steps, outcome.until_us) for entry in entries]
 
 
-@pytest.mark.parametrize("seeds", [range(3), pytest.param(range(3, 30), marks=pytest.mark.wide)], ids=str)
+@pytest.mark.parametrize("seeds", wide([3, 30], in_ci=1))
 @pytest.mark.parametrize("scenario", ["search", "search:raft"])
 def test_correct_protocol_is_never_accused(scenario, seeds, monkeypatch, format_verdict):
     unknown = set()
-    for entries in [log_of(scenario, seed) for seed in seeds]:
+    for entries in [log_of(scenario, seed) for seed in range(seeds)]:
         assert Checker(check_progress=False).on_entries(entries) == []
         for limits in SETTINGS:
             for value in (1, 4):

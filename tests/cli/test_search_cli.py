@@ -212,7 +212,6 @@ runpy.run_module(program, run_name="__main__")
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize(
     ("moment", "options", "state"),
     [

@@ -218,7 +218,6 @@ def test_one_partition_and_heal() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(without="by-")
 @pytest.mark.parametrize(
     ("per_1000_s", "loss_ppm", "turns", "min_completed", "reads"),
     [

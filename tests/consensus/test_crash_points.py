@@ -150,7 +150,6 @@ def test_a_crash_at_every_write(part: int, after: bool) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=5)
 @pytest.mark.parametrize("after", [False, True], ids=["before the write", "after the write"])
 @pytest.mark.parametrize("part", range(8))
 def test_a_crash_at_every_write_while_the_group_changes(part: int, after: bool) -> None:

@@ -47,7 +47,6 @@ FOUR = ("a1", "a2", "a3", "a4")
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(without="3 and 2|1 and 3")
 @pytest.mark.parametrize(
     ("acceptors", "quorum1", "quorum2", "kinds"),
     [(FOUR[:3], 0, 0, 2_619), (FOUR, 3, 2, 9_782), (FOUR, 4, 1, 782), (FOUR[:3], 1, 3, 8_712)],
@@ -69,7 +68,6 @@ def test_all_orders_are_safe_with_flexible_quorums(
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize(("quorum1", "quorum2"), [(2, 2), (1, 3)], ids=["2 and 2 of 4", "1 and 3 of 4"])
 def test_disjoint_quorums_choose_two_values(quorum1: int, quorum2: int) -> None:
     """The quorum sizes that validation rejects really are unsafe."""

@@ -8,7 +8,6 @@ from tests.differential.drains import RECORDED, RealDrain, load
 
 
 @pytest.mark.sweep
-@pytest.mark.in_ci(every=4)
 @pytest.mark.parametrize("real", load(RECORDED), ids=lambda real: f"seed {real.seed}")
 def test_prediction_matches_the_real_drain(real: RealDrain) -> None:
     prediction = real.prediction()

@@ -21,7 +21,6 @@ def is_close_write(figure):
 
 
 @pytest.mark.sweep
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize("name", list(DESIGNS))
 def test_every_figure_agrees(name):
     assert disagreements(name) == []

@@ -20,6 +20,7 @@ from app.history.exports.jepsen import ENTRY_TYPES, edn
 from app.scenarios import load_scenario
 from app.server.common.scenario_text import text_of
 from app.world.wire import entry_as_dict
+from tests.support.seeds import wide
 
 SECOND = 1_000_000
 
@@ -89,9 +90,9 @@ def done(*operation: str, result: Any = None, status: str = "ok") -> list[tuple[
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize("scenario", ["classroom", "raft"])
-def test_every_range_of_a_run_with_faults_is_valid(scenario: str) -> None:
+@pytest.mark.parametrize("ranges", wide([30, 60], in_ci=1))
+def test_every_range_of_a_run_with_faults_is_valid(scenario: str, ranges: int) -> None:
     commands = [
         {
             "at_us": SECOND,
@@ -108,7 +109,7 @@ def test_every_range_of_a_run_with_faults_is_valid(scenario: str) -> None:
     ]
     assert {"ok", "failed", "unknown"} <= {fact.get("status") for fact in facts}
     rng = random.Random(scenario)
-    for _ in range(60):
+    for _ in range(ranges):
         oldest_us, from_us, to_us = sorted(rng.choice(facts)["at_us"] + rng.randint(0, 1) for _ in range(3))
         for oldest in (0, oldest_us, from_us):
             assert verdict(facts, from_us, to_us, oldest) == "valid", (oldest, from_us, to_us)

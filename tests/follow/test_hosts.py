@@ -23,7 +23,7 @@ def host(tmp_path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("scenario", [pytest.param("explore", marks=pytest.mark.wide), "explore:raft"])
+@pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
 def test_branches_files_and_restarted_runs_are_followed_from_snapshots(
     host, scenario, restart_worker, monkeypatch
 ):

@@ -16,6 +16,7 @@ from app.world.registry import decode_command
 from app.world.wire import Digest
 from app.world.world import World
 from tests.support.followed_run import SECOND, FollowedRun, check_messages, codes, find, partition, write
+from tests.support.seeds import wide
 
 APPLIES = {
     "granted": True,
@@ -126,10 +127,11 @@ def checked_stories(scenario, seed):
     return list(late.values())
 
 
-@pytest.mark.wide
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", wide(range(3), in_ci=0))
 @pytest.mark.parametrize("scenario", SEEDS)
 def test_rules_agree_with_the_log_in_random_runs(scenario, seed):
+    """In CI, the next test makes the same check with one seed of each scenario."""
     assert checked_stories(scenario, seed)
 
 

@@ -57,7 +57,6 @@ def test_recent_subjects_execute_nothing_before_the_last_snapshots(restart_worke
 
 
 @pytest.mark.sweep
-@pytest.mark.in_ci(without="partition")
 @pytest.mark.parametrize("fault", ["kill-node", "pause-node", "partition"])
 def test_an_old_task_has_all_its_steps_without_its_idle_time(fault, restart_worker, monkeypatch):
     run = FollowedRun("explore")

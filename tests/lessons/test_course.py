@@ -22,6 +22,7 @@ from app.vocabulary.events import MessageSent
 from app.world.registry import decode_command
 from app.world.world import World
 from tests.support.recorded_lessons import recording_of
+from tests.support.seeds import wide
 
 COURSE = builtin_lessons()
 each = pytest.mark.parametrize("file", COURSE, ids=lambda file: file.lesson.id)
@@ -87,15 +88,15 @@ def test_every_claim_holds(file: LessonFile) -> None:
     assert recording.until_us > positions[-1][0]
 
 
-@pytest.mark.wide
+@pytest.mark.slow
 @each
 def test_recording_is_deterministic(file: LessonFile) -> None:
     assert msgspec.json.encode(record_lesson(file)) == msgspec.json.encode(recording_of(file.lesson.id))
 
 
-@pytest.mark.wide
+@pytest.mark.slow
 @each
-@pytest.mark.parametrize("seed", [101, 102])
+@pytest.mark.parametrize("seed", wide([101, 102], in_ci=0))
 def test_answers_do_not_depend_on_the_seed(file: LessonFile, seed: int) -> None:
     def correct_answers(recording: Recording) -> list[int]:
         return [step.question.right for step in recording.steps if step.question is not None]

@@ -19,9 +19,10 @@ from app.teaching.lessons.recorder import record_lesson
 from app.teaching.lessons.shortcuts import find_shortcuts
 from app.teaching.script.errors import ScriptError
 from app.teaching.script.schema import Step
-from app.vocabulary.ids import SECOND
+from app.vocabulary.ids import MS, SECOND
 from app.world.replay import ReplayCache
 from tests.support.recorded_lessons import recording_of
+from tests.support.seeds import wide
 
 WRONG = yaml.safe_load((Path(__file__).parent / "wrong_attempts.yaml").read_text("utf-8"))
 each = pytest.mark.parametrize("file", builtin_lessons(), ids=lambda file: file.lesson.id)
@@ -59,12 +60,11 @@ def attempted(file, steps, rest_s=25, recording=None):
 
 
 @pytest.mark.sweep
-@pytest.mark.in_ci(without="safe-rollouts")
 @each
-@pytest.mark.parametrize("pause_s", [0.2, *(pytest.param(one, marks=pytest.mark.wide) for one in (0.5, 2))])
-def test_solution_passes_at_any_pace_with_the_same_outcome(file, pause_s, monkeypatch):
+@pytest.mark.parametrize("pause_ms", wide([200, 500, 2_000], in_ci=1))
+def test_solution_passes_at_any_pace_with_the_same_outcome(file, pause_ms, monkeypatch):
     file, right = up_to_exercise(file), recorded_exercise(file).question.right
-    monkeypatch.setattr(recorder, "MOVE_PAUSE_US", int(pause_s * SECOND))
+    monkeypatch.setattr(recorder, "MOVE_PAUSE_US", pause_ms * MS)
     run = record_lesson(file)
     step = run.steps[-1]
     expected = AttemptResult("solved", [goal.met_us for goal in step.check.goals])
@@ -73,7 +73,6 @@ def test_solution_passes_at_any_pace_with_the_same_outcome(file, pause_s, monkey
 
 
 @pytest.mark.sweep
-@pytest.mark.in_ci(without="safe-rollouts|measure-it")
 @each
 def test_omitting_reordering_or_hurrying_the_solution_does_not_pass(file):
     assert [str(shortcut) for shortcut in find_shortcuts(file, recording_of(file.lesson.id))] == []

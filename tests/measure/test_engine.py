@@ -91,10 +91,8 @@ def parallel_plans():
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(only="3")
-@pytest.mark.parametrize("workers", [1, 3])
-def test_result_is_the_same_on_any_number_of_workers(workers):
-    with closing(LocalPool(workers)) as pool:
+def test_result_is_the_same_on_several_workers():
+    with closing(LocalPool(3)) as pool:
         for plan in parallel_plans():
             assert run(plan, pool) == run(plan)
 

@@ -12,13 +12,13 @@ from app.experiments.measure.questions.quorum_formula import quorum_loss
 from app.vocabulary.commands import KillNode
 from app.vocabulary.ids import SECOND
 from tests.support.measurements import measured, plan_of
+from tests.support.seeds import wide
 
 PROTOCOLS = ["datacenter", "datacenter:raft"]
 
 
-@pytest.mark.sweep
-@pytest.mark.in_ci(every=5)
-@pytest.mark.parametrize("replicas", [3, 5, 7])
+@pytest.mark.slow
+@pytest.mark.parametrize("replicas", wide([5, 3, 7], in_ci=1))
 @pytest.mark.parametrize("scenario", PROTOCOLS)
 def test_unbatched_throughput_reaches_the_leaders_queueing_bound(scenario, replicas):
     [row] = measured("throughput", scenario, replicas=replicas, batch_size=1, message_cost="50us")["rows"]
@@ -29,7 +29,6 @@ def test_unbatched_throughput_reaches_the_leaders_queueing_bound(scenario, repli
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize("scenario", PROTOCOLS)
 def test_larger_groups_are_slower_and_batching_helps(scenario):
     rows = measured(
@@ -41,7 +40,6 @@ def test_larger_groups_are_slower_and_batching_helps(scenario):
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize("scenario", PROTOCOLS)
 def test_latency_rises_with_load_until_the_bound_overloads_the_leader(scenario):
     settings = {"replicas": 5, "batch_size": 1, "message_cost": "100us"}  # At most 1,000 ops/s.
@@ -110,7 +108,6 @@ def test_yearly_downtime_is_the_time_without_a_quorum_plus_an_election_for_each_
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize(("scenario", "replicas"), [("datacenter", 3), ("datacenter:raft", 5)])
 def test_availability_matches_the_binomial_formula_less_the_elections(scenario, replicas):
     settings = {"replicas": replicas, "mtbf": "60s", "mttr": "30s", "duration": "120s"}

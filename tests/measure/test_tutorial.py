@@ -21,7 +21,6 @@ def test_every_table_follows_its_command():
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(without="latency")
 @pytest.mark.parametrize(("command", "text"), EXAMPLES, ids=[command.split()[0] for command, _ in EXAMPLES])
 def test_table_has_the_measured_figures(command, text, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)

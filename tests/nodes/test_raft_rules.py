@@ -22,6 +22,7 @@ from app.vocabulary.ids import MS
 from tests.nodes.reporting_raft import Style, random_style, run_raft
 from tests.nodes.rig import RAFT, synod_test
 from tests.nodes.scripted import Cluster
+from tests.support.seeds import wide
 
 A, B, C = [1, "a"], [2, "b"], [3, "c"]
 WRITE = ("disk", {"type": "write", "key": 1, "value": 1})
@@ -241,10 +242,8 @@ def test_the_verdict_says_which_rules_were_not_checked():
     }
 
 
-@pytest.mark.parametrize(
-    "seed", [*range(3), *(pytest.param(n, marks=pytest.mark.slow) for n in range(3, 40))]
-)
-@pytest.mark.in_ci(every=2)
+@pytest.mark.sweep
+@pytest.mark.parametrize("seed", wide(range(40), in_ci=20))
 def test_a_correct_program_raises_no_alarm_however_it_saves_and_reports(seed):
     assert run_raft(random_style(seed), seed).observer.verdict is None
 

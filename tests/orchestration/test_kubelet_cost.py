@@ -85,7 +85,6 @@ def rollout_cost(pods: int) -> int:
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(only="startup")
 @pytest.mark.parametrize("work", [startup_cost, rollout_cost])
 def test_cost_is_linear_in_pods_per_node(work: Any) -> None:
     few, many = work(20), work(80)

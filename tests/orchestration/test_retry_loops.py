@@ -78,7 +78,6 @@ def rejections(entries: list[Entry]) -> list[int]:
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(every=2)
 @pytest.mark.parametrize(
     ("kind", "spec"),
     [

@@ -55,7 +55,6 @@ def test_digest_is_independent_of_process_and_hash_seed(hash_seed):
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(only="3.13")
 @pytest.mark.parametrize("version", ["3.12", "3.13"])
 def test_digest_is_independent_of_python_version(version, tmp_path):
     if sys.version_info[:2] == tuple(int(part) for part in version.split(".")):

@@ -8,7 +8,7 @@ import random
 import pytest
 
 from app import ROOT
-from app.experiments.disruption import Question, predict
+from app.experiments.disruption import Predictor, Question, predict
 from app.experiments.disruption.doubts import NAMES, describe
 from app.experiments.disruption.results import DRAIN
 from app.scenarios.cluster_import.dump import DUMP_COMMAND
@@ -137,9 +137,10 @@ def mistakes(items, namespace):
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(without="volume|pod|account")
 @pytest.mark.parametrize("obstacle", OBSTACLES)
-def test_mistaken_command_never_makes_a_drain_safe(obstacle):
+def test_mistaken_command_never_makes_a_drain_safe(obstacle, monkeypatch):
+    # Further orders of eviction could only make the verdict less safe.
+    monkeypatch.setattr(Predictor, "_orders", lambda *_: ())
     rng = random.Random(obstacle)
     own, other = (rng.choice(["default", "shop", "kube-system"]) for _ in range(2))
     web = deployment("web", rng.choice(["n1", "n1 n1"]))

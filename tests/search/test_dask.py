@@ -109,7 +109,6 @@ def test_exception_in_a_dask_job_is_a_worker_error(scheduler: str) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.wide
 def test_search_that_loses_its_scheduler_fails_and_can_be_resumed(tmp_path: Path) -> None:
     file = tmp_path / "scheduler.json"
     common = ["--scheduler-file", str(file), "--no-dashboard"]

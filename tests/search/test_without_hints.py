@@ -14,6 +14,7 @@ from app.protocols import PROTOCOLS
 from app.scenarios import load_scenario
 from tests.mutation.__main__ import harmless_mutants
 from tests.mutation.mutants import all_mutants
+from tests.support.seeds import wide
 
 SEARCH = load_scenario("search")
 BUGS = [bug for name in SEARCHABLE_PROTOCOLS for bug in PROTOCOLS[name].switches]
@@ -53,7 +54,7 @@ def test_planted_bug_is_found_within_500_seeds(bug):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("control", CONTROLS, ids=lambda control: control.id)
-@pytest.mark.parametrize("seeds", [8, pytest.param(40, marks=pytest.mark.wide)])
+@pytest.mark.parametrize("seeds", wide([8, 40], in_ci=1))
 def test_harmless_variant_is_not_reported(control, seeds):
     assert first_violation(control.id, seeds) is None
 

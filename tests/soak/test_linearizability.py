@@ -153,7 +153,6 @@ def server(tmp_path: Path) -> Iterator[ServerProcess]:
 
 
 @pytest.mark.slow
-@pytest.mark.wide
 @pytest.mark.parametrize("seed", SEEDS, ids="seed={}".format)
 def test_history_is_linearizable_with_raft(server: ServerProcess, seed: int) -> None:
     """Inject the faults that reach the consensus protocol. The next test has the others."""

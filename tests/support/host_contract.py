@@ -45,7 +45,6 @@ class HostContract:
         assert host.emit("pace", run=run, speed="fast")["refused"]["code"] == "event-malformed"
         assert len(host.get(f"/runs/{run}/entries?type=node-killed")["entries"]) == 1
 
-    @pytest.mark.in_ci(every=3)
     @pytest.mark.parametrize("scenario", SCENARIOS)
     def test_digest_is_that_of_this_python(self, host, scenario):
         run, commands = host.paused_run(scenario, 6), []

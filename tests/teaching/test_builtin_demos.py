@@ -37,7 +37,7 @@ def test_every_file_loads_under_its_own_name() -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("wait_s", [0, pytest.param(20, marks=pytest.mark.wide)])
+@pytest.mark.parametrize("wait_s", [0, 20])
 def test_generic_demos_play_on_the_first_run(wait_s: int) -> None:
     run = SimulatedRun("intro")
     run.checker.on_entries(run.world.advance(run.world.now_us + wait_s * SECOND))
@@ -102,10 +102,8 @@ def test_demo_has_a_subject_and_its_continuation_exists(file: DemoFile) -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("file", SHARED.values(), ids=SHARED)
-@pytest.mark.parametrize("successors", [1, pytest.param(None, marks=pytest.mark.wide)])
-def test_demo_finishes_within_a_minute_and_any_demo_can_follow(
-    file: DemoFile, successors: int | None
-) -> None:
+@pytest.mark.parametrize("successors", wide([1, len(known_demos())], in_ci=1))
+def test_demo_finishes_within_a_minute_and_any_demo_can_follow(file: DemoFile, successors: int) -> None:
     run = SimulatedRun(file.demo.scenario or DEFAULT_SCENARIO)
     assert file.demo.can_play_on(run.world.view())
     started_us = run.world.now_us

@@ -50,7 +50,6 @@ def try_reconnect(server: Hosted, viewer: ViewerClient) -> bool:
     return True
 
 
-@pytest.mark.in_ci(without="threads")
 @pytest.mark.parametrize(
     "command",
     [

@@ -25,6 +25,7 @@ from schemathesis.specs.openapi.checks import (
 
 from app.entry import generate
 from app.web import api
+from tests.support.seeds import wide
 
 CHECKS: list[Any] = [
     not_a_server_error,
@@ -35,7 +36,7 @@ CHECKS: list[Any] = [
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("examples", [2, pytest.param(12, marks=pytest.mark.wide)])
+@pytest.mark.parametrize("examples", wide([2, 12], in_ci=1))
 def test_every_operation_conforms_to_the_schema(app: Flask, client: FlaskClient, examples: int) -> None:
     schema = schemathesis.openapi.from_wsgi("/api/docs/openapi.json", app)
     operations = [result.ok() for result in schema.get_all_operations() if not isinstance(result, Err)]

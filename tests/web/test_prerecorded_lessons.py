@@ -74,7 +74,6 @@ def test_read_only_viewer_opens_a_lesson_without_any_simulation(served: Flask) -
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(without="a-node-dies")
 @pytest.mark.parametrize("lesson", ["log-with-holes", "linearizability", "a-node-dies"])
 def test_stored_recording_equals_a_live_execution(served: Flask, lesson: str) -> None:
     synod = served.extensions["synod"]

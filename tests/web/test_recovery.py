@@ -212,7 +212,6 @@ def assert_same_or_not_yet(during: Plain, finished: Plain) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(only="restart")
 @pytest.mark.parametrize("cause", ["restart", "unloading"])
 def test_every_request_during_recovery(tmp_path: Path, servers: list[Server], cause: str) -> None:
     servers.append(server := Server(tmp_path))

@@ -27,7 +27,6 @@ def start(folder: Path, *flags: str, **changes: str) -> subprocess.CompletedProc
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(without="invalid address")
 @pytest.mark.parametrize(
     ("changes", "expected"),
     [
@@ -38,7 +37,7 @@ def start(folder: Path, *flags: str, **changes: str) -> subprocess.CompletedProc
             id="non-local address",
         ),
         pytest.param(
-            {"SYNOD_HOST": "no such host"},
+            {"SYNOD_HOST": "::1%no-such-link"},  # This fails without a DNS query.
             "' is not an address of this machine. Use 127.0.0.1 for local access only, or",
             id="invalid address",
         ),
@@ -107,7 +106,6 @@ def test_first_run_is_explore_by_default(tmp_path: Path, monkeypatch: pytest.Mon
 
 
 @pytest.mark.slow
-@pytest.mark.wide
 def test_scenario_setting_applies_only_to_the_first_run(tmp_path: Path) -> None:
     server = ServerProcess(tmp_path)
     server.start()

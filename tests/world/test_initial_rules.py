@@ -14,6 +14,7 @@ from app.consensus.initial import State
 from app.i18n.language import use_locale
 from app.scenarios import ScenarioError, load_shipped, parse_scenario, to_plain
 from tests.support.given_states import examine, verdict_of
+from tests.support.seeds import wide
 
 FIGURE_7 = [
     {"log": [1, 1, 1, 4, 4, 5, 5, 6, 6, 6], "leader": True},
@@ -224,8 +225,7 @@ def paper_states(rng: random.Random, count: int) -> Iterator[list[dict[str, Any]
 
 
 @pytest.mark.sweep
-@pytest.mark.in_ci(every=4)
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", wide(range(12), in_ci=4))
 def test_states_of_the_papers_raft_pass_whatever_is_omitted(seed: int) -> None:
     rng, count = random.Random(seed), 3 + seed % 4
     scenario = load_shipped("textbook-raft", {"replicas": count})

@@ -24,10 +24,11 @@ from app.world.world import World
 from tests.support.checked_run import CheckedRun
 from tests.support.followed_run import FollowedRun
 from tests.support.given_states import examine, verdict_of
+from tests.support.seeds import wide
 
 PROTOCOLS = ("raft", "multipaxos", "singledecree")
 FAULTS = ("kill", "pause", "partition", "cut-link", "drop-message", "delay-message", "duplicate-message")
-CASES = [(protocol, seed) for seed in range(4) for protocol in PROTOCOLS]
+SEEDS = wide(range(4), in_ci=2)
 
 
 def random_command(rng: random.Random, state: ClusterState) -> dict[str, Any]:
@@ -100,9 +101,9 @@ def sampled_states(protocol: str, seed: int, replicas: int) -> Iterator[dict[str
     assert world.failure is None, world.failure
 
 
-@pytest.mark.sweep
-@pytest.mark.in_ci(every=4)
-@pytest.mark.parametrize(("protocol", "seed"), CASES)
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+@pytest.mark.parametrize("seed", SEEDS)
 def test_states_of_real_runs_are_never_rejected(protocol: str, seed: int) -> None:
     replicas = 3 + seed % 4
     scenario = load_shipped(f"textbook-{protocol}", {"replicas": replicas})
@@ -147,9 +148,9 @@ def accepted_state(protocol: str, rng: random.Random, replicas: int) -> dict[str
             return initial
 
 
-@pytest.mark.sweep
-@pytest.mark.in_ci(every=4)
-@pytest.mark.parametrize(("protocol", "seed"), CASES)
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", PROTOCOLS)
+@pytest.mark.parametrize("seed", SEEDS)
 def test_accepted_states_stay_safe_under_any_schedule(protocol: str, seed: int) -> None:
     rng = random.Random(seed)
     for replicas in range(1, 6):

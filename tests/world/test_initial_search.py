@@ -12,9 +12,9 @@ import pytest
 from app.scenarios import load_shipped
 from tests.support.checked_run import CheckedRun
 from tests.support.given_states import verdict_of
+from tests.support.seeds import wide
 
 Nodes = tuple[Any, ...]
-WIDE = pytest.mark.wide
 
 
 def reachable(start: Nodes, steps: Callable[[Nodes], Iterator[dict[int, Any]]]) -> set[Nodes]:
@@ -51,8 +51,9 @@ def logs_up_to(entries: int, term: int) -> list[tuple[int, ...]]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("entries", "terms"), [(2, 3), pytest.param(2, 4, marks=WIDE)])
-def test_raft_servers_are_possible_exactly_if_reachable(entries: int, terms: int) -> None:
+@pytest.mark.parametrize("terms", wide([3, 4], in_ci=1))
+def test_raft_servers_are_possible_exactly_if_reachable(terms: int) -> None:
+    entries = 2
     seen = reachable(((0, (), False),) * 3, partial(raft_steps, entries + 1, terms, 0))
     # A leader can restart as a follower.
     seen = {
@@ -115,8 +116,9 @@ def acceptors_up_to(ballots: int, values: str) -> list[tuple[int, int, str]]:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("count", "ballots"), [(3, 4), pytest.param(5, 3, marks=WIDE)])
-def test_acceptors_are_possible_exactly_if_reachable(count: int, ballots: int) -> None:
+@pytest.mark.parametrize("count", wide([3, 5], in_ci=1))
+def test_acceptors_are_possible_exactly_if_reachable(count: int) -> None:
+    ballots = 4 if count == 3 else 3
     seen = {nodes for nodes, _ in paxos_states(count, ballots, "XYZ")}
     scenario = load_shipped("textbook-singledecree", {"replicas": count})
     for nodes in combinations_with_replacement(acceptors_up_to(ballots, "XYZ"), count):

@@ -13,6 +13,7 @@ from app.checking.linearizability.batch import BatchHistory
 from app.checking.linearizability.one_key import STORE_SEMANTICS
 from app.checking.linearizability.store import check_store
 from app.checking.verdict import INVALID, UNKNOWN, VALID
+from tests.support.seeds import wide
 from tests.support.store_histories import (
     check_events,
     completed_operations,
@@ -40,7 +41,7 @@ LIMITS = {
     "no early checks": {(live, "PROBE_BUDGET"): 2, (live, "WAITING_MAX"): 6},
     "all": {**states(8), (frontier, "INDETERMINATE_MAX"): 2, (live, "WAITING_MAX"): 6},
 }
-SIZES = [40, pytest.param(500, marks=pytest.mark.wide)]
+SIZES = wide([40, 500], in_ci=1)
 
 
 @pytest.fixture(params=LIMITS)

@@ -15,6 +15,7 @@ from app.checking.linearizability.store import check_store
 from app.checking.verdict import INVALID, UNKNOWN, VALID
 from app.consensus.client import OperationEnded
 from app.vocabulary.base import Event
+from tests.support.seeds import wide
 from tests.support.store_histories import (
     check_events,
     completed_operations,
@@ -43,13 +44,12 @@ def to_batch_history(events: list[Event]) -> BatchHistory:
 
 
 @pytest.mark.slow
-@pytest.mark.in_ci(only="600")
-@pytest.mark.parametrize(("logs", "operations"), [(2_500, 5), (600, 8)])
-def test_verdict_matches_brute_force(logs: int, operations: int) -> None:
-    rng = random.Random(f"together {operations}")
+@pytest.mark.parametrize("logs", wide([600, 2_500], in_ci=1))
+def test_verdict_matches_brute_force(logs: int) -> None:
+    rng = random.Random("together 8")
     counts = {VALID: 0, INVALID: 0}
     for number in range(logs):
-        events = random_log(rng, rng.randint(2, operations))
+        events = random_log(rng, rng.randint(2, 8))
         valid = is_linearizable(completed_operations(events), {})
         counts[VALID if valid else INVALID] += 1
         result, examined = check_store(operations_of(events), 1_000_000, STORE_SEMANTICS)

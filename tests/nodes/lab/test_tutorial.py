@@ -108,7 +108,6 @@ def test_unsafe_file_is_caught(go, tmp_path, name):
 
 
 @pytest.mark.slow
-@pytest.mark.wide
 def test_search_stops_at_a_stuck_seed_and_explains_it(tmp_path):
     program = write_program(
         tmp_path,
