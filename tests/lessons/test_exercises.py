@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from app.cli.lesson import lesson as lesson_command
 from app.teaching.lessons import attempt, builtin_lessons, recorder
+from app.teaching.lessons.allowed import is_allowed
 from app.teaching.lessons.attempt import AttemptResult, check_attempt
 from app.teaching.lessons.lesson import parse_lesson
 from app.teaching.lessons.recorder import record_lesson
@@ -238,6 +239,21 @@ def test_attempt_expires_at_the_time_limit(monkeypatch):
 def test_invalid_goal_is_reported_with_its_line(goal, message):
     with pytest.raises(ScriptError, match=message):
         record_lesson(lesson(goal))
+
+
+@pytest.mark.parametrize(
+    ("allows", "expected"),
+    [
+        ("", "hold-message pause-node wipe-disk kill-node remove-node"),
+        ("reversible", "hold-message pause-node kill-node remove-node"),
+        ("ordering", "hold-message kill-node remove-node"),
+    ],
+)
+def test_exercise_allows_its_class_of_commands_its_solution_and_its_buttons(allows, expected):
+    step = lesson(f"when: {{down: $one}}, {SOLUTION}").lesson.steps[-1]
+    step = replace(step, allows=allows, actions=[{"type": "remove-node"}])
+    commands = ("hold-message", "pause-node", "wipe-disk", "kill-node", "remove-node")
+    assert [command for command in commands if is_allowed(step, command)] == expected.split()
 
 
 def test_hint_requires_goals():

@@ -12,6 +12,7 @@ from app.vocabulary.ids import SECOND
 from app.vocabulary.state import fold
 from app.world.entities import TrafficEntity
 from app.world.services.policies import POLICIES
+from app.world.services.protocol import SetRequests
 from tests.support.seeds import wide
 from tests.support.web_service import KEY, PROBE, WebService, deployment, manifest, pods, service
 
@@ -64,6 +65,20 @@ def test_summary_reports_requests_that_were_set_together_with_their_service():
 def test_bad_input_is_rejected(fields, error):
     with pytest.raises(synod.Error, match=error):
         synod.Run().do("set-requests", service="web", **fields)
+
+
+def test_service_without_a_selector_gets_no_requests():
+    run = WebService(service(selector={}))
+    assert run.world.take(SetRequests("web")).code == "service-without-selector"
+
+
+def test_limit_on_services_applies_only_to_further_ones(monkeypatch):
+    monkeypatch.setattr("app.world.services.traffic.SERVICES_MAX", 1)
+    run = WebService(service(), service() | {"metadata": {"name": "other"}})
+    run.send()
+    assert run.world.take(SetRequests("other")).code == "too-many-services"
+    run.send(rate=5)
+    assert run.traffic["rate"] == 5
 
 
 @slow
