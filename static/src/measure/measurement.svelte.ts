@@ -18,18 +18,20 @@ export class Measurement {
   problem = $state('');
   /** Whether a measurement or a trial is being started. */
   busy = $state(false);
-  /** Counts the measurements asked for, so that a late response about an earlier one is ignored. */
+  /** Counts the user's requests, so that a late response to an earlier one is ignored. */
+  #requests = 0;
+  /** Counts the measurements shown. Only the last is polled, and a failed request does not stop that. */
   #version = 0;
   #closed = false;
 
   constructor(private app: AppState) {}
 
   begin(request: NewMeasurement): Promise<void> {
-    return this.#whileBusy(() => this.#follow(postJson('/measurements', request)));
+    return this.#follow(postJson('/measurements', request));
   }
 
   show(id: string): Promise<void> {
-    return this.#whileBusy(() => this.#follow(getJson(measurementPath(id))));
+    return this.#follow(getJson(measurementPath(id)));
   }
 
   async cancel(): Promise<void> {
@@ -59,9 +61,14 @@ export class Measurement {
     this.#closed = true;
   }
 
-  async #follow(response: Promise<MeasurementStatus>): Promise<void> {
-    const first = await response;
-    if (this.#closed) return;
+  #follow(response: Promise<MeasurementStatus>): Promise<void> {
+    return this.#whileBusy(async (isLatest) => {
+      const first = await response;
+      if (isLatest() && !this.#closed) this.#poll(first);
+    });
+  }
+
+  #poll(first: MeasurementStatus): void {
     const version = ++this.#version;
     if (routePath() === '/measure') setUrl(pageUrl('/measure', `?id=${first.measurement}`));
     const read = () => getJson<MeasurementStatus>(measurementPath(first.measurement));
@@ -70,10 +77,12 @@ export class Measurement {
     poll(read, isDone, POLL_MS, { first, isWanted }).catch((error: unknown) => this.#lose(error));
   }
 
-  async #whileBusy(work: () => Promise<unknown>): Promise<void> {
+  async #whileBusy(work: (isLatest: () => boolean) => Promise<unknown>): Promise<void> {
+    const request = ++this.#requests;
+    const isLatest = () => request === this.#requests;
     [this.busy, this.problem] = [true, ''];
-    await work().catch((error: unknown) => this.#fail(error));
-    this.busy = false;
+    await work(isLatest).catch((error: unknown) => isLatest() && this.#fail(error));
+    if (isLatest()) this.busy = false;
   }
 
   #fail(error: unknown): void {
