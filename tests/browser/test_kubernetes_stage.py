@@ -39,20 +39,6 @@ def test_a_prime_count_survives_a_crash_and_a_partition(stage, page):
     assert page.evaluate("document.documentElement.scrollHeight") == 650
 
 
-@pytest.mark.wide
-def test_a_task_waits_for_a_gap_until_a_node_is_added(stage, page):
-    stage.submit({"ui-tasks-how-many": 7, "ui-cpu-each": 2.5})
-    stage.advance(10)
-    queue = page.locator("[data-waiting]")
-    expect(queue).to_contain_text("needs 2.5 CPU; the largest gap is 1.5 CPU")
-    expect(page.locator("[data-note=filtered]")).to_have_count(6)
-    stage.button("ui-cluster-queue-why").click()
-    expect(queue).to_contain_text(text("work-fragmented", total="7 CPU"))
-    stage.button("work-add-node").click()
-    stage.advance(10)
-    expect(page.locator("[data-compute=c7]")).to_have_attribute("data-tasks", "1")
-
-
 def test_a_bad_rollout_is_undone_and_a_good_one_completes(stage, page):
     stage.button("work-scoring-spread").click()
     stage.item("work-scoring-pack-about").click()
@@ -75,18 +61,3 @@ def test_a_bad_rollout_is_undone_and_a_good_one_completes(stage, page):
     stage.button("ui-scale-up", name="web").dblclick()
     stage.advance(10)
     expect(page.locator("[data-facts]")).to_contain_text(text("work-counts", desired=5, serving=5))
-
-
-@pytest.mark.wide
-def test_running_tasks_survive_the_loss_of_the_quorum_and_new_ones_wait(stage, page):
-    stage.submit({})
-    stage.advance(10)
-    for node in ("s3", "s4", "s5"):
-        stage.choose(node, "ui-action-kill")
-    stage.button("ui-cluster-add-task").click()
-    stage.advance(20)
-    expect(page.locator(".task.running", has_text=re.compile(r"[56]\d%"))).to_have_count(1)
-    expect(page.locator("[data-waiting='1']")).to_contain_text(text("ui-cluster-queue-down"))
-    stage.button("ui-overview-restart-all", count=3).click()
-    stage.advance(30)
-    expect(page.locator("[data-result=answered]")).to_have_count(2)

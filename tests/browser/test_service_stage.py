@@ -35,20 +35,3 @@ def test_a_dead_node_fails_requests_until_the_balancer_learns(page: Page, server
     expect(page.locator("[data-step]")).to_contain_text("was killed")
     stage.button("ui-lesson-next").click()
     expect(page.locator("[data-rule]")).to_have_attribute("data-rule", "balance-round-robin")
-
-
-@pytest.mark.wide
-def test_a_rollout_loses_no_request_once_it_is_made_safe(page: Page, server: ServerProcess) -> None:
-    stage, failed = Stage(page, server, "explore"), []
-    stage.button("service-add").click()
-    expect(page.locator("[data-outcome]")).to_be_visible()
-    stage.advance(15)
-    for item in (stage.item("service-graceful"), stage.item("work-roll-out-good", version="v2")):
-        page.locator("[data-workload-menu=web]").click()
-        item.click()
-        stage.advance(60)
-        failed.append(
-            server.request("GET", f"/api/v1/runs/{stage.run}/summary")["services"]["default/web"]["failed"]
-        )
-    expect(page.locator(".task.running", has_text="v2")).to_have_count(3)
-    assert 0 < failed[0] == failed[1]

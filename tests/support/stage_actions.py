@@ -1,10 +1,11 @@
-"""Run the simulator for static/src/shell/stage_actions.svelte.test.ts, which picks actions from the stage's menus.
+"""Run the simulator for static/src/shell/simulator.testing.ts, through which tests send the page's commands.
 
 Each line of input is a JSON request, and gets one line of output.
 """
 
 from __future__ import annotations
 
+import multiprocessing
 import sys
 from typing import Any
 from unittest.mock import patch
@@ -13,6 +14,8 @@ import msgspec
 
 from app.scripting import Error, Run
 from tests.support.followed_run import FollowedRun
+
+COMMIT_MAX_S = 10
 
 
 def stories_of(run: Run, start: dict[str, Any], opening: int) -> list[object]:
@@ -28,6 +31,34 @@ def stories_of(run: Run, start: dict[str, Any], opening: int) -> list[object]:
     return [story for story in stories if story != "subject-unknown"]
 
 
+def problems_of(run: Run, command: dict[str, Any]) -> list[str]:
+    """Apply a command, and return why it was rejected, failed or did not commit."""
+    if command["type"] == "api-request":  # By default, the API server drops unknown fields.
+        command |= {"field_validation": "Strict", "full_validation": True}
+    before = len(run.results)
+    try:
+        run.do(command.pop("type"), **command)
+        for _ in range(COMMIT_MAX_S):
+            if any(result.status == "pending" for result in run.results[before:]):
+                run.advance(1)
+    except Error as error:
+        return [str(error)]
+    return [repr(result) for result in run.results[before:] if result.status not in ("ok", "submitted")]
+
+
+def dry_run(run: Run, command: dict[str, Any]) -> list[str]:
+    """Return a command's problems without changing the run. Forking is much faster than replaying it."""
+    context = multiprocessing.get_context("fork")
+    receiver, sender = context.Pipe(duplex=False)
+    child = context.Process(target=lambda: sender.send(problems_of(run, command)))
+    with sender:
+        child.start()
+    with receiver:
+        problems = receiver.recv()
+    child.join()
+    return problems
+
+
 def main() -> None:
     for line in sys.stdin:
         request, rejected = msgspec.json.decode(line), []
@@ -38,6 +69,8 @@ def main() -> None:
                 run.do(command.pop("type"), **command)
             except Error as error:
                 rejected.append(str(error))
+        for command in request.get("dry_run", ()):
+            rejected += dry_run(run, command)
         run.advance(request["seconds"])
         if "scenario" in request:
             start, opening = request, len(run.entries)

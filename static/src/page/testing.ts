@@ -154,3 +154,9 @@ export function showTimeline(app: AppState, timeline: Timeline): void {
   app.navigator.show({ timeline });
   app.update(0);
 }
+
+/** Give every element a size. happy-dom has no layout, and a drawing without a size is empty. */
+export function stubSize(): void {
+  for (const size of ['clientWidth', 'offsetWidth', 'clientHeight', 'offsetHeight'] as const)
+    vi.spyOn(HTMLElement.prototype, size, 'get').mockReturnValue(size.endsWith('Width') ? 1200 : 500);
+}

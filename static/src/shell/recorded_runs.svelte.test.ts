@@ -8,7 +8,7 @@ import { Timeline } from '../history/timeline';
 import type { WireEntry } from '../history/types';
 import { formatMessage, ui, useProtocolTerms } from '../i18n';
 import { AppState, appContext } from '../page/app.svelte';
-import { showTimeline } from '../page/testing';
+import { showTimeline, stubSize } from '../page/testing';
 import Cluster from '../panels/cluster/Cluster.svelte';
 import Summary from '../panels/header/Summary.svelte';
 import Status from '../panels/overview/Status.svelte';
@@ -30,9 +30,7 @@ beforeAll(() => {
 
 beforeEach(() => {
   vi.stubGlobal('fetch', () => Promise.reject(new Error('no server')));
-  // happy-dom has no layout, and a drawing without a size is empty.
-  for (const size of ['clientWidth', 'offsetWidth', 'clientHeight', 'offsetHeight'] as const)
-    vi.spyOn(HTMLElement.prototype, size, 'get').mockReturnValue(size.endsWith('Width') ? 1200 : 500);
+  stubSize();
 });
 
 /** Render a run that is paused at this virtual time. */

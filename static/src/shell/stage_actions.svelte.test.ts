@@ -1,16 +1,8 @@
 /** Plays seeded actions from the stage's own menus on the simulator, and compares what Explore says with a simple reading of the log. */
-import { spawn } from 'node:child_process';
-import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import fc from 'fast-check';
-import { afterAll, expect, it, vi } from 'vitest';
-import type { FollowedModel } from '../contract/rest.gen';
+import { expect, it } from 'vitest';
 import { expectSteps } from '../follow/steps.testing';
 import { landmarkOf } from '../history/entry';
-import { ToyRun } from '../history/testing';
-import { Timeline } from '../history/timeline';
-import type { WireEntry } from '../history/types';
-import { useProtocolTerms } from '../i18n';
 import { serviceChanges } from '../model/health/outages';
 import { statusLine } from '../model/health/text';
 import { ratesOf } from '../model/rates';
@@ -18,8 +10,6 @@ import { reachedLeader } from '../model/replica_facts';
 import { nodesOf } from '../model/state';
 import { submitterOf } from '../model/submissions';
 import { SlidingWindow, windowStats } from '../model/window';
-import { AppState } from '../page/app.svelte';
-import { showTimeline } from '../page/testing';
 import { linkMenu, nodeMenu } from '../panels/actions/menus';
 import { clientOf } from '../panels/cluster/client';
 import { logGrid } from '../panels/cluster/log_grid';
@@ -32,67 +22,17 @@ import { spansOf } from '../panels/playback/scene';
 import { tiles } from '../panels/properties/scene';
 import type { Command } from '../wire/socket';
 import { LogReading } from './log_reading.testing';
+import { SimulatedRun, useSimulator } from './simulator.testing';
 import { ONE_TASK } from '../panels/tasks/commands';
 
 const SEEDS = Number(process.env.STAGE_SEEDS ?? 3);
 const PROTOCOLS = ['multipaxos', 'raft'];
 const TIMEOUT_US = 10_000_000;
 
-const python = spawn('.venv/bin/python', ['-m', 'tests.support.stage_actions'], {
-  cwd: join(import.meta.dirname, '../../..'),
-  stdio: ['pipe', 'pipe', 'inherit'],
-});
-const responses = createInterface(python.stdout)[Symbol.asyncIterator]();
-vi.setConfig({ testTimeout: 120_000 });
-afterAll(() => {
-  python.stdin.end();
-  useProtocolTerms('');
-});
+useSimulator();
 
-class Stage {
-  readonly timeline = new Timeline();
-  readonly #app = new AppState();
-  readonly #toy = new ToyRun();
+class Stage extends SimulatedRun {
   readonly #window = new SlidingWindow(60_000_000, 30_000);
-  #commands: Command[] = [];
-  #realMs = 0;
-
-  static async open(scenario: string, seed = 42, settings = {}): Promise<Stage> {
-    const stage = new Stage();
-    stage.timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, stage.#toy.meta(), 0);
-    showTimeline(stage.#app, stage.timeline);
-    vi.spyOn(stage.#app, 'canAct', 'get').mockReturnValue(true);
-    vi.spyOn(stage.#app, 'send').mockImplementation(
-      (command) => (stage.send(command), new Promise(() => {})),
-    );
-    await stage.wait(12, { scenario, seed, settings });
-    return stage;
-  }
-
-  send(command: Command): void {
-    this.#commands.push(command);
-  }
-
-  /** Apply the commands and let virtual time pass. Return the rejections. */
-  async wait(seconds: number, start = {}): Promise<string[]> {
-    python.stdin.write(`${JSON.stringify({ ...start, commands: this.#commands.splice(0), seconds })}\n`);
-    const { rejected, violations, ...frame } = JSON.parse(String((await responses.next()).value)) as {
-      entries: WireEntry[];
-      head_us: number;
-      rejected: string[];
-      violations: string[];
-    };
-    expect(violations).toEqual([]);
-    this.timeline.receive({ ...this.#toy.frame(0, { playing: false }), ...frame }, this.#realMs);
-    this.timeline.advance((this.#realMs += 100_000));
-    return rejected;
-  }
-
-  /** Return the steps of every action that can be followed. */
-  async stories(): Promise<FollowedModel[]> {
-    python.stdin.write(`${JSON.stringify({ follow: true, seconds: 0 })}\n`);
-    return (JSON.parse(String((await responses.next()).value)) as { stories: FollowedModel[] }).stories;
-  }
 
   buttons() {
     return quickActions(this.timeline.state).flatMap(({ label, command }) =>
@@ -103,14 +43,14 @@ class Stage {
   /** Return the actions in the menu of a machine or a link, without those under "More". */
   menu(node: string, peer = node) {
     const items =
-      peer === node ? nodeMenu(this.#app, node, () => {}) : linkMenu(this.#app, node, peer, () => {});
+      peer === node ? nodeMenu(this.app, node, () => {}) : linkMenu(this.app, node, peer, () => {});
     return items.filter(
       ({ label, secondary, disabled }) => !secondary && !disabled && !/Details|Follow/i.test(label),
     );
   }
 
   rowOf(label: string, node: string): number {
-    return nodeMenu(this.#app, node, () => {}).findIndex((item) => item.label === label);
+    return nodeMenu(this.app, node, () => {}).findIndex((item) => item.label === label);
   }
 
   /** Click a button, or an item in a machine's menu, and then take ten seconds. */
@@ -254,7 +194,7 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
   'agrees with the log at every key event and every two seconds, with seed %d',
   async (seed) => {
     const settings = { replicas: seed % 5 === 4 ? 3 : 5, 'consensus.check_quorum': seed % 3 === 2 };
-    const stage = await Stage.open(`explore:${PROTOCOLS[seed % 2]}`, seed, settings);
+    const stage = await new Stage().open(`explore:${PROTOCOLS[seed % 2]}`, seed, settings);
     const { timeline } = stage;
     await playSeededActions(stage, seed);
     const stories = await stage.stories();
@@ -284,7 +224,7 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
 it.each(PROTOCOLS.flatMap((protocol) => [3, 5, 7].map((replicas) => [protocol, replicas] as const)))(
   "overwrites the minority's write at ten seconds a click, under %s with %d replicas",
   async (protocol, replicas) => {
-    const stage = await Stage.open(`explore:${protocol}`, 42, { replicas });
+    const stage = await new Stage().open(`explore:${protocol}`, 42, { replicas });
     await stage.click('Partition');
     expect(stage.says.status).toMatch(/^s1 and (s\d) each claim to lead, but only \1 can commit/);
     stage.write('w1', '8');
@@ -302,7 +242,7 @@ it.each(PROTOCOLS.flatMap((protocol) => [3, 5, 7].map((replicas) => [protocol, r
 );
 
 it('lets a replica with an old log lose an election at ten seconds a click', async () => {
-  const stage = await Stage.open('explore:raft');
+  const stage = await new Stage().open('explore:raft');
   await stage.click('Kill', 's5');
   stage.write('w1', '8');
   await stage.wait(10);
@@ -314,7 +254,7 @@ it('lets a replica with an old log lose an election at ten seconds a click', asy
 });
 
 it('shows an overload as an outage in the status, the tile and the timeline', async () => {
-  const stage = await Stage.open('explore', 42, {
+  const stage = await new Stage().open('explore', 42, {
     replicas: 3,
     'consensus.window': 1,
     'consensus.batch_max': 1,
@@ -333,7 +273,7 @@ it('shows an overload as an outage in the status, the tile and the timeline', as
 });
 
 it('says that the API server is down, and that a task was lost with it', async () => {
-  const stage = await Stage.open('explore');
+  const stage = await new Stage().open('explore');
   await stage.click('Isolate', 'api1');
   stage.send(ONE_TASK);
   await stage.click('Kill', 'api1');
@@ -346,7 +286,7 @@ it('says that the API server is down, and that a task was lost with it', async (
 it.each(PROTOCOLS)(
   'keeps the messages per entry of an idle %s cluster while its commits leave the window',
   async (protocol) => {
-    const stage = await Stage.open(`explore:${protocol}`);
+    const stage = await new Stage().open(`explore:${protocol}`);
     while (stage.timeline.nowUs < 67_000_000) {
       expect(stage.says.tile.scalability).toMatch(protocol === 'raft' ? /^[78]\.\d / : /^8\.0 /);
       await stage.wait(0.5);
@@ -355,7 +295,7 @@ it.each(PROTOCOLS)(
 );
 
 it('keeps Kill in its row while the replica is elected', async () => {
-  const stage = await Stage.open('explore');
+  const stage = await new Stage().open('explore');
   const rows = [stage.rowOf('Kill', 's2')];
   await stage.click('Time out', 's2');
   expect(stage.says.leaders).toEqual(['s2']);

@@ -1,0 +1,87 @@
+/** A page whose commands go to the Python simulator. See tests/support/stage_actions.py. */
+import { spawn } from 'node:child_process';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { beforeAll, expect, vi } from 'vitest';
+import type { FollowedModel } from '../contract/rest.gen';
+import { ToyRun } from '../history/testing';
+import { Timeline } from '../history/timeline';
+import type { WireEntry } from '../history/types';
+import { useProtocolTerms } from '../i18n';
+import { AppState } from '../page/app.svelte';
+import { showTimeline } from '../page/testing';
+import type { Command } from '../wire/socket';
+
+interface Response {
+  entries: WireEntry[];
+  head_us: number;
+  rejected: string[];
+  violations: string[];
+  stories: FollowedModel[];
+}
+
+let request: (body: object) => Promise<Response>;
+
+/** Start a simulator for the tests of this file. It holds one run at a time. */
+export function useSimulator(): void {
+  beforeAll(() => {
+    const python = spawn('.venv/bin/python', ['-m', 'tests.support.stage_actions'], {
+      cwd: join(import.meta.dirname, '../../..'),
+      stdio: ['pipe', 'pipe', 'inherit'],
+    });
+    const responses = createInterface(python.stdout)[Symbol.asyncIterator]();
+    request = async (body) => {
+      python.stdin.write(`${JSON.stringify({ seconds: 0, ...body })}\n`);
+      return JSON.parse(String((await responses.next()).value)) as Response;
+    };
+    return () => {
+      python.stdin.end();
+      useProtocolTerms('');
+    };
+  });
+}
+
+export class SimulatedRun {
+  readonly timeline = new Timeline();
+  readonly app = new AppState();
+  /** The commands that have been sent but not applied. */
+  readonly commands: Command[] = [];
+  readonly #toy = new ToyRun();
+  #realMs = 0;
+
+  async open(scenario: string, seed = 42, settings = {}): Promise<this> {
+    this.timeline.reset({ seq: -1, at_us: 0, digest: '', view: {} }, this.#toy.meta(), 0);
+    showTimeline(this.app, this.timeline);
+    vi.spyOn(this.app, 'canAct', 'get').mockReturnValue(true);
+    vi.spyOn(this.app, 'send').mockImplementation((command) => (this.send(command), new Promise(() => {})));
+    await this.wait(12, { scenario, seed, settings });
+    return this;
+  }
+
+  send(command: Command): void {
+    this.commands.push(command);
+  }
+
+  /** Apply the commands and let virtual time pass. Return the rejections. */
+  async wait(seconds: number, start = {}): Promise<string[]> {
+    const { rejected, violations, ...frame } = await request({
+      ...start,
+      commands: this.commands.splice(0),
+      seconds,
+    });
+    expect(violations).toEqual([]);
+    this.timeline.receive({ ...this.#toy.frame(0, { playing: false }), ...frame }, this.#realMs);
+    this.timeline.advance((this.#realMs += 100_000));
+    return rejected;
+  }
+
+  /** Apply each command to its own copy of the run, with strict validation. Return the rejections and failures. */
+  async dryRun(commands: readonly Command[]): Promise<string[]> {
+    return (await request({ dry_run: commands })).rejected;
+  }
+
+  /** Return the steps of every action that can be followed. */
+  async stories(): Promise<FollowedModel[]> {
+    return (await request({ follow: true })).stories;
+  }
+}
