@@ -1,0 +1,50 @@
+/** What the commands contain. shell/commands.svelte.test.ts submits them to the simulator. */
+import { expect, it } from 'vitest';
+import { machine, stateOf } from '../../model/fixture';
+import { workloads } from '../../model/workloads';
+import { addGracefulStop, addNode, rollOut, scoringOf, setScoring, startService } from './commands';
+
+function deployment(container: object) {
+  const spec = { template: { spec: { containers: [{ name: 'main', ...container }] } } };
+  const state = stateOf({ Deployment: { 'default/web': { metadata: { name: 'web' }, spec } } });
+  return [state, workloads(state)[0]!] as const;
+}
+
+it('adds a node with an unused name to the smallest zone', () => {
+  const state = stateOf({ node: { c1: machine('a'), c2: machine('b'), c4: machine('a') } });
+  expect(addNode(state)).toMatchObject({ node: 'c5', zone: 'b', cpu_milli: 2000, memory_mib: 1024 });
+});
+
+it('gives a second Service another name', () => {
+  expect(startService(deployment({})[0])[1].service).toBe('web2');
+});
+
+it.each([
+  ['web', 'web:v2'],
+  ['web:v9', 'web:v10'],
+  ['web:1.27', 'web:v2'],
+  ['registry:5000/web', 'registry:5000/web:v2'],
+  ['web:latest@sha256:ab', 'web:v2'],
+])('rolls %s out as %s', (image, next) => {
+  expect(rollOut(...deployment({ image }), false).command.image).toBe(next);
+});
+
+it.each([
+  [{}, ['readinessProbe', 'preStop']],
+  [{ readinessProbe: {} }, ['preStop']],
+  [{ lifecycle: { preStop: {} } }, null],
+])('makes the container %j stop gracefully by adding %j', (container, added) => {
+  expect(JSON.stringify(addGracefulStop(...deployment(container))).match(/readinessProbe|preStop/g)).toEqual(
+    added,
+  );
+});
+
+it.each([
+  ['pack', true, 'pack'],
+  ['spread', true, 'spread'],
+  ['own', true, 'own'],
+  ['own', false, 'spread'],
+])('reads back the scoring %s (own scheduler: %s) as %s', (chosen, own_scheduler, shown) => {
+  const Namespace = { 'kube-system': JSON.parse(String(setScoring(chosen).object)) };
+  expect(scoringOf(stateOf({ Namespace, run: { run: { own_scheduler } } }))).toBe(shown);
+});
