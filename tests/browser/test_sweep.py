@@ -1,4 +1,4 @@
-"""Every step of every lesson and demo, and seeded moments of faulty runs. Each is visited once; CI visits a sample.
+"""Every step of every lesson and demo, and seeded moments of faulty runs. CI visits every kind of layout.
 
 At each one, the screen has no placeholder and no clipped or overlapping text, and its parts agree on who leads.
 """
@@ -7,18 +7,19 @@ from __future__ import annotations
 
 import json
 import re
-from itertools import cycle
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 from random import Random
 from typing import Any
 
 import pytest
+from msgspec.structs import asdict
 from playwright.sync_api import Page, expect
 
-from app.i18n.language import LANGUAGES
 from app.scenarios import load_shipped
+from app.teaching.challenges.challenge import builtin_challenges
 from app.teaching.demos.library import known_demos
-from app.teaching.lessons import library
+from app.teaching.lessons.library import builtin_lessons
 from app.teaching.script.schema import localize
 from app.world.scenario import to_plain
 from tests.browser.boxes import MEASURE, resize
@@ -26,14 +27,11 @@ from tests.browser.conftest import NewRun, Shot
 from tests.browser.messages import pattern, text
 from tests.browser.settling import caught_up, settled, shown_run
 from tests.patience import eventually
+from tests.support.seeds import wide
 from tests.support.server import ServerProcess
 
 CHECK = Path(__file__).with_name("sweep.js").read_text()
-LESSONS = [
-    path.stem.partition("-")[2] for path in sorted(Path(library.__file__).parent.glob("course/*.yaml"))
-]
-CHINESE_LESSONS = ("why-a-majority", "raft-replication", "tasks-and-nodes")
-"""One for each kind of stage."""
+LESSONS = {file.lesson.id: file.lesson for file in builtin_lessons()}
 LAPTOP, PROJECTOR, DESKTOP, PHONE = (1366, 650), (1280, 720), (1920, 1080), (390, 750)
 TALL_PHONE = (390, 780)
 MOMENTS = 3
@@ -74,8 +72,54 @@ DRAWINGS = {
     },
 }
 """By lesson and step title: how many elements match each selector."""
-LESSONS_IN_CI = (*DRAWINGS, "a-vote", "log-with-holes", "unequal-pods")
-"""These show every kind of drawing."""
+LESSONS_IN_CI = (
+    *DRAWINGS,
+    "parts",  # No protocol terms.
+    "a-vote",  # Single-decree Paxos.
+    "log-with-holes",  # Multi-Paxos.
+    "unequal-pods",  # Requests to a Service.
+    "measure-it",  # The tiles of the properties.
+    "scale-and-regions",  # Charts and regions.
+    "why-a-majority:zh",
+)
+DEMOS_IN_CI = (
+    "add-a-replica",  # Spare replicas.
+    "cut-the-network-in-two",  # A partition.
+    "duelling-proposers",  # Single-decree Paxos.
+    "grow-and-shrink",  # Node pools.
+    "preempt-with-a-budget",  # Waiting pods.
+    "raft-figure-8-bug",  # A violation.
+    "serve-more-load",  # An autoscaled workload.
+    "kill-the-leader:zh",
+)
+CHALLENGES_IN_CI = (
+    "two-faults",  # Buttons for replicas.
+    "through-the-storm:zh",  # Buttons for repairs.
+    "make-room",  # Buttons for compute nodes.
+    "wrong-probe:zh",  # Troubleshooting.
+)
+
+
+def cases(in_ci: Sequence[str], others: Iterable[str]) -> pytest.MarkDecorator:
+    """Set `case` to each `ID` or `ID:LANGUAGE`. The others repeat the layouts of those in CI with other texts."""
+    return pytest.mark.parametrize("case", wide(dict.fromkeys((*in_ci, *others)), in_ci=len(in_ci)))
+
+
+def id_and_language(case: str) -> tuple[str, str]:
+    name, _, language = case.partition(":")
+    return name, language or "en"
+
+
+def test_lessons_in_ci_show_every_panel_and_kind_of_highlight() -> None:
+    def kinds(lessons: Iterable[str]) -> set[tuple[str, object]]:
+        return {
+            (field, value if field in ("panel", "view") else bool(value))
+            for lesson in lessons
+            for step in LESSONS[lesson].steps
+            for field, value in asdict(step.look).items()
+        }
+
+    assert kinds(LESSONS.keys() & LESSONS_IN_CI) == kinds(LESSONS)
 
 
 def leader_words(language: str) -> dict[str, str]:
@@ -139,12 +183,10 @@ def expect_subjects(page: Page, look: dict) -> None:
 
 
 # With reduced motion, the next step is a seek instead of a replay.
-@pytest.mark.in_ci(only="|".join(f"{lesson}-en" for lesson in LESSONS_IN_CI) + "|why-a-majority-zh")
 @pytest.mark.look(reduced_motion="reduce")
-@pytest.mark.parametrize(
-    ("lesson", "language"), [*((one, "en") for one in LESSONS), *((one, "zh") for one in CHINESE_LESSONS)]
-)
-def test_every_lesson_step(screen: Screen, server: ServerProcess, lesson: str, language: str) -> None:
+@cases(LESSONS_IN_CI, (*LESSONS, "raft-replication:zh", "tasks-and-nodes:zh"))
+def test_every_lesson_step(screen: Screen, server: ServerProcess, case: str) -> None:
+    lesson, language = id_and_language(case)
     page, size = screen.page, LAPTOP
     drawings = dict(DRAWINGS.get(lesson, {})) if language == "en" else {}
     screen.open(f"/?lesson={lesson}", size, language)
@@ -168,12 +210,10 @@ def test_every_lesson_step(screen: Screen, server: ServerProcess, lesson: str, l
     screen.assert_clean()
 
 
-@pytest.mark.in_ci(every=3)
-@pytest.mark.parametrize(
-    ("demo", "language"), [*((one, "en") for one in known_demos()), ("kill-the-leader", "zh")]
-)
+@cases(DEMOS_IN_CI, known_demos())
 @pytest.mark.look(reduced_motion="reduce")
-def test_every_demo_caption(screen: Screen, server: ServerProcess, demo: str, language: str) -> None:
+def test_every_demo_caption(screen: Screen, server: ServerProcess, case: str) -> None:
+    demo, language = id_and_language(case)
     screen.open(f"/?demo={demo}&view=present", PROJECTOR, language)
     shown_run(screen.page)
     for step in server.request("GET", f"/api/v1/lessons/demo:{demo}")["talk"]["steps"]:
@@ -195,7 +235,6 @@ def scenario_with(protocol: str, replicas: int) -> dict[str, Any]:
     return scenario | {"machines": storage + others}
 
 
-@pytest.mark.in_ci(without="multipaxos-1-|panels")
 @pytest.mark.parametrize(
     ("protocol", "replicas", "view", "size", "language"),
     [
@@ -234,14 +273,13 @@ def test_seeded_moments_of_a_faulty_run(
     screen.assert_clean()
 
 
-@pytest.mark.wide
-def test_every_challenge(screen: Screen, server: ServerProcess) -> None:
-    languages = cycle(LANGUAGES)
-    for challenge in server.request("GET", "/api/v1/challenges")["challenges"]:
-        run = server.request("POST", f"/api/v1/challenges/{challenge['id']}/open", {})["run"]
-        server.set_playback(run, playing=False)
-        screen.open(f"/r/{run}?view=overview", LAPTOP, next(languages))
-        screen.check_run(run, challenge["id"])
+@cases(CHALLENGES_IN_CI, builtin_challenges())
+def test_every_challenge(screen: Screen, server: ServerProcess, case: str) -> None:
+    challenge, language = id_and_language(case)
+    run = server.request("POST", f"/api/v1/challenges/{challenge}/open", {})["run"]
+    server.set_playback(run, playing=False)
+    screen.open(f"/r/{run}?view=overview", LAPTOP, language)
+    screen.check_run(run, challenge)
     screen.assert_clean()
 
 
