@@ -10,7 +10,6 @@ A console error or an uncaught exception in the page fails the test, unless it m
 
 from __future__ import annotations
 
-import os
 import re
 import shutil
 from collections.abc import Callable, Generator, Iterator
@@ -24,13 +23,13 @@ from playwright.sync_api import Browser, ConsoleMessage, Error, Page, expect
 from tests.browser.boxes import resize
 from tests.browser.settling import caught_up
 from tests.patience import PATIENCE_S
+from tests.support.required import missing
 from tests.support.server import ServerProcess
 from tests.support.static_site import live_site, live_site_folder
 
 __all__ = ["live_site", "live_site_folder"]
 
 ARTEFACTS = Path(__file__).parent / "artefacts"
-INSTALL_HINT = "Chromium is not installed: apt install chromium-headless-shell (make test installs it if it has permission)"
 # Disable background networking, the GPU and first-run dialogs.
 FLAGS = (
     "--no-sandbox --disable-gpu --disable-quic --no-first-run "
@@ -77,9 +76,7 @@ def find_chromium() -> str | None:
 def browser_type_launch_args(browser_type_launch_args: dict[str, Any]) -> dict[str, Any]:
     chromium = find_chromium()
     if chromium is None:
-        if os.environ.get("TEST_REQUIRE_ALL"):
-            pytest.fail(INSTALL_HINT)
-        pytest.skip(INSTALL_HINT)
+        missing("Chromium is not installed. On Debian: apt install chromium-headless-shell")
     return {**browser_type_launch_args, "executable_path": chromium, "args": FLAGS}
 
 

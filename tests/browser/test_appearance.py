@@ -56,7 +56,6 @@ def ui(page: Page, server: ServerProcess, busy_run: str) -> Dashboard:
     return ui
 
 
-@pytest.mark.wide
 @REDUCED_MOTION
 def test_dashboard_fits_the_screen_and_is_accessible_in_both_themes(ui: Dashboard, shot: Shot) -> None:
     page = ui.page
@@ -102,7 +101,6 @@ def test_no_text_is_clipped_or_overlapping(page: Page, server: ServerProcess, ru
     assert not problems, "\n".join(problems)
 
 
-@pytest.mark.wide
 @REDUCED_MOTION
 def test_imported_cluster_names_are_not_clipped(page: Page, server: ServerProcess) -> None:
     """Nodes and zones have long cloud-style names, and the log is paused on the cordon of a node."""

@@ -66,7 +66,6 @@ def test_broken_pod_is_explained_and_repaired(page: Page, server: ServerProcess,
     expect(page.locator(".task.running")).to_have_count(4)
 
 
-@pytest.mark.wide
 @pytest.mark.look(width=1366, height=650, reduced_motion="reduce")
 def test_editor_opens_with_the_faulty_lines_in_view(page: Page, server: ServerProcess, shot: Shot) -> None:
     """This challenge has the longest container."""

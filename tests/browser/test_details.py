@@ -22,7 +22,6 @@ def explore(page: Page, server: ServerProcess, run: str) -> Page:
     return page
 
 
-@pytest.mark.quick
 def test_two_panels_fit_beside_the_stage_on_a_small_laptop(explore: Page) -> None:
     ui, stage = Dashboard(explore), explore.locator("[data-stage]")
     assert box_of(stage)["width"] == 1366
@@ -42,7 +41,6 @@ def test_two_panels_fit_beside_the_stage_on_a_small_laptop(explore: Page) -> Non
     expect(explore.get_by_role("tab")).to_have_count(0)
 
 
-@pytest.mark.wide
 def test_menu_shows_the_whole_of_a_long_run_and_opens_at_its_button(
     explore: Page, server: ServerProcess, run: str
 ) -> None:
@@ -75,7 +73,6 @@ def test_phone_scrolls_to_the_result_of_an_action(explore: Page) -> None:
     expect(explore.locator("[data-replica][data-state=down] .disc")).to_be_in_viewport()
 
 
-@pytest.mark.wide
 def test_challenge_opens_on_its_subject_and_keeps_the_stage_size(page: Page, server: ServerProcess) -> None:
     run = server.request("POST", "/api/v1/challenges/make-room/open", {})["run"]
     page.goto(f"{server.url}/r/{run}?view=overview")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import Shot
@@ -13,7 +12,6 @@ from tests.browser.messages import pattern, starting, text
 from tests.support.side_panels import active_faults, side_panel
 
 
-@pytest.mark.quick
 def test_fault_is_injected_listed_and_healed(dashboard: Page, shot: Shot) -> None:
     ui = Dashboard(dashboard)
     panel = side_panel(dashboard, text("ui-view-faults"))

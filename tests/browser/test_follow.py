@@ -68,7 +68,6 @@ class User(Stage):
         raise AssertionError(f"no step {code} of {node}")
 
 
-@pytest.mark.quick
 def test_write_is_followed_through_the_five_steps(page: Page, server: ServerProcess, shot: Shot) -> None:
     user = User(page, server)
     user.write()
@@ -112,7 +111,6 @@ def test_replica_loses_an_election_because_of_its_log(page: Page, server: Server
     expect(user.button("ui-lesson-next")).to_be_disabled()
 
 
-@pytest.mark.wide
 def test_task_is_followed_to_its_node(page: Page, server: ServerProcess, shot: Shot) -> None:
     user = User(page, server)
     page.get_by_role("button", name=text("ui-cluster-add-task")).click()

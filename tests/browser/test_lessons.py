@@ -63,7 +63,6 @@ def node(page: Page, name: str) -> Locator:
     return page.locator(f"[data-replica={name}]")
 
 
-@pytest.mark.quick
 def test_lesson_is_taken_by_keyboard_alone(page: Page, server: ServerProcess) -> None:
     page.goto(f"{server.url}/?view=panels")
     expect(page.locator("[data-stage] [data-node=s1]")).to_be_visible()
@@ -126,7 +125,6 @@ def test_exercise_runs_on_a_branch_that_history_restores(page: Page, server: Ser
     at_step(page, 1)
 
 
-@pytest.mark.wide
 def test_shortcut_branches_and_the_reader_can_leave_and_return(page: Page, server: ServerProcess) -> None:
     page.goto(f"{server.url}/?lesson=test-replicas")
     at_step(page, 1)

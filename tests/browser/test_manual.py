@@ -35,7 +35,6 @@ def test_help_opens_the_servers_manual(dashboard: Page, server: ServerProcess, n
     search_and_return(new_page(390, 760), link, f"{server.url}/")
 
 
-@pytest.mark.wide
 def test_site_under_a_prefix_has_the_manual(tmp_path: Path, new_page: NewPage) -> None:
     write_site(tmp_path / PREFIX, [], [])
     with serve(tmp_path) as host:

@@ -74,7 +74,6 @@ def test_first_screen_is_simple_and_fits_a_small_laptop(overview: Page, shot: Sh
     )
 
 
-@pytest.mark.quick
 def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server: ServerProcess) -> None:
     old = overview.locator("[data-state=leader]").get_attribute("data-replica")
     button(overview, "ui-overview-partition").click()
@@ -90,7 +89,6 @@ def test_partition_elects_a_new_leader_and_can_be_rewound(overview: Page, server
     expect(button(overview, "ui-overview-partition")).to_be_enabled()
 
 
-@pytest.mark.wide
 def test_layout_is_remembered_and_restored_by_back_and_forward(
     overview: Page, server: ServerProcess, run: str
 ) -> None:

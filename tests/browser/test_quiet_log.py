@@ -32,8 +32,7 @@ def slots(page) -> list[int]:
     return [int(slot) for slot in page.locator(".log thead th").all_inner_texts()]
 
 
-@pytest.mark.wide
-def test_idle_cluster_shows_its_last_writes_and_their_cost(page, idle):
+def expect_last_writes_and_their_cost(page):
     expect(page.locator("[data-property=performance]")).to_contain_text(re.compile(r"\d m?s per write"))
     expect(page.locator("[data-property=scalability] b")).to_have_text("8.0")
     shown = slots(page)
@@ -42,9 +41,11 @@ def test_idle_cluster_shows_its_last_writes_and_their_cost(page, idle):
     assert page.locator(".entry b, .entry small").evaluate_all(CLIPPED) == []
     resize(page, 1920, 1080)
     expect(page.locator(".log thead th").nth(len(shown))).to_be_visible()
+    resize(page, 1366, 650)
 
 
-def test_cell_opens_by_keyboard_and_the_switch_adds_traffic(page, server, idle):
+def test_idle_log_is_readable_opens_by_keyboard_and_gets_traffic(page, server, idle):
+    expect_last_writes_and_their_cost(page)
     stop = page.locator(".entry[tabindex='0']")
     expect(stop).to_have_count(1)
     stop.focus()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewRun, Shot
@@ -77,7 +76,6 @@ def test_run_is_exported_and_its_file_is_uploaded(page: Page, server: ServerProc
     assert pause(page, server) != run
 
 
-@pytest.mark.wide
 def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, server: ServerProcess) -> None:
     demo = server.create_run(scenario="single-decree", demo="duelling-proposers")
     page.goto(f"{server.url}/runs")
@@ -93,7 +91,6 @@ def test_demo_recording_is_behind_the_filter_until_it_is_renamed(page: Page, ser
     expect(row.get_by_role("link")).to_have_text("Lecture 3")
 
 
-@pytest.mark.wide
 def test_runs_is_a_page_with_the_shared_header(dashboard: Page, run: str) -> None:
     page, current = dashboard, dashboard.locator("nav [aria-current=page]")
     expect(page.locator("[data-replica] .disc").first).to_be_visible()

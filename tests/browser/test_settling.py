@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.boxes import resize
@@ -14,7 +13,6 @@ from tests.patience import eventually
 from tests.support.server import ServerProcess
 
 
-@pytest.mark.quick
 def test_settled_page_has_drawn_each_change(dashboard: Page, server: ServerProcess) -> None:
     ui = Dashboard(dashboard)
     first, canvas = ui.leader(), ui.playback.locator("canvas")

@@ -81,7 +81,6 @@ def test_answers_survive_a_reload_and_a_solution_completes_the_lesson(reader: Pa
     expect(reader.locator("li a").first).to_contain_text("completed")
 
 
-@pytest.mark.wide
 def test_demo_advances_rewinds_and_changes_language(reader: Page, site: str) -> None:
     reader.goto(f"{site}?demo=kill-the-leader&step=2")
     click(reader, "Next")

@@ -213,7 +213,6 @@ def test_a_demo_arrives_in_a_file_and_leaves_as_an_offline_page(
     expect(offline.locator(".present .caption")).to_have_text("From a server")
 
 
-@pytest.mark.wide
 def test_a_measurement_can_be_cancelled_and_saved(running: Page) -> None:
     go_to(running, "ui-nav-measure")
     running.get_by_label(text("ui-measure-seeds")).fill("30000")
@@ -228,7 +227,6 @@ def test_a_measurement_can_be_cancelled_and_saved(running: Page) -> None:
     assert download.value.suggested_filename.endswith(".csv")
 
 
-@pytest.mark.wide
 def test_a_branch_is_compared_and_left_without_a_page_load(running: Page) -> None:
     go_to(running, "ui-nav-explore")
     expect(button(running, "ui-overview-partition")).to_be_enabled()

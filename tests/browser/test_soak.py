@@ -11,9 +11,10 @@ import pytest
 from playwright.sync_api import CDPSession, Page, expect
 
 from tests.browser.dashboard import Dashboard
+from tests.support.seeds import wide
 from tests.support.server import ServerProcess
 
-SOAK_S = float(os.environ.get("SYNOD_SOAK_S", "120"))
+SOAK_S = int(os.environ.get("SYNOD_SOAK_S", "120"))
 MIB = 1 << 20
 # The dashboard keeps the last 200,000 entries. Until then, its heap may grow by this much per entry, plus a margin.
 ENTRY_BYTES_MAX = 500
@@ -53,9 +54,9 @@ def measure(page: Page, cdp: CDPSession, server: ServerProcess, run: str) -> Siz
     )
 
 
-@pytest.mark.wide
 @pytest.mark.real_time
-def test_page_and_server_do_not_grow(dashboard: Page, server: ServerProcess, run: str) -> None:
+@pytest.mark.parametrize("soak_s", wide((30, SOAK_S), in_ci=1))
+def test_page_and_server_do_not_grow(dashboard: Page, server: ServerProcess, run: str, soak_s: int) -> None:
     page = dashboard
     ui = Dashboard(page)
     ui.wait_leader()
@@ -65,9 +66,9 @@ def test_page_and_server_do_not_grow(dashboard: Page, server: ServerProcess, run
     ui.select("s1")
     ui.set_speed(100)
     server.set_playback(run, playing=True)
-    ui.wait_until(SOAK_S / 3)
+    ui.wait_until(soak_s / 3)
     before = measure(page, cdp, server, run)
-    ui.wait_until(ui.now_s() + SOAK_S)
+    ui.wait_until(ui.now_s() + soak_s)
     after = measure(page, cdp, server, run)
     cdp.detach()
     print(f"\nsoak: {before}\n   -> {after}")

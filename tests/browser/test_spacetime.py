@@ -53,7 +53,6 @@ def hover_until(ui: Dashboard, words: re.Pattern[str]) -> Locator:
     raise AssertionError(f"nothing in the diagram says {words!r}")
 
 
-@pytest.mark.wide
 def test_selected_views_are_stored_in_the_url(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     history = dashboard.get_by_role("tab", name=text("ui-panel-history"))

@@ -81,7 +81,6 @@ def test_partition_shows_the_waiting_client_and_the_entry_that_is_lost(page, sce
     expect(page.locator("[data-cell=lost], [data-loss]")).to_have_count(0)
 
 
-@pytest.mark.wide
 def test_figure_8_ends_with_the_lost_entry_and_the_broken_rule(page, server, run):
     demo = server.request("POST", f"/api/v1/runs/{run}/demo", {"demo": "raft-figure-8-bug"})
     path = f"/api/v1/runs/{demo['run']}/demo"

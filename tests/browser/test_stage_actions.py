@@ -201,7 +201,6 @@ def test_finger_taps_draws_sideways_and_scrolls_upwards(phone: Stage, shot: Shot
     expect(page.locator("[data-cut]")).to_have_count(0)
 
 
-@pytest.mark.wide
 def test_single_decree_messages_and_links_have_the_same_menus(
     page: Page, open_stage: OpenStage, shot: Shot
 ) -> None:

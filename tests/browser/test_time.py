@@ -82,7 +82,6 @@ def test_every_panel_shows_the_past_while_the_run_continues(
     expect(ui.job("later")).to_contain_text("0/6")
 
 
-@pytest.mark.quick
 def test_steps_move_by_entry_and_message(dashboard: Page) -> None:
     ui = Dashboard(dashboard)
     for _ in range(3):

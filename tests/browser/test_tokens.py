@@ -55,7 +55,6 @@ def test_dashboard_connects_despite_another_applications_cookie(page: Page, url:
     assert "?token=embed." in code
 
 
-@pytest.mark.wide
 def test_two_embeds_work_and_leave_the_drive_token_in_place(page: Page, url: str) -> None:
     page.request.get(f"{url}/?token=drive-token")
     # A page of the same origin, which shares its cookie and session storage with the frames.
@@ -72,7 +71,6 @@ def test_two_embeds_work_and_leave_the_drive_token_in_place(page: Page, url: str
     expect(page.get_by_role("button", name=text("ui-play"), exact=True)).to_be_enabled()
 
 
-@pytest.mark.wide
 def test_embed_token_is_enough_for_every_view(page: Page, url: str) -> None:
     denied: list[str] = []
     page.on("response", lambda response: denied.append(response.url) if response.status >= 400 else None)
