@@ -39,6 +39,7 @@ def log_of(scenario_name, seed):
     return [entry for entries in execute(world, outcome.steps, outcome.until_us) for entry in entries]
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("seeds", wide([3, 30], in_ci=1))
 @pytest.mark.parametrize("scenario", ["search", "search:raft"])
 def test_correct_protocol_is_never_accused(scenario, seeds, monkeypatch, format_verdict):
@@ -58,6 +59,7 @@ def test_correct_protocol_is_never_accused(scenario, seeds, monkeypatch, format_
     assert {"validity", "exactly-once", "equal-states"} <= unknown
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("bug", counterexamples.names())
 def test_missed_violation_is_reported_as_unknown(bug, monkeypatch):
     finding = counterexamples.load(bug)

@@ -77,6 +77,7 @@ def test_unknown_verdict_names_the_option_that_accepts_it(directory: Path) -> No
     assert "safe. 1 pod moves. Accepted: readiness-gate." in verdict
 
 
+@pytest.mark.slow
 def test_outage_names_the_budget_that_selects_no_pod(directory: Path) -> None:
     workloads = [*deployment("web", "n1"), *deployment("api", "n1"), *deployment("db", "n2")]
     budgets = [budget("wbe", minAvailable=1), budget("db", minAvailable=1)]

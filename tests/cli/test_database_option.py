@@ -51,6 +51,7 @@ def test_exactly_the_commands_that_open_the_database_have_the_option() -> None:
     assert accepting == opening | {"class"}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("line", ["runs", "runs list", "verify r1"])
 def test_option_overrides_the_environment(tmp_path: Path, line: str) -> None:
     url, other = (f"sqlite:///{tmp_path / name}" for name in ("chosen.db", "other.db"))

@@ -115,7 +115,7 @@ def assert_failure(result: Result, message: str, lines: int = 1) -> None:
     assert len(result.stderr.splitlines()) == lines, result.stderr
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("error", "message"),
     [

@@ -96,6 +96,7 @@ def test_every_top_level_command_with_parameters_has_an_example() -> None:
     assert set(EXAMPLES) <= set(PATHS)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("example", sorted({one for examples in EXAMPLES.values() for one in examples}))
 def test_example_parses(example: str) -> None:
     words = shlex.split(example.partition(" > ")[0])

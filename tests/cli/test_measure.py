@@ -39,6 +39,7 @@ def test_vary_splits_at_commas_outside_brackets(text, values):
     assert command.split_values(text) == values
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("arguments", "named"),
     [

@@ -204,6 +204,7 @@ def test_sequential_clients(reads: str, loss_ppm: int) -> None:
     lab.stop()
 
 
+@pytest.mark.slow
 def test_one_partition_and_heal() -> None:
     """16: clients on both sides of a partition that heals."""
     lab = KvCluster(5, 5, per_1000_s=20_000)

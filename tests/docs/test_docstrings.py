@@ -65,6 +65,7 @@ def unknown_names(node: Definition, classes: Classes) -> list[str]:
     return [name for name in described if name.lstrip("_") not in known]
 
 
+@pytest.mark.slow
 def test_described_parameters_and_attributes_exist(modules: Modules) -> None:
     classes = defaultdict(list)
     for node in (node for nodes in modules.values() for node in nodes if isinstance(node, ast.ClassDef)):

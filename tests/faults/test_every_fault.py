@@ -91,6 +91,7 @@ def test_active_fault_cannot_be_started_twice(fault):
     assert rejected.code in ("fault-in-force", "authentication-is")
 
 
+@pytest.mark.sweep
 @by_name
 def test_heal_everything_removes_fault(fault):
     run = Run()

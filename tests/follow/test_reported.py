@@ -24,7 +24,7 @@ class FollowedTest(FollowedRun):
         return [(one.at_us, one.event) for one in self.entries if type(one.event) in kinds]
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "style", [Style(), Style(chance=0.3), Style(snapshot_every=5)], ids=["every input", "seldom", "snapshots"]
 )

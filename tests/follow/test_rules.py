@@ -222,6 +222,7 @@ def test_tracing_changes_no_entry(scenario):
     assert len({one.condition.rule for one in tracer.evaluations}) >= 5
 
 
+@pytest.mark.slow
 def test_a_planted_bug_shows_its_own_code_and_outcome():
     run = FollowedRun("explore:raft", bug="raft-votes-without-comparing-logs")
     run.do("kill-node", node="s5")

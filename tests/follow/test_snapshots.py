@@ -12,7 +12,7 @@ def age(run, periods, seconds):
         run.snapshot()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
 def test_results_from_snapshots_equal_those_from_the_start(scenario, restart_worker):
     run = FollowedRun(scenario)
@@ -39,6 +39,7 @@ def test_results_from_snapshots_equal_those_from_the_start(scenario, restart_wor
     assert results() == from_snapshots
 
 
+@pytest.mark.slow
 def test_recent_subjects_execute_nothing_before_the_last_snapshots(restart_worker):
     run = FollowedRun("explore")
     age(run, 1, 100)
@@ -56,7 +57,7 @@ def test_recent_subjects_execute_nothing_before_the_last_snapshots(restart_worke
         assert executed.total() < min(run.snapshots) / 2, subject
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["kill-node", "pause-node", "partition"])
 def test_an_old_task_has_all_its_steps_without_its_idle_time(fault, restart_worker, monkeypatch):
     run = FollowedRun("explore")
@@ -89,6 +90,7 @@ def test_unrelated_entries_do_not_hide_the_cause_of_a_step(restart_worker, monke
     assert find(run.follow(command=command), "stored", node="s3") == expected
 
 
+@pytest.mark.slow
 def test_every_part_yields_and_a_repeated_request_continues(restart_worker, monkeypatch):
     run = FollowedRun("explore", start_s=30)
     command = run.do("submit-tasks", count=1, cpu_milli=9_000)

@@ -185,6 +185,7 @@ def test_a_task_that_fits_nowhere_has_a_reason_for_every_node():
     assert [row[1] for row in rows] == [{"NodeResourcesFit": ["Insufficient cpu"]}] * 6
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("kind", ["job", "replica set"])
 def test_a_task_on_a_crashed_node_is_followed_to_its_replacement(kind):
     run = FollowedRun("explore")

@@ -57,7 +57,7 @@ def test_watching_a_file_does_not_affect_postgresql(tmp_path, postgres_url):
     database.dispose()
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_changed_pages_rebuild_the_file(tmp_path, seed):
     """The file grows past SQLite's automatic checkpoint, and shrinks."""

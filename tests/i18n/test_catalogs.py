@@ -44,6 +44,7 @@ def displayed(source):
     return variables(re.sub(r"\{ [^{}]* ->", "", source))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "path", sorted(LOCALES.rglob("*.ftl")), ids=lambda path: str(path.relative_to(LOCALES))
 )
@@ -84,6 +85,7 @@ def test_protocol_overrides_replace_existing_messages(protocol):
     } == set()
 
 
+@pytest.mark.slow
 def test_translate_is_called_with_known_ids_and_all_required_arguments():
     english, wrong = messages(ENGLISH), []
     for path in (ROOT / "app").rglob("*.py"):

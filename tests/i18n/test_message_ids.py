@@ -76,6 +76,7 @@ def used_ids(source: str, functions: dict[str, str]) -> set[str]:
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("paths", "functions"),
     [

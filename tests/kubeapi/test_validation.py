@@ -53,6 +53,7 @@ def test_a_new_manifest_is_validated_but_a_recorded_command_is_not():
     assert admit(ApiRequest("create", "Pod", "wrong", "default", object=json.dumps(wrong))) is None
 
 
+@pytest.mark.slow
 def test_an_invalid_object_can_be_updated_but_not_made_worse(api):
     seq = api.command("submit-manifest", manifest=json.dumps(deployment("old", {"name": "main"})))["seq"]
     eventually(lambda: api.rest("GET", f"manifests/{seq}")["state"] == "done", "the manifest is applied")

@@ -221,6 +221,7 @@ def test_attempt_expires_at_the_time_limit(monkeypatch):
     assert attempted(file, [{"rest_s": 4}, KILL]) == AttemptResult("expired", [])
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("goal", "message"),
     [

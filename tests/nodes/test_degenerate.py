@@ -74,6 +74,7 @@ def test_a_counter_that_was_always_read_as_zero_is_unknown():
     assert run("g-counter", lost_acknowledgements)["code"] == "workload-never-observed"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(("outage_s", "code"), [(25, "workload-valid"), (60, "workload-no-recovery")])
 @pytest.mark.parametrize("response", [REFUSAL, None], ids=["refuses", "silent"])
 @pytest.mark.parametrize("workload", [*STORES, "echo"])

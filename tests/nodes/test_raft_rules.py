@@ -212,6 +212,7 @@ def random_step(rng):
     )
 
 
+@pytest.mark.slow
 def test_arbitrary_reports_end_in_a_verdict():
     for rng in map(random.Random, range(40)):
         cluster = play(*(random_step(rng) for _ in range(10)), nodes=2)

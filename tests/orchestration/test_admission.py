@@ -48,6 +48,7 @@ def test_valid_command_is_admitted(command):
     assert admit(command) is None
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("command", "expected"),
     [

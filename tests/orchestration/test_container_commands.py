@@ -104,6 +104,7 @@ def workload(kind: str, policy: str, container: dict[str, Any], **annotations: s
     return make_object("v1", kind, metadata=metadata, spec=spec)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("manifest", "phase", "code", "warning"),
     [

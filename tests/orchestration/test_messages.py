@@ -9,6 +9,7 @@ from app.orchestration.protocol.messages import JobsEnded, JobsWatched, KubeletS
 from tests.catalog import sections, variables
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("event", EVENTS, ids=lambda event: str(event.__struct_config__.tag))
 def test_event_templates_use_only_the_event_fields(event):
     template = sections()["event"][event.__struct_config__.tag]

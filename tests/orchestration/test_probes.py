@@ -23,6 +23,7 @@ CAT = command("cat", "/tmp/ok")
 UNKNOWN = "always succeeds"
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("container", "probe", "event", "warning"),
     [

@@ -74,7 +74,7 @@ def check_on_every_write(cluster: Cluster) -> None:
     at_every_write(cluster, on_write)
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("seconds", [0, 2], ids=["available at once", "available after 2 s"])
 def test_counts_match_through_rollout_crash_and_leader_change(seconds: int) -> None:
     cluster = cluster_of()

@@ -204,6 +204,7 @@ def test_gpu_model_constrains_placement():
     }
 
 
+@pytest.mark.slow
 @given(st.text(max_size=80))
 def test_arbitrary_text_raises_only_trace_errors(text):
     for read in (read_pods, read_nodes):

@@ -41,6 +41,7 @@ def keys(cluster: Cluster, table: str) -> list[str]:
     return list(cluster.store.objects.get(table, {}))
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize("table", KNOWN)
 def test_every_known_kind_is_stored_in_its_scope_and_can_be_deleted(table: str) -> None:
     cluster = cluster_of()

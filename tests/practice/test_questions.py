@@ -29,12 +29,14 @@ def electable(logs):
     return [node for node, log in logs.items() if sum(end <= (log[-1], len(log)) for end in ends) >= 3]
 
 
+@pytest.mark.slow
 def test_winners_are_as_up_to_date_as_a_majority():
     questions = [generate("election", seed) for seed in SEEDS]
     assert [answer(one) for one in questions] == [electable(logs_of(one)) for one in questions]
     assert {len(one.choices) for one in questions} == {4, 5}, "sometimes a replica is down"
 
 
+@pytest.mark.slow
 def test_safe_entries_are_those_that_every_possible_leader_has():
     tricky = 0
     for seed in SEEDS:

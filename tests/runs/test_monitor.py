@@ -46,6 +46,7 @@ def test_violation_pauses_the_run_and_notifies_viewers(harness: RegistryHarness)
     assert run.meta()["now_us"] == paused_at_us
 
 
+@pytest.mark.slow
 def test_resumed_run_does_not_pause_for_the_same_check(harness: RegistryHarness) -> None:
     run = run_with_bug(harness)
     run.set_pace(playing=True, speed=4.0)

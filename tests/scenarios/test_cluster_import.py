@@ -40,6 +40,7 @@ def test_pods_keep_their_nodes_and_owners():
     assert view["PersistentVolumeClaim"]["shop/data-db-0"]["status"]["phase"] == "Bound"
 
 
+@pytest.mark.slow
 def test_imported_node_can_be_drained():
     world = started(dump_yaml())
     world.take(Uncordon("gke-shop-pool-1-2"))

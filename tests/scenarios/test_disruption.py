@@ -114,6 +114,7 @@ def with_status(document: Document, **status: object) -> Document:
     return document | {"status": status}
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("items", "lacks"),
     [

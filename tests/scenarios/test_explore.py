@@ -56,6 +56,7 @@ def step_until(run: CheckedRun, kind: type[Event]) -> None:
     assert kind in {type(entry.event) for entry in run.advance(10, stop_on={kind})}
 
 
+@pytest.mark.sweep
 @both_protocols
 @pytest.mark.parametrize("replicas", [1, 2, 5, pytest.param(15, marks=pytest.mark.slow)])
 def test_it_starts_with_two_keys_and_two_tasks_and_then_stays_quiet(protocol, replicas):

@@ -40,6 +40,7 @@ def test_tasks_start_without_a_command_and_are_replaced_when_their_node_dies(sce
     assert nodes[0] not in running_pods(run)
 
 
+@pytest.mark.slow
 def test_sixteen_more_tasks_fit():
     run = Run("intro")
     run.advance("20s")

@@ -90,6 +90,7 @@ def test_worker_matches_in_process_results(worker: Worker) -> None:
     assert entries(**job_args, from_seq=10, to_seq=12) == list(replay_wire_entries(**job_args))[10:13]
 
 
+@pytest.mark.slow
 def test_worker_reports_exception_and_survives(worker: Worker) -> None:
     with pytest.raises(WorkerError, match="KeyError"):
         worker.call("nonsense")

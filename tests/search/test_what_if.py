@@ -65,7 +65,7 @@ def test_continuations_reveal_remaining_fault_tolerance() -> None:
     assert stalled[2] >= 4
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("per_1000_s", [0, 20])
 @pytest.mark.parametrize("name", ["explore", "explore:raft"])
 def test_idle_time_is_not_a_stall_but_a_lost_quorum_is(name: str, per_1000_s: int) -> None:

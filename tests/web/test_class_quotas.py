@@ -99,6 +99,7 @@ def test_students_who_request_the_same_measurement_can_each_list_and_leave_it(ro
     eventually(lambda: ben.get(f"/measurements/{name}").json["state"] == "stopped", "it stops")
 
 
+@pytest.mark.slow
 def test_full_class_displaces_neither_the_lecturer_nor_a_playing_classmate(tmp_path: Path) -> None:
     with Class(tmp_path, scenario="intro", runs_max=3) as room:
         first, second, third, fourth = (room.join() for _ in range(4))

@@ -69,6 +69,7 @@ def test_custom_profile(client: FlaskClient) -> None:
     assert (result["same_placement"], result["other_placement"]) == (6, 0)
 
 
+@pytest.mark.slow
 def test_rejected_command_fails_the_comparison(client: FlaskClient) -> None:
     work = [{"at_us": 1_000, "command": {"type": "kill-node", "node": "q9"}}]
     result = run_comparison(client, profiles=["default", "binpack"], commands=work, until_s=2)

@@ -102,6 +102,7 @@ def test_dashboard_csp_allows_only_same_origin_scripts(client: FlaskClient) -> N
     assert script.split() == ["script-src", "'self'"]
 
 
+@pytest.mark.usefixtures("built_page")
 def test_large_responses_are_compressed(client: Browser) -> None:
     for path in ("/", "/api/docs/swagger", "/api/docs/openapi.json"):
         assert client.get(path).status_code == 200
@@ -317,6 +318,7 @@ def test_rate_limit_is_per_client_behind_several_proxies(tmp_path: Path) -> None
     assert statuses == [200, 200, 200, 200, 429]
 
 
+@pytest.mark.usefixtures("built_page")
 def test_repeated_asset_requests_get_the_same_response_for_each_encoding(app: Flask) -> None:
     script = max(Path(str(app.static_folder), "assets").glob("*.js"), key=lambda path: path.stat().st_size)
     client, path = browser(app), f"/static/assets/{script.name}"

@@ -130,7 +130,7 @@ def test_running_job_outlasts_any_number_of_later_ones(room):
     assert room.lecturer.get(first).json["state"] == "running"
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("event", ["restart", "crash", "failed workers", "full disk"])
 def test_finished_trials_survive(room, pools, tmp_path, monkeypatch, event):
     pools.script = {"answers": 1, "fails": event in ("failed workers", "full disk")}
@@ -154,6 +154,7 @@ def test_finished_trials_survive(room, pools, tmp_path, monkeypatch, event):
         assert current.lecturer.get(f"{path}/exports/csv").status_code == 200
 
 
+@pytest.mark.slow
 def test_student_measurement_is_separate_and_listed_and_ends_with_the_class(room, pools):
     path = path_of(room.join("Ana").post("/measurements", **FAILOVER))
     eventually(lambda: pools.of("measure"), "the student's worker is busy")

@@ -35,6 +35,7 @@ def open_lesson(client: FlaskClient, lesson: str) -> dict[str, Any]:
     return result
 
 
+@pytest.mark.slow
 def test_lesson_is_recorded_once_for_all_readers(client: FlaskClient) -> None:
     listed = client.get(API).get_json()
     assert listed["problems"] == []

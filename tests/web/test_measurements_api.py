@@ -51,6 +51,7 @@ def test_result_is_that_of_the_python_function(user):
     )
 
 
+@pytest.mark.slow
 def test_same_request_returns_the_stored_result_in_each_language(user):
     english = finish(user, begin(user, **FAILOVER))
     again = user.client.post("/api/v1/measurements", json=FAILOVER, headers={"Accept-Language": "zh"}).json
@@ -73,6 +74,7 @@ def test_exports(user):
     assert result["chart"]["x"]["label"] in "".join(chart.itertext())
 
 
+@pytest.mark.slow
 def test_slowest_trial_opens_as_a_run_with_the_measured_failover(user):
     path = begin(user, **FAILOVER)
     slowest = finish(user, path)["result"]["rows"][1]["slowest"]

@@ -101,6 +101,7 @@ def test_secret_document_requires_the_drive_token(site: Site, who: str, status: 
     assert site.request(who, "POST", f"{API}/runs/{site.run}/documents", body).status_code == status
 
 
+@pytest.mark.usefixtures("built_page")
 def test_embed_link_opens_the_embedded_view_and_sets_no_cookie(site: Site) -> None:
     token = site.tokens["this-run"]
     url = site.request("drive", "GET", f"{API}/runs/{site.run}/embed").get_json()["url"]

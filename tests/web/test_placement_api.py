@@ -85,6 +85,7 @@ def test_placement_metrics(client: FlaskClient, placed: str) -> None:
     assert (first["seq"], first["nodes"], first["figures"]["tasks_jain_milli"]) == (0, [], -1)
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     ("path", "status", "expected"),
     [

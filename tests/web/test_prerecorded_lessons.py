@@ -60,6 +60,7 @@ def test_truncated_recording_is_ignored(built: Path) -> None:
     assert prerecorded(LESSON) is None
 
 
+@pytest.mark.slow
 def test_read_only_viewer_opens_a_lesson_without_any_simulation(served: Flask) -> None:
     prerecord([known_lessons("")[0]["a-vote"]])
     synod, client, headers = served.extensions["synod"], browser(served), {"Authorization": f"Bearer {WATCH}"}

@@ -279,6 +279,7 @@ def test_run_list_ignores_unknown_parameters(client: FlaskClient) -> None:
     assert client.get("/api/v1/runs?cache=1").status_code == 200
 
 
+@pytest.mark.slow
 def test_verify_reports_identical(client: FlaskClient, run: str) -> None:
     command(client, run, "v", KILL)
     result = client.post(f"/api/v1/runs/{run}/verify").get_json()

@@ -147,6 +147,7 @@ def test_builtin_trace_opens_at_its_violation(client: FlaskClient) -> None:
     assert meta["violations"] >= 1
 
 
+@pytest.mark.slow
 def test_trace_opens_while_all_workers_are_busy(tmp_path: Path) -> None:
     """It has its own server, whose end stops the jobs."""
     app = create_app(settings(tmp_path))

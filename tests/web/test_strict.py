@@ -78,6 +78,7 @@ def test_body_integers_are_strict(model: type[BaseModel], name: str, value: Any)
     assert errors_for(model, name, 1) == []
 
 
+@pytest.mark.sweep
 @pytest.mark.parametrize(
     "value", INVALID_QUERY_INTEGERS, ids=[repr(value)[:12] for value in INVALID_QUERY_INTEGERS]
 )

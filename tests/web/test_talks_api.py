@@ -160,6 +160,7 @@ def demo(folder: Path) -> Iterator[tuple[FlaskClient, str]]:
         yield client, run
 
 
+@pytest.mark.usefixtures("built_page")
 @pytest.mark.parametrize(("query", "notes"), [("", ""), ("?include_notes=true", "private")])
 def test_file_and_page_have_the_captions_and_notes_only_on_request(demo, query, notes) -> None:
     client, run = demo
@@ -170,6 +171,7 @@ def test_file_and_page_have_the_captions_and_notes_only_on_request(demo, query, 
     assert {client.get(path, headers=WATCH).status_code for path in (file, page)} == {403 if notes else 200}
 
 
+@pytest.mark.usefixtures("built_page")
 @pytest.mark.parametrize(("query", "times"), [("from_us=5", [1_999_999]), ("from_us=5&to_us=9", [])])
 def test_page_of_a_time_range_has_only_its_steps(demo, query, times) -> None:
     client, run = demo
@@ -177,7 +179,7 @@ def test_page_of_a_time_range_has_only_its_steps(demo, query, times) -> None:
     assert [step["at_us"] for step in (talk["steps"] if talk else [])] == times
 
 
-@pytest.mark.slow
+@pytest.mark.usefixtures("built_page")
 def test_trimmed_demo_says_so_and_its_file_restores_it(client: FlaskClient) -> None:
     run = client.post(f"{API}/runs", json={"scenario": "classroom", "playing": False}).get_json()["run"]
     client.post(f"{API}/runs/{run}/pace", json={"until": "40s", "wait": True})

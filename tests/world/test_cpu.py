@@ -96,6 +96,7 @@ def test_pause_keeps_the_queue(pause_us):
     assert min(later.at_us - earlier.at_us for earlier, later in pairwise(delivered)) == COST_US
 
 
+@pytest.mark.slow
 def test_copy_with_a_queue_continues_like_the_original():
     world, _, _ = saturated()
     copy = pickles.loads(pickles.dumps(world))

@@ -42,6 +42,7 @@ def test_an_overload_is_an_outage_from_the_last_response_to_the_next():
     assert from_us - max(at_us for at_us in answered if at_us <= from_us) < 1e6
 
 
+@pytest.mark.sweep
 @both_protocols
 @pytest.mark.parametrize(
     ("clients", "status"),
@@ -69,6 +70,7 @@ def test_writes_to_a_crashed_replica_are_neither_an_outage_nor_a_stall(scenario)
     assert (outages(run), run.verdicts) == ([], [])
 
 
+@pytest.mark.sweep
 @both_protocols
 @pytest.mark.parametrize("delay_s", [0.5, 1, 1.5, 2, 2.5, 3])
 def test_a_leader_that_regains_its_quorum_creates_each_pod_once(scenario, delay_s):

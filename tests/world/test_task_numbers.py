@@ -27,6 +27,7 @@ def test_pods_are_numbered_in_order_of_creation() -> None:
     assert numbers(cluster) == {"default/zebra-0": 0, "default/zebra-1": 1, "default/ant-0": 2}
 
 
+@pytest.mark.slow
 def test_only_recently_deleted_pods_keep_their_numbers(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(task_numbers, "DELETED_MAX", 1)
     cluster = Cluster("classroom")

@@ -137,6 +137,7 @@ def test_leader_crash_causes_election_with_full_causal_chain():
     assert 3 * SECOND < tally["recovered_us"] < 8 * SECOND
 
 
+@pytest.mark.slow
 def test_only_majority_commits_during_partition_and_minority_catches_up():
     simulation, follower = started()
     old = leader(simulation)
@@ -195,6 +196,7 @@ def test_a_job_runs_to_completion_while_its_node_and_the_leader_die():
     assert any(condition["type"] == "Complete" for condition in status["conditions"])
 
 
+@pytest.mark.slow
 def test_split_computation_returns_correct_result():
     simulation, follower = started()
     do(simulation, follower, SubmitComputation("primes", 4, 1_000))

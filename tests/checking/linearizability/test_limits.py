@@ -51,7 +51,7 @@ def lowered(request, monkeypatch):
     return request.param
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize("histories", SIZES)
 def test_correct_history_is_never_rejected(lowered, histories):
     rng, gave_up = random.Random(f"correct {lowered}"), 0
@@ -87,6 +87,7 @@ def test_highly_concurrent_history_gets_the_exact_verdict(histories):
         assert first == ([] if is_linearizable(completed_operations(events), {}) else [INVALID]), number
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("histories", SIZES)
 def test_one_wrong_read_is_one_violation(histories):
     rng = random.Random("restart after a violation")
@@ -165,6 +166,7 @@ def test_range_among_concurrent_writes_is_accepted(shared_dir):
     assert check_events(*[events[at] for at in sorted(events)]) == []
 
 
+@pytest.mark.slow
 def test_offline_verdict_is_right_or_unknown(monkeypatch):
     monkeypatch.setattr(search, "SEEN_BYTES_MAX", 1)
     monkeypatch.setattr(checker, "BUDGET", 3)

@@ -70,6 +70,7 @@ def test_verdict_matches_brute_force(logs: int) -> None:
     assert min(counts.values()) > logs // 10, counts
 
 
+@pytest.mark.slow
 def test_minimal_counterexample_is_not_linearizable() -> None:
     rng = random.Random("proofs")
     invalid_count = 0

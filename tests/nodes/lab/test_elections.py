@@ -52,7 +52,7 @@ PROGRAMS = {
 }
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.parametrize(("edits", "verdict", "code"), PROGRAMS.values(), ids=PROGRAMS)
 def test_verdict(tmp_path, edits, verdict, code):
     report = run_seeds(write_program(tmp_path, "python", 1, edits), 1, [0], *QUIET.split())
