@@ -5,7 +5,6 @@ from __future__ import annotations
 import gc
 import json
 import os
-import re
 import socket
 from collections import Counter
 from collections.abc import Iterator
@@ -71,16 +70,10 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     if markers & {"browser", "postgres"} or fixtures & SLOW_FIXTURES:
         item.add_marker("slow")
     cases = item.config.stash.setdefault(CASES, Counter())
-    function, _, case = item.nodeid.partition("[")
+    function = item.nodeid.partition("[")[0]
     if "sweep" in markers and cases[function]:
         item.add_marker("slow")
-    if (in_ci := item.get_closest_marker("in_ci")) and not _runs_in_ci(cases[function], case, **in_ci.kwargs):
-        item.add_marker("wide")
     cases[function] += 1
-
-
-def _runs_in_ci(index: int, case: str, every: int = 1, only: str = "", without: str = "") -> bool:
-    return index % every == 0 and bool(re.search(only, case)) and not (without and re.search(without, case))
 
 
 @pytest.hookimpl(trylast=True)

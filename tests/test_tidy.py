@@ -198,6 +198,12 @@ def test_protocols_are_accessed_only_through_their_spec() -> None:
     assert not found, "a protocol is imported directly, bypassing its spec:\n" + "\n".join(found)
 
 
+def test_only_seeds_are_left_out_of_ci() -> None:
+    """A test or a row of a table that is marked `wide` may be the only check of its behaviour."""
+    marking = [relative(path) for path in python_files("tests") if re.search(r"mark\.wide", path.read_text())]
+    assert marking == ["tests/support/seeds.py"]
+
+
 def test_no_test_module_is_imported() -> None:
     """Shared code belongs in `tests/support`. Importing a test module runs its parametrisation a second time."""
     pattern = re.compile(r"^\s*(?:from|import) tests\.(?:\w+\.)*test_\w+", re.MULTILINE)

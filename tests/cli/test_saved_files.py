@@ -71,8 +71,6 @@ def synod(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Callable[[str], 
 @pytest.fixture
 def files(shared_dir: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     folder = shared_dir / "cases" / "files"
-    if not folder.is_dir():
-        pytest.skip("needs the folder shared/cases/files")
     monkeypatch.chdir(folder)
     return folder
 

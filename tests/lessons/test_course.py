@@ -96,7 +96,7 @@ def test_recording_is_deterministic(file: LessonFile) -> None:
 
 @pytest.mark.slow
 @each
-@pytest.mark.parametrize("seed", wide([101, 102], in_ci=0))
+@pytest.mark.parametrize("seed", wide([101, 102], in_ci=1))
 def test_answers_do_not_depend_on_the_seed(file: LessonFile, seed: int) -> None:
     def correct_answers(recording: Recording) -> list[int]:
         return [step.question.right for step in recording.steps if step.question is not None]

@@ -5,8 +5,11 @@ from collections.abc import Iterable
 import pytest
 
 
-def wide(seeds: Iterable[int], in_ci: int) -> list[object]:
-    """Return seeds as parameters, of which CI runs the first `in_ci`. List a seed that has found a bug separately."""
+def wide(seeds: Iterable[object], in_ci: int) -> list[object]:
+    """Return seeds as parameters, of which CI runs the first `in_ci`. List a seed that has found a bug separately.
+
+    The values must repeat one check, as seeds and sizes do. Cases of different behaviours all belong in CI.
+    """
     return [
         pytest.param(seed, marks=() if index < in_ci else pytest.mark.wide)
         for index, seed in enumerate(seeds)
