@@ -186,7 +186,7 @@ def test_trimmed_demo_says_so_and_its_file_restores_it(client: FlaskClient) -> N
     runs = client.application.extensions["synod"].runs
     runs.flush_run(run)
     Retention(runs.database, 100, "").enforce()
-    assert save(client, run, TALK).status_code == 200
+    assert save(client, run, TALK).get_json()["trimmed"]
     assert client.get(f"{API}/runs/{run}/talk").get_json()["trimmed"]
     assert enclosed_talk(client.get(f"{API}/runs/{run}/exports/replay.html").text, run, "trimmed")
     restored, talk = opened(client, client.get(f"{API}/runs/{run}/file").get_json())

@@ -9,7 +9,7 @@ from flask import Response, jsonify
 from pydantic import BaseModel, Field
 
 from app.formats.talk import Emphasis, Text
-from app.history.talks import Talks
+from app.history.talks import StoredTalk, Talks
 from app.server.common.errors import RefusedError
 from app.server.course.talks import own_talks, save_talk
 from app.server.service import Synod
@@ -80,6 +80,13 @@ class TalkList(BaseModel):
     talks: list[ListedTalk]
 
 
+def _talk_response(synod: Synod, run: str, stored: StoredTalk) -> Response:
+    body = {"revision": stored.revision, "talk": msgspec.to_builtins(stored.talk)}
+    if stored.talk and stored.talk.steps[0].at_us < synod.runs.reader.starting_keyframe(run, -1).at_us:
+        body["trimmed"] = True
+    return jsonify(body)
+
+
 def talks_api(synod: Synod) -> Any:
     """Create the blueprint."""
     api = blueprint("talks", "The captioned steps that make a run a demo.")
@@ -99,16 +106,12 @@ def talks_api(synod: Synod) -> Any:
             raise RefusedError("watch-only", 403)
         revision, talk = Talks(synod.runs.database).get(run)
         visible = talk if talk is None or query.notes else talk.without_notes()
-        body = {"revision": revision, "talk": msgspec.to_builtins(visible)}
-        if talk and talk.steps[0].at_us < synod.runs.reader.starting_keyframe(run, -1).at_us:
-            body["trimmed"] = True
-        return jsonify(body)
+        return _talk_response(synod, run, StoredTalk(revision, visible))
 
     @api.put("/runs/<run>/talk", responses={200: RunTalk})
     @driver_only
     def put_talk(path: RunPath, body: SaveTalk) -> Response:
         """Replace a run's captioned steps, unless they have changed since `revision`."""
-        revision, talk = save_talk(synod.runs, path.run, body.talk, body.revision)
-        return jsonify(revision=revision, talk=msgspec.to_builtins(talk))
+        return _talk_response(synod, path.run, save_talk(synod.runs, path.run, body.talk, body.revision))
 
     return api

@@ -7,5 +7,5 @@ it.each([
   ['demo-outdated', { talk: { outdated: true } }],
 ] as const)('says why a talk cannot be played: %s', async (message, response) => {
   vi.stubGlobal('fetch', async () => Response.json(response));
-  await expect(fetchPlayable('r1')).rejects.toThrow(ui(message));
+  await expect(fetchPlayable('r1')).rejects.toThrow(ui(message, { run: 'r1' }));
 });

@@ -65,7 +65,7 @@ export const fetchTalk = (run: string, notes = false): Promise<RunTalk> =>
 /** Return a run's talk, or null if it has none. Throws a user-facing Error if it must not be played. */
 export async function fetchPlayable(run: string): Promise<Talk | null> {
   const { talk, trimmed } = await fetchTalk(run);
-  if (trimmed) throw new Error(ui('demo-trimmed'));
+  if (trimmed) throw new Error(ui('demo-trimmed', { run }));
   if (talk?.outdated) throw new Error(ui('demo-outdated'));
   return talk;
 }
