@@ -13,6 +13,7 @@ if ! .build/uv/bin/uv --version >/dev/null 2>&1; then
         python=${interpreters%%$'\n'*}
         .ci/apt.sh "$("$python" --version)" "$("$python" -c 'import sys; print("python%d.%d-venv" % sys.version_info[:2])')" >&2
     fi
+    echo "python: installing uv" >&2
     rm -rf .build/uv
     "$python" -m venv .build/uv
     .build/uv/bin/python -m pip install --quiet --disable-pip-version-check --no-deps --require-hashes -r .ci/requirements-uv.txt 2>.build/pip.log || {

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { join, relative, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { mergeConfig, type Plugin, type UserConfig, type ViteDevServer } from 'vite';
+import { createLogger, mergeConfig, type Plugin, type UserConfig, type ViteDevServer } from 'vite';
 import config from './vite.config.ts';
 
 const ROOT = resolve(import.meta.dirname, '..');
@@ -12,6 +12,9 @@ const SERVER_FOLDERS = ['app', 'migrations', 'templates'];
 const SERVER_FILE = new RegExp(`^(${SERVER_FOLDERS.join('|')})/.*\\.(py|ftl|yaml|jsonl?|txt|html)$`);
 /** Saving several files, or switching branches, causes one restart. */
 const DEBOUNCE_MS = 150;
+const EXITED = 'The server exited. It starts again when you save a file.';
+/** It includes Vite's client, which reloads it when the server is back. */
+const EXITED_PAGE = `<!doctype html><script type="module" src="/static/@vite/client"></script><p>${EXITED}`;
 
 async function freePort(): Promise<number> {
   const probe = createServer().listen(0, '127.0.0.1');
@@ -37,7 +40,7 @@ function startServer(vite: ViteDevServer, onReady: () => void): ChildProcess {
     if (/https?:\/\//.test(line)) onReady();
   });
   child.on('exit', (status) => {
-    if (status && !child.killed) console.error('The server exited. It starts again when you save a file.');
+    if (status && !child.killed) console.error(EXITED);
   });
   return child;
 }
@@ -64,7 +67,12 @@ function pythonServer(): Plugin {
     name: 'python-server',
     configureServer(vite) {
       // Requests wait for a restart. A page that failed to load could not be told to reload.
-      vite.middlewares.use((_request, _response, next) => void ready.then(() => next()));
+      vite.middlewares.use((request, response, next) => {
+        void ready.then(() => {
+          if (!child?.exitCode || request.url?.startsWith('/static/')) next();
+          else response.writeHead(503, { 'Content-Type': 'text/html' }).end(EXITED_PAGE);
+        });
+      });
       vite.httpServer?.once('listening', () => restart(vite));
       vite.watcher.add(SERVER_FOLDERS.map((folder) => join(ROOT, folder))).on('all', (_event, file) => {
         if (!SERVER_FILE.test(relative(ROOT, file))) return;
@@ -81,11 +89,18 @@ function pythonServer(): Plugin {
   };
 }
 
+const logger = createLogger('warn', { allowClearScreen: false });
+
 export default mergeConfig(config, {
   base: '/static/',
   appType: 'custom',
-  clearScreen: false,
-  logLevel: 'warn',
+  customLogger: {
+    ...logger,
+    // An open page keeps reconnecting while the server is down, and those errors would bury Python's traceback.
+    error(message, options) {
+      if (!/proxy (socket )?error/.test(message)) logger.error(message, options);
+    },
+  },
   plugins: [pythonServer()],
   server: {
     host: '127.0.0.1',

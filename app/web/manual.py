@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from flask import Blueprint, Response, send_from_directory
+from flask import Blueprint, Response, request, send_from_directory
 from werkzeug.wrappers import Response as BaseResponse
 
 from app.environment import manual
@@ -26,7 +26,10 @@ def manual_pages() -> Blueprint:
     @public
     def manual_file(file: str = "") -> Response:
         if not manual.is_built():
-            return error_response(503, "manual-unbuilt", translate("error-manual-unbuilt"))
+            message = translate("error-manual-unbuilt")
+            if request.accept_mimetypes.best == "text/html":
+                return Response(message, 503, {"Refresh": "5"}, mimetype="text/plain")
+            return error_response(503, "manual-unbuilt", message)
         response = send_from_directory(manual.BUILT, file + "index.html" * (file[-1:] in ("", "/")))
         # Flask-Compress would stream the file, without gzip, and leave it open.
         response.direct_passthrough = False

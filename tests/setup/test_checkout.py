@@ -107,6 +107,8 @@ def test_make_run_does_not_wait_for_the_manual_or_the_lessons(checkout):
         (checkout / program).write_text("import os, signal; os.mkdir('started'); signal.pause()")
     with serving(checkout, "make", "run") as server:
         assert_serves_dashboard(server)
+        waiting = requests.get(f"{server.url}/manual/", headers={"Accept": "text/html"}, timeout=PATIENCE_S)
+        assert waiting.text.startswith("The manual is not built")
         eventually((checkout / "started").exists, "the background build starts")
 
 
@@ -121,6 +123,7 @@ def test_make_watch_serves_edits_and_survives_a_syntax_error(checkout):
 
         edit(pages, '"no-referrer"', "not Python!")
         eventually(lambda: "The server exited" in server.log.read_text(), "the error is reported")
+        assert "@vite/client" in get(server, "/").text
         edit(pages, "not Python!", '"same-origin"')
         eventually(
             lambda: get(server, "/").headers.get("Referrer-Policy") == "same-origin", "the server restarts"
