@@ -3,8 +3,9 @@
 # without root, and with no variables except those that lead to the package registries.
 set -euo pipefail
 home=$(mktemp -d /tmp/synod-user.XXXXXX)
+clone="$home/my synod"  # Paths often have spaces.
 trap 'rm -rf "$home"' EXIT
-git -c advice.detachedHead=false clone --quiet --no-hardlinks . "$home/synod"
+git -c advice.detachedHead=false clone --quiet --no-hardlinks . "$clone"
 mkdir "$home/tmp"
 
 variables=("HOME=$home" "TMPDIR=$home/tmp" PATH=/usr/local/bin:/usr/bin:/bin LANG=C.UTF-8)
@@ -18,8 +19,8 @@ if [ "$(id -u)" -eq 0 ]; then
 fi
 
 status=0
-(cd "$home/synod" && ${unprivileged[@]+"${unprivileged[@]}"} env -i "${variables[@]}" make test) || status=$?
-rm -rf .build/plain-clone && mkdir -p .build && cp -r "$home/synod/.build/stages" .build/plain-clone
+(cd "$clone" && ${unprivileged[@]+"${unprivileged[@]}"} env -i "${variables[@]}" make test) || status=$?
+rm -rf .build/plain-clone && mkdir -p .build && cp -r "$clone/.build/stages" .build/plain-clone
 if grep -E '^SKIPPED|Tests .* skipped' .build/plain-clone/*.log; then
     echo "CI runs the quick tests only here, so none may be skipped. Mark these tests slow." >&2
     exit 1

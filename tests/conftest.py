@@ -36,6 +36,10 @@ ROOT = Path(__file__).parent.parent
 SLOW_FIXTURES = {"shared_dir", "built_manual", "built_page", "go"}
 CASES = pytest.StashKey[Counter[str]]()
 
+# The user's own settings, such as a database or a token, must not reach the tests.
+for setting in [name for name in os.environ if name.startswith(("SYNOD_", "FLASK_"))]:
+    del os.environ[setting]
+
 # Use the same examples on every run, because flaky tests teach people to ignore failures.
 settings.register_profile(
     "synod", deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow]

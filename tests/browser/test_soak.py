@@ -1,4 +1,4 @@
-"""At 100x speed, memory use of the dashboard and the server stays bounded. `SYNOD_SOAK_S=60000` runs for hours."""
+"""At 100x speed, memory use of the dashboard and the server stays bounded. `TEST_SOAK_S=60000` runs for hours."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.browser.dashboard import Dashboard
 from tests.support.seeds import wide
 from tests.support.server import ServerProcess
 
-SOAK_S = int(os.environ.get("SYNOD_SOAK_S", "120"))
+SOAK_S = int(os.environ.get("TEST_SOAK_S", "120"))
 MIB = 1 << 20
 # The dashboard keeps the last 200,000 entries. Until then, its heap may grow by this much per entry, plus a margin.
 ENTRY_BYTES_MAX = 500

@@ -145,7 +145,7 @@ def test_every_command_reports_an_unexpected_exception(
         "what-if cluster.json --drain n",
         "pod explain web --scenario classroom",
         "lesson check a-vote",
-        f"challenge score {ROOT / 'tests/challenges/data/attempt-b5.synod'}",
+        f"challenge score {shlex.quote(str(ROOT / 'tests/challenges/data/attempt-b5.synod'))}",
         pytest.param(TEST, marks=needs_posix),
     ],
 )

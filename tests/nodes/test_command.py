@@ -232,10 +232,8 @@ def test_ctrl_c_ends_the_shrinking_and_keeps_the_shortest_schedule_so_far(monkey
 
 
 def test_a_search_rejects_a_plain_program():
-    command = shlex.join(arguments("correct")[-3:])
-    result = synod(
-        "test", "--seeds", "2", "--bin", "sh", "--", "-c", f"unset SYNOD_SEED; {sys.executable} {command}"
-    )
+    command = shlex.join([sys.executable, *arguments("correct")[-3:]])
+    result = synod("test", "--seeds", "2", "--bin", "sh", "--", "-c", f"unset SYNOD_SEED; {command}")
     assert result.exit_code == 2
     assert "needs a deterministic program" in result.stderr
 

@@ -54,7 +54,7 @@ def write_program(folder: Path, language: str, stage: int, edits: Edits | None =
         assert text.count(old) == 1, old
         text = text.replace(old, new)
     # Python starts faster without its packages and a version manager.
-    path.write_text(text.replace("#!/usr/bin/env python3", f"#!{sys.executable} -S"))
+    path.write_text(text.replace("#!/usr/bin/env python3", f"#!{Path(sys.executable).resolve()} -S"))
     return folder if language == "go" else path
 
 
