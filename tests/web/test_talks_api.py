@@ -221,3 +221,13 @@ def test_file_with_an_invalid_demo_is_rejected(demo) -> None:
     file = client.get(f"{API}/runs/{run}/file").get_json() | {"talk": TALK | {"steps": []}}
     response = client.post(f"{API}/files", json={"file": json.dumps(file)})
     assert (response.status_code, "The demo in this file" in response.text) == (422, True)
+
+
+@pytest.mark.slow
+def test_only_speakers_see_the_errors_of_demo_files(tmp_path: Path) -> None:
+    (tmp_path / "broken.yaml").write_text("steps: 3\n")
+    with serving(tmp_path) as client:
+        listed = client.get(f"{API}/demos").get_json()
+        [problem] = listed["problems"]
+        assert "broken.yaml" in problem
+        assert client.get(f"{API}/demos", headers=WATCH).get_json() == listed | {"problems": []}
