@@ -9,6 +9,7 @@ import pytest
 from app.formats.diagnostics import QUOTES, SPACES
 from app.formats.values import JsonError, json_values
 from app.i18n import translate
+from app.vocabulary.durations import duration_to_us, parse_duration_us
 
 
 @pytest.mark.parametrize(
@@ -44,3 +45,25 @@ def test_error_names_the_line(text: str, message: str) -> None:
     with pytest.raises(JsonError) as caught:
         list(json_values(text))
     assert str(caught.value).startswith(message)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected_us"),
+    [
+        (" 2 ", 2_000_000),
+        ("1m30s", 90_000_000),
+        ("1 min 5 ms", 60_005_000),
+        ("1.5h", 5_400_000_000),
+        ("0.000001", 1),
+        ("1.9us", 1),
+        *((text, None) for text in ("", "-1", "1d", "1m30", "1e3")),
+    ],
+)
+def test_duration_is_the_sum_of_its_parts(text, expected_us):
+    assert duration_to_us(text) == expected_us
+
+
+def test_typed_duration_is_between_zero_and_thirty_days():
+    assert (parse_duration_us("0"), parse_duration_us("720h")) == (0, 720 * 3600 * 10**6)
+    with pytest.raises(ValueError, match="720h1us"):
+        parse_duration_us("720h1us")

@@ -1,0 +1,55 @@
+"""The limits of a talk."""
+
+import re
+
+import pytest
+
+from app.formats.talk import parse_talk
+
+
+def step(**fields):
+    return {"at_us": 5, "caption": "c", **fields}
+
+
+def parse(**fields):
+    return parse_talk({"title": "t", "steps": [step()], **fields}, until_us=10)
+
+
+@pytest.mark.parametrize(
+    ("field", "most"), [("title", 600), ("source", 600), ("steps[1].caption", 2000), ("steps[1].notes", 4000)]
+)
+@pytest.mark.parametrize("is_translated", [False, True])
+def test_text_may_reach_its_limit_in_each_language(field, most, is_translated):
+    def of_length(length):
+        fields = {
+            field.rpartition(".")[2]: {"en": "x", "zh": "字" * length} if is_translated else "x" * length
+        }
+        return parse(steps=[step(), step(**fields)]) if "." in field else parse(**fields)
+
+    of_length(most)
+    with pytest.raises(ValueError, match=re.escape(f"{field} is too long")):
+        of_length(most + 1)
+
+
+@pytest.mark.parametrize(
+    ("valid", "invalid", "error"),
+    [
+        ([step()], [], "between 1 and 200"),
+        ([step()] * 200, [step()] * 201, "between 1 and 200"),
+        ([step(at_us=10)], [step(at_us=11)], "end of the run"),
+        ([step(at_us=0)], [step(at_us=-1)], "at_us"),
+        ([step(), step()], [step(), step(at_us=4)], "time order"),
+        ([step(highlight=["s1"] * 50)], [step(highlight=["s1"] * 51)], "highlight is too long"),
+        ([step(caption="é")], [step(caption="\ud800")], "not valid Unicode"),
+    ],
+)
+def test_steps_are_accepted_up_to_each_limit(valid, invalid, error):
+    assert len(parse(steps=valid).steps) == len(valid)
+    with pytest.raises(ValueError, match=error):
+        parse(steps=invalid)
+
+
+def test_viewers_get_everything_but_the_notes():
+    assert parse(source="s", steps=[step(notes="n", play_us=2)]).without_notes() == parse(
+        source="s", steps=[step(play_us=2)]
+    )

@@ -1,0 +1,68 @@
+"""The conditions that a query for runs stands for, and the words under which a summary line is found."""
+
+import pytest
+
+from app.history.search_terms import Condition, index_words, parse_query, term_pattern
+from app.world.summary.lines import Line
+
+KILLED = ["#leader", "#kill"]
+
+
+@pytest.mark.parametrize(
+    ("query", "conditions"),
+    [
+        ("show me the runs", []),
+        ("Two  LEADERS killed", [Condition(KILLED, ("=", 2))]),
+        ("leader's death x3", [Condition(KILLED, ("=", 3))]),
+        ("leader killed 3x", [Condition(KILLED, ("=", 3))]),
+        ("no leader killed", [Condition(KILLED, ("=", 0))]),
+        ("two leaders", [Condition(["#election"], (">=", 2))]),
+        ("at most two leaders", [Condition(["#election"], ("<=", 2))]),
+        ("3+ kills", [Condition(["#kill"], (">=", 3))]),
+        ("several kills", [Condition(["#kill"], (">=", 2))]),
+        ("over 2 kills 3 pauses", [Condition(["#kill"], (">", 2)), Condition(["#pause"], ("=", 3))]),
+        ("kill without outage", [Condition(["#kill"]), Condition(["#outage"], ("=", 0))]),
+        ("s1 and s2", [Condition(["s1"]), Condition(["s2"])]),
+        ("lost quorum", [Condition(["#outage", "#no-quorum"])]),
+        ("1.5s", [Condition(["#outage"], length_us=(">=", 1_500_000))]),
+        ("outage under 20ms", [Condition(["#outage"], length_us=("<", 20_000))]),
+        ("downtime over 2 min", [Condition(["#outage"], length_us=(">", 120_000_000), is_total=True)]),
+        ("partition two leaders killed", [Condition(["#partition"]), Condition(KILLED, ("=", 2))]),
+        ("killed s1 paused s2", [Condition(["#kill", "s1"]), Condition(["#pause", "s2"])]),
+        ("s1 killed s2 paused", [Condition(["s1", "#kill"]), Condition(["s2", "#pause"])]),
+    ],
+)
+def test_query_is_parsed(query, conditions):
+    assert parse_query(query) == conditions
+
+
+@pytest.mark.parametrize(
+    ("term", "pattern"),
+    [
+        ("s1", " s1 "),
+        ("#kill", " #kill "),
+        ("节点", "节点"),
+        ("stopped", " stop"),
+        ("draining", " drain"),
+        ("pods", " pod"),
+        ("loss", " loss"),
+        ("ring", " ring"),
+    ],
+)
+def test_words_match_by_their_stem_and_names_exactly(term, pattern):
+    assert term_pattern(term) == pattern
+
+
+@pytest.mark.parametrize(
+    ("kind", "code", "fields", "words"),
+    [
+        ("fault", "node-killed", {"role": "leader"}, "#kill #leader node killed"),
+        ("leader", "leader", {"first": True}, "#election #leader leader"),
+        ("leader", "leader", {"first": False}, "#election #failover #leader leader"),
+        ("outage", "no-quorum", {"causes": ["no-quorum"]}, "#outage #no-quorum #no-leader no quorum"),
+        ("outage", "stalled", {"causes": ["stalled"]}, "#outage #stalled stalled"),
+        ("violation", "stale", {"check": "Reads"}, "#violation stale reads"),
+    ],
+)
+def test_line_is_indexed_by_topics_and_distinct_words(kind, code, fields, words):
+    assert index_words(Line(1, 1, 0, kind, code, fields), ["S1", "节点s1"]) == f" {words} s1 节点 "
