@@ -69,16 +69,18 @@ def labels_cell(path: str) -> Callable[[Document], str]:
     return lambda document: ",".join(f"{key}={value}" for key, value in find(document).items()) or NONE
 
 
-def _selector(path: str) -> Callable[[Document], str]:
+def selector_cell(path: str) -> Callable[[Document], str]:
     """Format a label selector as `kubectl get -l` takes it."""
     forms = {"In": "{} in ({})", "NotIn": "{} notin ({})", "Exists": "{}", "DoesNotExist": "!{}"}
     find = at(path, {})
 
     def cell(document: Document) -> str:
         selector = find(document)
-        parts = [(key, f"{key}={value}") for key, value in selector.get("matchLabels", {}).items()]
-        for one in selector.get("matchExpressions", ()):
-            values = ",".join(sorted(one.get("values", ())))
+        parts = [(key, f"{key}={value}") for key, value in (selector.get("matchLabels") or {}).items()]
+        for one in selector.get("matchExpressions") or ():
+            if not one or not one.get("key") or one.get("operator") not in forms:
+                return "<error>"
+            values = ",".join(sorted(value or "" for value in one.get("values") or ()))
             parts.append((one["key"], forms[one["operator"]].format(one["key"], values)))
         return ",".join(text for _, text in sorted(parts)) or NONE
 
@@ -276,7 +278,7 @@ _WORKLOAD = (
     Column("Containers", _containers("name"), priority=1),
     Column("Images", _containers("image"), priority=1),
 )
-_SELECTOR = Column("Selector", _selector("spec.selector"), priority=1)
+_SELECTOR = Column("Selector", selector_cell("spec.selector"), priority=1)
 _REPLICAS = (
     Column("Desired", _count("spec.replicas"), "integer"),
     Column("Current", _count("status.replicas"), "integer"),
@@ -304,7 +306,7 @@ COLUMNS: dict[str, tuple[Column, ...]] = {
         Column("Last Schedule", _last_schedule), AGE,
         Column("Containers", _containers("name", "spec.jobTemplate.spec"), priority=1),
         Column("Images", _containers("image", "spec.jobTemplate.spec"), priority=1),
-        Column("Selector", _selector("spec.jobTemplate.spec.selector"), priority=1),
+        Column("Selector", selector_cell("spec.jobTemplate.spec.selector"), priority=1),
     ),
     "DaemonSet": (
         Column("Desired", _count("status.desiredNumberScheduled"), "integer"),

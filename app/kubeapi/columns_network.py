@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from app.kubeapi.columns import AGE, NONE, UNSET, Column, Document, at, labels_cell
+from app.kubeapi.columns import AGE, NONE, UNSET, Column, Document, at, labels_cell, selector_cell
 
 SHOWN_MAX = 3
 """The number of list items shown. The rest are counted."""
@@ -77,7 +77,7 @@ NETWORK: dict[str, tuple[Column, ...]] = {
         Column("Ports", lambda item: "80, 443" if item["spec"].get("tls") else "80"), AGE,
     ),
     "IngressClass": (Column("Controller", at("spec.controller")), Column("Parameters", _parameters), AGE),
-    "NetworkPolicy": (Column("Pod-Selector", labels_cell("spec.podSelector.matchLabels")), AGE),
+    "NetworkPolicy": (Column("Pod-Selector", selector_cell("spec.podSelector")), AGE),
     "Service": (
         Column("Type", at("spec.type", "ClusterIP")), Column("Cluster-IP", at("spec.clusterIP")),
         Column("External-IP", _external_ip),

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
+from app.kubeapi.clock import age
 from app.kubeapi.columns import AGE, NONE, Column, Document, at
 
 _CREATED = Column("Created At", at("metadata.creationTimestamp"))
@@ -38,6 +39,11 @@ def _used(limits: bool) -> Callable[[Document], str]:
     return cell
 
 
+def _requested_duration(request: Document) -> str:
+    seconds = at("spec.expirationSeconds")(request)
+    return age(seconds) if isinstance(seconds, int) else NONE
+
+
 def _decision(request: Document) -> str:
     conditions = [str(item["type"]) for item in at("status.conditions", [])(request)]
     issued = ["Issued"] if at("status.certificate", "")(request) else []
@@ -54,7 +60,7 @@ _HOOKS = (Column("Webhooks", lambda item: len(item.get("webhooks") or ()), "inte
 RULES: dict[str, tuple[Column, ...]] = {
     "CertificateSigningRequest": (
         AGE, Column("SignerName", at("spec.signerName")), Column("Requestor", at("spec.username", "")),
-        Column("RequestedDuration", at("spec.expirationSeconds", NONE)), Column("Condition", _decision),
+        Column("RequestedDuration", _requested_duration), Column("Condition", _decision),
     ),
     "ClusterRole": (_CREATED,),
     "ClusterRoleBinding": _BINDING,
