@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import errno
 import json
 import re
 from collections.abc import Iterator
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -13,10 +15,13 @@ from click.testing import CliRunner, Result
 
 from app import create_app
 from app.cli import actions, database, output
+from app.cli.cluster_health import describe_health
+from app.cli.failures import FailureError, describe_failure, is_machine_failure
 from app.cli.groups import root
 from app.cli.key_value import OPERATION_TAGS
 from app.cli.live_runs import format_run
 from app.consensus.client_requests import OPERATION_BUILDERS
+from app.scenarios.kinds import wrong_kind_message
 from tests.cli.serving import serving
 from tests.patience import PATIENCE_S, eventually
 from tests.web.conftest import settings
@@ -153,3 +158,74 @@ def test_chinese_output_uses_chinese_punctuation(terminal: Any, tmp_path: Path) 
     line = f"check {history} --model cas-register --init 0"
     assert "1 operation could be linearized" in terminal(line, 1).stdout
     assert not re.search("[:,] ", terminal(line, 1, SYNOD_LANG="zh").stdout)
+
+
+@pytest.mark.parametrize(
+    ("changes", "end"),
+    [
+        ({}, ""),
+        ({"tolerates": 0}, "; 0 more may fail"),
+        ({"problems": {"s1": "down", "s2": "paused", "s3": "down"}}, "; s1 and s3 down; s2 paused"),
+        ({"cut_off_clients": ["w1"]}, "; w1 cannot reach the leader s4"),
+        (
+            {"unavailable_workloads": ["web"], "degraded_by": ["weather"]},
+            "; No ready pod in web; degraded: message loss",
+        ),
+    ],
+)
+def test_health_line_names_each_cause_once(changes, end):
+    fields = {"status": "degraded", "voters": range(6), "members": range(9), "needed": 5, "leader": "s4"}
+    fields |= {
+        "tolerates": -1,
+        "problems": {},
+        "cut_off_clients": [],
+        "unavailable_workloads": [],
+        "degraded_by": [],
+    }
+    assert (
+        describe_health(SimpleNamespace(**fields | changes))
+        == f"Degraded; 6 of 9 replicas can vote, 5 needed{end}"
+    )
+
+
+@pytest.mark.parametrize(
+    ("error", "text"),
+    [
+        (MemoryError(), "The command ran out of memory."),
+        (OSError(errno.EIO, "I/O error"), "The command could not finish (I/O error)."),
+        (OSError(errno.EIO, "I/O error", "a.db"), "The command could not finish (a.db: I/O error)."),
+        (FailureError("The server stopped"), "The server stopped."),
+    ],
+)
+def test_failure_is_one_sentence(error, text):
+    assert describe_failure(error) == text
+
+
+@pytest.mark.parametrize("link", ["__cause__", "__context__"])
+@pytest.mark.parametrize(
+    ("number", "expected"), [(errno.EMFILE, True), (errno.EDQUOT, True), (errno.EACCES, False)]
+)
+def test_lack_of_a_resource_is_found_behind_another_error(link, number, expected):
+    error = ValueError()
+    setattr(error, link, OSError(number, "failed"))
+    assert is_machine_failure(error) is expected
+
+
+@pytest.mark.parametrize(
+    ("document", "found"),
+    [
+        ({"machines": []}, ""),
+        ({"kind": "Pod"}, ""),
+        ({"synod": 1, "digests": [], "machines": []}, "a saved run"),
+        ([{"apiVersion": "v1", "kind": "Pod"}], "a Kubernetes manifest"),
+        ({"apiVersion": "v1", "kind": "KubeSchedulerConfiguration"}, "a scheduler profile"),
+        ({"steps": [], "format": 1}, "a lesson"),
+        ([{"at_us": 0, "command": {}}], "a command file"),
+        ([], "a list"),
+        ("hello", "plain text"),
+    ],
+)
+def test_file_of_another_kind_is_named(document, found):
+    assert wrong_kind_message(document, "error-kind-scenario") == (
+        found and f"this is {found}; expected a scenario"
+    )

@@ -6,6 +6,7 @@ import pytest
 
 from app.vocabulary.rules import CONDITIONS
 from tests.support.followed_run import FollowedRun, check_messages, codes, find, partition
+from tests.support.web_service import WebService, deployment
 
 pytestmark = pytest.mark.slow
 WEB = {"kind": "Deployment", "name": "web"}
@@ -191,3 +192,73 @@ def test_a_task_without_a_result_says_why(count, command, note):
     assert run.try_command(command)
     for followed in (run.follow(command=seq), run.follow(pod=pod)):
         assert (followed.state, followed.steps[-1].progress[3].code) == ("finished", note)
+
+
+WHOLE_STORIES = {
+    "scale-object": (
+        {"replicas": 2, **WEB},
+        [
+            "change-requested 0 ....",
+            "spec-changed 0 x... count=2",
+            "resized 1 x... before=1 count=2",
+            "pods-created 1 xx..",
+            "pods-bound 2 xxx.",
+            "workload-ready 3 xxxx count=2",
+        ],
+    ),
+    "restart-rollout": (
+        WEB,
+        [
+            "change-requested 0 ....",
+            "template-changed 0 x...",
+            "resized 1 x... before=0 count=1",
+            "pods-created 1 xx..",
+            "pods-bound 1 xx..",
+            "pods-ready 2 xxx.",
+            "resized 3 xxx. before=1 count=0",
+            "pods-deleted 3 xxx.",
+            "workload-ready 3 xxxx count=1",
+        ],
+    ),
+    "drain-node": (
+        None,
+        [
+            "drain-requested 0 ....",
+            "cordoned 0 x...",
+            "pods-drained 1 xx..",
+            "pods-created 3 xx..",
+            "pods-removed 2 xxx.",
+            "pods-bound 3 xxx.",
+            "node-replaced 3 xxxx count=1 lost=0",
+        ],
+    ),
+    "kill-node": (
+        None,
+        [
+            "node-silent 1 x... known=False",
+            "node-detected 1 xx..",
+            "pods-evicted 2 xxx.",
+            "pods-created 3 xxx.",
+            "pods-bound 3 xxx.",
+            "node-replaced 3 xxxx count=1 lost=0",
+        ],
+    ),
+}
+"""A command's fields (None for the pod's node), and each step's code, phase, finished phases and numbers."""
+
+
+@pytest.mark.parametrize("command", WHOLE_STORIES)
+def test_every_step_of_a_story_about_one_pod(command):
+    def line(step):
+        done = "".join("x" if phase.done else "." for phase in step.progress)
+        numbers = [
+            f"{name}={step.fields[name]}"
+            for name in ("before", "count", "lost", "known")
+            if name in step.fields
+        ]
+        return " ".join([step.code, str(step.phase), done, *numbers])
+
+    fields, expected = WHOLE_STORIES[command]
+    run = WebService(deployment(1))
+    seq = run.do(command, **fields or {"node": node_of(run)})
+    assert [line(step) for step in run.follow(command=seq).steps] == expected

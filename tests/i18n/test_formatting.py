@@ -12,6 +12,7 @@ import pytest
 from app.i18n import span_text, translate_code
 from app.i18n.language import use_locale
 from app.i18n.runtime import format_pattern
+from app.i18n.values import with_unit
 from tests.catalog import sections
 
 LEASE = "{ $holder ->\n [none] nobody\n *[other] the leader of { $holder }\n }"
@@ -163,3 +164,24 @@ def test_zone_label_is_translated() -> None:
 def test_link_fault_says_whether_it_affects_both_directions(command: str, both: dict, end: str) -> None:
     fields = {"src": "n1", "dst": "n2", "reorder_ppm": 500_000, **both}
     assert translate_code("command", command, fields).endswith(f"from n1 to {end}")
+
+
+@pytest.mark.parametrize(
+    ("name", "value", "text"),
+    [
+        ("gap_us", 999, "999 µs"),
+        ("gap_us", -1000, "-1 ms"),
+        ("gap_us", 999_499, "999 ms"),
+        ("gap_us", 999_500, "1.0 s"),
+        ("gap_us", 9_949_999, "9.9 s"),
+        ("gap_us", 9_950_000, "10 s"),
+        ("gap_us", 59_500_000, "1 min"),
+        ("gap_us", 3_599_499_999, "59 min 59 s"),
+        ("gap_us", 3_599_500_000, "1 h 0 min"),
+        ("at_us", 1_000_000_999, "1,000.000 s"),
+        ("loss_ppm", 1, "0.0001 %"),
+        ("loss_ppm", 1_000_000, "100 %"),
+    ],
+)
+def test_unit_changes_where_rounding_reaches_it(name, value, text):
+    assert with_unit(name, value) == text

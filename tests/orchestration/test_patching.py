@@ -7,6 +7,7 @@ import sys
 
 import pytest
 
+from app.orchestration.manifests.scale import with_scale
 from app.orchestration.objects.api_status import ApiError
 from app.orchestration.patching import (
     JSON,
@@ -18,6 +19,7 @@ from app.orchestration.patching import (
     three_way_merge,
     track_update,
 )
+from app.orchestration.patching.values import equal, excerpt
 from tests.orchestration import patching_cases as cases
 from tests.orchestration.patching_cases import config_map, deployment, in_container, with_container
 
@@ -380,3 +382,36 @@ def large_calls(size):
 def test_work_is_linear_in_the_number_of_list_items():
     for small, large in zip(large_calls(50), large_calls(500), strict=True):
         assert count_lines(*large) < 11 * count_lines(*small), small[0].__name__
+
+
+@pytest.mark.parametrize(
+    ("left", "right", "expected"),
+    [
+        (1, 1.0, True),
+        ({"a": [1]}, {"a": [True]}, False),
+        ([1], [1, 2], False),
+        ({"a": None}, {"b": None}, False),
+        ({}, {"a": 1}, False),
+        ({}, [], False),
+        ({"a": 1, "b": 2}, {"b": 2, "a": 1}, True),
+    ],
+)
+def test_values_are_compared_as_json(left, right, expected):
+    assert equal(left, right) is equal(right, left) is expected
+
+
+def test_excerpt_of_a_value_is_bounded():
+    assert [excerpt(value) for value in ({}, [], 2.0, 2.5, None)] == ["{...}", "[...]", "2", "2.5", "null"]
+    assert [excerpt("x" * length) for length in (100, 101)] == ["x" * 100, "x" * 100 + "..."]
+
+
+@pytest.mark.parametrize("count", [-1, True, "2", 1.5])
+def test_scale_needs_a_whole_number(count):
+    with pytest.raises(ApiError, match="whole number from 0"):
+        with_scale({"spec": {}}, {"spec": {"replicas": count}})
+
+
+def test_scale_without_replicas_means_zero():
+    assert with_scale({"spec": {"replicas": 3, "paused": True}}, {}) == {
+        "spec": {"replicas": 0, "paused": True}
+    }

@@ -6,6 +6,7 @@ import pytest
 
 from app.world.services.protocol import SetRequests
 from app.world.services.transit import transit_us
+from tests.support.web_service import WebService, deployment, service
 
 
 @pytest.mark.parametrize(
@@ -46,3 +47,42 @@ def test_request_is_delayed_or_lost_by_its_link(route, changes, loss_ppm, expect
     )
     rng = SimpleNamespace(delay_us=lambda delays: delays, chance_ppm=lambda ppm: ppm == 10**6)
     assert transit_us(SimpleNamespace(machines={"a", "b"}, network=network), rng, *route) == expected
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("timeout_ms", "retries", "latency_ms"), [(10_000, 0, 2000), (500, 2, 1500)])
+def test_each_attempt_at_a_dead_node_takes_two_seconds_or_its_timeout(timeout_ms, retries, latency_ms):
+    run = WebService(service(), deployment(1))
+    run.send(timeout_ms=timeout_ms, retries=retries)
+    run.do("kill-node", node=run.node)
+    run.wait(3)
+    ended = {(one.event.outcome, one.event.latency_us, one.cause) for one in run.tagged("request-ended")}
+    assert ended == {("node-down", latency_ms * 1000, run.tagged("node-killed")[0].seq)}
+    steps = run.follow(request=1).steps
+    assert [(step.code, step.phase) for step in steps if step.code != "event"] == [
+        ("request-sent", 0),
+        *[("request-retried", 0)] * retries,
+        ("request-failed", 1),
+        ("request-removed", 2),
+    ]
+    assert [phase.done for phase in steps[-1].progress] == [True, False, True]
+
+
+@pytest.mark.slow
+def test_queue_includes_the_request_in_service_and_is_reset_with_its_pod():
+    run = WebService(service(), deployment(1))
+    run.send(queue=3, work_ms=60_000)
+    assert run.outcomes(2).keys() == {"queue-full"}
+    assert list(run.traffic["queues"].values()) == [3]
+    run.send(rate=0)
+    run.wait(1)
+    run.do("scale-object", kind="Deployment", name="web", replicas=0)
+    assert run.outcomes(5) == {"reset": 3}
+
+
+@pytest.mark.slow
+def test_at_most_twenty_requests_a_second_are_drawn():
+    run = WebService(service())
+    for rate, sample in [(0, 1), (20, 1), (21, 2), (1000, 50)]:
+        run.send(rate=rate)
+        assert run.traffic["sample"] == sample

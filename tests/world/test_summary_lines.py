@@ -5,7 +5,8 @@ import pytest
 from app.cli.summary import format_summary
 from app.world.summary.downtime import Downtime
 from app.world.summary.lines import Line, Lines
-from app.world.summary.report import describe_line
+from app.world.summary.report import describe_line, summary_report
+from app.world.summary.summarizer import Summarizer
 
 
 @pytest.mark.parametrize(
@@ -85,3 +86,48 @@ def test_printed_summary_has_one_row_for_each_line(omitted, last):
         "omitted": omitted,
     }
     assert format_summary(summary, 10).splitlines() == ["  downtime  1.500 s", "  12.000 s  a b c", *last]
+
+
+def summarize(*changes):
+    """Read one change of an entity each second."""
+    summarizer = Summarizer()
+    for seq, change in enumerate(changes):
+        summarizer.add([seq, seq * 1_000_000, None, ["message-sent"], [change]])
+    return summary_report(summarizer, len(changes) * 1_000_000, "raft")
+
+
+def leads(node, second):
+    return "tally", "leadership", {"leader": node, "changes": second + 1, "since_us": second * 1_000_000}
+
+
+@pytest.mark.parametrize(
+    ("leaders", "headline"),
+    [
+        ([], "No leader was elected"),
+        (["s1", "s2"], "No outage"),
+        (["s1", "", "s2"], "1 outage of 1.0 s"),
+        (["s1", "", "s2", ""], "2 outages, 2.0 s of downtime"),
+    ],
+)
+def test_headline_includes_the_ongoing_outage(leaders, headline):
+    report = summarize(*(leads(node, second) for second, node in enumerate(leaders)))
+    assert (report["headline"], report["leaders"]) == (headline, list(filter(None, leaders)))
+
+
+def test_lines_are_in_time_order_and_limited_for_each_kind(monkeypatch):
+    monkeypatch.setattr("app.world.summary.report.LINES_MAX", 1)
+    report = summarize(
+        leads("s1", 0),
+        ("tally", "ops", {"unknown": 1}),
+        ("outage", "1", {"from_us": 500_000, "to_us": None, "workloads": ["web"]}),
+        ("tally", "service", {"cause": "workload"}),
+        ("tally", "ops", {"unknown": 3}),
+        ("outage", "1", {"to_us": 5_000_000}),
+        leads("s2", 6),
+    )
+    assert [line["text"] for line in report["lines"]] == [
+        "s1 became the leader",
+        "Outage of 4.5 s: no ready pod for web",
+        "The first of 3 unanswered client requests timed out",
+    ]
+    assert (report["omitted"], report["unanswered"], report["downtime_us"]) == (1, 3, 4_500_000)
