@@ -9,13 +9,17 @@ from collections.abc import Iterator
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from click.testing import CliRunner, Result
 
 from app import create_app
 from app.cli import actions, database, output
+from app.cli.base import CliError
 from app.cli.cluster_health import describe_health
+from app.cli.compare_protocols import compare_protocols
+from app.cli.dump_files import read_dump
 from app.cli.failures import FailureError, describe_failure, is_machine_failure
 from app.cli.groups import root
 from app.cli.key_value import OPERATION_TAGS
@@ -229,3 +233,56 @@ def test_file_of_another_kind_is_named(document, found):
     assert wrong_kind_message(document, "error-kind-scenario") == (
         found and f"this is {found}; expected a scenario"
     )
+
+
+@pytest.mark.parametrize("violations", [0, 1])
+def test_comparison_of_protocols_prints_every_metric(monkeypatch, violations):
+    first = {
+        "decided": 1000,
+        "messages": 4260,
+        "messages_a_command_milli": 4260,
+        "elections": 2,
+        "leaderless_us": 0,
+        "answered": 7,
+        "lost": 3,
+        "violations": 0,
+    }
+    second = first | {"leaderless_us": 1_500_000, "violations": violations}
+    monkeypatch.setattr("app.experiments.fault_schedule.generate_schedule", lambda *_: [None] * 6)
+    monkeypatch.setattr("app.experiments.fault_schedule.run_schedule", Mock(side_effect=[first, second]))
+    result = CliRunner().invoke(compare_protocols, ["--seconds", "60"])
+    assert [" ".join(line.split()) for line in result.output.splitlines()] == [
+        "3 faults in 1 min multipaxos raft",
+        "commands decided 1,000 1,000",
+        "messages between replicas 4,260 4,260",
+        "per command 4.3 4.3",
+        "elections won 2 2",
+        "time without a leader 0 s 1.5 s",
+        "operations completed 7 7",
+        "operations lost 3 3",
+        f"invariant violations 0 {violations}",
+    ]
+    assert result.exit_code == violations
+
+
+@pytest.mark.parametrize(
+    ("text", "reason"),
+    [
+        ("replicas: 3", "files without Kubernetes objects"),
+        ("a: [", "files without Kubernetes objects"),
+        ("kind: Pod\na: {{ b", "files without Kubernetes objects"),
+        ("apiVersion: example.com/v1\na: [", "unreadable files of custom resources"),
+    ],
+)
+def test_unrelated_file_in_a_dump_is_skipped_with_a_reason(tmp_path, text, reason):
+    (file := tmp_path / "a.YML").write_text(text)
+    assert read_dump([str(tmp_path)])[1] == [f"{reason}: {file}"]
+
+
+@pytest.mark.parametrize(
+    "text", ["apiVersion: v1\na: [", "apiVersion: storage.k8s.io/v1\na: [", "kind: List\nitems: {{ b"]
+)
+def test_damaged_part_of_a_dump_is_an_error(tmp_path, text):
+    (tmp_path / "part.yaml").write_text(text)
+    with pytest.raises(CliError, match=r"part\.yaml"):
+        read_dump([str(tmp_path)])

@@ -19,6 +19,7 @@ from app.experiments.replay_jobs import replay_wire_entries
 from app.experiments.search import counterexamples
 from app.formats.edn import edn_values
 from app.history.exports import EXPORTS, check_export
+from app.history.exports.operations import rows as operation_rows
 from app.scenarios import load_scenario
 from app.server.common.scenario_text import text_of
 from app.world.wire import entry_as_dict
@@ -207,3 +208,24 @@ def test_empty_time_range_can_be_exported() -> None:
         "displayTimeUnit": "ms",
         "traceEvents": [],
     }
+
+
+@pytest.mark.parametrize(
+    ("op", "cells"),
+    [
+        (["get", "k"], ("get", "k", None, None)),
+        (["cas", "k", "a", "b"], ("cas", "k", "a", "b")),
+        (["range", "a", "z"], ("range", "a", None, "z")),
+        (["txn", "if", "then"], ("txn", None, "if", "then")),
+        (["final-request", "n1", "read", "1"], ("read", "n1", None, "1")),
+    ],
+)
+@pytest.mark.parametrize(("killed", "end"), [("w2", (9, "ok")), ("w1", (None, ""))])
+def test_operation_has_its_arguments_and_no_response_after_its_client_dies(op, cells, killed, end):
+    call = {"client": "w1", "session": "a", "number": 1}
+    entries = [
+        {"type": "operation-invoked", "at_us": 5, "op": op, **call},
+        {"type": "node-killed", "node": killed},
+        {"type": "operation-ended", "at_us": 9, "status": "ok", "result": None, **call},
+    ]
+    assert [tuple(row.values()) for row in operation_rows(entries)] == [("w1", "a", 1, *cells, 5, *end, None)]
