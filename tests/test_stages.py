@@ -11,6 +11,8 @@ import pytest
 
 from tests.patience import eventually
 
+pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
+
 STAGES = Path(__file__).parent.parent / ".ci" / "stages.py"
 # Like the test servers, this process starts its own session. It prints its PID once it is running.
 SERVER = "import os, time; os.setsid(); print(os.getpid(), flush=True); time.sleep(3600)"

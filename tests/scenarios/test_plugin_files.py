@@ -98,7 +98,7 @@ def test_conformance_command_accepts_custom_plugin(folder):
 @pytest.mark.parametrize(
     ("output", "text"),
     [
-        ("1 // 0", 'running plugin "LongNames": ZeroDivisionError: integer division or modulo by zero (mine.py, line 11)'),
+        ("1 / 0", 'running plugin "LongNames": ZeroDivisionError: division by zero (mine.py, line 11)'),
         ("0.5", 'running plugin "LongNames": score answered 0.5; expected a whole number'),
         ("101", "returns an invalid score 101, it should in the range of [0, 100] after normalizing"),
     ],

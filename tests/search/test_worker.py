@@ -38,7 +38,7 @@ threading.Event().wait()
 """
 
 
-@pytest.mark.sweep
+@pytest.mark.slow
 @pytest.mark.skipif(
     not hasattr(os, "pidfd_open"), reason="the test waits for a process that is no child: Linux"
 )

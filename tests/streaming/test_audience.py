@@ -87,8 +87,9 @@ def test_session_code_grants_no_access_to_the_run(
     assert phone.rejection_code("ask", question="decided") == "no-desk"
     assert phone.rejection_code("end") == "no-desk"
     assert phone.rejection_code("act", id="1", act="kill") == "no-part"
-    with pytest.raises(urllib.error.HTTPError, match="401"):
+    with pytest.raises(urllib.error.HTTPError, match="401") as raised:
         urllib.request.urlopen(f"{server.url}/api/v1/runs", timeout=PATIENCE_S)
+    raised.value.close()
 
 
 def test_prediction_is_graded_by_the_run(

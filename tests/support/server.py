@@ -103,8 +103,11 @@ class ServerProcess:
         try:
             with urllib.request.urlopen(self.url + "/readyz", timeout=PATIENCE_S):
                 return True
+        except urllib.error.HTTPError as not_ready:
+            not_ready.close()
+            return False
         except OSError:
-            return False  # Not listening yet, or not ready.
+            return False  # Not listening yet.
 
     def stop(self) -> None:
         """Stop the server with SIGINT (Ctrl-C)."""
