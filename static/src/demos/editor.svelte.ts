@@ -60,6 +60,7 @@ class Editor {
     const draft = unsaved ?? new DraftTalk(run, stored, stored.talk ?? (await draftTalk(app, run)));
     if (app.meta?.run !== run) return;
     if (!(await draft.save()) && !unsaved) throw new Error(draft.problem);
+    if (app.meta?.run !== run) return;
     draft.at = Math.min(stepIndex, draft.talk.steps.length - 1);
     setPresenterMode(app, false);
     if (app.layout !== 'overview') setLayout(app, 'overview');
