@@ -212,7 +212,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     </div>
     {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem} {#if submission.retry}<button class="btn" onclick={submission.retry} {@attach (button) => button.focus()}>{ui('retry')}</button>{/if}</p>{/if}
     {#if runs === null}
-      <p class="quiet">{ui('runs-loading')}</p>
+      {#if problem === ''}<p class="quiet">{ui('runs-loading')}</p>{/if}
     {:else if runs.length === 0}
       <p class="quiet">{ui('runs-none')}</p>
     {:else if matching.length === 0}

@@ -1,0 +1,185 @@
+import { fireEvent, screen } from '@testing-library/svelte';
+import { describe, expect, it, vi } from 'vitest';
+import { spanText, ui } from '../../i18n';
+import {
+  attributes,
+  click,
+  deferred,
+  fill,
+  openPage,
+  refusal,
+  settle,
+  shown,
+} from '../../page/component.testing';
+import LeaderStrip from './LeaderStrip.svelte';
+import Runs from './Runs.svelte';
+import SaveRun from './SaveRun.svelte';
+import SummaryLines from './SummaryLines.svelte';
+
+const runOf = (run: string, fields = {}) => ({
+  run,
+  name: '',
+  default_name: `Run ${run}`,
+  scenario: 'classroom',
+  seed: 7,
+  now_us: 5e6,
+  head_seq: 9,
+  state: 'live',
+  playing: false,
+  ...fields,
+});
+const runs = [runOf('a'), runOf('b', { name: 'Mine' }), runOf('c', { origin_code: 'lesson' })];
+
+async function list(routes = {}, driver = true) {
+  const page = await openPage({
+    'GET /runs': { runs },
+    'GET /scenarios': { scenarios: [{ name: 'classroom', protocols: ['paxos'] }] },
+    ...routes,
+  });
+  page.app.driver = driver;
+  await page.show(Runs);
+  return page;
+}
+
+describe('the list', () => {
+  it.each([
+    [{ runs: [] }, 'No recorded runs yet.'],
+    [refusal(), 'Refused.'],
+  ])('explains why it is empty: %j', async (response, text) => {
+    const late = deferred();
+    await list({ 'GET /runs': late.promise });
+    expect(shown('main > p')).toBe('Loading runs ...');
+    late.resolve(response);
+    await settle();
+    expect(shown('main > p')).toBe(text);
+  });
+
+  it.each([
+    [true, ' [Rename]', ' [Delete] [Start]'],
+    [false, '', ' [Start: disabled]'],
+  ])('offers changes only to a driver: %s', async (driver, rename, rest) => {
+    await list({ 'GET /runs': { runs: [runs[0]] } }, driver);
+    expect(shown('tbody, form > button')).toBe(
+      `Run a${rename} a classroom 7 ${spanText(5e6)} 10 paused [Verify this run] [${ui('save-as')}]${rest}`,
+    );
+  });
+
+  it('shows lesson recordings on request, and opens a run', async () => {
+    const { app } = await list();
+    expect(shown('th a')).toBe('Run a Mine');
+    await click('Show lesson and demo recordings (1)');
+    await click('Run c');
+    expect(app.requestedRun).toBe('c');
+  });
+
+  it.each([
+    ['Enter', 'New Mine', [{ name: 'New' }]],
+    ['Escape', 'Run a Mine', []],
+  ])('ends a rename with %s', async (key, names, bodies) => {
+    const { writes } = await list({ 'PUT /runs/a/name': { name: 'New' } });
+    await click('Rename Run a');
+    await fireEvent.keyDown(screen.getByLabelText('name'), { key, target: { value: 'New' } });
+    await settle();
+    expect([shown('th a'), writes.map(([, body]) => body)]).toEqual([names, bodies]);
+  });
+
+  it.each([
+    [{ identical: true, entries: 10 }, ':not(.bad)', 'Replay verified: identical, 10 entries'],
+    [{ identical: false, first_difference: { seq: 4 } }, '.bad', 'The replay differs from entry 4 onwards'],
+    [refusal(), '.bad', 'Refused.'],
+  ])('reports the verification %j', async (response, style, text) => {
+    await list({ 'POST /runs/b/verify': response });
+    await click('Verify this run');
+    expect(shown(`.v > span${style}`)).toBe(text);
+  });
+
+  it('starts the scenario with the entered seed', async () => {
+    const { app, server, writes } = await list({ 'POST /runs': { run: 'new' } });
+    await fill('Seed', '9');
+    await fireEvent.submit(document.querySelector('form')!);
+    await server.frame();
+    expect([app.meta?.run, writes]).toEqual(['new', [['POST /runs', { scenario: 'classroom', seed: 9 }]]]);
+  });
+
+  it.each([
+    ['Cancel', {}, 0, ''],
+    ['Delete', {}, 2, ''],
+    ['Delete', refusal('run-unknown', 404), 2, ''],
+    [
+      'Delete',
+      refusal(),
+      1,
+      `Delete 2 runs [Close] ${ui('runs-delete-warning')} [Delete] [Cancel] Refused. Run a a Mine b`,
+    ],
+  ])(
+    'handles "%s" for the selected runs if the first responds with %j',
+    async (button, response, count, text) => {
+      const { writes } = await list({
+        'DELETE /runs/a': response,
+        'DELETE /runs/b': {},
+        'DELETE /runs/c': {},
+      });
+      for (const name of ['Select all', 'Delete 2 runs', button]) await click(name);
+      expect([writes.length, shown('dialog')]).toEqual([count, text]);
+    },
+  );
+});
+
+it('links each line of a summary to its moment', async () => {
+  const onopen = vi.fn((event: Event) => event.preventDefault());
+  const { rerender } = await (
+    await openPage()
+  ).show(SummaryLines, { run: 'a', onopen, summary: { lines: [], omitted: 0 } });
+  expect(shown()).toBe('Nothing has happened yet.');
+  await rerender({ summary: { lines: [{ seq: 4, at_us: 1_234_000, text: 's1 crashed' }], omitted: 2 } });
+  expect(shown()).toMatch(/^1\.2\d* s s1 crashed Not listed: 2 more\.$/);
+  expect(attributes('a', 'href')).toEqual(['/r/a?at=4']);
+  await fireEvent.click(screen.getByText('s1 crashed'));
+  expect(onopen).toHaveBeenCalledWith(expect.anything(), 'a', 4);
+});
+
+it.each([
+  [false, '', []],
+  [true, 's1', ['left: 60%; width: 30%;']],
+])('loads leaders once visible (%s), and names those that fit', async (isIntersecting, text, outages) => {
+  vi.stubGlobal('IntersectionObserver', function (notify: (entries: object[]) => void) {
+    return { observe: () => notify([{ isIntersecting }]), disconnect() {} };
+  });
+  const periods = [
+    [0, 's1'],
+    [60, ''],
+    [90, 's2'],
+  ].map(([from_us, leader]) => ({ from_us, leader, ballot: null }));
+  const { show } = await openPage({ 'GET /runs/a/leaders': { periods, to_us: 100, unknown: '' } });
+  await show(LeaderStrip, { run: 'a', onvisible: async () => {} });
+  expect([shown(), attributes('.outage', 'style')]).toEqual([text, outages]);
+});
+
+describe('the run file', () => {
+  const secrets = { omitted_secrets: ['default/db', 'shop/key'] };
+  const OMITTED = 'The values of these Secrets are omitted: db, shop/key';
+
+  it.each([
+    [{}, true, 'Download a.synod'],
+    [secrets, false, `Download a.synod ${OMITTED}`],
+    [secrets, true, `Download a.synod Include Secret values ${OMITTED}`],
+    [refusal(), true, 'Refused.'],
+  ])('describes %j (driver: %s)', async (file, driver, text) => {
+    await (await openPage({ 'GET /runs/a/file': file })).show(SaveRun, { run: 'a', driver });
+    expect(shown()).toBe(text);
+  });
+
+  it.each([
+    [{}, ''],
+    [secrets, ' This run has no values for these Secrets: db, shop/key'],
+    [refusal(), ' Refused.'],
+  ])('includes Secrets only on request: %j', async (file, text) => {
+    await (
+      await openPage({ 'GET /runs/a/file': secrets, 'GET /runs/a/file?include_secrets=true': file })
+    ).show(SaveRun, { run: 'a', driver: true });
+    expect(attributes('a', 'href')).toEqual(['/api/v1/runs/a/file']);
+    await click('Include Secret values');
+    expect(attributes('a', 'href')).toEqual(['/api/v1/runs/a/file?include_secrets=true']);
+    expect(shown('p')).toBe(ui('save-secrets-included') + text);
+  });
+});
