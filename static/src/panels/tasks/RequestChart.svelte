@@ -6,13 +6,15 @@ A Service's recent seconds: a bar of successes and failures for each, and a line
   import { CHART_S, serviceText, type Second } from '../../model/services';
 
   let { seconds }: { seconds: readonly Second[] } = $props();
-  const most = $derived(Math.max(1, ...seconds.map(({ ok, failed }) => ok + failed)));
-  const slowestUs = $derived(Math.max(1, ...seconds.map(({ meanUs }) => meanUs)));
+  const most = $derived(Math.max(0, ...seconds.map(({ ok, failed }) => ok + failed)));
+  const slowestUs = $derived(Math.max(0, ...seconds.map(({ meanUs }) => meanUs)));
   const bar = (at: number, from: number, count: number): string =>
     count === 0 ? '' : `M${at + 0.1} ${1 - from / most}h.8v${-count / most}h-.8z`;
   const latency = $derived(
     seconds.map(({ ok, meanUs }, at) =>
-      ok === 0 ? '' : `${seconds[at - 1]?.ok ? 'L' : 'M'}${at + 0.5} ${1 - (0.95 * meanUs) / slowestUs}`,
+      ok === 0
+        ? ''
+        : `${seconds[at - 1]?.ok ? 'L' : 'M'}${at + 0.5} ${1 - (0.95 * meanUs) / (slowestUs || 1)}`,
     ),
   );
   const label = $derived(
