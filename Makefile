@@ -28,11 +28,10 @@ run:  ## Start the server and print its URL (OPEN=1 opens a browser)
 serve:
 	@exec $(PY) -m synod $(if $(OPEN),--open)
 
-# The server does not wait for these. It records a lesson itself if that is opened first.
+# The server does not wait for these, and runs even if they fail. It records a lesson itself if that is opened first.
 .PHONY: extras
 extras:
-	@nice $(MAKE) --keep-going manual .build/recorded >.build/extras.log 2>&1 || \
-		echo "The manual or the lessons could not be built: see .build/extras.log. The server runs without them." >&2
+	-@exec nice $(MAKE) --keep-going manual .build/recorded >/dev/null
 
 .PHONY: watch
 watch: .venv/.installed static/node_modules/.installed  ## Start a server that reloads when you edit the page or Python
