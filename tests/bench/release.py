@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from app import ROOT
 
-RELEASE = "71ea95bf"
+RELEASE = "89fda3b9"
 ROUNDS = 3
 RATIO_MAX = 1.2
 
