@@ -33,6 +33,18 @@ def test_a_node_is_followed_from_its_last_fault_up_to_the_given_time():
     assert start_of(run, node="c2") is None
 
 
+@pytest.mark.slow
+def test_a_node_that_becomes_unreachable_again_is_followed_from_the_second_time():
+    run = FollowedRun("explore")
+    others = [node for node in run.world.view()["node"] if node != "c1"]
+    for command in ("cut-link", "heal-link", "cut-link"):
+        for other in others:
+            run.do(command, src="c1", dst=other)
+        run.wait(20)
+    _, second = (one for one in run.entries if one.event.__struct_config__.tag == "node-unreachable")
+    assert start_of(run, node="c1").at_us == second.at_us
+
+
 @pytest.mark.parametrize("is_pruned", [False, True])
 def test_an_election_is_selected_by_time_or_term(is_pruned):
     run = FollowedRun("textbook-raft", start_s=0.001)

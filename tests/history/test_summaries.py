@@ -67,6 +67,15 @@ def record(archive: Archive, run: str, faults: str) -> None:
     recording.advance(recording.world.now_us + 20 * SECOND)
 
 
+def test_report_counts_omitted_lines(archive: Archive, monkeypatch: pytest.MonkeyPatch) -> None:
+    record(archive, "r0", "L")
+    whole = report(archive, "r0")
+    monkeypatch.setattr("app.history.summaries.LINES_MAX", 1)
+    limited = report(archive, "r0")
+    assert whole["omitted"] == 0
+    assert limited["omitted"] == len(whole["lines"]) - len(limited["lines"]) > 0
+
+
 def test_searches_and_documented_queries(archive: Archive, reader: Reader) -> None:
     for run, faults in RUNS.items():
         record(archive, run, faults)

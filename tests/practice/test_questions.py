@@ -50,6 +50,13 @@ def test_safe_entries_are_those_that_every_possible_leader_has():
     assert 5 < tricky < 20, "a majority stores an entry that is not safe"
 
 
+def test_election_explanation_names_the_voters():
+    scenario = load_shipped("textbook-raft", {"replicas": 3, "initial": {"s1": "1", "s2": "1 1", "s3": "1"}})
+    election, _ = questions_about(scenario)
+    voters = [re.findall(r"s\d", line.partition("Votes:")[2]) for line in election.explanation[:3]]
+    assert voters == [["s1", "s3"], ["s1", "s2", "s3"], ["s1", "s3"]]
+
+
 def test_the_replica_named_as_a_threat_wins_with_only_the_named_votes():
     question = generate("safe-entries", 1)
     threat, *voters = re.findall(r"s\d", question.explanation[-2])

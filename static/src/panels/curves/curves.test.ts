@@ -77,6 +77,14 @@ describe('metrics', () => {
     ['latency-p50', undefined], ['log.c1', undefined], ['log', undefined], ['tasks.gone', undefined],
   ])('%s is %s', (curve, value) => expect(readerOf(parseChartId(curve)!)(interval)).toBe(value));
 
+  it('counts a dropped message at its destination', () => {
+    const entries: Interval['entries'] = [
+      [1, 10, 0, ['message-dropped', 1, 'request', 'w1', 's1', 'loss', 0, 10], []],
+    ];
+    const rates = ['', 's1', 'w1'].map((node) => METRICS.dropped!.read({ ...interval, entries }, node));
+    expect(rates).toEqual([1, 1, 0]);
+  });
+
   it.each(Object.keys(METRICS))('%s has a name and at least one scope', (name) => {
     expect(has('ui', `chart-${name}`)).toBe(true);
     expect(scopesOf(state, name).length).toBeGreaterThan(0);

@@ -5,15 +5,15 @@ import Work from './Work.svelte';
 import { ClusterState } from '../../history/state';
 import { stageFocus } from '../../page/focus.svelte';
 
-async function showWork(names: string, brief: boolean, viewer = {}) {
+async function showWork(names: string, brief: boolean, viewer = {}, kind = 'Deployment') {
   const { app, show } = await openPage();
-  const deployments = [...names].map((name) => [
+  const workloads = [...names].map((name) => [
     `default/${name}`,
     { metadata: { name, namespace: 'default' }, spec: { replicas: 2 }, status: {} },
   ]);
   const state = ClusterState.of({
     node: { api: { role: 'api', state: 'up' } },
-    Deployment: Object.fromEntries(deployments),
+    [kind]: Object.fromEntries(workloads),
   });
   vi.spyOn(app.timeline, 'state', 'get').mockReturnValue(state);
   Object.assign(app, viewer);
@@ -63,4 +63,13 @@ it.each([
   await showWork('a', true, { allowedCommands });
   await fireEvent.click(screen.getByText('a 0/2'));
   expect(shown('output')).toBe(text);
+});
+
+it.each([
+  ['Deployment', 1],
+  ['DaemonSet', 0],
+])('the menu of a %s has %i replica controls', async (kind, count) => {
+  await showWork('a', false, {}, kind);
+  await click(`a · ${kind}`);
+  expect(screen.getByRole('dialog').querySelectorAll('output')).toHaveLength(count);
 });
