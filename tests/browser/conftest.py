@@ -181,7 +181,9 @@ class Tab:
 
     def check(self, item: pytest.Item) -> None:
         if item.get_closest_marker("real_time") is None:
-            assert all(state.get("pageState") != "playing" for state in self.states()), NOT_REAL_TIME
+            # The last frames of a fast-forward may still be on their way.
+            for page in self.context.pages:
+                expect(page.locator("html[data-page-state=playing]"), NOT_REAL_TIME).to_have_count(0)
         patterns = [one for marker in item.iter_markers("console_errors") for one in marker.args]
         unexpected = [line for line in self.errors if not any(re.search(one, line) for one in patterns)]
         assert not unexpected, "the browser's console has errors:\n" + "\n".join(unexpected)
