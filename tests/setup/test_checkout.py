@@ -29,8 +29,8 @@ DEPENDENCIES = (".venv", ".build/uv", ".build/manual", ".build/node-path", "stat
 def checkout(tmp_path):
     """Copy the source, and link the dependencies. Nothing is built."""
     folder = tmp_path / "synod"
-    # With its bytecode, so that a server starts sooner.
-    shutil.copytree(ROOT / "app", folder / "app", ignore=shutil.ignore_patterns("built"))
+    # With its bytecode, so that a server starts sooner, but without the files that are still being written.
+    shutil.copytree(ROOT / "app", folder / "app", ignore=shutil.ignore_patterns("built", "*.pyc.*"))
     for name in files():
         if not name.startswith(("app/", "tests/")):
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
