@@ -66,7 +66,7 @@ function pythonServer(): Plugin {
   return {
     name: 'python-server',
     configureServer(vite) {
-      // Requests wait for a restart. A page that failed to load could not be told to reload.
+      // Hold requests during a restart, because an error page would not receive the reload message.
       vite.middlewares.use((request, response, next) => {
         void ready.then(() => {
           if (!child?.exitCode || request.url?.startsWith('/static/')) next();

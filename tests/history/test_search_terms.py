@@ -1,4 +1,4 @@
-"""The conditions that a query for runs stands for, and the words under which a summary line is found."""
+"""Parsing of run search queries, and the search terms of summary lines."""
 
 import pytest
 
