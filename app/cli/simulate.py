@@ -25,8 +25,8 @@ if TYPE_CHECKING:
     from app.runs.results import ResultTracker
     from app.runs.until import Until
     from app.vocabulary.base import Entry
+    from app.world.report.reporter import Reporter
     from app.world.runner import CommandRejectedError
-    from app.world.summary.summarizer import Summarizer
     from app.world.world import World
 
 TIME_FIELDS = {
@@ -93,16 +93,16 @@ def _run(
     """Return the report, the messages for stderr, and whether a command named a missing object."""
     from app.experiments.execute import Summary, execute
     from app.runs.results import ResultTracker
+    from app.world.report.text import summary_report
     from app.world.runner import CommandRejectedError, SimulationFailedError
-    from app.world.summary.report import summary_report
-    from app.world.summary.summarizer import Summarizer
     from app.world.world import World
 
-    world, summary, summarizer = World(scenario, seed), Summary(), Summarizer()
+    world, summary = World(scenario, seed), Summary()
+    world.reporter.keeps_history = True
     tracker, started_s = ResultTracker(world), time.perf_counter()
     batches = execute(world, commands, until_us, stop is not None, ignore_not_found)
     try:
-        happened = _consume(batches, summary, summarizer, tracker, stop)
+        happened = _consume(batches, summary, world.reporter, tracker, stop)
     except CommandRejectedError as error:
         raise rejected_command(error, world) from None
     except SimulationFailedError as error:
@@ -123,7 +123,7 @@ def _run(
     }
     if stop is not None:
         report["happened"] = happened
-    report["summary"] = summary_report(summarizer, world.now_us, scenario.protocol)
+    report["summary"] = summary_report(world.reporter, world.now_us, scenario.protocol)
     problems, target_missing = command_problems(tracker, world, ignore_not_found)
     return report, _verdict_messages(summary, scenario.protocol) + problems, target_missing
 
@@ -179,7 +179,7 @@ def command_problems(tracker: ResultTracker, world: World, ignore_not_found: boo
 def _consume(
     batches: Iterable[list[Entry]],
     summary: Summary,
-    summarizer: Summarizer,
+    reporter: Reporter,
     tracker: ResultTracker,
     stop: Until | None,
 ) -> bool:
@@ -187,7 +187,7 @@ def _consume(
     for entries in batches:
         known_verdicts = len(summary.verdicts)
         summary.add_entries(entries)
-        summarizer.add_entries(entries, summary.verdicts[known_verdicts:])
+        reporter.add_verdicts(summary.verdicts[known_verdicts:], entries)
         tracker.add(entries)
         if stop is not None and any(
             [*map(stop.matches_entry, entries), *map(stop.matches_verdict, summary.verdicts[known_verdicts:])]

@@ -9,7 +9,7 @@ from msgspec import Struct
 from app.history.archive import StoredRun
 from app.history.batching import QueryBudget
 from app.history.summaries import Summaries
-from app.world.summary.lines import Line
+from app.world.report.lines import Line
 
 LINES_MAX = 1_000
 

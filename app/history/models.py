@@ -184,7 +184,7 @@ class Summary(Base):
 
 
 class SummaryLine(Base):
-    """An `app.world.summary.lines.Line`. fields: JSON. text: in English. words: see `search_terms.py`."""
+    """An `app.world.report.lines.Line`. fields: JSON. text: in English. words: see `search_terms.py`."""
 
     __tablename__ = "summary_line"
 

@@ -14,7 +14,7 @@ from msgspec import Struct
 
 from app.i18n import translate_code
 from app.i18n.language import LANGUAGES, use_locale
-from app.world.summary.lines import Line
+from app.world.report.lines import Line
 
 EVENT_TOPICS = {
     "kill": ("node-killed",),

@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from typing import Any
 
 import msgspec
 from sqlalchemy import delete, func, insert, select, update
 
 from app.checking.verdict import INVALID, Verdict
-from app.formats.chunks import entries_matching
+from app.formats.chunks import unpack
 from app.history import models
 from app.history.archive import Archive, StoredRun
 from app.history.batching import QueryBudget
@@ -19,22 +18,19 @@ from app.history.models import Run, Summary, SummaryLine
 from app.history.reader import Reader
 from app.history.search_terms import index_words
 from app.i18n.language import ENGLISH, LANGUAGES, use_locale
-from app.world.summary.lines import Line
-from app.world.summary.report import LINES_MAX, line_text, summary_report
-from app.world.summary.summarizer import ANNOTATIONS, TAGS, Summarizer
+from app.world.report.lines import Line
+from app.world.report.reporter import Reporter
+from app.world.report.text import LINES_MAX, line_text, summary_report
+from app.world.wire import decode_entry
 
 BATCH_LINES = 200
 """Progress is stored whenever this many lines have changed."""
-_EVENTS, _CHANGES = (
-    re.compile(b"|".join(re.escape(msgspec.msgpack.encode(name)) for name in names))
-    for names in (TAGS, ANNOTATIONS)
-)
 
 
 class Progress(msgspec.Struct):
-    """A summarizer that has read the log up to an entry."""
+    """A reporter that has read the log up to an entry."""
 
-    summarizer: Summarizer
+    reporter: Reporter
     last_seq: int = -1
     last_us: int = 0
 
@@ -90,7 +86,7 @@ class Summaries:
         omitted = sum(max(0, count - LINES_MAX) for _, count in counts)
         complete = progress.last_seq >= run.head_seq or budget.checkpoint()
         until_us = now_us if complete else progress.last_us
-        return summary_report(progress.summarizer, until_us, _protocol(run), lines, omitted) | {
+        return summary_report(progress.reporter, until_us, _protocol(run), lines, omitted) | {
             "complete": complete
         }
 
@@ -108,33 +104,35 @@ class Summaries:
         with self._database.reading() as connection:
             row = connection.execute(query).first()
         if row is None:
-            return Progress(Summarizer())
-        return Progress(msgspec.json.decode(row.state, type=Summarizer), row.last_seq, row.last_us)
+            return Progress(Reporter(10_000_000))
+        return Progress(Reporter.from_json(row.state), row.last_seq, row.last_us)
 
     def _read(self, run: str, progress: Progress, budget: QueryBudget) -> None:
-        summarizer = progress.summarizer
+        reporter = progress.reporter
         for chunk in self._reader.chunks(run, progress.last_seq + 1):
             if chunk.first_seq > progress.last_seq + 1:
                 keyframe = self._reader.starting_keyframe(run, chunk.first_seq)
                 if keyframe.seq > progress.last_seq:
                     state = msgspec.msgpack.decode(keyframe.view)
-                    summarizer.skip_to(keyframe.seq, keyframe.at_us, state, progress.last_us)
+                    reporter.skip_to(keyframe.seq, keyframe.at_us, state, progress.last_us)
                     progress.last_seq, progress.last_us = keyframe.seq, keyframe.at_us
                 return
-            for entry in entries_matching(chunk.data, progress.last_seq + 1, _EVENTS, _CHANGES):
-                summarizer.add(entry)
-                budget.checkpoint()
+            reporter.read(
+                [entry for entry in map(decode_entry, unpack(chunk.data)) if entry.seq > progress.last_seq]
+            )
             progress.last_seq, progress.last_us = chunk.last_seq, chunk.last_us
-            if len(summarizer.lines.changed) >= BATCH_LINES or not budget.checkpoint():
+            if len(reporter.lines) >= BATCH_LINES or not budget.checkpoint():
                 return
 
     def _add_violations(self, run: str, progress: Progress) -> None:
-        table, summarizer = models.Verdict, progress.summarizer
+        table, reporter = models.Verdict, progress.reporter
         query = select(table).where(table.verdict == INVALID, table.seq <= progress.last_seq)
         with self._database.reading() as connection:
             parts = segments(connection, run)
         while parts:
-            new = query.where(parts[0].condition(table, table.seq), table.check.not_in(summarizer.violated))
+            new = query.where(
+                parts[0].condition(table, table.seq), table.check.not_in(reporter.context.violated)
+            )
             with self._database.reading() as connection:
                 row = connection.execute(new.order_by(table.seq).limit(1)).first()
             if row is None:
@@ -144,17 +142,17 @@ class Summaries:
                 row.check, INVALID, row.seq, (), row.code, msgspec.json.decode(row.fields), row.assumption
             )
             wire = next(self._reader.wire_entries(run, row.seq), None)
-            summarizer.add_verdict(verdict, msgspec.msgpack.decode(wire)[1] if wire else progress.last_us)
+            reporter.add_verdict(verdict, msgspec.msgpack.decode(wire)[1] if wire else progress.last_us)
 
     def _store(self, run: StoredRun, progress: Progress, from_seq: int, budget: QueryBudget) -> bool:
         """Store the progress since `from_seq`, unless the run was deleted or another update came first."""
-        lines, rows = progress.summarizer.lines, []
-        changed, lines.changed = lines.changed, {}
+        changed, rows = progress.reporter.lines, []
+        progress.reporter.lines = {}
         protocol = _protocol(run)
         for line in filter(None, changed.values()):
             rows.append(_line_row(run.run, line, protocol))
             budget.checkpoint()
-        state = msgspec.json.encode(progress.summarizer).decode()
+        state = progress.reporter.to_json()
         summary = {"run": run.run, "last_seq": progress.last_seq, "last_us": progress.last_us, "state": state}
         lock = update(Run).where(Run.run == run.run, Run.state != GONE).values(bytes=Run.bytes)
         with query_timeout(), self._database.relaxed.begin() as connection:

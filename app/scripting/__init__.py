@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+from bisect import bisect_left
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -16,9 +17,10 @@ from app.orchestration.scheduler.framework import Code, Status
 from app.runs.results import NOT_FOUND, CommandResult, ResultTracker, local_run_label, rejection_message
 from app.vocabulary.base import ClusterState, Entry
 from app.vocabulary.durations import DURATION_US_MAX, parse_duration_us
+from app.world.report.model import Report
+from app.world.report.reporter import Reporter
+from app.world.report.text import summary_report
 from app.world.runner import Runner
-from app.world.summary.report import summary_report
-from app.world.summary.summarizer import Summarizer
 from app.world.targets import is_already_removed
 from app.world.wire import Digest
 from app.world.world import World
@@ -75,8 +77,8 @@ class Run:
         self.verdicts: list[Verdict] = []
         self._checker = Checker(LiveHistory(), extra=[WorkloadCheck()])
         self._digest = Digest()
-        self._summarizer = Summarizer()
         self._world = World(chosen, seed)
+        self._world.reporter.keeps_history = True
         self._tracker = ResultTracker(self._world)
         self._ignoring_not_found: set[int] = set()
         self._finished: list[CommandResult] = []
@@ -101,8 +103,29 @@ class Run:
 
     @property
     def summary(self) -> Mapping[str, Any]:
-        """What has happened: `lines` in order of time, `leaders`, `outages`, `downtime_us` and other totals."""
-        return summary_report(self._summarizer, self._world.now_us, self._world.scenario.protocol)
+        """What has happened: `episodes`, `figures`, `lines` in order of time, and totals such as `downtime_us`."""
+        return summary_report(self._world.reporter, self._world.now_us, self._world.scenario.protocol)
+
+    def report(self, start: str | float = 0, end: str | float | None = None) -> Report:
+        """Return the typed figures and episodes from `start` until just before `end`, as they were known then.
+
+        Times are seconds or durations since the start of the run. Raises: Error.
+        """
+        now_us, from_us = self._world.now_us, _span_us(start) if start else 0
+        to_us = now_us + 1 if end is None else _span_us(end)
+        if from_us > min(to_us, now_us):
+            raise Error(translate("summary-empty-range", from_us=from_us, to_us=min(to_us, now_us)))
+        if not from_us and to_us > now_us:
+            return self._world.reporter.report(now_us)
+        first, last = (
+            bisect_left(self.entries, at_us, key=lambda entry: entry.at_us) for at_us in (from_us, to_us)
+        )
+        reporter = Reporter(self._world.scenario.clients.session.timeout_us)
+        reporter.read(self.entries[:first])
+        reporter.begin_range(from_us)
+        reporter.read(self.entries[first:last])
+        reporter.add_verdicts((verdict for verdict in self.verdicts if verdict.seq < last), self.entries)
+        return reporter.report(min(to_us, now_us))
 
     @property
     def digest(self) -> str:
@@ -201,7 +224,7 @@ class Run:
     def _record(self, entries: Sequence[Entry]) -> None:
         self._digest.extend(entries)
         verdicts = self._checker.on_entries(entries)
-        self._summarizer.add_entries(entries, verdicts)
+        self._world.reporter.add_verdicts(verdicts, entries)
         self.verdicts += verdicts
         self.entries += entries
         self._finished = self._tracker.add(entries)

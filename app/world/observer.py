@@ -40,14 +40,13 @@ from app.vocabulary.effects import Announce
 from app.vocabulary.ids import ZERO, NodeId
 from app.vocabulary.replicated import Completion, Outcome, Request
 from app.vocabulary.state import fold
-from app.world import commits, fleet, outages, task_numbers
+from app.world import commits, fleet, task_numbers
 from app.world.events import LeadershipTallied, OperationsTallied
 from app.world.host import Host
 from app.world.registry import EVENTS
 from app.world.scenario import Scenario
 from app.world.services.protocol import SetRequests
 from app.world.services.traffic import CONTAINER_EVENTS, Traffic
-from app.world.serving import Serving
 
 # The observer emits LeadershipTallied itself, and does not need it back.
 _TRACKED = frozenset(EVENTS[tag] for tag in TRACKED_TAGS) - {LeadershipTallied}
@@ -55,7 +54,12 @@ _AFFECT_LEADERSHIP = _TRACKED | {event for spec in PROTOCOLS.values() for event 
 _STOP_OR_RESUME = frozenset(
     EVENTS[tag] for tag in ("node-killed", "node-paused", "node-resumed", "machine-removed")
 )
-_WATCHED: frozenset[type[Event]] = _AFFECT_LEADERSHIP | {ValueChosen, *outages.WATCHED, *CONTAINER_EVENTS}
+_WATCHED: frozenset[type[Event]] = _AFFECT_LEADERSHIP | {
+    ValueChosen,
+    OperationInvoked,
+    OperationEnded,
+    *CONTAINER_EVENTS,
+}
 
 
 class DryRunResult(Struct, frozen=True):
@@ -99,8 +103,6 @@ class Observer:
         self._invoked = 0
         self._task_numbers = task_numbers.TaskNumbers()
         self._commits = commits.Commits()
-        self._outages = outages.Outages(scenario.clients.session.timeout_us)
-        self._serving = Serving()
         self.traffic = Traffic(self.objects, self.effective_leader)
         self._leaders_linger = getattr(scenario.consensus, "check_quorum", None) is False
         self._newest = ZERO  # The highest ballot that has had a ready leader, if leaders linger.
@@ -152,23 +154,16 @@ class Observer:
         if effect.slot <= self.applied:
             return
         self.applied = effect.slot
-        has_objects = False
         for request in effect.value:
             outcome = self._apply(effect.slot, request)
             for event in outcome.events:
                 seq = host.emit(event, cause)
                 if type(event) is ObjectStored or type(event) is ObjectDeleted:
                     self._task_numbers.publish(host, event, seq, self.objects.pods)
-                    self._serving.on_object(
-                        self.objects, host.machines, event.kind, entity_id(event.namespace, event.name)
-                    )
                     if event.kind == "EndpointSlice":
                         self.traffic.on_slice_stored(entity_id(event.namespace, event.name), seq)
-                    has_objects = True
             if type(request.op) is ApiWrite and request.op.request.kind == Node.KIND and outcome.events:
                 self._start_machine(host, outcome, cause)
-        if has_objects:
-            self._outages.on_workloads(host, self._serving.changes(self.objects))
         if len(self.configurations.held) > 1 and self.configurations.settle(effect.slot):
             host.emit(self.configurations.current.in_force(), cause)
 
@@ -186,11 +181,6 @@ class Observer:
         """Handle a watched event, which may change a counter."""
         if self.traffic.balancers and (type(event) in CONTAINER_EVENTS or type(event) in _STOP_OR_RESUME):
             self.traffic.on_lifecycle(host, event, seq)
-        if not host.terse and type(event) not in CONTAINER_EVENTS:
-            self._outages.observe(host, event)
-            if type(event) in _STOP_OR_RESUME:
-                self._serving.on_node(self.objects, host.machines, event.node)  # type: ignore[attr-defined]
-                self._outages.on_workloads(host, self._serving.changes(self.objects))
         if type(event) is ValueChosen:
             if not host.terse:
                 self._commits.publish(host, event, seq)
@@ -244,7 +234,7 @@ class Observer:
         keys, objects = self.state.stores
         assert isinstance(keys, KeyValueStore), "see composite_state"
         assert isinstance(objects, ObjectStore), "see composite_state"
-        tallies = deepcopy(self._outages.state | self.traffic.plane.state)
+        tallies = deepcopy(self.traffic.plane.state)
         for tally in (self.operations, self.leadership):
             if tally is not None:
                 fold(tallies, tally.changes())

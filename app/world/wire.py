@@ -25,7 +25,10 @@ _encode = msgspec.msgpack.Encoder().encode
 _without_annotations = attrgetter("seq", "at_us", "cause", "event")
 _parts = msgspec.msgpack.Decoder(tuple[int, int, int | None, msgspec.Raw, msgspec.Raw])
 _split = msgspec.msgpack.Decoder(list[msgspec.Raw])
-_ADDED_KINDS = tuple(msgspec.Raw(_encode(kind)) for kind in (task_numbers.KIND, commits.KIND))
+_DERIVED_KINDS = ("report", "episode", "outage", "unavailable", "not-serving", "tally", "traffic")
+_ADDED_KINDS = tuple(
+    msgspec.Raw(_encode(kind)) for kind in (task_numbers.KIND, commits.KIND, *_DERIVED_KINDS)
+)
 
 MARK_INTERVAL = 1_024
 """A digest is kept for every seq that is a multiple of this."""
@@ -115,7 +118,7 @@ def _unworded_raw(event: msgspec.Raw) -> Any:
 
 
 def _without_added_kinds(changes: msgspec.Raw) -> list[bytes]:
-    """Remove task numbers and commit records from encoded changes. Older recordings have none."""
+    """Remove the display-only entities that differ between releases from encoded changes."""
     return [
         bytes(change) for change in _split.decode(changes) if _split.decode(change)[0] not in _ADDED_KINDS
     ]

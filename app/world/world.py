@@ -26,6 +26,7 @@ from app.vocabulary.commands import Together
 from app.vocabulary.events import CommandTaken, HandlerFailed, RunStarted
 from app.vocabulary.ids import NodeId
 from app.vocabulary.replicated import ClientRequest
+from app.vocabulary.state import fold
 from app.world import initial
 from app.world.dispatch import api_process, perform, perform_if_valid, refusal
 from app.world.election_timers import ElectionTimers
@@ -35,6 +36,9 @@ from app.world.observer import DryRunResult, Observer
 from app.world.plugin_protocols import event_types
 from app.world.programs import Programs, composite_state
 from app.world.registry import parts_of
+from app.world.report.detectors import DETECTORS
+from app.world.report.publisher import Publisher
+from app.world.report.reporter import Reporter
 from app.world.scenario import Scenario
 from app.world.services.protocol import SetRequests
 from app.world.services.traffic import Traffic
@@ -52,6 +56,7 @@ class World:
     now_us: everything before this time has happened, and nothing at or after it except commands.
     failure: the traceback of an internal error that stopped the simulation, or None.
     terse: omit the entries that checkers do not need. See `Host`. Behaviour is otherwise the same.
+    reporter: reads all entries unless the world is terse, and attaches the changes of the report to them.
     """
 
     def __init__(self, scenario: Scenario, seed: int, terse: bool = False) -> None:
@@ -77,6 +82,8 @@ class World:
         self._host = Host(Loop(), network, machines, programs, self._observer)
         self._host.rules = scenario.rules(seed)
         self._host.terse = terse
+        self.reporter = Reporter(scenario.clients.session.timeout_us, () if terse else DETECTORS)
+        self.reporter.keeps_history, self.reporter.publisher = False, None if terse else Publisher()
         if scenario.show_election_timers and not terse:
             self._host.election_timers = ElectionTimers(scenario.of_role("storage"))
 
@@ -261,6 +268,12 @@ class World:
         self._observer.settle(host)
 
     def _drain_entries(self) -> list[Entry]:
+        if not self._host.terse:
+            try:
+                self.reporter.read(self._host.entries)
+            except Exception as error:
+                if self.failure is None:
+                    self._fail(error)
         entries, self._host.entries = self._host.entries, []
         return entries
 
@@ -277,6 +290,8 @@ class World:
     def view(self) -> ClusterState:
         """Return the current cluster state, computed from the nodes."""
         state = view(self.scenario, self.seed, self._host, self._observer)
+        if self.reporter.publisher:
+            fold(state, self.reporter.publisher.view())
         if self._command_count:
             state["run"]["run"]["commands"] = self._command_count
         state["run"]["run"].update(self._display_facts())

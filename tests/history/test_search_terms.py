@@ -3,7 +3,7 @@
 import pytest
 
 from app.history.search_terms import Condition, index_words, parse_query, term_pattern
-from app.world.summary.lines import Line
+from app.world.report.lines import Line
 
 KILLED = ["#leader", "#kill"]
 

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import msgspec
 import pytest
+from app.world.summary.downtime import Downtime
 
 import synod
 from app.i18n.language import use_locale
-from app.world.summary.downtime import Downtime
-from app.world.summary.lines import Lines
+from app.world.report.lines import Lines
 
 
 def timeline_outages(run: synod.Run) -> list[list[int]]:

@@ -1,12 +1,12 @@
 """How outages are merged, and the complete text of a summary's lines."""
 
 import pytest
-
-from app.cli.summary import format_summary
 from app.world.summary.downtime import Downtime
-from app.world.summary.lines import Line, Lines
 from app.world.summary.report import describe_line, summary_report
 from app.world.summary.summarizer import Summarizer
+
+from app.cli.summary import format_summary
+from app.world.report.lines import Line, Lines
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from msgspec import Struct, field
 from msgspec.structs import asdict
 
 from app.checking.health.links import Links
@@ -21,7 +22,7 @@ RESPONSE_TAGS = (
 )
 
 
-class Responses:
+class Responses(Struct):
     """Reads the events in `RESPONSE_TAGS`.
 
     A period begins with a request that times out although no client was answered meanwhile, unless something else
@@ -29,23 +30,28 @@ class Responses:
 
     timeout_us: the clients' timeout, if it is known. A request that ends sooner has had a reply.
     since_us: when the current period began, or None. A response ends it.
-    led_before_us: the total time with a leader before that.
+    answered_us: when an operation that needs the leader was last answered.
     """
 
-    def __init__(self, timeout_us: int = 0) -> None:
-        self.timeout_us = timeout_us
-        self.tracker = StateTracker()
-        self.leader: NodeId = ""
-        self.since_us: int | None = None
-        self.led_before_us = 0
-        self._led_us = self._led_since_us = 0
-        self._evidence_from_us = 0  # Requests that began earlier prove nothing.
-        self._is_manual = False
-        self._rates: dict[NodeId, int] = {}
-        self._busy: dict[NodeId, int] = {}
-        self._next_via: dict[NodeId, NodeId] = {}
-        # Client -> session -> (start time, time with a leader until then, the replica that the user chose).
-        self._open: dict[NodeId, dict[str, tuple[int, int, NodeId]]] = {}
+    timeout_us: int = 0
+    tracker: StateTracker = field(default_factory=StateTracker)
+    leader: NodeId = ""
+    since_us: int | None = None
+    answered_us: int = -1
+    is_manual: bool = False
+    _led_us: int = 0
+    _led_since_us: int = 0
+    _evidence_from_us: int = 0  # Requests that began earlier prove nothing.
+    _rates: dict[NodeId, int] = {}
+    _busy: dict[NodeId, int] = {}
+    _next_via: dict[NodeId, NodeId] = {}
+    # Client -> session -> (start time, time with a leader until then, the replica that the user chose).
+    _open: dict[NodeId, dict[str, tuple[int, int, NodeId]]] = {}
+
+    def is_for_leader(self, client: NodeId, session: str) -> bool:
+        """Return whether a session's open operation is one that the leader must answer."""
+        request = self._open.get(client, {}).get(session)
+        return request is not None and request[2] in ("", self.leader)
 
     def led_us(self, now_us: int) -> int:
         """Return the total time with a leader."""
@@ -87,7 +93,7 @@ class Responses:
             if tag == "client-started":
                 self._busy[event.client], self._open[event.client] = 0, {}
         elif tag == "delivery-set":
-            self._is_manual = event.manual
+            self.is_manual = event.manual
             self.reset(now_us)
         else:
             self.tracker.apply(event)
@@ -102,15 +108,16 @@ class Responses:
         if request is None:
             return
         if event.status != "unknown":
+            self.answered_us = now_us
             self.reset(now_us)
         elif self.since_us is None and event.latency_us >= self.timeout_us:
             began_us, led_before_us, via = request
             if self._is_unexplained(event.client, via, began_us, now_us, self.led_us(now_us) - led_before_us):
-                self.since_us, self.led_before_us = began_us, led_before_us
+                self.since_us = began_us
 
     def _is_unexplained(self, client: NodeId, via: NodeId, began_us: int, now_us: int, led_us: int) -> bool:
         """Return whether a request that timed out had a fair chance, with a leader for `led_us` of its time."""
-        if self._is_manual or not self.leader or began_us < self._evidence_from_us:
+        if self.is_manual or not self.leader or began_us < self._evidence_from_us:
             return False
         if via and (via != self.leader or began_us < self._led_since_us):
             return False  # It was sent only once, and not to this leader.

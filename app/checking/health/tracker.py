@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from msgspec import Struct
+
 from app.vocabulary.base import ClusterState, Event
 from app.vocabulary.state import fold
 
@@ -28,11 +30,10 @@ TRACKED_TAGS = (
 )
 
 
-class StateTracker:
+class StateTracker(Struct):
     """Keeps `state` up to date for consumers that read events and have no full cluster state."""
 
-    def __init__(self) -> None:
-        self.state: ClusterState = {}
+    state: ClusterState = {}
 
     def apply(self, event: Event) -> None:
         """Apply an event whose tag is in `TRACKED_TAGS`."""

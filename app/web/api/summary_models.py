@@ -15,7 +15,9 @@ class SummaryLine(BaseModel):
 
     seq: int
     at_us: int
-    kind: Literal["action", "fault", "leader", "outage", "requests", "tasks", "violation", "unknown"]
+    kind: Literal[
+        "action", "fault", "leader", "outage", "requests", "tasks", "episode", "violation", "unknown"
+    ]
     code: str
     node: str
     text: str

@@ -3,17 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter, deque
-from itertools import accumulate
 
 from app.vocabulary.base import Fields
 from app.vocabulary.ids import MS, SECOND
+from app.world.report.latencies import Latencies
 from app.world.services.protocol import RequestEnded, RequestsTallied
 
 SERIES_MAX, FAILURES_MAX, PERIODS_MAX = 60, 8, 20
 PERIOD_GAP_US = 3 * SECOND
 """Failures that are further apart belong to separate periods."""
-PRECISION_BITS = 8
-"""The histogram keeps this many leading bits of a latency, so a percentile is within 1%."""
 
 
 def to_ms(span_us: int | None) -> float | None:
@@ -24,9 +22,9 @@ class Tally:
     """The totals, and the recent history that the dashboard shows. See `TrafficEntity`."""
 
     def __init__(self) -> None:
-        self.sent = self.ok = self.retried = self._latency_us = 0
+        self.sent = self.ok = self.retried = 0
         self._reasons: Counter[str] = Counter()
-        self._histogram: Counter[int] = Counter()
+        self._latencies = Latencies()
         self._before = (0, 0, 0)
         self._series: deque[list[int | None]] = deque(maxlen=SERIES_MAX)
         self._failures: deque[Fields] = deque(maxlen=FAILURES_MAX)
@@ -41,9 +39,7 @@ class Tally:
         """Count a request that has ended."""
         if ended.outcome == "ok":
             self.ok += 1
-            self._latency_us += ended.latency_us
-            shift = max(0, ended.latency_us.bit_length() - PRECISION_BITS)
-            self._histogram[ended.latency_us >> shift << shift] += 1
+            self._latencies.add(ended.latency_us)
             return
         self._reasons[ended.outcome] += 1
         failure = {"request": ended.request, "reason": ended.outcome}
@@ -54,17 +50,14 @@ class Tally:
 
     def end_second(self, now_us: int) -> None:
         """Add the requests that have ended since the last call to the series."""
-        totals = self.ok, self._reasons.total(), self._latency_us
+        totals = self.ok, self._reasons.total(), self._latencies.total_us
         ok, failed, latency_us = (now - before for now, before in zip(totals, self._before, strict=True))
         self._before = totals
         self._series.append([now_us, ok, failed, (latency_us // ok + MS // 2) // MS if ok else None])
 
     def report(self, service: str) -> tuple[RequestsTallied, Fields]:
         """Return the totals as an event, and the fields for the cluster state."""
-        latencies = sorted(self._histogram)
-        ranks = zip(latencies, accumulate(map(self._histogram.__getitem__, latencies)), strict=True)
-        p99_us = next((latency for latency, rank in ranks if rank * 100 >= self.ok * 99), None)
-        mean_us = self._latency_us // self.ok if self.ok else None
+        mean_us, p99_us = self._latencies.mean_us, self._latencies.percentile_us(99)
         counts = {"sent": self.sent, "ok": self.ok, "failed": self._reasons.total(), "retried": self.retried}
         return RequestsTallied(
             service, **counts, mean_us=mean_us, p99_us=p99_us, reasons=dict(self._reasons)

@@ -1,32 +1,5 @@
-# The lines of a run's summary. A command without a `summary-command-*` message uses its `command-*` message.
+# The lines of a run's summary. Those of actions and episodes are in episode.ftl.
 
-summary-node-killed = { $role ->
-    [leader] The leader{ " " }
-    [follower] The follower{ " " }
-   *[other] { "" }
-  }{ $node } was killed
-summary-node-paused = { $role ->
-    [leader] The leader{ " " }
-    [follower] The follower{ " " }
-   *[other] { "" }
-  }{ $node } was paused
-summary-command-isolate-node = { $role ->
-    [leader] The leader{ " " }
-    [follower] The follower{ " " }
-   *[other] { "" }
-  }{ $node } was isolated
-summary-node-restarted = { $node } was restarted
-summary-node-resumed = { $node } was resumed
-summary-command-partition = The network was partitioned{ OPTIONAL($label, before: ": ") }
-summary-command-heal-network = The network was healed
-summary-command-deliver-message = A message was delivered by hand
-summary-command-heal-partition = The partition was healed
-summary-command-heal-everything = All faults were repaired
-summary-command-set-rate = Client traffic was set to { $rate } per second
-summary-command-submit-tasks = { $count } { $count ->
-    [one] task was
-   *[other] tasks were
-  } submitted
 summary-leader = { $node } became the leader
 summary-outage = Outage of { $length_us }{ $ongoing ->
     [yes] { " " }so far
@@ -40,12 +13,8 @@ summary-cause-overloaded = the leader was overloaded
 summary-cause-stalled = the leader answered no request
 summary-cause-workload = no ready pod for { $workloads }
 summary-unanswered = { $count ->
-    [one] A client request timed out unanswered
-   *[other] The first of { $count } unanswered client requests timed out
-  }
-summary-headline-requests = { $count ->
-    [one] 1 failed request
-   *[other] { $count } failed requests
+    [one] A client operation ended without a result
+   *[other] The first of { $count } client operations without a result ended
   }
 summary-requests-failed = { $count ->
     [one] A request to a Service failed
@@ -88,6 +57,14 @@ summary-headline-violated = { $count } { $count ->
     [one] check
    *[other] checks
   } violated
+summary-resumed = The leader { $node } could commit again
+summary-cause-requests = no request to { $services } succeeded
+summary-empty-range = The range starts at { $from_us }, which is after its end at { $to_us }.
+summary-headline-two-leaders = two leaders at once
+summary-headline-rollout-stalled = a rollout stalled
+summary-headline-workload-not-started = a workload had trouble starting
+summary-headline-task-unschedulable = tasks waited for a node
+summary-headline-job-failed = a Job failed
 summary-headline-trimmed = partly unknown
 
 ## What people type when they search the runs; see app/history/search_terms.py.

@@ -1,27 +1,3 @@
-summary-node-killed = { $role ->
-    [leader] 领导者{ " " }
-    [follower] 跟随者{ " " }
-   *[other] { "" }
-  }{ $node } 宕机
-summary-node-paused = { $role ->
-    [leader] 领导者{ " " }
-    [follower] 跟随者{ " " }
-   *[other] { "" }
-  }{ $node } 被暂停
-summary-command-isolate-node = { $role ->
-    [leader] 领导者{ " " }
-    [follower] 跟随者{ " " }
-   *[other] { "" }
-  }{ $node } 被隔离
-summary-node-restarted = { $node } 重启
-summary-node-resumed = { $node } 恢复运行
-summary-command-partition = 网络发生分区{ OPTIONAL($label, before: "：") }
-summary-command-heal-network = 网络恢复
-summary-command-deliver-message = 手动投递了一条消息
-summary-command-heal-partition = 分区恢复
-summary-command-heal-everything = 所有故障已修复
-summary-command-set-rate = 客户端流量设为每秒 { $rate } 次
-summary-command-submit-tasks = 提交了 { $count } 个任务
 summary-leader = { $node } 成为领导者
 summary-outage = { $ongoing ->
     [yes] 至今已不可用
@@ -34,8 +10,7 @@ summary-cause-unreachable = 客户端都无法连接领导者
 summary-cause-overloaded = 领导者过载
 summary-cause-stalled = 领导者未应答任何请求
 summary-cause-workload = { $workloads } 没有就绪的 Pod
-summary-unanswered = 客户端请求超时未获应答（共 { $count } 个）
-summary-headline-requests = { $count } 个请求失败
+summary-unanswered = 客户端操作未得到结果（共 { $count } 个）
 summary-requests-failed = 从此处起，共有 { $count } 个发往 Service 的请求失败
 summary-tasks-finished = 任务完成（共 { $count } 个）
 summary-tasks-rerun = 任务重新运行（共 { $count } 次）
@@ -52,6 +27,14 @@ summary-headline-outages = { $count ->
   }
 summary-headline-no-leader = 未选出领导者
 summary-headline-violated = 违反 { $count } 项检查
+summary-resumed = 领导者 { $node } 恢复提交
+summary-cause-requests = 发往 { $services } 的请求全部失败
+summary-empty-range = 时间范围的起点 { $from_us } 晚于终点 { $to_us }。
+summary-headline-two-leaders = 同时有两个领导者
+summary-headline-rollout-stalled = 滚动更新停滞
+summary-headline-workload-not-started = 工作负载启动受阻
+summary-headline-task-unschedulable = 任务等待节点
+summary-headline-job-failed = Job 失败
 summary-headline-trimmed = 部分情况未知
 summary-words-kill = 宕机 | 杀死 | 杀掉 | 杀 | 崩溃 | 挂掉 | 挂 | 死掉 | 死 | 干掉 | 终止 | 故障 | 失效
 summary-words-pause = 暂停 | 冻结

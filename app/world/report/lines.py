@@ -6,6 +6,8 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.i18n import has_message
+
 
 class Line(Struct, omit_defaults=True):
     """Something that happened at entry `seq`.
@@ -59,3 +61,15 @@ class Lines(Struct):
         line = self.totals[code]
         line.fields["count"] += by
         self.changed[line.number] = line
+
+
+def message_of(code: str, fields: dict[str, Any]) -> tuple[str, dict[str, Any]]:
+    """Return the ID and the arguments of the message for the line of an action or a fault."""
+    if "event" in fields:
+        return f"event-{code}", fields["event"]
+    arguments = {**fields, **fields.get("command", {})}
+    arguments.pop("command", None)
+    if "per_1000_s" in arguments:
+        arguments["rate"] = f"{arguments['per_1000_s'] / 1_000:g}"
+    own = f"episode-action-{code}"
+    return own if has_message(own) else f"command-{code}", arguments

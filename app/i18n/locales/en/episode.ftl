@@ -1,0 +1,134 @@
+# Episodes. Each kind has a sentence, `episode-KIND`, and a label, `episode-name-KIND`.
+
+episode-title = { $what }: { $how }
+episode-text = { $title }{ OPTIONAL($facts, before: " (", after: ")") }. { $cause }
+episode-comma = ,{ " " }
+episode-cause = Cause, at { $at_us }: { $action }
+episode-cause-unknown = The log does not establish which action, if any, caused it
+episode-length = { $ongoing ->
+    [yes] ongoing for { $length_us }
+   *[no] { $length_us }
+  }
+
+episode-no-quorum = No quorum
+episode-name-no-quorum = No quorum
+episode-no-leader = No leader
+episode-name-no-leader = No leader
+episode-leader-stalled = The leader { $leader } answers no client
+episode-name-leader-stalled = Stalled leader
+episode-clients-cut-off = { $affected } cannot reach the leader { $leader }
+episode-name-clients-cut-off = Clients cut off
+episode-unanswered = { $affected } got no result
+episode-name-unanswered = Operation without a result
+episode-two-leaders = { $leaders } each act as the leader, but { $newest } was elected last
+episode-name-two-leaders = Two leaders
+episode-write-overwritten = The uncommitted write { $write } was overwritten in the log of { $affected }
+episode-name-write-overwritten = Overwritten write
+episode-stale-read = { $affected } read the stale value { $key }={ $value } from { $replica }, although { $key }={ $latest } was committed
+episode-name-stale-read = Stale read
+episode-forgery-accepted = With authentication off, { $affected } accepted a forged, altered or replayed message
+episode-name-forgery-accepted = Accepted forgery
+episode-workload-down = { $affected } has no serving pod
+episode-name-workload-down = Workload down
+episode-workload-not-started = { $affected } has not started
+episode-name-workload-not-started = Workload not started
+episode-rollout-stalled = The rollout of { $affected } has stalled
+episode-name-rollout-stalled = Stalled rollout
+episode-pods-not-ready = { $affected } lacks some of its pods
+episode-name-pods-not-ready = Pods not ready
+episode-requests-failing = Requests to { $affected } fail
+episode-name-requests-failing = Failing requests
+episode-task-unschedulable = { $affected } waits for a node
+episode-name-task-unschedulable = Task that does not fit
+episode-task-interrupted = A task of { $affected } is interrupted
+episode-name-task-interrupted = Interrupted task
+episode-task-backoff = { $affected } waits to retry a task
+episode-name-task-backoff = Task waiting for a retry
+episode-task-failed = A task of { $affected } failed
+episode-name-task-failed = Failed task
+episode-task-rerun = { $affected } created another attempt of a task
+episode-name-task-rerun = Task that ran twice
+episode-job-failed = { $affected } failed with the reason { $why }
+episode-name-job-failed = Failed Job
+
+episode-reason-electing = enough replicas are back, but they have no leader yet
+episode-reason-overloaded = it is overloaded
+episode-reason-cut-off = the clients cannot reach it
+episode-reason-no-reply = { $replica } did not answer in time
+episode-reason-redirected = { $replica } replied that it is not the leader
+episode-reason-no-room = no available node fits a pod
+episode-reason-too-large = a pod requests more than any node has
+episode-reason-image = an image cannot be pulled
+episode-reason-config = a container's configuration is incomplete
+episode-reason-crashing = a container keeps exiting
+episode-reason-not-ready = a pod has not become ready
+episode-reason-no-pods = no new pod has been created
+episode-reason-node-stopped = its node stopped
+episode-reason-preempted = its pod was preempted
+episode-reason-removed = its pod was evicted or deleted
+episode-reason-exit-code = it exited with code { $code }{ OPTIONAL($why, before: ", ") }
+episode-reason-status = its pod's phase is Failed{ OPTIONAL($why, before: ", ") }
+episode-reason-still-running = the earlier one had not stopped on { $node }
+
+episode-cost-failed-requests = { $count } { $count ->
+    [one] failed request
+   *[other] failed requests
+  }
+episode-cost-unanswered-operations = { $count } { $count ->
+    [one] unanswered operation
+   *[other] unanswered operations
+  }
+episode-cost-unanswered-api-requests = { $count } { $count ->
+    [one] unanswered API request
+   *[other] unanswered API requests
+  }
+episode-cost-failed-tasks = { $count } { $count ->
+    [one] failed task
+   *[other] failed tasks
+  }
+episode-cost-rerun-tasks = { $count } { $count ->
+    [one] rerun
+   *[other] reruns
+  }
+episode-cost-stale-reads = { $count } { $count ->
+    [one] stale read
+   *[other] stale reads
+  }
+episode-cost-overwritten-writes = { $count } { $count ->
+    [one] overwritten write
+   *[other] overwritten writes
+  }
+episode-cost-accepted-forgeries = { $count } { $count ->
+    [one] accepted forgery
+   *[other] accepted forgeries
+  }
+
+## Actions. A command without one of these uses its `command-*` message.
+
+episode-action-node-killed = { $role ->
+    [leader] The leader{ " " }
+    [follower] The follower{ " " }
+   *[other] { "" }
+  }{ $node } was killed
+episode-action-node-paused = { $role ->
+    [leader] The leader{ " " }
+    [follower] The follower{ " " }
+   *[other] { "" }
+  }{ $node } was paused
+episode-action-isolate-node = { $role ->
+    [leader] The leader{ " " }
+    [follower] The follower{ " " }
+   *[other] { "" }
+  }{ $node } was isolated
+episode-action-node-restarted = { $node } was restarted
+episode-action-node-resumed = { $node } was resumed
+episode-action-partition = The network was partitioned{ OPTIONAL($label, before: ": ") }
+episode-action-heal-network = The network was healed
+episode-action-deliver-message = A message was delivered by hand
+episode-action-heal-partition = The partition was healed
+episode-action-heal-everything = All faults were repaired
+episode-action-set-rate = Client traffic was set to { $rate } per second
+episode-action-submit-tasks = { $count } { $count ->
+    [one] task was
+   *[other] tasks were
+  } submitted

@@ -1,0 +1,103 @@
+episode-title = { $what }：{ $how }
+episode-text = { $title }{ OPTIONAL($facts, before: "（", after: "）") }。{ $cause }
+episode-comma = ，
+episode-cause = 起因（{ $at_us }）：{ $action }
+episode-cause-unknown = 无法从日志确定是否由某个操作引起
+episode-length = { $ongoing ->
+    [yes] 已持续 { $length_us }
+   *[no] { $length_us }
+  }
+
+episode-no-quorum = 没有法定人数
+episode-name-no-quorum = 没有法定人数
+episode-no-leader = 没有领导者
+episode-name-no-leader = 没有领导者
+episode-leader-stalled = 领导者 { $leader } 不应答任何客户端
+episode-name-leader-stalled = 领导者停滞
+episode-clients-cut-off = { $affected } 无法连接领导者 { $leader }
+episode-name-clients-cut-off = 客户端被隔离
+episode-unanswered = { $affected } 未得到结果
+episode-name-unanswered = 操作没有结果
+episode-two-leaders = { $leaders } 都自认为是领导者，但 { $newest } 是最后当选的
+episode-name-two-leaders = 两个领导者
+episode-write-overwritten = { $affected } 日志中未提交的写入 { $write } 被覆盖
+episode-name-write-overwritten = 写入被覆盖
+episode-stale-read = { $affected } 从 { $replica } 读到过期的值 { $key }={ $value }，而 { $key }={ $latest } 已提交
+episode-name-stale-read = 读到过期的值
+episode-forgery-accepted = 认证已关闭，{ $affected } 接受了伪造、篡改或重放的消息
+episode-name-forgery-accepted = 伪造消息被接受
+episode-workload-down = { $affected } 没有可提供服务的 Pod
+episode-name-workload-down = 工作负载不可用
+episode-workload-not-started = { $affected } 尚未启动
+episode-name-workload-not-started = 工作负载未启动
+episode-rollout-stalled = { $affected } 的滚动更新已停滞
+episode-name-rollout-stalled = 滚动更新停滞
+episode-pods-not-ready = { $affected } 缺少部分 Pod
+episode-name-pods-not-ready = Pod 未就绪
+episode-requests-failing = 发往 { $affected } 的请求失败
+episode-name-requests-failing = 请求失败
+episode-task-unschedulable = { $affected } 正在等待节点
+episode-name-task-unschedulable = 任务无法调度
+episode-task-interrupted = { $affected } 的任务被中断
+episode-name-task-interrupted = 任务中断
+episode-task-backoff = { $affected } 正在等待重试任务
+episode-name-task-backoff = 任务等待重试
+episode-task-failed = { $affected } 的任务失败
+episode-name-task-failed = 任务失败
+episode-task-rerun = { $affected } 重新运行了任务
+episode-name-task-rerun = 任务重复运行
+episode-job-failed = { $affected } 失败，原因为 { $why }
+episode-name-job-failed = Job 失败
+
+episode-reason-electing = 已有足够的副本恢复，但尚未选出领导者
+episode-reason-overloaded = 它已过载
+episode-reason-cut-off = 客户端无法与它连接
+episode-reason-no-reply = { $replica } 未及时应答
+episode-reason-redirected = { $replica } 答复自己不是领导者
+episode-reason-no-room = 没有可用节点能容纳 Pod
+episode-reason-too-large = Pod 请求的资源超过任何节点的容量
+episode-reason-image = 无法拉取镜像
+episode-reason-config = 容器的配置不完整
+episode-reason-crashing = 容器反复退出
+episode-reason-not-ready = Pod 一直未就绪
+episode-reason-no-pods = 尚未创建新的 Pod
+episode-reason-node-stopped = 所在节点已停止
+episode-reason-preempted = 其 Pod 被抢占
+episode-reason-removed = 其 Pod 被驱逐或删除
+episode-reason-exit-code = 退出码为 { $code }{ OPTIONAL($why, before: "，") }
+episode-reason-status = 其 Pod 的阶段为 Failed{ OPTIONAL($why, before: "，") }
+episode-reason-still-running = 上一次运行在 { $node } 上尚未停止
+
+episode-cost-failed-requests = { $count } 个请求失败
+episode-cost-unanswered-operations = { $count } 个操作未获应答
+episode-cost-unanswered-api-requests = { $count } 个 API 请求未获应答
+episode-cost-failed-tasks = { $count } 个任务失败
+episode-cost-rerun-tasks = { $count } 次重新运行
+episode-cost-stale-reads = { $count } 次读到过期的值
+episode-cost-overwritten-writes = { $count } 次写入被覆盖
+episode-cost-accepted-forgeries = { $count } 条伪造消息被接受
+
+episode-action-node-killed = { $role ->
+    [leader] 领导者{ " " }
+    [follower] 跟随者{ " " }
+   *[other] { "" }
+  }{ $node } 宕机
+episode-action-node-paused = { $role ->
+    [leader] 领导者{ " " }
+    [follower] 跟随者{ " " }
+   *[other] { "" }
+  }{ $node } 被暂停
+episode-action-isolate-node = { $role ->
+    [leader] 领导者{ " " }
+    [follower] 跟随者{ " " }
+   *[other] { "" }
+  }{ $node } 被隔离
+episode-action-node-restarted = { $node } 重启
+episode-action-node-resumed = { $node } 恢复运行
+episode-action-partition = 网络发生分区{ OPTIONAL($label, before: "：") }
+episode-action-heal-network = 网络恢复
+episode-action-deliver-message = 手动投递了一条消息
+episode-action-heal-partition = 分区恢复
+episode-action-heal-everything = 所有故障已修复
+episode-action-set-rate = 客户端流量设为每秒 { $rate } 次
+episode-action-submit-tasks = 提交了 { $count } 个任务

@@ -1,0 +1,90 @@
+"""Which action is behind an entry, an active fault or a change of a Kubernetes object.
+
+Closeness in time is no evidence. Neither is a long causal chain: after a failover, every entry descends from the kill.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from msgspec import Struct
+
+from app.checking.health.links import Links
+from app.vocabulary.base import ClusterState
+from app.vocabulary.ids import SECOND
+from app.world.report.model import Action
+
+REMEMBERED_MAX = 256
+WRITE_US = 30 * SECOND
+"""A write that has changed nothing after this much time with a leader is assumed to have had no effect."""
+NETWORK_KINDS = ("partition", "cut", "fault", "network")
+
+
+def remember(table: dict[Any, Any], key: Any, value: Any, limit: int = REMEMBERED_MAX) -> None:
+    """Store a value, and forget the one that was stored longest ago if there are more than `limit`."""
+    table.pop(key, None)
+    table[key] = value
+    if len(table) > limit:
+        del table[next(iter(table))]
+
+
+def latest(*actions: Action | None) -> Action | None:
+    return max(filter(None, actions), key=lambda action: action.seq, default=None)
+
+
+class Causes(Struct):
+    """The actions that may still explain something.
+
+    by_seq: for commands, and the entries of their direct effects.
+    active: by `kind/ID` of a stopped node, a network fault, or a drained or tainted `Node`.
+    writes: by object, the writes that are not committed yet, each with the total time with a leader at its start.
+    latest: the entry and time of the latest action or fault.
+    """
+
+    by_seq: dict[int, Action] = {}
+    active: dict[str, Action] = {}
+    writes: dict[str, list[tuple[Action, int]]] = {}
+    latest: tuple[int, int] | None = None
+
+    def of_entry(self, seq: int | None) -> Action | None:
+        return None if seq is None else self.by_seq.get(seq)
+
+    def separation(self, cluster: ClusterState, one: str, other: str) -> Action | None:
+        """Return the earliest active fault that by itself keeps two machines from communicating."""
+        keys = [f"node/{one}", f"node/{other}"]
+        for kind in NETWORK_KINDS if one and other else ():
+            faults = cluster.get(kind, {}).items()
+            keys += [
+                f"{kind}/{key}"
+                for key, fault in faults
+                if not Links({kind: {key: fault}}).connected(one, other)
+            ]
+        return min(filter(None, map(self.active.get, keys)), key=lambda action: action.seq, default=None)
+
+    def expect_write(self, target: str, action: Action, led_us: int) -> None:
+        remember(self.writes, target, [*self.writes.get(target, [])[-9:], (action, led_us)])
+
+    def discard_writes(self, seq: int, name: str = "") -> None:
+        """Forget the writes of a command that changed nothing. name: only that to `deployment.apps/web`, say."""
+        resource, _, short = name.partition("/")
+        wanted = f"{resource.partition('.')[0]}/{short}"
+        for target, writes in self.writes.items():
+            if not name or target.lower() == wanted:
+                writes[:] = [write for write in writes if write[0].seq != seq]
+
+    def take_write(self, targets: list[str], led_us: int, fits: Callable[[Action], bool]) -> Action | None:
+        """Return the write that has just changed an object, unless several could have."""
+        found = [
+            (target, write)
+            for target in targets
+            for write in self.writes.get(target, ())
+            if led_us - write[1] <= WRITE_US and fits(write[0])
+        ]
+        if len(found) != 1:
+            return None
+        [(target, write)] = found
+        self.writes[target].remove(write)
+        if not self.writes[target]:
+            del self.writes[target]
+        return write[0]

@@ -1,0 +1,159 @@
+"""What detectors share, and the methods with which they report episodes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec import Struct, field
+
+from app.checking.health.responses import Responses
+from app.vocabulary.base import Changes, ClusterState, Fields
+from app.world.report.causes import Causes
+from app.world.report.downtime import Downtime
+from app.world.report.episodes import Episodes
+from app.world.report.inventory import Inventory
+from app.world.report.latencies import Latencies
+from app.world.report.lines import Lines
+from app.world.report.model import Action, Episode, Severity
+
+NEVER = 1 << 62
+
+
+class Context(Struct):
+    """The state of a report after the entry `seq`, which is at `now_us` and was caused by the entry `cause`.
+
+    from_us: where the reported range begins. `counts`, `latencies` and all costs start there.
+    services: the totals of each Service that has received requests.
+    running: the number of running pods on each compute node.
+    shown: changes of the cluster state to attach to the current entry.
+    signals: notifications from one detector to the others, which receive them like events.
+    due_us: when the first detector is to be woken.
+    resubscribe: the result of a detector's `listens_to` has changed.
+    """
+
+    responses: Responses
+    seq: int = 0
+    now_us: int = 0
+    cause: int | None = None
+    from_us: int = 0
+    first_leader_us: int | None = None
+    led_before_us: int = 0
+    partial: bool = False
+    lines: Lines = field(default_factory=Lines)
+    downtime: Downtime = field(default_factory=Downtime)
+    episodes: Episodes = field(default_factory=Episodes)
+    causes: Causes = field(default_factory=Causes)
+    inventory: Inventory = field(default_factory=Inventory)
+    counts: dict[str, int] = {}
+    latencies: dict[str, Latencies] = {}
+    services: dict[str, dict[str, Any]] = {}
+    running: dict[str, int] = {}
+    violated: list[str] = []
+    shown: Changes = []
+    signals: list[Any] = []
+    due_us: int = NEVER
+    resubscribe: bool = False
+
+    @property
+    def cluster(self) -> ClusterState:
+        """The part of the cluster state that the quorum model reads."""
+        return self.responses.tracker.state
+
+    @property
+    def leader(self) -> str:
+        """The replica that can commit, or ""."""
+        return self.responses.leader
+
+    @property
+    def constants(self) -> Fields:
+        """The scenario's settings."""
+        constants: Fields = self.cluster.get("run", {}).get("run", {}).get("constants", {})
+        return constants
+
+    @property
+    def has_quorums(self) -> bool:
+        """Whether the quorum model is known to describe the protocol."""
+        return "heartbeat_us" in self.constants or self.constants.get("protocol") == "singledecree"
+
+    @property
+    def is_authenticated(self) -> bool:
+        fault = self.cluster.get("fault", {}).get("authentication")
+        return bool(fault["detail"].get("on") if fault else self.constants.get("authentication", True))
+
+    def node(self, name: str) -> Fields:
+        """Return a machine's fields. A removed machine has none."""
+        return self.cluster.get("node", {}).get(name, {})
+
+    def count(self, name: str, by: int = 1) -> None:
+        self.counts[name] = self.counts.get(name, 0) + by
+
+    def measure(self, name: str, latency_us: int) -> None:
+        if name not in self.latencies:
+            self.latencies[name] = Latencies()
+        self.latencies[name].add(latency_us)
+
+    def ongoing(self, kind: str, subject: str = "") -> Episode | None:
+        return self.episodes.open.get(f"{kind} {subject}")
+
+    def begin(
+        self, kind: str, subject: str, severity: Severity, cause: Action | None, from_us: int | None = None
+    ) -> Episode:
+        """Open an episode, or return the ongoing one. from_us: when it began, if that was earlier."""
+        if (episode := self.ongoing(kind, subject)) is None:
+            self.episodes.count += 1
+            from_us = max(self.now_us if from_us is None else from_us, cause.at_us if cause else 0)
+            episode = Episode(self.episodes.count, kind, severity, self.seq, from_us, cause=cause)
+            self.episodes.add(f"{kind} {subject}", episode)
+        return episode
+
+    def end(self, kind: str, subject: str = "", at_us: int | None = None, is_instant: bool = False) -> None:
+        """End an episode if it is ongoing. at_us: when it ended, if that was earlier."""
+        if episode := self.ongoing(kind, subject):
+            episode.to_us = max(episode.from_us, self.now_us if at_us is None else at_us)
+            episode.end_seq = self.seq
+            self.end_outage(episode, episode.to_us)
+            self.episodes.close(f"{kind} {subject}", is_instant)
+
+    def occur(
+        self, kind: str, subject: str, severity: Severity, cause: Action | None, gap_us: int
+    ) -> Episode:
+        """Report something that is over at once. Repetitions with one cause, at most `gap_us` apart, are one episode."""
+        wanted = f"{kind} {subject}"
+        for key, episode in self.episodes.ended_since(self.now_us - gap_us):
+            if key == wanted and episode.cause == cause:
+                episode.to_us, episode.end_seq = self.now_us, self.seq
+                self.episodes.changed[episode.number] = episode
+                return episode
+        episode = self.begin(kind, subject, severity, cause)
+        self.end(kind, subject, is_instant=True)
+        return episode
+
+    def charge(self, episode: Episode, cost: str) -> None:
+        """Add one to a field of an episode's `Cost`, and to the figure of the same name."""
+        setattr(episode.cost, cost, getattr(episode.cost, cost) + 1)
+        self.episodes.changed[episode.number] = episode
+        self.count(cost)
+
+    def begin_outage(self, episode: Episode, code: str, from_us: int | None = None) -> None:
+        """Count an episode as downtime, by default from its start. code: selects the message `summary-cause-CODE`."""
+        if episode.down_since_us is None:
+            episode.severity, episode.down_since_us = (
+                "outage",
+                episode.from_us if from_us is None else from_us,
+            )
+            self.episodes.changed[episode.number] = episode
+            line = self.downtime.begin(self.lines, str(episode.number), self.seq, episode.down_since_us)
+            if self.causes.latest and self.causes.latest[1] == line.at_us:
+                line.fields.setdefault("trigger_seq", self.causes.latest[0])
+        self.downtime.explain(self.lines, code, episode.affected)
+
+    def end_outage(self, episode: Episode, at_us: int) -> None:
+        if episode.down_since_us is not None:
+            episode.cost.downtime_us += max(0, at_us - max(episode.down_since_us, self.from_us))
+            episode.down_since_us = None
+            self.episodes.changed[episode.number] = episode
+            self.downtime.end(self.lines, str(episode.number), at_us)
+
+    def separation(self, one: str, other: str) -> Action | None:
+        """Return the action that keeps two machines from communicating."""
+        return self.causes.separation(self.cluster, one, other)

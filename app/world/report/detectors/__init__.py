@@ -1,0 +1,37 @@
+"""The detectors of a report. Each event reaches them in the order of `DETECTORS`."""
+
+from app.world.report.detector import Detector
+from app.world.report.detectors.actions import Actions
+from app.world.report.detectors.cluster import Cluster
+from app.world.report.detectors.forgeries import Forgeries
+from app.world.report.detectors.leadership import Leadership
+from app.world.report.detectors.objects import Objects
+from app.world.report.detectors.overwrites import Overwrites
+from app.world.report.detectors.requests import Requests
+from app.world.report.detectors.serving import Serving
+from app.world.report.detectors.stale_reads import StaleReads
+from app.world.report.detectors.stalls import Stalls
+from app.world.report.detectors.tasks import Tasks
+from app.world.report.detectors.two_leaders import TwoLeaders
+from app.world.report.detectors.unanswered import Unanswered
+from app.world.report.detectors.workloads import Workloads
+
+STORAGE_DOWNTIME: tuple[type[Detector], ...] = (Cluster, Actions, Stalls, Leadership)
+"""These suffice for the downtime of the storage nodes."""
+
+DETECTORS: tuple[type[Detector], ...] = (
+    *STORAGE_DOWNTIME,
+    Unanswered,
+    TwoLeaders,
+    Overwrites,
+    StaleReads,
+    Forgeries,
+    Objects,
+    Serving,
+    Workloads,
+    Requests,
+    Tasks,
+)
+
+KINDS = tuple(kind for detector in DETECTORS for kind in detector.KINDS)
+"""All kinds of episode."""

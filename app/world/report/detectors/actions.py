@@ -1,0 +1,126 @@
+"""List the commands and faults, and note what each of them may later explain."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+from msgspec.structs import asdict, replace
+
+from app.checking.health import TRACKED_TAGS
+from app.vocabulary.base import Event, Fields
+from app.world.report.causes import NETWORK_KINDS, remember
+from app.world.report.context import Context
+from app.world.report.detector import Detector, on
+from app.world.report.lines import message_of
+from app.world.report.model import Action
+from app.world.services.protocol import RequestsSet
+from app.world.wire import tag_of
+
+_NODE_TAGS = ("node-killed", "node-restarted", "node-paused", "node-resumed")
+_FAULT_TAGS = ("network-partitioned", "link-cut", "fault-began", "network-changed")
+_REPORTED_BY_EVENTS = (
+    "kill-node",
+    "restart-node",
+    "pause-node",
+    "resume-node",
+    "submit-manifest",
+    "set-requests",
+)
+_FROM_TEST_HARNESS = ("record-", "invoke-operation", "set-test-phase")
+_BULKY_FIELDS = ("rows", "objects", "object", "accepted", "text")
+_TEXT_CHARS_MAX = 200
+
+
+class Actions(Detector):
+    """has_manifests: a command has submitted one. Earlier manifests are part of the scenario."""
+
+    has_manifests: bool = False
+    command_us: int = -1
+
+    @on("command-taken", "nemesis-acted")
+    def on_command(self, context: Context, event: Any) -> None:
+        command, number = event.command, getattr(event, "number", None)
+        code = command["type"] if isinstance(command, dict) else tag_of(command)
+        if number is not None:
+            self.command_us = context.now_us
+        self.has_manifests |= code == "submit-manifest"
+        if code.startswith(_FROM_TEST_HARNESS):
+            return
+        given = msgspec.to_builtins(command)
+        if code == "api-request" and given["verb"] == "read":
+            return
+        fields: Fields = {"command": _plain(given, (*_BULKY_FIELDS, "manifest"))}
+        if node := given.get("node"):
+            fields |= {"node": node, "role": _role(context, node)}
+        if code not in _REPORTED_BY_EVENTS:
+            context.lines.add(
+                context.seq, context.now_us, "fault" if number is None else "action", code, fields
+            )
+            context.causes.latest = context.seq, context.now_us
+        _remember(context, Action(context.seq, context.now_us, code, number, *message_of(code, fields)))
+
+    @on(*_NODE_TAGS)
+    def on_node(self, context: Context, event: Any) -> None:
+        tag, role = tag_of(event), _role(context, event.node)
+        context.count("leaders_killed", tag == "node-killed" and role == "leader")
+        kind = "action" if context.now_us == self.command_us else "fault"
+        _add_line(context, kind, tag, {"node": event.node, "role": role})
+        context.causes.latest = context.seq, context.now_us
+
+    @on("manifest-submitted", "requests-set")
+    def on_request(self, context: Context, event: Event) -> None:
+        if type(event) is RequestsSet or self.has_manifests:
+            _add_line(context, "action", tag_of(event), {"event": _plain(asdict(event))})
+
+    @on("node-unreachable", "handler-failed")
+    def on_failure(self, context: Context, event: Event) -> None:
+        context.lines.add(
+            context.seq, context.now_us, "fault", tag_of(event), {"event": _plain(asdict(event))}
+        )
+
+    @on(*TRACKED_TAGS)
+    def on_structure(self, context: Context, event: Event) -> None:
+        causes, tag = context.causes, tag_of(event)
+        action = causes.of_entry(context.seq) or causes.of_entry(context.cause)
+        if action is None and tag in _FAULT_TAGS:
+            action = Action(context.seq, context.now_us, tag, None, f"event-{tag}", _plain(asdict(event)))
+        if action:
+            _remember(context, action)
+        for kind, key, fields in event.changes():
+            if fields is None or fields.get("state") == "up":
+                causes.active.pop(f"{kind}/{key}", None)
+            elif action and (kind in NETWORK_KINDS or (kind == "node" and "state" in fields)):
+                causes.active[f"{kind}/{key}"] = action
+
+
+def _add_line(context: Context, kind: str, tag: str, fields: Fields) -> None:
+    """List an event, which describes its command better than the command does."""
+    context.lines.add(context.seq, context.now_us, kind, tag, fields)
+    message, arguments = message_of(tag, fields)
+    if (action := context.causes.of_entry(context.cause)) is None:
+        action = Action(context.seq, context.now_us, tag, None, message, arguments)
+    elif action.code in _REPORTED_BY_EVENTS:
+        action = replace(action, message=message, arguments=action.arguments | arguments)
+    _remember(context, action)
+
+
+def _remember(context: Context, action: Action) -> None:
+    remember(context.causes.by_seq, context.seq, action)
+
+
+def _role(context: Context, node: str) -> str:
+    role = context.node(node).get("role", "")
+    if role == "storage" and context.leader:
+        return "leader" if node == context.leader else "follower"
+    return str(role)
+
+
+def _plain(fields: Fields, omitted: tuple[str, ...] = ()) -> Fields:
+    """Return shortened fields as JSON holds them, so that a live and a stored log give equal ones."""
+    kept = {name: _shorten(value) for name, value in fields.items() if name not in omitted}
+    return msgspec.json.decode(msgspec.json.encode(kept), type=Fields)
+
+
+def _shorten(value: Any) -> Any:
+    return value[:_TEXT_CHARS_MAX] + "…" if isinstance(value, str) and len(value) > _TEXT_CHARS_MAX else value

@@ -1,0 +1,93 @@
+"""Report a client's write that a leader had stored, but whose slot was committed with another value."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec import Struct
+
+from app.consensus.events import ValueApplied, ValueChosen, VoteCast
+from app.vocabulary.ids import SECOND
+from app.world.report.causes import remember
+from app.world.report.context import Context
+from app.world.report.detector import Detector, on
+from app.world.report.model import Action
+
+WRITES = frozenset({"put", "cas", "del", "append", "txn"})
+GAP_US = 3 * SECOND
+
+
+class Proposal(Struct):
+    """mark: the checksum of the value. writes: the labels that the log has, which are a batch's first three."""
+
+    node: str
+    slot: int
+    mark: int
+    writes: list[Any]
+    cause: Action | None = None
+
+
+class Overwrites(Detector):
+    """open: by slot, the uncommitted proposals. beaten: those that their proposer still holds in a committed slot.
+
+    chosen: the checksums of the latest committed slots. round: that of the latest commit.
+    """
+
+    KINDS = ("write-overwritten",)
+
+    open: dict[int, list[Proposal]] = {}
+    beaten: list[Proposal] = []
+    chosen: dict[int, int] = {}
+    round: int = 0
+
+    def listens_to(self, context: Context, event: type) -> bool:
+        return event is not ValueApplied or bool(self.beaten)
+
+    @on("vote-cast")
+    def on_vote(self, context: Context, event: VoteCast) -> None:
+        if event.ballot.node != event.node or self.chosen.get(event.slot) == event.mark:
+            return
+        if writes := [label for label in event.value if label and label[0] in WRITES]:
+            proposal = Proposal(event.node, event.slot, event.mark, writes)
+            is_forgotten = event.ballot.round < self.round and event.slot < next(iter(self.chosen), 0)
+            if event.slot in self.chosen or is_forgotten:
+                self._beat(context, proposal, context.leader)
+            elif all(other.mark != event.mark for other in self.open.get(event.slot, ())):
+                remember(self.open, event.slot, [*self.open.get(event.slot, ()), proposal], 4096)
+
+    @on("value-chosen")
+    def on_chosen(self, context: Context, event: ValueChosen) -> None:
+        remember(self.chosen, event.slot, event.mark, 64)
+        self.round = event.ballot.round
+        for proposal in self.open.pop(event.slot, ()):
+            if proposal.mark != event.mark:
+                self._beat(context, proposal, event.node)
+
+    @on("log-cut")
+    def on_cut(self, context: Context, event: Any) -> None:
+        for slot in [slot for slot in self.open if event.first <= slot <= event.last]:
+            self.beaten += [one for one in self.open[slot] if one.node == event.node]
+            self.open[slot] = [one for one in self.open[slot] if one.node != event.node]
+        self._report(context, event.node, event.last)
+
+    @on("value-applied", "state-received")
+    def on_applied(self, context: Context, event: Any) -> None:
+        self._report(context, event.node, event.slot_to if type(event) is ValueApplied else event.slot)
+
+    def _beat(self, context: Context, proposal: Proposal, winner: str) -> None:
+        proposal.cause = context.separation(proposal.node, winner)
+        context.resubscribe |= not self.beaten
+        self.beaten.append(proposal)
+
+    def _report(self, context: Context, node: str, last_slot: int) -> None:
+        replaced = [one for one in self.beaten if one.node == node and one.slot <= last_slot]
+        for proposal in replaced:
+            self.beaten.remove(proposal)
+            context.resubscribe |= not self.beaten
+            episode = context.occur("write-overwritten", node, "warning", replaced[0].cause, GAP_US)
+            if not episode.affected:
+                name, *arguments = map(str, proposal.writes[0])
+                write = "=".join(arguments) if name == "put" else " ".join([name, *arguments])
+                context.episodes.update(episode, [node], write=write[:80], slot=proposal.slot)
+            for _ in proposal.writes:
+                context.charge(episode, "overwritten_writes")

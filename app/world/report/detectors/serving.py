@@ -1,0 +1,101 @@
+"""The one definition of a serving pod.
+
+A pod serves if the control plane reports it as ready, its node is up and its containers are running. If a Service selects
+it, the Service's balancer must also have a route to it, or any client if the Service receives no requests.
+"""
+
+from __future__ import annotations
+
+from app.checking.health.links import Links
+from app.checking.health.model import CLIENT_ROLES
+from app.vocabulary.base import Event
+from app.world.report.context import Context
+from app.world.report.detector import Detector, on
+from app.world.report.inventory import Pod, PodChanged, SubjectChanged
+from app.world.report.pod_facts import stop_cause
+from app.world.wire import tag_of
+
+_NETWORK_TAGS = (
+    "network-partitioned",
+    "partition-healed",
+    "link-cut",
+    "link-healed",
+    "network-changed",
+    "fault-began",
+    "fault-ended",
+)
+
+
+class Serving(Detector):
+    """Counts the serving pods of each subject, and publishes the ready pods that do not serve.
+
+    selectors: those of the Services, by namespace. clients: the first is the node whose links the balancers use.
+    """
+
+    selectors: dict[str, dict[str, dict[str, str]]] = {}
+    clients: list[str] = []
+
+    @on(PodChanged)
+    def on_pod(self, context: Context, signal: PodChanged) -> None:
+        self._update(context, signal.pod)
+
+    @on(SubjectChanged)
+    def on_subject(self, context: Context, signal: SubjectChanged) -> None:
+        if not signal.name.startswith("Service/"):
+            return
+        namespace, service = signal.name.split("/")[1], context.inventory.subjects.get(signal.name)
+        selectors, selector = self.selectors.setdefault(namespace, {}), service.selector if service else {}
+        if selectors.get(signal.name, {}) != selector:
+            before = selectors.pop(signal.name, {})
+            if selector:
+                selectors[signal.name] = selector
+            for pod in context.inventory.pods.values():
+                if pod.ready and any(one and one.items() <= pod.labels.items() for one in (before, selector)):
+                    self._update(context, pod)
+            if service:
+                service.reduced_by = service.changed_by
+
+    @on(*_NETWORK_TAGS, "endpoints-learned")
+    def on_network(self, context: Context, event: Event) -> None:
+        is_routine = tag_of(event) == "endpoints-learned" and context.causes.of_entry(context.cause) is None
+        if self.selectors and not is_routine:
+            for pod in context.inventory.pods.values():
+                self._update(context, pod)
+
+    def _update(self, context: Context, pod: Pod) -> None:
+        if not (pod.ready or pod.serves or pod.obstacle):
+            return
+        selectors = self.selectors.get(pod.key.partition("/")[0], {})
+        services = [name for name, selector in selectors.items() if selector.items() <= pod.labels.items()]
+        obstacle = self._obstacle(context, pod, services) if pod.ready else ""
+        if obstacle != pod.obstacle and (services or not pod.is_task or pod.obstacle):
+            pod.obstacle = obstacle
+            context.shown.append(("not-serving", pod.key, {"reason": obstacle} if obstacle else None))
+        before = pod.serves
+        pod.serves = [*([] if pod.is_task else [pod.owner]), *services] if pod.ready and not obstacle else []
+        for name in (*before, *pod.serves):
+            change = (name in pod.serves) - (name in before)
+            if change and (subject := context.inventory.subjects.get(name)):
+                subject.serving += change
+                if change < 0:
+                    is_cut_off = obstacle == "no-route"
+                    subject.reduced_by = (
+                        context.separation(self.clients[0], pod.node)
+                        if is_cut_off
+                        else stop_cause(context, pod)
+                    )
+                context.signals.append(SubjectChanged(name))
+
+    def _obstacle(self, context: Context, pod: Pod, services: list[str]) -> str:
+        if (state := context.node(pod.node).get("state", "down")) != "up":
+            return f"node-{state}"
+        if pod.container in ("stopped", "restarted"):
+            return "stopped"
+        if not services:
+            return ""
+        if not self.clients:
+            nodes = context.cluster["node"].items()
+            self.clients = [node for role in CLIENT_ROLES for node, one in nodes if one.get("role") == role]
+        has_requests = any(name.removeprefix("Service/") in context.services for name in services)
+        links, sources = Links(context.cluster), self.clients[:1] if has_requests else self.clients
+        return "" if any(links.connected(source, pod.node) for source in sources) else "no-route"

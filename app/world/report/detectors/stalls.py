@@ -1,0 +1,227 @@
+"""Report a leader that can commit, but that clients cannot reach or that does not answer them.
+
+A stall is evident from a timeout that nothing else explains (see `Responses`), or earlier if a client that knows the leader
+and has a reliable link to it waits far longer than usual while nothing is committed or answered.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from app.checking.health import TRACKED_TAGS
+from app.checking.health.links import Links
+from app.checking.health.model import CLIENT_ROLES
+from app.consensus.client import OperationEnded, OperationInvoked
+from app.consensus.events import ValueChosen
+from app.vocabulary.base import ClusterState, Event
+from app.vocabulary.events import (
+    MessageDelivered,
+    MessageDropped,
+    MessageRefused,
+    MessageSent,
+)
+from app.vocabulary.ids import MS, SECOND
+from app.world.report.causes import latest
+from app.world.report.context import NEVER, Context
+from app.world.report.detector import Detector, on
+from app.world.report.model import Action, Episode
+
+STALL_US = 500 * MS
+STALL_FACTOR = 5
+"""A stall lasts at least `STALL_US`, and this many times the usual latency. Before an election, the factor suffices."""
+SAMPLES_MAX = 15
+_MESSAGES = (MessageSent, MessageDelivered, MessageDropped, MessageRefused)
+_SLOWING_FAULTS = ("slow-disk", "link-delay", "link-loss", "link-bandwidth", "link-corruption", "tamper")
+
+
+class Stalls(Detector):
+    """Also publishes `tally/service`, from which the quorum model takes the statuses "stalled" and "overloaded".
+
+    waiting: by session, the client and the start of each operation that must have reached the leader.
+    informed: the clients that the current leader has answered over a reliable link.
+    progress_us: the time of the last commit or answer.
+    since_us: when the current stall began, if it was evident before a timeout.
+    answers_us, commits_us: the latest latencies.
+    arrivals: the receiver and arrival time of each unhandled message, if handling takes time.
+    """
+
+    KINDS = ("leader-stalled", "clients-cut-off")
+
+    leader: str = ""
+    waiting: dict[str, tuple[str, int]] = {}
+    informed: dict[str, None] = {}
+    progress_us: int = 0
+    since_us: int | None = None
+    answers_us: list[int] = []
+    commits_us: list[int] = []
+    arrivals: dict[int, tuple[str, int]] = {}
+    is_stalled: bool = False
+    load_set_by: Action | None = None
+
+    def listens_to(self, context: Context, event: type) -> bool:
+        return event not in _MESSAGES or "message_us" in context.constants
+
+    @on(*_MESSAGES)
+    def on_message(self, context: Context, event: Any) -> None:
+        if type(event) is MessageSent:
+            self.arrivals[event.id] = event.dst, event.arrives_us
+        else:
+            self.arrivals.pop(event.id, None)
+
+    @on("rate-changed")
+    def on_rate(self, context: Context, event: Event) -> None:
+        self.load_set_by = context.causes.of_entry(context.cause)
+        self._update(context)
+
+    @on("operation-invoked")
+    def on_invoked(self, context: Context, event: OperationInvoked) -> None:
+        if event.client in self.informed and context.responses.is_for_leader(event.client, event.session):
+            self.waiting[event.session] = event.client, context.now_us
+            if self.due_us == NEVER:
+                self.wake_at(context, context.now_us + max(STALL_US, self._limit_us()))
+
+    @on("operation-ended")
+    def on_ended(self, context: Context, event: OperationEnded) -> None:
+        self.waiting.pop(event.session, None)
+        if event.status == "unknown":
+            self._update(context)
+        elif context.responses.answered_us == context.now_us:
+            self.answers_us = [*self.answers_us[1 - SAMPLES_MAX :], event.latency_us]
+            if event.client not in self.informed and _is_reliable(context, event.client):
+                self.informed[event.client] = None
+            self._on_progress(context)
+
+    @on("value-chosen")
+    def on_chosen(self, context: Context, event: ValueChosen) -> None:
+        self.commits_us = [*self.commits_us[1 - SAMPLES_MAX :], event.took_us]
+        self._on_progress(context)
+
+    @on(*TRACKED_TAGS, "delivery-set")
+    def on_structure(self, context: Context, event: Event | None) -> None:
+        if context.leader != self.leader:
+            if context.causes.of_entry(context.seq) is None:
+                self._check_wait(context, self._limit_us())
+            self.leader, self.informed = context.leader, {}
+        self.informed = {client: None for client in self.informed if _is_reliable(context, client)}
+        self.waiting = {session: one for session, one in self.waiting.items() if one[0] in self.informed}
+        self._update(context)
+        self._update_cut_off(context)
+
+    def restore(self, context: Context, state: ClusterState) -> None:
+        self.on_structure(context, None)
+
+    def on_due(self, context: Context) -> None:
+        if self.is_stalled:
+            self._describe(context)
+        elif self.waiting:
+            self._check_wait(context, max(STALL_US, self._limit_us()))
+
+    def _limit_us(self) -> int:
+        answer_us, commit_us = (
+            sorted(some or [0])[len(some) // 2] for some in (self.answers_us, self.commits_us)
+        )
+        return STALL_FACTOR * max(answer_us, 2 * commit_us)
+
+    def _check_wait(self, context: Context, limit_us: int) -> None:
+        if self.waiting and self.since_us is None:
+            since_us = max(self.progress_us, next(iter(self.waiting.values()))[1])
+            if context.now_us < since_us + limit_us:
+                self.wake_at(context, since_us + limit_us)
+            else:
+                self.since_us = since_us
+                self._update(context)
+
+    def _on_progress(self, context: Context) -> None:
+        self.progress_us, self.since_us = context.now_us, None
+        if self.is_stalled:
+            self._update(context)
+
+    def _update(self, context: Context) -> None:
+        responses = context.responses
+        if not self.waiting:
+            self.since_us = None
+        if responses.since_us is not None and not (responses.has_demand() or self._backlog(context)[1]):
+            responses.reset(context.now_us)
+        starts = [at_us for at_us in (self.since_us, responses.since_us) if at_us is not None]
+        cut_off = context.ongoing("clients-cut-off")
+        if starts and not self.is_stalled and not (cut_off and cut_off.down_since_us is not None):
+            self.is_stalled = True
+            episode = context.begin("leader-stalled", "", "outage", None, min(starts))
+            context.episodes.update(episode, responses.running("client"), leader=self.leader)
+            self._describe(context)
+        elif self.is_stalled and not starts:
+            self.is_stalled = False
+            context.end("leader-stalled")
+            _show(context, "", None)
+
+    def _describe(self, context: Context) -> None:
+        episode = context.begin("leader-stalled", "", "outage", None)
+        backlog, is_overloaded = self._backlog(context)
+        if is_overloaded:
+            context.episodes.update(episode, reason="overloaded")
+        elif not episode.reason and context.responses.are_cut_off(episode.affected):
+            context.episodes.update(episode, reason="cut-off")
+        if episode.cause is None and (cause := self._cause(context, episode)):
+            episode.cause, context.episodes.changed[episode.number] = cause, episode
+        code = "overloaded" if episode.reason == "overloaded" else "stalled"
+        context.begin_outage(episode, code)
+        _show(context, code, episode.from_us, backlog)
+        self.wake_at(context, context.now_us + SECOND)
+
+    def _cause(self, context: Context, episode: Episode) -> Action | None:
+        """Return the only action that can have slowed the cluster down."""
+        if episode.reason == "cut-off":
+            return context.separation(episode.affected[0], context.leader)
+        faults = context.cluster.get("fault", {}).items()
+        keys = [f"fault/{key}" for key, fault in faults if fault["fault"] in _SLOWING_FAULTS]
+        if context.cluster.get("network", {}).get("network", {}).get("loss_ppm"):
+            keys.append("network/network")
+        found = [context.causes.active.get(key) for key in keys]
+        if not found and episode.reason == "overloaded":
+            found = [self.load_set_by]
+        cause = latest(*found)
+        is_one = cause and all(action and action.at_us == cause.at_us for action in found)
+        return cause if cause and is_one and cause.at_us <= episode.from_us + STALL_US else None
+
+    def _backlog(self, context: Context) -> tuple[int, bool]:
+        """Return how much waits at the leader, and whether that is enough to explain timeouts."""
+        constants, leader, now_us = context.constants, context.leader, context.now_us
+        messages = sum(node == leader and at_us < now_us for node, at_us in self.arrivals.values())
+        timed_out_us = context.responses.since_us
+        is_busy = timed_out_us is not None and self.progress_us > timed_out_us
+        requests = len(self.waiting) if is_busy else 0
+        # A write waits for the processor twice, as a request and as the followers' replies, and most messages cause another.
+        is_slow = 4 * messages * constants.get("message_us", 0) >= context.responses.timeout_us > 0
+        return max(requests, messages), is_slow or requests > constants.get("batch_max", requests)
+
+    def _update_cut_off(self, context: Context) -> None:
+        leader, links = context.leader, Links(context.cluster)
+        clients = context.responses.running(*CLIENT_ROLES) if leader else []
+        cut_off = [client for client in clients if not links.connected(client, leader)]
+        episode = context.ongoing("clients-cut-off")
+        if episode and (episode.details["leader"], episode.details["clients"]) != (leader, cut_off):
+            if episode.down_since_us is not None:
+                context.responses.reset(context.now_us)
+                _show(context, "", None)
+            context.end("clients-cut-off")
+        if cut_off:
+            cause = latest(*(context.separation(client, leader) for client in cut_off))
+            episode = context.begin("clients-cut-off", "", "warning", cause)
+            context.episodes.update(episode, cut_off, leader=leader, clients=cut_off)
+            if cut_off == clients:
+                context.begin_outage(episode, "unreachable", context.now_us)
+                _show(context, "unreachable", episode.down_since_us)
+            elif episode.down_since_us is not None:
+                context.end_outage(episode, context.now_us)
+                _show(context, "", None)
+
+
+def _is_reliable(context: Context, client: str) -> bool:
+    links, leader = Links(context.cluster), context.leader
+    if not leader or context.responses.is_manual or context.node(client).get("state") != "up":
+        return False
+    return links.connected(client, leader) and not links.degraded_by(client, leader)
+
+
+def _show(context: Context, cause: str, since_us: int | None, backlog: int = 0) -> None:
+    context.shown.append(("tally", "service", {"cause": cause, "backlog": backlog, "since_us": since_us}))

@@ -1,0 +1,190 @@
+"""Report the tasks that wait, fail or run again. A task is a Job's pod, or a pod without a workload."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec import Struct
+
+from app.vocabulary.base import ClusterState, Event, Fields
+from app.vocabulary.ids import SECOND
+from app.world.report.context import Context
+from app.world.report.detector import Detector, on
+from app.world.report.inventory import Pod, PodChanged, SubjectChanged
+from app.world.report.model import Action, Severity
+from app.world.report.pod_facts import start_cause, stop_cause
+
+GAP_US = 60 * SECOND
+_DISRUPTIONS = {"PreemptionByScheduler": "pods-preempted", "EvictionByEvictionAPI": "pods-evicted"}
+
+
+class Attempt(Struct):
+    """An attempt that its Job has yet to replace. node: where it is still running, or ""."""
+
+    pod: str
+    node: str
+    cause: Action | None
+
+
+class Tasks(Detector):
+    """The tasks of one Job share their episodes.
+
+    states: by pod, "waiting", "placed", "ended", "succeeded" or "failed".
+    waits: by pod, the kind and subject of the episode that it waits in. waiting: the number of pods in each.
+    lost: the attempts to replace, by Job.
+    """
+
+    KINDS = (
+        "task-unschedulable",
+        "task-interrupted",
+        "task-backoff",
+        "task-failed",
+        "task-rerun",
+        "job-failed",
+    )
+
+    states: dict[str, str] = {}
+    waits: dict[str, tuple[str, str]] = {}
+    waiting: dict[str, int] = {}
+    lost: dict[str, list[Attempt]] = {}
+
+    @on(PodChanged)
+    def on_pod(self, context: Context, signal: PodChanged) -> None:
+        pod = signal.pod
+        before, state = self.states.pop(pod.key, ""), _state(pod)
+        if not pod.deleted:
+            self.states[pod.key] = state
+        if pod.is_task or pod.key in self.waits:
+            self._update_wait(context, pod)
+        if state == before:
+            return
+        if state == "succeeded":
+            _increase(context, "tasks-finished")
+        elif pod.has_ended and before not in ("ended", "failed", "succeeded"):
+            if pod.disruption in _DISRUPTIONS:
+                _increase(context, _DISRUPTIONS[pod.disruption])
+            if before == "placed" and pod.is_task:
+                self._lose(context, pod)
+        elif not before and pod.owner in self.lost:
+            self._replace(context, pod)
+        if state == "failed" and pod.is_task:
+            _report_failure(context, pod, signal.status)
+
+    @on(SubjectChanged)
+    def on_job(self, context: Context, signal: SubjectChanged) -> None:
+        job = context.inventory.subjects.get(signal.name)
+        if signal.name in self.lost and not (job and job.wants_pods):
+            del self.lost[signal.name]
+            context.end("task-backoff", signal.name)
+
+    @on("job-finished")
+    def on_job_finished(self, context: Context, event: Any) -> None:
+        if event.condition == "Failed":
+            job = context.inventory.subjects.get(name := f"Job/{event.job}")
+            cause = (job.reduced_by or job.revised_by) if job and event.reason != "DeadlineExceeded" else None
+            context.episodes.update(
+                context.occur("job-failed", name, "error", cause, 0), [name], why=event.reason
+            )
+
+    @on("pod-evicted")
+    def on_evicted(self, context: Context, event: Event) -> None:
+        _increase(context, "pods-evicted")
+
+    @on("container-lost")
+    def on_container_lost(self, context: Context, event: Any) -> None:
+        pod = context.inventory.pods.get(event.pod)
+        if event.restarting and pod and pod.owner.startswith("Job/"):
+            _report_rerun(context, pod, Attempt(pod.key, "", pod.stopped_by))
+
+    @on("container-finished", "container-killed", "node-killed")
+    def on_stopped(self, context: Context, event: Any) -> None:
+        for attempts in self.lost.values():
+            for attempt in attempts:
+                if attempt.node == event.node and getattr(event, "pod", attempt.pod) == attempt.pod:
+                    attempt.node = ""
+
+    def restore(self, context: Context, state: ClusterState) -> None:
+        self.states = {key: _state(pod) for key, pod in context.inventory.pods.items()}
+
+    def _update_wait(self, context: Context, pod: Pod) -> None:
+        kind, reason = _wait_of(context, pod)
+        before, wait = self.waits.pop(pod.key, None), (kind, f"{pod.owner} {reason}") if kind else None
+        if before and before != wait:
+            self.waiting[key := " ".join(before)] -= 1
+            if not self.waiting[key]:
+                del self.waiting[key]
+                context.end(*before)
+        if wait:
+            self.waits[pod.key] = wait
+        if wait and before != wait:
+            key = " ".join(wait)
+            self.waiting[key] = self.waiting.get(key, 0) + 1
+            cause = stop_cause(context, pod) if kind == "task-interrupted" else start_cause(context, pod)
+            severity: Severity = (
+                "error" if reason in ("too-large", "image", "config", "crashing") else "warning"
+            )
+            context.episodes.update(context.begin(*wait, severity, cause), [_name(pod)], reason)
+
+    def _lose(self, context: Context, pod: Pod) -> None:
+        job = context.inventory.subjects.get(pod.owner)
+        if job and job.wants_pods:
+            job.reduced_by = cause = stop_cause(context, pod)
+            node = pod.node if pod.container == "running" and pod.phase != "Failed" else ""
+            self.lost.setdefault(pod.owner, []).append(Attempt(pod.key, node, cause))
+            context.episodes.update(context.begin("task-backoff", pod.owner, "warning", cause), [pod.owner])
+
+    def _replace(self, context: Context, pod: Pod) -> None:
+        _report_rerun(context, pod, self.lost[pod.owner].pop(0))
+        if not self.lost[pod.owner]:
+            del self.lost[pod.owner]
+            context.end("task-backoff", pod.owner)
+
+
+def _state(pod: Pod) -> str:
+    if pod.phase in ("Succeeded", "Failed"):
+        return pod.phase.lower()
+    return "ended" if pod.has_ended else "placed" if pod.node else "waiting"
+
+
+def _name(pod: Pod) -> str:
+    return pod.owner or f"Pod/{pod.key}"
+
+
+def _wait_of(context: Context, pod: Pod) -> tuple[str, str]:
+    """Return the kind of episode that a task waits in, and its reason."""
+    if pod.has_ended or not pod.is_task:
+        return "", ""
+    if pod.node and (
+        context.node(pod.node).get("state") != "up" or (pod.stopped_by and pod.container == "stopped")
+    ):
+        return "task-interrupted", "node-stopped"
+    if pod.problem:
+        return "task-backoff" if pod.node else "task-unschedulable", pod.problem
+    return "", ""
+
+
+def _increase(context: Context, total: str) -> None:
+    context.lines.increase(context.seq, context.now_us, "tasks", total)
+
+
+def _report_failure(context: Context, pod: Pod, status: Fields) -> None:
+    if pod.disruption or pod.terminating:
+        reason = "preempted" if pod.disruption == "PreemptionByScheduler" else "removed"
+    elif status.get("reason") == "ContainerStatusUnknown":
+        reason = "node-stopped"
+    else:
+        reason = "exit-code" if status.get("exitCode") else "status"
+    episode = context.occur("task-failed", f"{pod.owner} {reason}", "error", stop_cause(context, pod), GAP_US)
+    context.episodes.update(
+        episode, [_name(pod)], reason, code=status.get("exitCode") or 0, why=status.get("reason", "")
+    )
+    context.charge(episode, "failed_tasks")
+
+
+def _report_rerun(context: Context, pod: Pod, attempt: Attempt) -> None:
+    episode = context.occur("task-rerun", pod.owner, "warning", attempt.cause, GAP_US)
+    context.episodes.update(episode, [pod.owner])
+    if attempt.node:
+        context.episodes.update(episode, reason="still-running", node=attempt.node)
+    context.charge(episode, "rerun_tasks")
+    _increase(context, "tasks-rerun")

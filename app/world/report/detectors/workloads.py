@@ -1,0 +1,119 @@
+"""Report workloads that have lost all their pods, do not start, cannot finish a rollout or lack some pods."""
+
+from __future__ import annotations
+
+from app.vocabulary.ids import SECOND
+from app.world.report.context import NEVER, Context
+from app.world.report.detector import Detector, on
+from app.world.report.inventory import Pod, PodChanged, Subject, SubjectChanged
+from app.world.report.pod_facts import start_cause
+
+PROBLEM_US = 10 * SECOND
+"""How long a pod's problem must last. During a normal rollout, a pod can wait briefly for the room of an old one."""
+START_US = 60 * SECOND
+"""How long a pod without a known problem may take to become ready."""
+_WAITING_KINDS = ("workload-not-started", "rollout-stalled", "pods-not-ready")
+
+
+class Workloads(Detector):
+    """Also publishes the `unavailable` entities.
+
+    unready: by workload, since when each of its pods has not been ready.
+    checks: by workload, when to examine those pods next. Doing so at each change would take quadratic time.
+    """
+
+    KINDS = ("workload-down", *_WAITING_KINDS)
+
+    unready: dict[str, dict[str, int]] = {}
+    checks: dict[str, int] = {}
+
+    @on(PodChanged)
+    def on_pod(self, context: Context, signal: PodChanged) -> None:
+        pod = signal.pod
+        if pod.is_task:
+            return
+        unready = self.unready.setdefault(pod.owner, {})
+        if pod.ready or pod.has_ended:
+            unready.pop(pod.key, None)
+        else:
+            unready.setdefault(pod.key, context.now_us)
+        if not unready:
+            del self.unready[pod.owner]
+        self._check_at(context, pod.owner, context.now_us + SECOND)
+
+    @on(SubjectChanged)
+    def on_subject(self, context: Context, signal: SubjectChanged) -> None:
+        name, subject = signal.name, context.inventory.subjects.get(signal.name)
+        if name.startswith("Job/"):
+            return
+        if subject:
+            subject.has_served = subject.wants_pods and (subject.has_served or subject.serving > 0)
+        if subject and subject.has_served and not subject.serving:
+            episode = context.begin("workload-down", name, "outage", subject.reduced_by)
+            context.episodes.update(episode, [name])
+            context.begin_outage(episode, "workload")
+            context.shown.append(("unavailable", name, {"since_us": episode.from_us}))
+        elif context.ongoing("workload-down", name):
+            context.end("workload-down", name)
+            context.shown.append(("unavailable", name, None))
+        if not name.startswith("Service/"):
+            if subject is None or subject.serving:
+                context.end("workload-not-started", name)
+            self._check_at(context, name, context.now_us + SECOND)
+
+    def on_due(self, context: Context) -> None:
+        for name in [name for name, at_us in self.checks.items() if at_us <= context.now_us]:
+            del self.checks[name]
+            subject = context.inventory.subjects.get(name)
+            current = self._check(context, name, subject) if subject and subject.wants_pods else ""
+            for kind in _WAITING_KINDS:
+                if kind != current:
+                    context.end(kind, name)
+        self.wake_at(context, min(self.checks.values(), default=NEVER))
+
+    def _check_at(self, context: Context, name: str, at_us: int) -> None:
+        at_us -= at_us % SECOND  # All workloads are checked together, at most once a second.
+        self.checks[name] = min(at_us, self.checks.get(name, NEVER))
+        self.wake_at(context, at_us)
+
+    def _check(self, context: Context, name: str, subject: Subject) -> str:
+        """Report what a workload is waiting for, and return that kind of episode, or ""."""
+        pod, since_us = self._longest_wait(context, name, subject)
+        due_us = since_us + (PROBLEM_US if pod and pod.problem else START_US)
+        is_rollout = subject.is_rolling_out and (
+            pod.created_us >= subject.revised_us if pod else subject.timed_out
+        )
+        if not subject.has_served:
+            kind, since_us = "workload-not-started", subject.wanted_us
+        elif is_rollout or (pod and context.ongoing("rollout-stalled", name)):
+            kind = "rollout-stalled"
+        elif pod and subject.serving:
+            kind = "pods-not-ready"
+        else:
+            return ""
+        if (
+            context.now_us < due_us
+            and not subject.timed_out
+            and not (context.ongoing(kind, name) and (not subject.has_served or (pod and pod.problem)))
+        ):
+            self._check_at(context, name, due_us + SECOND - 1)
+            return ""
+        cause = start_cause(context, pod) if pod else subject.revised_by if context.leader else None
+        episode = context.begin(
+            kind, name, "warning" if kind == "pods-not-ready" else "error", cause, since_us
+        )
+        context.episodes.update(
+            episode, [name], (pod.problem or episode.reason or "not-ready") if pod else "no-pods"
+        )
+        return kind
+
+    def _longest_wait(self, context: Context, name: str, subject: Subject) -> tuple[Pod | None, int]:
+        """Return the unready pod that has waited longest, and since when. One with a known problem comes first."""
+        pods = context.inventory.pods
+        waits = [
+            (pod, pod.problem_us if pod.problem else since_us)
+            for key, since_us in self.unready.get(name, {}).items()
+            if (pod := pods.get(key)) and pod.owner == name
+        ]
+        default = None, max(subject.wanted_us, subject.revised_us)
+        return min(waits, key=lambda wait: (not wait[0].problem, wait[1])) if waits else default

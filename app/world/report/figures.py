@@ -1,0 +1,63 @@
+"""Compute the figures of the seven properties."""
+
+from __future__ import annotations
+
+from collections import Counter
+
+from app.checking.health import assess
+from app.vocabulary.load_balance import jain_milli
+from app.world.report import model
+from app.world.report.context import Context
+from app.world.report.latencies import Latencies
+
+
+def figures_of(context: Context, now_us: int) -> model.Figures:
+    counts = Counter(context.counts)
+    operations = context.latencies.get("operations", Latencies())
+    requests = Latencies.merge(one for name, one in context.latencies.items() if name in context.services)
+    roles = Counter(node.get("role") for node in context.cluster.get("node", {}).values())
+    health = assess(context.cluster) if context.has_quorums else None
+    pods = [context.running.get(node, 0) for node in context.responses.running("compute")]
+    return model.Figures(
+        _availability(context, now_us, counts),
+        model.Performance(
+            operations.mean_us,
+            operations.percentile_us(99),
+            requests.mean_us,
+            requests.percentile_us(99),
+            context.lines.total("tasks-finished"),
+        ),
+        model.Consistency(len(context.violated), counts["stale_reads"], counts["overwritten_writes"]),
+        model.FaultTolerance(
+            health.may_fail if health else None,
+            counts["leader_changes"],
+            counts["leaders_killed"],
+            counts["failed_tasks"],
+            counts["rerun_tasks"],
+        ),
+        model.Scalability(
+            len(health.members) if health else roles["storage"],
+            roles["compute"],
+            counts["commits"],
+            counts["messages"],
+        ),
+        model.Security(context.is_authenticated, counts["accepted_forgeries"], counts["rejected_messages"]),
+        model.LoadBalance(
+            min(pods, default=None), max(pods, default=None), jain_milli(pods) if any(pods) else None
+        ),
+    )
+
+
+def _availability(context: Context, now_us: int, counts: Counter[str]) -> model.Availability:
+    first_us, downtime_us = context.first_leader_us, context.downtime.total_us(now_us)
+    span_us = 0 if first_us is None else max(0, now_us - max(first_us, context.from_us))
+    return model.Availability(
+        max(0, span_us - downtime_us) * 1_000_000 // span_us if span_us and not context.partial else None,
+        downtime_us,
+        context.downtime.count,
+        max(0, span_us - context.responses.led_us(now_us) + context.led_before_us),
+        counts["answered_operations"],
+        counts["unanswered_operations"],
+        sum(totals["ok"] for totals in context.services.values()),
+        sum(totals["failed"] for totals in context.services.values()),
+    )

@@ -1,0 +1,103 @@
+"""What the report needs to know about pods, their workloads and Services. Subjects are named `Kind/namespace/name`."""
+
+from __future__ import annotations
+
+from msgspec import Struct
+
+from app.world.report.model import Action
+
+WORKLOADS = ("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController")
+
+
+class Pod(Struct):
+    """A stored pod.
+
+    owner: its top-level workload or Job, or "".
+    ready: the control plane believes that it is ready, and it is not being deleted.
+    problem: why it cannot become ready, since `problem_us`: "no-room", "too-large", "image", "config" or "crashing".
+    disruption: the reason of its `DisruptionTarget` condition.
+    container: "" until one has started, then "running", "stopped", or "restarted" until that has been reported.
+    obstacle: why it does not serve although it is `ready`: "node-down", "node-paused", "stopped" or "no-route".
+    serves: the subjects that count it as serving.
+    stopped_by: the action that stopped or deleted it.
+    """
+
+    key: str
+    created_us: int
+    owner: str = ""
+    node: str = ""
+    labels: dict[str, str] = {}
+    phase: str = ""
+    ready: bool = False
+    terminating: bool = False
+    deleted: bool = False
+    problem: str = ""
+    problem_us: int = 0
+    disruption: str = ""
+    container: str = ""
+    obstacle: str = ""
+    serves: list[str] = []
+    created_by: Action | None = None
+    stopped_by: Action | None = None
+
+    @property
+    def is_task(self) -> bool:
+        return not self.owner or self.owner.startswith("Job/")
+
+    @property
+    def has_ended(self) -> bool:
+        return self.deleted or self.terminating or self.phase in ("Succeeded", "Failed")
+
+
+class Subject(Struct):
+    """A workload, Job or Service.
+
+    parent: the Deployment of a ReplicaSet.
+    spec, template: checksums.
+    revised_by: the action that created it or last changed its pod template, at `revised_us`.
+    changed_by: the same for any change of its spec, or its deletion.
+    reduced_by: the action that last took a pod from it.
+    timed_out: its rollout has passed the progress deadline.
+    """
+
+    parent: str = ""
+    wants_pods: bool = False
+    wanted_us: int = 0
+    deleted: bool = False
+    selector: dict[str, str] = {}
+    spec: int = 0
+    template: int = 0
+    revised_us: int = 0
+    revised_by: Action | None = None
+    changed_by: Action | None = None
+    reduced_by: Action | None = None
+    is_rolling_out: bool = False
+    timed_out: bool = False
+    pods: int = 0
+    serving: int = 0
+    has_served: bool = False
+
+
+class Inventory(Struct):
+    """on_node: the pods of each node. removed: the actions behind the latest removals, by pod key or subject."""
+
+    pods: dict[str, Pod] = {}
+    subjects: dict[str, Subject] = {}
+    on_node: dict[str, dict[str, None]] = {}
+    removed: dict[str, Action | None] = {}
+
+    def pods_on(self, node: str) -> list[Pod]:
+        return [self.pods[key] for key in self.on_node.get(node, ())]
+
+
+class PodChanged(Struct, frozen=True):
+    """A signal that a pod, its containers or its machine have changed. status: as stored, if it has just been."""
+
+    pod: Pod
+    status: dict[str, object] = {}
+
+
+class SubjectChanged(Struct, frozen=True):
+    """A signal that a subject or its number of serving pods has changed."""
+
+    name: str

@@ -1,0 +1,164 @@
+"""The types of a report, independent of language. A figure is None if nothing was measured."""
+
+from __future__ import annotations
+
+from typing import Any, Literal
+
+from msgspec import Struct, field
+from msgspec.structs import asdict
+
+VERSION = 1
+"""Increase this when the same entries give another report or reporter state. Stored reports are then recomputed."""
+
+Severity = Literal["outage", "error", "warning"]
+
+
+class Action(Struct, frozen=True):
+    """A command, or a fault that no user requested.
+
+    code: the command's type or the event's tag.
+    command: its position among the run's commands, from 1. None for a fault of the nemesis or the scenario.
+    message, arguments: the message that describes it.
+    """
+
+    seq: int
+    at_us: int
+    code: str
+    command: int | None
+    message: str
+    arguments: dict[str, Any]
+
+
+class Cost(Struct):
+    """What an episode cost. Each failure counts in one episode, but the downtimes of episodes can overlap."""
+
+    downtime_us: int = 0
+    failed_requests: int = 0
+    unanswered_operations: int = 0
+    unanswered_api_requests: int = 0
+    failed_tasks: int = 0
+    rerun_tasks: int = 0
+    stale_reads: int = 0
+    overwritten_writes: int = 0
+    accepted_forgeries: int = 0
+
+
+class Episode(Struct):
+    """A period in which something went wrong or was waiting.
+
+    kind, reason: what and how, as the messages `episode-KIND` and `episode-reason-REASON`, with `details` as arguments.
+    affected: nodes and clients by name, and Kubernetes objects as `Kind/namespace/name`.
+    seq, end_seq: the entries at which it and its end became known. These can be later than `from_us` and `to_us`.
+    to_us: None while it is ongoing.
+    cause: None if the entries do not establish one.
+    down_since_us: set while it is an outage.
+    """
+
+    number: int
+    kind: str
+    severity: Severity
+    seq: int
+    from_us: int
+    affected: list[str] = []
+    cause: Action | None = None
+    reason: str = ""
+    details: dict[str, Any] = {}
+    cost: Cost = field(default_factory=Cost)
+    to_us: int | None = None
+    end_seq: int | None = None
+    down_since_us: int | None = None
+
+
+class Availability(Struct, frozen=True):
+    """The times count from the first leader on."""
+
+    uptime_ppm: int | None
+    downtime_us: int
+    outages: int
+    leaderless_us: int
+    answered_operations: int
+    unanswered_operations: int
+    successful_requests: int
+    failed_requests: int
+
+
+class Performance(Struct, frozen=True):
+    """Latencies cover answered operations and successful requests. Percentiles are within 1%."""
+
+    operation_mean_us: int | None
+    operation_p99_us: int | None
+    request_mean_us: int | None
+    request_p99_us: int | None
+    finished_tasks: int
+
+
+class Consistency(Struct, frozen=True):
+    violated_checks: int
+    stale_reads: int
+    overwritten_writes: int
+
+
+class FaultTolerance(Struct, frozen=True):
+    """may_fail: `Health.may_fail` at the end. leader_changes: the leaders that could commit, after the first."""
+
+    may_fail: int | None
+    leader_changes: int
+    leaders_killed: int
+    failed_tasks: int
+    rerun_tasks: int
+
+
+class Scalability(Struct, frozen=True):
+    """The cluster's size at the end, and its work. commits: log entries."""
+
+    replicas: int
+    compute_nodes: int
+    commits: int
+    messages: int
+
+
+class Security(Struct, frozen=True):
+    """authentication: whether it is on at the end."""
+
+    authentication: bool
+    accepted_forgeries: int
+    rejected_messages: int
+
+
+class LoadBalance(Struct, frozen=True):
+    """The running pods of the running compute nodes at the end. jain_milli: Jain's fairness index."""
+
+    fewest_pods: int | None
+    most_pods: int | None
+    jain_milli: int | None
+
+
+class Figures(Struct, frozen=True):
+    """The seven properties."""
+
+    availability: Availability
+    performance: Performance
+    consistency: Consistency
+    fault_tolerance: FaultTolerance
+    scalability: Scalability
+    security: Security
+    load_balance: LoadBalance
+
+    def flat(self) -> dict[str, int | None]:
+        """Return all figures by name."""
+        return {name: value for group in asdict(self).values() for name, value in asdict(group).items()}
+
+
+class Report(Struct, frozen=True):
+    """What happened in a time range, as it was known at its end.
+
+    episodes: those that overlap the range, with their cost within it.
+    partial: retention has removed entries, so the figures and episodes are incomplete.
+    """
+
+    version: int
+    from_us: int
+    to_us: int
+    partial: bool
+    figures: Figures
+    episodes: list[Episode]

@@ -1,0 +1,80 @@
+"""Read a stored pod, and find the action that stopped it or keeps it from starting."""
+
+from __future__ import annotations
+
+from app.orchestration.objects.quantity import parse_quantity
+from app.vocabulary.base import Fields
+from app.world.report.causes import latest
+from app.world.report.context import Context
+from app.world.report.inventory import Pod
+from app.world.report.model import Action
+
+_WAITING = {
+    "CrashLoopBackOff": "crashing",
+    "ErrImagePull": "image",
+    "ImagePullBackOff": "image",
+    "ErrImageNeverPull": "image",
+    "InvalidImageName": "image",
+    "CreateContainerConfigError": "config",
+}
+
+
+def condition(status: Fields, name: str) -> Fields:
+    """Return an object's condition of this type, or an empty mapping."""
+    conditions: list[Fields] = status.get("conditions") or []
+    for one in conditions:
+        if one.get("type") == name:
+            return one
+    return {}
+
+
+def requested(spec: Fields, resource: str) -> int:
+    """Return what a pod's containers request: thousandths of a CPU, or bytes."""
+    requests = ((one.get("resources") or {}).get("requests") or {} for one in spec.get("containers", ()))
+    return sum(parse_quantity(str(one.get(resource, "0")), resource) for one in requests)
+
+
+def problem_of(pod: Pod, status: Fields) -> str:
+    """Return the `Pod.problem` of a pod that is not ready. It counts as crashing until it is ready."""
+    if not pod.node:
+        return "no-room" if condition(status, "PodScheduled").get("reason") == "Unschedulable" else ""
+    for container in (*status.get("initContainerStatuses", ()), *status.get("containerStatuses", ())):
+        if problem := _WAITING.get(((container.get("state") or {}).get("waiting") or {}).get("reason", "")):
+            return problem
+    return pod.problem if pod.problem == "crashing" else ""
+
+
+def start_cause(context: Context, pod: Pod) -> Action | None:
+    """Return the action that keeps a pod from becoming ready."""
+    for key, fault in context.cluster.get("fault", {}).items() if pod.problem == "image" else ():
+        if fault["fault"] in ("registry-down", "missing-image"):
+            return context.causes.active.get(f"fault/{key}")
+    if pod.node and not pod.problem and (cause := context.separation(pod.node, context.leader)):
+        return cause
+    if (owner := context.inventory.subjects.get(pod.owner)) is None:
+        return pod.created_by
+    if pod.problem == "no-room":
+        return latest(owner.changed_by, owner.reduced_by)
+    return owner.revised_by if pod.created_us >= owner.revised_us else None
+
+
+def stop_cause(context: Context, pod: Pod) -> Action | None:
+    """Return the action that has made a pod stop, or stop being ready."""
+    active = context.causes.active
+    if cause := pod.stopped_by or active.get(f"node/{pod.node}"):
+        return cause
+    if pod.disruption in ("PreemptionByScheduler", "TerminationByKubelet"):
+        return None
+    if pod.disruption == "EvictionByEvictionAPI":
+        return active.get(f"Node/{pod.node}")
+    if pod.disruption:
+        return context.separation(pod.node, context.leader) or active.get(f"Node/{pod.node}")
+    if pod.terminating:
+        if (owner := context.inventory.subjects.get(pod.owner)) is None:
+            return None
+        return (
+            owner.revised_by if owner.wants_pods and pod.created_us < owner.revised_us else owner.changed_by
+        )
+    if pod.container == "stopped" or pod.problem:
+        return start_cause(context, pod)  # Its own program has ended.
+    return context.separation(pod.node, context.leader)

@@ -1,0 +1,100 @@
+"""Turn the changes of a report into changes of the cluster state, which digests ignore. README.md lists the entities."""
+
+from __future__ import annotations
+
+from msgspec import to_builtins
+
+from app.vocabulary.base import Changes, ClusterState, Fields
+from app.vocabulary.ids import MS
+from app.vocabulary.state import fold
+from app.world.report.context import NEVER, Context
+from app.world.report.model import VERSION, Episode
+
+INTERVAL_US = 500 * MS
+"""An episode's start and end are published at once. Its growing cost is published at most this often."""
+_COUNTS = ("stale_reads", "overwritten_writes", "accepted_forgeries", "rejected_messages")
+
+
+class Publisher:
+    """state: all that has been published. due_us: when the postponed changes are published."""
+
+    def __init__(self) -> None:
+        self.state: ClusterState = {}
+        self.due_us = NEVER
+        self._postponed: dict[int, Episode] = {}
+        self._ended: dict[int, None] = {}
+        self._changes: Changes = []
+
+    def view(self) -> Changes:
+        """Return the changes that create all published entities."""
+        return [(kind, key, fields) for kind, some in self.state.items() for key, fields in some.items()]
+
+    def changes(self, context: Context) -> Changes:
+        """Return what has changed since the last call."""
+        for change in context.shown:
+            self._set(*change)
+        if context.now_us >= self.due_us:
+            postponed, self._postponed = self._postponed, {}
+            self.due_us = context.now_us + INTERVAL_US if postponed else NEVER
+            for episode in postponed.values():
+                self._set("episode", str(episode.number), to_builtins(episode))
+        for number, changed in context.episodes.changed.items():
+            self._on_episode(context, number, changed)
+        while self._ended and (number := next(iter(self._ended))) not in context.episodes.recent:
+            del self._ended[number]
+            self._on_episode(context, number, None)
+        if any(line is None or line.kind == "outage" for line in context.lines.changed.values()):
+            self._set_outages(context)
+        self._set_figures(context)
+        changes, self._changes = self._changes, []
+        return changes
+
+    def _on_episode(self, context: Context, number: int, episode: Episode | None) -> None:
+        shown = self.state.get("episode", {}).get(str(number))
+        if (
+            episode
+            and shown
+            and (shown["to_us"] is None) == (episode.to_us is None)
+            and (shown["down_since_us"], shown["reason"]) == (episode.down_since_us, episode.reason)
+            and shown["details"] == episode.details
+        ):
+            if self.due_us != NEVER:
+                self._postponed[number] = episode
+                return
+            self.due_us = context.now_us + INTERVAL_US
+        self._postponed.pop(number, None)
+        self._set("episode", str(number), to_builtins(episode))
+        if episode and episode.to_us is not None:
+            self._ended[number] = None
+
+    def _set_outages(self, context: Context) -> None:
+        outages = {
+            str(line.at_us): {
+                "from_us": line.at_us,
+                "to_us": line.until_us,
+                "workloads": line.fields["workloads"],
+            }
+            for line in context.downtime.recent
+        }
+        for key in self.state.get("outage", {}) | outages:
+            self._set("outage", key, outages.get(key))
+
+    def _set_figures(self, context: Context) -> None:
+        current = context.downtime.current
+        figures = {
+            "version": VERSION,
+            "first_leader_us": context.first_leader_us,
+            "downtime_us": context.downtime.ended_us,
+            "down_since_us": current.at_us if current else None,
+            "authentication": context.is_authenticated,
+        }
+        self._set("report", "run", figures | {name: context.counts.get(name, 0) for name in _COUNTS})
+
+    def _set(self, kind: str, key: str, fields: Fields | None) -> None:
+        shown = self.state.get(kind, {}).get(key)
+        if fields == shown:
+            return
+        if fields and shown:
+            fields = {name: value for name, value in fields.items() if shown[name] != value}
+        self._changes.append((kind, key, fields))
+        fold(self.state, self._changes[-1:])

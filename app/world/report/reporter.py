@@ -1,0 +1,170 @@
+"""Compute a report from log entries. The result depends on the entries alone, not on how they are batched."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
+from copy import deepcopy
+from functools import reduce
+from operator import or_
+from typing import Any
+
+import msgspec
+
+from app.checking.health.responses import Responses
+from app.checking.verdict import INVALID, Verdict
+from app.vocabulary.base import AnnotatedEntry, Changes, ClusterState, Entry
+from app.vocabulary.events import MessageSent
+from app.world.report.causes import Causes
+from app.world.report.context import NEVER, Context
+from app.world.report.detector import Detector, subscriptions
+from app.world.report.detectors import DETECTORS
+from app.world.report.figures import figures_of
+from app.world.report.inventory import Inventory
+from app.world.report.lines import Line
+from app.world.report.model import VERSION, Cost, Episode, Report
+from app.world.report.publisher import Publisher
+
+_STORED: Any = tuple[Context, list[reduce(or_, DETECTORS)]]  # type: ignore[misc]
+
+
+class Reporter:
+    """Reads a log in order. Between entries, it can be pickled or stored as JSON, and continued later.
+
+    timeout_us: the clients' timeout, which is the only setting that the log lacks.
+    lines, episodes: by number, those that were added, changed or withdrawn (None). A caller that stores them may clear
+        these. They stay empty without `keeps_history`, and the memory then does not grow with the length of the run.
+    publisher: if there is one, `read` attaches the changes of the report to the entries.
+    """
+
+    def __init__(self, timeout_us: int, detectors: Sequence[type[Detector]] = DETECTORS) -> None:
+        self.context = Context(Responses(timeout_us))
+        self.detectors = [detector() for detector in detectors]
+        self.keeps_history = True
+        self.publisher: Publisher | None = None
+        self.lines: dict[int, Line | None] = {}
+        self.episodes: dict[int, Episode | None] = {}
+        self._handlers: dict[type, list[Callable[[Context, Any], None]]] = {}
+        self._subscribe()
+
+    def to_json(self) -> str:
+        """Return the state, without `lines` and `episodes`."""
+        return msgspec.json.encode((self.context, self.detectors)).decode()
+
+    @classmethod
+    def from_json(cls, text: str) -> Reporter:
+        """Continue from a state of the current `VERSION`."""
+        reporter = cls(0, ())
+        reporter.context, reporter.detectors = msgspec.json.decode(text, type=_STORED)
+        reporter._subscribe()
+        return reporter
+
+    def read(self, entries: list[Entry]) -> None:
+        """Read the next entries."""
+        context, handlers, messages = self.context, self._handlers, 0
+        for index, entry in enumerate(entries):
+            kind = type(entry.event)
+            if kind is MessageSent:
+                messages += 1
+            if kind not in handlers and entry.at_us < context.due_us:
+                continue
+            context.seq, context.now_us, context.cause = entry.seq, entry.at_us, entry.cause
+            if is_due := entry.at_us >= context.due_us:
+                self._wake()
+            for handler in handlers.get(kind, ()):
+                handler(context, entry.event)
+            has_news = context.signals or context.shown or context.lines.changed or context.episodes.changed
+            if (is_due or has_news or context.resubscribe or kind.LANDMARK) and (changes := self._settle()):
+                annotations = (*getattr(entry, "annotations", ()), *changes)
+                entries[index] = AnnotatedEntry(entry.seq, entry.at_us, entry.cause, entry.event, annotations)
+        if messages:
+            context.count("messages", messages)
+
+    def add_verdict(self, verdict: Verdict, at_us: int) -> None:
+        """Report the first violation of each check. The checkers are independent of the report."""
+        context = self.context
+        if verdict.status == INVALID and verdict.check not in context.violated and at_us >= context.from_us:
+            context.violated.append(verdict.check)
+            fields = {"check": verdict.check, "assumption": verdict.assumption, "details": verdict.fields}
+            line = context.lines.add(verdict.seq, at_us, "violation", verdict.code, fields)
+            self.lines[line.number] = context.lines.changed.pop(line.number)
+
+    def add_verdicts(self, verdicts: Iterable[Verdict], entries: Sequence[Entry]) -> None:
+        """Report the verdicts about these consecutive entries."""
+        for verdict in verdicts:
+            self.add_verdict(verdict, entries[max(0, verdict.seq - entries[0].seq)].at_us)
+
+    def begin_range(self, from_us: int) -> None:
+        """Report only on the time from `from_us` on. Call this after the last earlier entry."""
+        context, episodes = self.context, self.context.episodes
+        context.from_us, context.led_before_us = from_us, context.responses.led_us(from_us)
+        context.counts, context.latencies, context.violated, context.lines.totals = {}, {}, [], {}
+        context.partial = False
+        for totals in context.services.values():
+            totals.update(sent=0, ok=0, failed=0, retried=0, reasons={})
+        for episode in [*episodes.open.values(), *(episode for _, episode in episodes.recent.values())]:
+            episode.cost = Cost()
+        episodes.counts = dict(Counter(episode.kind for episode in episodes.open.values()))
+        self.lines, self.episodes = {}, {episode.number: episode for episode in episodes.open.values()}
+        context.downtime.begin_range(context.lines, from_us)
+        self._settle()
+
+    def skip_to(self, seq: int, at_us: int, state: ClusterState, known_us: int) -> None:
+        """Continue from a keyframe, because retention has removed the entries since `known_us`."""
+        context = self.context
+        for key in list(context.episodes.open):
+            kind, _, subject = key.partition(" ")
+            context.end(kind, subject, known_us)
+        context.seq, context.now_us, context.cause, context.partial = seq, at_us, None, True
+        context.lines.add(seq, at_us, "unknown", "trimmed", {"length_us": at_us - known_us})
+        context.responses = Responses(context.responses.timeout_us)
+        context.causes, context.inventory, context.resubscribe = Causes(), Inventory(), True
+        self.detectors = [type(detector)() for detector in self.detectors]
+        self._subscribe()
+        for detector in self.detectors:
+            detector.restore(context, state)
+        self._settle()
+
+    def report(self, now_us: int, episodes: Iterable[Episode] | None = None) -> Report:
+        """Return the report up to `now_us`. episodes: the stored ones to list, instead of `self.episodes`."""
+        context, listed = self.context, []
+        for episode in map(deepcopy, filter(None, self.episodes.values()) if episodes is None else episodes):
+            if episode.down_since_us is not None:
+                episode.cost.downtime_us += max(0, now_us - max(episode.down_since_us, context.from_us))
+            if episode.to_us is None or episode.to_us >= context.from_us or episode.cost != Cost():
+                listed.append(episode)
+        listed.sort(key=lambda episode: (episode.from_us, episode.number))
+        return Report(VERSION, context.from_us, now_us, context.partial, figures_of(context, now_us), listed)
+
+    def _subscribe(self) -> None:
+        self._handlers.clear()
+        for detector in self.detectors:
+            for event, method in subscriptions(type(detector)):
+                if detector.listens_to(self.context, event):
+                    self._handlers.setdefault(event, []).append(getattr(detector, method))
+
+    def _wake(self) -> None:
+        context = self.context
+        for detector in self.detectors:
+            if detector.due_us <= context.now_us:
+                detector.due_us = NEVER
+                detector.on_due(context)
+        context.due_us = min([detector.due_us for detector in self.detectors])
+
+    def _settle(self) -> Changes:
+        """Deliver the signals, collect what has changed, and return it as changes of the cluster state."""
+        context, changes = self.context, Changes()
+        for signal in context.signals:  # Handlers may add more.
+            for handler in self._handlers.get(type(signal), ()):
+                handler(context, signal)
+        if context.resubscribe:
+            context.resubscribe = False
+            self._subscribe()
+        if self.publisher:
+            changes = self.publisher.changes(context)
+            context.due_us = min(context.due_us, self.publisher.due_us)
+        if self.keeps_history:
+            self.lines |= context.lines.changed
+            self.episodes |= context.episodes.changed
+        context.signals, context.shown, context.lines.changed, context.episodes.changed = [], [], {}, {}
+        return changes

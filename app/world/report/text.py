@@ -1,0 +1,231 @@
+"""Describe a report in the current language, as the mapping that REST, the command line and Python return."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterable
+from typing import Any
+
+from msgspec import to_builtins
+from msgspec.structs import asdict
+
+from app.i18n import translate, translate_code, without_full_stop
+from app.world.report.context import Context
+from app.world.report.latencies import Latencies
+from app.world.report.lines import Line, message_of
+from app.world.report.model import Episode, Report
+from app.world.report.reporter import Reporter
+from app.world.services.tally import to_ms
+
+LINES_MAX = 300
+"""The limit for the listed lines of each kind, and the ended episodes of each kind. Totals and searches cover all."""
+_TOTALS = {
+    "requests-failing": ("requests", "requests-failed", "failed_requests"),
+    "unanswered": ("requests", "unanswered", "unanswered_operations"),
+    "task-rerun": ("tasks", "tasks-rerun", "rerun_tasks"),
+}
+"""The episodes that break a total down, with the kind and code of its line, and the cost that it counts."""
+_LISTED_AS_OUTAGES = ("no-leader", "no-quorum", "leader-stalled", "workload-down")
+_HEADLINE_COSTS = (
+    "unanswered_operations",
+    "failed_tasks",
+    "stale_reads",
+    "overwritten_writes",
+    "accepted_forgeries",
+)
+_HEADLINE_KINDS = (
+    "two-leaders",
+    "rollout-stalled",
+    "workload-not-started",
+    "task-unschedulable",
+    "job-failed",
+)
+
+
+def summary_report(
+    reporter: Reporter,
+    now_us: int,
+    protocol: str,
+    lines: Iterable[Line] | None = None,
+    omitted: int = 0,
+    episodes: Iterable[Episode] | None = None,
+) -> dict[str, Any]:
+    """Return the summary. lines, episodes: by default the reporter's. omitted: the lines that the caller left out."""
+    context, by_kind = reporter.context, dict[str, list[Line]]()
+    for line in filter(None, reporter.lines.values()) if lines is None else lines:
+        by_kind.setdefault(line.kind, []).append(line)
+    listed = sorted(
+        (line for some in by_kind.values() for line in some[:LINES_MAX]), key=lambda line: line.order
+    )
+    report = reporter.report(
+        now_us, _limited(filter(None, reporter.episodes.values()) if episodes is None else episodes)
+    )
+    described, figures = _describe_lines(listed, report, protocol), report.figures
+    return {
+        "headline": _headline(context, report),
+        "lines": described,
+        "omitted": omitted + sum(map(len, by_kind.values())) - len(listed),
+        "leaders": [line["node"] for line in described if line["code"] == "leader"],
+        "leaders_killed": figures.fault_tolerance.leaders_killed,
+        "outages": [line for line in described if line["kind"] == "outage"],
+        "downtime_us": figures.availability.downtime_us,
+        "unanswered": figures.availability.unanswered_operations,
+        "tasks_finished": figures.performance.finished_tasks,
+        "tasks_rerun": figures.fault_tolerance.rerun_tasks,
+        "violations": sorted(context.violated),
+        "services": {
+            key: _service(totals, context.latencies.get(key, Latencies()))
+            for key, totals in context.services.items()
+        },
+        **asdict(report),
+        "figures": to_builtins(figures),
+        "episodes": [describe_episode(episode, now_us, protocol) for episode in report.episodes],
+        "omitted_episodes": max(0, sum(context.episodes.counts.values()) - len(report.episodes)),
+    }
+
+
+def _limited(episodes: Iterable[Episode]) -> Iterable[Episode]:
+    """Yield the first ended and the first ongoing episodes of each kind."""
+    counts: Counter[tuple[str, bool]] = Counter()
+    for episode in episodes:
+        counts[group := (episode.kind, episode.to_us is None)] += 1
+        if counts[group] <= LINES_MAX:
+            yield episode
+
+
+def _describe_lines(lines: list[Line], report: Report, protocol: str) -> list[dict[str, Any]]:
+    """Describe the lines and the episodes in order of time. A total is left out if episodes account for all of it."""
+    added, covered = [], Counter[str]()
+    for episode in report.episodes:
+        if episode.kind not in _LISTED_AS_OUTAGES or episode.severity != "outage":
+            kind, code, cost = _TOTALS.get(episode.kind, ("episode", episode.kind, ""))
+            covered[code] += getattr(episode.cost, cost, 0)
+            where = {"seq": episode.seq, "at_us": episode.from_us, "kind": kind, "code": code, "node": ""}
+            added.append(
+                where | {"text": episode_text(episode, report.to_us, protocol), "episode": episode.number}
+            )
+    kept = [line for line in lines if line.fields.get("count", -1) != covered[line.code]]
+    described = [describe_line(line, report.to_us, protocol) for line in kept] + added
+    return sorted(described, key=lambda line: (line["at_us"], line["seq"]))
+
+
+def _service(totals: dict[str, Any], latencies: Latencies) -> dict[str, Any]:
+    return {
+        "mean_ms": to_ms(latencies.mean_us),
+        "p99_ms": to_ms(latencies.percentile_us(99)),
+        **totals,
+        "sent": max(totals["sent"], totals["ok"] + totals["failed"]),
+        "reasons": dict(totals["reasons"]),
+        "assumptions": translate("request-assumptions"),
+    }
+
+
+def _headline(context: Context, report: Report) -> str:
+    figures = report.figures.flat()
+    killed, violated = figures["leaders_killed"], figures["violated_checks"]
+    parts = [
+        translate("summary-headline-killed", count=killed) if killed else "",
+        translate("summary-headline-outages", count=figures["outages"], length_us=figures["downtime_us"])
+        if figures["outages"] or context.first_leader_us is not None
+        else translate("summary-headline-no-leader"),
+        *_costs({name: figures[name] for name in ("failed_requests", *_HEADLINE_COSTS)}),
+        *(
+            translate_code("summary", f"headline-{kind}")
+            for kind in _HEADLINE_KINDS
+            if context.episodes.counts.get(kind)
+        ),
+        translate("summary-headline-violated", count=violated) if violated else "",
+        translate("summary-headline-trimmed") if report.partial else "",
+    ]
+    return " · ".join(filter(None, parts))
+
+
+def describe_episode(episode: Episode, now_us: int, protocol: str) -> dict[str, Any]:
+    """Return an episode's fields, with its text."""
+    fields: dict[str, Any] = to_builtins(episode)
+    if cause := episode.cause:
+        fields["cause"]["text"] = action_text(cause.message, cause.arguments, protocol)
+    return fields | {"ongoing": episode.to_us is None, "text": episode_text(episode, now_us, protocol)}
+
+
+def episode_title(episode: Episode) -> str:
+    """Say what went wrong and how. `static/src/model/report` does the same for the dashboard."""
+    arguments = {
+        **episode.details,
+        "affected": [re.sub("/(default/)?", " ", name, count=1) for name in episode.affected],
+    }
+    what = translate_code("episode", episode.kind, arguments)
+    if not episode.reason:
+        return what
+    section = "request" if episode.kind == "requests-failing" else "episode"
+    return translate(
+        "episode-title", what=what, how=translate_code(section, f"reason-{episode.reason}", arguments)
+    )
+
+
+def episode_text(episode: Episode, now_us: int, protocol: str) -> str:
+    """Describe an episode with its length, cost and cause, without a full stop."""
+    ongoing = episode.to_us is None
+    length_us = (now_us if episode.to_us is None else episode.to_us) - episode.from_us
+    facts = (
+        [translate("episode-length", length_us=length_us, ongoing=ongoing)] if length_us or ongoing else []
+    )
+    facts += _costs(asdict(episode.cost) | {"downtime_us": 0})
+    cause = translate("episode-cause-unknown")
+    if action := episode.cause:
+        cause = translate(
+            "episode-cause",
+            action=action_text(action.message, action.arguments, protocol),
+            at_us=action.at_us,
+        )
+    return translate(
+        "episode-text",
+        title=episode_title(episode),
+        facts=translate("episode-comma").join(facts),
+        cause=cause,
+    )
+
+
+def _costs(counts: dict[str, int | None]) -> list[str]:
+    return [
+        translate_code("episode", f"cost-{name.replace('_', '-')}", {"count": count})
+        for name, count in counts.items()
+        if count
+    ]
+
+
+def action_text(message: str, arguments: dict[str, Any], protocol: str) -> str:
+    section, _, code = message.partition("-")
+    text = without_full_stop(translate_code(section, code, arguments, protocol))
+    return text[:1].upper() + text[1:] if section == "command" else text
+
+
+def describe_line(line: Line, now_us: int, protocol: str) -> dict[str, Any]:
+    """Return a line with its text."""
+    described = {"seq": line.seq, "at_us": line.at_us, "kind": line.kind, "code": line.code}
+    described |= {"node": line.fields.get("node", ""), "text": line_text(line, protocol)}
+    if line.kind == "outage":
+        length = {"length_us": line.length_us(now_us), "ongoing": line.until_us is None}
+        text = translate("summary-outage", cause=described["text"], **length)
+        described |= {
+            **length,
+            "cause": line.code,
+            "trigger_seq": line.fields.get("trigger_seq"),
+            "text": text,
+        }
+    return described
+
+
+def line_text(line: Line, protocol: str) -> str:
+    """Describe a line without a full stop. For an outage, describe only its causes."""
+    fields = line.fields
+    if line.kind == "outage":
+        causes = [translate_code("summary", f"cause-{cause}", fields) for cause in fields["causes"]]
+        return translate("summary-then").join(causes)
+    if line.kind == "violation":
+        what = translate_code("verdict", line.code, fields["details"], protocol)
+        return translate("summary-violation", what=what.rstrip(".。"), assumption=fields["assumption"])
+    if line.kind in ("action", "fault"):
+        return action_text(*message_of(line.code, fields), protocol)
+    return translate_code("summary", line.code, fields)

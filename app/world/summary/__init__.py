@@ -1,1 +1,0 @@
-"""A run's summary: what the user did, leaders, outages, unanswered requests, tasks and violations."""
