@@ -61,6 +61,7 @@ def test_a_write_to_a_deposed_leader_is_lost_when_the_network_heals(scenario):
     values = find(followed, "stepped-down", reason="outbid").rule.lines[0].values
     assert values["seen"] > values["own"]
     assert (followed.state, notes(followed.steps[-1])[3]) == ("finished", "lost")
+    assert all(phase.done for step in followed.steps[1:] for phase in step.progress[:2])
 
 
 @BOTH

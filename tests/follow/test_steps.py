@@ -68,6 +68,7 @@ def test_a_write_on_a_minority_is_lost(scenario):
     run.do("heal-network")
     followed = run.follow(command=command)
     assert in_order(followed, "stored", "campaign", "elected", "lost")
+    assert find(followed, "lost").progress[:2] == find(followed, "proposed").progress[:2]
     assert "chosen" not in codes(followed)
     assert {"stepped-down", "overwritten" if "raft" in scenario else "superseded"} <= set(codes(followed))
     assert followed.steps[-1].phase != 2, "the entry is no longer waiting to be stored"

@@ -111,7 +111,13 @@ class EntryStory(RequestStory):
             count >= self.q2 and not placement.lost, "copies", {"count": count, "needed": self.q2}
         )
         self.progress[ACCEPT:LEARN] = copies, self._decision(placement)
-        if not (self.candidate or placement.lost) and (self.elections or placement.ballot != ZERO):
+        if self.candidate:
+            return
+        if placement.lost or placement.is_late:
+            # No later election can save this attempt, so it keeps the one in which it was proposed.
+            is_given = placement.ballot == ZERO
+            self.progress[:ACCEPT] = [Progress(True)] * ACCEPT if is_given else _at_election(placement.ballot)
+        elif self.elections or placement.ballot != ZERO:
             self.progress[:ACCEPT] = self.elections.get(
                 max(self.elections, default=ZERO), [Progress()] * ACCEPT
             )
