@@ -66,7 +66,7 @@ def test_pasted_logs_become_a_question_that_is_checked_and_started_again(
             clipboardData.setData('text', text);
             input.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
         }""",
-        "[1, 2]\n\n" * 5 + "S7: 1 x = 3",
+        f"{[1] + [2] * 13}\n\n" * 5 + "S7: 1 x = 3",
     )
     page.get_by_role("textbox", name="s6, entry 1", exact=True).fill("[1, 1]")
     page.keyboard.press("Enter")
@@ -82,3 +82,4 @@ def test_pasted_logs_become_a_question_that_is_checked_and_started_again(
     for name in ("s7", "Check"):
         page.get_by_role("dialog").get_by_role("button", name=name).click()
     expect(page.locator("dialog .outcome")).to_contain_text("The answer is: s1, s2, s3, s4")
+    assert page.locator("dialog .state-grid").evaluate("grid => grid.scrollWidth - grid.clientWidth") == 0

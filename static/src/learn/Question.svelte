@@ -42,7 +42,7 @@ A practice question: its state, the choices, and after the answer the explanatio
   }
 </script>
 
-<div class="question">
+<div class="question" data-widens-dialog>
   <h2>{question.text}</h2>
   <div class="state"><GivenState setup={situation} /></div>
   <div class="answer">
@@ -91,6 +91,14 @@ A practice question: its state, the choices, and after the answer the explanatio
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(min(100%, max(26em, 40%)), 1fr));
     gap: 1em 2em;
+  }
+  /* A dialog is as wide as the logs, which have their own row. The text wraps to that width. */
+  :global(dialog) .question {
+    grid-template-columns: minmax(0, 1fr);
+  }
+  h2,
+  .answer {
+    contain: inline-size;
   }
   h2 {
     grid-column: 1 / -1;

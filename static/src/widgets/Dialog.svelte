@@ -51,6 +51,8 @@ visible.
   dialog { margin: 68px 16px 16px auto; width: min(588px, calc(100vw - 32px)); max-height: calc(100dvh - 84px); border: 1px solid var(--line); border-radius: var(--r-3); background: var(--raise); color: var(--ink); box-shadow: var(--shadow); overflow: hidden; }
   dialog[open] { display: flex; animation: in var(--d-quick) var(--ease-out); }
   .wide { width: min(760px, calc(100vw - 32px)); }
+  /* Content with `data-widens-dialog` sets the width, as far as the window allows. */
+  .wide:has(:global([data-widens-dialog])) { width: max-content; min-width: min(760px, calc(100vw - 32px)); max-width: calc(100vw - 32px); }
   dialog::backdrop { background: #0004; }
   .box { display: flex; flex-direction: column; width: 100%; min-height: 0; overflow: auto; padding: 0 var(--s-6) var(--s-6); }
   header { display: flex; align-items: center; justify-content: space-between; min-height: 52px; position: sticky; top: 0; background: var(--raise); z-index: 2; margin: 0 calc(-1 * var(--s-3)) 0 0; }
