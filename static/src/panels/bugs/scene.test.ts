@@ -125,6 +125,7 @@ describe('a story', () => {
       seq: null,
       atUs: 10,
       text: 'Do kill',
+      command: { type: 'kill' },
     }));
 
   it("falls back to the finding's verdict if the run has none", () =>

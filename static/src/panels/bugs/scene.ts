@@ -70,6 +70,8 @@ export interface StoryStep {
   seq: number | null;
   atUs: number;
   text: string;
+  /** The command of an "act". */
+  command?: Step['command'];
 }
 
 /** The events narrated between steps, in addition to the verdict's evidence. */
@@ -136,7 +138,8 @@ function matchCommands(steps: readonly Step[], commandEntries: readonly Landmark
       (mark) => !claimed.has(mark.seq) && mark.atUs === step.at_us && sameType(mark, step),
     );
     if (entry !== undefined) claimed.add(entry.seq);
-    return { kind: 'act', seq: entry?.seq ?? null, atUs: step.at_us, text: capitalize(step.sentence) };
+    const { at_us: atUs, sentence, command } = step;
+    return { kind: 'act', seq: entry?.seq ?? null, atUs, text: capitalize(sentence), command };
   });
 }
 

@@ -7,18 +7,18 @@ Explains why the current step of a counterexample matters, based on its kind (se
   import { useApp } from '../../page/app.svelte';
   import { story } from '../bugs/story.svelte';
   import { polledDataOf } from '../properties/polled_data.svelte';
-  import { markOfStep, reasonOf, reasonOfMark, reasonOfVerdict } from './reason';
+  import { reasonOf, reasonOfStep, reasonOfVerdict } from './reason';
 
   const app = useApp();
   const polled = polledDataOf(app);
   const current = $derived(story.current);
-  const mark = $derived((void [app.historyLoaded, app.tick], current === undefined ? undefined : markOfStep(app.timeline.landmarks, current)));
+  const known = $derived((void [app.historyLoaded, app.tick], current === undefined ? undefined : reasonOfStep(app.timeline.landmarks, current)));
   /** The explanation of a step that is not a key event, looked up from its entry. */
   let fetched = $state.raw({ seq: -1, reason: '' });
 
   $effect(() => {
     const seq = current?.seq ?? null;
-    if (seq === null || mark !== undefined || current?.kind === 'verdict') return;
+    if (seq === null || known !== undefined || current?.kind === 'verdict') return;
     void app.timeline.fetchEntry(seq).then(
       (entry) => {
         if (entry !== undefined) fetched = { seq, reason: reasonOf(entry[3][0], toNamedEntry(entry).fields) };
@@ -29,7 +29,7 @@ Explains why the current step of a counterexample matters, based on its kind (se
 
   const reason = $derived.by(() => {
     if (current?.kind === 'verdict') return reasonOfVerdict(polled.verdicts.find((row) => row.seq === current.seq && row.verdict === 'invalid')?.code);
-    return reasonOfMark(mark) || (fetched.seq === current?.seq ? fetched.reason : '');
+    return known ?? (fetched.seq === current?.seq ? fetched.reason : '');
   });
 </script>
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { codes } from '../../i18n';
-import { markOfStep, reasonOf, reasonOfVerdict } from './reason';
+import { reasonOf, reasonOfStep, reasonOfVerdict } from './reason';
 
 describe('explanations', () => {
   // A test of node programs has its own result panel, and no story.
@@ -34,15 +34,9 @@ describe('a step of a story', () => {
     { seq: 6, atUs: 10, tag: 'node-restarted', fields: { node: 's3' } },
   ];
   it.each([
-    ['its own entry', { seq: 6, atUs: 10, text: '' }, 6],
-    ['what came of it at its instant', { seq: null, atUs: 10, text: 'Restart s3' }, 6],
-    ['the first that matters, where it names no machine', { seq: null, atUs: 10, text: 'Heal the network' }, 5],
-    ['nothing, where nothing came of it', { seq: null, atUs: 11, text: 'Kill s1' }, undefined],
-  ])('is explained by %s', (_, step, seq) => expect(markOfStep(marks, step)?.seq).toBe(seq));
-});
-
-it("a step at the start of a run is not explained by the run's initial voters", () => {
-  const voters = (number: number) => ({ seq: 3, atUs: 0, tag: 'configuration-in-force', fields: { number } });
-  const step = { seq: null, atUs: 0, text: 'Put k0 = v1 as w2' };
-  expect([0, 1].map((number) => markOfStep([voters(number)], step))).toEqual([undefined, voters(1)]);
+    ['its own entry', { seq: 6 }, reasonOf('node-restarted', {})],
+    ['its command, not another event at its instant', { seq: null, command: { type: 'put-key' } }, reasonOf('put-key', {})],
+    ['nothing, if its command has no explanation', { seq: null, command: { type: 'set-nemesis' } }, ''],
+    ['an entry that must be fetched', { seq: 7 }, undefined],
+  ])('is explained by %s', (_, step, reason) => expect(reasonOfStep(marks, { kind: 'act', atUs: 10, text: 's1', ...step })).toBe(reason));
 });

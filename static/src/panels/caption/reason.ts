@@ -4,6 +4,7 @@ import { FAULTS } from '../../contract/faults.gen';
 import { unbatch } from '../../wire/batch';
 import type { Command } from '../../wire/socket';
 import { has, formatMessage, type FieldsOf } from '../../i18n';
+import type { StoryStep } from '../bugs/scene';
 
 /** Maps events to the commands that cause them, because both share an explanation. */
 const ALIASES: Readonly<Record<string, string>> = {
@@ -50,12 +51,9 @@ export const reasonOfMark = (mark: Landmark | undefined): string => (mark === un
 /** Explain a violation by its message code. */
 export const reasonOfVerdict = (code: string | undefined): string => (code === undefined ? '' : reasonOfKind(code));
 
-const isInitialConfiguration = ({ tag, fields }: Landmark): boolean => tag === 'configuration-in-force' && fields.number === 0;
-
-/** Return the key event that a story step caused at its instant. If there are several, prefer one about a machine that the step names. */
-export function markOfStep(landmarks: readonly Landmark[], step: { seq: number | null; atUs: number; text: string }): Landmark | undefined {
-  if (step.seq !== null) return landmarks.find(({ seq }) => seq === step.seq);
-  const candidates = landmarks.filter((mark) => mark.atUs === step.atUs && reasonOfMark(mark) !== '' && !isInitialConfiguration(mark));
-  const words = new Set(step.text.split(/[^A-Za-z0-9-]+/));
-  return candidates.find(({ fields }) => words.has(String(fields.node))) ?? candidates[0];
+/** Explain a story's step by its own command or key event. Return undefined if it has neither. */
+export function reasonOfStep(landmarks: readonly Landmark[], { seq, command }: StoryStep): string | undefined {
+  if (command !== undefined) return reasonOf('command-taken', { command });
+  const mark = landmarks.find((one) => one.seq === seq);
+  return mark && reasonOfMark(mark);
 }
