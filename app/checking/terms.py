@@ -10,6 +10,8 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import Any
 
+from msgspec.structs import replace
+
 from app.checking.groups import Group, Groups
 from app.checking.verdict import INVALID, Verdict, not_checked
 from app.vocabulary.ids import ZERO, Ballot, NodeId
@@ -68,6 +70,7 @@ class Terms:
     elected: ballot -> seq of its election, for the last `KEEP_BALLOTS` ballots.
     _forgotten_round: the highest round among the ballots that were dropped from `elected`.
     _promisers: ballot -> node -> the incarnation that promised it.
+    _votes: Raft only: server -> ballot -> seq, for its votes in the last term in which it voted.
     _proposed: Raft only: the proposed configurations, with their numbers. Raft allows a server to use one as
     soon as it is in its log (Ongaro's dissertation, 4.1), so their majorities count too.
     now_us: the time of the current entry.
@@ -82,6 +85,7 @@ class Terms:
         self.elected: dict[Ballot, int] = {}
         self._forgotten_round = -1
         self._promisers: dict[Ballot, dict[NodeId, int]] = {}
+        self._votes: dict[NodeId, dict[Ballot, int]] = {}
         self._proposed: list[tuple[int, Group]] = []
         self._chosen_number = 0
         self._ready: dict[Ballot, tuple[NodeId, int]] = {}
@@ -99,7 +103,7 @@ class Terms:
             "replica-rejoined": self._on_rejoined,
             "configuration-proposed": self._on_configuration_proposed,
             "configuration-chosen": self._on_configuration_chosen,
-            "ballot-promised": self.check_promise,
+            "ballot-promised": self._on_promised,
             "disk-changed": self._on_disk_changed,
             "leader-elected": self._on_elected,
             "leader-extended": self._on_extended,
@@ -164,7 +168,17 @@ class Terms:
     def _on_rejoined(self, seq: int, event: Any) -> list[Verdict]:
         # The new incarnation has made no promise.
         self.promised.pop(event.node, None)
+        self._votes.pop(event.node, None)
         return []
+
+    def _on_promised(self, seq: int, event: Any) -> list[Verdict]:
+        ballot = event.ballot
+        # A server also records a leader that it follows without having voted for it.
+        if self.uses_terms and ballot.node and ballot not in self.elected:
+            earlier = self._votes.get(event.node, {}).items()
+            votes = self._votes[event.node] = {one: at for one, at in earlier if one.round == ballot.round}
+            votes.setdefault(ballot, seq)
+        return self.check_promise(seq, event)
 
     def check_promise(self, seq: int, event: Any) -> list[Verdict]:
         """Check that a promise, or a Raft term, never decreases."""
@@ -193,6 +207,7 @@ class Terms:
                 Verdict("one-leader", INVALID, seq, (before, seq), "ballot-elected-twice", duplicate_fields)
             ]
         verdicts = self.check_round(seq, event) if self.uses_terms else []
+        verdicts = [self._with_double_vote(verdict, event, verdict.code) for verdict in verdicts]
         verdicts = verdicts or self.report_forgotten("one-leader", seq, ballot.round)
         self.elected[ballot] = seq
         self._promisers[ballot] = self._incarnations(event.promised_by)
@@ -215,7 +230,19 @@ class Terms:
         needed = groups.groups[-1].q1
         fields = {"node": event.node, "ballot": str(ballot), "promises": len(confirmed), "majority": needed}
         proof = (*confirmed.values(), seq)
-        return [*verdicts, Verdict("quorums", INVALID, seq, proof, "elected-without-majority", fields)]
+        verdict = Verdict("quorums", INVALID, seq, proof, "elected-without-majority", fields)
+        return [*verdicts, self._with_double_vote(verdict, event, "elected-by-double-vote")]
+
+    def _with_double_vote(self, verdict: Verdict, election: Any, code: str) -> Verdict:
+        """If one of the winner's voters voted twice in the term, add its votes to the proof and use `code`."""
+        for voter in election.promised_by:
+            votes = self._votes.get(voter, {})
+            if election.ballot in votes and len(votes) > 1:
+                rival = next(one.node for one in votes if one != election.ballot)
+                fields = verdict.fields | {"voter": voter, "rival": rival}
+                proof = tuple(sorted({*verdict.entries, *votes.values()}))
+                return replace(verdict, code=code, fields=fields, entries=proof)
+        return verdict
 
     def _may_have_promised(self, promise: Ballot, ballot: Ballot) -> bool:
         """Return whether an acceptor whose latest promise is `promise` may have promised `ballot`."""

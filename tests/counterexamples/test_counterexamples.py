@@ -55,3 +55,20 @@ def test_counterexample_file_is_well_formed(bug: str) -> None:
     plain = json.loads(counterexamples.path_of(bug).read_text("utf-8"))
     assert set(plain) - {"overrides"} == {"scenario", "switch", "seed", "commands", "until_us", "verdict"}
     assert [one["at_us"] for one in plain["commands"]] == sorted(one["at_us"] for one in plain["commands"])
+
+
+@pytest.mark.parametrize(
+    ("bug", "voter", "proof", "words"),
+    [
+        ("raft-votes-twice-in-a-term", "s2", 4, "s2 voted twice in term 1, for s2 and for s3"),
+        ("raft-forgets-vote-on-restart", "s1", 4, "term 1"),
+        ("raft-vote-before-disk", None, 2, "with 1 vote"),
+    ],
+)
+def test_wrong_election_shows_a_second_vote_if_there_was_one(
+    bug: str, voter: str | None, proof: int, words: str
+) -> None:
+    finding = counterexamples.load(bug)
+    assert counterexamples.replay_counterexample(finding).violation == finding.verdict
+    assert (finding.verdict.fields.get("voter"), len(finding.verdict.entries)) == (voter, proof)
+    assert words in finding.sentence

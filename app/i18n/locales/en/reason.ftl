@@ -64,6 +64,7 @@ reason-elected-without-majority = An older leader may still have its own majorit
 reason-ballot-with-two-leaders = Votes for the two leaders cannot be told apart. Two minorities could be counted as one majority.
 reason-ballot-elected-twice = Votes from both elections are counted together, although they may be for different values.
 reason-two-leaders = Clients of the older leader may get stale responses.
+reason-elected-by-double-vote = Both candidates can count the same server towards a majority, so one term can have two leaders.
 reason-two-leaders-in-a-term = Each leader counts the other's followers as its own. Both may commit, and the logs would diverge.
 reason-logs-do-not-match = Raft assumes that logs with the same index and term are identical up to that entry. That no longer holds.
 reason-leader-cut-its-log = It may already have counted that entry and acknowledged it to a client.

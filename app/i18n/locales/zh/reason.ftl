@@ -62,6 +62,7 @@ reason-elected-without-majority = 旧领导者可能仍有自己的多数派。�
 reason-ballot-with-two-leaders = 投给两个领导者的票无法区分，两个少数派可能被合计为一个多数派。
 reason-ballot-elected-twice = 前后两次的投票会算在一起，尽管可能投给了不同的值。
 reason-two-leaders = 旧领导者的客户端可能得到过期的响应。
+reason-elected-by-double-vote = 两个候选人都能把同一台服务器计入多数派，因此一个任期可能出现两个领导者。
 reason-two-leaders-in-a-term = 双方都把对方的跟随者当成自己的。两者都可能提交，日志就会分叉。
 reason-logs-do-not-match = Raft 假定索引和任期相同的条目之前的日志完全相同。这一假定已不成立。
 reason-leader-cut-its-log = 它可能已将该条目计入多数派，并向客户端确认。
