@@ -142,7 +142,14 @@ class ReportedRaft:
         """
         everywhere = set.intersection(*self._given.values())
         missing = {rule: [name for name in names if name not in everywhere] for rule, names in RULES.items()}
-        return {rule: names for rule, names in missing.items() if names or rule not in self._exercised}
+        exercised = self._exercised - {COMMIT_RULE} if self.steps.has_learners else self._exercised
+        return {rule: names for rule, names in missing.items() if names or rule not in exercised}
+
+    def unconfirmed(self) -> list[str]:
+        """Return the rules with a step that the reports neither justify nor prove wrong."""
+        is_broken = self.violation is not None and self.violation.check == COMMIT_RULE
+        is_open = self.steps.doubts and not is_broken and COMMIT_RULE not in self.unchecked()
+        return [COMMIT_RULE] if is_open else []
 
     def finish(self, seq: int) -> list[Verdict]:
         """Check the commits and elections after which a node never reported its log again."""

@@ -29,21 +29,15 @@ SLOW_FAILURES = ("program-hung", "program-no-newline", "program-no-response", "p
 def trials_job(options: str, first: int, count: int, until_found: bool, keep: int) -> dict[str, Any]:
     """Try seeds, like the job `trials`.
 
-    `reached` has "unknown SEED" for each unknown verdict, and "outage SEED" with the longest outage in microseconds.
+    `reached` has "unknown SEED" for each unknown verdict, "unconfirmed SEED" if a commit was not confirmed, and
+    "outage SEED" with the longest outage in microseconds.
 
     Args:
         options: A JSON list, for `for_seed`.
     """
     decoded, started_s = msgspec.json.decode(options, type=list[TestOptions]), time.perf_counter()
-    total: dict[str, Any] = {
-        "tried": 0,
-        "violations": 0,
-        "virtual_us": 0,
-        "entries": 0,
-        "incomplete": 0,
-        "found": [],
-        "reached": {},
-    }
+    total: dict[str, Any] = dict.fromkeys(("tried", "violations", "virtual_us", "entries", "incomplete"), 0)
+    total |= {"found": [], "reached": {}}
     for seed in range(first, first + count):
         run = LocalRun(for_seed(decoded, seed), seed).finish(stop_at_verdict=True)
         total["tried"] += 1
@@ -57,6 +51,8 @@ def trials_job(options: str, first: int, count: int, until_found: bool, keep: in
         if verdict.status == UNKNOWN:
             total["incomplete"] += 1
             total["reached"][f"unknown {seed}"] = 1
+        if "unconfirmed" in verdict.fields:
+            total["reached"][f"unconfirmed {seed}"] = 1
         total["violations"] += verdict.status == INVALID
         if verdict.status == INVALID or "states" in verdict.fields:  # A stuck Raft also ends the search.
             total["found"] += [to_plain(finding_of(run, verdict))][: keep - len(total["found"])]

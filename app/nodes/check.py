@@ -171,9 +171,11 @@ class WorkloadCheck:
             return late + [verdict for verdict in verdicts if verdict.code == "workload-invalid"]
         if not self.raft.is_raft:
             return verdicts
-        unchecked = self.raft.unchecked()
-        checked = " ".join(rule for rule in RULES if rule not in unchecked)
+        unchecked, unconfirmed = self.raft.unchecked(), self.raft.unconfirmed()
+        checked = " ".join(rule for rule in RULES if rule not in (*unchecked, *unconfirmed))
         rules: dict[str, str | int] = {"rules_checked": checked, "rules_not_checked": " ".join(unchecked)}
+        if unconfirmed:
+            rules |= {"rules_not_confirmed": " ".join(unconfirmed), "unconfirmed": self.raft.steps.doubts}
         return [replace(verdict, fields=verdict.fields | rules) for verdict in verdicts]
 
     def _check_workload(self, seq: int, event: Any) -> list[Verdict]:

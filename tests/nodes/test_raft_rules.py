@@ -186,6 +186,13 @@ def test_in_real_time_only_a_higher_term_proves_that_a_report_followed_a_commit(
     assert (verdict_of(cluster).check, cluster.observer.check.raft.steps.doubts) == (check, 1)
 
 
+@pytest.mark.parametrize(("copy", "listed"), [((), "rules_not_confirmed"), ((A,), "rules_checked")])
+def test_the_commit_rule_holds_only_if_a_majority_was_seen(copy, listed):
+    cluster = play(("n1", follower(1, *copy) | {"commit": 0}), ("n0", leader_commits(1, 1, A)), nodes=2)
+    fields = verdict_of(cluster).fields
+    assert [name for name, value in fields.items() if "commit-rule" in str(value)] == [listed]
+
+
 def test_the_evidence_is_the_changes_and_not_the_reports():
     cluster = play(("n0", committed(1, A)), ("n1", leader(2)))
     events = [cluster.entries[seq].event for seq in verdict_of(cluster).entries]
@@ -284,5 +291,7 @@ def test_reports_are_checked_in_real_time(folder):
     _, report = synod_test(folder, "raft.py", "-w lin-kv --node-count 3 --time-limit 1 --real-time")
     assert report["raft"]["violation"] is None
     assert all(not fields for fields in report["raft"]["not_checked"].values())
-    assert {*report["raft"]["checked"], *report["raft"]["not_checked"]} == {*RULES}
+    assert {
+        rule for name in ("checked", "not_checked", "not_confirmed") for rule in report["raft"][name]
+    } == {*RULES}
     assert "synod-state" not in Path(report["output"], "n0.log").read_text()

@@ -82,6 +82,8 @@ def _raft(report: Plain) -> str:
         return translate("test-raft-times", times=list(times))
     checked = [translate(f"test-rule-{rule}") for rule in raft["checked"]]
     lines = [translate("test-raft-checked", rules=checked)] if checked else []
+    if rules := [translate(f"test-rule-{rule}") for rule in raft["not_confirmed"]]:
+        lines.append(translate("program-rules-not-confirmed", rules=rules))
     unchecked = {translate(f"test-rule-{rule}"): fields for rule, fields in raft["not_checked"].items()}
     if rules := [rule for rule, fields in unchecked.items() if fields]:
         missing = list(dict.fromkeys(field for fields in unchecked.values() for field in fields))

@@ -89,7 +89,7 @@ def shrink(options: TestOptions, finding: Finding) -> Finding | None:
 def summary(campaign: Campaign) -> dict[str, Any]:
     """Return the `search` field of the report."""
     tally = campaign.tally
-    reached: dict[str, dict[int, int]] = {"unknown": {}, "outage": {}}
+    reached: dict[str, dict[int, int]] = {"unknown": {}, "unconfirmed": {}, "outage": {}}
     for key, value in campaign.coverage.items():
         kind, seed = key.split()
         reached[kind][int(seed)] = value
@@ -98,6 +98,7 @@ def summary(campaign: Campaign) -> dict[str, Any]:
         "first_seed": tally.first_seed,
         "seeds": tally.seeds_done,
         "unknown_seeds": sorted(reached["unknown"]),
+        "unconfirmed_seeds": sorted(reached["unconfirmed"]),
         "longest_outage": {"seed": worst_seed, "duration_us": reached["outage"][worst_seed]},
         "seeds_per_s": tally.seeds_per_s,
         "virtual_h": tally.virtual_h,

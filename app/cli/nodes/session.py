@@ -80,13 +80,7 @@ class Session:
         campaign = seeds.search(self._variants, self.seed, self._params["seeds"], self._params["workers"])
         search = self._extra["search"] = seeds.summary(campaign)
         if not campaign.findings and not search["unknown_seeds"]:
-            reason = translate("test-seeds-valid", count=search["seeds"], number=f"{search['seeds']:,}")
-            reason = with_advice(reason, "valid", options)
-            run = LocalRun(options, self.seed).finish()
-            first = report(options, self.seed, run.driver, run.observer)
-            passed = {"verdict": "valid", "code": "seeds-valid", "reason": reason}
-            passed |= {name: first[name] for name in ("raft", "warnings") if name in first}
-            return passed | {"workload": options.settings.workload, "deterministic": True, "search": search}
+            return self._passed(search)
         if not campaign.findings:
             self._select(search["unknown_seeds"][0])
             return None
@@ -108,6 +102,21 @@ class Session:
             self._script_path = str(self.folder() / results.SCHEDULE_FILE)
             results.write_lines(Path(self._script_path), map(json.dumps, plain_steps(shortest.steps)))
         return None
+
+    def _passed(self, search: Plain) -> Plain:
+        """Report a valid search, with the rules of its first seed, or of the first with an unconfirmed commit."""
+        reason = translate("test-seeds-valid", count=search["seeds"], number=f"{search['seeds']:,}")
+        if unconfirmed := search["unconfirmed_seeds"]:
+            self._select(unconfirmed[0])
+            reason = translate(
+                "test-seeds-unconfirmed", reason=reason, count=len(unconfirmed), seed=str(self.seed)
+            )
+        options = self.options
+        run = LocalRun(options, self.seed).finish()
+        shown = report(options, self.seed, run.driver, run.observer)
+        passed = {"verdict": "valid", "code": "seeds-valid", "reason": with_advice(reason, "valid", options)}
+        passed |= {name: shown[name] for name in ("raft", "warnings") if name in shown}
+        return passed | {"workload": options.settings.workload, "deterministic": True, "search": search}
 
     def _reproduce(self) -> str:
         if self._script_path == self._params["commands"]:

@@ -40,6 +40,8 @@ def report(options: TestOptions, seed: int, driver: Driver, observer: Observer) 
     if verdict is not None:
         status = ERROR if verdict.check == PROGRAM else verdict.status
         reason = translate_code("verdict", verdict.code, verdict.fields)
+        if status == VALID and (count := verdict.fields.get("unconfirmed")):
+            reason = translate("program-majority-not-seen", summary=reason, count=count)
     details = findings.reason if verdict is not None and verdict.code == "workload-inconclusive" else ""
     if verdict is not None and "states" in verdict.fields:
         hint = verdict.fields["hint"] and translate_code("verdict", f"hint-{verdict.fields['hint']}")
@@ -70,8 +72,14 @@ def _raft(raft: ReportedRaft, observer: Observer) -> Plain:
         unchecked.pop(found.check, None)
         events = [{"seq": seq, "at_us": observer.times_us[seq]} for seq in found.entries]
         violation = {"rule": found.check, **found.fields, "events": events}
-    checked = [rule for rule in RULES if rule not in unchecked]
-    return {"checked": checked, "not_checked": unchecked, "violation": violation}
+    unconfirmed = raft.unconfirmed()
+    checked = [rule for rule in RULES if rule not in (*unchecked, *unconfirmed)]
+    return {
+        "checked": checked,
+        "not_checked": unchecked,
+        "not_confirmed": unconfirmed,
+        "violation": violation,
+    }
 
 
 def _statistics(options: TestOptions, observer: Observer) -> Plain:
@@ -139,7 +147,7 @@ def _warnings(options: TestOptions, driver: Driver, observer: Observer) -> list[
 def _doubts(observer: Observer) -> list[str]:
     """Warn of commits that the reports neither justify nor prove wrong, also if a later one was proven wrong."""
     raft, first = observer.check.raft, observer.check.raft.steps.first_doubt
-    if first is None or raft.steps.has_learners or COMMIT_RULE in raft.unchecked():
+    if first is None or COMMIT_RULE in raft.unchecked():
         return []
     if raft.violation and (raft.violation.check != COMMIT_RULE or first.commit_seq in raft.violation.entries):
         return []

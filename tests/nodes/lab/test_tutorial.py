@@ -3,6 +3,7 @@
 These tests try few seeds. `sweep.py` tries all of them.
 """
 
+import json
 import os
 import re
 import shlex
@@ -119,3 +120,23 @@ def test_search_stops_at_a_stuck_seed_and_explains_it(tmp_path):
     assert result.stdout.startswith("Unknown: The search stopped at seed 0"), result.output
     assert "send earlier entries" in result.stdout
     assert len(re.findall(r"role=\w+ term=\d+ last_index=\d+ commit=\d+", result.stdout)) == 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seeds", ["--seed 1", "--seeds 2 --workers 1"])
+def test_early_commits_without_faults_are_not_confirmed(tmp_path, seeds):
+    append = "self.log.append(Entry(self.current_term, command))"
+    # Only the first entry: with several in flight, the reports prove the mistake.
+    early = f"{append}; self.commit_index = max(self.commit_index, 1)"
+    program = write_program(tmp_path, "python", 2, {append: early})
+    words = [
+        "test",
+        "--bin",
+        str(program),
+        *f"-w lin-kv --node-count 3 --time-limit 5 --rate 10 {seeds}".split(),
+    ]
+    lines = synod(*words).stdout.splitlines()
+    assert re.match("Valid: .* a majority was not seen", lines[0])
+    assert [line.partition(",")[0] for line in lines if "commit rule" in line] == ["Not confirmed"]
+    raft = json.loads(synod(*words, "--json").stdout)["raft"]
+    assert (raft["not_confirmed"], "commit-rule" in raft["checked"]) == (["commit-rule"], False)

@@ -90,7 +90,9 @@ program-cycle-process = { $explanation } The cycle includes the order of one cli
 ## Programs that report the state of a Raft.
 
 program-waiting = { $count } waiting
+program-majority-not-seen = { $summary }, but a majority was not seen for { $count } of the commits
 program-rules-checked = These rules held in the reports: { $rules }.
+program-rules-not-confirmed = Not confirmed, because too few copies had been reported at the time of a commit: { $rules }.
 program-rules-not-checked = Not checked, because the reports lack a field or had nothing to check: { $rules }.
 program-rule-one-vote = With two votes in one term, two candidates can both get a majority. A vote must be on disk before it is sent. (Raft, 5.2)
 program-rule-one-leader = A candidate needs votes from a majority of different nodes, all given in its current term. (Raft, 5.2)

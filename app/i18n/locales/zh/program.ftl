@@ -88,7 +88,9 @@ program-cycle-realtime = { $explanation }这个环包含事务在实际时间上
 program-cycle-process = { $explanation }这个环包含同一客户端的事务顺序。
 
 program-waiting = { $count } 个在等待
+program-majority-not-seen = { $summary }，但有 { $count } 次提交未观察到多数派
 program-rules-checked = 以下规则在报告中成立：{ $rules }。
+program-rules-not-confirmed = 因提交时已报告的副本太少，以下规则未能确认：{ $rules }。
 program-rules-not-checked = 因报告缺少字段或没有可检查的内容，以下规则未检查：{ $rules }。
 program-rule-one-vote = 如果一个任期内投两次票，两个候选者就可能同时获得多数。投票必须先写入磁盘再发送。（Raft，5.2）
 program-rule-one-leader = 候选者需要多数不同节点的投票，且都必须是在它的当前任期内投出的。（Raft，5.2）

@@ -138,6 +138,13 @@ describe('verdict', () => {
     ]);
   });
 
+  it('says beside the verdict that commits were not confirmed', () => {
+    const fields = { workload: 'lin-kv', rules_checked: '', rules_not_confirmed: 'commit-rule', unconfirmed: 19 };
+    const rows = [row('workload', 'valid', 'workload-valid', fields)];
+    expect(testVerdict(rows)?.summary).toContain('no anomalies, but a majority was not seen for 19 of the commits');
+    expect(checkedRules(rows)).toEqual([expect.stringMatching(/^Not confirmed.*Commit rule/)]);
+  });
+
   it('lists the stale responses to the node of an operation in progress', () => {
     const stale = (node: string): WireEvent => ['stale-served', node, 'read', '"k"', '1', '3', 2];
     const log = logOf(stale('n0'), invoked('read', 'null'), stale('n1'), stale('n0'), ended('ok', '1'), stale('n0'));

@@ -39,7 +39,7 @@ export function testVerdict(verdicts: readonly VerdictRow[]): TestVerdict | unde
   const [summary = '', ...detail] = (has('verdict', code) ? formatMessage('verdict', code, fields) : first.sentence).split('\n');
   return {
     status,
-    summary,
+    summary: status === 'valid' && fields.unconfirmed ? programText('majority-not-seen', { summary, count: fields.unconfirmed }) : summary,
     detail: text(fields.states) || detail.join('\n'),
     explanation: hint !== '' ? formatMessage('verdict', `hint-${hint}`, {}) : rule === '' ? explainAnomaly(anomaly) : programText(`rule-${rule}`),
     seq: status === 'error' ? first.seq : (proof.at(-1) ?? null),
@@ -60,7 +60,7 @@ export function explainAnomaly(anomaly: string): string {
 /** Say which of Raft's rules the final verdict checked in the reports, and which it could not. */
 export function checkedRules(verdicts: readonly VerdictRow[]): string[] {
   const fields = verdicts.find((row) => row.fields?.rules_checked !== undefined)?.fields ?? {};
-  return ['checked', 'not_checked'].flatMap((name) => {
+  return ['checked', 'not_confirmed', 'not_checked'].flatMap((name) => {
     const rules = text(fields[`rules_${name}`]).split(' ').filter(Boolean);
     return rules.length === 0 ? [] : programText(`rules-${name.replace('_', '-')}`, { rules: listText(rules.map(checkName)) });
   });

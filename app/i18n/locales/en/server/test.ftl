@@ -32,6 +32,7 @@ test-seeds-valid = No anomalies in { $number } { $count ->
     [one] seed
    *[other] seeds
   }
+test-seeds-unconfirmed = { $reason }, but in { $count } of them a majority was not seen for some commits. The rules below are for seed { $seed }.
 test-seeds-unknown = No seed failed, but the verdict of { $count } of { $seeds } is unknown. Seed { $seed }: { $reason }
 test-seeds-stuck = The search stopped at seed { $seed }, which made no progress. { $reason }
 test-seeds-need-determinism = --seeds needs a deterministic program, and this one runs in real time, where a seed does not reproduce a run. For Go, give --bin the package's folder. Otherwise use a WASI module or the library that synod init writes, or leave out --seeds.

@@ -27,6 +27,7 @@ test-run-number = 第 { $number } 次
 test-difference-hint = 请只使用节点库提供的时间、定时器和随机数，不要使用线程、文件或 UUID。
 test-not-repeated = 程序不是确定性的：种子 { $seed } 在搜索中失败，但重复运行时没有失败。当时的失败：{ $failure }
 test-seeds-valid = { $number } 个种子均没有异常
+test-seeds-unconfirmed = { $reason }，但其中 { $count } 个种子的部分提交未观察到多数派。以下是种子 { $seed } 的规则检查结果。
 test-seeds-unknown = 没有种子失败，但 { $seeds } 个中有 { $count } 个无法判定。种子 { $seed }：{ $reason }
 test-seeds-stuck = 种子 { $seed } 没有进展，搜索已停止。{ $reason }
 test-seeds-need-determinism = --seeds 需要确定性程序，而此程序按实际时间运行，种子无法重现运行。Go 程序请把包所在的目录传给 --bin；其他程序请使用 WASI 模块或 synod init 生成的节点库，或去掉 --seeds。
