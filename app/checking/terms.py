@@ -207,7 +207,7 @@ class Terms:
                 Verdict("one-leader", INVALID, seq, (before, seq), "ballot-elected-twice", duplicate_fields)
             ]
         verdicts = self.check_round(seq, event) if self.uses_terms else []
-        verdicts = [self._with_double_vote(verdict, event, verdict.code) for verdict in verdicts]
+        verdicts = [self._with_double_vote(verdict, event) for verdict in verdicts]
         verdicts = verdicts or self.report_forgotten("one-leader", seq, ballot.round)
         self.elected[ballot] = seq
         self._promisers[ballot] = self._incarnations(event.promised_by)
@@ -231,17 +231,17 @@ class Terms:
         fields = {"node": event.node, "ballot": str(ballot), "promises": len(confirmed), "majority": needed}
         proof = (*confirmed.values(), seq)
         verdict = Verdict("quorums", INVALID, seq, proof, "elected-without-majority", fields)
-        return [*verdicts, self._with_double_vote(verdict, event, "elected-by-double-vote")]
+        return [*verdicts, self._with_double_vote(verdict, event)]
 
-    def _with_double_vote(self, verdict: Verdict, election: Any, code: str) -> Verdict:
-        """If one of the winner's voters voted twice in the term, add its votes to the proof and use `code`."""
+    def _with_double_vote(self, verdict: Verdict, election: Any) -> Verdict:
+        """If one of the winner's voters voted twice in the term, add its votes to the proof."""
         for voter in election.promised_by:
             votes = self._votes.get(voter, {})
             if election.ballot in votes and len(votes) > 1:
                 rival = next(one.node for one in votes if one != election.ballot)
                 fields = verdict.fields | {"voter": voter, "rival": rival}
                 proof = tuple(sorted({*verdict.entries, *votes.values()}))
-                return replace(verdict, code=code, fields=fields, entries=proof)
+                return replace(verdict, fields=fields, entries=proof)
         return verdict
 
     def _may_have_promised(self, promise: Ballot, ballot: Ballot) -> bool:

@@ -5,14 +5,16 @@ verdict-replica-behind = { $node } has not caught up { $ms } ms after the last f
 verdict-seat-given-away = { $node } is healthy, but its membership was given to incarnation { $incarnation }, which does not exist
 verdict-handler-failed = A handler raised an exception: { $problem }
 verdict-promise-went-back = { $node } promised ballot { $ballot } after it had promised { $before }
-verdict-elected-without-majority = { $node } claims ballot { $ballot } with { $promises } { $promises ->
-    [one] promise
-   *[other] promises
-  }; the quorum is { $majority }
+verdict-elected-without-majority = { HAS($voter) ->
+    [yes] { $voter } voted twice in term { ROUND($ballot) }, for { $node } and for { $rival }, and { $node } counted that vote to become leader
+   *[no] { $node } claims ballot { $ballot } with { $promises } { $promises ->
+        [one] promise
+       *[other] promises
+      }; the quorum is { $majority }
+  }
 verdict-ballot-with-two-leaders = { $node } is leader with ballot { $ballot }, which another replica also uses or owns
 verdict-ballot-elected-twice = { $node } was elected with ballot { $ballot } a second time
 verdict-two-leaders = { $other } still acts as leader long after { $node } took over with the higher ballot { $ballot }
-verdict-elected-by-double-vote = { $voter } voted twice in term { ROUND($ballot) }, for { $node } and for { $rival }, and { $node } counted that vote to become leader
 verdict-two-leaders-in-a-term = { $node } was elected in term { $term }, which { $other } had already won
 verdict-logs-do-not-match = { $node }'s log differs from another log at or before entry { $slot } of term { $term }
 verdict-leader-cut-its-log = { $node } removed entry { $slot } from its own log while it was leader

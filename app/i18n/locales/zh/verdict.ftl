@@ -5,11 +5,13 @@ verdict-replica-behind = 最后一个故障结束 { $ms } 毫秒后，{ $node } 
 verdict-seat-given-away = { $node } 运行正常，但其成员资格被交给了不存在的第 { $incarnation } 代实例
 verdict-handler-failed = 处理程序抛出了异常：{ $problem }
 verdict-promise-went-back = { $node } 承诺提案编号 { $before } 之后，又承诺了 { NAME($ballot) }
-verdict-elected-without-majority = { $node } 仅获得 { $promises } 个承诺就以提案编号 { NAME($ballot) } 当选；法定人数为 { $majority }
+verdict-elected-without-majority = { HAS($voter) ->
+    [yes] { $voter } 在任期 { ROUND($ballot) } 投了两次票，分别投给 { $node } 和 { $rival }，而 { $node } 计入这一票后当选
+   *[no] { $node } 仅获得 { $promises } 个承诺就以提案编号 { NAME($ballot) } 当选；法定人数为 { $majority }
+  }
 verdict-ballot-with-two-leaders = { $node } 以提案编号 { NAME($ballot) } 担任领导者，但该编号属于另一副本或已被其使用
 verdict-ballot-elected-twice = { $node } 第二次以提案编号 { NAME($ballot) } 当选
 verdict-two-leaders = { $node } 早已以更高的提案编号 { NAME($ballot) } 接任，{ $other } 却仍在担任领导者
-verdict-elected-by-double-vote = { $voter } 在任期 { ROUND($ballot) } 投了两次票，分别投给 { $node } 和 { $rival }，而 { $node } 计入这一票后当选
 verdict-two-leaders-in-a-term = { $node } 在任期 { $term } 当选，但 { $other } 已在该任期当选
 verdict-logs-do-not-match = { $node } 的日志在任期 { $term } 的条目 { $slot } 或之前与其他节点不同
 verdict-leader-cut-its-log = { $node } 担任领导者，却丢弃了自己日志中的条目 { $slot }
