@@ -15,6 +15,8 @@ from app.simulation.randomness import stream
 from app.vocabulary.base import Entry, Event
 from app.vocabulary.ids import SECOND, NodeId
 from app.world.events import LeadershipTallied
+from app.world.report.detectors import STORAGE_DOWNTIME
+from app.world.report.reporter import Reporter
 from app.world.runner import Runner
 from app.world.scenario import Scenario
 from app.world.world import World
@@ -87,7 +89,7 @@ class Trial:
         self.scenario, self.seed = scenario, seed
         self.rng = stream(seed, "measure")
         self.leader: NodeId = ""
-        self.since_us = self.losses = self.from_us = self._led_us = 0
+        self.since_us = self.losses = self.from_us = 0
         self.shown: Trial | None = None
         self.was_stable = self._has_winner = False
         self.watchers: dict[type[Event], Callable[[Any, int], None]] = {
@@ -98,16 +100,20 @@ class Trial:
         world.log_sends(False)
         self._context = world.fault_context()
         self.runner = Runner(world, self._on_entries)
-        self.runner.start()
+        self._reporter: Reporter | None = None
+        self._first_entries = world.start()
+        self._on_entries(self._first_entries)
 
     @property
     def now_us(self) -> int:
         return self.runner.now_us
 
-    @property
-    def led_us(self) -> int:
-        """The total time with a leader."""
-        return self._led_us + (self.now_us - self.since_us if self.leader else 0)
+    def start_report(self) -> Reporter:
+        """Return a reporter of the storage nodes' downtime. Call this before any time has passed."""
+        self._reporter = Reporter(self.scenario.clients.session.timeout_us, STORAGE_DOWNTIME)
+        self._reporter.keeps_history = False
+        self._reporter.read(self._first_entries)
+        return self._reporter
 
     def wait(self, span_us: int) -> None:
         self.runner.run(self.now_us + span_us)
@@ -151,6 +157,8 @@ class Trial:
     def _on_entries(self, entries: list[Entry]) -> None:
         if self._context.seq > EVENTS_MAX:
             raise TrialTooLongError
+        if self._reporter:
+            self._reporter.read(entries)
         watchers = self.watchers
         for entry in entries:
             if (watcher := watchers.get(type(entry.event))) is not None:
@@ -158,4 +166,4 @@ class Trial:
 
     def _on_leadership(self, event: LeadershipTallied, at_us: int) -> None:
         self.losses += bool(self.leader)
-        self.leader, self.since_us, self._led_us = event.leader, at_us, event.led_us
+        self.leader, self.since_us = event.leader, at_us

@@ -1,4 +1,4 @@
-"""The time without a leader that can commit, under random crashes and repairs or after the loss of a region."""
+"""The storage nodes' downtime, under random crashes and repairs or after the loss of a region."""
 
 from __future__ import annotations
 
@@ -36,6 +36,7 @@ from app.i18n.values import with_unit
 from app.scenarios.setting_values import parse_count, parse_duration
 from app.scenarios.tolerance import tolerance
 from app.vocabulary.ids import MS, SECOND, NodeId
+from app.world.report.reporter import Reporter
 from app.world.scenario import Scenario
 
 CRASHES, REGION = "crashes", "region"
@@ -67,10 +68,11 @@ def _start_crashes(trial: Trial, mtbf_us: int, mttr_us: int) -> None:
     trial.wait(WARM_UP_TIMEOUTS * election_us(trial.scenario))
 
 
-def _downtime_us(trial: Trial, span_us: int) -> int:
-    trial.from_us, before_us = trial.now_us, trial.led_us
+def _downtime_us(trial: Trial, reporter: Reporter, span_us: int) -> int:
+    trial.from_us = trial.now_us
+    reporter.begin_range(trial.from_us)
     trial.wait(span_us)
-    return span_us - (trial.led_us - before_us)
+    return reporter.report(trial.now_us).figures.availability.downtime_us
 
 
 def _election_cost_us(trial: Trial, mttr_us: int) -> int | None:
@@ -143,34 +145,39 @@ class Availability(Question):
         return max(1, len(setup.values["lost"]))
 
     def run(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
-        lost = values["lost"]
+        lost, reporter = values["lost"], trial.start_report()
         region = lost[trial.seed % len(lost)] if lost else ""
         # Frequent crashes have their own warm-up.
         if not (trial.settle() if region or values["rare"] else trial.wait_for_leader()):
             outcome = Outcome(NEVER, True, _sums("down", values["duration_us"]), cause=trial.cause())
         elif region:
-            outcome = self._lose_region(trial, values, region)
+            outcome = self._lose_region(trial, reporter, values, region)
         elif values["rare"]:
-            outcome = self._crash_once(trial, values)
+            outcome = self._crash_once(trial, reporter, values)
         else:
             _start_crashes(trial, values["mtbf_us"], values["mttr_us"])
-            down_us = _downtime_us(trial, values["duration_us"])
+            down_us = _downtime_us(trial, reporter, values["duration_us"])
             outcome = Outcome(down_us, False, _sums("down", down_us))
         return replace(outcome, regions={region: outcome}) if region else outcome
 
-    def _lose_region(self, trial: Trial, values: Mapping[str, Any], region: str) -> Outcome:
+    def _lose_region(
+        self, trial: Trial, reporter: Reporter, values: Mapping[str, Any], region: str
+    ) -> Outcome:
         for machine in trial.scenario.machines:
             if machine.zone == region:
                 trial.runner.submit(pairs.kill(machine.node).fault)
-        down_us, is_critical = _downtime_us(trial, values["duration_us"]), region in values["critical"]
+        down_us, is_critical = (
+            _downtime_us(trial, reporter, values["duration_us"]),
+            region in values["critical"],
+        )
         if down_us < values["duration_us"] and (trial.leader or not is_critical):
             return Outcome(down_us, False, _sums("down", down_us))
         return Outcome(
             NEVER, True, _sums("down", down_us), cause="too-few" if is_critical else "slow-election"
         )
 
-    def _crash_once(self, trial: Trial, values: Mapping[str, Any]) -> Outcome:
-        down_us = _downtime_us(trial, values["duration_us"])
+    def _crash_once(self, trial: Trial, reporter: Reporter, values: Mapping[str, Any]) -> Outcome:
+        down_us = _downtime_us(trial, reporter, values["duration_us"])
         cause = trial.cause() if down_us else ""
         cost_us = _election_cost_us(trial, values["mttr_us"]) if trial.settle() else None
         if cost_us is None:

@@ -38,7 +38,8 @@ class Stalls(Detector):
     """Also publishes `tally/service`, from which the quorum model takes the statuses "stalled" and "overloaded".
 
     waiting: by session, the client and the start of each operation that must have reached the leader.
-    informed: the clients that the current leader has answered over a reliable link.
+    informed: the clients that the leader has answered over a reliable link (True), or that have such a link to every
+        replica and were answered by an earlier leader (False). Others may be waiting for a dead replica.
     progress_us: the time of the last commit or answer.
     since_us: when the current stall began, if it was evident before a timeout.
     answers_us, commits_us: the latest latencies.
@@ -49,7 +50,7 @@ class Stalls(Detector):
 
     leader: str = ""
     waiting: dict[str, tuple[str, int]] = {}
-    informed: dict[str, None] = {}
+    informed: dict[str, bool] = {}
     progress_us: int = 0
     since_us: int | None = None
     answers_us: list[int] = []
@@ -87,8 +88,8 @@ class Stalls(Detector):
             self._update(context)
         elif context.responses.answered_us == context.now_us:
             self.answers_us = [*self.answers_us[1 - SAMPLES_MAX :], event.latency_us]
-            if event.client not in self.informed and _is_reliable(context, event.client):
-                self.informed[event.client] = None
+            if not self.informed.get(event.client) and _is_reliable(context, event.client, [self.leader]):
+                self.informed[event.client] = True
             self._on_progress(context)
 
     @on("value-chosen")
@@ -101,11 +102,19 @@ class Stalls(Detector):
         if context.leader != self.leader:
             if context.causes.of_entry(context.seq) is None:
                 self._check_wait(context, self._limit_us())
-            self.leader, self.informed = context.leader, {}
-        self.informed = {client: None for client in self.informed if _is_reliable(context, client)}
+            self.leader, self.progress_us, self.since_us = context.leader, context.now_us, None
+            self.informed = dict.fromkeys(self.informed, False)
+        members = context.cluster.get("configuration", {}).get("current", {}).get("members", ())
+        self.informed = {
+            client: knows_leader
+            for client, knows_leader in self.informed.items()
+            if _is_reliable(context, client, [self.leader] if knows_leader else members)
+        }
         self.waiting = {session: one for session, one in self.waiting.items() if one[0] in self.informed}
         self._update(context)
         self._update_cut_off(context)
+        if self.waiting:
+            self.wake_at(context, context.now_us + STALL_US)
 
     def restore(self, context: Context, state: ClusterState) -> None:
         self.on_structure(context, None)
@@ -123,7 +132,7 @@ class Stalls(Detector):
         return STALL_FACTOR * max(answer_us, 2 * commit_us)
 
     def _check_wait(self, context: Context, limit_us: int) -> None:
-        if self.waiting and self.since_us is None:
+        if self.leader and self.waiting and self.since_us is None:
             since_us = max(self.progress_us, next(iter(self.waiting.values()))[1])
             if context.now_us < since_us + limit_us:
                 self.wake_at(context, since_us + limit_us)
@@ -216,11 +225,13 @@ class Stalls(Detector):
                 _show(context, "", None)
 
 
-def _is_reliable(context: Context, client: str) -> bool:
-    links, leader = Links(context.cluster), context.leader
-    if not leader or context.responses.is_manual or context.node(client).get("state") != "up":
+def _is_reliable(context: Context, client: str, replicas: list[str]) -> bool:
+    if context.responses.is_manual or any(
+        context.node(node).get("state") != "up" for node in (client, *replicas)
+    ):
         return False
-    return links.connected(client, leader) and not links.degraded_by(client, leader)
+    links = Links(context.cluster)
+    return all(links.connected(client, node) and not links.degraded_by(client, node) for node in replicas)
 
 
 def _show(context: Context, cause: str, since_us: int | None, backlog: int = 0) -> None:

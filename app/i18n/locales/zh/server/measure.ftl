@@ -104,10 +104,10 @@ measure-method-leader-moved = 领导权并非总能转移到指定区域或留�
 measure-method-observe = 宕机之前，前 { $observers } 次试验各用 { $observe } 统计已稳定的集群失去领导者的次数（observe）。每小时次数附有 95% 置信区间，或以上限给出。
 measure-method-throughput = 每次试验在 99% 的请求于 { $limit } 内完成（latency）的前提下，搜索吞吐量最高的并发请求数。其中 { $reads }% 为读请求。置信区间包含 3% 的搜索容差。不包含计算节点。
 measure-method-concurrency = 无论延迟多高，客户端都保持 { $concurrency } 个并发请求，其中 { $reads }% 为读请求，每次试验对 { $requests } 个请求计时。集群的实际容量可能更高。不包含计算节点。
-measure-method-crashes = 各副本独立地平均每运行 { $mtbf } 宕机一次，平均 { $mttr } 后从磁盘重启。每次试验持续 { $duration }。有领导者能够提交时集群即为可用；公式未计入选举所需的时间。
+measure-method-crashes = 各副本独立地平均每运行 { $mtbf } 宕机一次，平均 { $mttr } 后从磁盘重启。每次试验持续 { $duration }。有领导者能够提交且未停滞时集群即为可用；公式未计入选举所需的时间。
 measure-method-rare = 各副本独立地平均每运行 { $mtbf } 宕机一次，平均 { $mttr } 后从磁盘重启。这样的故障过于罕见，无法直接模拟，因此停机时间为三项之和：公式算出的不足法定人数的时间，选举次数乘以实测的平均选举耗时，以及每次试验在无故障的 { $duration } 内出现的停机。未计入同时影响多个副本的故障。
 measure-method-region = 每次试验让一个区域或可用区的全部节点宕机 { $duration }。有领导者能够提交时集群即为可用。
-measure-method-loaded = 客户端每秒发出 { $load } 个请求（load）。磁盘卡顿只有导致领导者卸任时才计入。过于罕见、未在试验中出现的卡顿不会计入；可增大 duration 来覆盖它们。
+measure-method-loaded = 客户端每秒发出 { $load } 个请求（load）。持续 0.5 秒以上或引发选举的卡顿，从有请求等待时的最后一次提交起计入。过于罕见、未在试验中出现的卡顿不会计入；可增大 duration 来覆盖它们。
 measure-method-idle = load=0 时客户端处于空闲状态，因此未计入仅在有负载时才出现的中断，例如磁盘卡顿引起的选举。
 measure-method-tasks = 每次试验提交 { $tasks } 个任务，每个任务需要半个核和 256 MiB 内存，运行 { $task }。暂时无处运行的任务要等调度器的退避完全结束（kube.queue_backoff_max_us）。Kubernetes 会在调度器空闲时提前重试，所以排队的短任务在那里完成得更快：五批 1 秒的任务大约只需一半时间。
 measure-assumes-cpu = 假设副本每发送或接收一条消息消耗 { $message } 的 CPU 时间（message_cost）。
