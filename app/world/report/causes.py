@@ -18,6 +18,8 @@ from app.world.report.model import Action
 REMEMBERED_MAX = 256
 WRITE_US = 30 * SECOND
 """A write that has changed nothing after this much time with a leader is assumed to have had no effect."""
+_REPEATABLE = ("restart-rollout", "scale-object", "delete-object", "delete-pod", "delete-job")
+"""If several of these fit a change, they ask for the same, and the first is its cause."""
 NETWORK_KINDS = ("partition", "cut", "fault", "network")
 
 
@@ -81,9 +83,11 @@ class Causes(Struct):
             for write in self.writes.get(target, ())
             if led_us - write[1] <= WRITE_US and fits(write[0])
         ]
-        if len(found) != 1:
+        if len({write[0].code for _, write in found}) != 1 or (
+            found[1:] and found[0][1][0].code not in _REPEATABLE
+        ):
             return None
-        [(target, write)] = found
+        target, write = found[0]
         self.writes[target].remove(write)
         if not self.writes[target]:
             del self.writes[target]

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import repeat
+
 from msgspec import to_builtins
 
 from app.vocabulary.base import Changes, ClusterState, Fields
@@ -12,6 +14,7 @@ from app.world.report.model import VERSION, Episode
 
 INTERVAL_US = 500 * MS
 """An episode's start and end are published at once. Its growing cost is published at most this often."""
+_FIGURES = ("version", "first_leader_us", "downtime_us", "down_since_us", "authentication")
 _COUNTS = ("stale_reads", "overwritten_writes", "accepted_forgeries", "rejected_messages")
 
 
@@ -23,6 +26,7 @@ class Publisher:
         self.due_us = NEVER
         self._postponed: dict[int, Episode] = {}
         self._ended: dict[int, None] = {}
+        self._figures: tuple[object, ...] = ()
         self._changes: Changes = []
 
     def view(self) -> Changes:
@@ -43,8 +47,10 @@ class Publisher:
         while self._ended and (number := next(iter(self._ended))) not in context.episodes.recent:
             del self._ended[number]
             self._on_episode(context, number, None)
-        if any(line is None or line.kind == "outage" for line in context.lines.changed.values()):
-            self._set_outages(context)
+        for line in context.lines.changed.values():
+            if line is None or line.kind == "outage":
+                self._set_outages(context)
+                break
         self._set_figures(context)
         changes, self._changes = self._changes, []
         return changes
@@ -81,14 +87,11 @@ class Publisher:
 
     def _set_figures(self, context: Context) -> None:
         current = context.downtime.current
-        figures = {
-            "version": VERSION,
-            "first_leader_us": context.first_leader_us,
-            "downtime_us": context.downtime.ended_us,
-            "down_since_us": current.at_us if current else None,
-            "authentication": context.is_authenticated,
-        }
-        self._set("report", "run", figures | {name: context.counts.get(name, 0) for name in _COUNTS})
+        times = context.first_leader_us, context.downtime.ended_us, current.at_us if current else None
+        figures = VERSION, *times, context.is_authenticated, *map(context.counts.get, _COUNTS, repeat(0))
+        if figures != self._figures:
+            self._figures = figures
+            self._set("report", "run", dict(zip(_FIGURES + _COUNTS, figures, strict=True)))
 
     def _set(self, kind: str, key: str, fields: Fields | None) -> None:
         shown = self.state.get(kind, {}).get(key)

@@ -45,7 +45,7 @@ class Cluster(Detector):
     def on_containers(self, context: Context, event: Any) -> None:
         context.running[event.node] = len(event.running)
 
-    @on("node-killed", "machine-removed")
+    @on("kubelet-started", "node-killed", "machine-removed")
     def on_stopped(self, context: Context, event: Any) -> None:
         context.running.pop(event.node, None)
 

@@ -239,9 +239,11 @@ def _on_spec_changed(context: Context, name: str, subject: Subject, stored: Fiel
     def fits(action: Action) -> bool:
         if template and action.code in ("submit-tasks", "submit-computation"):
             return action.arguments.get("cpu_milli") in (None, requested(template["spec"], "cpu"))
-        return not _is_deletion(action) and action.code not in (
-            ("scale-object",) if is_revision else _REVISIONS
-        )
+        if action.code == "scale-object":
+            return not is_revision and action.arguments.get("replicas") == stored["spec"].get("replicas", 1)
+        if not subject.spec and (action.code in _REVISIONS or action.arguments.get("verb") == "update"):
+            return False  # These create nothing.
+        return not _is_deletion(action) and (is_revision or action.code not in _REVISIONS)
 
     aliases = [f"Job/{stored['metadata'].get(field)}" for field in ("uid", "creationTimestamp")]
     subject.changed_by = _writer(context, name, fits, *(aliases if name.startswith("Job/") else ()))

@@ -9,24 +9,32 @@ from app.vocabulary.ids import SECOND
 from app.world.report.causes import latest
 from app.world.report.context import Context
 from app.world.report.detector import Detector, on
-from app.world.report.model import Action
+from app.world.report.model import Action, Episode
 from app.world.report.pod_facts import stop_cause
 from app.world.services.protocol import RequestEnded, RequestsSet, RequestsTallied
 
 GAP_US, RECOVERY_REQUESTS = 3 * SECOND, 10
-"""A burst ends after this long without a failure, if this many requests have succeeded since or the traffic has stopped."""
+"""A burst ends after this long without a failure, if this many requests have ended since or the traffic has stopped."""
 OUTAGE_US, OUTAGE_REQUESTS = 2 * SECOND, 10
 """Failures in a row are an outage if they last this long and are this many. Fewer can be chance."""
 KIND = "requests-failing"
 _NO_ENDPOINTS = ("no-service", "no-match", "no-port", "no-ready")
 
 
+class Burst(Struct):
+    """The failures with one cause. last_us, last_number: the time of the latest, and `Stream.ended` then."""
+
+    last_us: int = 0
+    last_number: int = 0
+    reasons: dict[str, int] = {}
+
+
 class Stream(Struct):
     """The requests to one Service.
 
     sent, retried, ended: the totals of the whole run.
-    failures: those since the last success, from `first_us` to `last_us`. successes: those since the last failure.
-    reasons: the failures of the current burst.
+    failures: those since the last success, the first of which was at `first_us`. is_down: they are an outage.
+    bursts: the ongoing ones, by the subject of their episodes.
     """
 
     rate: int = 0
@@ -35,10 +43,9 @@ class Stream(Struct):
     retried: int = 0
     ended: int = 0
     failures: int = 0
-    successes: int = 0
     first_us: int = 0
-    last_us: int = 0
-    reasons: dict[str, int] = {}
+    is_down: bool = False
+    bursts: dict[str, Burst] = {}
 
 
 class Requests(Detector):
@@ -59,9 +66,9 @@ class Requests(Detector):
         totals["sent"] += event.sent - stream.sent
         totals["retried"] += event.retried - stream.retried
         stream.sent, stream.retried = event.sent, event.retried
-        if not stream.rate and stream.ended >= stream.sent:
-            stream.failures = 0
-            _end_burst(context, event.service, stream)
+        if has_stopped := not stream.rate and stream.ended >= stream.sent:
+            stream.failures, stream.is_down = 0, False
+        _end_bursts(context, stream, has_stopped)
 
     @on("request-ended")
     def on_ended(self, context: Context, event: RequestEnded) -> None:
@@ -74,13 +81,13 @@ class Requests(Detector):
             return
         totals["ok"] += 1
         context.measure(event.service, event.latency_us)
-        if stream.reasons and (episode := context.ongoing(KIND, event.service)):
-            if episode.down_since_us is not None:
-                stream.last_us = context.now_us
-                context.end_outage(episode, context.now_us)
-            stream.failures, stream.successes = 0, stream.successes + 1
-            if stream.successes >= RECOVERY_REQUESTS and context.now_us - stream.last_us > GAP_US:
-                _end_burst(context, event.service, stream)
+        stream.failures = 0
+        if stream.is_down:
+            stream.is_down = False
+            for subject, burst in stream.bursts.items():
+                if (episode := context.ongoing(KIND, subject)) and episode.down_since_us is not None:
+                    burst.last_us = context.now_us
+                    context.end_outage(episode, context.now_us)
 
     def restore(self, context: Context, state: ClusterState) -> None:
         for service, traffic in state.get("traffic", {}).items():
@@ -97,36 +104,59 @@ class Requests(Detector):
         return self.streams.setdefault(service, Stream())
 
 
-def _end_burst(context: Context, service: str, stream: Stream) -> None:
-    context.end(KIND, service, stream.last_us)
-    stream.reasons = {}
+def _end_bursts(context: Context, stream: Stream, has_stopped: bool) -> None:
+    for subject, burst in list(stream.bursts.items()):
+        is_over = (
+            stream.ended - burst.last_number >= RECOVERY_REQUESTS and context.now_us - burst.last_us > GAP_US
+        )
+        if is_over or has_stopped:
+            context.end(KIND, subject, burst.last_us)
+            del stream.bursts[subject]
+
+
+def _burst_of(context: Context, event: RequestEnded, stream: Stream) -> tuple[Burst, Episode]:
+    """Return the burst that a failure belongs to. Simultaneous actions, such as the loss of a zone, share one."""
+    for subject, burst in stream.bursts.items() if event.outcome == "queue-full" else ():
+        if event.outcome in burst.reasons:  # An overload keeps its first cause.
+            return burst, context.begin(KIND, subject, "error", None)
+    cause = _cause(context, event, stream)
+    subject = f"{event.service} {cause.at_us if cause else ''}"
+    if cause is None or cause == stream.set_by:
+        subject = next(
+            (key for key, burst in stream.bursts.items() if event.outcome in burst.reasons), subject
+        )
+    episode = context.begin(KIND, subject, "error", cause)
+    if subject not in stream.bursts:
+        for burst in stream.bursts.values():
+            if stream.failures and burst.last_number == stream.ended - 1:
+                burst.last_us = context.now_us  # Nothing succeeded in between.
+        stream.bursts[subject] = Burst()
+        context.episodes.update(episode, [f"Service/{event.service}"], request=event.request)
+    return stream.bursts[subject], episode
 
 
 def _on_failure(context: Context, event: RequestEnded, stream: Stream) -> None:
-    now_us, cause = context.now_us, _cause(context, event, stream)
-    episode = context.ongoing(KIND, event.service)
-    # An action that cannot explain the start of a burst begins another, unless all requests were failing anyway.
-    is_new_cause = episode and cause and cause.at_us > episode.from_us and episode.down_since_us is None
-    if is_new_cause and not (cause == stream.set_by and event.outcome in stream.reasons):
-        _end_burst(context, event.service, stream)
-        episode, stream.failures = None, 0
-    if episode is None:
-        episode = context.begin(KIND, event.service, "error", cause)
-        context.episodes.update(episode, [f"Service/{event.service}"], request=event.request)
-    if not stream.failures:
-        stream.first_us = now_us
-    stream.failures, stream.successes, stream.last_us = stream.failures + 1, 0, now_us
-    stream.reasons[event.outcome] = stream.reasons.get(event.outcome, 0) + 1
-    if stream.reasons[event.outcome] > stream.reasons.get(episode.reason, 0):
+    now_us, (burst, episode) = context.now_us, _burst_of(context, event, stream)
+    stream.first_us = stream.first_us if stream.failures else now_us
+    stream.failures += 1
+    burst.last_us, burst.last_number = now_us, stream.ended
+    burst.reasons[event.outcome] = burst.reasons.get(event.outcome, 0) + 1
+    if burst.reasons[event.outcome] > burst.reasons.get(episode.reason, 0):
         episode.reason = event.outcome
     context.charge(episode, "failed_requests")
     context.lines.increase(context.seq, now_us, "requests", "requests-failed")
-    is_certain = event.outcome in _NO_ENDPOINTS or (
-        stream.failures == stream.ended > 2 and now_us - stream.first_us >= SECOND
-    )
-    is_lasting = stream.failures >= OUTAGE_REQUESTS and now_us - stream.first_us >= OUTAGE_US
-    if episode.down_since_us is None and (is_certain or is_lasting):
-        context.begin_outage(episode, "requests", stream.first_us)
+    if episode.down_since_us is None and (stream.is_down or _is_outage(stream, event.outcome, now_us)):
+        stream.is_down = True
+        for subject, other in stream.bursts.items():
+            if other.last_us >= stream.first_us and (failing := context.ongoing(KIND, subject)):
+                context.begin_outage(failing, "requests", max(stream.first_us, failing.from_us))
+
+
+def _is_outage(stream: Stream, outcome: str, now_us: int) -> bool:
+    span_us = now_us - stream.first_us
+    if outcome in _NO_ENDPOINTS or stream.failures == stream.ended >= 5:
+        return span_us >= SECOND
+    return stream.failures >= OUTAGE_REQUESTS and span_us >= OUTAGE_US
 
 
 def _cause(context: Context, event: RequestEnded, stream: Stream) -> Action | None:
@@ -137,8 +167,12 @@ def _cause(context: Context, event: RequestEnded, stream: Stream) -> Action | No
     service, pod = inventory.subjects.get(name), inventory.pods.get(event.pod)
     if outcome in ("pod-stopped", "reset"):
         return stop_cause(context, pod) if pod else inventory.removed.get(event.pod)
-    if service is None:
+    if outcome == "unreachable" and context.cluster.get("network", {}).get("network", {}).get("loss_ppm"):
+        return context.causes.active.get("network/network")
+    if service is None and outcome in _NO_ENDPOINTS:
         return inventory.removed.get(name)
+    if service is None:
+        return None
     if outcome in ("no-match", "no-ready"):
         return (
             service.reduced_by
@@ -152,6 +186,6 @@ def _cause(context: Context, event: RequestEnded, stream: Stream) -> Action | No
         return latest(service.changed_by, owner.revised_by if owner else None)
     if outcome == "not-listening":
         return latest(owner.changed_by, owner.reduced_by) if owner else None
-    if outcome in ("queue-full", "timeout") and not context.cluster.get("fault"):
+    if outcome == "queue-full" or (outcome == "timeout" and not context.cluster.get("fault")):
         return latest(stream.set_by, service.reduced_by)
     return None
