@@ -6,9 +6,9 @@ import sys
 from typing import TYPE_CHECKING, Any
 
 import click
+from msgspec import to_builtins
 
 from app.cli.base import CliError, command
-from app.cli.compare import format_metric
 from app.cli.database import find_run, open_archive
 from app.cli.options import database_option, json_option, plugin_option
 from app.cli.output import counted, print_json, print_row
@@ -17,15 +17,7 @@ from app.i18n import span_text, translate
 if TYPE_CHECKING:
     from app.history.archive import Archive, StoredRun
 
-METRICS = {
-    "availability_ops_ppm": "cli-metric-operations-answered",
-    "availability_leader_ppm": "cli-metric-time-with-leader",
-    "fault_tolerance_elections": "cli-metric-elections",
-    "performance_op_p99_us": "cli-metric-latency-p99",
-    "load_balance_tasks": "cli-metric-running-tasks",
-}
-"""Metric -> message ID of its label."""
-COLUMNS = (32, 14)
+COLUMNS = (38, 14)
 
 
 @command("runs diff", local=True)
@@ -50,7 +42,10 @@ def diff(one: str, other: str, as_json: bool) -> None:
         protocols = [recorded_protocol(reader, run.run) for run in runs]
     if result.same:
         if as_json:
-            print_json({"same": True, "entries": result.entries, "digest": result.digest})
+            print_json(
+                {"same": True, "entries": result.entries, "digest": result.digest}
+                | ({"goes_on": result.goes_on} if result.goes_on else {})
+            )
         elif result.goes_on:
             click.echo(
                 translate(
@@ -68,7 +63,7 @@ def diff(one: str, other: str, as_json: bool) -> None:
             for run, protocol, side in zip((one, other), protocols, result.sides, strict=True)
         ]
         summary = {"entries": result.entries, "until_us": result.until_us, "sentence": result.sentence}
-        print_json({"same": False, **summary, "sides": sides})
+        print_json({"same": False, **summary, "sides": sides, "changed": to_builtins(result.changed)})
     else:
         _print_difference((one, other), protocols, result)
     sys.exit(1)
@@ -82,7 +77,7 @@ def _complete_run(archive: Archive | None, run: str) -> StoredRun:
 
 
 def _print_difference(runs: tuple[str, str], protocols: list[str], result: Any) -> None:
-    from app.history.difference import count_moved_pods, leaderless_us
+    from app.history.difference import count_moved_pods
     from app.server.queries.difference import describe_entry
 
     sides, until_us = result.sides, result.until_us
@@ -99,11 +94,8 @@ def _print_difference(runs: tuple[str, str], protocols: list[str], result: Any) 
             click.echo(f"    {span_text(entry.at_us)}: {describe_entry(entry, protocol)}")
     click.echo(result.sentence)
     print_row(translate("cli-diff-until", time=span_text(until_us)), runs, COLUMNS)
-    for name, label in METRICS.items():
-        print_row(translate(label), [format_metric(name, side.metrics[name]) for side in sides], COLUMNS)
-    leaderless = [span_text(leaderless_us(side.leader_changes, result.at_us, until_us)) for side in sides]
-    print_row(translate("cli-diff-leaderless"), leaderless, COLUMNS)
-    print_row(translate("cli-diff-lost"), [f"{side.lost:,}" for side in sides], COLUMNS)
+    for figure in result.changed:
+        print_row(figure.label, figure.texts, COLUMNS)
     different, placed = count_moved_pods(*sides)
     if placed:
         click.echo(

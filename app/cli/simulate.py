@@ -115,7 +115,7 @@ def _run(
         "entries": summary.entries,
         "decided_commands": summary.decided,
         "leader_changes": summary.leader_changes,
-        "tasks_done": summary.tasks_done,
+        "tasks_done": world.reporter.report(world.now_us, ()).figures.performance.finished_tasks,
         "violations": summary.violations,
         "virtual_s": round(world.now_us / 1_000_000, 6),
         "wall_s": round(time.perf_counter() - started_s, 3),
@@ -138,9 +138,16 @@ def _exit_after_crash(error: Exception, scenario: str, seed: int, seq: int) -> N
 def _health_fields(world: World) -> dict[str, Any]:
     from app.checking.health import assess
 
-    state = world.view()
-    outages = list(state.get("outage", {}).values())
-    return {"health": assess(state), **({"service_outages": outages} if outages else {})}
+    outages = [
+        {
+            "from_us": line.at_us,
+            "to_us": line.until_us,
+            "workloads": line.fields["workloads"] or line.fields.get("services", []),
+        }
+        for line in world.reporter.context.downtime.recent
+        if not {"no-leader", "no-quorum"}.issuperset(line.fields["causes"])
+    ]
+    return {"health": assess(world.view()), **({"service_outages": outages} if outages else {})}
 
 
 def _verdict_messages(summary: Summary, protocol: str) -> list[str]:
@@ -214,13 +221,15 @@ def read_arrivals(path: str, gap_max: int, compress: int, limit: int | None) -> 
     return trace.command()
 
 
-def _describe_outage(outage: dict[str, Any]) -> str:
-    end = "" if outage["to_us"] is None else seconds(outage["to_us"])
-    fields = {"workloads": outage["workloads"], "span": ""}
-    cause = translate_code(
-        "ui", "health-no-ready-pod" if outage["workloads"] else "health-unanswered", fields
+def _describe_state(health: Any, summary: dict[str, Any]) -> str:
+    """Describe the storage nodes, after what is still wrong although they work."""
+    kinds = dict.fromkeys(
+        one["kind"] for one in summary["episodes"] if one["ongoing"] and one["severity"] != "warning"
     )
-    return f"{cause} ({seconds(outage['from_us'])} - {end})"
+    if not kinds or health.status not in ("healthy", "reduced", "degraded"):
+        return describe_health(health)
+    names = [translate_code("episode", f"name-{kind}") for kind in kinds]
+    return translate("cli-report-ongoing", episodes="; ".join(names), health=describe_health(health))
 
 
 def _print_report(report: dict[str, Any], as_json: bool) -> None:
@@ -228,15 +237,16 @@ def _print_report(report: dict[str, Any], as_json: bool) -> None:
         print_json(msgspec.to_builtins(report))
         return
     summary = report.pop("summary")
+    report.pop("service_outages", None)  # The summary lists them.
+    # The JSON field also counts elections whose winner never served.
+    report["leader_changes"] = summary["figures"]["fault_tolerance"]["leader_changes"]
     for name, value in report.items():
         label = translate("cli-report-" + name.replace("_", "-"))
         if name in TIME_FIELDS and output.is_terminal():
             message, unit_us = TIME_FIELDS[name]
             label, text = translate(message), seconds(round(value * unit_us))
         elif name == "health":
-            text = describe_health(value)
-        elif name == "service_outages":
-            text = "; ".join(map(_describe_outage, value))
+            text = _describe_state(value, summary)
         elif isinstance(value, bool):
             text = translate("cli-yes" if value else "cli-no")
         else:

@@ -51,7 +51,7 @@ def execute(
 
 
 class Summary:
-    """Summary statistics of a run, computed from its entries."""
+    """What the report lacks: a run's digest, verdicts, decided commands and won elections."""
 
     def __init__(self) -> None:
         self.digest = Digest()
@@ -60,7 +60,6 @@ class Summary:
         self.entries = 0
         self.decided = 0
         self.leaders: list[str] = []
-        self._succeeded_pods: dict[str, None] = {}
         self._decided: dict[int, None] = {}
 
     def add_entries(self, entries: Sequence[Entry]) -> None:
@@ -75,8 +74,6 @@ class Summary:
                 self._on_chosen(event)
             elif tag == "leader-elected":
                 self.leaders.append(str(event.node))  # type: ignore[attr-defined]
-            elif tag == "object-stored":
-                self._on_stored(event)
 
     @property
     def leader_changes(self) -> int:
@@ -88,11 +85,6 @@ class Summary:
         """The number of invariant violations."""
         return sum(1 for verdict in self.verdicts if verdict.status == INVALID)
 
-    @property
-    def tasks_done(self) -> int:
-        """The number of pods that succeeded."""
-        return len(self._succeeded_pods)
-
     def _on_chosen(self, event: Any) -> None:
         # A new leader chooses adopted slots again, so count each slot's commands only once.
         if event.slot in self._decided:
@@ -102,10 +94,6 @@ class Summary:
         if len(self._decided) > 2 * SLOTS_KEPT:
             for slot in list(self._decided)[:SLOTS_KEPT]:
                 del self._decided[slot]
-
-    def _on_stored(self, event: Any) -> None:
-        if event.kind == "Pod" and (event.object.get("status") or {}).get("phase") == "Succeeded":
-            self._succeeded_pods[str(event.object["metadata"].get("uid", event.name))] = None
 
 
 def count_commands(value: Any) -> int:

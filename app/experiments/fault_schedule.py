@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import Any
 
-from app.checking.properties import Properties
 from app.experiments.execute import Summary, execute
 from app.faults import pairs
 from app.faults.isolate import IsolateNode
 from app.faults.pairs import FaultPair
 from app.i18n import translate
 from app.simulation.randomness import Stream, stream
-from app.vocabulary.base import Entry
 from app.vocabulary.commands import (
     CutLink,
     Partition,
     SetNetwork,
 )
+from app.vocabulary.events import MessageSent
 from app.vocabulary.ids import NodeId
 from app.world.runner import Timed
 from app.world.scenario import Scenario, ScenarioError
@@ -102,53 +100,24 @@ _FAULTS: tuple[Callable[[Stream, Sequence[NodeId], Sequence[NodeId]], FaultPair]
 )
 
 
-class ScheduleMetrics:
-    """The cost and availability metrics of a run, computed from its entries.
-
-    messages: those between replicas.
-    """
-
-    def __init__(self, replicas: Sequence[NodeId]) -> None:
-        self._replicas = frozenset(replicas)
-        self._summary, self._properties = Summary(), Properties()
-        self._led_us, self._since_us, self._first_us = 0, -1, -1
-        self.messages = self.answered = self.lost = 0
-
-    def add_entries(self, entries: Sequence[Entry]) -> None:
-        """Update the metrics with new entries."""
-        self._summary.add_entries(entries)
-        for entry in entries:
-            self._properties.on_entry(entry)
-            event: Any = entry.event
-            tag = event.__struct_config__.tag
-            if tag == "message-sent":
-                self.messages += event.src in self._replicas and event.dst in self._replicas
-            elif tag == "operation-ended":
-                self.lost += event.status == "unknown"
-                self.answered += event.status != "unknown"
-            elif tag == "leadership-tallied":
-                self._led_us, self._since_us = event.led_us, -1 if event.since_us is None else event.since_us
-                self._first_us = self._since_us if self._first_us < 0 else self._first_us
-
-    def metrics(self, until_us: int) -> dict[str, int]:
-        """Return the metrics. `_milli` values are thousandths. `leaderless_us` counts from the first leader on."""
-        led_us = self._led_us + (until_us - self._since_us if self._since_us >= 0 else 0)
-        decided = self._summary.decided
-        return {
-            "decided": decided,
-            "messages": self.messages,
-            "messages_a_command_milli": self.messages * 1_000 // decided if decided else 0,
-            "elections": len(self._summary.leaders),
-            "leaderless_us": until_us - max(0, self._first_us) - led_us,
-            "answered": self.answered,
-            "lost": self.lost,
-            "violations": self._summary.violations,
-        }
-
-
 def run_schedule(scenario: Scenario, seed: int, commands: Sequence[Timed], until_us: int) -> dict[str, int]:
-    """Run a fault schedule and return its metrics. Raises CommandRejectedError or SimulationFailedError."""
-    collector = ScheduleMetrics(scenario.of_role("storage"))
-    for entries in execute(World(scenario, seed), commands, until_us):
-        collector.add_entries(entries)
-    return collector.metrics(until_us)
+    """Run a fault schedule and return its metrics. Raises CommandRejectedError or SimulationFailedError.
+
+    `messages` are those between replicas. `leaderless_us` counts from the first leader on, if there was one.
+    """
+    world, summary, replicas, messages = World(scenario, seed), Summary(), set(scenario.of_role("storage")), 0
+    for entries in execute(world, commands, until_us):
+        summary.add_entries(entries)
+        sent = (entry.event for entry in entries if isinstance(entry.event, MessageSent))
+        messages += sum(event.src in replicas and event.dst in replicas for event in sent)
+    availability = world.reporter.report(until_us).figures.availability
+    return {
+        "decided": summary.decided,
+        "messages": messages,
+        "messages_a_command_milli": messages * 1_000 // summary.decided if summary.decided else 0,
+        "elections": len(summary.leaders),
+        "leaderless_us": until_us if availability.uptime_ppm is None else availability.leaderless_us,
+        "answered": availability.answered_operations,
+        "lost": availability.unanswered_operations,
+        "violations": summary.violations,
+    }

@@ -6,13 +6,19 @@ one run received, or entry 0 if the scenario or seed differs.
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Iterable
+from itertools import islice, takewhile
 
 import msgspec
 from msgspec import Struct
 
-from app.checking.properties import Properties
+from app.checking.verdict import Verdict
+from app.orchestration.protocol.events import PodBound
 from app.vocabulary.base import Entry
+from app.world.report.detectors import DETECTORS, KINDS
+from app.world.report.metrics import RecentWork, metrics_of
+from app.world.report.reporter import Reporter
 from app.world.wire import is_same_entry
 
 LANDMARKS_MAX = 4
@@ -25,22 +31,23 @@ class Side(Struct):
 
     first: the first entry that the other run does not have.
     landmarks: the next few key events.
-    metrics: the final metrics, as named by `checking.properties`.
+    metrics: see `app.world.report.metrics`.
     nodes: the node to which each pod was last bound.
     key_events: the first `KEY_EVENTS_MAX` key events, by their encoded event.
-    leader_changes: (start time, the leader that could commit) for the whole run; "" for no leader.
+    figures: those of the whole run's report, and the number of episodes of each kind.
     answered, lost: client operations with and without a response. messages: all messages sent.
     """
 
-    first: Entry | None
-    landmarks: list[Entry]
-    metrics: dict[str, int]
-    nodes: dict[str, str]
-    key_events: dict[bytes, Entry]
-    leader_changes: list[tuple[int, str]]
-    answered: int
-    lost: int
+    first: Entry | None = None
+    landmarks: list[Entry] = []
+    metrics: dict[str, int] = {}
+    nodes: dict[str, str] = {}
+    key_events: dict[bytes, Entry] = {}
+    figures: dict[str, int | None] = {}
+    answered: int = 0
+    lost: int = 0
     messages: int = 0
+    leaderless_us: int = 0
 
 
 def common_prefix(
@@ -60,51 +67,53 @@ def common_prefix(
     return count, True
 
 
-def summarize_side(entries: Iterable[Entry], from_seq: int, until_us: int) -> Side:
-    """Summarise a run from `from_seq` until `until_us`.
+def summarize_side(
+    entries: Iterable[Entry],
+    timeout_us: int,
+    violations: list[Verdict],
+    start: tuple[int, int],
+    until_us: int,
+) -> Side:
+    """Summarise a whole log until `until_us`. start: the entry and the time at which the runs diverge."""
+    reporter, (from_seq, from_us) = Reporter(timeout_us, (*DETECTORS, RecentWork)), start
+    reporter.keeps_history = False
+    context, side, rest, last_seq = reporter.context, Side(), iter(entries), from_seq - 1
+    for entry in islice(rest, from_seq):
+        _read(side, reporter, entry)
+    counts_before, led_before_us = Counter(context.counts), context.responses.led_us(from_us)
+    for entry in takewhile(lambda entry: entry.at_us <= until_us, rest):
+        _read(side, reporter, entry)
+        side.first, last_seq = side.first or entry, entry.seq
+        if type(entry.event).LANDMARK:
+            _add_key_event(side, entry)
+    violations = [verdict for verdict in violations if verdict.seq <= last_seq]
+    for verdict in violations:
+        reporter.add_verdict(verdict, until_us)
+    since = Counter(context.counts) - counts_before
+    side.answered, side.lost, side.messages = (
+        since["answered_operations"],
+        since["unanswered_operations"],
+        since["messages"],
+    )
+    side.leaderless_us = until_us - from_us - (context.responses.led_us(until_us) - led_before_us)
+    side.metrics = metrics_of(reporter, until_us, len(violations))
+    side.figures = reporter.report(until_us).figures.flat() | {
+        kind: context.episodes.counts.get(kind, 0) for kind in KINDS
+    }
+    return side
 
-    Args:
-        entries: The log from entry 0.
-    """
-    properties = Properties()
-    summary = Side(None, [], {}, {}, {}, [(0, "")], 0, 0)
-    for entry in entries:
-        if entry.at_us > until_us:
-            break
-        properties.on_entry(entry)
-        _track_state(summary, entry.at_us, entry.event)
-        if entry.seq == from_seq:
-            summary.first = entry
-        if entry.seq >= from_seq:
-            _track_after_divergence(summary, entry)
-    properties.advance_to(until_us)
-    summary.metrics = properties.metrics()
-    return summary
+
+def _read(side: Side, reporter: Reporter, entry: Entry) -> None:
+    reporter.read([entry])
+    if isinstance(entry.event, PodBound):
+        side.nodes[entry.event.pod] = entry.event.node
 
 
-def _track_state(summary: Side, at_us: int, event: object) -> None:
-    """Track the state that must be followed from the start of the run."""
-    tag = event.__struct_config__.tag  # type: ignore[attr-defined]
-    if tag == "pod-bound":
-        summary.nodes[event.pod] = event.node  # type: ignore[attr-defined]
-    elif tag == "leadership-tallied":
-        summary.leader_changes.append((at_us, event.leader))  # type: ignore[attr-defined]
-
-
-def _track_after_divergence(summary: Side, entry: Entry) -> None:
-    event = entry.event
-    tag = event.__struct_config__.tag
-    summary.messages += tag == "message-sent"
-    if tag == "operation-ended":
-        lost = event.status == "unknown"  # type: ignore[attr-defined]
-        summary.lost += lost
-        summary.answered += not lost
-    if not type(event).LANDMARK:
-        return
-    if entry is not summary.first and len(summary.landmarks) < LANDMARKS_MAX:
-        summary.landmarks.append(entry)
-    if len(summary.key_events) < KEY_EVENTS_MAX:
-        summary.key_events.setdefault(msgspec.msgpack.encode(event), entry)
+def _add_key_event(side: Side, entry: Entry) -> None:
+    if entry is not side.first and len(side.landmarks) < LANDMARKS_MAX:
+        side.landmarks.append(entry)
+    if len(side.key_events) < KEY_EVENTS_MAX:
+        side.key_events.setdefault(msgspec.msgpack.encode(entry.event), entry)
 
 
 def first_unique_key_event(one: Side, other: Side) -> tuple[Entry, int] | None:
@@ -120,16 +129,6 @@ def first_unique_key_event(one: Side, other: Side) -> tuple[Entry, int] | None:
         if event not in others.key_events and entry.at_us > min(firsts)
     ]
     return min(candidates, key=lambda one: (one[0].at_us, one[1], one[0].seq), default=None)
-
-
-def leaderless_us(leader_changes: list[tuple[int, str]], from_us: int, until_us: int) -> int:
-    """Return how long no leader could commit within a time range."""
-    ends = [at_us for at_us, _ in leader_changes[1:]] + [until_us]
-    return sum(
-        max(0, min(end_us, until_us) - max(at_us, from_us))
-        for (at_us, leader), end_us in zip(leader_changes, ends, strict=True)
-        if leader == ""
-    )
 
 
 def count_moved_pods(one: Side, other: Side) -> tuple[int, int]:

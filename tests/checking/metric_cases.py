@@ -9,14 +9,15 @@ import sys
 
 import msgspec
 
-from app.checking.properties import Properties
 from app.faults.isolate import IsolateNode
 from app.scenarios import load_scenario
 from app.vocabulary.base import Command, Refused
 from app.vocabulary.commands import CutLink, HealNetwork, KillNode, PauseNode, RestartNode, SubmitTasks
 from app.vocabulary.ids import SECOND
+from app.world.report.metrics import metrics_of
 from app.world.wire import encode_entry
 from app.world.world import World
+from tests.support.metrics import metrics_reporter
 
 STEPS: tuple[tuple[int, str, tuple[Command, ...]], ...] = (
     (1, "before anybody leads", ()),
@@ -39,7 +40,7 @@ STEPS: tuple[tuple[int, str, tuple[Command, ...]], ...] = (
 
 def main() -> None:
     """Print one JSON line per step, with the new entries and the metrics."""
-    world, properties = World(load_scenario("classroom"), 42), Properties()
+    world, reporter = World(load_scenario("classroom"), 42), metrics_reporter()
     entries = world.start()
     for at_s, name, commands in STEPS:
         entries += world.advance(at_s * SECOND)
@@ -49,11 +50,14 @@ def main() -> None:
             entries += outcome
         # Finish the instant, because the leader is only determined at its end.
         entries += world.advance(at_s * SECOND + 1)
-        for entry in entries:
-            properties.on_entry(entry)
-        properties.advance_to(world.now_us)
+        reporter.read(entries)
         wires = [msgspec.msgpack.decode(encode_entry(entry)) for entry in entries]
-        result = {"name": name, "now_us": world.now_us, "entries": wires, "figures": properties.metrics()}
+        result = {
+            "name": name,
+            "now_us": world.now_us,
+            "entries": wires,
+            "figures": metrics_of(reporter, world.now_us),
+        }
         sys.stdout.buffer.write(msgspec.json.encode(result) + b"\n")
         entries = []
 

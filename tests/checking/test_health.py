@@ -6,7 +6,6 @@ import pytest
 
 from app.checking.health import assess
 from app.checking.invariants import Checker
-from app.checking.properties import Properties
 from app.consensus.commands import RemoveReplica
 from app.faults import DRAWABLE
 from app.faults.full_disk import FillDisk
@@ -18,9 +17,11 @@ from app.faults.wipe import WipeDisk
 from app.scenarios import load_scenario
 from app.vocabulary.commands import CutLink, KillNode, RestartNode, SetNetwork
 from app.vocabulary.ids import SECOND
+from app.world.report.metrics import metrics_of
 from app.world.variants import in_protocol, with_size
 from app.world.world import World
 from tests.checking.health_experiment import do
+from tests.support.metrics import metrics_reporter
 from tests.support.seeds import wide
 
 PROTOCOLS = ["multipaxos", "raft"]
@@ -31,14 +32,13 @@ class ObservedRun:
 
     def __init__(self, scenario="classroom", protocol="multipaxos", seed=42):
         self.world = World(in_protocol(load_scenario(scenario), protocol), seed)
-        self.checker, self.properties, self.verdicts = Checker(), Properties(), []
+        self.checker, self.reporter, self.verdicts = Checker(), metrics_reporter(), []
         self._read(self.world.start())
         self.run(12)
 
     def _read(self, entries):
         self.verdicts += self.checker.on_entries(entries)
-        for entry in entries:
-            self.properties.on_entry(entry)
+        self.reporter.read(entries)
 
     def submit(self, *commands):
         for command in commands:
@@ -83,7 +83,9 @@ def test_outage_is_shown_immediately_and_is_not_a_stall(protocol, scenario, comm
             voters,
             problems,
         )
-        assert run.properties.metrics()["fault_tolerance_may_fail"] == voters - health.needed
+        assert (
+            metrics_of(run.reporter, run.world.now_us)["fault_tolerance_may_fail"] == voters - health.needed
+        )
     assert run.verdicts == []
 
 
@@ -96,20 +98,13 @@ def test_unreliable_links_are_degraded_but_not_a_stall(command):
     run.submit(command)
     assert (run.health.status, run.health.tolerates, run.health.tolerates_at_most) == ("degraded", -1, 2)
     run.run(120)
-    metrics = run.properties.metrics()
+    metrics = metrics_of(run.reporter, run.world.now_us)
     assert [metrics[f"fault_tolerance_{name}"] for name in ("may_fail", "may_fail_at_most", "degraded")] == [
         0,
         2,
         1,
     ]
     assert run.verdicts == []
-
-
-def test_metrics_can_be_read_from_a_log_without_its_beginning():
-    world, properties = World(load_scenario("classroom"), 1), Properties()
-    for entry in [*world.start()[1:], *world.take(KillNode("s1")), *world.take(KillNode("c1"))]:
-        properties.on_entry(entry)
-    assert properties.metrics()["fault_tolerance_may_fail"] == 1
 
 
 def test_a_removed_replica_does_not_count():
@@ -162,5 +157,5 @@ def test_a_correct_protocol_is_never_reported_as_stalled_whatever_the_faults(pro
         for _ in range(3):
             run.submit(*filter(None, [nemesis.draw(run.world.fault_context())]))
         run.run(70)
-        assert run.properties.metrics()["fault_tolerance_may_fail"] == run.health.may_fail
+        assert metrics_of(run.reporter, run.world.now_us)["fault_tolerance_may_fail"] == run.health.may_fail
     assert [verdict for verdict in run.verdicts if verdict.code != "clients-cut-off"] == []

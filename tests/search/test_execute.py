@@ -35,8 +35,8 @@ def test_a_summary_counts_what_happened() -> None:
     for batch in batches:
         summary.add_entries(batch)
     assert world.now_us == 40 * SECOND
-    assert summary.tasks_done == 3
     assert summary.decided > 50
+    assert world.reporter.report(world.now_us).figures.performance.finished_tasks == 3
     assert summary.violations == 0
     assert summary.entries == sum(map(len, batches))
 

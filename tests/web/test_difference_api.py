@@ -8,7 +8,10 @@ import pytest
 from flask import Flask
 from flask.testing import FlaskClient
 
+from app.world.registry import decode_command
+from app.world.services.protocol import SetRequests
 from tests.history.conftest import Recording
+from tests.support.web_service import deployment, manifest, service
 
 
 def difference(client: FlaskClient, one: str, other: str) -> Any:
@@ -63,3 +66,22 @@ def test_unknown_run_is_404(client: FlaskClient, run: str) -> None:
 def test_new_branch_is_identical_to_its_parent(client: FlaskClient, run: str) -> None:
     branch = client.post(f"/api/v1/runs/{run}/branch", json={"at_seq": 3}).get_json()
     assert difference(client, run, branch["run"])["same"]
+
+
+@pytest.mark.slow
+def test_failed_requests_are_a_difference(app: Flask, client: FlaskClient) -> None:
+    for name, rate in (("light", 10), ("busy", 100)):
+        recording = Recording(app.extensions["synod"].runs.archive, name)
+        submit = decode_command({"type": "submit-manifest", "manifest": manifest(service(), deployment())})
+        recording.add(recording.world.take(submit))
+        recording.advance(20_000_000)
+        recording.add(recording.world.take(SetRequests("web", rate)))
+        recording.advance(30_000_000)
+    result = difference(client, "light", "busy")
+    first = result["changed"][0]
+    assert (first["name"], first["values"][0]) == ("failed_requests", 0)
+    assert first["values"][1] > 400
+    assert (
+        f"different commands at 20.000 s. In light and busy: failed requests 0 and {first['values'][1]};"
+        in result["sentence"]
+    )

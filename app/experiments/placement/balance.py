@@ -20,7 +20,6 @@ from typing import Any
 import msgspec
 from msgspec import Struct
 
-from app.checking.properties import percentile
 from app.experiments.placement.capacity import NodeCapacity, Shape
 from app.orchestration.objects.gpu_cards import card_in
 from app.orchestration.objects.node import ZONE_LABEL
@@ -29,6 +28,7 @@ from app.orchestration.objects.quantity import CPU, GPU, MEMORY, parse_quantity
 from app.orchestration.objects.requests import requests_of
 from app.vocabulary.base import ClusterState, Entry
 from app.vocabulary.load_balance import NONE, imbalance_milli, jain_milli
+from app.world.report.latencies import percentile
 
 ENDED = ("Succeeded", "Failed")
 SHARES = {CPU: "cpu", MEMORY: "memory", GPU: "gpu"}

@@ -7,6 +7,7 @@ from typing import Any
 
 import msgspec
 
+from app.checking.verdict import INVALID, Verdict
 from app.history.archive import StoredRun
 from app.history.batching import QueryBudget
 from app.history.difference import (
@@ -15,7 +16,6 @@ from app.history.difference import (
     common_prefix,
     count_moved_pods,
     first_unique_key_event,
-    leaderless_us,
     summarize_side,
 )
 from app.history.reader import Reader
@@ -24,6 +24,7 @@ from app.server.common.errors import RefusedError
 from app.server.common.run_names import distinct_names
 from app.server.control import RunControl
 from app.vocabulary.base import Entry
+from app.world.report.comparison import ChangedFigure, changed_figures, changes_text
 from app.world.scenario import ScenarioError
 from app.world.wire import Digest, decode_entry
 
@@ -37,6 +38,7 @@ class RunDifference(msgspec.Struct):
     at_us: the time of the first difference, or until_us if there is none.
     until_us: the end of the compared time range.
     sides: empty if there is no difference.
+    changed: the figures of the two reports that differ.
     """
 
     same: bool
@@ -47,6 +49,7 @@ class RunDifference(msgspec.Struct):
     until_us: int
     sentence: str
     sides: list[Side]
+    changed: list[ChangedFigure] = []
 
 
 def difference(runs: RunControl, one: str, other: str, default_names: bool = False) -> dict[str, Any]:
@@ -74,11 +77,15 @@ def difference(runs: RunControl, one: str, other: str, default_names: bool = Fal
             "answered": summary.answered,
             "lost": summary.lost,
             "messages": summary.messages,
-            "leaderless_us": leaderless_us(summary.leader_changes, result.at_us, result.until_us),
+            "leaderless_us": summary.leaderless_us,
         }
         for run, summary in zip(stored, result.sides, strict=False)
     ]
-    rest = {name: getattr(result, name) for name in RunDifference.__struct_fields__ if name != "sides"}
+    rest = {
+        name: msgspec.to_builtins(getattr(result, name))
+        for name in RunDifference.__struct_fields__
+        if name != "sides"
+    }
     return {**rest, "sides": sides, "elsewhere": moved_pods, "placed": placed, "names": names}
 
 
@@ -119,12 +126,29 @@ def compare(
         }
         message = translate_code("ui", "side-by-side-same", fields)
         return RunDifference(True, count, digest.hex, longer_run, until_us, until_us, message, [])
-    sides = [
-        summarize_side(_entries(reader.wire_entries(run.run, 0, budget)), count, until_us) for run in runs
-    ]
-    at_us = min((summary.first.at_us for summary in sides if summary.first is not None), default=until_us)
-    message = _summarize(names, [recorded_protocol(reader, run.run) for run in runs], sides, at_us)
-    return RunDifference(False, count, digest.hex, "", at_us, until_us, message, sides)
+    at_us = min(until_us, *(next(_entries(reader.wire_entries(run.run, count))).at_us for run in runs))
+    sides = [_side(reader, run, budget, (count, at_us), until_us) for run in runs]
+    changed = changed_figures(sides[0].figures, sides[1].figures)
+    message = _summarize(names, [recorded_protocol(reader, run.run) for run in runs], sides, at_us, changed)
+    return RunDifference(False, count, digest.hex, "", at_us, until_us, message, sides, changed)
+
+
+def _side(
+    reader: Reader, run: StoredRun, budget: QueryBudget | None, start: tuple[int, int], until_us: int
+) -> Side:
+    rows = (row for row in reader.verdicts(run.run)[0] if row["verdict"] == INVALID)
+    violations = [Verdict(row["check"], INVALID, row["seq"], (), row["code"], {}) for row in rows]
+    entries = _entries(reader.wire_entries(run.run, 0, budget))
+    return summarize_side(entries, client_timeout_us(run), violations, start, until_us)
+
+
+def client_timeout_us(run: StoredRun) -> int:
+    return int(
+        msgspec.json.decode(run.scenario_text)
+        .get("clients", {})
+        .get("session", {})
+        .get("timeout_us", 10_000_000)
+    )
 
 
 def _entries(wires: Iterable[bytes]) -> Iterator[Entry]:
@@ -168,7 +192,9 @@ def _format_time(us: int) -> str:
     return f"{us / 1_000_000:,.3f} s"
 
 
-def _summarize(runs: tuple[str, str], protocols: list[str], sides: list[Side], at_us: int) -> str:
+def _summarize(
+    runs: tuple[str, str], protocols: list[str], sides: list[Side], at_us: int, changed: list[ChangedFigure]
+) -> str:
     """Describe the first event that only one run has, and the command that caused it."""
     found = first_unique_key_event(sides[0], sides[1])
     if all(protocols) and protocols[0] != protocols[1]:
@@ -179,18 +205,17 @@ def _summarize(runs: tuple[str, str], protocols: list[str], sides: list[Side], a
             {"one": runs[0], "ours": first_protocol, "other": runs[1], "theirs": second_protocol},
         )
     fields: dict[str, Any] = {"asked_at": _format_time(at_us)}
-    with_command = [which for which in (0, 1) if _is_command(sides[which].first)]
-    if with_command:
-        # If each run received a different command, name the one that led to the described event.
-        blamed = found[1] if found is not None and found[1] in with_command else with_command[0]
+    firsts = [side.first if side.first and side.first.at_us == at_us else None for side in sides]
+    with_command = [which for which in (0, 1) if _is_command(firsts[which])]
+    if len(with_command) == 1:
+        [blamed] = with_command
         fields |= {
             "asked": runs[blamed],
             "command": _describe_command(sides[blamed].first, protocols[blamed]),
         }
-    if found is None:
-        return translate_code(
-            "ui", "side-by-side-no-effect" if with_command else "side-by-side-invisible-divergence", fields
-        )
+    if found is None or len(with_command) == 2:
+        code = ("no-command", "one-command", "two-commands")[len(with_command)]
+        return translate_code("comparison", code, {**fields, "changes": changes_text(changed, runs)})
     entry, which = found
     fields |= {"at": _format_time(entry.at_us), "run": runs[which], "other": runs[1 - which]}
     fields |= {"what": describe_entry(entry, protocols[which])}

@@ -13,6 +13,7 @@ from app.web.access import watchers
 from app.web.api import blueprint
 from app.web.api.models import Query, RunPath
 from app.web.api.structs import fields_of
+from app.world.report.comparison import ChangedFigure
 
 
 class RunsPath(RunPath):
@@ -27,7 +28,7 @@ class DifferenceQuery(Query):
     default_names: bool = False
 
 
-class Difference(fields_of(RunDifference, "sides")):  # type: ignore[misc]
+class Difference(fields_of(RunDifference, "sides", "changed")):  # type: ignore[misc]
     """entries: the length of the common log prefix. digest: its digest. same: whether it covers all of one run.
 
     goes_on: the longer run, if the other is a prefix of it; otherwise "".
@@ -49,7 +50,11 @@ class Difference(fields_of(RunDifference, "sides")):  # type: ignore[misc]
         messages: int
         leaderless_us: int
 
+    class Figure(fields_of(ChangedFigure)):  # type: ignore[misc]
+        """A figure of the reports up to `until_us`, or a number of episodes, that differs between the runs."""
+
     sides: list[Side]
+    changed: list[Figure]
     elsewhere: int
     placed: int
     names: list[str]

@@ -84,6 +84,10 @@ class Context(Struct):
         """Return a machine's fields. A removed machine has none."""
         return self.cluster.get("node", {}).get(name, {})
 
+    def pods_per_node(self) -> list[int]:
+        """Return the number of running pods on each running compute node."""
+        return [self.running.get(node, 0) for node in self.responses.running("compute")]
+
     def count(self, name: str, by: int = 1) -> None:
         self.counts[name] = self.counts.get(name, 0) + by
 

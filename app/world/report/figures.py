@@ -17,7 +17,7 @@ def figures_of(context: Context, now_us: int) -> model.Figures:
     requests = Latencies.merge(one for name, one in context.latencies.items() if name in context.services)
     roles = Counter(node.get("role") for node in context.cluster.get("node", {}).values())
     health = assess(context.cluster) if context.has_quorums else None
-    pods = [context.running.get(node, 0) for node in context.responses.running("compute")]
+    pods = context.pods_per_node()
     return model.Figures(
         _availability(context, now_us, counts),
         model.Performance(

@@ -6,8 +6,15 @@ from collections.abc import Iterable
 
 from msgspec import Struct
 
+from app.vocabulary.load_balance import NONE
+
 PRECISION_BITS = 8
 """The histogram keeps this many leading bits of a latency, so a percentile is within 1%."""
+
+
+def percentile(ascending: list[int], percent: int) -> int:
+    """Return the nearest-rank percentile of sorted values, or NONE if there are none."""
+    return ascending[max(0, -(-len(ascending) * percent // 100) - 1)] if ascending else NONE
 
 
 class Latencies(Struct):

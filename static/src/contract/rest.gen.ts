@@ -388,6 +388,7 @@ export interface DesignRequest {
  */
 export interface Difference {
   at_us: number;
+  changed: readonly Figure[];
   digest: string;
   elsewhere: number;
   entries: number;
@@ -451,6 +452,14 @@ export interface ExportModel {
 
 export interface Exports {
   exports: readonly ExportModel[];
+}
+
+/** A figure of the reports up to `until_us`, or a number of episodes, that differs between the runs. */
+export interface Figure {
+  label: string;
+  name: string;
+  texts: readonly string[];
+  values: readonly (number | null)[];
 }
 
 export interface FindingModel {
@@ -1825,7 +1834,7 @@ export interface SummaryLine {
   at_us: number;
   cause?: string | null;
   code: string;
-  kind: 'action' | 'fault' | 'leader' | 'outage' | 'requests' | 'tasks' | 'violation' | 'unknown';
+  kind: 'action' | 'fault' | 'leader' | 'outage' | 'requests' | 'tasks' | 'episode' | 'violation' | 'unknown';
   length_us?: number | null;
   node: string;
   ongoing?: boolean | null;

@@ -18,7 +18,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   import { retryWithBackoff } from '../wire/retry';
   import { errorText } from '../wire/request_error';
   import { fetchRun, getJson, postJson, runPath } from '../wire/rest';
-  import { countText, scenarioName, spanText, ui } from '../i18n';
+  import { scenarioName, spanText, ui } from '../i18n';
   import ClockBar from './ClockBar.svelte';
   import { pageUrl, routePath, runUrl } from '../wire/root';
 
@@ -188,13 +188,13 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
       {:else}
         <p>{difference.sentence}</p>
         {#if !difference.same}
-          <table>
-            <thead><tr><th scope="col">{ui('side-by-side-since', { until: spanText(difference.until_us) })}</th>{#each difference.sides as side, at (side.run)}<th scope="col" class="r">{names[at]}</th>{/each}</tr></thead>
+          <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+          <table tabindex="0">
+            <thead><tr><th scope="col">{ui('side-by-side-changed', { until: spanText(difference.until_us) })}</th>{#each difference.sides as side, at (side.run)}<th scope="col" class="r">{names[at]}</th>{/each}</tr></thead>
             <tbody>
-              <tr><th scope="row">{ui('side-by-side-messages')}</th>{#each difference.sides as side (side.run)}<td class="r">{countText(side.messages)}</td>{/each}</tr>
-              <tr><th scope="row">{ui('side-by-side-answered')}</th>{#each difference.sides as side (side.run)}<td class="r">{side.answered}</td>{/each}</tr>
-              <tr><th scope="row">{ui('side-by-side-lost')}</th>{#each difference.sides as side (side.run)}<td class="r">{side.lost}</td>{/each}</tr>
-              <tr><th scope="row">{ui('side-by-side-leaderless')}</th>{#each difference.sides as side (side.run)}<td class="r">{side.leaderless_us === 0 ? '0 s' : spanText(side.leaderless_us)}</td>{/each}</tr>
+              {#each difference.changed as figure (figure.name)}
+                <tr><th scope="row">{figure.label}</th>{#each figure.texts as text, side (side)}<td class="r">{text}</td>{/each}</tr>
+              {/each}
               {#if difference.placed > 0}<tr><th scope="row">{ui('side-by-side-elsewhere')}</th><td class="r" colspan="2">{ui('side-by-side-of', { elsewhere: difference.elsewhere, placed: difference.placed })}</td></tr>{/if}
             </tbody>
           </table>
@@ -224,7 +224,7 @@ Two runs on one clock: an iframe for each, a shared time bar, and a summary of w
   .found { display: flex; flex-wrap: wrap; gap: 8px 32px; align-items: flex-start; padding: 8px var(--s-4) 12px; background: var(--surface); }
   .found p { flex: 1 1 320px; font-size: var(--t-14); line-height: 20px; overflow-wrap: anywhere; }
   .problem { color: var(--bad); }
-  table { border-collapse: collapse; font-size: var(--t-12); line-height: 18px; font-variant-numeric: tabular-nums; }
+  table { display: block; max-height: 118px; overflow-y: auto; padding-right: 8px; border-collapse: collapse; font-size: var(--t-12); line-height: 18px; font-variant-numeric: tabular-nums; }
   th, td { text-align: left; padding: 0 0 0 16px; font-weight: 400; }
   thead th, th:first-child { color: var(--ink-3); }
   th:first-child { padding-left: 0; }

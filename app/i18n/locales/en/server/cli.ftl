@@ -165,8 +165,6 @@ cli-diff-same = the same, { $entries }
 cli-diff-prefix = the same, { $entries }; { $run } continues
 cli-diff-diverges = the same up to { $time }, { $entries }; then
 cli-diff-until = until { $time }
-cli-diff-leaderless = time without a leader since
-cli-diff-lost = operations lost since
 cli-diff-moved = { $moved } of { $placed } are on a different node
 
 ## simulate
@@ -186,7 +184,7 @@ cli-report-time-limit = time limit
 cli-report-virtual-time = virtual time
 cli-report-wall-time = wall-clock time
 cli-report-health = health
-cli-report-service-outages = service outages
+cli-report-ongoing = { $episodes }. Storage nodes: { $health }
 cli-report-happened = happened
 cli-event-missed = { $event } did not happen within { $seconds } s.
 cli-simulation-crashed-at = The simulation of { $scenario }, seed { $seed }, stopped with an internal error at entry { $seq }:
@@ -221,15 +219,11 @@ cli-metric-pods-preempted = pods preempted
 cli-metric-commands-decided = commands decided
 cli-metric-messages = messages between replicas
 cli-metric-messages-per-command = per command
-cli-metric-elections = elections
 cli-metric-elections-won = elections won
-cli-metric-time-with-leader = time with a leader
 cli-metric-time-without-leader = time without a leader
 cli-metric-operations-answered = operations completed
 cli-metric-operations-lost = operations lost
 cli-metric-violations = invariant violations
-cli-metric-latency-p99 = operation latency, p99
-cli-metric-running-tasks = running tasks
 
 ## pod explain
 

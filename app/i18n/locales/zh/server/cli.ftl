@@ -128,8 +128,6 @@ cli-diff-same = 相同，共 { $entries }
 cli-diff-prefix = 前 { $entries }相同；{ $run } 还有后续条目
 cli-diff-diverges = 截至 { $time } 的 { $entries }相同；此后
 cli-diff-until = 截至 { $time }
-cli-diff-leaderless = 此后无领导者的时间
-cli-diff-lost = 此后丢失的操作
 cli-diff-moved = { $placed } 中有 { $moved } 个位于不同的节点
 
 ## simulate
@@ -149,7 +147,7 @@ cli-report-time-limit = 时间上限
 cli-report-virtual-time = 虚拟时间
 cli-report-wall-time = 实际用时
 cli-report-health = 健康状况
-cli-report-service-outages = 服务中断
+cli-report-ongoing = { $episodes }。存储节点：{ $health }
 cli-report-happened = 事件已发生
 cli-event-missed = { $seconds } s 内没有发生 { $event }。
 cli-simulation-crashed-at = 场景 { $scenario }（种子 { $seed }）的模拟在条目 { $seq } 处因内部错误而停止：
@@ -180,15 +178,11 @@ cli-metric-pods-preempted = 被抢占的 Pod
 cli-metric-commands-decided = 已决定的命令
 cli-metric-messages = 副本之间的消息
 cli-metric-messages-per-command = 每条命令
-cli-metric-elections = 选举次数
 cli-metric-elections-won = 成功的选举
-cli-metric-time-with-leader = 有领导者的时间
 cli-metric-time-without-leader = 无领导者的时间
 cli-metric-operations-answered = 已完成的操作
 cli-metric-operations-lost = 丢失的操作
 cli-metric-violations = 违反不变式的次数
-cli-metric-latency-p99 = 操作延迟，p99
-cli-metric-running-tasks = 运行中的任务
 
 ## pod explain
 

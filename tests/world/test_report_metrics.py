@@ -6,8 +6,6 @@ from typing import Any
 
 import pytest
 
-from app.checking.properties import Properties, percentile
-from app.checking.verdict import INVALID, UNKNOWN, Verdict
 from app.consensus.client import OperationEnded
 from app.consensus.events import ConfigurationInForce, ValueApplied, ValueChosen
 from app.consensus.log_events import LeaderElected
@@ -33,6 +31,9 @@ from app.vocabulary.events import (
 from app.vocabulary.ids import SECOND, Ballot
 from app.vocabulary.load_balance import NONE
 from app.world.events import LeadershipTallied
+from app.world.report.latencies import percentile
+from app.world.report.metrics import metrics_of
+from tests.support.metrics import metrics_reporter
 
 ONE = Ballot(1, "s1")
 STORAGE = tuple(MachineSpec(f"s{n}", "storage") for n in (1, 2, 3, 4, 5))
@@ -40,12 +41,11 @@ COMPUTE = tuple(MachineSpec(f"c{n}", "compute") for n in (1, 2, 3, 4))
 RUN = RunStarted("test", 1, STORAGE + COMPUTE, {})
 
 
-def compute_metrics(*timed: tuple[int, Event]) -> Properties:
-    """Compute the metrics of a log of (second, event) pairs."""
-    properties = Properties()
-    for seq, (at_s, event) in enumerate([(0, RUN), *timed]):
-        properties.on_entry(Entry(seq, at_s * SECOND, None, event))
-    return properties
+def read(*timed):
+    """Read a log of (second, event) pairs."""
+    return metrics_reporter(
+        Entry(seq, at_s * SECOND, None, event) for seq, (at_s, event) in enumerate([(0, RUN), *timed])
+    )
 
 
 def ended(status: str, latency_us: int = 1_000) -> OperationEnded:
@@ -170,46 +170,28 @@ METRIC_CASES: dict[str, tuple[list[tuple[int, Event]], dict[str, int]]] = {
 
 @pytest.mark.parametrize(("timed", "expected"), METRIC_CASES.values(), ids=METRIC_CASES.keys())
 def test_metrics(timed: list[tuple[int, Event]], expected: dict[str, int]) -> None:
-    metrics = compute_metrics(*timed).metrics()
+    metrics = metrics_of(read(*timed), timed[-1][0] * SECOND if timed else 0)
     assert {name: metrics[name] for name in expected} == expected
     assert all(type(metric) is int for metric in metrics.values())
 
 
-def test_only_invalid_verdicts_count_as_violations() -> None:
-    properties = compute_metrics()
-    for status in (INVALID, UNKNOWN, INVALID):
-        properties.on_verdict(Verdict("agreement", status, 1, (1,), "two-values-chosen", {}))
-    assert properties.metrics()["consistency_violations"] == 2
-
-
 def test_load_balance_follows_added_and_removed_nodes() -> None:
-    row = ("default/j-0", 0, None, "j", 0)
-    properties = Properties()
-    events: list[Event] = [
-        RunStarted("x", 1, (MachineSpec("c1", "compute"),), {}),
-        ContainerStarted("c1", "default/j-0", "main", 0, (row, row)),
-        MachineAdded("n1", "", 1, 1, 0, "", 0),
-    ]
-    for seq, event in enumerate(events):
-        properties.on_entry(Entry(seq, seq, None, event))
-    assert properties.metrics()["load_balance_milli"] == 2_000, "the new node is idle"
-    for seq, event in enumerate((NodeKilled("n1", 5), MachineRemoved("n1"))):
-        properties.on_entry(Entry(seq + 9, seq + 9, None, event))
-    assert properties.metrics()["load_balance_milli"] == 1_000
+    added = [(1, running("c1", 2)), (2, MachineAdded("n1", "", 1, 1, 0, "", 0))]
+    assert metrics_of(read(*added), 5 * SECOND)["load_balance_milli"] == 5_000
+    assert metrics_of(read(*added, (3, MachineRemoved("n1"))), 5 * SECOND)["load_balance_milli"] == 4_000
 
 
 def test_availability_advances_without_entries() -> None:
-    properties = compute_metrics(
+    reporter = read(
         (1, LeadershipTallied("s1", 0, 1 * SECOND, 1, None)),
         (3, LeadershipTallied("", 2 * SECOND, None, 1, None)),
     )
-    properties.advance_to(5 * SECOND)
-    assert properties.metrics()["availability_leader_ppm"] == 500_000
+    assert metrics_of(reporter, 5 * SECOND)["availability_leader_ppm"] == 500_000
 
 
 def test_memory_is_bounded_without_queries() -> None:
-    properties = compute_metrics(*[(second, ended("ok")) for second in range(1_000)])
-    assert len(properties._served) == 11
+    reporter = read(*[(second, ended("ok")) for second in range(1_000)])
+    assert len(reporter.detectors[-1].samples["op"]) <= 21
 
 
 @pytest.mark.parametrize(
