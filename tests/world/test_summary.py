@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import msgspec
 import pytest
-from app.world.summary.downtime import Downtime
 
 import synod
 from app.i18n.language import use_locale
+from app.world.report.downtime import Downtime
 from app.world.report.lines import Lines
 
 

@@ -1,12 +1,14 @@
 """How outages are merged, and the complete text of a summary's lines."""
 
 import pytest
-from app.world.summary.downtime import Downtime
-from app.world.summary.report import describe_line, summary_report
-from app.world.summary.summarizer import Summarizer
 
 from app.cli.summary import format_summary
+from app.vocabulary.base import Entry
+from app.world.events import LeadershipTallied
+from app.world.report.downtime import Downtime
 from app.world.report.lines import Line, Lines
+from app.world.report.reporter import Reporter
+from app.world.report.text import describe_line, summary_report
 
 
 @pytest.mark.parametrize(
@@ -19,6 +21,7 @@ from app.world.report.lines import Line, Lines
         ("+a1 +a2 -a3", [(1, 3)]),
         ("+a1 -b3", [(1, None)]),
         ("+a1 -a1", []),
+        ("+a1 +b2 -a5 -b3", [(1, 5)]),
         ("+a0 -a1 +a3 -a4 +a5 -a6 +b2 -b9", [(0, 1), (2, 9)]),
     ],
 )
@@ -54,6 +57,18 @@ def test_specific_cause_replaces_the_general_one(causes, code, text):
     assert (described["cause"], described["text"]) == (code, f"Outage of 2 ms: {text}")
 
 
+def test_merged_outages_keep_all_their_causes():
+    downtime, lines = Downtime(), Lines()
+    for at_us, cause in ((1, "no-leader"), (3, "workload")):
+        downtime.begin(lines, "a", 0, at_us)
+        downtime.explain(lines, cause, ["web"])
+        downtime.end(lines, "a", at_us + 1)
+    assert downtime.begin(lines, "b", 0, 0).fields == {
+        "causes": ["no-leader", "workload"],
+        "workloads": ["web"],
+    }
+
+
 def test_total_stays_at_its_first_occurrence():
     lines = Lines()
     lines.increase(7, 10, "tasks", "tasks-rerun")
@@ -75,7 +90,12 @@ def test_total_stays_at_its_first_occurrence():
     ],
 )
 def test_line_is_described(code, fields, text):
-    assert describe_line(Line(1, 1, 0, "action", code, fields), 0, "raft")["text"] == text
+    assert (
+        describe_line(Line(1, 1, 0, "tasks" if "count" in fields else "action", code, fields), 0, "raft")[
+            "text"
+        ]
+        == text
+    )
 
 
 @pytest.mark.parametrize(("omitted", "last"), [(0, []), (1, ["            1 more line is not listed."])])
@@ -88,16 +108,12 @@ def test_printed_summary_has_one_row_for_each_line(omitted, last):
     assert format_summary(summary, 10).splitlines() == ["  downtime  1.500 s", "  12.000 s  a b c", *last]
 
 
-def summarize(*changes):
-    """Read one change of an entity each second."""
-    summarizer = Summarizer()
-    for seq, change in enumerate(changes):
-        summarizer.add([seq, seq * 1_000_000, None, ["message-sent"], [change]])
-    return summary_report(summarizer, len(changes) * 1_000_000, "raft")
-
-
-def leads(node, second):
-    return "tally", "leadership", {"leader": node, "changes": second + 1, "since_us": second * 1_000_000}
+def summarize(leaders):
+    """Read one change of the leader each second."""
+    reporter = Reporter(0)
+    for second, node in enumerate(leaders):
+        reporter.read([Entry(second + 2, second * 1_000_000, None, LeadershipTallied(node, 0, 0, 0, None))])
+    return summary_report(reporter, len(leaders) * 1_000_000, "raft")
 
 
 @pytest.mark.parametrize(
@@ -110,24 +126,15 @@ def leads(node, second):
     ],
 )
 def test_headline_includes_the_ongoing_outage(leaders, headline):
-    report = summarize(*(leads(node, second) for second, node in enumerate(leaders)))
+    report = summarize(leaders)
     assert (report["headline"], report["leaders"]) == (headline, list(filter(None, leaders)))
 
 
 def test_lines_are_in_time_order_and_limited_for_each_kind(monkeypatch):
-    monkeypatch.setattr("app.world.summary.report.LINES_MAX", 1)
-    report = summarize(
-        leads("s1", 0),
-        ("tally", "ops", {"unknown": 1}),
-        ("outage", "1", {"from_us": 500_000, "to_us": None, "workloads": ["web"]}),
-        ("tally", "service", {"cause": "workload"}),
-        ("tally", "ops", {"unknown": 3}),
-        ("outage", "1", {"to_us": 5_000_000}),
-        leads("s2", 6),
-    )
-    assert [line["text"] for line in report["lines"]] == [
-        "s1 became the leader",
-        "Outage of 4.5 s: no ready pod for web",
-        "The first of 3 unanswered client requests timed out",
+    monkeypatch.setattr("app.world.report.text.LINES_MAX", 1)
+    report = summarize(["s1", "", "s2", "", "s3"])
+    assert [(line["kind"], line["at_us"]) for line in report["lines"]] == [
+        ("leader", 0),
+        ("outage", 1_000_000),
     ]
-    assert (report["omitted"], report["unanswered"], report["downtime_us"]) == (1, 3, 4_500_000)
+    assert (report["omitted"], report["omitted_episodes"], report["downtime_us"]) == (3, 1, 2_000_000)

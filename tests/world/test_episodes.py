@@ -1,0 +1,237 @@
+"""Each kind of episode, with its cause and its cost."""
+
+from itertools import pairwise
+from pathlib import Path
+
+import pytest
+
+import synod
+from app.i18n import has_message
+from app.world.report.comparison import changed_figures
+from app.world.report.detectors import KINDS
+from tests.support.stage_actions import BAD_ROLLOUT, CRASHES, WEB, failing_job
+from tests.support.web_service import deployment, manifest, service
+
+both_protocols = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])
+
+
+def started(scenario="explore"):
+    run = synod.Run(scenario)
+    run.advance(12)
+    return run
+
+
+def act(run, seconds, command, /, **fields):
+    run.do(command, **fields)
+    run.advance(seconds)
+
+
+def website(*documents, rate=15):
+    run = started()
+    act(run, 10, "submit-manifest", manifest=manifest(*documents or (service(), deployment())))
+    act(run, 5, "set-requests", service="web", rate=rate)
+    return run
+
+
+def nodes_of(run, name):
+    return [pod["spec"]["nodeName"] for key, pod in run.picture["Pod"].items() if name in key]
+
+
+def story(run):
+    """Return each episode as "kind/reason < cause", with "..." if it is ongoing."""
+    return [
+        f"{one.kind}/{one.reason}".rstrip("/")
+        + f" < {one.cause and one.cause.code}"
+        + "..." * (one.to_us is None)
+        for one in run.report().episodes
+    ]
+
+
+def test_every_kind_has_messages_and_is_in_the_manual():
+    manual = (Path(__file__).parents[2] / "docs/reference/report.md").read_text()
+    assert all(has_message(f"episode-{name}{kind}") for kind in KINDS for name in ("", "name-"))
+    assert [name for name in (*KINDS, *started().report().figures.flat()) if f"`{name}`" not in manual] == []
+
+
+def test_every_changed_figure_is_listed_with_distinct_texts():
+    figures = dict.fromkeys([*started().report().figures.flat(), *KINDS], 5_000_000)
+    for name in figures:
+        [changed] = changed_figures(figures, figures | {name: 5_000_001})
+        assert (changed.name, len(set(changed.texts))) == (name, 2)
+        assert not changed.label.startswith("figure")
+
+
+def test_healthy_run_has_no_episode():
+    run = website()
+    act(run, 1, "kill-node", node="s5")
+    act(run, 20, "submit-tasks", count=2)
+    assert (story(run), run.summary["headline"]) == ([], "No outage")
+
+
+@both_protocols
+def test_split_brain(scenario):
+    run = started(scenario)
+    act(run, 12, "partition", groups=[["s1", "s2", "w2"], ["s3", "s4", "s5", "w1", "api1"]])
+    run.do("put-key", client="w1", key="x", value="7", via=run.health.leader)
+    act(run, 3, "put-key", client="w2", key="x", value="9", via="s1")
+    for key in "xy":
+        act(run, 1, "get-key", client="w2", key=key, replica="s2")
+    act(run, 10, "heal-network")
+    kinds = [
+        "clients-cut-off",
+        "no-leader",
+        "stale-read",
+        "two-leaders",
+        "unanswered/redirected",
+        "write-overwritten",
+    ]
+    assert sorted(story(run)) == [f"{kind} < partition" for kind in kinds]
+    text = "\n".join(line["text"] for line in run.summary["lines"])
+    assert "w2 read the stale value x=1 from s2, although x=7 was committed (1 stale read)" in text
+    assert "write x=9 was overwritten in the log of s1" in text
+    assert "timed out" not in text
+
+
+def test_lost_quorum_is_caused_by_the_last_kill_and_needs_no_election():
+    run = started()
+    for node in ("s3", "s4", "s5", "c6"):
+        act(run, 1, "kill-node", node=node)
+    act(run, 12, "put-key", client="w1", key="x", value="2")
+    act(run, 5, "restart-node", node="s3")
+    [episode] = run.report().episodes
+    assert (episode.kind, episode.cause.command, episode.cost.unanswered_operations) == ("no-quorum", 3, 1)
+    assert (episode.from_us, episode.to_us, run.summary["leaders"]) == (14e6, 28e6, ["s1"])
+    past = run.report(15, "20s")
+    assert (
+        past.episodes[0].to_us,
+        past.episodes[0].cost.downtime_us,
+        past.figures.availability.uptime_ppm,
+    ) == (None, 5e6, 0)
+    assert run.report(29).episodes == run.report(0, 14).episodes == []
+    with pytest.raises(synod.Error, match="after its end"):
+        run.report(20, 15)
+
+
+@pytest.mark.parametrize("command", ["time-out-node", "transfer-leadership"])
+@both_protocols
+def test_requested_election_names_its_command(scenario, command):
+    run = started(scenario)
+    act(run, 10, command, node="s2")
+    assert story(run) == [f"no-leader < {command}"]
+
+
+@pytest.mark.parametrize(("is_on", "accepted", "rejected"), [(True, 0, 1), (False, 1, 0)])
+def test_forgery(is_on, accepted, rejected):
+    run = started()
+    if not is_on:
+        run.do("set-authentication", on=False)
+    act(run, 10, "forge-prepare", target="s2", claims="s1")
+    assert list(run.summary["figures"]["security"].values()) == [is_on, accepted, rejected]
+    assert story(run) == ["forgery-accepted < forge-prepare", "no-leader < forge-prepare"] * accepted
+
+
+@pytest.mark.slow
+def test_stalled_leader_is_down_from_the_last_commit():
+    run = synod.Run("etcd", 2, {"replicas": 3, "disk.fsync_us": ["4ms"] * 255 + ["4s"]})
+    act(run, 60, "set-rate", per_1000_s=10_000)
+    commits = [entry.at_us for entry in run.entries_of("value-chosen")]
+    gaps_us = sum(end - start for start, end in pairwise(commits) if end - start > 1e6)
+    assert run.summary["downtime_us"] == pytest.approx(gaps_us, rel=0.1)
+    assert "leader-stalled < None" in story(run)
+
+
+def test_three_bursts_are_three_episodes():
+    run = website()
+    act(run, 25, "set-image", **WEB, image="web:2")
+    act(run, 20, "kill-node", node=nodes_of(run, "web")[0])
+    act(run, 15, "drain-node", node=nodes_of(run, "web")[-1])
+    causes = ["pod-stopped < set-image", "node-down < kill-node", "pod-stopped < drain-node"]
+    assert story(run) == [f"requests-failing/{cause}" for cause in causes]
+    assert [line["code"] for line in run.summary["lines"]].count("requests-failed") == 3
+    assert run.summary["downtime_us"] == 0
+
+
+@pytest.mark.parametrize("rate", [1, 15])
+@pytest.mark.parametrize(
+    ("spec", "reason"),
+    [
+        ({"selector": {"app": "typo"}}, "no-match"),
+        ({"ports": [{"port": 80, "targetPort": 81}]}, "wrong-port"),
+    ],
+)
+def test_service_that_answers_nobody_is_one_outage(spec, reason, rate):
+    run = website(service(**spec), deployment(ports=[{"containerPort": 80}]), rate=rate)
+    run.advance(30)
+    assert story(run) == [f"requests-failing/{reason} < submit-manifest..."]
+    assert run.summary["downtime_us"] > 30e6
+
+
+def test_bad_rollout_stalls_until_it_is_undone():
+    run = website(rate=0)
+    act(run, 25, "api-request", **BAD_ROLLOUT)
+    assert story(run) == ["rollout-stalled/crashing < api-request..."]
+    act(run, 15, "undo-rollout", **WEB)
+    assert story(run) == ["rollout-stalled/crashing < api-request"]
+
+
+@pytest.mark.parametrize(
+    ("document", "reason"),
+    [
+        (deployment(1, CRASHES), "crashing"),
+        (deployment(1, {"sim/ready-after": "1h"}), "not-ready"),
+        (deployment(1, resources={"requests": {"memory": "1Ti"}}), "too-large"),
+    ],
+)
+def test_workload_that_never_starts(document, reason):
+    run = started()
+    act(run, 70, "submit-manifest", manifest=manifest(document))
+    assert story(run) == [f"workload-not-started/{reason} < submit-manifest..."]
+
+
+def test_workload_that_outgrows_the_cluster():
+    run = website(service(), deployment(1, resources={"requests": {"cpu": "3"}}), rate=0)
+    act(run, 25, "scale-object", **WEB, replicas=12)
+    assert story(run) == ["pods-not-ready/no-room < scale-object..."]
+
+
+def test_ready_pod_serves_only_with_a_container_and_a_route():
+    run = website()
+    first, second, _ = nodes_of(run, "web")
+    for node in ("s1", "s2", "s3", first):
+        run.do("kill-node", node=node)
+    run.do("restart-node", node=first)
+    act(run, 5, "isolate-node", node=second)
+    assert [one["reason"] for key, one in run.picture["not-serving"].items() if "web" in key] == [
+        "stopped",
+        "no-route",
+    ]
+
+
+def test_task_that_fits_nowhere_waits_until_it_is_deleted():
+    run = started()
+    act(run, 10, "submit-tasks", count=2, cpu_milli=8_000, name="big")
+    assert story(run) == ["task-unschedulable/too-large < submit-tasks..."]
+    act(run, 10, "delete-job", name="big")
+    assert story(run) == ["task-unschedulable/too-large < submit-tasks"]
+
+
+def test_job_that_exits_with_an_error():
+    run = started()
+    act(run, 40, "submit-manifest", manifest=failing_job())
+    kinds = ("task-failed/exit-code", "task-backoff", "task-rerun", "job-failed")
+    assert set(story(run)) == {f"{kind} < submit-manifest" for kind in kinds}
+    assert run.summary["headline"] == "No outage · 3 failed tasks · a Job failed"
+
+
+@pytest.mark.parametrize(
+    ("fault", "kinds"),
+    [
+        ("kill-node", ["task-interrupted/node-stopped", "task-backoff", "task-rerun"]),
+        ("isolate-node", ["task-backoff", "task-rerun/still-running"]),
+    ],
+)
+def test_task_of_a_lost_node(fault, kinds):
+    run = started()
+    act(run, 6, "submit-tasks", count=1, name="long", duration_ms=90_000)
+    act(run, 30, fault, node=nodes_of(run, "long")[0])
+    assert story(run) == [f"{kind} < {fault}" for kind in kinds]
