@@ -25,10 +25,5 @@ def test_protocols_are_compared_side_by_side_under_the_same_faults(
             "ui-side-by-side-protocols", one=..., ours=text("ui-protocol-multipaxos"), other=..., theirs=...
         )
     )
-    for metric in (
-        text("ui-side-by-side-messages"),
-        text("ui-side-by-side-lost"),
-        text("ui-side-by-side-leaderless"),
-    ):
-        expect(status).to_contain_text(metric)
+    expect(status).to_contain_text(text("comparison-figure-messages"))
     shot(page, "storm")

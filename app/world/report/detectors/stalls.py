@@ -8,6 +8,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from msgspec import Struct, field
+
 from app.checking.health import TRACKED_TAGS
 from app.checking.health.links import Links
 from app.checking.health.model import CLIENT_ROLES
@@ -34,6 +36,21 @@ _MESSAGES = (MessageSent, MessageDelivered, MessageDropped, MessageRefused)
 _SLOWING_FAULTS = ("slow-disk", "link-delay", "link-loss", "link-bandwidth", "link-corruption", "tamper")
 
 
+class UsualLatency(Struct):
+    """The latest latencies that did not overlap, so that everything which waited in one stall counts once."""
+
+    samples_us: list[int] = []
+    last_us: int = 0
+
+    def add(self, latency_us: int, now_us: int) -> None:
+        if now_us - latency_us >= self.last_us:
+            self.samples_us, self.last_us = [*self.samples_us[1 - SAMPLES_MAX :], latency_us], now_us
+
+    @property
+    def median_us(self) -> int:
+        return sorted(self.samples_us or [0])[len(self.samples_us) // 2]
+
+
 class Stalls(Detector):
     """Also publishes `tally/service`, from which the quorum model takes the statuses "stalled" and "overloaded".
 
@@ -42,7 +59,6 @@ class Stalls(Detector):
         replica and were answered by an earlier leader (False). Others may be waiting for a dead replica.
     progress_us: the time of the last commit or answer.
     since_us: when the current stall began, if it was evident before a timeout.
-    answers_us, commits_us: the latest latencies.
     arrivals: the receiver and arrival time of each unhandled message, if handling takes time.
     """
 
@@ -53,8 +69,8 @@ class Stalls(Detector):
     informed: dict[str, bool] = {}
     progress_us: int = 0
     since_us: int | None = None
-    answers_us: list[int] = []
-    commits_us: list[int] = []
+    answers: UsualLatency = field(default_factory=UsualLatency)
+    commits: UsualLatency = field(default_factory=UsualLatency)
     arrivals: dict[int, tuple[str, int]] = {}
     is_stalled: bool = False
     load_set_by: Action | None = None
@@ -87,14 +103,14 @@ class Stalls(Detector):
         if event.status == "unknown":
             self._update(context)
         elif context.responses.answered_us == context.now_us:
-            self.answers_us = [*self.answers_us[1 - SAMPLES_MAX :], event.latency_us]
+            self.answers.add(event.latency_us, context.now_us)
             if not self.informed.get(event.client) and _is_reliable(context, event.client, [self.leader]):
                 self.informed[event.client] = True
             self._on_progress(context)
 
     @on("value-chosen")
     def on_chosen(self, context: Context, event: ValueChosen) -> None:
-        self.commits_us = [*self.commits_us[1 - SAMPLES_MAX :], event.took_us]
+        self.commits.add(event.took_us, context.now_us)
         self._on_progress(context)
 
     @on(*TRACKED_TAGS, "delivery-set")
@@ -126,10 +142,7 @@ class Stalls(Detector):
             self._check_wait(context, max(STALL_US, self._limit_us()))
 
     def _limit_us(self) -> int:
-        answer_us, commit_us = (
-            sorted(some or [0])[len(some) // 2] for some in (self.answers_us, self.commits_us)
-        )
-        return STALL_FACTOR * max(answer_us, 2 * commit_us)
+        return STALL_FACTOR * max(self.answers.median_us, 2 * self.commits.median_us)
 
     def _check_wait(self, context: Context, limit_us: int) -> None:
         if self.leader and self.waiting and self.since_us is None:
