@@ -215,6 +215,13 @@ def test_task_that_fits_nowhere_waits_until_it_is_deleted():
     assert story(run) == ["task-unschedulable/too-large < submit-tasks"]
 
 
+def test_preemption_is_caused_by_the_submission_of_the_preemptor():
+    run = started()
+    act(run, 10, "submit-tasks", count=6, cpu_milli=3_000, duration_ms=90_000)
+    act(run, 15, "submit-tasks", count=3, cpu_milli=3_000, priority=100)
+    assert {one.cause.command for one in run.report().episodes if one.reason == "preempted"} == {2}
+
+
 def test_job_that_exits_with_an_error():
     run = started()
     act(run, 40, "submit-manifest", manifest=failing_job())

@@ -74,6 +74,8 @@ def test_overload_is_an_outage() -> None:
     run.do("set-rate", per_1000_s=100_000)
     run.advance(25)
     assert checked_causes(run)[-1] == "overloaded"
+    [episode] = run.report().episodes
+    assert (episode.cause.code, episode.cost.unanswered_operations) == ("set-rate", run.summary["unanswered"])
 
 
 def test_tasks_of_a_dead_node_are_rerun() -> None:

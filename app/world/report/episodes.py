@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from msgspec import Struct
+from msgspec.structs import astuple
 
 from app.world.report.model import Cost, Episode
 
@@ -35,6 +36,15 @@ class Episodes(Struct):
         self.changed[episode.number], self.recent[episode.number] = episode, (key, episode)
         if len(self.recent) > RECENT_MAX:
             del self.recent[next(iter(self.recent))]
+
+    def absorb(self, episode: Episode, key: str) -> None:
+        """Withdraw the ended episodes of a key that lie within `episode`, which was detected late and takes their cost."""
+        for other_key, other in self.ended_since(episode.from_us):
+            if other_key == key and other.from_us >= episode.from_us:
+                episode.cost = Cost(*map(sum, zip(astuple(episode.cost), astuple(other.cost), strict=True)))
+                del self.recent[other.number]
+                self.changed |= {other.number: None, episode.number: episode}
+                self.counts[other.kind] = max(0, self.counts.get(other.kind, 0) - 1)
 
     def ended_since(self, from_us: int) -> list[tuple[str, Episode]]:
         """Return the recent episodes that lasted until this time or longer, with their keys, the latest first."""

@@ -23,6 +23,7 @@ class Pod(Struct):
     """
 
     key: str
+    uid: str
     created_us: int
     owner: str = ""
     node: str = ""

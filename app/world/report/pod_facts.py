@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from itertools import islice
+
+from app.orchestration.objects.hashing import public_uid
 from app.orchestration.objects.quantity import parse_quantity
 from app.vocabulary.base import Fields
 from app.world.report.causes import latest
@@ -9,6 +12,8 @@ from app.world.report.context import Context
 from app.world.report.inventory import Pod
 from app.world.report.model import Action
 
+PREEMPTORS_MAX = 200
+"""Only this many of the newest pods are searched for a preemptor."""
 _WAITING = {
     "CrashLoopBackOff": "crashing",
     "ErrImagePull": "image",
@@ -56,6 +61,15 @@ def start_cause(context: Context, pod: Pod) -> Action | None:
     if pod.problem == "no-room":
         return latest(owner.changed_by, owner.reduced_by)
     return owner.revised_by if pod.created_us >= owner.revised_us else None
+
+
+def preemption_cause(context: Context, message: str) -> Action | None:
+    """Return the action that created the pod whose UID a `Preempted` Event names."""
+    for pod in islice(reversed(context.inventory.pods.values()), PREEMPTORS_MAX):
+        if not pod.node and public_uid(pod.uid) in message:
+            owner = context.inventory.subjects.get(pod.owner)
+            return latest(owner.changed_by, owner.reduced_by) if owner else pod.created_by
+    return None
 
 
 def stop_cause(context: Context, pod: Pod) -> Action | None:

@@ -27,6 +27,7 @@ _TOTALS = {
 }
 """The episodes that break a total down, with the kind and code of its line, and the cost that it counts."""
 _LISTED_AS_OUTAGES = ("no-leader", "no-quorum", "leader-stalled", "workload-down")
+"""The line of the outage suffices for these, if it directly follows the line of their cause."""
 _HEADLINE_COSTS = (
     "unanswered_operations",
     "failed_tasks",
@@ -98,7 +99,8 @@ def _describe_lines(lines: list[Line], report: Report, protocol: str) -> list[di
     """Describe the lines and the episodes in order of time. A total is left out if episodes account for all of it."""
     added, covered = [], Counter[str]()
     for episode in report.episodes:
-        if episode.kind not in _LISTED_AS_OUTAGES or episode.severity != "outage":
+        has_earlier_cause = episode.cause is not None and episode.cause.at_us < episode.from_us
+        if has_earlier_cause or episode.kind not in _LISTED_AS_OUTAGES or episode.severity != "outage":
             kind, code, cost = _TOTALS.get(episode.kind, ("episode", episode.kind, ""))
             covered[code] += getattr(episode.cost, cost, 0)
             where = {"seq": episode.seq, "at_us": episode.from_us, "kind": kind, "code": code, "node": ""}

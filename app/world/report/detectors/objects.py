@@ -15,7 +15,7 @@ from app.world.report.context import Context
 from app.world.report.detector import Detector, on
 from app.world.report.inventory import WORKLOADS, Pod, PodChanged, Subject, SubjectChanged
 from app.world.report.model import Action
-from app.world.report.pod_facts import condition, problem_of, requested, stop_cause
+from app.world.report.pod_facts import condition, preemption_cause, problem_of, requested, stop_cause
 from app.world.wire import tag_of
 
 _SUBJECT_KINDS = (*WORKLOADS, "Job", "Service")
@@ -69,6 +69,7 @@ class Objects(Detector):
     @on("object-stored")
     def on_stored(self, context: Context, event: ObjectStored) -> None:
         if event.kind == "Pod":
+            _note_preemption(context, event)
             self._store_pod(context, f"{event.namespace}/{event.name}", event.object)
         elif event.kind in _SUBJECT_KINDS:
             _store_subject(context, f"{event.kind}/{event.namespace}/{event.name}", event.object)
@@ -123,7 +124,7 @@ class Objects(Detector):
     def _store_pod(self, context: Context, key: str, stored: Fields) -> None:
         metadata, status = stored["metadata"], stored.get("status") or {}
         if (pod := context.inventory.pods.get(key)) is None:
-            pod = context.inventory.pods[key] = Pod(key, context.now_us)
+            pod = context.inventory.pods[key] = Pod(key, metadata.get("uid", ""), context.now_us)
             if not metadata.get("ownerReferences"):
                 pod.created_by = _writer(context, f"Pod/{key}", lambda action: not _is_deletion(action))
         owner, node = _owner(context, key, metadata), stored["spec"].get("nodeName", "")
@@ -195,6 +196,16 @@ def _move(context: Context, pod: Pod, owner: str, node: str) -> None:
             del on_node[pod.node]
     if node:
         on_node.setdefault(node, {})[pod.key] = None
+
+
+def _note_preemption(context: Context, event: ObjectStored) -> None:
+    for _, note in event.notes:
+        if (
+            note
+            and note.get("reason") == "Preempted"
+            and (pod := context.inventory.pods.get(f"{event.namespace}/{event.name}"))
+        ):
+            pod.stopped_by = preemption_cause(context, note.get("message", ""))
 
 
 def _terminate(context: Context, pod: Pod) -> None:

@@ -170,6 +170,7 @@ class Stalls(Detector):
             self.is_stalled = True
             episode = context.begin("leader-stalled", "", "outage", None, min(starts))
             context.episodes.update(episode, responses.running("client"), leader=self.leader)
+            context.episodes.absorb(episode, "unanswered ")
             self._describe(context)
         elif self.is_stalled and not starts:
             self.is_stalled = False
