@@ -9,6 +9,8 @@ from typing import Literal
 
 from msgspec import Struct
 
+from app.world.report.model import Episode
+
 BallotFields = tuple[int, str]
 """(round, node). Round 0 means no ballot."""
 
@@ -162,6 +164,28 @@ class RequestEntity(Struct, frozen=True, forbid_unknown_fields=True):
     arrives_us: int
 
 
+class ReportEntity(Struct, frozen=True, forbid_unknown_fields=True):
+    """The report's figures so far. downtime_us: of the outages that have ended."""
+
+    version: int
+    first_leader_us: int | None
+    downtime_us: int
+    down_since_us: int | None
+    authentication: bool
+    stale_reads: int
+    overwritten_writes: int
+    accepted_forgeries: int
+    rejected_messages: int
+
+
+class OutageEntity(Struct, frozen=True, forbid_unknown_fields=True):
+    """A period of downtime, merged from all episodes."""
+
+    from_us: int
+    to_us: int | None
+    workloads: tuple[str, ...]
+
+
 ENTITIES: dict[str, type[Struct]] = {
     "node": NodeEntity,
     "memory": StorageMemory,
@@ -171,5 +195,8 @@ ENTITIES: dict[str, type[Struct]] = {
     "learner": LearnerEntity,
     "traffic": TrafficEntity,
     "request": RequestEntity,
+    "report": ReportEntity,
+    "episode": Episode,
+    "outage": OutageEntity,
 }
-"""Entity kind -> struct. "memory" covers storage nodes only."""
+"""Entity kind -> struct. "memory" covers storage nodes only, and "report" the key "run" only."""

@@ -93,3 +93,40 @@ export interface RequestEntity {
   sent_us: number;
   arrives_us: number;
 }
+
+/** The report's figures so far. downtime_us: of the outages that have ended. */
+export interface ReportEntity {
+  version: number;
+  first_leader_us: number | null;
+  downtime_us: number;
+  down_since_us: number | null;
+  authentication: boolean;
+  stale_reads: number;
+  overwritten_writes: number;
+  accepted_forgeries: number;
+  rejected_messages: number;
+}
+
+/** A period in which something went wrong or was waiting. */
+export interface Episode {
+  number: number;
+  kind: string;
+  severity: 'outage' | 'error' | 'warning';
+  seq: number;
+  from_us: number;
+  affected?: readonly string[];
+  cause?: { seq: number; at_us: number; code: string; command: number | null; message: string; arguments: Readonly<Record<string, unknown>> } | null;
+  reason?: string;
+  details?: Readonly<Record<string, unknown>>;
+  cost?: { downtime_us: number; failed_requests: number; unanswered_operations: number; unanswered_api_requests: number; failed_tasks: number; rerun_tasks: number; stale_reads: number; overwritten_writes: number; accepted_forgeries: number };
+  to_us?: number | null;
+  end_seq?: number | null;
+  down_since_us?: number | null;
+}
+
+/** A period of downtime, merged from all episodes. */
+export interface OutageEntity {
+  from_us: number;
+  to_us: number | null;
+  workloads: readonly string[];
+}
