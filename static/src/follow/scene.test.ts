@@ -92,3 +92,9 @@ it('does not tick a phase that was not needed', () => {
   const phases = phasesOf(story as never, { phase: 1, progress } as never);
   expect(phases.map(({ done }) => done)).toEqual([true, true, false, false]);
 });
+
+it('does not show an evicted pod as running', () => {
+  const progress = [{}, {}, { done: true, code: 'running' }, { code: 'evicted' }];
+  const phases = phasesOf({ algorithm: 'kubernetes', subject: {} } as never, { progress } as never);
+  expect(phases.slice(2)).toMatchObject([{ done: false, note: 'not stopped yet' }, { note: 'evicted' }]);
+});

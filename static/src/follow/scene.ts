@@ -109,13 +109,16 @@ export function phasesOf({ algorithm, subject }: FollowedModel, step?: FollowedS
     step?.phase ?? (step?.progress[0]?.done ? step.progress.findIndex(({ done }) => !done) : -1);
   const family = subject.name === undefined ? algorithm : String(subject.kind);
   const isRequest = subject.kind === 'request';
+  const isRemoved = step?.progress.some(({ code }) => code === 'evicted' || code === 'deleted');
   return Array.from({ length: PHASES[isRequest ? 'request' : algorithm] ?? 0 }, (_, index) => {
     const { done = false, code = '', fields = {} } = step?.progress[index] ?? {};
     const { ballot } = fields as FieldsOf;
+    // A pod that is being deleted does not serve, even if its node has not heard of that.
+    const lingers = isRemoved && code === 'running';
     return {
       name: isRequest ? serviceText(`phase-${index + 1}`) : follow(`${family}-phase-${index + 1}`),
-      note: code === '' ? '' : worded(algorithm, `note-${code}`, fields),
-      done: done && code !== 'skipped',
+      note: code === '' ? '' : worded(algorithm, `note-${lingers ? 'lingering' : code}`, fields),
+      done: done && code !== 'skipped' && !lingers,
       current: current === index,
       failed: FAILURES.includes(code),
       ...(isBallot(ballot) ? { election: { node: ballot[1].replace(/\W.*/, ''), round: ballot[0] } } : {}),

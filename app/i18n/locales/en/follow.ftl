@@ -218,6 +218,7 @@ follow-task-abandoned = Client { $node } crashes and forgets { $value }. It may 
 follow-job = the Job { $name }
 follow-new-job = the new Job
 follow-note-running = running
+follow-note-lingering = not stopped yet
 follow-note-endless = none: it never ends
 follow-note-preempting = preempting
 

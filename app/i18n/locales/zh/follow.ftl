@@ -218,6 +218,7 @@ follow-task-abandoned = 客户端 { $node } 宕机，不再记得{ $value }。�
 follow-job = 作业 { $name }
 follow-new-job = 新作业
 follow-note-running = 运行中
+follow-note-lingering = 尚未停止
 follow-note-endless = 无：它不会结束
 follow-note-preempting = 正在抢占
 
