@@ -1,10 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import type { RunTalk, Talk } from '../contract/rest.gen';
+import type { RunTalk, SummaryLine, Talk } from '../contract/rest.gen';
 import { DRAFTED_MAX, draftSteps, newStep, spread } from './draft';
 import { DraftTalk } from './draft_talk.svelte';
 import { startOf } from './talk';
 
-const line = (seconds: number, kind: 'action' | 'leader' | 'outage', text: string, node = '') => ({
+const line = (seconds: number, kind: SummaryLine['kind'], text: string, node = '') => ({
   at_us: seconds * 1e6,
   kind,
   text,
@@ -31,6 +31,18 @@ it('drafts one step for each moment, which stops before the next event and the e
     { at_us: 5_249_999, caption: 'B. C.', highlight: ['s1'] },
     { at_us: 5_300_000, caption: 'D.' },
   ]);
+});
+
+it('drafts a step for each episode, and none for their total', () => {
+  const code = 'requests-failed';
+  const lines = [
+    { ...line(2, 'requests', '92 failed'), code },
+    { ...line(2, 'requests', '26 failed'), code, episode: 1 },
+    { ...line(4, 'episode', 'Two leaders'), code: 'two-leaders', episode: 2 },
+    { ...line(6, 'leader', 'Resumed'), code: 'resumed' },
+  ];
+  const [, ...captions] = draftSteps(lines, 1e7).steps.map(({ caption }) => caption);
+  expect(captions).toEqual(['26 failed.', 'Two leaders.', 'Resumed.']);
 });
 
 it('drafts an empty run and shortens a busy one', () => {

@@ -3,7 +3,10 @@ import type { RunSummary, TalkStep } from '../contract/rest.gen';
 import { ui } from '../i18n';
 import { punctuation } from '../i18n/language';
 
-type Line = Pick<RunSummary['lines'][number], 'at_us' | 'kind' | 'node' | 'text'>;
+type Line = Pick<RunSummary['lines'][number], 'at_us' | 'kind' | 'node' | 'text'> & {
+  code?: string;
+  episode?: number | null;
+};
 
 /** The editor's limits. A caption of this length still fits below the stage. */
 export const LIMITS = { title: 100, caption: 300, notes: 4_000, steps: 200, highlights: 50 } as const;
@@ -40,7 +43,10 @@ function groupByMoment(lines: readonly Line[]): Line[][] {
 
 /** Return an opening step and one for each of the first events from the first action on, and how many were left out. */
 export function draftSteps(lines: readonly Line[], untilUs: number): { steps: TalkStep[]; omitted: number } {
+  // A total over the whole run would be mistaken for the cost of its first episode.
+  const itemized = new Set(lines.filter(({ episode }) => episode).map(({ code }) => code));
   const shown = lines
+    .filter(({ code, episode }) => episode || !itemized.has(code))
     .filter(({ kind, at_us }) => kind !== 'unknown' && at_us <= untilUs)
     .toSorted((a, b) => a.at_us - b.at_us);
   const firstUs = shown.find(({ kind }) => kind !== 'leader')?.at_us ?? 0;
