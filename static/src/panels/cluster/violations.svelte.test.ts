@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { FIELDS } from '../../contract/events.gen';
 import { deferred, openPage, settle } from '../../page/component.testing';
 import type { WireEntry } from '../../history/types';
 import { seqAt } from '../../page/testing';
@@ -59,4 +60,18 @@ it.each([
     },
   ]);
   expect((await seek(atS)).nodes).toEqual(nodes);
+});
+
+it('does not take a forged vote for a commit', async () => {
+  const fields: Record<string, unknown> = { slot: 7, value: ['x'] };
+  const vote: WireEntry = [
+    1,
+    0,
+    null,
+    ['value-accepted', ...FIELDS['value-accepted']!.map((name) => fields[name])],
+    [],
+  ];
+  const forged = { verdict: 'invalid', check: 'validity', seq: 1, fields, proof: [1] };
+  const { slots, claims } = await (await watch([forged], Promise.resolve(vote)))(3);
+  expect([slots, claims]).toEqual([[7], []]);
 });

@@ -8,6 +8,8 @@ import type { VerdictRow } from '../properties/scene';
 import type { Claim } from './log_summary';
 
 const SLOTS_MAX = 2;
+/** One vote violates these checks, so a vote in their evidence is no sign of a commit. */
+const VOTE_CHECKS = ['validity', 'votes-safe'];
 /** Nodes move on to other terms, so they are marked only for this long. */
 const MARKED_US = 1_000_000;
 
@@ -62,11 +64,12 @@ export class Violations {
     });
   }
 
-  async #claimsOf({ proof, fields }: VerdictRow): Promise<Claim[]> {
+  async #claimsOf({ check, proof, fields }: VerdictRow): Promise<Claim[]> {
     const entries = await Promise.all(
       proof.map((seq) => this.app.timeline.fetchEntry(seq).catch(() => undefined)),
     );
     return entries.flatMap((entry) => {
+      if (VOTE_CHECKS.includes(check) && entry?.[3][0] !== 'value-chosen') return [];
       const { slot, value } = entry === undefined ? {} : fieldsOf(entry[3]);
       return Array.isArray(value) && slot === fields?.slot ? { slot: number(slot), value } : [];
     });
