@@ -96,7 +96,7 @@ function expectTask({ phases, past }: Shown, pod: string, job: unknown): void {
   const hasEnded = all(since(own), 'container-finished', 'container-killed').length > 0;
   const runs = started < Infinity && !hasEnded && !lastTag(since(past), node, 'node-killed');
   expect([submit.done, schedule.done]).toEqual([stored !== undefined, node !== undefined]);
-  expect(run.note === 'running').toBe(runs);
+  expect(['running', 'not stopped yet'].includes(run.note)).toBe(runs);
   if (!hasEnded) expect(run.done).toBe(false);
   expect(result.done).toBe(all(past, 'task-answered').some(({ uid }) => uid === job));
 }

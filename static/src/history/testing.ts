@@ -5,6 +5,9 @@
  */
 import type { Change, Frame, Keyframe, RunMeta, WireEntry } from './types';
 
+/** The report of a run in which nothing has gone wrong. */
+export const FIGURES = { version: 1, first_leader_us: 0, downtime_us: 0, down_since_us: null, authentication: true, stale_reads: 0, overwritten_writes: 0, accepted_forgeries: 0, rejected_messages: 0 };
+
 type Label = (string | number)[];
 interface InFlightMessage {
   id: number;
@@ -133,7 +136,7 @@ export class ToyRun {
   }
 
   #start(): void {
-    const changes: Change[] = [['run', 'run', { scenario: 'classroom', seed: 42, constants: { heartbeat_us: 1_000_000 } }]];
+    const changes: Change[] = [['run', 'run', { scenario: 'classroom', seed: 42, constants: { heartbeat_us: 1_000_000 } }], ['report', 'run', FIGURES]];
     for (const [id, role] of MACHINES) {
       const compute = role === 'compute';
       const fields = {

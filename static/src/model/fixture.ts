@@ -1,5 +1,7 @@
 // Test fixtures: cluster states built from plain maps.
 import { ClusterState } from '../history/state';
+import { FIGURES } from '../history/testing';
+import type { Episode, Report } from './report';
 import type { Entities, Fields } from './state';
 
 export function stateOf(kinds: Record<string, Record<string, Fields>>): Entities {
@@ -10,6 +12,13 @@ export function stateOf(kinds: Record<string, Record<string, Fields>>): Entities
     get: (kind, id) => maps.get(kind)?.get(id),
   };
 }
+
+export const reportWith = (episodes: Episode[] = [], figures: Partial<Report['figures']> = {}): Report => ({ figures: { ...FIGURES, ...figures }, episodes, outages: [] });
+
+/** Return an ongoing outage, unless `fields` say otherwise. */
+export const episode = (kind: string, from_us: number, fields: Partial<Episode> = {}): Episode => ({
+  number: 1, kind, severity: 'outage', seq: 0, from_us, affected: [], cause: null, reason: '', details: {}, cost: {}, to_us: null, end_seq: null, down_since_us: from_us, ...fields,
+});
 
 export function storage(...states: [node: string, state?: string][]): Record<string, Fields> {
   return Object.fromEntries(states.map(([node, state = 'up']) => [node, { role: 'storage', zone: 'a', state }]));

@@ -82,7 +82,11 @@ export function servicesOf(state: Entities, nowUs: number): Service[] {
       pod,
       node,
       queue: number(queues[pod]),
-      isDead: !isUp(state, node) || !canReach(state, text(fields.via), node),
+      // The balancer may still list a pod that is no longer reported as ready, which `not-serving` omits.
+      isDead:
+        state.get('not-serving', pod) !== undefined ||
+        !isUp(state, node) ||
+        !canReach(state, text(fields.via), node),
       hasFailed: failures.some((one) => one.pod === pod && nowUs - number(one.at_us) < 2e6),
     });
     const endpoints = list(fields.endpoints)
@@ -109,18 +113,3 @@ export function flightsOf(state: Entities, nowUs: number): { id: string; pod: st
     return share >= 0 && share <= 1 && arrives_us ? { id, pod: text(pod), share } : [];
   });
 }
-
-export interface FailurePeriod {
-  fromUs: number;
-  toUs: number;
-  failed: number;
-}
-
-export const failurePeriods = (state: Entities): FailurePeriod[] =>
-  [...state.kind('traffic').values()]
-    .flatMap(({ periods }) => list(periods).map(record))
-    .map(({ from_us, to_us, failed }) => ({
-      fromUs: number(from_us),
-      toUs: number(to_us),
-      failed: number(failed),
-    }));

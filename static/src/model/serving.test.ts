@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { machine, pod, READY, stateOf } from './fixture';
-import { nodeTolerance, unavailableOf } from './serving';
+import { nodeTolerance } from './serving';
 
 const node = { c1: machine('a'), c2: machine('a'), c3: machine('a'), down: machine('a', 'down') };
 
@@ -25,7 +25,7 @@ it.each([
   expect(nodeTolerance(stateOf({ node, Pod }))).toBe(count);
 });
 
-it('names the unavailable workloads, with which no node may fail', () => {
+it('lets no node fail while a workload is unavailable', () => {
   const state = stateOf({ node, unavailable: { 'Deployment/default/web': {}, 'Service/shop/db': {} } });
-  expect([unavailableOf(state), nodeTolerance(state)]).toEqual([['Deployment web', 'Service shop/db'], -1]);
+  expect(nodeTolerance(state)).toBe(-1);
 });

@@ -1,20 +1,26 @@
 /** What workloads really have, as opposed to what the control plane believes. Pure. */
 import { familiesOf, podsOf, type Pod } from './objects';
+import { hasReport } from './report';
 import { isUp, memoizeByKinds, nodesOf, type Entities } from './state';
 
+/** See app/world/report/detectors/serving.py. Entries without a report tell only whether the pod's node is up. */
 export const isServing = (state: Entities, pod: Pod): boolean =>
-  pod.ready && !pod.deleting && isUp(state, pod.node);
+  pod.ready &&
+  !pod.deleting &&
+  (hasReport(state) ? !state.get('not-serving', pod.id) : isUp(state, pod.node));
 
-/** Return the workloads and Services without a ready pod, as "Deployment web". See app/world/serving.py. */
-export const unavailableOf = (state: Entities): string[] =>
-  [...state.kind('unavailable').keys()].map((id) => id.replace(/\/(default\/)?/, ' '));
+/** Return whether the cluster has compute nodes, and none of them is running. */
+export const hasNoComputeNode = memoizeByKinds(['node'], (state): boolean => {
+  const nodes = nodesOf(state, 'compute');
+  return nodes.length > 0 && !nodes.some((node) => isUp(state, node));
+});
 
 /**
  * Return how many compute nodes may fail at once, whichever they are, with a node left and a ready pod left in every workload. It is -1
  * if that is already not so, and undefined without compute nodes.
  */
 export const nodeTolerance = memoizeByKinds(
-  ['Pod', 'ReplicaSet', 'node', 'unavailable'],
+  ['Pod', 'ReplicaSet', 'node', 'unavailable', 'not-serving'],
   (state: Entities): number | undefined => {
     const nodes = nodesOf(state, 'compute');
     if (nodes.length === 0) return undefined;

@@ -7,6 +7,7 @@ import { LastValidStats } from './last_valid_stats';
 import { loadOf, type Load } from './load';
 import { Throttle } from './throttle.svelte';
 import { ratesOf, type Rates } from './rates';
+import type { Report } from './report';
 import { SlidingWindow, windowStats } from './window';
 
 const INTERVAL_MS = 250;
@@ -44,10 +45,10 @@ export const currentLoad: (app: AppState) => Load = perPage((app) => () => loadO
 /** Return the failed compute nodes and their countdowns. */
 export const currentNodeFailures: (app: AppState) => NodeFailures = perPage((app) => () => (void app.historyLoaded, nodeFailures(app.timeline)));
 
-/** Return the status line and the duration of the current outage. */
-export const currentStatus: (app: AppState) => { line: StatusLine | undefined; outage: string } = perPage((app) => () => {
-  const { state, leaderChanges, nowUs } = app.timeline;
-  return { line: statusLine(state, leaderChanges, nowUs), outage: outageText(state, leaderChanges, nowUs) };
+/** Return the report at the cursor, the status line and the duration of the current outage. */
+export const currentStatus: (app: AppState) => { report: Report; line: StatusLine | undefined; outage: string } = perPage((app) => () => {
+  const [{ state, nowUs }, report] = [app.timeline, app.report.atCursor];
+  return { report, line: statusLine(state, report, nowUs), outage: outageText(report, nowUs) };
 }, true);
 
 /** Return the commit rate and latency. */

@@ -25,7 +25,7 @@ export interface WindowStats {
   /** Commit latencies in microseconds, ascending: from the leader's first accept to the vote that completed the quorum. */
   commitLatenciesUs: number[];
   /** The highest slot that at least two replicas applied, and whether their states were equal there. */
-  equalAt: { slot: number; replicas: number; equal: boolean } | undefined;
+  equalAt: { slot: number; replicas: string[]; equal: boolean } | undefined;
   /** Seqs at which replicas at one slot had different state. */
   differences: number[];
   /** The highest message ID. IDs are sequential, so this is the number of messages sent. */
@@ -58,6 +58,7 @@ const AT = {
   slot: fieldAt('value-chosen', 'slot'),
   tookUs: fieldAt('value-chosen', 'took_us'),
   slotTo: fieldAt('value-applied', 'slot_to'),
+  applier: fieldAt('value-applied', 'node'),
   digest: fieldAt('value-applied', 'digest'),
   id: fieldAt('message-sent', 'id'),
   kind: fieldAt('message-sent', 'kind'),
@@ -82,7 +83,7 @@ function numberAt(event: WireEntry[3], at: number): number | undefined {
 
 interface Applied {
   digest: number;
-  replicas: number;
+  replicas: string[];
   equal: boolean;
 }
 
@@ -119,7 +120,7 @@ class StatsCollector {
       case 'value-chosen':
         return this.#countCommit(entry, numberAt(event, AT.slot), numberAt(event, AT.tookUs));
       case 'value-applied':
-        return this.#apply(entry[0], numberAt(event, AT.slotTo), numberAt(event, AT.digest));
+        return this.#apply(entry[0], String(valueAt(event, AT.applier)), numberAt(event, AT.slotTo), numberAt(event, AT.digest));
       case 'message-sent':
         this.stats.messages = Math.max(this.stats.messages, numberAt(event, AT.id) ?? 0);
         return;
@@ -155,19 +156,19 @@ class StatsCollector {
     if (tookUs !== undefined) this.stats.commitLatenciesUs.push(tookUs);
   }
 
-  #apply(seq: number, slot: number | undefined, digest: number | undefined): void {
+  #apply(seq: number, node: string, slot: number | undefined, digest: number | undefined): void {
     if (slot === undefined || digest === undefined) return;
     const existing = this.#applied.get(slot);
     if (existing === undefined) {
-      this.#applied.set(slot, { digest, replicas: 1, equal: true });
+      this.#applied.set(slot, { digest, replicas: [node], equal: true });
       return;
     }
-    existing.replicas += 1;
+    if (!existing.replicas.includes(node)) existing.replicas.push(node);
     if (existing.digest !== digest) {
       existing.equal = false;
       this.stats.differences.push(seq);
     }
-    if (slot >= (this.stats.equalAt?.slot ?? 0)) {
+    if ((existing.replicas.length > 1 || !existing.equal) && slot >= (this.stats.equalAt?.slot ?? 0)) {
       this.stats.equalAt = { slot, replicas: existing.replicas, equal: existing.equal };
     }
   }

@@ -14,6 +14,7 @@ import { Navigator, type Locate } from './navigator.svelte';
 import type { Preview } from './preview';
 import type { RunSession } from './run_session.svelte';
 import { stallText } from './stall';
+import { RunReport } from './run_report.svelte';
 import { Toasts, type SendOptions } from './toasts.svelte';
 export { appContext, provideApp, useApp } from './context';
 
@@ -56,6 +57,10 @@ export class AppState {
   session: RunSession = $derived(this.navigator.session);
   timeline = $derived(this.session.timeline);
   meta = $derived(this.session.meta);
+  report: RunReport = $derived.by(() => {
+    const { timeline } = this;
+    return new RunReport(timeline, () => timeline === this.timeline && this.connection !== 'none');
+  });
   driver = $derived(this.session.driver);
   access = $derived(this.session.access);
   historyLoaded = $derived(this.session.historyLoaded);

@@ -37,7 +37,6 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
   import { deck } from '../demos/deck.svelte';
   import { course } from '../lessons/course.svelte';
   import LessonGuide from '../lessons/LessonGuide.svelte';
-  import { serviceChanges } from '../model/health/outages';
 
   interface Props {
     app: AppState;
@@ -146,7 +145,7 @@ the URL's fragment, or of the default cluster, with the usual actions. Either ca
 
   function reportStatus(): void {
     const { headUs, leaderChanges, landmarks } = app.timeline;
-    const spans = spansOf(serviceChanges(app.timeline.latestState, leaderChanges), headUs).map((span) => ({ ...span, colour: spanColour(span, landmarks) }));
+    const spans = spansOf(leaderChanges, headUs, app.report.whole.outages).map((span) => ({ ...span, colour: spanColour(span, landmarks) }));
     parent.postMessage({ us: reportedUs, headUs, live: app.meta?.state === 'live' && app.driver, spans }, location.origin);
   }
 

@@ -1,4 +1,4 @@
-/** A page whose commands go to the Python simulator. See tests/support/stage_actions.py. */
+/** A page whose commands go to the Python simulator. See tests/support/page_simulator.py. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -8,6 +8,8 @@ import { ToyRun } from '../history/testing';
 import { Timeline } from '../history/timeline';
 import type { WireEntry } from '../history/types';
 import { useProtocolTerms } from '../i18n';
+import type { Episode } from '../model/report';
+import type { Summary } from '../model/report/summary';
 import { AppState } from '../page/app.svelte';
 import { showTimeline } from '../page/testing';
 import type { Command } from '../wire/socket';
@@ -18,6 +20,7 @@ interface Response {
   rejected: string[];
   violations: string[];
   stories: FollowedModel[];
+  summary: Omit<Summary, 'episodes'> & { episodes: (Episode & { text: string })[] };
 }
 
 let request: (body: object) => Promise<Response>;
@@ -25,7 +28,7 @@ let request: (body: object) => Promise<Response>;
 /** Start a simulator for the tests of this file. It holds one run at a time. */
 export function useSimulator(): void {
   beforeAll(() => {
-    const python = spawn('.venv/bin/python', ['-m', 'tests.support.stage_actions'], {
+    const python = spawn('.venv/bin/python', ['-m', 'tests.support.page_simulator'], {
       cwd: join(import.meta.dirname, '../../..'),
       stdio: ['pipe', 'pipe', 'inherit'],
     });
@@ -78,6 +81,10 @@ export class SimulatedRun {
   /** Apply each command to its own copy of the run, with strict validation. Return the rejections and failures. */
   async dryRun(commands: readonly Command[]): Promise<string[]> {
     return (await request({ dry_run: commands })).rejected;
+  }
+
+  async summary(): Promise<Response['summary']> {
+    return (await request({ summary: true })).summary;
   }
 
   /** Return the steps of every action that can be followed. */

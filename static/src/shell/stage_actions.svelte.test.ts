@@ -3,10 +3,12 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { expectSteps } from '../follow/steps.testing';
 import { landmarkOf } from '../history/entry';
-import { serviceChanges } from '../model/health/outages';
-import { statusLine } from '../model/health/text';
+import { reportOf } from '../model/report';
+import { reportFromSummary } from '../model/report/summary';
+import { episodeText } from '../model/report/text';
 import { ratesOf } from '../model/rates';
 import { reachedLeader } from '../model/replica_facts';
+import { servicesOf } from '../model/services';
 import { nodesOf } from '../model/state';
 import { submitterOf } from '../model/submissions';
 import { SlidingWindow, windowStats } from '../model/window';
@@ -23,7 +25,8 @@ import { tiles } from '../panels/properties/scene';
 import type { Command } from '../wire/socket';
 import { LogReading } from './log_reading.testing';
 import { SimulatedRun, useSimulator } from './simulator.testing';
-import { ONE_TASK } from '../panels/tasks/commands';
+import { ONE_TASK, rollOut, startDeployment, startService } from '../panels/tasks/commands';
+import { workloadFacts } from '../panels/tasks/workload_facts';
 
 const SEEDS = Number(process.env.STAGE_SEEDS ?? 3);
 const PROTOCOLS = ['multipaxos', 'raft'];
@@ -68,7 +71,7 @@ class Stage extends SimulatedRun {
   /** Return the texts of the page at the cursor. */
   get says() {
     const { timeline } = this;
-    const { state, nowUs, cursorSeq, leaderChanges, landmarks } = timeline;
+    const { state, nowUs, cursorSeq, landmarks } = timeline;
     const stats = windowStats(
       this.#window.read(timeline).entries,
       Math.max(0, nowUs - 60_000_000),
@@ -81,10 +84,10 @@ class Stage extends SimulatedRun {
       stats,
       costs: this.#window.costs(),
       verdicts: [],
-      leaderChanges,
+      report: reportOf(state),
       rates: ratesOf(stats, false),
     });
-    const { headline, detail } = statusOf(state, statusLine(state, leaderChanges, nowUs));
+    const { headline, detail } = statusOf(state, reportOf(state), nowUs);
     const recent = timeline.between(nowUs - 15_000_000, nowUs).filter(([seq]) => seq <= cursorSeq);
     const grid = logGrid(state, { columns: 8 });
     return {
@@ -159,7 +162,9 @@ function expectStatus({ status, tile, leaders }: Stage['says'], log: LogReading)
   expect(status).toMatch(
     claims.length > 1
       ? `only ${leader} can commit`
-      : new RegExp(`^${leader} is the leader|reach the leader ${leader}|^Degraded`),
+      : new RegExp(
+          `^${leader} is the leader|reach the leader ${leader}|^Degraded|^(A task|Job|Deployment|The uncommitted)|got no result`,
+        ),
   );
 }
 
@@ -201,6 +206,11 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
     const events = Array.from({ length: timeline.headSeq + 1 }, (_, seq) => landmarkOf(timeline.entry(seq)!));
     expect(stories).not.toEqual([]);
     for (const story of stories) expectSteps(timeline.state, story, events);
+    const summary = await stage.summary();
+    // The page rounds lengths and times in its own way.
+    const words = (text: string): string => text.replace(/[\d.]+ (s|ms|µs|min)\b( \d+ s)?/g, 'T');
+    for (const one of summary.episodes)
+      expect(words(episodeText(one, timeline.headUs))).toBe(words(one.text));
     const [log, keyEvents] = [new LogReading(), new Set(timeline.landmarks.map(({ seq }) => seq))];
     for (let [seq, dueUs] = [0, 0]; seq <= timeline.headSeq; seq++) {
       const entry = timeline.entry(seq)!;
@@ -214,6 +224,12 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
         expectStatus(says, log);
         for (const node of ['w1', 'w2']) expectClient(says.client(node), log);
         expectCaption(says.caption, log);
+        const { state, nowUs } = timeline;
+        if (isDue)
+          expect(reportFromSummary(summary, state, seq, nowUs).figures).toMatchObject({
+            first_leader_us: reportOf(state).figures!.first_leader_us,
+            downtime_us: reportOf(state).figures!.downtime_us,
+          });
       } catch (cause) {
         throw new Error(`At ${JSON.stringify(entry.slice(0, 4))}: ${says.status} ${says.caption}`, { cause });
       }
@@ -265,10 +281,55 @@ it('shows an overload as an outage in the status, the tile and the timeline', as
   expect(stage.says.status).toMatch(/^No request answered for [34]\d.* s1 is overloaded \(backlog: \d+/);
   expect(stage.says.tile.availability).toMatch(/^Overloaded for .*; [34]\d\.\d % uptime/);
   const { state, leaderChanges, headUs } = stage.timeline;
-  expect(spansOf(serviceChanges(state, leaderChanges), headUs).map(({ leader }) => leader)).toEqual([
+  expect(spansOf(leaderChanges, headUs, reportOf(state).outages).map(({ leader }) => leader)).toEqual([
     '',
     's1',
     '',
+  ]);
+});
+
+it('marks a stale read, and names only the equal replicas', async () => {
+  const stage = await new Stage().open('explore');
+  await stage.click('Partition');
+  stage.write('w1', '8');
+  await stage.wait(10);
+  stage.send({ type: 'get-key', client: 'w2', key: 'x', replica: 's2' });
+  await stage.wait(2);
+  expect(stage.says.client('w2')).toMatchObject({ state: 'stale', problem: 'stale value' });
+  expect(stage.says.tile.consistency).toMatch(/^0 violations; 1 stale read; s3, s4 and s5 equal/);
+  expect(stage.says.status).toContain('w2 read the stale value');
+  await stage.wait(5);
+  expect(stage.says.status).not.toContain('stale');
+});
+
+it('leads with a stalled rollout and its cause, but not before that was known', async () => {
+  const stage = await new Stage().open('explore');
+  const { timeline } = stage;
+  stage.send(startDeployment(timeline.state).command);
+  await stage.wait(15);
+  const web = workloadFacts(timeline.state, 9).listed.find(({ workload }) => workload.name === 'web')!;
+  stage.send(rollOut(timeline.state, web.workload, true).command);
+  await stage.wait(40);
+  expect(stage.says.status).toMatch(/^The rollout of Deployment web has stalled: .* Cause, at 27/);
+  expect(stage.says.tile.availability).toMatch(/^Stalled rollout/);
+  await timeline.seekUs(28e6);
+  expect(stage.says.status).toMatch(/^s1 is the leader/);
+});
+
+it('does not count a pod without a route, and withholds later costs from a summary', async () => {
+  const stage = await new Stage().open('explore');
+  const { timeline } = stage;
+  for (const command of startService(timeline.state)) stage.send(command);
+  await stage.wait(20);
+  stage.send({ type: 'isolate-node', node: servicesOf(timeline.state, 0)[0]!.endpoints[0]!.node });
+  await stage.wait(4);
+  expect(workloadFacts(timeline.state, 9).listed[0]!.lines[0]).toBe('3 wanted, 3 believed ready, really 2');
+  expect(stage.says.status).toMatch(/^Requests to Service web fail: .* was isolated/);
+  const { cursorSeq, nowUs } = timeline;
+  await stage.wait(20);
+  const { episodes } = reportFromSummary(await stage.summary(), timeline.state, cursorSeq, nowUs);
+  expect(episodes.map(({ kind, to_us, cost }) => [kind, to_us, cost])).toEqual([
+    ['requests-failing', null, {}],
   ]);
 });
 

@@ -40,7 +40,6 @@ service-band = { $count } { $count ->
    *[other] requests
   } failed
 service-survives = Requests still succeed.
-service-last-failure = The last one failed because { $reason }.
 service-why = The balancer sends requests to the pods that it believes ready, and learns of changes late. A pod’s queue is limited.
 service-request = request { $request }
 service-phase-1 = Choose a pod

@@ -63,9 +63,7 @@ work-refused-taint = untolerated taint
 work-too-large = { $task } needs { $request }; the largest gap is { $most }
 work-fragmented = The nodes have { $total } free in total, but a pod cannot be split between nodes.
 work-no-nodes = No compute node is running.
-work-storage-works = Storage still works, led by { $node }.
 work-tile-no-nodes = No nodes
-work-tile-no-pods = Workload down
 work-tolerance = { $replicas ->
     [one] replica
    *[other] replicas
@@ -77,4 +75,3 @@ work-per-node = { $most ->
     [one] task
    *[other] tasks
   } per node
-work-why-no-pods = A workload or Service serves only through ready pods. Its pods may have been deleted or preempted, may be failing, or may no longer match its selector.

@@ -37,7 +37,6 @@ service-tile-load-balance = 各 Pod 上等待或正在处理的请求。调度�
 service-stale = 沿用旧列表
 service-band = { $count } 个请求失败
 service-survives = 请求仍然成功。
-service-last-failure = 最近一次失败的原因：{ $reason }。
 service-why = 负载均衡器把请求发给它认为就绪的 Pod，而它得知变化总有延迟。Pod 的队列长度也有限。
 service-request = 请求 { $request }
 service-phase-1 = 选择 Pod

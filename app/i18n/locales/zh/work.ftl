@@ -59,11 +59,8 @@ work-refused-taint = 不能容忍节点的污点
 work-too-large = { $task } 需要 { $request }，最大的空位是 { $most }
 work-fragmented = 各节点共空闲 { $total }，但一个 Pod 不能拆分到多个节点上。
 work-no-nodes = 没有运行中的计算节点。
-work-storage-works = 存储仍可用，领导者是 { $node }。
 work-tile-no-nodes = 无计算节点
-work-tile-no-pods = 工作负载中断
 work-tolerance = 个副本，{ $nodes } 个节点
 work-per-node = { $most ->
    *[other] 个任务/节点
   }
-work-why-no-pods = 工作负载或 Service 只能通过就绪的 Pod 提供服务。其 Pod 可能已被删除或抢占、正在出错，或不再匹配其选择算符。

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { LeaderChange } from '../../history/types';
-import { machine, stateOf, storage } from '../fixture';
+import { episode, reportWith, machine, stateOf, storage } from '../fixture';
+import type { Episode } from '../report';
 import type { Fields } from '../state';
 import { healthOf, marksOf, mayFail, replicaMarksOf } from '.';
 import { statusLine } from './text';
@@ -49,27 +49,27 @@ describe('marks', () => {
 });
 
 describe('the status line', () => {
-  const lostAt7: LeaderChange[] = [{ seq: 1, atUs: 4 * S, leader: 's1' }, { seq: 9, atUs: 7 * S, leader: '' }];
+  const lostAt7 = [episode('no-leader', 7 * S)];
   const withLeader = { tally: { leadership: { leader: 's1' } } };
   const withoutLeader = { tally: { leadership: { leader: '' } } };
   const withClients = { ...replicas(5), w1: { role: 'client', state: 'up' }, w2: { role: 'client', state: 'up' } };
 
-  it.each<[name: string, kinds: Kinds, reigns: LeaderChange[], text: string | undefined]>([
+  it.each<[name: string, kinds: Kinds, episodes: Episode[], text: string | undefined]>([
     ['nothing is loaded', { node: {} }, [], undefined],
     ['the first election', {}, [], undefined],
     ['a follower is down', { ...withLeader, node: replicas(5, ['s2']) }, [], undefined],
     ['an election', withoutLeader, lostAt7, 'No leader for 33 s.'],
     ['full disks', { ...withoutLeader, fault: on('full-disk', 's1', 's2', 's3') }, lostAt7, 'Down for 33 s: 2 of 5 replicas can vote, 3 needed. Cause: disk full on s1, s2 and s3.'],
     [
-      'several causes, before the history has loaded',
+      'several causes, without a report',
       { ...withoutLeader, node: replicas(5, ['s1']), fault: on('full-disk', 's2'), cut: between(['s3'], replicaNames(5)) },
-      [{ seq: -1, atUs: 39 * S, leader: '' }],
+      [],
       'Down: 2 of 5 replicas can vote, 3 needed. Cause: s1 down; disk full on s2; s3 cut off.',
     ],
     ['partial loss', { ...withLeader, network: { network: { loss_ppm: 300_000 } } }, [], 'Degraded by message loss.'],
     ['one client is cut off', { ...withLeader, node: withClients, cut: cuts(['w1', 's1']) }, [], 'w1 cannot reach the leader s1.'],
-  ])('%s', (_name, kinds, reigns, text) => {
-    const line = statusLine(stateOf({ node: replicas(5), ...kinds }), reigns, 40 * S);
+  ])('%s', (_name, kinds, episodes, text) => {
+    const line = statusLine(stateOf({ node: replicas(5), ...kinds }), reportWith(episodes), 40 * S);
     expect(line && `${line.state} ${line.cause}`.trim()).toBe(text);
   });
 });

@@ -1,17 +1,14 @@
 /** Health in words: the current state first, then its cause. */
-import type { LeaderChange } from '../../history/types';
 import { listText, spanText, ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
+import { unservedSinceUs, type Report } from '../report';
 import { isUp, nodesOf, number, type Entities } from '../state';
 import { healthOf, type Health } from '.';
 
-/** Return for how long the current outage has lasted, or "" while that is not known. */
-export function outageText(state: Entities, leaderChanges: readonly LeaderChange[], nowUs: number): string {
-  const service = state.get('tally', 'service');
-  if (service?.cause && healthOf(state).leader !== '') return nowUs > number(service.since_us) ? spanText(nowUs - number(service.since_us)) : '';
-  const last = leaderChanges.findLast(({ atUs }) => atUs <= nowUs);
-  // A negative seq is a placeholder until the run's history has loaded.
-  return last === undefined || last.seq < 0 || last.leader !== '' || last.atUs === nowUs ? '' : spanText(nowUs - last.atUs);
+/** Return for how long the replicas have served no client, or "" while that is not known. */
+export function outageText(report: Report, nowUs: number): string {
+  const spanUs = nowUs - (unservedSinceUs(report) ?? nowUs);
+  return spanUs > 0 ? spanText(spanUs) : '';
 }
 
 /** Return why replicas do not count, for example "disk full on s1, s2 and s3; s4 down". */
@@ -37,10 +34,10 @@ export interface StatusLine {
 }
 
 /** Return what to say before anything else, or undefined while the cluster serves every client reliably. */
-export function statusLine(cluster: Entities, leaderChanges: readonly LeaderChange[], nowUs: number): StatusLine | undefined {
+export function statusLine(cluster: Entities, report: Report, nowUs: number): StatusLine | undefined {
   const health = healthOf(cluster);
   const { status, members, leader, cutOffClients } = health;
-  const span = outageText(cluster, leaderChanges, nowUs);
+  const span = outageText(report, nowUs);
   const asSentence = (text: string): string => (text === '' ? '' : text + punctuation('stop'));
   const degraded = health.degradedBy.length === 0 ? '' : asSentence(ui('health-degraded', { faults: degradationText(health) }));
   if (members.length === 0) return undefined;

@@ -34,7 +34,7 @@ describe('the neutral view', () => {
     (settings) => {
       const state = runOf({ protocol: 'two-phase', ...settings });
       useProtocolTerms(termsOf(state));
-      expect(statusLine(state, [], 0)).toBeUndefined();
+      expect(statusLine(state, { episodes: [], outages: [] }, 0)).toBeUndefined();
       expect([...nodeViews(state).values()].map(describeNode)).toEqual(['node', 'node, down', 'node, down']);
       expect(familiesOf(state).size).toBe(0);
     },

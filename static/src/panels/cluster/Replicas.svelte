@@ -223,7 +223,9 @@ The consensus layer: the storage nodes with their roles, terms and election time
         : app.timeline
             .between(nowUs - RESPONSE_US, nowUs)
             .filter(([seq, , , event]) => seq <= cursorSeq && shown.includes(event[1] as string));
-    return shown.map((node) => clientOf(state, node, recent, nowUs, (seq) => app.timeline.entry(seq)));
+    return shown.map((node) =>
+      clientOf(state, node, recent, nowUs, (seq) => app.timeline.entry(seq), app.report.atCursor),
+    );
   });
   /** Nodes keep their places, so a band joins each replica or client that is cut off to the others on its side. */
   const apart = $derived.by(() => {

@@ -5,11 +5,12 @@ import { healthOf } from '../../model/health';
 import { list, number, record, text, type Entities } from '../../model/state';
 import { isTest } from '../../model/test_run';
 import { reachedLeader } from '../../model/replica_facts';
+import { reportOf } from '../../model/report';
 import { jobName } from '../../model/submissions';
 
 export interface Client {
   node: string;
-  state: 'idle' | 'waiting' | 'answered' | 'failed' | 'down';
+  state: 'idle' | 'waiting' | 'answered' | 'stale' | 'failed' | 'down';
   text: string;
   /** Why it cannot be served, or "". */
   problem: string;
@@ -126,6 +127,7 @@ export function clientOf(
   entries: readonly WireEntry[],
   nowUs: number,
   entryAt: (seq: number) => WireEntry | undefined = () => undefined,
+  { episodes } = reportOf(state),
 ): Client {
   const power = text(state.get('node', node)?.state);
   if (power !== 'up')
@@ -140,6 +142,8 @@ export function clientOf(
     return { node, state: 'idle', text: formatMessage('program', 'waiting', { count }), problem: '' };
   }
   const [activity, problem] = [activityOf(state, node, entries, nowUs), problemOf(state, node)];
+  if (episodes.some(({ kind, end_seq }) => kind === 'stale-read' && end_seq === activity.ended?.[0]))
+    return { node, state: 'stale', text: activity.text, problem: ui('cluster-client-stale') };
   // An earlier response would contradict the problem below it. Only a local read succeeds despite the problem.
   if (problem !== '' && activity.state === 'answered' && !activity.isRelevant)
     return { node, state: 'idle', text: '', problem };

@@ -7,6 +7,8 @@ import { at, isUp, list, nodesOf, number, text, type Entities, type Fields } fro
 import { podId, taskName } from '../../model/task_names';
 import { captionOf } from '../caption/latest';
 import { amountText, barsOf, byAge, freeOf, requestOf, taskOf, type Task } from './tasks';
+import { isOngoing, reportOf } from '../../model/report';
+import { episodeTitle } from '../../model/report/text';
 import { hasClient } from '../../model/submissions';
 
 export interface Queue {
@@ -168,6 +170,8 @@ export function queueOf(
   if (lost > 0) return { ...queue, reason: ui('cluster-queue-lost', { count: lost }) };
   if (nodesOf(state, 'api').some((node) => !isUp(state, node)))
     return { ...queue, blocked: true, reason: ui('cluster-queue-api-down') };
+  const retry = reportOf(state).episodes.find((one) => one.kind === 'task-backoff' && isOngoing(one));
+  if (retry && uncommitted === 0) return { ...queue, reason: episodeTitle(retry) };
   return {
     ...queue,
     reason: queue.uncommitted > 0 ? submissionText(state) : idleText(state, recent, followed),

@@ -68,7 +68,7 @@ it('does not take a forged vote for a commit', async () => {
     1,
     0,
     null,
-    ['value-accepted', ...FIELDS['value-accepted']!.map((name) => fields[name])],
+    ['vote-cast', ...FIELDS['vote-cast']!.map((name) => fields[name])],
     [],
   ];
   const forged = { verdict: 'invalid', check: 'validity', seq: 1, fields, proof: [1] };

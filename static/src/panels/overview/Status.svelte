@@ -10,13 +10,13 @@ One sentence about the state of the cluster. "Why?" opens an explanation and the
   import { isRecorded } from '../../page/steps';
   import Popover from '../../widgets/Popover.svelte';
   import { captionOf } from '../caption/latest';
-  import { recentCauses, statusOf, withServices } from './status';
+  import { recentCauses, statusOf } from './status';
   import { servicesOf } from '../../model/services';
 
   const app = useApp();
   let open = $state(false);
   const services = $derived((app.kind('traffic').size > 0 && void app.beat, servicesOf(app.timeline.state, app.timeline.nowUs)));
-  const status = $derived(withServices(statusOf(app.timeline.state, currentStatus(app).line, currentNodeFailures(app)), services));
+  const status = $derived(statusOf(app.timeline.state, currentStatus(app).report, app.timeline.nowUs, currentNodeFailures(app), services));
   const causes = $derived((void app.beat, void app.jumps, recentCauses(app.timeline.landmarks, app.timeline.cursorSeq)));
   const paused = $derived(app.live && !app.playing && !isRecorded(app));
 </script>

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { machine, stateOf, storage } from '../../model/fixture';
-import { statusLine } from '../../model/health/text';
+import { machine, reportWith, stateOf, storage } from '../../model/fixture';
 import type { Fields } from '../../model/state';
 import { quickActions } from './actions';
 import { statusOf } from './status';
@@ -26,7 +25,7 @@ describe('the status sentence', () => {
     [cluster('', ['s1']), "No leader. The followers' election timers are running down."],
     [cluster('', ['s1'], prevote), 'No leader. s3 timed out and started an election.'],
   ])('case %#', (state, expected) => {
-    const { headline, detail } = statusOf(state, statusLine(state, [], 0));
+    const { headline, detail } = statusOf(state, reportWith(), 0);
     expect(`${headline} ${detail}`).toBe(expected);
   });
 
@@ -36,12 +35,12 @@ describe('the status sentence', () => {
   ])('narrates the failure of %d compute nodes', (count, detail) => {
     const state = cluster('s1', [], { run: { run: { constants: { heartbeat_us: 1, grace_us: 6e6, toleration_us: 5e6 } } }, node: { ...storage(...NODES.map((node): [string] => [node])), c1: machine('a', 'down') } });
     const failures = [{ node: 'c1', marked: true, stage: 'evicting', deadline: { atUs: 5e6, exact: true } }] as const;
-    expect(statusOf(state, undefined, { failures, count, nowUs: 1e6 })).toMatchObject({ headline: 'No compute node is running.', detail, explanation: expect.stringContaining('After 6.0 s without a renewal') });
+    expect(statusOf(state, reportWith(), 0, { failures, count, nowUs: 1e6 })).toMatchObject({ headline: 'No compute node is running.', detail, explanation: expect.stringContaining('After 6.0 s without a renewal') });
   });
 
   it('explains a lost quorum', () => {
     const state = cluster('', ['s1', 's2', 's3']);
-    expect(statusOf(state, statusLine(state, [], 0))).toMatchObject({ alarming: true, explanation: expect.stringContaining('A quorum is 3 of 5') });
+    expect(statusOf(state, reportWith(), 0)).toMatchObject({ alarming: true, explanation: expect.stringContaining('A quorum is 3 of 5') });
   });
 });
 

@@ -1,18 +1,20 @@
 /** The overview's status sentence, and the explanation behind its "Why?" button. Pure. */
 import type { Landmark } from '../../history/types';
-import { firstNames, formatMessage, ui } from '../../i18n';
+import { formatMessage, ui } from '../../i18n';
 import { punctuation } from '../../i18n/language';
 import { failureSentence } from '../../model/eviction_text';
 import { NO_FAILURES, type NodeFailures } from '../../model/evictions';
 import { healthOf } from '../../model/health';
-import { problemsText, staleLeaders, type StatusLine } from '../../model/health/text';
+import { problemsText, staleLeaders, statusLine, type StatusLine } from '../../model/health/text';
 import { loadOf } from '../../model/load';
 import { configurationsOf } from '../../model/quorums';
 import { decisionOf } from '../../model/roles';
 import { canReach, hasLeaders, isManual, isUp, nodesOf, record, type Entities } from '../../model/state';
 import { electionOf } from '../log/election';
-import { nodeTolerance, unavailableOf } from '../../model/serving';
-import { outcomeText, serviceText, type Service } from '../../model/services';
+import { currentEpisodes, isAboutQuorum, isOngoing, type Episode, type Report } from '../../model/report';
+import { causeText, episodeText, episodeTitle } from '../../model/report/text';
+import { hasNoComputeNode } from '../../model/serving';
+import { serviceText, type Service } from '../../model/services';
 
 export interface Status {
   headline: string;
@@ -28,6 +30,7 @@ const CAUSES: ReadonlySet<string> = new Set([
   'node-unreachable', 'node-reachable', 'tasks-submitted', 'submission-failed', 'configuration-in-force',
 ]);
 const CAUSES_MAX = 5;
+const EXPLAINED_MAX = 2;
 
 const join = (...sentences: string[]): string => sentences.filter((sentence) => sentence !== '').join(punctuation('between-sentences').slice(1));
 
@@ -43,43 +46,53 @@ function electionProgress(state: Entities): string {
 }
 
 /** Say which compute nodes have failed, and what happens next to one of them, preferring one with a countdown. */
-function computeText(state: Entities, { failures, count, nowUs }: NodeFailures): string {
-  const failure = failures.find(({ deadline }) => deadline !== undefined) ?? failures[0]!;
+function computeText(state: Entities, { failures, count, nowUs }: NodeFailures): [event: string, next: string] {
+  const failure = failures.find(({ deadline }) => deadline !== undefined) ?? failures[0];
+  if (failure === undefined) return ['', ''];
   const condition = failure.stage === 'returning' ? 'back' : state.get('node', failure.node)?.state;
   const event = count > 1 ? ui('overview-compute-failures', { count }) : ui('overview-compute-failed', { node: failure.node, condition });
-  return join(event, failureSentence(failure, nowUs));
+  return [event, failureSentence(failure, nowUs)];
 }
 
-/** Describe the cluster. `line` is the status line that the other views show, if there is one. */
-export function statusOf(state: Entities, line: StatusLine | undefined, compute = NO_FAILURES): Status {
-  const status = consensusStatus(state, line);
-  const health = healthOf(state);
-  const api = nodesOf(state, 'api').some((node) => !isUp(state, node)) ? ui('overview-api-down') : '';
-  if (nodeTolerance(state) === -1 && health.leader !== '' && line === undefined) {
-    const names = unavailableOf(state);
-    const headline = names.length === 0 ? formatMessage('work', 'no-nodes') : ui('health-no-ready-pod', { workloads: firstNames(names) }) + punctuation('stop');
-    const detail = compute.count > 0 ? computeText(state, compute) : formatMessage('work', 'storage-works', { node: health.leader });
-    return { headline, detail: join(detail, api), explanation: compute.count > 0 ? ui('overview-why-eviction', record(state.get('run', 'run')?.constants)) : formatMessage('work', 'why-no-pods'), alarming: true };
+const sentence = (text: string): string => text + punctuation('stop');
+const titleOf = (episode: Episode | undefined): string => (episode ? sentence(episodeTitle(episode)) : '');
+const apiText = (state: Entities): string => (nodesOf(state, 'api').some((node) => !isUp(state, node)) ? ui('overview-api-down') : '');
+
+/** Describe the worst current episode and its cause, with at most one other fact. Without one, describe the machines. */
+export function statusOf(state: Entities, report: Report, nowUs: number, compute = NO_FAILURES, services: readonly Service[] = []): Status {
+  const line = statusLine(state, report, nowUs);
+  const base = machineStatus(state, line, compute);
+  if (report.figures === undefined && state.get('run', 'run')) return { ...base, detail: join(base.detail, ui('report-unknown')) };
+  const current = currentEpisodes(report, nowUs);
+  const episodes = current.filter((episode) => !isAboutQuorum(episode));
+  const [worst, occurred] = [episodes[0], episodes.find((episode) => !isOngoing(episode))];
+  const alarming = worst !== undefined && worst.severity !== 'warning';
+  const described = current.slice(0, EXPLAINED_MAX).map((episode) => sentence(episodeText(episode, nowUs)));
+  if (worst === undefined || base.alarming || (line !== undefined && !alarming)) {
+    const survives = base.alarming && services.some(({ stale, recent }) => stale && recent.ok > 0) && services.every(({ recent }) => recent.failed === 0);
+    const also = survives ? serviceText('survives') : titleOf(alarming ? worst : occurred);
+    return { ...base, detail: join(base.detail, also), explanation: join(...described, base.explanation) };
   }
-  if ((compute.count === 0 && api === '') || health.leader === '' || status.alarming) return status;
+  const [event, next] = computeText(state, compute);
+  const unrelated = episodes.find(({ kind, cause }) => kind !== worst.kind && cause?.seq !== worst.cause?.seq);
+  const also = (occurred !== worst && titleOf(occurred)) || line?.state || apiText(state) || next || titleOf(unrelated && { ...unrelated, reason: '' });
+  const background = worst.cost.failed_requests ? serviceText('why') : event || line ? base.explanation : '';
+  return { headline: titleOf(worst), detail: join(worst.cause ? sentence(causeText(worst)) : '', also), explanation: join(...described, background), alarming };
+}
+
+/** Describe the replicas, and any compute node or API server that has failed. */
+function machineStatus(state: Entities, line: StatusLine | undefined, compute: NodeFailures): Status {
+  const [status, health, api] = [consensusStatus(state, line), healthOf(state), apiText(state)];
+  if (health.leader === '' || status.alarming) return status;
+  const failed = join(...computeText(state, compute));
+  const eviction = failed && ui('overview-why-eviction', record(state.get('run', 'run')?.constants));
+  if (line === undefined && hasNoComputeNode(state)) {
+    return { headline: formatMessage('work', 'no-nodes'), detail: join(failed, api), explanation: eviction || status.explanation, alarming: true };
+  }
+  if (failed === '' && api === '') return status;
   const routine = line === undefined && problemsText(health) === '';
-  const detail = join(routine ? '' : status.detail, api);
-  if (compute.count === 0) return { ...status, detail };
-  const explanation = ui('overview-why-eviction', record(state.get('run', 'run')?.constants));
-  return { ...status, detail: join(detail, computeText(state, compute)), explanation: routine ? explanation : join(status.explanation, explanation) };
-}
-
-/** Add what users get. Failing requests come first, unless the control plane is in trouble too. */
-export function withServices(status: Status, services: readonly Service[]): Status {
-  const failing = services.find(({ recent }) => recent.failed > 0);
-  if (failing?.failure === undefined) {
-    const survives = status.alarming && services.some(({ recent, stale }) => stale && recent.ok > 0);
-    return survives ? { ...status, detail: join(status.detail, serviceText('survives')) } : status;
-  }
-  const headline = outcomeText(failing) + punctuation('stop');
-  if (status.alarming) return { ...status, detail: join(headline, status.detail) };
-  const detail = serviceText('last-failure', { reason: formatMessage('request', `reason-${failing.failure.reason}`) });
-  return { headline, detail, explanation: join(serviceText('why'), status.detail), alarming: true };
+  const detail = join(routine || (api && failed) ? '' : status.detail, api, failed);
+  return { ...status, detail, explanation: (routine && eviction) || join(status.explanation, eviction) };
 }
 
 function explanationCode(state: Entities): string {

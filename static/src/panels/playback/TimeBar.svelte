@@ -11,16 +11,15 @@ acts as a slider for keyboards and screen readers.
   import { useApp } from '../../page/app.svelte';
   import { has, ui } from '../../i18n';
   import { fitCanvas, CanvasTheme, pixelRatio } from '../../widgets/canvas.svelte';
-  import { hasLeaders } from '../../model/state';
+  import { hasLeaders, record } from '../../model/state';
   import { story } from '../bugs/story.svelte';
   import { faultTitle } from '../../i18n/faults';
   import { bandsOf, FaultSpanCache } from './bands';
   import { barFont, paintBar } from './paint';
-  import { barScene } from './scene';
+  import { barScene, episodesAt } from './scene';
   import { step } from '../../page/steps';
   import { stableWindow, liveWindow, spanUs, zoomWindow, type Window } from './window';
-  import { serviceChanges } from '../../model/health/outages';
-  import { failurePeriods } from '../../model/services';
+  import { episodeText } from '../../model/report/text';
 
   interface Props {
     /** The scale relative to 12 px text. Defaults to the page's zoom. */
@@ -48,6 +47,7 @@ acts as a slider for keyboards and screen readers.
   const unit = $derived(unitOverride ?? theme.unit);
   let window: Window = { fromUs: 0, toUs: 40_000_000 };
   let dragging = $state(false);
+  let tooltip = $state('');
   let valueText = $state('');
   let valueMs = $state(0);
   let headMs = $state(0);
@@ -74,7 +74,7 @@ acts as a slider for keyboards and screen readers.
       ? Math.round(nowUs / (span / width / 2))
       : `${nowUs} ${Math.round(headUs / (span / width))}`;
     // The loaded history can be as long as its placeholder, so compare its first entry too.
-    const history = `${landmarks.length} ${leaderChanges.length} ${leaderChanges[0]?.seq}`;
+    const history = `${landmarks.length} ${leaderChanges.length} ${leaderChanges[0]?.seq} ${app.timeline.latestState.version('episode')}`;
     const due = live && playing && performance.now() - paintedMs < FOLLOW_MS ? '' : `${steps} ${history}`;
     const state = [
       live,
@@ -90,6 +90,7 @@ acts as a slider for keyboards and screen readers.
       theme.version,
       pixelRatio(),
       range?.toUs,
+      app.report.loaded?.seq,
     ].join();
     if (state === painted.slice(0, state.length) && (due === '' || painted === `${state}|${due}`))
       return false;
@@ -121,11 +122,13 @@ acts as a slider for keyboards and screen readers.
   function visibleLeaderChanges(): readonly LeaderChange[] {
     const { timeline } = app;
     return hasLeaders(timeline.state) || app.reportsRaft
-      ? visibleOnly(serviceChanges(timeline.latestState, timeline.leaderChanges))
+      ? visibleOnly(timeline.leaderChanges)
       : [{ seq: -1, atUs: 0, leader: UNKNOWN_LEADER }];
   }
 
   function nameOf(mark: Landmark): string {
+    if (mark.fields.fault === 'authentication' && mark.tag === 'fault-began')
+      return ui('authentication', { on: Boolean(record(mark.fields.detail).on) });
     if (mark.tag === 'fault-began') return faultTitle(String(mark.fields.fault));
     const code = `mark-${mark.tag}`;
     return has('ui', code) ? ui(code, mark.fields) : '';
@@ -148,7 +151,7 @@ acts as a slider for keyboards and screen readers.
     const scale = new TimeScale(window.fromUs, window.toUs, width);
     g.font = barFont(colours, unit, 600);
     const scene = barScene({
-      failures: failurePeriods(timeline.latestState),
+      report: app.onLessonRecording ? app.report.atCursor : app.report.whole,
       scale,
       nowUs: timeline.nowUs,
       headUs: Math.max(timeline.nowUs, timeline.live ? timeline.nowUs : visibleUntilUs()),
@@ -165,6 +168,8 @@ acts as a slider for keyboards and screen readers.
           scale,
           timeline.live ? timeline.nowUs : visibleUntilUs(),
         );
+    const hovered = hover === null || dragging ? [] : episodesAt(scene, hover);
+    tooltip = hovered.map((episode) => episodeText(episode, visibleUntilUs())).join('\n');
     paintBar(g, colours, scene, { width, unit, hover: dragging ? null : hover, bands });
   });
 
@@ -257,6 +262,7 @@ acts as a slider for keyboards and screen readers.
     aria-valuemax={range === undefined ? Math.max(valueMs, headMs) : range.toUs / 1000}
     aria-valuenow={valueMs}
     aria-valuetext={valueText}
+    title={tooltip || undefined}
     onkeydown={onKey}
     onpointerdown={start}
     onpointermove={move}

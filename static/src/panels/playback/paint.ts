@@ -55,7 +55,12 @@ export function paintBar(
 }
 
 function paintBlock(g: CanvasRenderingContext2D, colours: Colours, block: Block, u: number): void {
-  const [y, h] = block.kind === 'failing' ? [35 * u, 7 * u] : [30 * u, 12 * u];
+  const [y, h] =
+    block.kind === 'failing'
+      ? [35 * u, 7 * u]
+      : block.kind === 'episode'
+        ? [26.5 * u, 2 * u]
+        : [30 * u, 12 * u];
   g.globalAlpha = block.ahead ? 0.4 : 1;
   if (block.kind === 'leaderless' || block.kind === 'starting') {
     const outage = block.kind === 'leaderless';

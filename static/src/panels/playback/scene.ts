@@ -4,12 +4,13 @@ import { UNKNOWN_LEADER } from '../../history/timeline';
 import type { Landmark, LeaderChange } from '../../history/types';
 import { spanText, ui } from '../../i18n';
 import { termColour } from '../../model/terms';
-import { serviceText, type FailurePeriod } from '../../model/services';
+import type { Episode, Outage, Report } from '../../model/report';
+import { serviceText } from '../../model/services';
 
 export interface Span {
   fromUs: number;
   toUs: number;
-  /** Empty while no leader could commit. */
+  /** Empty before the first leader and during an outage. */
   leader: string;
 }
 
@@ -32,11 +33,12 @@ export interface Label {
 export interface Block {
   x: number;
   width: number;
-  kind: 'led' | 'leaderless' | 'starting' | 'failing';
+  kind: 'led' | 'leaderless' | 'starting' | 'failing' | 'episode';
   /** The colour token of a leader's period. */
   colour: string;
   /** The mark is after the cursor. */
   ahead: boolean;
+  episode?: Episode;
 }
 
 export interface BarScene {
@@ -54,8 +56,7 @@ export interface BarInput {
   live: boolean;
   leaderChanges: readonly LeaderChange[];
   landmarks: readonly Landmark[];
-  /** The periods in which requests to a Service failed. */
-  failures?: readonly FailurePeriod[];
+  report?: Report;
   /** Returns a key event's short label, or "" for an unlabelled tick. */
   name: (landmark: Landmark) => string;
   /** Returns a text's width in the bar's font, in pixels. */
@@ -66,12 +67,29 @@ export interface BarInput {
 export const LABEL_GAP = 12;
 const MARKS_MAX = 400;
 const LABELS_MAX = 60;
+const HOVER_PX = 3;
+const HOVERED_MAX = 4;
 
-/** Convert leadership changes into spans that cover the whole run. */
-export function spansOf(leaderChanges: readonly LeaderChange[], headUs: number): Span[] {
+/** Convert leadership changes and outages into spans that cover the whole run. */
+export function spansOf(
+  leaderChanges: readonly LeaderChange[],
+  headUs: number,
+  outages: readonly Outage[] = [],
+): Span[] {
+  const edges = outages.flatMap(({ from_us, to_us }) => [
+    { atUs: from_us, by: 1 },
+    { atUs: to_us ?? Infinity, by: -1 },
+  ]);
+  const changes = [...leaderChanges, ...edges.filter(({ atUs }) => atUs <= headUs)].sort(
+    (a, b) => a.atUs - b.atUs,
+  );
   const spans: Span[] = [];
   let open: Span = { fromUs: 0, toUs: headUs, leader: '' };
-  for (const { atUs, leader } of leaderChanges) {
+  let [elected, down] = ['', 0];
+  for (const change of changes) {
+    if ('by' in change) down += change.by;
+    else elected = change.leader;
+    const [atUs, leader] = [change.atUs, down > 0 ? '' : elected];
     if (leader === open.leader) continue;
     if (atUs > open.fromUs) spans.push({ ...open, toUs: atUs });
     open = { fromUs: atUs, toUs: headUs, leader };
@@ -85,13 +103,13 @@ export const isStartup = (span: Span): boolean => span.leader === '' && span.fro
 
 export function barScene(input: BarInput): BarScene {
   const { scale, nowUs, live } = input;
-  const spans = spansOf(input.leaderChanges, input.headUs);
+  const spans = spansOf(input.leaderChanges, input.headUs, input.report?.outages);
   const taken: Label[] = [];
   const { marks, labels } = marksOf(input, taken);
   const gaps = leaderlessLabels(input, spans, taken);
-  const failing = failureBlocks(input, taken, gaps);
+  const episodes = episodeBlocks(input, taken, gaps);
   return {
-    blocks: [...spans.flatMap((span) => blocksOf(span, input)), ...failing],
+    blocks: [...spans.flatMap((span) => blocksOf(span, input)), ...episodes],
     marks,
     labels: [...labels, ...gaps, ...ticksOf(input, taken)],
     cursorX: scale.toX(nowUs),
@@ -244,21 +262,31 @@ function leaderlessLabels(input: BarInput, spans: readonly Span[], taken: Label[
   return labels;
 }
 
-/** Return the blocks for failed requests, and add their labels. */
-function failureBlocks(input: BarInput, taken: Label[], labels: Label[]): Block[] {
-  const { scale, headUs, nowUs, failures = [] } = input;
-  return failures.toReversed().flatMap(({ fromUs, toUs, failed }) => {
-    const [x, right] = [Math.max(0, scale.toX(fromUs)), scale.toX(Math.min(toUs, headUs))];
-    if (fromUs > headUs || right < 0 || x > scale.width) return [];
-    // A lesson hides what lies ahead, which the count would include.
-    if (toUs <= headUs) {
-      const text = serviceText('band', { count: failed });
+/** Return a block for each episode, and add the labels of those in which requests failed. */
+function episodeBlocks(input: BarInput, taken: Label[], labels: Label[]): Block[] {
+  const { scale, headUs, nowUs, report } = input;
+  return (report?.episodes ?? []).toReversed().flatMap((episode) => {
+    const { from_us, to_us, cost } = episode;
+    const [x, right] = [Math.max(0, scale.toX(from_us)), scale.toX(Math.min(to_us ?? headUs, headUs))];
+    if (from_us > headUs || right < 0 || x > scale.width) return [];
+    if (cost.failed_requests) {
+      const text = serviceText('band', { count: cost.failed_requests });
       const width = input.measure(text);
       place({ text, x: Math.min(x, scale.width - width), width, tone: 'bad', row: 'below' }, taken, labels);
     }
-    return { x, width: Math.max(3, right - x), kind: 'failing', colour: 'bad', ahead: fromUs > nowUs };
+    const kind = episode.kind === 'requests-failing' ? 'failing' : 'episode';
+    const colour = episode.severity === 'warning' ? 'ink-3' : 'bad';
+    return { x, width: Math.max(4, right - x), kind, colour, ahead: from_us > nowUs, episode };
   });
 }
+
+/** Return the episodes under the pointer, the shortest first. */
+export const episodesAt = ({ blocks }: BarScene, at: number): Episode[] =>
+  blocks
+    .filter(({ x, width }) => at >= x - HOVER_PX && at <= x + width + HOVER_PX)
+    .sort((a, b) => a.width - b.width)
+    .flatMap(({ episode }) => episode ?? [])
+    .slice(0, HOVERED_MAX);
 
 function ticksOf(input: BarInput, taken: Label[]): Label[] {
   const { scale } = input;

@@ -185,7 +185,7 @@ describe('the cluster of a test', () => {
 
   it('has no quorum to lose', () => {
     const state = testState(50, { partition: { p: { groups: [['n0'], otherSide(testState(50).kind('node'), ['n0'])] } } });
-    expect([healthOf(state).members, statusLine(state, [], 0)]).toEqual([[], undefined]);
+    expect([healthOf(state).members, statusLine(state, { episodes: [], outages: [] }, 0)]).toEqual([[], undefined]);
     expect(['n0', 'n1', 'clients', 'services'].map(marksOf(state))).toEqual(['cut', '', '', '']);
     expect(describeNode(nodeViews(state).get('n1')!)).not.toMatch(/follower|promised|log/);
   });

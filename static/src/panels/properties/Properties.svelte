@@ -42,7 +42,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
   const earlier = $derived(new EarlierCosts(app.timeline, WINDOW_US));
   const input = $derived.by(() => {
     void throttle.stamp;
-    const { state: cluster, nowUs, cursorSeq, leaderChanges } = app.timeline;
+    const { state: cluster, nowUs, cursorSeq } = app.timeline;
     const { entries, firstSeq, firstUs, truncated } = recent.read(app.timeline);
     // Start the window at the oldest entry in memory.
     const covers = firstSeq === 0 || (!truncated && firstUs <= nowUs - WINDOW_US);
@@ -58,7 +58,7 @@ The seven properties as one strip. Each shows its value at the cursor, and opens
       stats: lastValid.update(app.timeline, windowStats(entries, fromUs, nowUs, bins)),
       costs: recent.costs(),
       verdicts,
-      leaderChanges,
+      report: app.report.atCursor,
       load: currentLoad(app),
     };
   });

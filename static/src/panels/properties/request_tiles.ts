@@ -12,7 +12,7 @@ export function withRequests(tiles: readonly Tile[], services: readonly Service[
   const queues = services.flatMap(({ endpoints }) => endpoints.map(({ queue }) => queue));
   const replaced: Record<string, Partial<Tile> | false> = {
     availability: {
-      sign: recent.failed > 0 ? 'bad' : 'ok',
+      sign: recent.failed > 0 ? 'bad' : tiles[0]!.sign === 'ok' || tiles[0]!.sign === 'idle' ? 'ok' : 'warn',
       value: `${100 - failedPercent(recent)} %`,
       unit: serviceText('unit-requests'),
       chart: { kind: 'line', values: shares, low: 0, high: 1 },

@@ -2,13 +2,13 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { leaderChangeOf } from '../../history/marks';
 import { ClusterState } from '../../history/state';
 import type { WireEntry } from '../../history/types';
 import { number } from '../../model/state';
 import { healthOf, mayFail } from '../../model/health';
 import { loadOf } from '../../model/load';
-import { responseShare, uptimeShare } from './scene';
+import { reportOf, uptimeShare } from '../../model/report';
+import { responseShare } from './scene';
 import { windowStats } from '../../model/window';
 
 interface Sample {
@@ -34,11 +34,10 @@ it('the dashboard and properties.py compute the same metrics under faults', () =
   for (const { name, now_us: nowUs, entries, figures } of samples) {
     for (const entry of entries) state.apply(entry[4]);
     log.push(...entries);
-    const leaderChanges = log.filter((entry) => entry[3][0] === 'leadership-tallied').map(leaderChangeOf);
     const load = loadOf(state);
     const leadership = state.get('tally', 'leadership');
     const page: Record<string, number> = {
-      availability_leader_ppm: parts(uptimeShare(state, nowUs, leaderChanges), 1e6),
+      availability_leader_ppm: parts(uptimeShare(reportOf(state), nowUs), 1e6),
       availability_ops_ppm: parts(responseShare(state), 1e6),
       fault_tolerance_may_fail: mayFail(healthOf(state)),
       fault_tolerance_recovered_us: number(leadership?.recovered_us, NONE),

@@ -1,7 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import { UNKNOWN_LEADER } from '../../history/marks';
 import type { WireEntry } from '../../history/types';
-import { stateOf, storage } from '../../model/fixture';
+import { episode, reportWith, stateOf, storage } from '../../model/fixture';
 import type { Fields } from '../../model/state';
 import { ratesOf } from '../../model/rates';
 
@@ -17,7 +16,6 @@ vi.mock('../../contract/events.gen', () => ({
 }));
 
 const { bars, linePath } = await import('./spark');
-const { leaderUptimeShares: ledShares } = await import('./leader_uptime');
 const { tileAriaLabel, tiles } = await import('./scene');
 const { lastEntries, percentile, windowStats } = await import('../../model/window');
 
@@ -34,6 +32,7 @@ function read(kinds: Record<string, Record<string, Fields>>, log: WireEntry[] = 
     rates: ratesOf(windowStats(log, 0, 60 * S, 30)),
     verdicts: [],
     costs: NO_COSTS,
+    report: reportWith([], { first_leader_us: null }),
     ...more,
   });
   return Object.fromEntries(all.map((tile) => [tile.code, tile]));
@@ -150,9 +149,6 @@ describe('window statistics', () => {
   });
 });
 
-/** A leader from the start of the run. */
-const FIRST = { seq: 0, atUs: 0, leader: 's1' };
-
 describe('tiles', () => {
   const five = storage(['s1'], ['s2'], ['s3'], ['s4'], ['s5']);
   const led = { leader: 's1', led_us: 0, since_us: 6 * S, changes: 1, recovered_us: 212_000 };
@@ -169,20 +165,14 @@ describe('tiles', () => {
       tally: { ops: { invoked: 120, ok: 80, failed: 5, unknown: 15 }, leadership: led },
     };
     const timedOut = [entry(30 * S, 'operation-ended', 'w1', 'unknown')];
-    expect(shown(read(kinds, timedOut, { leaderChanges: [FIRST] }).availability)).toEqual([
+    expect(shown(read(kinds, timedOut, { report: reportWith([], { downtime_us: 6 * S }) }).availability)).toEqual([
       'Up',
       '90.0 % uptime',
       '85.0 % of requests answered',
       'ok',
     ]);
-    const loading = [
-      { ...FIRST, leader: UNKNOWN_LEADER },
-      { ...FIRST, atUs: 5 * S },
-    ];
-    expect(
-      read(kinds, [], { leaderChanges: loading }).availability!.unit,
-      'the first election has not loaded yet',
-    ).toBe('');
+    const { availability, security } = read(kinds, [], { report: { episodes: [], outages: [] } });
+    expect([availability!.sign, security!.sign], 'without a report').toEqual(['idle', 'idle']);
   });
 
   it.each([
@@ -200,8 +190,8 @@ describe('tiles', () => {
     ['Down', { ...five, ...storage(['s1', 'down'], ['s2', 'down'], ['s3', 'down']) }],
   ])('availability: an outage is the headline: %s', (state, node) => {
     const tally = { leadership: { ...led, leader: '', led_us: 45 * S, since_us: null } };
-    const leaderChanges = [FIRST, { seq: 9, atUs: 45 * S, leader: '' }];
-    expect(shown(read({ node, tally }, [], { leaderChanges }).availability)).toEqual([
+    const report = reportWith([episode('no-leader', 45 * S)], { down_since_us: 45 * S });
+    expect(shown(read({ node, tally }, [], { report }).availability)).toEqual([
       state,
       'for 15 s',
       '75.0 % uptime',
@@ -239,34 +229,10 @@ describe('tiles', () => {
     ]);
   });
 
-  it.each<[name: string, leaderChanges: [atS: number, leader: string][], shares: number[]]>([
-    ['nobody yet', [], [0, 0, 0, 0]],
-    [
-      'from 2 to 5 s, and from 6 s on',
-      [
-        [2, 's1'],
-        [5, ''],
-        [6, 's2'],
-      ],
-      [0, 1, 0.5, 1],
-    ],
-    [
-      'since before',
-      [
-        [-9, 's1'],
-        [1, ''],
-      ],
-      [0.5, 0, 0, 0],
-    ],
-  ])('leader share of 8 s in four parts: %s', (_name, leaderChanges, shares) => {
-    expect(
-      ledShares(
-        leaderChanges.map(([atS, leader], seq) => ({ seq, atUs: atS * S, leader })),
-        0,
-        8 * S,
-        4,
-      ),
-    ).toEqual(shares);
+  it('availability: the chart shows the start and the outages', () => {
+    const report = { ...reportWith([], { first_leader_us: 2 * S }), outages: [{ from_us: 5 * S, to_us: 6 * S }] };
+    const { chart } = read({ node: five, tally: { leadership: led } }, [], { report }).availability!;
+    expect(chart).toMatchObject({ values: [0, 1, 0.5, ...Array<number>(27).fill(1)] });
   });
 
   describe('performance', () => {
@@ -369,13 +335,15 @@ describe('tiles', () => {
     expect([tile.value, tile.sign, tile.line]).toEqual([value, sign, line]);
   });
 
-  it('security: rejected messages out of all messages', () => {
-    const log = [entry(1, 'message-sent', 18204, 'accept')];
-    const { security } = read(
-      { node: { s1: { ...five.s1, refused: 2 }, s2: { ...five.s2, refused: 1 } } },
-      log,
-    );
-    expect([security!.value, security!.line]).toEqual(['3', 'of 18,204 messages']);
+  it.each([
+    [true, 0, ['3', 'rejected', 'of 18,204 messages', 'ok', 'tick']],
+    [false, 0, ['Auth off', '', 'Authentication off; forgeries: 0 accepted, 3 rejected', 'warn', 'none']],
+    [false, 1, ['Auth off', '1 accepted', 'Authentication off; forgeries: 1 accepted, 3 rejected', 'bad', 'none']],
+    [true, 1, ['1', 'accepted', 'Authentication on; forgeries: 1 accepted, 3 rejected', 'bad', 'none']],
+  ])('security: authentication %s, %d accepted', (authentication, accepted_forgeries, expected) => {
+    const report = reportWith([], { authentication, accepted_forgeries, rejected_messages: 3 });
+    const { security } = read({}, [entry(1, 'message-sent', 18204, 'accept')], { report });
+    expect([...shown(security), security!.chart.kind]).toEqual(expected);
   });
 
   describe('scalability', () => {

@@ -1,19 +1,17 @@
 /** The seven properties, each with a value, a status and a one-line description. Pure. */
-import type { LeaderChange } from '../../history/types';
 import type { RunVerdict } from '../../contract/rest.gen';
 import { countText, formatMessage, listText, spanText, ui } from '../../i18n';
-import { hasLeaders, nodesOf, number, type Entities } from '../../model/state';
+import { byName, hasLeaders, nodesOf, number, type Entities } from '../../model/state';
 import { healthOf, replicaMarksOf, type Health, type ReplicaMark, type Status } from '../../model/health';
 import { degradationText, outageText, problemsText } from '../../model/health/text';
 import type { Rates } from '../../model/rates';
 import { formatMetric } from '../../model/balance';
 import { loadOf, type Load } from '../../model/load';
 import { hasEnoughData } from '../../model/last_valid_stats';
-import { UNKNOWN_LEADER } from '../../history/marks';
-import { leaderUptimeShares } from './leader_uptime';
 import type { Costs, WindowStats } from '../../model/window';
-import { servedUs, serviceChanges } from '../../model/health/outages';
-import { nodeTolerance } from '../../model/serving';
+import { currentEpisodes, isAboutQuorum, isOngoing, uptimeShare, uptimeShares, type Report } from '../../model/report';
+import { costText, episodeName, episodeTitle } from '../../model/report/text';
+import { hasNoComputeNode, nodeTolerance } from '../../model/serving';
 
 export type Sign = 'ok' | 'warn' | 'bad' | 'idle';
 
@@ -47,8 +45,7 @@ export interface TileInput {
   /** The costs around the last write, for those that the window does not have. */
   earlierCosts?: Costs | undefined;
   verdicts: readonly VerdictRow[];
-  /** The leadership changes. */
-  leaderChanges?: readonly LeaderChange[];
+  report: Report;
   load?: Load;
   rates: Rates;
   /** The duration of the current outage, as the status line gives it. */
@@ -65,6 +62,10 @@ const LIGHT_TRAFFIC_S = 12;
 /** If most requests in this many of the newest bins got no response, the tile says so instead of the uptime. */
 const RECENT_BINS = 5;
 
+const clauses = (...parts: string[]): string => parts.filter(Boolean).join(ui('health-separator'));
+const unreported = (code: string): Tile => ({ code, sign: 'idle', value: UNKNOWN, unit: '', line: ui('report-unknown'), chart: NONE });
+const reportedCount = ({ isLowerBound }: Report, count: number): string => (isLowerBound && count > 0 ? '≥' : '') + countText(count);
+
 function percentText(share: number): string {
   const percent = share * 100;
   if (percent === 100 || percent === 0) return String(percent);
@@ -75,22 +76,6 @@ function percentText(share: number): string {
 function rateText(perSecond: number): string {
   if (perSecond === 0) return '0';
   return perSecond < 10 ? perSecond.toFixed(1) : countText(Math.round(perSecond));
-}
-
-/** Return the fraction of time without an outage, measured from the first leader. The first election is not an outage. */
-export function uptimeShare(
-  state: Entities,
-  nowUs: number,
-  leaderChanges: readonly LeaderChange[],
-): number | undefined {
-  const tally = state.get('tally', 'leadership');
-  const first = leaderChanges.find(({ leader }) => leader !== '');
-  // The leadership history loads shortly after the cluster state.
-  if (tally === undefined || first === undefined || first.leader === UNKNOWN_LEADER || nowUs <= first.atUs)
-    return undefined;
-  const since = tally.since_us;
-  const led = number(tally.led_us) + (typeof since === 'number' ? Math.max(0, nowUs - since) : 0);
-  return Math.min(1, servedUs(state, led) / (nowUs - first.atUs));
 }
 
 /** Return the fraction of completed client operations that got a response. */
@@ -119,20 +104,11 @@ const SIGNS: Readonly<Record<Status, Sign>> = {
 };
 
 /** The current state first, then the averages over the run. */
-function availability({
-  state,
-  nowUs,
-  stats,
-  leaderChanges = [],
-  outage: span = outageText(state, leaderChanges, nowUs),
-}: TileInput): Tile {
+function availability({ state, nowUs, stats, report, outage: span = outageText(report, nowUs) }: TileInput): Tile {
   const { status, members } = healthOf(state);
-  const chart: Chart = {
-    kind: 'line',
-    values: leaderUptimeShares(serviceChanges(state, leaderChanges), stats.fromUs, nowUs, stats.bins.served.length),
-    low: 0,
-    high: 1,
-  };
+  const uptime = uptimeShare(report, nowUs);
+  const values = uptimeShares(report, stats.fromUs, nowUs, stats.bins.served.length);
+  const chart: Chart = uptime === undefined ? NONE : { kind: 'line', values, low: 0, high: 1 };
   if (members.length === 0)
     return { code: 'availability', sign: 'idle', value: UNKNOWN, unit: '', line: ui('loading'), chart: NONE };
   if (status === 'no-leader' && state.get('tally', 'leadership') === undefined) {
@@ -145,12 +121,18 @@ function availability({
       chart,
     };
   }
-  const [uptime, answered] = [uptimeShare(state, nowUs, leaderChanges), responseShare(state)];
+  const answered = responseShare(state);
   const average = uptime === undefined ? '' : ui('uptime', { share: percentText(uptime) });
   const tile = { code: 'availability', sign: SIGNS[status], value: ui(`status-${status}`), chart };
   if (tile.sign === 'bad' && hasLeaders(state) || status === 'down')
     return { ...tile, unit: span && ui('outage-for', { span }), line: average };
-  if (nodeTolerance(state) === -1) return { ...tile, sign: 'bad', value: formatMessage('work', state.kind('unavailable').size > 0 ? 'tile-no-pods' : 'tile-no-nodes'), unit: span, line: average };
+  const worst = currentEpisodes(report, nowUs).find((one) => isOngoing(one) && !isAboutQuorum(one));
+  if (worst && worst.down_since_us !== null)
+    return { ...tile, sign: 'bad', value: episodeName(worst), unit: spanText(nowUs - worst.down_since_us), line: average };
+  if (hasNoComputeNode(state)) return { ...tile, sign: 'bad', value: formatMessage('work', 'tile-no-nodes'), unit: '', line: average };
+  if (report.figures === undefined) return unreported('availability');
+  if (worst && worst.severity !== 'warning')
+    return { ...tile, sign: 'warn', value: episodeName(worst), unit: '', line: clauses(episodeTitle(worst), average) };
   const line =
     answered === undefined ? ui('no-ops-yet') : ui('ops-answered', { share: percentText(answered) });
   const recent = (counts: readonly number[]): number => counts.slice(-RECENT_BINS).reduce((sum, count) => sum + count, 0);
@@ -199,7 +181,9 @@ export function violations({ stats, verdicts }: Pick<TileInput, 'stats' | 'verdi
   return [...new Set([...proven, ...stats.differences])].sort((a, b) => a - b);
 }
 
-function consistency({ stats, verdicts }: TileInput): Tile {
+function consistency({ stats, verdicts, report }: TileInput): Tile {
+  const stale = report.figures?.stale_reads ?? 0;
+  const read = report.episodes.findLast(({ kind }) => kind === 'stale-read');
   const broken = violations({ stats, verdicts }).length;
   const skipped = verdicts.find((row) => row.verdict === 'unknown');
   const worst = verdicts.find((row) => row.verdict === 'invalid') ?? (broken > 0 ? undefined : skipped);
@@ -211,20 +195,20 @@ function consistency({ stats, verdicts }: TileInput): Tile {
         ? ui(hasEnoughData(stats) ? 'nothing-applied' : 'metric-loading')
         : ui(equal.equal ? 'replicas-equal' : 'replicas-differ', {
             slot: equal.slot,
-            replicas: equal.replicas,
+            replicas: equal.replicas.toSorted(byName),
           });
   return {
     code: 'consistency',
-    sign: broken > 0 ? 'bad' : skipped ? 'warn' : 'ok',
+    sign: broken > 0 ? 'bad' : skipped || stale > 0 ? 'warn' : 'ok',
     value: countText(broken),
     unit:
       broken === 1
         ? ui('unit-violation')
         : broken === 0 && skipped
           ? ui('unit-violations-incomplete')
-          : ui('unit-violations'),
-    line,
-    chart: broken > 0 || skipped ? NONE : { kind: 'tick' },
+          : clauses(ui('unit-violations'), stale > 0 ? costText('stale_reads', reportedCount(report, stale)) : ''),
+    line: clauses(line, read && worst === undefined ? episodeTitle(read) : ''),
+    chart: broken > 0 || skipped || stale > 0 || report.figures === undefined ? NONE : { kind: 'tick' },
   };
 }
 
@@ -295,19 +279,23 @@ function scalability({ state, costs, earlierCosts = costs }: TileInput): Tile {
   };
 }
 
-function security({ state, stats }: TileInput): Tile {
-  let refused = 0;
-  for (const node of state.kind('node').values()) refused += number(node.refused);
+function security({ stats, report }: TileInput): Tile {
+  if (report.figures === undefined) return unreported('security');
+  const { authentication, accepted_forgeries: forgeries, rejected_messages } = report.figures;
+  const [accepted, rejected] = [reportedCount(report, forgeries), countText(rejected_messages)];
+  const line =
+    stats.messages === 0
+      ? ui(hasEnoughData(stats) ? 'no-messages' : 'metric-loading')
+      : ui('of-messages', { count: countText(stats.messages) });
+  if (authentication && forgeries === 0)
+    return { code: 'security', sign: 'ok', value: rejected, unit: ui('unit-refused'), line, chart: { kind: 'tick' } };
   return {
     code: 'security',
-    sign: 'ok',
-    value: countText(refused),
-    unit: ui('unit-refused'),
-    line:
-      stats.messages === 0
-        ? ui(hasEnoughData(stats) ? 'no-messages' : 'metric-loading')
-        : ui('of-messages', { count: countText(stats.messages) }),
-    chart: { kind: 'tick' },
+    sign: forgeries > 0 ? 'bad' : 'warn',
+    value: authentication ? accepted : ui('security-off'),
+    unit: forgeries === 0 ? '' : `${authentication ? '' : accepted} ${ui('unit-accepted')}`.trim(),
+    line: clauses(ui('authentication', { on: authentication }), ui('security-counts', { accepted, rejected })),
+    chart: NONE,
   };
 }
 

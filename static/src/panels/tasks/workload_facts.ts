@@ -1,6 +1,7 @@
 /** What the stage says about workloads and Services: wanted and ready pods, rollouts, autoscalers and disruption budgets. Pure. */
 import { formatMessage, ui } from '../../i18n';
 import { podsOf } from '../../model/objects';
+import { isOngoing, reportOf } from '../../model/report';
 import { isServing } from '../../model/serving';
 import { at, list, record, text, type Entities } from '../../model/state';
 import { podsOfWorkload, selectorOf, workloads, type Workload } from '../../model/workloads';
@@ -8,7 +9,7 @@ import { hasClient } from '../../model/submissions';
 
 export interface WorkloadFacts {
   workload: Workload;
-  /** The ready pods whose nodes are running. */
+  /** The ready pods that can answer. */
   serving: number;
   lines: string[];
   bad: boolean;
@@ -50,6 +51,9 @@ function utilisation(state: Entities, { namespace, autoscaler }: Workload): stri
 function factsOf(state: Entities, workload: Workload): WorkloadFacts {
   const { id, desired, ready } = workload;
   const serving = podsOfWorkload(state, workload).filter((pod) => isServing(state, pod)).length;
+  const hasError = reportOf(state).episodes.some(
+    (one) => isOngoing(one) && one.severity === 'error' && one.affected.includes(id),
+  );
   const counts = formatMessage('work', serving < ready ? 'counts-believed' : 'counts', {
     desired,
     ready,
@@ -60,7 +64,10 @@ function factsOf(state: Entities, workload: Workload): WorkloadFacts {
     serving,
     lines: [counts, rolloutText(state, workload), utilisation(state, workload)].filter(Boolean),
     bad:
-      isStalled(workload) || serving < Math.min(ready, desired) || state.get('unavailable', id) !== undefined,
+      isStalled(workload) ||
+      serving < Math.min(ready, desired) ||
+      state.get('unavailable', id) !== undefined ||
+      hasError,
   };
 }
 
@@ -84,7 +91,7 @@ function serviceTexts(state: Entities, limit: number): string[] {
     .slice(0, limit)
     .map(({ key, selects }) => {
       const pods = podsOf(state).filter(
-        ({ id, ready, deleting }) => ready && !deleting && selects(id, state.get('Pod', id)),
+        (pod) => isServing(state, pod) && selects(pod.id, state.get('Pod', pod.id)),
       );
       return formatMessage('work', 'service', { name: key, count: pods.length });
     });

@@ -1,0 +1,86 @@
+/** The run's report, which app/world/report computes and attaches to the entries. Pure. */
+import type { Episode as EpisodeEntity, OutageEntity, ReportEntity } from '../../contract/entities.gen';
+import { memoizeByKinds, type Entities } from '../state';
+
+export type Episode = Omit<Required<EpisodeEntity>, 'cost'> & {
+  cost: Partial<Required<EpisodeEntity>['cost']>;
+};
+export type Outage = Pick<OutageEntity, 'from_us' | 'to_us'>;
+
+export interface Report {
+  /** Undefined if the entries have no report, and no summary has replaced it. */
+  figures?: Omit<ReportEntity, 'version'>;
+  /** The counts among the figures may be too low. */
+  isLowerBound?: boolean;
+  episodes: readonly Episode[];
+  outages: readonly Outage[];
+}
+
+/** How long something that is over at once counts as current. */
+const RECENT_US = 5_000_000;
+const SEVERITIES = ['outage', 'error', 'warning'];
+const QUORUM_KINDS = ['no-quorum', 'no-leader', 'leader-stalled', 'clients-cut-off', 'two-leaders'];
+
+/** Entries that 1.4.0 or earlier recorded have no report. See `summary.ts`. */
+export const hasReport = (state: Entities): boolean => state.get('report', 'run')?.version !== undefined;
+
+/** Return what was known when the cluster had this state. */
+export const reportOf = memoizeByKinds(['report', 'episode', 'outage'], (state): Report => {
+  if (!hasReport(state)) return { episodes: [], outages: [] };
+  const all = <T>(kind: string) => [...state.kind(kind).values()].filter((one) => 'from_us' in one) as T[];
+  const figures = state.get('report', 'run') as unknown as ReportEntity;
+  return { figures, episodes: all('episode'), outages: all('outage') };
+});
+
+export const isOngoing = ({ to_us }: Outage): boolean => to_us === null;
+
+/** Return whether the quorum model describes this episode, in more detail. */
+export const isAboutQuorum = ({ kind }: Episode): boolean => QUORUM_KINDS.includes(kind);
+
+/** An episode keeps its highest severity, although its outage may have ended. */
+const rankOf = ({ severity, down_since_us }: Episode): number =>
+  Math.max(SEVERITIES.indexOf(severity), down_since_us === null ? 1 : 0);
+
+/** Return whether an ended episode consists of single events, such as stale reads, and is not a state that has passed. */
+const isOccurrence = (episode: Episode): boolean =>
+  !isAboutQuorum(episode) &&
+  !episode.cost.downtime_us &&
+  !episode.cost.failed_requests &&
+  (episode.from_us === episode.to_us || Object.values(episode.cost).some(Boolean));
+
+/** Return what is ongoing or has just occurred: the worst first, and among equals the latest. */
+export const currentEpisodes = ({ episodes }: Report, nowUs: number): Episode[] =>
+  episodes
+    .filter((one) => one.to_us === null || (nowUs - one.to_us < RECENT_US && isOccurrence(one)))
+    .sort(
+      (a, b) =>
+        rankOf(a) - rankOf(b) ||
+        Number(isOngoing(b)) - Number(isOngoing(a)) ||
+        Number(!a.cost.failed_requests) - Number(!b.cost.failed_requests) ||
+        b.from_us - a.from_us,
+    );
+
+/** Return since when the replicas have served no client. A lost quorum continues the election that it interrupted. */
+export function unservedSinceUs({ episodes }: Report): number | undefined {
+  const sinceUs = episodes.find((one) => one.down_since_us !== null && isAboutQuorum(one))?.down_since_us;
+  if (typeof sinceUs !== 'number') return undefined;
+  return episodes.find(({ kind, to_us }) => kind === 'no-leader' && to_us === sinceUs)?.from_us ?? sinceUs;
+}
+
+/** Return the share of the time since the first leader that had no outage. */
+export function uptimeShare({ figures }: Report, nowUs: number): number | undefined {
+  const spanUs = nowUs - (figures?.first_leader_us ?? nowUs);
+  if (figures === undefined || spanUs <= 0) return undefined;
+  return Math.max(0, 1 - (figures.downtime_us + nowUs - (figures.down_since_us ?? nowUs)) / spanUs);
+}
+
+/** Split a range into equal parts, and return the share of each in which the cluster was up. */
+export function uptimeShares(report: Report, fromUs: number, toUs: number, parts: number): number[] {
+  const partUs = Math.max(1, toUs - fromUs) / parts;
+  const down = [{ from_us: 0, to_us: report.figures?.first_leader_us }, ...report.outages];
+  return Array.from({ length: parts }, (_, part) => {
+    const [startUs, endUs] = [fromUs + part * partUs, fromUs + (part + 1) * partUs];
+    const overlaps = down.map((one) => Math.min(endUs, one.to_us ?? endUs) - Math.max(startUs, one.from_us));
+    return Math.max(0, 1 - overlaps.reduce((sum, us) => sum + Math.max(0, us), 0) / partUs);
+  });
+}

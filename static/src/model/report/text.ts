@@ -1,0 +1,38 @@
+/** Episodes in words, without a full stop, as in app/world/report/text.py. */
+import { formatMessage, type FieldsOf, type Section } from '../../i18n';
+import { isOngoing, type Episode } from '.';
+
+const message = (code: string, fields?: FieldsOf): string => formatMessage('episode', code, fields);
+
+export const episodeName = ({ kind }: Episode): string => message(`name-${kind}`);
+
+export const costText = (name: string, count: number | string): string =>
+  message(`cost-${name.replaceAll('_', '-')}`, { count });
+
+/** Say what went wrong and how. */
+export function episodeTitle({ kind, reason, details, affected }: Episode): string {
+  const fields = { ...details, affected: affected.map((name) => name.replace(/\/(default\/)?/, ' ')) };
+  const what = message(kind, fields);
+  if (reason === '') return what;
+  const how = formatMessage(kind === 'requests-failing' ? 'request' : 'episode', `reason-${reason}`, fields);
+  return message('title', { what, how });
+}
+
+export function causeText({ cause }: Episode): string {
+  if (cause === null) return message('cause-unknown');
+  const [section, ...code] = cause.message.split('-');
+  const text = formatMessage(section as Section, code.join('-'), cause.arguments).replace(/[.。]+$/, '');
+  const action = section === 'command' ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+  return message('cause', { action, at_us: cause.at_us });
+}
+
+/** Describe an episode with its length, cost and cause. */
+export function episodeText(episode: Episode, nowUs: number): string {
+  const [ongoing, length_us] = [isOngoing(episode), (episode.to_us ?? nowUs) - episode.from_us];
+  const costs = Object.entries(episode.cost).filter(([name, count]) => count && name !== 'downtime_us');
+  const facts = [
+    ...(length_us > 0 || ongoing ? [message('length', { length_us, ongoing })] : []),
+    ...costs.map(([name, count]) => costText(name, count)),
+  ].join(message('comma'));
+  return message('text', { title: episodeTitle(episode), facts, cause: causeText(episode) });
+}

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import { FIGURES } from '../history/testing';
+import { Timeline } from '../history/timeline';
+import type { View } from '../history/types';
+import { episode } from '../model/fixture';
+import { RunReport } from './run_report.svelte';
+import { openPage, settle } from './component.testing';
+
+const SUMMARY = {
+  complete: true,
+  lines: [],
+  outages: [{ seq: 1, at_us: 1, length_us: 1, ongoing: false }],
+  episodes: [episode('workload-down', 1, { to_us: 2, end_seq: 2 })],
+};
+const outages = (count: number) =>
+  Object.fromEntries(
+    Array.from({ length: count }, (_, at) => [at, { from_us: 10 + 2 * at, to_us: 11 + 2 * at }]),
+  );
+
+it.each<[string, View, before: number, after: number]>([
+  ['a short run', { report: { run: FIGURES }, outage: outages(3) }, 3, 3],
+  ['a long run', { report: { run: FIGURES }, outage: outages(100) }, 100, 101],
+  ['a resumed run from 1.4.0', { report: { run: { downtime_us: 1 } }, episode: { 1: { to_us: 2 } } }, 0, 1],
+])('takes only the missing outages of %s from its summary', async (_, view, before, after) => {
+  const { app } = await openPage({ 'GET /runs/home/summary': SUMMARY });
+  const timeline = new Timeline();
+  timeline.reset({ seq: 500, at_us: 500, digest: '', view: { run: { run: {} }, ...view } }, app.meta!, 0);
+  const report = new RunReport(timeline, () => true);
+  expect(report.whole.outages).toHaveLength(before);
+  await settle();
+  expect(report.whole.outages).toHaveLength(after);
+});

@@ -1,0 +1,53 @@
+/** The report of the run on the page. Its summary is requested only for what the entries lack. */
+import type { Timeline } from '../history/timeline';
+import { hasReport, reportOf, type Report } from '../model/report';
+import { droppedUntilUs, reportFromSummary, withDropped, type Summary } from '../model/report/summary';
+import type { Entities } from '../model/state';
+import { getJson, runPath } from '../wire/rest';
+
+const REQUEST_INTERVAL_MS = 10_000;
+
+export class RunReport {
+  /** The last summary, and where the log ended when it was requested. */
+  loaded = $state.raw<{ summary: Summary; seq: number; us: number }>();
+  #dueMs = 0;
+
+  constructor(
+    private timeline: Timeline,
+    private canRequest: () => boolean,
+  ) {}
+
+  /** What was known at the cursor. */
+  get atCursor(): Report {
+    return this.#at(this.timeline.state, this.timeline.cursorSeq, this.timeline.nowUs);
+  }
+
+  /** The outages and episodes of the whole run. */
+  get whole(): Report {
+    const { latestState, headSeq, headUs } = this.timeline;
+    if (!hasReport(latestState)) return this.#at(latestState, headSeq, headUs);
+    const report = reportOf(latestState);
+    if (droppedUntilUs(report) > (this.loaded?.us ?? -1)) void this.#load();
+    return this.loaded ? withDropped(report, this.loaded.summary) : report;
+  }
+
+  #at(state: Entities, seq: number, nowUs: number): Report {
+    if (hasReport(state) || state.get('run', 'run') === undefined) return reportOf(state);
+    if (this.loaded && seq <= this.loaded.seq)
+      return reportFromSummary(this.loaded.summary, state, seq, nowUs);
+    void this.#load();
+    return reportOf(state);
+  }
+
+  async #load(): Promise<void> {
+    const { meta, headSeq: seq, headUs: us } = this.timeline;
+    if (meta === null || !this.canRequest() || performance.now() < this.#dueMs) return;
+    this.#dueMs = Infinity;
+    let summary: Summary | undefined;
+    // After a failure, the page says that the report is unknown, and a later read tries again.
+    do summary = await getJson<Summary>(`${runPath(meta.run)}/summary`).catch(() => undefined);
+    while (summary?.complete === false && this.canRequest());
+    if (summary?.complete && summary.episodes) this.loaded = { summary, seq, us };
+    this.#dueMs = performance.now() + REQUEST_INTERVAL_MS;
+  }
+}

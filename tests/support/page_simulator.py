@@ -1,0 +1,90 @@
+"""Run the simulator for static/src/shell/simulator.testing.ts, through which tests send the page's commands.
+
+Each line of input is a JSON request, and gets one line of output.
+"""
+
+from __future__ import annotations
+
+import multiprocessing
+import sys
+from typing import Any
+from unittest.mock import patch
+
+import msgspec
+
+from app.scripting import Error, Run
+from tests.support.followed_run import FollowedRun
+
+COMMIT_MAX_S = 10
+
+
+def stories_of(run: Run, start: dict[str, Any], opening: int) -> list[object]:
+    """Return the steps of each command after the first `opening` entries that can be followed."""
+    followed = FollowedRun(start["scenario"], start["seed"], start.get("settings"), start_s=0)
+    for entry in run.entries_of("command-taken"):
+        if entry.seq >= opening:
+            followed.entries += followed.world.advance(entry.at_us)
+            assert followed.try_command(entry.event.command) == entry.seq
+    followed.entries += followed.world.advance(round(run.now_s * 1e6))
+    with patch("app.experiments.follow.reading.AHEAD_US", 1):
+        stories = [followed.follow(command=one["seq"]) for one in followed.commands]
+    return [story for story in stories if story != "subject-unknown"]
+
+
+def problems_of(run: Run, command: dict[str, Any]) -> list[str]:
+    """Apply a command, and return why it was rejected, failed or did not commit."""
+    if command["type"] == "api-request":  # By default, the API server drops unknown fields.
+        command |= {"field_validation": "Strict", "full_validation": True}
+    before = len(run.results)
+    try:
+        run.do(command.pop("type"), **command)
+        for _ in range(COMMIT_MAX_S):
+            if any(result.status == "pending" for result in run.results[before:]):
+                run.advance(1)
+    except Error as error:
+        return [str(error)]
+    return [repr(result) for result in run.results[before:] if result.status not in ("ok", "submitted")]
+
+
+def dry_run(run: Run, command: dict[str, Any]) -> list[str]:
+    """Return a command's problems without changing the run. Forking is much faster than replaying it."""
+    context = multiprocessing.get_context("fork")
+    receiver, sender = context.Pipe(duplex=False)
+    child = context.Process(target=lambda: sender.send(problems_of(run, command)))
+    with sender:
+        child.start()
+    with receiver:
+        problems = receiver.recv()
+    child.join()
+    return problems
+
+
+def main() -> None:
+    for line in sys.stdin:
+        request, rejected = msgspec.json.decode(line), []
+        if "scenario" in request:
+            run, sent = Run(request["scenario"], request["seed"], request.get("settings")), 0
+        for command in request.get("commands", ()):
+            try:
+                run.do(command.pop("type"), **command)
+            except Error as error:
+                rejected.append(str(error))
+        for command in request.get("dry_run", ()):
+            rejected += dry_run(run, command)
+        run.advance(request["seconds"])
+        if "scenario" in request:
+            start, opening = request, len(run.entries)
+        response = {
+            "stories": stories_of(run, start, opening) if request.get("follow") else [],
+            "entries": [(it.seq, it.at_us, it.cause, it.event, it.changes()) for it in run.entries[sent:]],
+            "summary": dict(run.summary) if request.get("summary") else None,
+            "head_us": round(run.now_s * 1e6),
+            "rejected": rejected,
+            "violations": [verdict.code for verdict in run.verdicts if verdict.status == "invalid"],
+        }
+        sent = len(run.entries)
+        print(msgspec.json.encode(response).decode(), flush=True)
+
+
+if __name__ == "__main__":
+    main()
