@@ -15,8 +15,8 @@ from app.world.registry import decode_command
 from app.world.report.reporter import Reporter
 from app.world.wire import decode_entry, encode_entry
 from app.world.world import World
+from tests.support.careless_run import careless_run
 from tests.support.seeds import wide
-from tests.support.stage_actions import careless_run
 
 pytestmark = pytest.mark.sweep
 

@@ -1,86 +1,90 @@
-"""Seeded actions like those of the stage's menus."""
+"""Run the simulator for static/src/shell/simulator.testing.ts, through which tests send the page's commands.
 
-import json
-from contextlib import suppress
-from random import Random
+Each line of input is a JSON request, and gets one line of output.
+"""
 
-import synod
-from tests.support.web_service import deployment, manifest, service
+from __future__ import annotations
 
-CRASHES = {"sim/exit-code": "1", "sim/duration": "1s", "sim/ready-after": "60s"}
-WEB = {"kind": "Deployment", "name": "web"}
-BAD_ROLLOUT = {
-    **WEB,
-    "verb": "patch",
-    "namespace": "default",
-    "patch_type": "application/strategic-merge-patch+json",
-    "object": json.dumps({"spec": {"template": {"metadata": {"annotations": CRASHES}}}}),
-}
+import multiprocessing
+import sys
+from typing import Any
+from unittest.mock import patch
 
+import msgspec
 
-def failing_job(name="bad", restart="Never"):
-    template = deployment(annotations={"sim/exit-code": "3", "sim/duration": "1s"})["spec"]["template"]
-    template["spec"]["restartPolicy"], template["metadata"]["labels"] = restart, {}
-    spec = {"backoffLimit": 2, "template": template}
-    return manifest({"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": name}, "spec": spec})
+from app.scripting import Error, Run
+from tests.support.followed_run import FollowedRun
+
+COMMIT_MAX_S = 10
 
 
-def choices(rng, state):
-    nodes = list(state["node"])
-    node, replica, compute = (
-        rng.choice([one for one in nodes if one[0] in kinds]) for kinds in ("scaw", "s", "c")
-    )
-    stopped = rng.choice([one for one in nodes if state["node"][one]["state"] != "up"] or nodes)
-    pod, job = (rng.choice(list(state.get(kind, ["/none"]))).partition("/")[2] for kind in ("Pod", "Job"))
-    side, key = rng.sample(nodes, 5), {"client": rng.choice(["w1", "w2"]), "key": "x"}
-    return [
-        *[(name, {"node": node}) for name in ("kill-node", "kill-node", "pause-node", "isolate-node")],
-        *[(name, {"node": stopped}) for name in ("restart-node", "restart-node", "resume-node")],
-        *[
-            (name, {"node": replica})
-            for name in ("time-out-node", "transfer-leadership", "fill-disk", "wipe-disk")
-        ],
-        *[(f"{name}-node", {"node": compute}) for name in ("drain", "cordon", "uncordon", "remove", "kill")],
-        *[(name, WEB) for name in ("restart-rollout", "undo-rollout", "delete-object")],
-        *[(name, {}) for name in ("heal-network", "heal-everything", "heal-everything", "stop-registry")],
-        ("add-node", {"node": f"c{rng.randrange(7, 10)}"}),
-        ("partition", {"groups": [side, [one for one in nodes if one not in side]]}),
-        ("cut-link", {"src": node, "dst": replica}),
-        ("set-network", {"loss_ppm": rng.choice([0, 300_000])}),
-        ("slow-disk", {"node": replica, "times": 100}),
-        ("set-rate", {"per_1000_s": rng.choice([0, 1_000])}),
-        ("put-key", {**key, "value": str(rng.randrange(9)), "via": rng.choice(["", replica])}),
-        ("get-key", {**key, "replica": replica}),
-        ("set-authentication", {"on": rng.random() < 0.3}),
-        ("forge-prepare", {"target": replica, "claims": "s1"}),
-        (
-            "submit-tasks",
-            {"count": 3, "cpu_milli": rng.choice([500, 3_000, 8_000]), "duration_ms": 20_000, "client": "w1"},
-        ),
-        ("submit-computation", {"what": "primes", "pieces": 4, "size": 100}),
-        (
-            "submit-manifest",
-            {"manifest": failing_job(f"bad-{rng.randrange(99)}", rng.choice(["Never", "OnFailure"]))},
-        ),
-        ("submit-manifest", {"manifest": manifest(service(), deployment())}),
-        ("delete-pod", {"name": pod}),
-        ("delete-job", {"name": job}),
-        ("delete-object", {"kind": "Service", "name": "web"}),
-        ("scale-object", {**WEB, "replicas": rng.randrange(6)}),
-        ("api-request", BAD_ROLLOUT),
-        ("set-requests", {"service": "web", "rate": rng.choice([0, 2, 15, 60]), "retries": rng.randrange(2)}),
-    ]
+def stories_of(run: Run, start: dict[str, Any], opening: int) -> list[object]:
+    """Return the steps of each command after the first `opening` entries that can be followed."""
+    followed = FollowedRun(start["scenario"], start["seed"], start.get("settings"), start_s=0)
+    for entry in run.entries_of("command-taken"):
+        if entry.seq >= opening:
+            followed.entries += followed.world.advance(entry.at_us)
+            assert followed.try_command(entry.event.command) == entry.seq
+    followed.entries += followed.world.advance(round(run.now_s * 1e6))
+    with patch("app.experiments.follow.reading.AHEAD_US", 1):
+        stories = [followed.follow(command=one["seq"]) for one in followed.commands]
+    return [story for story in stories if story != "subject-unknown"]
 
 
-def careless_run(seed, actions=30):
-    """Return a run with a website, after random actions at random intervals."""
-    rng, run = Random(seed), synod.Run(("explore", "explore:raft", "classroom")[seed % 3], seed)
-    run.advance(10)
-    run.do("submit-manifest", manifest=manifest(service(), deployment()))
-    run.do("set-requests", service="web", rate=10)
-    for _ in range(actions):
-        with suppress(synod.Error):  # The action does not apply to this state.
-            run.advance(rng.choice([0.001, 1, 4, 12]))
-            name, fields = rng.choice(choices(rng, run.picture))
-            run.do(name, **fields)
-    return run
+def problems_of(run: Run, command: dict[str, Any]) -> list[str]:
+    """Apply a command, and return why it was rejected, failed or did not commit."""
+    if command["type"] == "api-request":  # By default, the API server drops unknown fields.
+        command |= {"field_validation": "Strict", "full_validation": True}
+    before = len(run.results)
+    try:
+        run.do(command.pop("type"), **command)
+        for _ in range(COMMIT_MAX_S):
+            if any(result.status == "pending" for result in run.results[before:]):
+                run.advance(1)
+    except Error as error:
+        return [str(error)]
+    return [repr(result) for result in run.results[before:] if result.status not in ("ok", "submitted")]
+
+
+def dry_run(run: Run, command: dict[str, Any]) -> list[str]:
+    """Return a command's problems without changing the run. Forking is much faster than replaying it."""
+    context = multiprocessing.get_context("fork")
+    receiver, sender = context.Pipe(duplex=False)
+    child = context.Process(target=lambda: sender.send(problems_of(run, command)))
+    with sender:
+        child.start()
+    with receiver:
+        problems = receiver.recv()
+    child.join()
+    return problems
+
+
+def main() -> None:
+    for line in sys.stdin:
+        request, rejected = msgspec.json.decode(line), []
+        if "scenario" in request:
+            run, sent = Run(request["scenario"], request["seed"], request.get("settings")), 0
+        for command in request.get("commands", ()):
+            try:
+                run.do(command.pop("type"), **command)
+            except Error as error:
+                rejected.append(str(error))
+        for command in request.get("dry_run", ()):
+            rejected += dry_run(run, command)
+        run.advance(request["seconds"])
+        if "scenario" in request:
+            start, opening = request, len(run.entries)
+        response = {
+            "stories": stories_of(run, start, opening) if request.get("follow") else [],
+            "entries": [(it.seq, it.at_us, it.cause, it.event, it.changes()) for it in run.entries[sent:]],
+            "summary": dict(run.summary) if request.get("summary") else None,
+            "head_us": round(run.now_s * 1e6),
+            "rejected": rejected,
+            "violations": [verdict.code for verdict in run.verdicts if verdict.status == "invalid"],
+        }
+        sent = len(run.entries)
+        print(msgspec.json.encode(response).decode(), flush=True)
+
+
+if __name__ == "__main__":
+    main()

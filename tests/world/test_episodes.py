@@ -9,7 +9,7 @@ import synod
 from app.i18n import has_message
 from app.world.report.comparison import changed_figures
 from app.world.report.detectors import KINDS
-from tests.support.stage_actions import BAD_ROLLOUT, CRASHES, WEB, failing_job
+from tests.support.careless_run import BAD_ROLLOUT, CRASHES, WEB, failing_job
 from tests.support.web_service import deployment, manifest, service
 
 both_protocols = pytest.mark.parametrize("scenario", ["explore", "explore:raft"])

@@ -1,4 +1,4 @@
-/** A page whose commands go to the Python simulator. See tests/support/page_simulator.py. */
+/** A page whose commands go to the Python simulator. See tests/support/stage_actions.py. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -28,7 +28,7 @@ let request: (body: object) => Promise<Response>;
 /** Start a simulator for the tests of this file. It holds one run at a time. */
 export function useSimulator(): void {
   beforeAll(() => {
-    const python = spawn('.venv/bin/python', ['-m', 'tests.support.page_simulator'], {
+    const python = spawn('.venv/bin/python', ['-m', 'tests.support.stage_actions'], {
       cwd: join(import.meta.dirname, '../../..'),
       stdio: ['pipe', 'pipe', 'inherit'],
     });
