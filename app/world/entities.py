@@ -195,8 +195,8 @@ ENTITIES: dict[str, type[Struct]] = {
     "learner": LearnerEntity,
     "traffic": TrafficEntity,
     "request": RequestEntity,
-    "report": ReportEntity,
+    "figures": ReportEntity,
     "episode": Episode,
     "outage": OutageEntity,
 }
-"""Entity kind -> struct. "memory" covers storage nodes only, and "report" the key "run" only."""
+"""Entity kind -> struct. "memory" covers storage nodes only."""

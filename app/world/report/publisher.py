@@ -91,7 +91,7 @@ class Publisher:
         figures = VERSION, *times, context.is_authenticated, *map(context.counts.get, _COUNTS, repeat(0))
         if figures != self._figures:
             self._figures = figures
-            self._set("report", "run", dict(zip(_FIGURES + _COUNTS, figures, strict=True)))
+            self._set("figures", "run", dict(zip(_FIGURES + _COUNTS, figures, strict=True)))
 
     def _set(self, kind: str, key: str, fields: Fields | None) -> None:
         shown = self.state.get(kind, {}).get(key)

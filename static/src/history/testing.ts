@@ -136,7 +136,7 @@ export class ToyRun {
   }
 
   #start(): void {
-    const changes: Change[] = [['run', 'run', { scenario: 'classroom', seed: 42, constants: { heartbeat_us: 1_000_000 } }], ['report', 'run', FIGURES]];
+    const changes: Change[] = [['run', 'run', { scenario: 'classroom', seed: 42, constants: { heartbeat_us: 1_000_000 } }], ['figures', 'run', FIGURES]];
     for (const [id, role] of MACHINES) {
       const compute = role === 'compute';
       const fields = {

@@ -18,9 +18,9 @@ const outages = (count: number) =>
   );
 
 it.each<[string, View, before: number, after: number]>([
-  ['a short run', { report: { run: FIGURES }, outage: outages(3) }, 3, 3],
-  ['a long run', { report: { run: FIGURES }, outage: outages(100) }, 100, 101],
-  ['a resumed run from 1.4.0', { report: { run: { downtime_us: 1 } }, episode: { 1: { to_us: 2 } } }, 0, 1],
+  ['a short run', { figures: { run: FIGURES }, outage: outages(3) }, 3, 3],
+  ['a long run', { figures: { run: FIGURES }, outage: outages(100) }, 100, 101],
+  ['a resumed run from 1.4.0', { figures: { run: { downtime_us: 1 } }, episode: { 1: { to_us: 2 } } }, 0, 1],
 ])('takes only the missing outages of %s from its summary', async (_, view, before, after) => {
   const { app } = await openPage({ 'GET /runs/home/summary': SUMMARY });
   const timeline = new Timeline();

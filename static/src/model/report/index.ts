@@ -22,13 +22,13 @@ const SEVERITIES = ['outage', 'error', 'warning'];
 const QUORUM_KINDS = ['no-quorum', 'no-leader', 'leader-stalled', 'clients-cut-off', 'two-leaders'];
 
 /** Entries that 1.4.0 or earlier recorded have no report. See `summary.ts`. */
-export const hasReport = (state: Entities): boolean => state.get('report', 'run')?.version !== undefined;
+export const hasReport = (state: Entities): boolean => state.get('figures', 'run')?.version !== undefined;
 
 /** Return what was known when the cluster had this state. */
-export const reportOf = memoizeByKinds(['report', 'episode', 'outage'], (state): Report => {
+export const reportOf = memoizeByKinds(['figures', 'episode', 'outage'], (state): Report => {
   if (!hasReport(state)) return { episodes: [], outages: [] };
   const all = <T>(kind: string) => [...state.kind(kind).values()].filter((one) => 'from_us' in one) as T[];
-  const figures = state.get('report', 'run') as unknown as ReportEntity;
+  const figures = state.get('figures', 'run') as unknown as ReportEntity;
   return { figures, episodes: all('episode'), outages: all('outage') };
 });
 
