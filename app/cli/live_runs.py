@@ -114,10 +114,13 @@ def resume(server: Server) -> None:
 
 
 @command("runs show")
+@click.option("--from", "from_us", type=DURATION)
+@click.option("--until", "to_us", type=DURATION)
 @force_json_option
 @server_options
-def show(server: Server) -> None:
+def show(server: Server, **times: int | None) -> None:
     """Print the state of a run."""
+    bounds = {name: at_us for name, at_us in times.items() if at_us is not None}
     path = server.run_path()
 
     def format_with_cluster(meta: dict[str, Any]) -> str:
@@ -126,13 +129,17 @@ def show(server: Server) -> None:
         if "summary" not in meta:
             return format_run(meta)
         fields = format_run(meta, cluster_fields(server, path, meta["head_seq"]))
+        if bounds:
+            fields += "\n\n" + translate(
+                "summary-range", **{name: meta["summary"][name] for name in (*times, "partial")}
+            )
         return f"{fields}\n\n{format_summary(meta['summary'], 11)}"
 
     meta = server.request("GET", path)
     while (
         not meta.get("rebuilding") and meta["head_seq"] >= 0 and not meta.get("summary", {}).get("complete")
     ):
-        meta["summary"] = server.request("GET", f"{path}/summary")
+        meta["summary"] = server.request("GET", f"{path}/summary", fields=bounds)
     print_result(meta, format_with_cluster)
 
 

@@ -8,7 +8,7 @@ display them. Columns compress better than rows.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import accumulate
 from operator import sub
 from typing import Any
@@ -86,16 +86,32 @@ def filter_entries(data: bytes, tags: Sequence[str] = (), node: str = "", text: 
             yield _ENCODER.encode((seq, at_us, seq - cause_offset if cause_offset else None, event, changes))
 
 
-def entries_matching(
-    data: bytes, from_seq: int, tags: re.Pattern[bytes], changes: re.Pattern[bytes]
-) -> Iterator[list[Any]]:
-    """Yield the decoded entries, without their causes, whose encoded tag or changes match a pattern."""
-    packed: Any = _PACKED.decode(zstd.decompress(data))
-    columns = zip(accumulate(packed.deltas_us), packed.events, packed.changes, strict=True)
-    for seq, (after_us, event, changed) in enumerate(columns, packed.first_seq):
-        # The tag follows the one-byte header of an array with up to 15 items.
-        if seq >= from_seq and (tags.match(event, 1) or changes.search(changed)):
-            yield [seq, packed.first_us + after_us, None, *map(msgspec.msgpack.decode, (event, changed))]
+class EventDecoder:
+    """Decodes all events of a chunk at once, and skips their changes. event_type: a union of tagged structs."""
+
+    def __init__(self, event_type: Any) -> None:
+        fields = [(field.name, field.type) for field in msgspec.structs.fields(Packed)[:-2]]
+        typed = msgspec.defstruct("Typed", [*fields, ("events", list[event_type])], array_like=True)
+        self._chunk: Any = msgspec.msgpack.Decoder(typed)
+        self._event = msgspec.msgpack.Decoder(event_type)
+
+    def columns(self, data: bytes, unknown: Callable[[str], Any]) -> tuple[Iterable[Any], ...]:
+        """Return the seqs, times, causes and events. unknown: replaces an event that does not decode, given its tag."""
+        plain = zstd.decompress(data)
+        try:
+            packed = self._chunk.decode(plain)
+        except msgspec.ValidationError:
+            packed = _PACKED.decode(plain)
+            packed.events = [self._decode(event, unknown) for event in packed.events]
+        seqs = range(packed.first_seq, packed.first_seq + len(packed.events))
+        causes = [seq - offset if offset else None for seq, offset in zip(seqs, packed.causes, strict=True)]
+        return seqs, accumulate(packed.deltas_us[1:], initial=packed.first_us), causes, packed.events
+
+    def _decode(self, event: msgspec.Raw, unknown: Callable[[str], Any]) -> Any:
+        try:
+            return self._event.decode(event)
+        except msgspec.ValidationError:
+            return unknown(msgspec.msgpack.decode(event)[0])
 
 
 def pack_view(view: Any) -> bytes:

@@ -120,7 +120,7 @@ class Archive:
     ) -> None:
         self.database = database
         self._signer = signer or SnapshotSigner(token_bytes(KEY_BYTES), "")
-        self._retention = Retention(database, retain_bytes, core_version)
+        self.retention = Retention(database, retain_bytes, core_version)
 
     def create(
         self,
@@ -391,7 +391,7 @@ class Archive:
             ]
         last = max((seq for seq in keyframes if seq is not None), default=-1)
         return RunRecorder(
-            self.database, run, opened_at, head_seq, last, self._signer, self._retention.record_write, compute
+            self.database, run, opened_at, head_seq, last, self._signer, self.retention.record_write, compute
         )
 
     def recover(self) -> list[str]:
@@ -421,4 +421,4 @@ class Archive:
 
     def enforce_retention(self) -> None:
         """Enforce `retain_bytes` now. Recording does this by itself at intervals."""
-        self._retention.enforce()
+        self.retention.enforce()

@@ -12,15 +12,19 @@ from __future__ import annotations
 from typing import Any
 
 from msgspec import Struct
-from sqlalchemy import Connection, bindparam, delete, func, select, update
+from sqlalchemy import Connection, bindparam, delete, func, insert, select, update
 
 from app.checking.verdict import INVALID
 from app.history.models import (
     Chunk,
     ClockAnchor,
     Command,
+    CountedRow,
+    Episode,
     Keyframe,
     Landmark,
+    Operation,
+    Placement,
     Replay,
     Run,
     RunTalk,
@@ -33,6 +37,9 @@ from app.history.models import (
 GONE = "gone"
 """The state of a deleted run that still holds entries for its branches, or of a new one until its commands are stored."""
 MAX_SEQ = (1 << 63) - 1
+LOG_ROWS = (Operation, Placement)
+ROW_BYTES = {"sqlite": 45, "postgresql": 140}
+"""About what a `CountedRow` and its key take, apart from its text."""
 _FORK = select(Run.parent, Run.forked_at_seq).where(Run.run == bindparam("id"))
 
 
@@ -114,16 +121,14 @@ def delete_run(connection: Connection, run: str) -> int:
 
 def _keep_shared(connection: Connection, run: str, last_seq: int) -> int:
     """Reduce a run to the entries that its branches use, and return their size in bytes."""
-    for table in (Command, Replay, Snapshot, ClockAnchor, Summary, SummaryLine, RunTalk):
+    for table in (Command, Replay, Snapshot, ClockAnchor, Summary, SummaryLine, Episode, RunTalk):
         connection.execute(delete(table).where(table.run == run))
     connection.execute(delete(Chunk).where(Chunk.run == run, Chunk.first_seq > last_seq))
-    for seq_table in (Keyframe, Landmark, Verdict):
+    for seq_table in (Keyframe, Landmark, Verdict, *LOG_ROWS):
         connection.execute(delete(seq_table).where(seq_table.run == run, seq_table.seq > last_seq))
     size = 0
-    for data_table in (Chunk, Keyframe):
-        total_size = select(func.coalesce(func.sum(func.length(data_table.data)), 0)).where(
-            data_table.run == run
-        )
+    for data_table in (Chunk, Keyframe, *LOG_ROWS):
+        total_size = select(func.coalesce(func.sum(size_of(data_table)), 0)).where(data_table.run == run)
         size += connection.execute(total_size).scalar_one()
     # Clearing `opened_at` makes any remaining recorder see that it no longer owns the run.
     values = {"state": GONE, "name": "", "origin": "", "opened_at": "", "bytes": size}
@@ -195,13 +200,34 @@ def delete_unused(connection: Connection, run: str) -> int:
             )
             freed += delete_rows(connection, segment.run, Keyframe, unused.keyframes())
             freed += delete_rows(connection, segment.run, Chunk, unused.chunks())
+            freed += sum(
+                delete_rows(connection, segment.run, table, unused.condition(table)) for table in LOG_ROWS
+            )
             connection.execute(delete(Landmark).where(unused.condition(Landmark)))
     return freed
 
 
+def size_of(table: Any) -> Any:
+    """Return the expression for the bytes with which a row counts towards the limit."""
+    return table.size if issubclass(table, CountedRow) else func.length(table.data)
+
+
+def insert_rows(connection: Connection, run: str, table: type[CountedRow], rows: list[dict[str, Any]]) -> int:
+    """Insert rows under a run, update its size, and return the bytes added."""
+    added, fixed = 0, ROW_BYTES[connection.dialect.name]
+    for row in rows:
+        row["run"] = run
+        row["size"] = fixed + len("".join([value for value in row.values() if type(value) is str]))
+        added += row["size"]
+    if rows:
+        connection.execute(insert(table), rows)
+        connection.execute(update(Run).where(Run.run == run).values(bytes=Run.bytes + added))
+    return added
+
+
 def delete_rows(connection: Connection, run: str, table: Any, condition: Any) -> int:
-    """Delete chunks, keyframes or snapshots of a run, update its size, and return the bytes freed."""
-    freed = int(connection.execute(select(func.sum(func.length(table.data))).where(condition)).scalar() or 0)
+    """Delete rows of a run that count towards the limit, update its size, and return the bytes freed."""
+    freed = int(connection.execute(select(func.sum(size_of(table))).where(condition)).scalar() or 0)
     if freed:
         connection.execute(delete(table).where(condition))
         connection.execute(update(Run).where(Run.run == run).values(bytes=Run.bytes - freed))

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from sqlalchemy import BigInteger, Float, ForeignKey, Index, LargeBinary, UniqueConstraint
+from sqlalchemy import BigInteger, Float, ForeignKey, Index, LargeBinary, UniqueConstraint, false
 from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column
 
 from app.history.text_types import String, Text
 
 RUN_ID = String(16)
 STUDENT_ID = String(16)
+OPEN_SEQ = 1 << 62
 
 
 class Base(DeclarativeBase):
@@ -22,7 +23,7 @@ class Run(Base):
     reached_us: viewers may have seen everything before this time, which is leased in advance.
     head_*: the end of the last recorded chunk.
     created_at: ISO 8601, UTC.
-    bytes: the size of its chunks, keyframes and snapshots.
+    bytes: the size of its chunks, keyframes, snapshots and `CountedRow`s.
     state: live, stored, failed, halted (live at shutdown, resumes at the next start), unloaded (resumes on demand)
     or gone (deleted but still shared).
     origin: what created it; see `app.runs.info`.
@@ -173,7 +174,13 @@ class Verdict(Base):
 
 
 class Summary(Base):
-    """How far a run's summary has read its log. state: a `Summarizer` as JSON. See `summaries.py`."""
+    """How far a run's summary has read its log. See `summaries.py`.
+
+    version: that of the report, or 0 for 1.4.0. state: that version's `Reporter` as JSON.
+    totals: JSON that every version reads; see `kept_summary.py`.
+    kept_seq: the lines up to this entry are kept from 1.4.0, so the reporter does not read that part again.
+    protocol, replicas, compute_nodes: those of the scenario.
+    """
 
     __tablename__ = "summary"
 
@@ -181,6 +188,13 @@ class Summary(Base):
     last_seq: Mapped[int] = mapped_column(BigInteger)
     last_us: Mapped[int] = mapped_column(BigInteger)
     state: Mapped[str] = mapped_column(Text)
+    version: Mapped[int] = mapped_column(BigInteger, server_default="0")
+    totals: Mapped[str] = mapped_column(Text, server_default="")
+    kept_seq: Mapped[int] = mapped_column(BigInteger, server_default="-1")
+    partial: Mapped[bool] = mapped_column(server_default=false())
+    protocol: Mapped[str] = mapped_column(Text, server_default="")
+    replicas: Mapped[int] = mapped_column(BigInteger, server_default="0")
+    compute_nodes: Mapped[int] = mapped_column(BigInteger, server_default="0")
 
 
 class SummaryLine(Base):
@@ -201,6 +215,97 @@ class SummaryLine(Base):
     fields: Mapped[str] = mapped_column(Text)
     text: Mapped[str] = mapped_column(Text)
     words: Mapped[str] = mapped_column(Text)
+
+
+class CountedRow(Base):
+    """A row that counts towards the storage limit. size: an estimate, in bytes."""
+
+    __abstract__ = True
+    __table_args__ = ({"sqlite_with_rowid": False},)
+
+    run: Mapped[str] = mapped_column(
+        ForeignKey("run.run", ondelete="CASCADE"), primary_key=True, sort_order=-1
+    )
+    size: Mapped[int] = mapped_column()
+
+
+class Episode(CountedRow):
+    """An `app.world.report.model.Episode` with its cost. affected, details, cause: JSON."""
+
+    __tablename__ = "episode"
+
+    number: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    seq: Mapped[int] = mapped_column(BigInteger)
+    from_us: Mapped[int] = mapped_column(BigInteger)
+    to_us: Mapped[int | None] = mapped_column(BigInteger)
+    end_seq: Mapped[int | None] = mapped_column(BigInteger)
+    down_since_us: Mapped[int | None] = mapped_column(BigInteger)
+    kind: Mapped[str] = mapped_column(Text)
+    severity: Mapped[str] = mapped_column(Text)
+    reason: Mapped[str] = mapped_column(Text)
+    affected: Mapped[str] = mapped_column(Text)
+    details: Mapped[str] = mapped_column(Text)
+    cause: Mapped[str] = mapped_column(Text)
+    cause_seq: Mapped[int | None] = mapped_column(BigInteger)
+    cause_code: Mapped[str | None] = mapped_column(Text)
+    downtime_us: Mapped[int] = mapped_column(BigInteger)
+    failed_requests: Mapped[int] = mapped_column(BigInteger)
+    unanswered_operations: Mapped[int] = mapped_column(BigInteger)
+    unanswered_api_requests: Mapped[int] = mapped_column(BigInteger)
+    failed_tasks: Mapped[int] = mapped_column(BigInteger)
+    rerun_tasks: Mapped[int] = mapped_column(BigInteger)
+    stale_reads: Mapped[int] = mapped_column(BigInteger)
+    overwritten_writes: Mapped[int] = mapped_column(BigInteger)
+    accepted_forgeries: Mapped[int] = mapped_column(BigInteger)
+
+
+class LogRow(CountedRow):
+    """What the entries from `begun_seq` to `seq` say about one subject. It is shared and trimmed with the entry `seq`.
+
+    Until the row is complete, `seq` is `OPEN_SEQ`, so each branch has its own copy.
+    """
+
+    __abstract__ = True
+
+    seq: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+    begun_seq: Mapped[int] = mapped_column(BigInteger, primary_key=True, autoincrement=False)
+
+
+class Operation(LogRow):
+    """A client operation; see `exports/operations.py`."""
+
+    __tablename__ = "operation"
+
+    number: Mapped[int] = mapped_column(BigInteger)
+    begun_us: Mapped[int] = mapped_column(BigInteger)
+    ended_us: Mapped[int | None] = mapped_column(BigInteger)
+    client: Mapped[str] = mapped_column(Text)
+    session: Mapped[str] = mapped_column(Text)
+    operation: Mapped[str] = mapped_column(Text)
+    status: Mapped[str] = mapped_column(Text)
+    key: Mapped[str | None] = mapped_column(Text)
+    expected: Mapped[str | None] = mapped_column(Text)
+    value: Mapped[str | None] = mapped_column(Text)
+    result: Mapped[str | None] = mapped_column(Text)
+
+
+class Placement(LogRow):
+    """A pod; see `exports/pods.py`."""
+
+    __tablename__ = "placement"
+
+    pod: Mapped[str] = mapped_column(Text)
+    owner: Mapped[str] = mapped_column(Text)
+    phase: Mapped[str] = mapped_column(Text)
+    node: Mapped[str | None] = mapped_column(Text)
+    reason: Mapped[str | None] = mapped_column(Text)
+    attempts: Mapped[int] = mapped_column(BigInteger)
+    restarts: Mapped[int] = mapped_column(BigInteger)
+    created_us: Mapped[int | None] = mapped_column(BigInteger)
+    bound_us: Mapped[int | None] = mapped_column(BigInteger)
+    started_us: Mapped[int | None] = mapped_column(BigInteger)
+    finished_us: Mapped[int | None] = mapped_column(BigInteger)
+    deleted_us: Mapped[int | None] = mapped_column(BigInteger)
 
 
 class RunTalk(Base):

@@ -9,9 +9,11 @@ from __future__ import annotations
 
 import logging
 import math
+import threading
 from collections import deque
 from collections.abc import Callable, Iterator
 from functools import partial
+from itertools import pairwise
 from typing import NamedTuple
 
 import msgspec
@@ -20,8 +22,29 @@ from sqlalchemy import Connection, func, select, update
 from app.formats.chunks import KEYFRAME_ENTRIES
 from app.formats.talk import Talk
 from app.history.database import Database
-from app.history.lineage import GONE, delete_rows, delete_run, delete_unused, segments, unused_ranges
-from app.history.models import Chunk, Classroom, Command, Keyframe, Run, RunTalk, Snapshot, Student
+from app.history.lineage import (
+    GONE,
+    LOG_ROWS,
+    UnusedRange,
+    delete_rows,
+    delete_run,
+    delete_unused,
+    segments,
+    unused_ranges,
+)
+from app.history.models import (
+    Chunk,
+    Classroom,
+    Command,
+    Episode,
+    Keyframe,
+    Run,
+    RunTalk,
+    Snapshot,
+    Student,
+    Summary,
+)
+from app.world.report.text import LINES_MAX
 
 log = logging.getLogger(__name__)
 
@@ -31,6 +54,8 @@ RESERVE_PERCENT = 5
 """A playing run keeps this share of the limit for its newest events, so that its recent past can always be viewed."""
 TALKS_PERCENT = 50
 """What talks protect counts up to this share of the limit. A talk's run may play on, and would displace all others."""
+UNREAD_BYTES_MAX = 64_000_000
+"""The limit may be exceeded by this much while summaries read the entries that are to be removed."""
 _IS_OWN_DEMO = Run.run.in_(select(RunTalk.run).where(RunTalk.data != "")) & ~Run.origin.contains('"script":')
 """The recording of a demo file does not count, because it can be made again."""
 
@@ -62,8 +87,11 @@ class _Candidate(NamedTuple):
 
 
 class _Removal(NamedTuple):
+    """what: "" for nothing. must_wait: more can be removed once the run's summary has read it."""
+
     what: str
     freed_bytes: int
+    must_wait: bool = False
 
 
 _Action = Callable[[Connection, str, int], _Removal | None]
@@ -71,9 +99,10 @@ _Action = Callable[[Connection, str, int], _Removal | None]
 
 
 class Retention:
-    """Removes the least valuable data when chunks, keyframes and snapshots exceed `limit_bytes`.
+    """Removes the least valuable data when the runs exceed `limit_bytes`.
 
     core_version: the simulation version that this server can re-execute.
+    will_be_read: whether a run's summary is updated in the background. is_waiting: for such an update.
     """
 
     def __init__(self, database: Database, limit_bytes: int, core_version: str) -> None:
@@ -82,17 +111,36 @@ class Retention:
         self._core_version = core_version
         self._unchecked_bytes = 0
         self._warned = False
+        self._enforcing = threading.Lock()
+        self.will_be_read: Callable[[str], bool] = lambda _run: False
+        self.is_waiting = False
+
+    def account(self, count: int) -> None:
+        """Account for `count` new bytes."""
+        self._unchecked_bytes += count
 
     def record_write(self, count: int) -> None:
         """Account for `count` new bytes, and enforce the limit if a check is due."""
         self._database.shrink()
-        self._unchecked_bytes += count
-        if self._unchecked_bytes > self._limit_bytes * CHECK_PERCENT // 100:
-            self._unchecked_bytes = 0
+        self.account(count)
+        if self.is_due:
             self.enforce()
 
+    @property
+    def is_due(self) -> bool:
+        return self._unchecked_bytes > self._limit_bytes * CHECK_PERCENT // 100
+
     def enforce(self) -> None:
-        """Remove data until the runs fit the limit, and log each removal."""
+        """Remove data until the runs fit the limit or a summary has to catch up, and log each removal."""
+        if not self._enforcing.acquire(blocking=False):
+            return
+        self._unchecked_bytes, self.is_waiting = 0, False
+        try:
+            self._remove_excess()
+        finally:
+            self._enforcing.release()
+
+    def _remove_excess(self) -> None:
         with self._database.reading() as connection:
             total = connection.execute(select(func.coalesce(func.sum(Run.bytes), 0))).scalar_one()
             excess = int(total) - self._limit_bytes
@@ -102,7 +150,7 @@ class Retention:
         for candidate, action, reason in self._steps(candidates):
             with self._database.relaxed.begin() as connection:
                 removal = action(connection, candidate.run, excess - exempt)
-            if removal is not None:
+            if removal and removal.what:
                 excess -= removal.freed_bytes
                 log.warning(
                     f"Stored runs exceed SYNOD_RETAIN_BYTES ({self._limit_bytes:,}): removed {removal.what} of run "
@@ -110,6 +158,9 @@ class Retention:
                 )
             if excess <= exempt:
                 break
+            if removal and removal.must_wait:
+                self.is_waiting = True  # The next steps would remove more valuable data instead.
+                return
         if excess > 0 and not self._warned:
             cause = (
                 f"runs with a demo keep {protected:,} bytes from its first step on"
@@ -129,17 +180,18 @@ class Retention:
         playing = [candidate for candidate in long if candidate.is_playing]
         idle = [candidate for candidate in long if not candidate.is_playing]
         stored = [candidate for candidate in candidates if candidate.state != "live"]
-        trim_to_reserve = partial(_trim, reserve_bytes=self._limit_bytes * RESERVE_PERCENT // 100)
+        trim = partial(_trim, will_be_read=self.will_be_read)
+        trim_to_reserve = partial(trim, reserve_bytes=self._limit_bytes * RESERVE_PERCENT // 100)
         for candidate in sorted(playing, key=lambda candidate: (candidate.kept, -candidate.idle_entries)):
             yield candidate, trim_to_reserve, "Playing runs lose their oldest events first."
         for candidate in idle:
             if candidate.core_version == self._core_version:
-                yield candidate, _trim, "Trimming playing runs did not free enough."
+                yield candidate, trim, "Trimming playing runs did not free enough."
         for candidate in stored:
             yield candidate, _drop_snapshots, "No reproducible events are left to remove."
         for candidate in idle:
             if candidate.core_version != self._core_version:
-                yield candidate, _trim, "Only the events of other simulation versions are left to remove."
+                yield candidate, trim, "Only the events of other simulation versions are left to remove."
         for candidate in stored:
             if not candidate.kept:
                 yield candidate, _delete, "No events are left to remove, and the run has no name."
@@ -163,30 +215,57 @@ def _protected_bytes(connection: Connection) -> int:
     for run, size in connection.execute(select(Run.run, Run.bytes).where(_IS_OWN_DEMO)).all():
         if cuts := _cut_points(connection, run):
             size -= sum(length for seq, length in _exclusive_rows(connection, run) if seq < cuts[-1])
+            size -= _log_row_bytes(connection, _exclusive_ranges(connection, run), 0, cuts[-1])
         total += max(0, size)
     return total
 
 
-def _trim(connection: Connection, run: str, excess: int, reserve_bytes: int = 0) -> _Removal | None:
+def _trim(
+    connection: Connection, run: str, excess: int, will_be_read: Callable[[str], bool], reserve_bytes: int = 0
+) -> _Removal | None:
     """Remove a run's oldest events, up to the first keyframe that frees `excess` bytes or the last one allowed."""
     # Lock the run's row, as saving a talk does, so that a talk cannot appear between reading and cutting.
     connection.execute(update(Run).where(Run.run == run).values(name=Run.name))
     rows = deque(_exclusive_rows(connection, run))
     spare = sum(size for _, size in rows) - reserve_bytes
-    first_seq, freed = None, 0
-    for seq in _cut_points(connection, run):
+    unused = _exclusive_ranges(connection, run)
+    read_seq = connection.scalar(select(Summary.last_seq).where(Summary.run == run)) or 0
+    may_wait = excess <= UNREAD_BYTES_MAX and will_be_read(run)
+    first_seq, freed, derived, must_wait = None, 0, 0, False
+    for start, seq in pairwise([0, *_cut_points(connection, run)]):
         while rows and rows[0][0] < seq:
             freed += rows.popleft()[1]
-        if freed > spare:
+        if freed > spare or (must_wait := may_wait and seq > read_seq):
             break
         if freed or not reserve_bytes:
             first_seq = seq
-        if freed >= excess:
+        derived += _log_row_bytes(connection, unused, start, seq)
+        if freed + derived >= excess:
             break
     if first_seq is None:
-        return None
+        return _Removal("", 0, must_wait)
     connection.execute(update(Run).where(Run.run == run).values(first_seq=first_seq))
-    return _Removal(f"the events before entry {first_seq:,}", delete_unused(connection, run))
+    freed = delete_unused(connection, run) + _trim_episodes(connection, run, first_seq)
+    return _Removal(f"the events before entry {first_seq:,}", freed, must_wait)
+
+
+def _log_row_bytes(connection: Connection, ranges: list[UnusedRange], start: int, end: int) -> int:
+    """Return the size of the operations and pods in these ranges with `start <= seq < end`."""
+    parts = [UnusedRange(one.run, max(one.start, start), min(one.end, end)) for one in ranges]
+    return sum(
+        connection.scalar(select(func.sum(table.size)).where(part.condition(table))) or 0
+        for part in parts
+        if part.start < part.end
+        for table in LOG_ROWS
+    )
+
+
+def _trim_episodes(connection: Connection, run: str, first_seq: int) -> int:
+    """Delete the episodes that ended before an entry, except those that the summary lists. Return the bytes freed."""
+    position = func.row_number().over(partition_by=Episode.kind, order_by=Episode.number).label("position")
+    ended = select(Episode.number, position).where(Episode.run == run, Episode.end_seq < first_seq).subquery()
+    unlisted = select(ended.c.number).where(ended.c.position > LINES_MAX)
+    return delete_rows(connection, run, Episode, (Episode.run == run) & Episode.number.in_(unlisted))
 
 
 def _cut_points(connection: Connection, run: str) -> list[int]:
@@ -216,14 +295,19 @@ def _first_step_us(connection: Connection, run: str, first_us: int) -> float:
     return min((step.at_us for step in steps if step.at_us >= first_us), default=math.inf)
 
 
+def _exclusive_ranges(connection: Connection, run: str) -> list[UnusedRange]:
+    return [
+        one for part in segments(connection, run) for one in unused_ranges(connection, part.run, ignoring=run)
+    ]
+
+
 def _exclusive_rows(connection: Connection, run: str) -> list[tuple[int, int]]:
     """Return `(last seq, bytes)` of the chunks and keyframes that no other run uses, in order."""
     rows: list[tuple[int, int]] = []
-    for part in segments(connection, run):
-        for unused in unused_ranges(connection, part.run, ignoring=run):
-            chunks = select(Chunk.last_seq, func.length(Chunk.data)).where(unused.chunks())
-            keyframes = select(Keyframe.seq, func.length(Keyframe.data)).where(unused.keyframes())
-            rows += [(seq, size) for query in (chunks, keyframes) for seq, size in connection.execute(query)]
+    for unused in _exclusive_ranges(connection, run):
+        chunks = select(Chunk.last_seq, func.length(Chunk.data)).where(unused.chunks())
+        keyframes = select(Keyframe.seq, func.length(Keyframe.data)).where(unused.keyframes())
+        rows += [(seq, size) for query in (chunks, keyframes) for seq, size in connection.execute(query)]
     return sorted(rows)
 
 

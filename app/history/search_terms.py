@@ -61,6 +61,8 @@ class Condition(Struct):
 def index_words(line: Line, texts: Iterable[str]) -> str:
     """Return a line's topics and words, each between spaces."""
     codes = {line.code, line.kind, "failover" if line.fields.get("first") is False else ""}
+    if line.code == "resumed":  # The same leader continues, without an election.
+        codes = set()
     topics = [topic for topic, known in EVENT_TOPICS.items() if codes.intersection(known)]
     topics += [*line.fields.get("causes", ()), line.fields.get("role", line.kind)]
     if line.kind == "outage" and {"no-leader", "no-quorum"}.intersection(topics):

@@ -1,80 +1,107 @@
-"""Keep each run's summary in the database. An update reads only the entries that were recorded since the last one."""
+"""Keep each run's report in the database. An update reads only the entries that were recorded since the last one."""
 
 from __future__ import annotations
 
+import logging
 from typing import Any
 
-import msgspec
-from sqlalchemy import delete, func, insert, select, update
+from sqlalchemy import Connection, case, delete, func, insert, select, update
 
-from app.checking.verdict import INVALID, Verdict
-from app.formats.chunks import unpack
 from app.history import models
 from app.history.archive import Archive, StoredRun
 from app.history.batching import QueryBudget
-from app.history.database import query_timeout
-from app.history.lineage import GONE, segments
+from app.history.database import DatabaseUnavailableError, query_timeout
+from app.history.kept_summary import continue_summary, encode_totals
+from app.history.lineage import GONE, delete_rows, insert_rows, segments
+from app.history.log_rows import OperationRows, PlacementRows
 from app.history.models import Run, Summary, SummaryLine
 from app.history.reader import Reader
-from app.history.search_terms import index_words
-from app.i18n.language import ENGLISH, LANGUAGES, use_locale
+from app.history.report_progress import Progress, RangeProgress
+from app.history.summary_rows import episode_from, episode_row, line_from, line_row
 from app.world.report.lines import Line
+from app.world.report.model import VERSION, Episode
 from app.world.report.reporter import Reporter
-from app.world.report.text import LINES_MAX, line_text, summary_report
-from app.world.wire import decode_entry
+from app.world.report.text import LINES_MAX, summary_report
 
-BATCH_LINES = 200
-"""Progress is stored whenever this many lines have changed."""
+log = logging.getLogger(__name__)
 
-
-class Progress(msgspec.Struct):
-    """A reporter that has read the log up to an entry."""
-
-    reporter: Reporter
-    last_seq: int = -1
-    last_us: int = 0
+BATCH_ROWS = 500
+"""Progress is stored whenever this many rows have changed."""
+RANGES_MAX = 32
+"""The number of incomplete ranges that are kept for the next request."""
 
 
-class _Scenario(msgspec.Struct):
-    protocol: str = ""
+class _Update(Progress):
+    """stored: the version and last entry of the summary that it continues. restarts: it replaces all stored rows."""
+
+    stored: tuple[int, int] | None = None
+    restarts = False
+
+    @property
+    def changed_rows(self) -> int:
+        return (
+            len(self.reporter.lines)
+            + len(self.reporter.episodes)
+            + sum(len(table.changed) for table in self.tables)
+        )
 
 
 class Summaries:
-    """Several processes may update the same summary: the first to store its progress wins."""
+    """Several processes may update the same summary: the first to store its progress wins.
+
+    unreadable: the runs whose update raised an error. `update_all` does not try them again.
+    """
 
     def __init__(self, archive: Archive, reader: Reader) -> None:
         self._archive, self._database, self._reader = archive, archive.database, reader
+        self._ranges: dict[tuple[str, int, int | None], RangeProgress] = {}
+        self.unreadable: set[str] = set()
 
     def update_all(self, budget: QueryBudget, owners: list[str] | None = None) -> int:
         """Update the summaries, the shortest backlog first. Return how many the budget did not suffice for."""
-        unread = Run.head_seq - func.coalesce(Summary.last_seq, -1)
+        unread = Run.head_seq - case((Summary.version == VERSION, Summary.last_seq), else_=-1)
         query = select(Run.run).outerjoin(Summary).where(Run.state != GONE, unread > 0).order_by(unread)
         with self._database.reading() as connection:
-            stale = connection.scalars(query if owners is None else query.where(Run.owner.in_(owners))).all()
+            found = connection.scalars(query if owners is None else query.where(Run.owner.in_(owners)))
+            stale = [run for run in found if run not in self.unreadable]
         for done, run in enumerate(stale):
-            stored = self._archive.get(run)
-            is_behind = stored is not None and self.update(stored, budget).last_seq < stored.head_seq
+            stored, is_behind = self._archive.get(run), False
+            try:
+                is_behind = stored is not None and self.update(stored, budget).last_seq < stored.head_seq
+            except DatabaseUnavailableError:
+                raise
+            except Exception:
+                self.unreadable.add(run)
+                log.exception(f"The summary of run {run} could not be updated")
             if not budget.checkpoint():
                 return len(stale) - done - (not is_behind)
         return 0
 
     def update(self, run: StoredRun, budget: QueryBudget) -> Progress:
         """Read a run's new entries, for as long as the budget lasts."""
-        progress = self._load(run.run)
-        while (from_seq := progress.last_seq) < run.head_seq:
-            self._read(run.run, progress, budget)
-            if progress.last_seq == from_seq:
-                break
-            self._add_violations(run.run, progress)
-            if not self._store(run, progress, from_seq, budget):
-                progress = self._load(run.run)
+        progress = self._load(run, budget)
+        while (from_seq := progress.last_seq) < run.head_seq or (
+            progress.stored and progress.stored[0] != VERSION
+        ):
+            for _ in progress.read(budget):
+                if (
+                    progress.last_seq >= run.head_seq
+                    or progress.changed_rows >= BATCH_ROWS
+                    or not budget.checkpoint()
+                ):
+                    break
+            progress.add_violations()
+            if not self._store(progress, budget):
+                progress = self._load(run, budget)
             if progress.last_seq <= from_seq or not budget.checkpoint():
                 break
+        self.unreadable.discard(run.run)
         return progress
 
     def report(self, run: StoredRun, now_us: int, budget: QueryBudget) -> dict[str, Any]:
         """Return `summary_report` with `complete`, which is false if the budget ended first. Ask again to continue."""
         progress = self.update(run, budget)
+        complete = progress.last_seq >= run.head_seq or budget.checkpoint()
         query = (
             select(SummaryLine.kind, func.count())
             .where(SummaryLine.run == run.run)
@@ -84,11 +111,29 @@ class Summaries:
             counts = connection.execute(query).all()
         lines = [line for kind, _ in counts for line in self.lines(run.run, (kind,), LINES_MAX)]
         omitted = sum(max(0, count - LINES_MAX) for _, count in counts)
-        complete = progress.last_seq >= run.head_seq or budget.checkpoint()
-        until_us = now_us if complete else progress.last_us
-        return summary_report(progress.reporter, until_us, _protocol(run), lines, omitted) | {
-            "complete": complete
-        }
+        until_us, episodes = (
+            max(now_us if complete else 0, progress.last_us),
+            self._episodes(progress, budget),
+        )
+        report = summary_report(
+            progress.reporter, until_us, progress.scenario.protocol, lines, omitted, episodes
+        )
+        return report | {"complete": complete}
+
+    def report_range(
+        self, run: StoredRun, now_us: int, budget: QueryBudget, from_us: int, to_us: int | None
+    ) -> dict[str, Any]:
+        """Like `report`, for `from_us <= time < to_us`. This reads the log from its start, and stores nothing."""
+        key = run.run, from_us, to_us
+        progress = self._ranges.pop(key, None) or RangeProgress(self._reader, run, from_us, to_us)
+        complete = progress.advance(budget)
+        end_us = now_us if to_us is None else min(now_us, to_us)
+        report = summary_report(
+            progress.reporter, max(end_us if complete else 0, progress.last_us), progress.scenario.protocol
+        )
+        if not complete and self._ranges.get(key, progress).last_seq <= progress.last_seq:
+            self._ranges = dict([*self._ranges.items(), (key, progress)][-RANGES_MAX:])
+        return report | {"complete": complete}
 
     def lines(self, run: str, kinds: tuple[str, ...], limit: int, newest: bool = False) -> list[Line]:
         """Return the oldest or newest stored lines of these kinds."""
@@ -97,97 +142,109 @@ class Summaries:
         query = query.where(table.run == run, table.kind.in_(kinds)).limit(limit)
         with self._database.reading() as connection:
             rows = connection.execute(query.order_by(table.number.desc() if newest else table.number)).all()
-        return [Line(**{**row._asdict(), "fields": msgspec.json.decode(row.fields)}) for row in rows]
+        return list(map(line_from, rows))
 
-    def _load(self, run: str) -> Progress:
-        query = select(Summary.state, Summary.last_seq, Summary.last_us).where(Summary.run == run)
-        with self._database.reading() as connection:
-            row = connection.execute(query).first()
-        if row is None:
-            return Progress(Reporter(10_000_000))
-        return Progress(Reporter.from_json(row.state), row.last_seq, row.last_us)
-
-    def _read(self, run: str, progress: Progress, budget: QueryBudget) -> None:
-        reporter = progress.reporter
-        for chunk in self._reader.chunks(run, progress.last_seq + 1):
-            if chunk.first_seq > progress.last_seq + 1:
-                keyframe = self._reader.starting_keyframe(run, chunk.first_seq)
-                if keyframe.seq > progress.last_seq:
-                    state = msgspec.msgpack.decode(keyframe.view)
-                    reporter.skip_to(keyframe.seq, keyframe.at_us, state, progress.last_us)
-                    progress.last_seq, progress.last_us = keyframe.seq, keyframe.at_us
-                return
-            reporter.read(
-                [entry for entry in map(decode_entry, unpack(chunk.data)) if entry.seq > progress.last_seq]
-            )
-            progress.last_seq, progress.last_us = chunk.last_seq, chunk.last_us
-            if len(reporter.lines) >= BATCH_LINES or not budget.checkpoint():
-                return
-
-    def _add_violations(self, run: str, progress: Progress) -> None:
-        table, reporter = models.Verdict, progress.reporter
-        query = select(table).where(table.verdict == INVALID, table.seq <= progress.last_seq)
-        with self._database.reading() as connection:
-            parts = segments(connection, run)
-        while parts:
-            new = query.where(
-                parts[0].condition(table, table.seq), table.check.not_in(reporter.context.violated)
-            )
+    def _episodes(self, progress: Progress, budget: QueryBudget) -> list[Episode]:
+        """Return the ongoing episodes, and the first ended ones of each kind."""
+        table, known = models.Episode, progress.reporter.context.episodes
+        ended = select(table).where(table.run == progress.run, table.end_seq <= progress.last_seq)
+        episodes = list(known.open.values())
+        for kind in known.counts:
             with self._database.reading() as connection:
-                row = connection.execute(new.order_by(table.seq).limit(1)).first()
-            if row is None:
-                del parts[0]
-                continue
-            verdict = Verdict(
-                row.check, INVALID, row.seq, (), row.code, msgspec.json.decode(row.fields), row.assumption
-            )
-            wire = next(self._reader.wire_entries(run, row.seq), None)
-            reporter.add_verdict(verdict, msgspec.msgpack.decode(wire)[1] if wire else progress.last_us)
-
-    def _store(self, run: StoredRun, progress: Progress, from_seq: int, budget: QueryBudget) -> bool:
-        """Store the progress since `from_seq`, unless the run was deleted or another update came first."""
-        changed, rows = progress.reporter.lines, []
-        progress.reporter.lines = {}
-        protocol = _protocol(run)
-        for line in filter(None, changed.values()):
-            rows.append(_line_row(run.run, line, protocol))
+                rows = connection.execute(
+                    ended.where(table.kind == kind).order_by(table.number).limit(LINES_MAX)
+                ).all()
+            episodes += map(episode_from, rows)
             budget.checkpoint()
-        state = progress.reporter.to_json()
-        summary = {"run": run.run, "last_seq": progress.last_seq, "last_us": progress.last_us, "state": state}
-        lock = update(Run).where(Run.run == run.run, Run.state != GONE).values(bytes=Run.bytes)
+        return episodes
+
+    def _load(self, run: StoredRun, budget: QueryBudget) -> _Update:
+        progress = _Update(self._reader, run)
+        progress.tables = [rows(self._database, run.run, budget) for rows in (OperationRows, PlacementRows)]
+        with self._database.reading() as connection:
+            row = connection.execute(
+                select(Summary, Run.first_seq).join(Run).where(Run.run == run.run)
+            ).first()
+        if row is None:
+            return progress
+        progress.stored = row.version, row.last_seq
+        if row.version != VERSION and not row.first_seq:
+            progress.restarts = True
+            for table in progress.tables:
+                table.reset()
+            return progress
+        progress.last_seq, progress.last_us, progress.kept_seq = row.last_seq, row.last_us, row.kept_seq
+        if row.version == VERSION:
+            progress.reporter = Reporter.from_json(row.state)
+        else:
+            continue_summary(progress.reporter, self._reader, row, budget)
+        if not row.version:
+            # 1.4.0 stored no operations or pods, so read the remaining entries again for them.
+            progress.last_seq, progress.kept_seq = -1, row.last_seq
+            progress.skip_to(self._reader.starting_keyframe(run.run, 0))
+        return progress
+
+    def _store(self, progress: _Update, budget: QueryBudget) -> bool:
+        """Store the progress, unless the run was deleted or another update came first."""
+        run, reporter, lines = progress.run, progress.reporter, []
+        for line in filter(None, reporter.lines.values()):
+            lines.append(line_row(run, line, progress.scenario.protocol))
+            budget.checkpoint()
+        summary = _summary_row(progress)
+        budget.checkpoint()
         with query_timeout(), self._database.relaxed.begin() as connection:
-            if not connection.execute(lock).rowcount:
+            if not _lock(connection, progress):
                 return False
-            if connection.scalar(select(Summary.last_seq).where(Summary.run == run.run)) not in (
-                None,
-                from_seq,
-            ):
-                return False
-            connection.execute(delete(Summary).where(Summary.run == run.run))
+            connection.execute(delete(Summary).where(Summary.run == run))
             connection.execute(insert(Summary), summary)
-            connection.execute(
-                delete(SummaryLine).where(SummaryLine.run == run.run, SummaryLine.number.in_(changed))
-            )
-            if rows:
-                connection.execute(insert(SummaryLine), rows)
+            written = _replace_rows(connection, progress, lines)
+            written += sum(table.store(connection) for table in progress.tables)
+        self._archive.retention.account(written)
+        reporter.lines, reporter.episodes = {}, {}
+        progress.stored, progress.restarts = (VERSION, progress.last_seq), False
         return True
 
 
-def _protocol(run: StoredRun) -> str:
-    return msgspec.json.decode(run.scenario_text, type=_Scenario).protocol
+def _lock(connection: Connection, progress: _Update) -> bool:
+    """Lock a run and then its ancestors, as retention does. Return whether the progress continues what is stored."""
+    lock, run = update(Run).values(bytes=Run.bytes), progress.run
+    if not connection.execute(lock.where(Run.run == run, Run.state != GONE)).rowcount:
+        return False
+    for part in reversed(segments(connection, run)[:-1]):
+        connection.execute(lock.where(Run.run == part.run))
+    row = connection.execute(select(Summary.version, Summary.last_seq).where(Summary.run == run)).first()
+    return progress.stored == (tuple(row) if row else None)
 
 
-def _line_row(run: str, line: Line, protocol: str) -> dict[str, Any]:
-    texts = {}
-    for language in LANGUAGES:
-        with use_locale(language):
-            texts[language] = line_text(line, protocol)
-    return msgspec.structs.asdict(line) | {
-        "run": run,
-        "node": line.fields.get("node", ""),
-        "role": line.fields.get("role", ""),
-        "occurrences": line.fields.get("command", line.fields).get("count", 1),
-        "fields": msgspec.json.encode(line.fields).decode(),
-        "text": texts[ENGLISH],
-        "words": index_words(line, texts.values()),
+def _replace_rows(connection: Connection, progress: _Update, lines: list[dict[str, Any]]) -> int:
+    """Write the changed lines and episodes. Return the bytes of the episodes."""
+    run, reporter = progress.run, progress.reporter
+
+    def replaced(table: Any, changed: dict[int, Any]) -> Any:
+        return table.run == run if progress.restarts else (table.run == run) & table.number.in_(changed)
+
+    if progress.restarts or reporter.lines:
+        connection.execute(delete(SummaryLine).where(replaced(SummaryLine, reporter.lines)))
+    if progress.restarts or reporter.episodes:
+        delete_rows(connection, run, models.Episode, replaced(models.Episode, reporter.episodes))
+    if lines:
+        connection.execute(insert(SummaryLine), lines)
+    return insert_rows(
+        connection, run, models.Episode, [episode_row(one) for one in reporter.episodes.values() if one]
+    )
+
+
+def _summary_row(progress: Progress) -> dict[str, Any]:
+    return {
+        "run": progress.run,
+        "version": VERSION,
+        "last_seq": progress.last_seq,
+        "last_us": progress.last_us,
+        "kept_seq": progress.kept_seq,
+        "state": progress.reporter.to_json(),
+        "totals": encode_totals(progress.reporter.context),
+        "partial": progress.reporter.context.partial,
+        "protocol": progress.scenario.protocol,
+        "replicas": progress.scenario.count("storage"),
+        "compute_nodes": progress.scenario.count("compute"),
     }

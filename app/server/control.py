@@ -162,13 +162,20 @@ class RunControl:
         except RunNotFoundError:
             raise RefusedError("run-unknown", 404, run=run) from None
 
-    def summary(self, run: str) -> Response:
+    def summary(self, run: str, from_us: int = 0, to_us: int | None = None) -> Response:
         """Return the summary of a run's recorded part; see `Summaries.report`. This does not resume the run."""
         live = self.registry.live.get(run)
         if live is not None and not live.has_whole_log:
             raise RunNotReadyError(run)
         now_us = self.meta(run)["now_us"]
-        return self.summaries.report(self.stored(run), now_us, self.reader.throttle.begin())
+        stored, budget = self.stored(run), self.reader.throttle.begin()
+        if not from_us and (to_us is None or to_us > now_us):
+            return self.summaries.report(stored, now_us, budget)
+        if from_us > (end_us := now_us if to_us is None else min(now_us, to_us)):
+            raise RefusedError("range-empty", 422, from_us=from_us, to_us=end_us)
+        if stored.first_seq and end_us <= (first_us := self.reader.starting_keyframe(run, 0).at_us):
+            raise RefusedError("range-trimmed", 409, first_us=first_us)
+        return self.summaries.report_range(stored, now_us, budget, from_us, to_us)
 
     @writes
     def create_run(

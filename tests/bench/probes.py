@@ -10,11 +10,13 @@ import os
 import random
 import resource
 import shlex
+import sqlite3
 import subprocess
 import sys
 import tempfile
 import time
 from collections.abc import Iterator
+from contextlib import closing
 from functools import partial
 from pathlib import Path
 
@@ -137,6 +139,32 @@ def viewers(checkout: Path) -> dict[str, Cost]:
     }
 
 
+def recorded(scenario: str, rate: int, seconds: int, checkout: Path) -> dict[str, Cost]:
+    """Measure a server that records a run and updates its summary. rate: each client's operations per second."""
+    with idle_server(checkout) as server:
+        run = server.create_run(scenario=scenario, seed=1)
+        body = {"id": "rate", "command": {"type": "set-rate", "per_1000_s": rate * 1_000}}
+        server.request("POST", f"/api/v1/runs/{run}/commands", body)
+        samples = []
+        for span_s in (1, seconds):  # The first second loads the code.
+            server.play_for(run, span_s)
+            server.request("GET", f"/api/v1/runs/{run}/entries?limit=1")  # This flushes the log.
+            while not server.request("GET", f"/api/v1/runs/{run}/summary")["complete"]:
+                pass
+            samples.append((frames.cpu_s(server), stored_bytes(server.environment()["SYNOD_DATABASE_URL"])))
+    cpu_s, size = (after - before for before, after in zip(*samples, strict=True))
+    what = f"record {scenario}, {rate}/s, {seconds} s"
+    return {what: Cost(cpu_s, "s CPU"), f"{what}: storage": Cost(size / 1e6, "MB")}
+
+
+def stored_bytes(url: str) -> int:
+    """Return the size of a SQLite database's used pages, without snapshots, whose number depends on the machine."""
+    with closing(sqlite3.connect(url.removeprefix("sqlite:///"))) as database:
+        query = """SELECT (page_count - freelist_count) * page_size - (SELECT TOTAL(LENGTH(data)) FROM snapshot)
+            FROM pragma_page_count, pragma_freelist_count, pragma_page_size"""
+        return int(database.execute(query).fetchone()[0])
+
+
 SIMULATE = "simulate {} --until {{size}}"
 WORKLOAD = "datacenter --commands {root}/app/scenarios/workloads/services.jsonl"
 TEST = "test -w broadcast --time-limit {size} --output {folder}/results --bin {python} -- {folder}/broadcast.py correct"
@@ -156,6 +184,8 @@ PROBES: dict[str, Probe] = {
         str(HISTORY_OPERATIONS),
     ),
     "programs": partial(command, "test a broadcast program, 20 s", TEST, "2", "20"),
+    "recording": partial(recorded, "classroom", 2, 600),
+    "recording-busy": partial(recorded, "etcd", 500, 6),
     "applying": kubernetes,
     "importing": cluster_import,
     "frames": viewers,

@@ -35,6 +35,9 @@ def test_a_scripted_run_has_the_summary_of_its_simulation(app: Flask, cli: Any) 
         assert json.loads(runs("show", "--run", run).stdout)["summary"] == simulated["summary"] | {
             "complete": True
         }
+        ranged = json.loads(runs("show", "--run", run, "--from", "11s", "--until", "12s").stdout)["summary"]
+        assert (ranged["from_us"], ranged["to_us"]) == (11_000_000, 12_000_000)
+        assert "after its end" in runs("show", "--run", run, "--from", "1h").stderr
         assert "--from-seq 100" in runs("log", "--run", run).stderr
         assert json.loads(runs("log", "--run", run, "--search", "killed").stdout)["node"] == "s1"
         assert "--yes" in runs("delete", run).stderr

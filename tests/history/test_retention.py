@@ -15,14 +15,14 @@ from app.formats.talk import Talk, TalkStep
 from app.history.archive import Archive
 from app.history.classes import Classes, StoredClass, StoredStudent
 from app.history.database import Database
-from app.history.models import Chunk, Command, Keyframe, Run, Snapshot
+from app.history.models import Chunk, Command, Run, Snapshot
 from app.history.ownership import Creator, creator
 from app.history.reader import EntryFilter, Reader
 from app.history.talks import Talks
 from app.server.files.exporting import export_chunks
 from app.vocabulary.state import fold
 from tests.history.conftest import Recording
-from tests.support.lineage import record_branch
+from tests.support.lineage import record_branch, total_bytes
 
 SECOND = 1_000_000
 
@@ -36,15 +36,6 @@ def record(archive: Archive, run: str, name: str = "", state: str = "stored", ki
     recording.recorder.end(state)
     archive.rename(run, name)
     return recording
-
-
-def total_bytes(database: Database) -> int:
-    """Return the size of all rows, and check that the runs account for it."""
-    with database.reading() as connection:
-        sizes = [select(func.sum(func.length(table.data))) for table in (Chunk, Keyframe, Snapshot)]
-        total = sum(connection.execute(size).scalar() or 0 for size in sizes)
-        assert total == (connection.execute(select(func.sum(Run.bytes))).scalar() or 0)
-    return total
 
 
 def retain(database: Database, limit: int) -> None:

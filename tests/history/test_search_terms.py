@@ -59,6 +59,7 @@ def test_words_match_by_their_stem_and_names_exactly(term, pattern):
         ("fault", "node-killed", {"role": "leader"}, "#kill #leader node killed"),
         ("leader", "leader", {"first": True}, "#election #leader leader"),
         ("leader", "leader", {"first": False}, "#election #failover #leader leader"),
+        ("leader", "resumed", {"first": False}, "#leader resumed"),
         ("outage", "no-quorum", {"causes": ["no-quorum"]}, "#outage #no-quorum #no-leader no quorum"),
         ("outage", "stalled", {"causes": ["stalled"]}, "#outage #stalled stalled"),
         ("violation", "stale", {"check": "Reads"}, "#violation stale reads"),

@@ -3,14 +3,11 @@
 from __future__ import annotations
 
 import re
-from typing import Any
 
 import pytest
 from sqlalchemy import text
 
-from app import ROOT
 from app.history.archive import Archive
-from app.history.batching import QueryBudget, QueryThrottle
 from app.history.reader import EntryFilter, Reader
 from app.history.run_search import search_runs
 from app.history.summaries import Summaries
@@ -20,6 +17,7 @@ from app.vocabulary.ids import SECOND
 from app.world.registry import decode_command
 from tests.history.conftest import Recording
 from tests.support.lineage import RecordingWithVerdicts, record_branch
+from tests.support.summaries import DOCUMENTED_QUERIES, GUIDE, budget, report, sql
 
 pytestmark = pytest.mark.slow
 
@@ -40,16 +38,6 @@ SEARCHES = {
     "r0": "lecture 7; LECT; nobody was killed",
     "": "violation; four leaders killed; %; _; (.*; \x00; s10 killed; 99999999999999999999 outages; no such run",
 }
-
-
-def budget(limit_s: float = float("inf")) -> QueryBudget:
-    return QueryThrottle(sleep=lambda _seconds: None).begin(limit_s)
-
-
-def report(archive: Archive, run: str, limit_s: float = float("inf")) -> dict[str, Any]:
-    stored = archive.get(run)
-    assert stored is not None
-    return Summaries(archive, Reader(archive.database)).report(stored, stored.head_us, budget(limit_s))
 
 
 def record(archive: Archive, run: str, faults: str) -> None:
@@ -89,17 +77,10 @@ def test_searches_and_documented_queries(archive: Archive, reader: Reader) -> No
     }
     assert found == expected
 
-    guide = (ROOT / "docs/guides/runs.md").read_text("utf-8")
-    views = re.findall(r"^\| `(synod_\w+)` \| `(.+)` \|", guide, re.MULTILINE)
-    with archive.database.reading() as connection:
-        twice, downtimes = (
-            connection.execute(text(query)).all() for query in re.findall("SELECT .*;", guide)
-        )
-        columns = [
-            ", ".join(connection.execute(text(f"SELECT * FROM {view}")).mappings().all()[0])
-            for view, _ in views
-        ]
-    assert (len(views), columns) == (3, [documented for _, documented in views])
+    views = re.findall(r"^\| `(synod_\w+)` \| `(.+)` \|", GUIDE, re.MULTILINE)
+    twice, downtimes = (sql(archive, query) for query in DOCUMENTED_QUERIES[:2])
+    columns = [", ".join(sql(archive, f"SELECT * FROM {view}")[0]._fields) for view, _ in views]
+    assert (len(views), columns) == (6, [documented for _, documented in views])
     assert [row.run for row in twice] == ["r2"]
     assert {run: us for run, _, us in downtimes} == {
         run: report(archive, run)["downtime_us"] for run in RUNS if "L" in RUNS[run]

@@ -3,9 +3,13 @@
 from __future__ import annotations
 
 import msgspec
+from sqlalchemy import func, select
 
 from app.checking.verdict import Verdict
 from app.history.archive import Archive
+from app.history.database import Database
+from app.history.lineage import LOG_ROWS, size_of
+from app.history.models import Chunk, Episode, Keyframe, Run, Snapshot
 from app.vocabulary.base import Entry
 from app.vocabulary.commands import KillNode
 from tests.history.conftest import Recording
@@ -43,3 +47,14 @@ def record_branch(
     branch.kill(victim)
     branch.advance(until_us)
     return branch
+
+
+def total_bytes(database: Database) -> int:
+    """Return the size of all rows, and check that the runs account for it."""
+    with database.reading() as connection:
+        sizes = [
+            select(func.sum(size_of(table))) for table in (Chunk, Keyframe, Snapshot, Episode, *LOG_ROWS)
+        ]
+        total = sum(connection.execute(size).scalar() or 0 for size in sizes)
+        assert total == (connection.execute(select(func.sum(Run.bytes))).scalar() or 0)
+    return total

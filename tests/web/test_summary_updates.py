@@ -26,6 +26,7 @@ def test_server_stores_summaries_until_it_stops(tmp_path, monkeypatch):
     app = create_app(settings(tmp_path))
     synod, client = app.extensions["synod"], browser(app)
     monkeypatch.setattr(summary_updates, "INTERVAL_S", 0.01)
+    monkeypatch.setattr(summary_updates, "POLL_S", 0.01)
     monkeypatch.setattr(service, "manage_garbage_collection", Mock())
     monkeypatch.setattr(synod.stalls, "start", Mock())
     monkeypatch.setattr(synod.lessons, "warm_up", Mock())
@@ -56,3 +57,12 @@ def test_server_that_has_lost_its_database_writes_nothing():
     runs.database.check_ownership.side_effect = DatabaseUnavailableError("another server owns it")
     run_rounds(runs, 2)
     runs.summaries.update_all.assert_not_called()
+
+
+@pytest.mark.parametrize(("behind", "is_waiting", "updates"), [(0, False, 1), (1, False, 3), (0, True, 32)])
+def test_updates_hurry_while_they_are_behind_or_retention_waits(behind, is_waiting, updates):
+    runs = Mock()
+    runs.archive.retention = retention = Mock(is_waiting=is_waiting, is_due=False)
+    runs.summaries.update_all.return_value = behind
+    run_rounds(runs, 32)
+    assert (runs.summaries.update_all.call_count, retention.enforce.called) == (updates, is_waiting)

@@ -21,15 +21,20 @@ def rows(entries: Iterable[EntryDict]) -> Iterator[Row]:
     """
     pods = OpenRows()
     for entry in entries:
-        kind = entry["type"]
-        if kind == "object-stored" and entry["kind"] == "Pod":
-            _update_stored(pods, entry)
-        elif kind == "object-deleted" and entry["kind"] == "Pod":
-            pods.end(_name(entry), deleted_us=entry["at_us"], reason=entry["reason"])
-        elif kind in _UPDATES and (row := pods.get(entry["pod"])) is not None:
-            row.update(_UPDATES[kind](row, entry))
+        collect(pods, entry)
         yield from pods.pop_completed()
     yield from pods.pop_all()
+
+
+def collect(pods: OpenRows, entry: EntryDict) -> None:
+    """Apply an entry to the open rows. Only those with one of `TAGS` matter."""
+    kind = entry["type"]
+    if kind == "object-stored" and entry["kind"] == "Pod":
+        _update_stored(pods, entry)
+    elif kind == "object-deleted" and entry["kind"] == "Pod":
+        pods.end(_name(entry), deleted_us=entry["at_us"], reason=entry["reason"])
+    elif kind in _UPDATES and (row := pods.get(entry["pod"])) is not None:
+        row.update(_UPDATES[kind](row, entry))
 
 
 def _name(entry: EntryDict) -> str:
@@ -69,3 +74,4 @@ def _started(row: Row, entry: EntryDict) -> dict[str, Any]:
 
 
 _UPDATES = {"pod-bound": _bound, "pod-unschedulable": _unschedulable, "container-started": _started}
+TAGS = ("object-stored", "object-deleted", *_UPDATES)

@@ -9,17 +9,27 @@ from app.server.control import RunControl
 from app.vocabulary.errors import SynodError
 
 INTERVAL_S = 15.0
+POLL_S = 0.5
+"""The interval while summaries are behind, or retention waits for them."""
 
 
 def update_summaries_forever(runs: RunControl) -> None:
     """Return once the server stops."""
+    retention, wait_s = runs.archive.retention, INTERVAL_S
+    retention.will_be_read = lambda run: run not in runs.summaries.unreadable
     while True:
-        time.sleep(INTERVAL_S)
+        time.sleep(POLL_S)
         if not runs.ready:
             return
+        if (wait_s := wait_s - POLL_S) > 0 and not retention.is_waiting:
+            continue
+        wait_s = INTERVAL_S
         try:
             runs.database.check_ownership()
-            runs.summaries.update_all(runs.reader.throttle.begin())
+            if runs.summaries.update_all(runs.reader.throttle.begin()):
+                wait_s = 0
+            if retention.is_waiting or retention.is_due:
+                retention.enforce()
         except SynodError:
             continue  # The database is unavailable.
         except Exception:

@@ -29,7 +29,7 @@ from app.web.api.models import (
     Verdicts,
     VerdictsQuery,
 )
-from app.web.api.summary_models import RunSummary
+from app.web.api.summary_models import RunSummary, SummaryQuery
 from app.web.recording_cache import cached_for_lessons
 from app.world.wire import entry_as_dict, field_names
 
@@ -142,9 +142,9 @@ def marks_api(synod: Synod) -> Any:
 
     @api.get("/runs/<run>/summary", responses={200: RunSummary})
     @run_readers
-    def get_summary(path: RunPath) -> Response:
-        """Summarise a run: actions, leaders, outages, unanswered requests, tasks and violations."""
-        return json_response(synod.runs.summary(path.run))
+    def get_summary(path: RunPath, query: SummaryQuery) -> Response:
+        """Summarise a run or a time range: figures, episodes, actions, leaders, outages and violations."""
+        return json_response(synod.runs.summary(path.run, query.from_us, query.to_us))
 
     @api.get("/runs/<run>/verdicts", responses={200: Verdicts})
     @run_readers

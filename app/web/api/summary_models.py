@@ -2,14 +2,50 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import TYPE_CHECKING, Any, Literal
 
-from pydantic import BaseModel
+from msgspec import Struct
+from msgspec.structs import fields
+from pydantic import BaseModel, ConfigDict, create_model
+
+from app.web.api.models import Query, Seq
+from app.world.report import model
+
+
+def _model_of(struct: type[Struct], **overrides: Any) -> Any:
+    """Return a model with the fields of one of the report's types, so that they are declared only once."""
+    types: dict[str, Any] = {
+        field.name: _model_of(field.type) if hasattr(field.type, "__struct_fields__") else field.type
+        for field in fields(struct)
+    }
+    required: dict[str, Any] = {name: (kind, ...) for name, kind in (types | overrides).items()}
+    return create_model(f"Report{struct.__name__}", __doc__=struct.__doc__, **required)
+
+
+if TYPE_CHECKING:
+    ReportFigures = BaseModel
+    ReportEpisode = BaseModel
+else:
+    ReportFigures = _model_of(model.Figures)
+    ReportEpisode = _model_of(
+        model.Episode, cause=_model_of(model.Action, text=str) | None, ongoing=bool, text=str
+    )
+
+
+class SummaryQuery(Query):
+    """Report on `from_us <= time < to_us`, as it was known at the end of that range."""
+
+    # This route was released without parameters, and ignored any that it was sent.
+    model_config = ConfigDict(extra="ignore")
+
+    from_us: Seq = 0
+    to_us: Seq | None = None
 
 
 class SummaryLine(BaseModel):
     """Something that happened at entry `seq`. code: the command, event, cause or total.
 
+    episode: the number of the episode that it describes.
     Only an outage has the last four fields. trigger_seq: the action or fault at the instant when it began.
     """
 
@@ -21,6 +57,7 @@ class SummaryLine(BaseModel):
     code: str
     node: str
     text: str
+    episode: int | None = None
     length_us: int | None = None
     ongoing: bool | None = None
     cause: str | None = None
@@ -44,6 +81,8 @@ class RunSummary(BaseModel):
     """What happened in a run. omitted: the lines past the first 300 of their kind. violations: the violated checks.
 
     complete: false if a long log has been read only in part. Repeat the request to continue.
+    partial: retention has removed entries, so the figures and episodes are incomplete.
+    omitted_episodes: those past the first 300 of their kind. version: that of the rules which computed the report.
     """
 
     lines: list[SummaryLine]
@@ -58,4 +97,11 @@ class RunSummary(BaseModel):
     tasks_rerun: int
     violations: list[str]
     services: dict[str, ServiceSummary]
+    version: int
+    from_us: int
+    to_us: int
+    partial: bool
+    figures: ReportFigures
+    episodes: list[ReportEpisode]
+    omitted_episodes: int
     complete: bool

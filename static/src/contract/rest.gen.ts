@@ -1363,6 +1363,133 @@ export interface ReplayReportModel {
   warnings: readonly string[];
 }
 
+/**
+ * A command, or a fault that no user requested.
+ *
+ * code: the command's type or the event's tag.
+ * command: its position among the run's commands, from 1. None for a fault of the nemesis or the scenario.
+ * message, arguments: the message that describes it.
+ */
+export interface ReportAction {
+  arguments: Readonly<Record<string, unknown>>;
+  at_us: number;
+  code: string;
+  command: number | null;
+  message: string;
+  seq: number;
+  text: string;
+}
+
+/** The times count from the first leader on. */
+export interface ReportAvailability {
+  answered_operations: number;
+  downtime_us: number;
+  failed_requests: number;
+  leaderless_us: number;
+  outages: number;
+  successful_requests: number;
+  unanswered_operations: number;
+  uptime_ppm: number | null;
+}
+
+export interface ReportConsistency {
+  overwritten_writes: number;
+  stale_reads: number;
+  violated_checks: number;
+}
+
+/** What an episode cost. Each failure counts in one episode, but the downtimes of episodes can overlap. */
+export interface ReportCost {
+  accepted_forgeries: number;
+  downtime_us: number;
+  failed_requests: number;
+  failed_tasks: number;
+  overwritten_writes: number;
+  rerun_tasks: number;
+  stale_reads: number;
+  unanswered_api_requests: number;
+  unanswered_operations: number;
+}
+
+/**
+ * A period in which something went wrong or was waiting.
+ *
+ * kind, reason: what and how, as the messages `episode-KIND` and `episode-reason-REASON`, with `details` as arguments.
+ * affected: nodes and clients by name, and Kubernetes objects as `Kind/namespace/name`.
+ * seq, end_seq: the entries at which it and its end became known. These can be later than `from_us` and `to_us`.
+ * to_us: None while it is ongoing.
+ * cause: None if the entries do not establish one.
+ * down_since_us: set while it is an outage.
+ */
+export interface ReportEpisode {
+  affected: readonly string[];
+  cause: ReportAction | null;
+  cost: ReportCost;
+  details: Readonly<Record<string, unknown>>;
+  down_since_us: number | null;
+  end_seq: number | null;
+  from_us: number;
+  kind: string;
+  number: number;
+  ongoing: boolean;
+  reason: string;
+  seq: number;
+  severity: 'outage' | 'error' | 'warning';
+  text: string;
+  to_us: number | null;
+}
+
+/** may_fail: `Health.may_fail` at the end. leader_changes: the leaders that could commit, after the first. */
+export interface ReportFaultTolerance {
+  failed_tasks: number;
+  leader_changes: number;
+  leaders_killed: number;
+  may_fail: number | null;
+  rerun_tasks: number;
+}
+
+/** The seven properties. */
+export interface ReportFigures {
+  availability: ReportAvailability;
+  consistency: ReportConsistency;
+  fault_tolerance: ReportFaultTolerance;
+  load_balance: ReportLoadBalance;
+  performance: ReportPerformance;
+  scalability: ReportScalability;
+  security: ReportSecurity;
+}
+
+/** The running pods of the running compute nodes at the end. jain_milli: Jain's fairness index. */
+export interface ReportLoadBalance {
+  fewest_pods: number | null;
+  jain_milli: number | null;
+  most_pods: number | null;
+}
+
+/** Latencies cover answered operations and successful requests. Percentiles are within 1%. */
+export interface ReportPerformance {
+  finished_tasks: number;
+  operation_mean_us: number | null;
+  operation_p99_us: number | null;
+  request_mean_us: number | null;
+  request_p99_us: number | null;
+}
+
+/** The cluster's size at the end, and its work. commits: log entries. */
+export interface ReportScalability {
+  commits: number;
+  compute_nodes: number;
+  messages: number;
+  replicas: number;
+}
+
+/** authentication: whether it is on at the end. */
+export interface ReportSecurity {
+  accepted_forgeries: number;
+  authentication: boolean;
+  rejected_messages: number;
+}
+
 /** ticks: [value, text]. The axis spans from the first to the last. log: its scale is logarithmic. */
 export interface ResultAxis {
   label: string;
@@ -1512,20 +1639,29 @@ export interface RunQuestions {
  * What happened in a run. omitted: the lines past the first 300 of their kind. violations: the violated checks.
  *
  * complete: false if a long log has been read only in part. Repeat the request to continue.
+ * partial: retention has removed entries, so the figures and episodes are incomplete.
+ * omitted_episodes: those past the first 300 of their kind. version: that of the rules which computed the report.
  */
 export interface RunSummary {
   complete: boolean;
   downtime_us: number;
+  episodes: readonly ReportEpisode[];
+  figures: ReportFigures;
+  from_us: number;
   headline: string;
   leaders: readonly string[];
   leaders_killed: number;
   lines: readonly SummaryLine[];
   omitted: number;
+  omitted_episodes: number;
   outages: readonly SummaryLine[];
+  partial: boolean;
   services: Readonly<Record<string, ServiceSummary>>;
   tasks_finished: number;
   tasks_rerun: number;
+  to_us: number;
   unanswered: number;
+  version: number;
   violations: readonly string[];
 }
 
@@ -1828,12 +1964,14 @@ export interface Suggestion {
 /**
  * Something that happened at entry `seq`. code: the command, event, cause or total.
  *
+ * episode: the number of the episode that it describes.
  * Only an outage has the last four fields. trigger_seq: the action or fault at the instant when it began.
  */
 export interface SummaryLine {
   at_us: number;
   cause?: string | null;
   code: string;
+  episode?: number | null;
   kind: 'action' | 'fault' | 'leader' | 'outage' | 'requests' | 'tasks' | 'episode' | 'violation' | 'unknown';
   length_us?: number | null;
   node: string;

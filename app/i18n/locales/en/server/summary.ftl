@@ -39,6 +39,10 @@ summary-pods-preempted = { $count ->
 summary-violation = Violation{ OPTIONAL($assumption, before: " (outside the fault model: ", after: ")") }: { $what }
 summary-trimmed = The preceding { $length_us } are unknown: retention removed their events
 summary-downtime = downtime
+summary-range = From { $from_us } to { $to_us }{ $partial ->
+    [yes] { " " }(retention removed earlier events)
+   *[no] { "" }
+  }:
 summary-omitted = { $count } more { $count ->
     [one] line is
    *[other] lines are

@@ -1,0 +1,120 @@
+"""Continue a summary of another version that cannot be recomputed, because retention has removed entries.
+
+Its reporter's state is unusable. A new reporter takes its totals from the stored rows, and the rest from the cluster state.
+"""
+
+from __future__ import annotations
+
+from itertools import islice
+from typing import Any
+
+import msgspec
+from sqlalchemy import Connection, func, select
+
+from app.history import models
+from app.history.batching import QueryBudget
+from app.history.reader import Reader
+from app.history.summary_rows import episode_from, line_from
+from app.vocabulary.state import fold
+from app.world.report.context import Context
+from app.world.report.latencies import Latencies
+from app.world.report.reporter import Reporter
+
+
+class Totals(msgspec.Struct):
+    """The fields of `Context` that outlive a version. Every later version must be able to decode them."""
+
+    counts: dict[str, int] = {}
+    latencies: dict[str, Latencies] = {}
+    services: dict[str, dict[str, Any]] = {}
+    violated: list[str] = []
+    first_leader_us: int | None = None
+    led_before_us: int = 0
+
+
+def encode_totals(context: Context) -> str:
+    return msgspec.json.encode({name: getattr(context, name) for name in Totals.__struct_fields__}).decode()
+
+
+def continue_summary(reporter: Reporter, reader: Reader, summary: Any, budget: QueryBudget) -> None:
+    """Let a new reporter continue a row of `models.Summary`. What was ongoing ends, unless the state still shows it."""
+    context, seq = reporter.context, max(summary.last_seq, summary.kept_seq)
+    with reader.database.reading() as connection:
+        totals = (
+            msgspec.json.decode(summary.totals, type=Totals)
+            if summary.version
+            else _unversioned_totals(connection, summary)
+        )
+        for name, value in msgspec.structs.asdict(totals).items():
+            setattr(context, name, value)
+        _continue_lines(connection, reporter, summary.run, summary.last_us)
+        _continue_episodes(connection, reporter, summary.run, seq, summary.last_us)
+    context.partial = True
+    keyframe = reader.starting_keyframe(summary.run, seq)
+    if keyframe.seq > seq:
+        return  # The next update skips to this keyframe.
+    state, counts = msgspec.msgpack.decode(keyframe.view), dict(context.counts)
+    for wire in islice(reader.wire_entries(summary.run, keyframe.seq + 1, budget), seq - keyframe.seq):
+        fold(state, msgspec.msgpack.decode(wire)[4])
+    reporter.skip_to(seq, summary.last_us, state, summary.last_us)
+    # No entry was skipped, and the current leader is already listed and counted.
+    context.counts |= counts
+    reporter.lines = {
+        number: line for number, line in reporter.lines.items() if not line or line.kind == "outage"
+    }
+
+
+def _unversioned_totals(connection: Connection, summary: Any) -> Totals:
+    """Return the totals of a summary that 1.4.0 stored."""
+    state, line = msgspec.json.decode(summary.state), models.SummaryLine
+    is_leader = (line.run == summary.run) & (line.kind == "leader")
+    leaders = connection.execute(select(func.count(), func.min(line.at_us)).where(is_leader)).one()
+    counts = {"leaders_killed": state["leaders_killed"], "leader_changes": max(0, leaders[0] - 1)}
+    for code, name in (("unanswered", "unanswered_operations"), ("tasks-rerun", "rerun_tasks")):
+        if total := state["lines"]["totals"].get(code):
+            counts[name] = total["fields"]["count"]
+    services = {
+        key: {name: service[name] for name in ("sent", "ok", "failed", "retried", "reasons")}
+        for key, service in state["services"].items()
+    }
+    # Only the mean and the 99th percentile are known, so a later percentile can be too high.
+    latencies = {
+        key: Latencies(service["ok"], service["ok"] * service["mean_us"], {service["p99_us"]: service["ok"]})
+        for key, service in state["services"].items()
+        if service["ok"]
+    }
+    return Totals(counts, latencies, services, state["violated"], leaders[1])
+
+
+def _continue_lines(connection: Connection, reporter: Reporter, run: str, at_us: int) -> None:
+    table, lines, downtime = models.SummaryLine, reporter.context.lines, reporter.context.downtime
+    lines.count = connection.scalar(select(func.max(table.number)).where(table.run == run)) or 0
+    totals = select(table).where(table.run == run, table.kind.in_(("requests", "tasks")))
+    lines.totals = {row.code: line_from(row) for row in connection.execute(totals)}
+    is_outage = (table.run == run) & (table.kind == "outage")
+    length_us = func.coalesce(func.sum(func.coalesce(table.until_us, at_us) - table.at_us), 0)
+    downtime.count, downtime.ended_us = map(
+        int, connection.execute(select(func.count(), length_us).where(is_outage)).one()
+    )
+    for row in connection.execute(
+        select(table).where(is_outage).order_by(table.number.desc()).limit(1)
+    ).all():
+        downtime.recent = [line := line_from(row)]
+        if line.until_us is None:
+            line.until_us, reporter.lines[line.number] = at_us, line
+
+
+def _continue_episodes(connection: Connection, reporter: Reporter, run: str, seq: int, at_us: int) -> None:
+    table, episodes = models.Episode, reporter.context.episodes
+    kinds = (
+        select(table.kind, func.count(), func.max(table.number)).where(table.run == run).group_by(table.kind)
+    )
+    for kind, count, number in connection.execute(kinds):
+        episodes.counts[kind], episodes.count = count, max(episodes.count, number)
+    for episode in map(
+        episode_from, connection.execute(select(table).where(table.run == run, table.to_us.is_(None)))
+    ):
+        if episode.down_since_us is not None:
+            episode.cost.downtime_us += at_us - episode.down_since_us
+        episode.to_us, episode.end_seq, episode.down_since_us = at_us, seq, None
+        reporter.episodes[episode.number] = episode
