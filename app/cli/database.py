@@ -14,9 +14,9 @@ import click
 from app.cli import output
 from app.cli.base import CliError, command, load_settings, naming_database_option
 from app.cli.failures import FailureError
-from app.cli.options import database_option, json_option, plugin_option
+from app.cli.options import DURATION, SEQ, database_option, json_option, plugin_option
 from app.cli.output import counted, print_json, seconds
-from app.i18n import translate
+from app.i18n import translate, translate_code
 from app.i18n.columns import pad_left, pad_right, table_lines
 
 if TYPE_CHECKING:
@@ -95,16 +95,23 @@ def db_upgrade() -> None:
 
 @command("runs list")
 @click.option("--search", default="")
+@click.option("--protocol")
+@click.option("--replicas", type=SEQ)
+@click.option("--action")
+@click.option("--episode")
+@click.option("--min-downtime", "min_downtime_us", type=DURATION)
+@click.option("--max-downtime", "max_downtime_us", type=DURATION)
 @database_option
 @json_option
-def list_runs(search: str, as_json: bool) -> None:
+def list_runs(search: str, as_json: bool, **options: Any) -> None:
     """Print the recorded runs, newest first."""
     from app.server.common.run_names import default_names
 
+    given = {name: value for name, value in options.items() if value is not None}
     with open_archive() as (_, archive):
         runs, titles = [], []
         if archive:
-            runs = _search(archive, search) if search.strip() else archive.runs()
+            runs = _search(archive, search, given) if search.strip() or given else archive.runs()
             titles = [run.name or name for run, name in zip(runs, default_names(archive, runs), strict=True)]
     if as_json:
         rows = zip(runs, titles, strict=True)
@@ -112,24 +119,38 @@ def list_runs(search: str, as_json: bool) -> None:
             [{name: getattr(run, name) for name in RUN_FIELDS} | {"title": title} for run, title in rows]
         )
     elif not runs:
-        click.echo(translate("ui-runs-no-match" if search else "cli-no-runs"))
+        click.echo(translate("ui-runs-no-match" if search or given else "cli-no-runs"))
     elif output.is_terminal():
         _print_table(runs, titles)
     else:
         _print_lines(runs)
 
 
-def _search(archive: Archive, query: str) -> list[StoredRun]:
+def _search(archive: Archive, query: str, options: dict[str, Any]) -> list[StoredRun]:
+    """Return the matching runs, and print on stderr how the search was understood."""
     from app.history.archive import LISTED_MAX
     from app.history.batching import QueryThrottle
     from app.history.reader import Reader
+    from app.history.run_filters import RunFilters
     from app.history.run_search import search_runs
     from app.history.summaries import Summaries
     from app.server.common.run_names import search_labels
 
     budget = QueryThrottle(sleep=lambda _seconds: None).begin(float("inf"))
-    Summaries(archive, Reader(archive.database)).update_all(budget)
-    return archive.get_many(search_runs(archive.database, query, search_labels(archive), budget)[:LISTED_MAX])
+    filters, summaries = RunFilters(**options), Summaries(archive, Reader(archive.database))
+    if refused := filters.refusal(archive.database):
+        raise CliError(output.sentence(translate_code("refused", refused.code, refused.fields)))
+    summaries.update_all(budget)
+    found = search_runs(
+        archive.database, query, search_labels(archive), budget, filters, summaries.unreadable
+    )
+    if found.conditions:
+        output.warn(
+            " ".join([translate("ui-runs-understood"), *(f"[{one['text']}]" for one in found.conditions)])
+        )
+    for note in found.notes:
+        output.warn(note)
+    return archive.get_many(found.runs[:LISTED_MAX])
 
 
 def _print_table(runs: Sequence[StoredRun], titles: Sequence[str]) -> None:

@@ -1,18 +1,21 @@
-"""Find runs by name, or by the stored lines of their summaries."""
+"""Find runs by name, by filters, or by the stored lines of their summaries."""
 
 from __future__ import annotations
 
 import operator
 import re
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Callable, Collection, Mapping
+from typing import Any, NamedTuple
 
-from sqlalchemy import case, func, select
+from sqlalchemy import false, func, select
 
 from app.history.batching import QueryBudget
 from app.history.database import Database
 from app.history.models import Run, Summary, SummaryLine
+from app.history.run_filters import NO_FILTERS, OUTAGE_US, RunFilters
 from app.history.search_terms import Condition, parse_query, term_pattern
+from app.history.search_text import describe_conditions, query_notes
+from app.i18n import translate_code
 
 _COMPARE: dict[str, Callable[[Any, Any], Any]] = {
     "=": operator.eq,
@@ -22,22 +25,78 @@ _COMPARE: dict[str, Callable[[Any, Any], Any]] = {
     "<=": operator.le,
 }
 BATCH_RUNS = 250
+_FAMILIES = {"multipaxos": "multi-paxos", "singledecree": "single-decree paxos"}
 
 
-def search_runs(database: Database, query: str, labels: Mapping[str, str], budget: QueryBudget) -> list[str]:
-    """Return the matching runs, in the order of `labels`, which has each run's name, scenario and the like."""
-    labels = {run: label.lower() for run, label in labels.items()}
+class Found(NamedTuple):
+    """conditions: see `describe_conditions`. notes: sentences that qualify the result."""
+
+    runs: list[str]
+    conditions: list[dict[str, str]]
+    notes: list[str]
+
+
+def search_runs(
+    database: Database,
+    query: str,
+    labels: Mapping[str, str],
+    budget: QueryBudget,
+    filters: RunFilters = NO_FILTERS,
+    unreadable: Collection[str] = (),
+) -> Found:
+    """Find the matching runs, in the order of `labels`, which has each run's name, scenario and the like."""
+    with database.reading() as connection:
+        summaries = connection.execute(select(Summary.run, Summary.protocol, Summary.partial)).all()
+    protocols = {run: f"{protocol} {_FAMILIES.get(protocol, '')}" for run, protocol, _ in summaries}
+    kept = _filtered(database, list(labels), filters.clauses(), budget)
+    texts = {run: f"{label.lower()} {protocols.get(run, '')}" for run, label in labels.items() if run in kept}
+    conditions = parse_query(query)
+    named, found = _named(query, texts), _matching(database, conditions, texts, budget)
+    has_topics = any(term.startswith("#") for condition in conditions for term in condition.terms)
+    counts = {
+        "named": len(named - found) if has_topics else 0,
+        "partial": sum(run in labels for run, _, partial in summaries if partial),
+        "unreadable": sum(run in labels for run in unreadable),
+    }
+    notes = [
+        translate_code("summary", f"note-{name}", {"count": count}) for name, count in counts.items() if count
+    ]
+    return Found(
+        [run for run in texts if run in named or run in found],
+        describe_conditions(query),
+        query_notes(query) + notes,
+    )
+
+
+def _filtered(database: Database, runs: list[str], clauses: list[Any], budget: QueryBudget) -> set[str]:
+    """Return the runs that satisfy all clauses."""
+    if not clauses:
+        return set(runs)
+    found: set[str] = set()
+    for start in range(0, len(runs), BATCH_RUNS):
+        query = select(Run.run).join(Summary).where(Run.run.in_(runs[start : start + BATCH_RUNS]), *clauses)
+        with database.reading() as connection:
+            found.update(connection.scalars(query))
+        budget.checkpoint()
+    return found
+
+
+def _named(query: str, labels: Mapping[str, str]) -> set[str]:
     words = [
         re.compile(rf"(?<![a-z\d.]){word}(?![\d.])" if word.isdigit() else re.escape(word))
         for word in query.lower().split()
     ]
-    named = {
+    return {
         run
         for run, label in labels.items()
         if run == query.strip()
         or all(word.search(label) or (len(word.pattern) > 3 and word.pattern in run) for word in words)
     }
-    conditions = parse_query(query)
+
+
+def _matching(
+    database: Database, conditions: list[Condition], labels: Mapping[str, str], budget: QueryBudget
+) -> set[str]:
     found = set(labels) if conditions else set()
     for condition in conditions:
         # In "raft leader killed", a word in the run's label need not be in the line.
@@ -50,28 +109,20 @@ def search_runs(database: Database, query: str, labels: Mapping[str, str], budge
         by_label = by_terms.pop((), [])
         found = set() if condition.count else set(by_label)
         for terms, runs in by_terms.items():
-            for start in range(0, len(runs), BATCH_RUNS):
-                found |= _satisfying(database, runs[start : start + BATCH_RUNS], terms, condition)
-                budget.checkpoint()
-    return [run for run in labels if run in named or run in found]
+            found |= _filtered(database, runs, [_clause(terms, condition)], budget)
+    return found
 
 
-def _satisfying(
-    database: Database, runs: list[str], terms: tuple[str, ...], condition: Condition
-) -> set[str]:
+def _clause(terms: tuple[str, ...], condition: Condition) -> Any:
     line = SummaryLine
     matches = [line.words.contains(term_pattern(term), autoescape=True) for term in terms]
-    end_us = case((Run.reached_us > Run.head_us, Run.reached_us), else_=Run.head_us)
-    length_us = func.coalesce(line.until_us, end_us) - line.at_us
     if condition.length_us and condition.is_total and not condition.count:
-        amount, (comparison, count) = func.sum(length_us), condition.length_us
+        amount, (comparison, count) = func.sum(OUTAGE_US), condition.length_us
     else:
         amount, (comparison, count) = func.sum(line.occurrences), condition.count or (">", 0)
         if condition.length_us:
-            matches.append(_COMPARE[condition.length_us[0]](length_us, condition.length_us[1]))
+            matches.append(_COMPARE[condition.length_us[0]](OUTAGE_US, condition.length_us[1]))
     total = select(func.coalesce(amount, 0)).where(line.run == Run.run, *matches).correlate(Run)
     if _COMPARE[comparison](0, count) and not any(term.startswith("#") for term in terms):
-        return set()  # The absence of an unknown word proves nothing.
-    query = select(Run.run).join(Summary).where(Run.run.in_(runs))
-    with database.reading() as connection:
-        return set(connection.scalars(query.where(_COMPARE[comparison](total.scalar_subquery(), count))))
+        return false()  # The absence of an unknown word proves nothing.
+    return _COMPARE[comparison](total.scalar_subquery(), count)

@@ -147,11 +147,26 @@ def _event_of(condition: Condition) -> str:
 
 
 def _tokens(query: str) -> list[str]:
+    return [token for _, meaning in phrases_of(query) for token in meaning.split()]
+
+
+def phrases_of(query: str) -> list[tuple[str, str]]:
+    """Split a query into known phrases and other words, each with its tokens."""
     meanings, pattern = _vocabulary()
     spaced = re.sub(rf"(?<!{_WORD})({_NUMBER})(ms|s|sec|min)\b", r"\1 \2", " ".join(query.lower().split()))
     spaced = re.sub(r"\bx([0-9]+)\b|\b([0-9]+)x\b", r"\1\2", spaced)
     found = pattern.findall(re.sub(r"['’]s\b", "", spaced))
-    return [token for word in found for token in meanings.get(word, word).split()]
+    return [(word, meanings.get(word, word)) for word in found]
+
+
+@cache
+def synonyms(name: str) -> frozenset[str]:
+    """Return the phrases of `summary-words-NAME` in all languages."""
+    phrases: list[str] = []
+    for language in LANGUAGES:
+        with use_locale(language):
+            phrases += translate_code("summary", f"words-{name}").split("|")
+    return frozenset(map(str.strip, phrases))
 
 
 @cache
@@ -160,12 +175,7 @@ def _vocabulary() -> tuple[dict[str, str], re.Pattern[str]]:
     names = (*EVENT_TOPICS, *CAUSE_TOPICS, *ROLE_TOPICS, *COMPARISONS, *UNITS_US, "and", "plus", "downtime")
     tokens = {name: f"#{name}" for name in names} | {str(number): str(number) for number in range(11)}
     tokens |= {"ignored": "", "several": "#least 2", "failed-request": "request failed"}
-    meanings: dict[str, str] = {}
-    for language in LANGUAGES:
-        with use_locale(language):
-            for name, token in tokens.items():
-                synonyms = translate_code("summary", f"words-{name}").split("|")
-                meanings |= {phrase.strip(): token for phrase in synonyms}
+    meanings = {phrase: token for name, token in tokens.items() for phrase in synonyms(name)}
     phrases = "|".join(map(re.escape, sorted(meanings, key=len, reverse=True)))
     # A phrase must not end inside a word. Checking that once per phrase would take a second to compile.
     known = f"(?:{phrases})(?!(?<={_WORD}){_WORD})"

@@ -42,7 +42,7 @@ _API_ROUTES = {
         GET /runs/<run>/pods/<namespace>/<name>/why, GET /runs/<run>/replay, GET /runs/<run>/verdicts,
         GET /runs/<run>/summary, GET /runs/<run>/exercise, GET /runs/<run>/follow, GET /runs/<run>/messages/<message>,
         GET /runs/<run>/leaders, POST /runs/<run>/documents, GET /runs/<run>/design, POST /designs, POST /states,
-        POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks
+        POST /states/text, GET /runs/<run>/practice, GET /runs/<run>/talk, GET /talks, GET /run-filters
     """,
     Grant.SHARED: "POST /lessons/<lesson>/open",
     Grant.CREATE: """

@@ -16,7 +16,7 @@ def test_protocols_are_compared_side_by_side_under_the_same_faults(
 ) -> None:
     page.goto(f"{server.url}/runs")
     page.get_by_role("combobox", name=text("ui-scenario"), exact=True).select_option("search")
-    expect(page.get_by_role("combobox", name=text("ui-protocol"))).to_have_value("multipaxos")
+    expect(page.locator("form").get_by_role("combobox", name=text("ui-protocol"))).to_have_value("multipaxos")
     page.get_by_role("button", name=text("ui-compare-protocols-do")).click()
     page.wait_for_url("**/beside/**")
     status = page.get_by_role("status")

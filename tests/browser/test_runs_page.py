@@ -40,7 +40,7 @@ def test_own_run_comes_first_with_its_leaders_and_outage(
     server.request("PUT", f"/api/v1/runs/{own}/name", {"name": "Tuesday"})
     page.get_by_role("searchbox").fill("tuesday, one leader crashed")
     expect(page.get_by_role("rowheader")).to_have_count(1)
-    page.get_by_role("link", name=f"The leader {first} was killed").click()
+    page.get_by_role("link", name=f"The leader {first} was killed").first.click()
     expect(page.get_by_text("No leader").first).to_be_visible()
     page.go_back()
     expect(page.get_by_role("searchbox")).to_have_value("tuesday, one leader crashed")

@@ -43,6 +43,9 @@ def test_a_scripted_run_has_the_summary_of_its_simulation(app: Flask, cli: Any) 
         assert "--yes" in runs("delete", run).stderr
         assert "missing" in runs("delete", run, "missing", "--yes").stderr
         assert found() == [run]
+        filtered = cli("runs", "list", "--action", "kill", "--max-downtime", "1m", "--search", "paxos")
+        assert (filtered.stdout.split()[0], "plain text: “paxos”" in filtered.stderr) == (run, True)
+        assert "no-quorum" in cli("runs", "list", "--episode", "none").stderr
         default = app.extensions["synod"].runs.registry.default
         assert runs("delete", default, run, "--yes").exit_code == 0
         assert found() == []

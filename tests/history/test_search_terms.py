@@ -2,7 +2,11 @@
 
 import pytest
 
+from app.history.run_filters import ACTIONS
 from app.history.search_terms import Condition, index_words, parse_query, term_pattern
+from app.history.search_text import as_query, describe_conditions, query_notes
+from app.i18n.language import LANGUAGES, use_locale
+from app.world.registry import COMMANDS, EVENTS
 from app.world.report.lines import Line
 
 KILLED = ["#leader", "#kill"]
@@ -34,6 +38,37 @@ KILLED = ["#leader", "#kill"]
 )
 def test_query_is_parsed(query, conditions):
     assert parse_query(query) == conditions
+    for language in LANGUAGES:
+        with use_locale(language):
+            assert parse_query(", ".join(map(as_query, conditions))) == conditions
+
+
+@pytest.mark.parametrize(
+    ("query", "conditions", "notes"),
+    [
+        ("two leaders killed", ["Leader · Node killed · count = 2"], []),
+        ("downtime at least 10 s", ["Outage · total ≥ 10 s"], []),
+        ("disk full", ["Text “disk full”"], ["plain text: “disk” and “full”"]),
+        ("task ran twice", ["Text “task ran” · count = 2"], ["plain text: “task” and “ran”"]),
+        ("3 replicas", [], ["Ignored: “3” and “replicas”", "only names"]),
+        ("没有故障", ["Node killed · count = 0"], []),
+        ("split brain", ["Partition, isolation or cut link"], ["any partition"]),
+        ("killed a follower", ["Node killed · Follower"], ["Ignored: “a”", "while there is a leader"]),
+        ("failed requests", ["Text “request failed”"], ["timed out"]),
+        ("killed or paused", ["Node killed · Text “or”", "Node paused"], ["Not understood: “or”"]),
+        ("leader not killed", ["Leader · Node killed · Text “not”"], ["Not understood: “not”"]),
+        ("kill before outage", ["Node killed", "Outage"], ["Not understood: “before”"]),
+        ("over kill", ["Node killed"], ["Ignored: “over”"]),
+    ],
+)
+def test_search_says_what_it_understood(query, conditions, notes):
+    assert [one["text"] for one in describe_conditions(query)] == conditions
+    for expected, note in zip(notes, query_notes(query), strict=True):
+        assert expected in note
+
+
+def test_actions_name_existing_commands_and_events():
+    assert {code for codes in ACTIONS.values() for code in codes} <= {*COMMANDS, *EVENTS}
 
 
 @pytest.mark.parametrize(

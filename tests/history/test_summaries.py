@@ -9,6 +9,7 @@ from sqlalchemy import text
 
 from app.history.archive import Archive
 from app.history.reader import EntryFilter, Reader
+from app.history.run_filters import RunFilters
 from app.history.run_search import search_runs
 from app.history.summaries import Summaries
 from app.server.common.run_names import search_labels
@@ -34,9 +35,19 @@ SEARCHES = {
     "r3": "outage over 7 s; lost quorum; no quorum; outage over 14s; outage > 14.5 seconds; 失去法定人数",
     "r0 r4": "no outage; no leader killed; without downtime",
     "r1 r4": "follower killed; killing followers",
-    "r5": "partition; isolated; partition leader killed; leader killed and network partition",
+    "r5": "partition; paxos partition; isolated; partition leader killed; leader killed and network partition",
     "r0": "lecture 7; LECT; nobody was killed",
-    "": "violation; four leaders killed; %; _; (.*; \x00; s10 killed; 99999999999999999999 outages; no such run",
+    "": """violation; raft partition;
+        four leaders killed; %; _; (.*; \x00; s10 killed; 99999999999999999999 outages; no such run""",
+}
+FILTERS = {
+    RunFilters(protocol="multipaxos", replicas=5): "r0 r1 r2 r3 r4 r5",
+    RunFilters(protocol="raft"): "",
+    RunFilters(replicas=3): "",
+    RunFilters(action="kill,partition"): "r5",
+    RunFilters(episode="no-quorum"): "r3",
+    RunFilters(min_downtime_us=7 * SECOND): "r2 r3",
+    RunFilters(action="kill", max_downtime_us=0): "r4",
 }
 
 
@@ -73,9 +84,16 @@ def test_searches_and_documented_queries(archive: Archive, reader: Reader) -> No
     expected = {query.strip(): runs for runs, some in SEARCHES.items() for query in some.split(";")}
     labels = search_labels(archive)
     found = {
-        query: " ".join(sorted(search_runs(archive.database, query, labels, budget()))) for query in expected
+        query: " ".join(sorted(search_runs(archive.database, query, labels, budget()).runs))
+        for query in expected
     }
     assert found == expected
+    for filters, runs in FILTERS.items():
+        assert sorted(search_runs(archive.database, "", labels, budget(), filters).runs) == runs.split()
+    doubtful = search_runs(
+        archive.database, "violation", {"r0": "Violation"}, budget(), unreadable={"r0", "r1"}
+    )
+    assert [note[:15] for note in doubtful.notes] == ["Runs that match", "Runs whose log "]
 
     views = re.findall(r"^\| `(synod_\w+)` \| `(.+)` \|", GUIDE, re.MULTILINE)
     twice, downtimes = (sql(archive, query) for query in DOCUMENTED_QUERIES[:2])

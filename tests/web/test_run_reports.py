@@ -50,3 +50,19 @@ def test_live_run_branch_file_and_script_have_the_same_report(tmp_path, request)
                 pass
             assert RunSummary(**summary).model_dump(exclude_unset=True) == summary
             assert msgspec.convert(summary, Report) == script.report(*bounds)
+
+
+@pytest.mark.slow
+def test_every_offered_filter_is_accepted(client, run):
+    for menu in client.get("/api/v1/run-filters").json["menus"]:
+        for option in menu["options"]:
+            assert client.get(f"/api/v1/runs?{option['parameter']}").json["notes"] == []
+    found = client.get("/api/v1/runs?replicas=3&search=raft,+no+outage").json
+    assert (found["runs"], [one["without"] for one in found["conditions"]]) == ([], ["0 outage", "raft"])
+
+
+@pytest.mark.parametrize(
+    "query", ["protocol=%00", "action=kill,x", "episode=x", "replicas=-1", "min_downtime_us=1s"]
+)
+def test_invalid_filter_is_rejected(client, query):
+    assert client.get(f"/api/v1/runs?{query}").status_code == 422

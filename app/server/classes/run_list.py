@@ -7,9 +7,11 @@ from functools import partial
 from typing import Any
 
 from app.history.archive import LISTED_MAX, StoredRun
+from app.history.run_filters import RunFilters
 from app.history.run_search import search_runs
 from app.runs.info import code_of
 from app.server.classes.classroom import Classroom
+from app.server.common.errors import RefusedError
 from app.server.common.run_names import default_names, search_labels
 from app.server.control import RunControl
 
@@ -48,20 +50,26 @@ def visible_runs(runs: RunControl, classroom: Classroom, student: str, owner: st
 
 
 def matching_runs(
-    runs: RunControl, classroom: Classroom, student: str, owner: str | None, query: str
+    runs: RunControl, classroom: Classroom, student: str, owner: str | None, query: str, filters: RunFilters
 ) -> dict[str, Any]:
     """Search all runs that `visible_runs` may list. `unread` counts those whose summaries are still incomplete."""
+    if refused := filters.refusal(runs.database):
+        raise RefusedError(refused.code, 422, **refused.fields)
     owners = [student, ""] if classroom.enabled else None
     if owner is not None:
         owners = [owner] if student in ("", owner) else []
     budget = runs.reader.throttle.begin(UPDATE_S)
     unread = runs.summaries.update_all(budget, owners)
-    found = search_runs(runs.database, query, search_labels(runs.archive, owners), budget)
+    found = search_runs(
+        runs.database, query, search_labels(runs.archive, owners), budget, filters, runs.summaries.unreadable
+    )
     default = (classroom.home_of(student) or classroom.screen) if student else runs.registry.default
     return {
-        "runs": _described(runs, runs.archive.get_many(found[:LISTED_MAX])),
+        "runs": _described(runs, runs.archive.get_many(found.runs[:LISTED_MAX])),
         "default": default,
         "unread": unread,
+        "conditions": found.conditions,
+        "notes": found.notes,
     }
 
 

@@ -179,11 +179,23 @@ class LeaderTimeline(BaseModel):
     unknown: Literal["", "trimmed", "limit"]
 
 
+class SearchCondition(BaseModel):
+    """A part of a search, as it was understood. without: a search for all other parts."""
+
+    text: str
+    without: str
+
+
 class RunList(BaseModel):
-    """default: the run that `/` shows. unread: the runs that a search has not read in full. Repeat it to continue."""
+    """default: the run that `/` shows. unread: the runs that a search has not read in full. Repeat it to continue.
+
+    notes: name the words of a search that were not understood, and other limits of its result.
+    """
 
     runs: list[ListedRun]
     unread: int = 0
+    conditions: list[SearchCondition] = []
+    notes: list[str] = []
     default: str
 
 

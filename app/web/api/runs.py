@@ -5,8 +5,10 @@ from __future__ import annotations
 from typing import Any
 
 from flask import Response, jsonify, make_response
+from flask_openapi3.blueprint import APIBlueprint
 from pydantic import ConfigDict, Field
 
+from app.history.run_filters import NO_FILTERS, RunFilters, filter_menus
 from app.runs.info import Origin
 from app.server.classes.run_list import matching_runs, visible_runs
 from app.server.common.errors import RefusedError, refused_dict
@@ -32,10 +34,12 @@ from app.web.api.models import (
     RunMeta,
     RunName,
     RunPath,
+    Seq,
     TakenModel,
     Verification,
 )
 from app.web.api.replay_models import BranchedRun
+from app.web.api.summary_models import FilterMenus
 from app.web.errors import with_retry_after
 from app.world.targets import is_already_removed
 
@@ -50,6 +54,8 @@ class ListQuery(Query):
     """owner: list only the sandboxes of the student with this ID.
 
     search: a name, scenario or ID, or what happened, such as "two leaders killed".
+    replicas: at the start. action, episode: comma-separated values from `/run-filters`. A run must match them all.
+    min_downtime_us, max_downtime_us: inclusive bounds of the total.
     """
 
     # This route was released without parameters, and ignored any that it was sent.
@@ -57,19 +63,37 @@ class ListQuery(Query):
 
     owner: str | None = Field(None, pattern=r"^[0-9a-f]{16}$")
     search: str = Field("", max_length=200)
+    protocol: str = Field("", max_length=200)
+    replicas: Seq | None = None
+    action: str = Field("", max_length=500)
+    episode: str = Field("", max_length=500)
+    min_downtime_us: Seq | None = None
+    max_downtime_us: Seq | None = None
+
+
+def _add_list_routes(api: APIBlueprint, synod: Synod) -> None:
+    @api.get("/runs", responses={200: RunList})
+    @watchers
+    def list_runs(query: ListQuery) -> Response:
+        """List the recorded runs, newest first. In a class, a student's own come first, and others' are left out."""
+        filters = RunFilters(**query.model_dump(exclude={"owner", "search"}))
+        if query.search.strip() or filters != NO_FILTERS:
+            return jsonify(
+                matching_runs(synod.runs, synod.classroom, student(), query.owner, query.search, filters)
+            )
+        return jsonify(visible_runs(synod.runs, synod.classroom, student(), query.owner))
+
+    @api.get("/run-filters", responses={200: FilterMenus})
+    @watchers
+    def list_run_filters() -> Response:
+        """List the filters of `/runs`, with their values."""
+        return jsonify(menus=filter_menus(synod.runs.database))
 
 
 def runs_api(synod: Synod) -> Any:
     """Create the blueprint for listing, creating and resuming runs."""
     api = blueprint("runs", "Listing, creating and resuming runs.")
-
-    @api.get("/runs", responses={200: RunList})
-    @watchers
-    def list_runs(query: ListQuery) -> Response:
-        """List the recorded runs, newest first. In a class, a student's own come first, and others' are left out."""
-        if query.search.strip():
-            return jsonify(matching_runs(synod.runs, synod.classroom, student(), query.owner, query.search))
-        return jsonify(visible_runs(synod.runs, synod.classroom, student(), query.owner))
+    _add_list_routes(api, synod)
 
     @api.post("/runs", responses={201: RunMeta})
     @driver_only

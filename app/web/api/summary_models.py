@@ -105,3 +105,23 @@ class RunSummary(BaseModel):
     episodes: list[ReportEpisode]
     omitted_episodes: int
     complete: bool
+
+
+class FilterOption(BaseModel):
+    """parameter: for the query string of `/runs`, such as `protocol=raft`."""
+
+    parameter: str
+    label: str
+
+
+class FilterMenu(BaseModel):
+    """One filter of the list of runs."""
+
+    label: str
+    options: list[FilterOption]
+
+
+class FilterMenus(BaseModel):
+    """The filters for protocol, size, action, kind of episode and downtime."""
+
+    menus: list[FilterMenu]

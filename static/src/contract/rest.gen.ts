@@ -462,6 +462,23 @@ export interface Figure {
   values: readonly (number | null)[];
 }
 
+/** One filter of the list of runs. */
+export interface FilterMenu {
+  label: string;
+  options: readonly FilterOption[];
+}
+
+/** The filters for protocol, size, action, kind of episode and downtime. */
+export interface FilterMenus {
+  menus: readonly FilterMenu[];
+}
+
+/** parameter: for the query string of `/runs`, such as `protocol=raft`. */
+export interface FilterOption {
+  label: string;
+  parameter: string;
+}
+
 export interface FindingModel {
   command_line: string;
   commands: readonly CommandModel[];
@@ -1578,9 +1595,15 @@ export interface RunDesign {
   settings: Readonly<Record<string, string>>;
 }
 
-/** default: the run that `/` shows. unread: the runs that a search has not read in full. Repeat it to continue. */
+/**
+ * default: the run that `/` shows. unread: the runs that a search has not read in full. Repeat it to continue.
+ *
+ * notes: name the words of a search that were not understood, and other limits of its result.
+ */
 export interface RunList {
+  conditions?: readonly SearchCondition[];
   default: string;
+  notes?: readonly string[];
   runs: readonly ListedRun[];
   unread?: number;
 }
@@ -1733,6 +1756,12 @@ export interface ScoreModel {
   sentence: string;
   state: 'playing' | 'won' | 'missed' | 'void';
   used: number;
+}
+
+/** A part of a search, as it was understood. without: a search for all other parts. */
+export interface SearchCondition {
+  text: string;
+  without: string;
 }
 
 /** workers: the default number of processes for a search. workers_max: the maximum. */

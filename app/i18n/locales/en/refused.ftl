@@ -73,6 +73,7 @@ refused-run-failed = This run was stopped by a bug in Synod or in a plugin; its 
 refused-run-unknown = Run { $run } not found
 refused-range-empty = The range starts at { $from_us }, which is after its end at { $to_us }
 refused-range-trimmed = This range is unknown: retention removed the events before { $first_us }
+refused-filter-unknown = The filter { $filter } has no value “{ $value }”. Available values: { $allowed }
 refused-challenge-unknown = Challenge { $challenge } not found. Available challenges: { $allowed }
 refused-lesson-unknown = Lesson { $lesson } not found. Available lessons: { $allowed }
 refused-talk-on-recording = This run is the recording of a lesson or demo file. Branch it to make your own demo.

@@ -76,6 +76,7 @@ refused-run-failed = Synod 或插件的缺陷使本次运行停止；日志已�
 refused-run-unknown = 找不到运行 { $run }
 refused-range-empty = 时间范围的起点 { $from_us } 晚于终点 { $to_us }
 refused-range-trimmed = 无法得知这段时间的情况：保留策略已删除 { $first_us } 之前的事件
+refused-filter-unknown = 筛选条件 { $filter } 没有“{ $value }”这个值。可用的值：{ $allowed }
 refused-challenge-unknown = 找不到挑战 { $challenge }；现有 { $allowed }
 refused-lesson-unknown = 没有名为 { $lesson } 的课程；可用的有 { $allowed }
 refused-talk-on-recording = 此运行是课程或演示文件的录制。请先创建分支，再制作自己的演示。

@@ -31,6 +31,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   import { navigate, runUrl } from '../../wire/root';
   import DeleteRuns from './DeleteRuns.svelte';
   import { RunSearch } from './run_search.svelte';
+  import SearchFilters from './SearchFilters.svelte';
   import SummaryLines from './SummaryLines.svelte';
 
   interface Props {
@@ -51,7 +52,9 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   let query = $state(urlOptions('q', 1)[0] ?? '');
   let showTeaching = $state(false);
   const search = new RunSearch();
-  const found = $derived(withTitleMatches(search.runs, runs ?? [], query));
+  let filters = $state.raw<readonly string[]>([]);
+  let searchField: HTMLInputElement;
+  const found = $derived(filters.length > 0 ? search.runs : withTitleMatches(search.runs, runs ?? [], query));
   const teachingCount = $derived(found.filter(isTeachingRun).length);
   const matching = $derived(showTeaching ? found : found.filter((run) => !isTeachingRun(run)));
   const rows = $derived.by(() => {
@@ -92,7 +95,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
   onMount(() => void load());
   $effect(() => {
     // Search again after a run was renamed or deleted.
-    if (runs !== null) void search.start(query);
+    if (runs !== null) void search.start(query, filters);
     return () => search.stop();
   });
 
@@ -101,6 +104,12 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
     do summary = await getJson(`${runPath(run)}/summary`);
     while (!summary.complete);
     summaries.set(run, summary);
+  }
+
+  function replaceQuery(text: string): void {
+    query = text;
+    storeUrlOption('q', text, '');
+    searchField.focus();
   }
 
   function check(some: readonly ListedRun[], on: boolean): void {
@@ -208,8 +217,9 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
       <h2 id="runs-title">{ui('runs')}</h2>
       {#if selected.length > 0}<button class="btn" onclick={() => (deleting = selected)}>{ui('runs-delete-count', { count: selected.length })}</button>{/if}
       <label class="filter"><input type="checkbox" bind:checked={showTeaching} />{ui('runs-show-teaching', { count: teachingCount })}</label>
-      <input type="search" maxlength="200" aria-label={ui('runs-search')} placeholder={ui('runs-search-example')} bind:value={query} oninput={({ currentTarget }) => storeUrlOption('q', currentTarget.value, '')} />
+      <input type="search" maxlength="200" aria-label={ui('runs-search')} placeholder={ui('runs-search-example')} bind:this={searchField} bind:value={query} oninput={({ currentTarget }) => storeUrlOption('q', currentTarget.value, '')} />
     </div>
+    <SearchFilters {search} onfilter={(chosen) => (filters = chosen)} onquery={replaceQuery} />
     {#if problem + submission.problem !== ''}<p class="problem" role="alert">{submission.problem || problem} {#if submission.retry}<button class="btn" onclick={submission.retry} {@attach (button) => button.focus()}>{ui('retry')}</button>{/if}</p>{/if}
     {#if runs === null}
       {#if problem === ''}<p class="quiet">{ui('runs-loading')}</p>{/if}
@@ -229,7 +239,7 @@ The page at /runs, which lists the recorded runs with the viewer's own first. Ea
               {@const row = runRow(meta)}
               {@const result = results.get(row.run)}
               {@const summary = summaries.get(row.run)}
-              {@const expanded = toggled.get(row.run) ?? (query !== '' && rows.length === 1)}
+              {@const expanded = toggled.get(row.run) ?? ((query !== '' || filters.length > 0) && rows.length === 1)}
               <tr class:here={row.run === app.meta?.run}>
                 <th scope="row" style:--in="{16 * Math.min(depth, 6)}px">{#if controls(meta)}<input type="checkbox" class="select" aria-label={ui('runs-select', { run: displayName(meta) })} bind:checked={() => checked.has(row.run), (on) => check([meta], on)} />{/if}{#if depth > 0}<span class="sr">{ui('branched-from-above')}</span><i aria-hidden="true">└</i> {/if}<a href={runUrl(row.run)} onclick={(event) => open(event, row.run)}>{displayName(meta)}</a>
                   {#if renaming === row.run}<input value={row.name} maxlength="100" aria-label={ui('run-name')} {@attach (field) => field.focus()} onblur={(event) => rename(row.run, event.currentTarget.value)} onkeydown={onRenameKey} />

@@ -14,6 +14,7 @@ The lines of a run's summary. Each is a link to its moment.
   }
 
   let { run, summary, onopen }: Props = $props();
+  const omitted = $derived(summary.omitted + summary.omitted_episodes);
 </script>
 
 <ol aria-label={ui('runs-summary')}>
@@ -26,7 +27,7 @@ The lines of a run's summary. Each is a link to its moment.
   {:else}
     <li>{ui('runs-summary-empty')}</li>
   {/each}
-  {#if summary.omitted}<li>{ui('runs-summary-omitted', { count: summary.omitted })}</li>{/if}
+  {#if omitted}<li>{ui('runs-summary-omitted', { count: omitted })}</li>{/if}
 </ol>
 
 <style>
@@ -69,6 +70,11 @@ The lines of a run's summary. Each is a link to its moment.
   }
   [data-kind='leader'] i {
     background: var(--accent);
+  }
+  [data-kind='episode'] i {
+    border-radius: 0;
+    background: var(--bad);
+    rotate: 45deg;
   }
   :is([data-kind='outage'], [data-kind='violation'], [data-kind='requests']) i {
     border-radius: 0;

@@ -1,6 +1,6 @@
 /** Searches the recorded runs on the server while the user types. */
 import { track } from '../../activity';
-import type { ListedRun, RunList } from '../../contract/rest.gen';
+import type { ListedRun, RunList, SearchCondition } from '../../contract/rest.gen';
 import { getJson } from '../../wire/rest';
 import { sleep } from '../../wire/retry';
 
@@ -8,29 +8,40 @@ const TYPING_MS = 150;
 
 export class RunSearch {
   runs = $state.raw<readonly ListedRun[]>([]);
+  conditions = $state.raw<readonly SearchCondition[]>([]);
+  notes = $state.raw<readonly string[]>([]);
   /** Whether more results may come. */
   busy = $state(false);
   problem = $state('');
   #latest = 0;
 
   /** Replace the current search. It repeats while the server has runs that it has not read. */
-  async start(query: string): Promise<void> {
+  async start(query: string, filters: readonly string[] = []): Promise<void> {
     const id = ++this.#latest;
-    let more = query.trim() !== '';
+    let more = query.trim() !== '' || filters.length > 0;
     [this.busy, this.problem] = [more, ''];
-    if (!more) this.runs = [];
+    if (!more) this.#show({});
     try {
       while (more) {
         await track('request', sleep(TYPING_MS));
         if (id !== this.#latest) return;
-        const found = await getJson<RunList>(`/runs?search=${encodeURIComponent(query)}`);
+        const found = await getJson<RunList>(
+          [`/runs?search=${encodeURIComponent(query)}`, ...filters].join('&'),
+        );
         if (id !== this.#latest) return;
         more = Boolean(found.unread);
-        [this.runs, this.busy] = [found.runs, more];
+        this.busy = more;
+        this.#show(found);
       }
     } catch (error) {
-      if (id === this.#latest) [this.runs, this.busy, this.problem] = [[], false, (error as Error).message];
+      if (id !== this.#latest) return;
+      [this.busy, this.problem] = [false, (error as Error).message];
+      this.#show({});
     }
+  }
+
+  #show({ runs = [], conditions = [], notes = [] }: Partial<RunList>): void {
+    [this.runs, this.conditions, this.notes] = [runs, conditions, notes];
   }
 
   stop(): void {

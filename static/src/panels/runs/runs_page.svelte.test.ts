@@ -34,6 +34,9 @@ async function list(routes = {}, driver = true) {
   const page = await openPage({
     'GET /runs': { runs },
     'GET /scenarios': { scenarios: [{ name: 'classroom', protocols: ['paxos'] }] },
+    'GET /run-filters': {
+      menus: [{ label: 'Action', options: [{ parameter: 'action=disk', label: 'Disk' }] }],
+    },
     ...routes,
   });
   page.app.driver = driver;
@@ -62,6 +65,20 @@ describe('the list', () => {
     expect(shown('tbody, form > button')).toBe(
       `Run a${rename} a classroom 7 ${spanText(5e6)} 10 paused [Verify this run] [${ui('save-as')}]${rest}`,
     );
+  });
+
+  it('combines a filter with typed conditions, which can be removed', async () => {
+    const conditions = [{ text: 'Outage', without: '' }];
+    await list({
+      'GET /runs?search=&action=disk': { runs: [runs[1]] },
+      'GET /runs?search=outage&action=disk': { runs: [], conditions, notes: ['A note.'] },
+    });
+    await fireEvent.change(screen.getByLabelText('Action'), { target: { value: 'action=disk' } });
+    await fill(ui('runs-search'), 'outage');
+    await vi.waitFor(() => expect(shown('.note, th a')).toBe('A note.'));
+    await click('Remove the filter: Outage');
+    await vi.waitFor(() => expect(shown('.note, .conditions, th a')).toBe('Mine'));
+    expect(location.search).toBe('?filter=action%3Ddisk');
   });
 
   it('shows lesson recordings on request, and opens a run', async () => {
@@ -131,7 +148,9 @@ it('links each line of a summary to its moment', async () => {
     await openPage()
   ).show(SummaryLines, { run: 'a', onopen, summary: { lines: [], omitted: 0 } });
   expect(shown()).toBe('Nothing has happened yet.');
-  await rerender({ summary: { lines: [{ seq: 4, at_us: 1_234_000, text: 's1 crashed' }], omitted: 2 } });
+  await rerender({
+    summary: { lines: [{ seq: 4, at_us: 1_234_000, text: 's1 crashed' }], omitted: 1, omitted_episodes: 1 },
+  });
   expect(shown()).toMatch(/^1\.2\d* s s1 crashed Not listed: 2 more\.$/);
   expect(attributes('a', 'href')).toEqual(['/r/a?at=4']);
   await fireEvent.click(screen.getByText('s1 crashed'));

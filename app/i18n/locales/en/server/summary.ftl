@@ -119,3 +119,63 @@ summary-words-8 = eight
 summary-words-9 = nine
 summary-words-10 = ten
 summary-words-ignored = the | the one | a | an | i | we | me | my | it | its | in | on | of | to | for | is | are | was | were | been | got | went | had | has | have | did | that | which | where | when | what | there | run | runs | find | show | times | time | node | nodes | replica | replicas | server | servers | in a row | exactly | different | happened | how | long | much | total | all | any | this | please
+
+## How a search was understood. The lists of words only select a note.
+
+summary-words-or = or | either
+summary-words-not = not | except
+summary-words-order = before | after | then | during
+summary-words-split-brain = split brain
+summary-note-or = Not understood: { $words }. A run must match every condition, so search for each alternative separately.
+summary-note-not = Not understood: { $words }. To exclude something, use “no”, as in “no leader killed”.
+summary-note-order = Not understood: { $words }. The order of events is not checked.
+summary-note-failed-request = { $words } finds requests to Services. For client operations that timed out, search for “unanswered”.
+summary-note-split-brain = { $words } finds any partition. For two leaders at once, filter by that episode.
+summary-note-plain = Matched only as plain text: { $words }. Runs that use other words are missed; the filters are exact.
+summary-note-ignored = Ignored: { $words }.
+summary-note-follower = A replica counts as a follower only while there is a leader.
+summary-note-no-condition = No condition was understood, so only names were searched. Try the filters.
+summary-note-named = Runs that match only by their name: { $count }.
+summary-note-partial = Runs that are partly unknown, and may be listed or missed wrongly: { $count }.
+summary-note-unreadable = Runs whose log could not be read, and may be listed or missed wrongly: { $count }.
+summary-condition-text = Text “{ $words }”
+summary-condition-count = count { $sign } { $count }
+summary-condition-length = { $total ->
+    [yes] total
+   *[no] length
+  } { $sign } { $seconds } s
+summary-filter-protocol = Protocol
+summary-filter-replicas = Replicas
+summary-filter-action = Action
+summary-filter-episode = Episode
+summary-filter-downtime = Downtime
+summary-filter-no-downtime = None
+summary-filter-some-downtime = Some
+summary-filter-least = At least { $seconds } s
+summary-topic-kill = Node killed
+summary-topic-pause = Node paused
+summary-topic-restart = Restart
+summary-topic-partition = Partition, isolation or cut link
+summary-topic-heal = Repair
+summary-topic-write = Write by hand
+summary-topic-rollout = Rollout command
+summary-topic-network = Network quality changed
+summary-topic-disk = Disk fault
+summary-topic-clock = Clock fault
+summary-topic-forgery = Forged, altered or replayed message
+summary-topic-membership = Membership change
+summary-topic-election = Leader elected
+summary-topic-failover = Leader change
+summary-topic-outage = Outage
+summary-topic-unanswered = Unanswered operation
+summary-topic-violation = Violated check
+summary-topic-rerun = Task rerun
+summary-topic-finish = Task finished
+summary-topic-evict = Pod evicted
+summary-topic-preempt = Pod preempted
+summary-topic-no-quorum = No quorum
+summary-topic-no-leader = No leader
+summary-topic-overloaded = Overloaded leader
+summary-topic-leader = Leader
+summary-topic-follower = Follower
+summary-topic-compute = Compute node

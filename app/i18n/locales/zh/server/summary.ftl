@@ -86,3 +86,63 @@ summary-words-8 = 八
 summary-words-9 = 九
 summary-words-10 = 十
 summary-words-ignored = 的 | 了 | 被 | 个 | 次 | 位 | 台 | 我 | 有 | 过 | 那 | 哪 | 把 | 运行 | 节点 | 发生 | 连续 | 时间 | 时长 | 多久 | 查找
+
+## How a search was understood. The lists of words only select a note.
+
+summary-words-or = 或 | 或者
+summary-words-not = 不 | 未 | 没 | 不是
+summary-words-order = 之前 | 之后 | 前 | 后 | 然后 | 期间
+summary-words-split-brain = 脑裂
+summary-note-or = 无法理解{ $words }。运行必须满足所有条件，请分别搜索。
+summary-note-not = 无法理解{ $words }。要排除某件事，请用“没有”，例如“没有分区”。
+summary-note-order = 无法理解{ $words }。搜索不检查事件的先后顺序。
+summary-note-failed-request = { $words }只查找发往 Service 的请求。要查找超时的客户端操作，请搜索“超时”。
+summary-note-split-brain = { $words }会找到任何分区。要查找同时有两个领导者的运行，请按异常筛选。
+summary-note-plain = { $words }仅按普通文本匹配，措辞不同的运行会被漏掉；筛选条件则是精确的。
+summary-note-ignored = 已忽略{ $words }。
+summary-note-follower = 只有存在领导者时，其他副本才算跟随者。
+summary-note-no-condition = 没有识别出任何条件，因此只搜索了名称。请试试筛选条件。
+summary-note-named = 有 { $count } 个运行仅名称匹配。
+summary-note-partial = 有 { $count } 个运行的部分情况未知，可能被误列或漏掉。
+summary-note-unreadable = 有 { $count } 个运行的日志无法读取，可能被误列或漏掉。
+summary-condition-text = 文本“{ $words }”
+summary-condition-count = 次数 { $sign } { $count }
+summary-condition-length = { $total ->
+    [yes] 总时长
+   *[no] 单次时长
+  } { $sign } { $seconds } 秒
+summary-filter-protocol = 协议
+summary-filter-replicas = 副本数
+summary-filter-action = 操作
+summary-filter-episode = 异常
+summary-filter-downtime = 停机时间
+summary-filter-no-downtime = 无
+summary-filter-some-downtime = 有
+summary-filter-least = 至少 { $seconds } 秒
+summary-topic-kill = 节点宕机
+summary-topic-pause = 节点暂停
+summary-topic-restart = 重启
+summary-topic-partition = 分区、隔离或链路切断
+summary-topic-heal = 修复
+summary-topic-write = 手动写入
+summary-topic-rollout = 滚动更新命令
+summary-topic-network = 网络质量变化
+summary-topic-disk = 磁盘故障
+summary-topic-clock = 时钟故障
+summary-topic-forgery = 伪造、篡改或重放消息
+summary-topic-membership = 成员变更
+summary-topic-election = 选出领导者
+summary-topic-failover = 领导者更换
+summary-topic-outage = 不可用
+summary-topic-unanswered = 未得到响应的操作
+summary-topic-violation = 违反检查
+summary-topic-rerun = 任务重新运行
+summary-topic-finish = 任务完成
+summary-topic-evict = Pod 被驱逐
+summary-topic-preempt = Pod 被抢占
+summary-topic-no-quorum = 没有法定人数
+summary-topic-no-leader = 没有领导者
+summary-topic-overloaded = 领导者过载
+summary-topic-leader = 领导者
+summary-topic-follower = 跟随者
+summary-topic-compute = 计算节点
